@@ -27,7 +27,9 @@ extension EditOperation {
   /// Throws ``EditError`` if the change can't be made. A text in which corosync sees other sections
   /// than a reader does is always refused, since no change would find its place.
   public func apply(to document: Document) throws(EditError) -> Document {
-    if document.hidesSections { throw .notWellFormed(problems: max(1, document.problems.count)) }
+    if document.misopenedSection != nil || document.hidesSections {
+      throw .notWellFormed(problems: max(1, document.problems.count))
+    }
     return try applied(to: document)
   }
 

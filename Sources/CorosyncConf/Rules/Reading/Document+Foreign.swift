@@ -11,18 +11,20 @@ extension Document {
   /// True if the text has nothing of corosync, whether corosync could read it or not.
   ///
   /// False if its sections may only be hidden, because it was saved or copied in another form.
-  package var isOfOtherProgram: Bool { hasOnlyOtherLines && !hidesSections }
+  package var isOfOtherProgram: Bool {
+    hasOnlyOtherLines && misopenedSection == nil && !hidesSections
+  }
 
-  /// True if corosync sees other sections in the text than a reader does.
-  ///
-  /// A change would then add a section that is already there.
+  /// True if the text was saved or copied in a form in which corosync sees other sections than a
+  /// reader does.
   package var hidesSections: Bool {
-    misopenedSection != nil
-      || SyntaxRule.findings(in: self).contains(where: SyntaxRule.hidesSections)
+    SyntaxRule.findings(in: self).contains(where: SyntaxRule.hidesSections)
   }
 
   /// The first line that names one of the main sections without opening it, as `totem` alone does;
   /// nil if there is none.
+  ///
+  /// A change would add such a section, although it is already there.
   package var misopenedSection: Int? {
     lines.firstIndex { line in
       guard line.kind == .invalid else { return false }
