@@ -108,6 +108,15 @@ extension MovingClusterTests {
       #expect(try unversioned(lab.commonFile()) == unversioned(before))
     }
 
+    /// A file without its section `totem` names no key, which is no sign of another one.
+    @Test func aNodeWithABrokenFileGetsThatOfAnother() throws {
+      let path = try lab.configuration(of: "dos")
+      let broken = try CommandFile.text(path).replacing("totem {", with: "totem\n{")
+      try CommandFile.write(Array(broken.utf8), to: path)
+      _ = try edit("sync", "--from", "uno", "--yes", on: "dos")
+      #expect(try lab.commonFile().contains("totem {"))
+    }
+
     @Test func aNodeThatWasAwayIsToldHowToComeBack() throws {
       try lab.stopDaemon("tres")
       try lab.waitForMembership()

@@ -12,8 +12,12 @@ extension NodeAgent {
     let editor = editor(staging.forced, proof: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
     let new = editor.configuration(Array(staging.bytes))
-    let wayBack = Configuration(
+    var wayBack = Configuration(
       try SetConfigVersion(staging.wayBackVersion).apply(to: old.document))
+    // A text that corosync can't read may take no version. The guard must still tell the two apart.
+    if wayBack.document.bytes == snapshot.bytes {
+      wayBack = editor.configuration(snapshot.bytes + [UInt8(ascii: "\n")])
+    }
     let before = try cluster.state(within: LiveConfiguration.askLimit)
     let change = Change(
       command: staging.command, oldVersion: old.versionText, newVersion: new.versionText,

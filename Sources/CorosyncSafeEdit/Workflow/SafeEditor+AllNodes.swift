@@ -150,7 +150,8 @@ extension SafeEditor {
           DifferentFile(label: $0.node.label, bytes: Array($0.view.file), own: Array(own.file))
         })
     }
-    if let other = views.first(where: { $0.view.keyFile != own.keyFile }) {
+    // Different files can name different keys; the keys of the new file are compared later.
+    if others.isEmpty, let other = views.first(where: { $0.view.keyFile != own.keyFile }) {
       throw .nodeRefused(other.node.label, reason: Self.otherKey)
     }
     return views.map(\.view)
