@@ -106,12 +106,13 @@ let package = Package(
     .testTarget(
       name: "SimulationTests",
       dependencies: [
-        "CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore", "MemoryFiles",
-        "TestSupport",
+        "CFiber", "CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore",
+        "MemoryFiles", "TestSupport",
         .product(name: "Subprocess", package: "swift-subprocess"),
         .product(name: "SystemPackage", package: "swift-system"),
       ],
       exclude: ["README.md"]),
+    .target(name: "CFiber", path: "Tests/CFiber"),
 
     // MARK: The command
 

@@ -36,23 +36,38 @@ package struct MemoryDisk {
 
   /// Follows symbolic links in directories, but not in the last component.
   package func place(of path: FilePath) throws(Errno) -> Place {
-    // Not by `components`, whose checks in a debug build take most of the time of these tests.
-    var names = path.string.utf8.split(separator: UInt8(ascii: "/")).map { String(Substring($0)) }
+    var names = Self.names(in: path)
     guard let last = names.popLast() else {
       return Place(directory: 1, name: "", inode: 1)
     }
     var directory: UInt64 = 1
+    var content = nodes[directory]?.content
     for name in names {
-      guard let children = nodes[directory]?.names else { throw .notDirectory }
+      guard case .directory(let children) = content else { throw .notDirectory }
       guard let child = children[name] else { throw .noSuchFileOrDirectory }
-      directory = child
-      if case .link(let target)? = nodes[child]?.content {
-        guard let inode = try place(of: target).inode else { throw .noSuchFileOrDirectory }
-        directory = inode
+      (directory, content) = (child, nodes[child]?.content)
+      if case .link(let target) = content {
+        directory = try inode(of: target)
+        content = nodes[directory]?.content
       }
     }
-    guard let children = nodes[directory]?.names else { throw .notDirectory }
+    guard case .directory(let children) = content else { throw .notDirectory }
     return Place(directory: directory, name: last, inode: children[last])
+  }
+
+  /// The components of a path; `FilePath.components` would take most of the time of the tests.
+  private static func names(in path: FilePath) -> [String] {
+    path.withPlatformString { text in
+      let bytes = UnsafeRawBufferPointer(start: text, count: path.length)
+      var names: [String] = []
+      names.reserveCapacity(8)
+      var start = 0
+      for end in 0...bytes.count where end == bytes.count || bytes[end] == UInt8(ascii: "/") {
+        if end > start { names.append(String(decoding: bytes[start..<end], as: UTF8.self)) }
+        start = end + 1
+      }
+      return names
+    }
   }
 
   package func inode(of path: FilePath) throws(Errno) -> UInt64 {

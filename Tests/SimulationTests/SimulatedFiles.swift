@@ -18,8 +18,10 @@ struct SimulatedFiles: FileSystem {
     }
     if changes || name == "fsync" { waitForDisk() }
     let (disk, fault, isDead) = program.world.state.withLock { state in
-      let node = state.nodes[program.node]
-      return (node.files, node.diskFault, state.programs[program.number].isDead)
+      (
+        state.nodes[program.node].files, state.nodes[program.node].diskFault,
+        state.programs[program.number].isDead
+      )
     }
     if isDead { throw FileSystemError(call: name, path: path, errno: MemoryFileSystem.Plan.dead) }
     if changes, let fault { throw FileSystemError(call: name, path: path, errno: fault) }

@@ -1,4 +1,4 @@
-import Dispatch
+import CFiber
 import MemoryFiles
 import Synchronization
 import TestSupport
@@ -20,10 +20,10 @@ extension Time {
 
 /// Machines, their network and all programs on them, of which one runs at a time.
 ///
-/// A program is a thread. Whoever waits, and now and then whoever makes a call, hands the turn to another
-/// one that could go on, chosen by the seed; where none can, time jumps to the next moment at which
-/// something happens. Programs touch the world only by calls that begin with ``step(_:_:)``, and so a seed
-/// always leads to the same run.
+/// All programs share one thread, each with its own stack. When a program waits, and sometimes when
+/// it makes a call, the seed chooses the one that runs next. If none can run, time jumps to the
+/// next event. Every call that touches the world begins with ``step(_:_:)``, so a seed always gives
+/// the same run.
 final class World: Sendable {
   /// Everything that changes.
   struct State {
@@ -73,7 +73,7 @@ final class World: Sendable {
   struct Program {
     let name: String
     let node: Int
-    let turn = DispatchSemaphore(value: 0)
+    let fiber: Fiber
     var wait: Wait
     /// It was killed: nothing that it does has an effect any more.
     var isDead = false
@@ -101,10 +101,15 @@ extension World {
   func run<Value>(_ name: String, _ body: (Int) -> Value) -> Value {
     state.withLock { state in
       state.world = self
-      state.programs.append(Program(name: name, node: 0, wait: .time(0)))
+      state.programs.append(Program(name: name, node: 0, fiber: .ofCaller(), wait: .time(0)))
       state.living.append(0)
     }
-    defer { state.withLock { $0.world = nil } }
+    defer {
+      state.withLock { state in
+        state.world = nil
+        for program in state.programs { fiber_free(program.fiber) }
+      }
+    }
     return body(0)
   }
 
@@ -118,16 +123,14 @@ extension World {
 
   /// Hands the turn over, and returns when the program has it again.
   func wait(_ program: Int, for wait: Wait) {
-    let (own, next) = state.withLock { state -> (DispatchSemaphore, DispatchSemaphore?) in
+    let (own, next) = state.withLock { state -> (Fiber, Fiber?) in
       state.programs[program].wait = wait
-      let own = state.programs[program].turn
+      let own = state.programs[program].fiber
       guard !state.programs[program].isDead else { return (own, nil) }
       let next = state.next()
-      return (own, next == program ? nil : next.map { state.programs[$0].turn })
+      return (own, next == program ? nil : next.map { state.programs[$0].fiber })
     }
-    guard let next else { return }
-    next.signal()
-    own.wait()
+    if let next { fiber_switch(own, next) }
   }
 
   /// Is called before each call of a program: time passes, something may fail, others may come first.
@@ -152,20 +155,20 @@ extension World.State {
     _ name: String, on node: Int, after delay: Time = 0, _ body: @escaping @Sendable (Int) -> Void
   ) -> Int {
     let number = programs.count
-    let program = World.Program(
-      name: "\(name) \(number) on \(node + 1)", node: node, wait: .time(now + delay))
-    programs.append(program)
-    living.append(number)
-    tell("\(program.name) starts")
-    DispatchQueue(label: name).async { [world] in
-      program.turn.wait()
+    guard let world else { preconditionFailure("the world does not run") }
+    let fiber = Fiber.running {
       body(number)
-      let next = world?.state.withLock { state -> DispatchSemaphore? in
+      return world.state.withLock { state in
         state.end(number)
-        return state.next().map { state.programs[$0].turn }
+        // The first program ends last, so it can always go on.
+        let next = state.next() ?? 0
+        return (state.programs[number].fiber, state.programs[next].fiber)
       }
-      next?.signal()
     }
+    let name = "\(name) \(number) on \(node + 1)"
+    programs.append(World.Program(name: name, node: node, fiber: fiber, wait: .time(now + delay)))
+    living.append(number)
+    tell("\(name) starts")
     return number
   }
 

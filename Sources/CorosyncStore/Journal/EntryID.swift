@@ -11,10 +11,17 @@ public struct EntryID: Hashable, Sendable, Comparable, CustomStringConvertible {
   /// The number of the entry in its journal, from 1.
   public let number: Int
 
+  /// The id in names of directories and in messages: `20261121T041530Z-000007`.
+  public var description: String { text }
+
+  /// Stored, because a guard needs the path of its entry several times in a second.
+  private let text: String
+
   /// Makes an id from a time and a number.
   public init(time: UTCTime, number: Int) {
     self.time = time
     self.number = number
+    text = "\(time.compact)-\(padded(number, to: 6))"
   }
 
   /// Parses a text that ``description`` wrote; nil for any other text.
@@ -33,9 +40,6 @@ public struct EntryID: Hashable, Sendable, Comparable, CustomStringConvertible {
   public static func < (lhs: EntryID, rhs: EntryID) -> Bool {
     (lhs.number, lhs.time) < (rhs.number, rhs.time)
   }
-
-  /// The id in names of directories and in messages: `20261121T041530Z-000007`.
-  public var description: String { "\(time.compact)-\(padded(number, to: 6))" }
 }
 
 /// Temporary files beside a live one: `.corosync.conf.corosync-edit.ID`.
