@@ -15,6 +15,9 @@ final class FileSection: Sendable {
   /// True if the daemon merges sections with this path.
   let isMerged: Bool
 
+  /// True if a key can replace one in another section with this path.
+  let sharesKeys: Bool
+
   /// True if the section is in a part of the map that is not for files.
   let isReserved: Bool
 
@@ -40,6 +43,7 @@ final class FileSection: Sendable {
     self.handler = handler
     known = number.map { Catalogue.sections[$0] }
     isMerged = known?.repetition == .merged
+    sharesKeys = isMerged || path == "logging.logger_subsys"
     isReserved = Reserved.contains(path)
     canReserve = path.isEmpty || path == "uidgid"
     code = path.utf8.code

@@ -28,7 +28,7 @@ public struct Secrets: Sendable {
     var isOpen = false
     var start = 0
     while start < bytes.count {
-      let end = bytes[start...].firstIndex(of: .lineFeed) ?? bytes.count
+      let end = bytes.firstIndex(of: .lineFeed, in: start..<bytes.count) ?? bytes.count
       let line = bytes[start..<end]
       let secret = Self.start(in: line) ?? (isOpen ? Self.startOfRest(in: line) : nil)
       if let secret, secret < end { ranges.append(secret..<end) }

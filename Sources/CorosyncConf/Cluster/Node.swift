@@ -41,7 +41,7 @@ public final class Node: Sendable {
     return "number \(position + 1)"
   }
 
-  init(position: Int, _ keys: some Sequence<Projection.Entry>) {
+  init(position: Int, _ keys: ArraySlice<Projection.Entry>) {
     var id: Sourced<NodeID>?
     var name: Sourced<String>?
     var votes: Sourced<UInt32>?
@@ -76,20 +76,22 @@ public final class Node: Sendable {
   /// The nodes in the daemon's map, by position.
   static func all(in projection: Projection) -> [Node] {
     let keys = projection.entries(prefix: "nodelist.node.")
-    var nodes: [(position: Int, keys: ArraySlice<Projection.Entry>)] = []
+    var nodes: [(position: Int, keys: Range<Int>)] = []
     var start = keys.startIndex
     while start < keys.endIndex {
       let end = keys[start...].firstIndex { $0.nodePosition != keys[start].nodePosition }
       if let position = keys[start].nodePosition {
-        nodes.append((position, keys[start..<(end ?? keys.endIndex)]))
+        nodes.append((position, start..<(end ?? keys.endIndex)))
       }
       start = end ?? keys.endIndex
     }
-    let areOrdered = zip(nodes, nodes.dropFirst()).allSatisfy { $0.position < $1.position }
-    if areOrdered { return nodes.map { Node(position: $0, $1) } }
+    // The map sorts the positions as text.
+    nodes.sort { $0.position < $1.position }
+    let areDistinct = zip(nodes, nodes.dropFirst()).allSatisfy { $0.position < $1.position }
+    if areDistinct { return nodes.map { Node(position: $0, keys[$1]) } }
     // Keys that are written with a dot can have two numbers for one node, such as 1 and 01.
     return Dictionary(grouping: nodes, by: \.position).sorted { $0.key < $1.key }
-      .map { Node(position: $0, $1.lazy.map(\.keys).joined()) }
+      .map { Node(position: $0, $1.flatMap { keys[$0.keys] }[...]) }
   }
 }
 

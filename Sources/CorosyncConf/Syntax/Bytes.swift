@@ -21,7 +21,7 @@ extension UInt8 {
 
 extension [UInt8] {
   /// The index of the first `byte` in `range`, or nil if there is none.
-  func firstIndex(of byte: UInt8, in range: Range<Int>) -> Int? {
+  package func firstIndex(of byte: UInt8, in range: Range<Int>) -> Int? {
     withUnsafeBytes { bytes in
       guard range.upperBound <= bytes.count, let start = bytes.baseAddress,
         let found = memchr(start + range.lowerBound, Int32(byte), range.count)

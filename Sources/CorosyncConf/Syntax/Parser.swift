@@ -17,7 +17,7 @@ struct Parser {
     self.bytes = bytes
     self.release = release
     // An estimate: the array grows if the lines are shorter.
-    lines.reserveCapacity(bytes.count / 32 + 1)
+    lines.reserveCapacity(bytes.count / 16 + 1)
     sections = [
       Section(name: 0..<0, parent: nil, depth: 0, pathLength: 0, openLine: nil, closeLine: nil)
     ]
@@ -199,19 +199,14 @@ struct LineScanner {
     let nowhere = contentEnd..<contentEnd
     guard let first = trimmed.first else { return (.blank, nowhere, nowhere) }
     if bytes[first] == .numberSign { return (.comment, nowhere, nowhere) }
-    var colon: Int?
-    var hasClose = false
-    for index in trimmed {
-      switch bytes[index] {
-      case .openBrace:
-        let (name, rest) = split(at: index)
-        return (.open, name, rest)
-      case .colon where colon == nil: colon = index
-      case .closeBrace: hasClose = true
-      default: break
-      }
+    if let brace = bytes.firstIndex(of: .openBrace, in: trimmed) {
+      let (name, rest) = split(at: brace)
+      return (.open, name, rest)
     }
-    guard let colon else { return (hasClose ? .close : .invalid, nowhere, nowhere) }
+    guard let colon = bytes.firstIndex(of: .colon, in: trimmed) else {
+      let isClose = bytes.firstIndex(of: .closeBrace, in: trimmed) != nil
+      return (isClose ? .close : .invalid, nowhere, nowhere)
+    }
     let (name, value) = split(at: colon)
     return (.pair, name, value)
   }

@@ -22,7 +22,9 @@ struct Suppression: Sendable, Hashable {
 
   /// Reads a comment; nil for a comment that is not meant for this program.
   init?(_ line: Line, in document: Document) {
-    guard line.kind == .comment else { return nil }
+    guard line.kind == .comment, document.bytes.firstIndex(of: .colon, in: line.range) != nil else {
+      return nil
+    }
     let comment = document[line.content].drop(while: \.isBlank)
     let text = comment.dropFirst().drop(while: \.isBlank)
     let name = text.prefix { !$0.isBlank }

@@ -9,15 +9,18 @@ extension FileContent {
   /// Throws `Errno` as ``read(_:limit:)`` does, and ``CorosyncStore/FileSystemError`` when the time
   /// is over.
   package static func readInTime(_ path: String) throws -> [UInt8] {
-    let file = FilePath(path)
-    let folder = file.isAbsolute ? FilePath("/") : FilePath(workingDirectory)
-    guard folder.pushing(file).lexicallyNormalized().starts(with: Pmxcfs().root) else {
-      return try read(path)
-    }
+    guard isOnPmxcfs(path) else { return try read(path) }
     guard let result = LimitedCall.run(within: .seconds(5), { Result { try read(path) } }) else {
-      throw FileSystemError(call: "read", path: file, errno: .timedOut)
+      throw FileSystemError(call: "read", path: FilePath(path), errno: .timedOut)
     }
     return try result.get()
+  }
+
+  private static func isOnPmxcfs(_ path: String) -> Bool {
+    let whole = path.hasPrefix("/") ? path : "\(workingDirectory)/\(path)"
+    // Normalizing a path costs more than reading a small file.
+    return strstr(whole, "/pve") != nil
+      && FilePath(whole).lexicallyNormalized().starts(with: Pmxcfs().root)
   }
 
   /// The current directory from the kernel, which does not ask the file system; empty if there is

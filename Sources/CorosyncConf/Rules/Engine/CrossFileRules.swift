@@ -120,15 +120,17 @@ public enum CrossFileRules {
     return findings
   }
 
-  /// Returns the first three clusters with each address; copies of one file count once.
+  /// Returns the first three clusters with each repeated address; copies of one file count once.
   ///
   /// A private address that more than two clusters have is reused in separate networks.
   private static func owners(
     _ clusters: [Cluster]
   ) -> [AddressText: [(cluster: Cluster, address: ClusterTraits.Address)]] {
     var owners: [AddressText: [(cluster: Cluster, address: ClusterTraits.Address)]] = [:]
-    for cluster in clusters {
-      for address in cluster.traits.addresses {
+    let codes = clusters.flatMap { $0.traits.addresses.map(\.identity.hashValue) }.sorted()
+    let repeated = Set(zip(codes, codes.dropFirst()).filter(==).map(\.0))
+    for cluster in clusters where !repeated.isEmpty {
+      for address in cluster.traits.addresses where repeated.contains(address.identity.hashValue) {
         let known = owners[address.identity] ?? []
         let isKnown = known.contains {
           $0.cluster.file == cluster.file || cluster.isCopy(of: $0.cluster)
@@ -244,7 +246,12 @@ public final class ClusterTraits: Sendable {
     var hasher = Hasher()
     for entry in configuration.projection.entries {
       hasher.combine(entry.key)
-      hasher.combine(entry.value)
+      // An array would be hashed byte by byte.
+      if let text = entry.value.stringBytes {
+        hasher.combine(text.code)
+      } else {
+        hasher.combine(entry.value)
+      }
     }
     contents = hasher.finalize()
   }

@@ -73,16 +73,16 @@ public struct RuleSubject: Sendable {
 
   /// Returns the marks of all keys, and true if a name may be repeated.
   private static func marks(of configuration: Configuration) -> (KeyMarks, hasRepetition: Bool) {
-    let document = configuration.document
+    let (document, sections) = (configuration.document, configuration.projection.sections)
+    let bytes = document.bytes
     var marks: KeyMarks = []
     var codes: [UInt64] = []
     codes.reserveCapacity(document.lines.count / 2)
     for line in document.lines where line.kind == .pair {
-      let home = configuration.projection.sections[line.section]
-      marks.formUnion(KeyMarks(line, home, in: document))
-      let isShared = home.isMerged || home.path == "logging.logger_subsys"
-      let section = isShared ? home.code : UInt64(line.section)
-      codes.append(section &* 31 ^ document[line.name].code)
+      let home = sections[line.section]
+      marks.formUnion(KeyMarks(line, home, in: bytes))
+      let section = home.sharesKeys ? home.code : UInt64(line.section)
+      codes.append(section &* 31 ^ line.name.lazy.map { bytes[$0] }.code)
     }
     return (marks, codes.hasRepetition)
   }

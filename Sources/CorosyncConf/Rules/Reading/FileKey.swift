@@ -74,15 +74,18 @@ extension KeyMarks {
   }
 
   /// Creates the marks of a line with a key.
-  init(_ line: Line, _ home: FileSection, in document: Document) {
-    let (bytes, name, value) = (document.bytes, document[line.name], line.value)
-    let known = home.key(name.span)
+  init(_ line: Line, _ home: FileSection, in bytes: [UInt8]) {
+    let value = line.value
+    let name = bytes.span.extracting(line.name)
+    let known = home.key(name)
     self = known?.marks ?? .unknown
     // The manual writes `ringX_addr` for all links; it is no key itself.
-    if name.count == 10, name.elementsEqual("ringX_addr".utf8) { insert(.unknown) }
+    if name.count == 10, name.has("ringX_addr") { insert(.unknown) }
     if home.isReserved || home.canReserve { insert(.reserved) }
     if bytes.firstIndex(of: UInt8(ascii: "."), in: line.name) != nil { insert(.dotted) }
-    if contains(.ignoring), let known, !known.ignores(document.text(value)) { remove(.ignoring) }
+    if contains(.ignoring), known?.ignores(String(decoding: bytes[value], as: UTF8.self)) == false {
+      remove(.ignoring)
+    }
     if value.upperBound < bytes.count, bytes[value.upperBound] == 0xA0 { insert(.cut) }
     guard let last = value.last else { return }
     if bytes[last] == 0xA0 { insert(.cut) }

@@ -36,7 +36,8 @@ struct ConfigurationSearch {
       if inside.isEmpty { emptyFolders.append(path) }
       found.formUnion(inside)
     }
-    let sorted = found.sorted(by: Self.isBefore)
+    let input = found.remove("-").map { [$0] } ?? []
+    let sorted = input + found.sorted(by: Self.isBefore)
     files = paths.count > 1 || hasLinks ? distinct(sorted) : sorted
   }
 
@@ -64,9 +65,14 @@ struct ConfigurationSearch {
   ///
   /// Slashes come before all other bytes, so that the files of a folder stay together.
   private static func isBefore(_ left: String, _ right: String) -> Bool {
-    if left == "-" || right == "-" { return right != "-" }
     func rank(_ byte: UInt8) -> UInt8 { byte == UInt8(ascii: "/") ? 0 : byte }
-    return left.utf8.lexicographicallyPrecedes(right.utf8) { rank($0) < rank($1) }
+    let (leftText, rightText) = (left.utf8, right.utf8)
+    let left = leftText.span
+    let right = rightText.span
+    for index in 0..<min(left.count, right.count) where left[index] != right[index] {
+      return rank(left[index]) < rank(right[index])
+    }
+    return left.count < right.count
   }
 
   /// The kind of file at a path, with symbolic links followed; nil if there is none.

@@ -1,6 +1,7 @@
 import CorosyncConf
 import CorosyncReport
 import CorosyncStore
+import Glibc
 import Synchronization
 import SystemPackage
 
@@ -90,13 +91,14 @@ final class SettingsFinder: Sendable {
   }
 
   private func isRepositoryTop(_ folder: String) -> Bool {
-    (try? LocalFileSystem().status(at: FilePath("\(folder)/.git"))) != nil
+    var status = stat()
+    return lstat("\(folder)/.git", &status) == 0
   }
 
   /// A path from the root, without `.` and `..`.
   static func absolute(_ path: FilePath) -> FilePath {
-    if path.isAbsolute { return path.lexicallyNormalized() }
-    let here = (try? BoundedFileSystem().resolve(".")) ?? "/"
-    return here.pushing(path).lexicallyNormalized()
+    (path.isAbsolute ? path : workingDirectory.pushing(path)).lexicallyNormalized()
   }
+
+  private static let workingDirectory = (try? BoundedFileSystem().resolve(".")) ?? "/"
 }
