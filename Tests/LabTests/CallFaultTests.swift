@@ -18,6 +18,19 @@ extension FaultyClusterTests {
     }.map { $0 + 1 }
   }
 
+  /// Later releases of corosync read the callbacks of votequorum even if there are none.
+  @Test(.enabled(if: FaultyLibrary.isPossible, "\(FaultyLibrary.need)"))
+  func commandsWorkWithALibraryThatNeedsCallbacks() throws {
+    let lab = try LabCluster(["--nodes", "1"])
+    defer { lab.takeDown() }
+    let library = try #require(FaultyLibrary())
+    for command in [["status"], ["verify"], ["set", "totem.token", "5000", "--yes"]] {
+      let result = try lab.run(library.prefix(.refused, []) + LabCluster.program + command)
+      #expect(result.status == 0, "\(result)")
+      #expect(library.calls.contains("votequorum_initialize"), "\(result)")
+    }
+  }
+
   @Test(.enabled(if: FaultyLibrary.isPossible, "\(FaultyLibrary.need)"))
   func whatIsSaidIsTrueWhereNodesShareAFile() throws {
     let lab = try LabCluster(["--shared", "--links", "2"])
