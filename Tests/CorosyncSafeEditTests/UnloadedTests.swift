@@ -56,6 +56,16 @@ import Testing
     #expect(try bench.text() == Bench.content(token: 3000, version: 9))
   }
 
+  /// Somebody has put the old content back with a higher version, and its reload was lost.
+  @Test func anOldContentThatTheFileHasAlreadyIsLoaded() throws {
+    let bench = try Bench()
+    let change = try #require(try bench.setToken().entry)
+    try bench.overwrite(Bench.content(token: 3000, version: 9))
+    #expect(try bench.run(.restore(change)).result == .verified)
+    #expect(try bench.text() == Bench.content(token: 3000, version: 10))
+    #expect(bench.cluster.versions == [10, 10, 10])
+  }
+
   /// `restore last` after `mv corosync.conf.bak corosync.conf`.
   @Test func whatNoNodeTakesGetsAHigherVersion() throws {
     let bench = try Bench(onPmxcfs: true)

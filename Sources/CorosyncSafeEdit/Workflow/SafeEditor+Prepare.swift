@@ -46,9 +46,13 @@ extension SafeEditor {
     // The daemons change from their running configuration to the candidate, whatever the file
     // contains.
     let running = try running(besides: live)
-    let takesOtherVersion =
+    var takesOtherVersion =
       request.setsVersion || options.forced.contains("version")
       || RunningDifference(from: running, to: candidate).isEmpty
+    // If the file has the old content already, loading it is what the user asks for.
+    if case .restore = request.content, RunningDifference(from: live, to: candidate).isEmpty {
+      takesOtherVersion = true
+    }
     return check(
       candidate, over: live, snapshot, state, addedLine: addedLine, running: running,
       accepting: takesOtherVersion ? [.version] : [])
