@@ -293,10 +293,39 @@ import Testing
     #expect(bench.cluster.reloads.isEmpty)
   }
 
-  private static func machine(_ addresses: [String]) -> MachineReport {
+  /// The nodes share the file, but each reads its own key file at every reload.
+  @Test func aNodeWithAnotherKeyFileIsNotCutOff() throws {
+    let keys = try CommandFolder()
+    let key = String(repeating: "k", count: 256)
+    let path = try keys.write("authkey", key)
+    var bench = try Bench(
+      Bench.old.replacing("sha256", with: "sha256\n  keyfile: \(path)"), onPmxcfs: true)
+    func giveTres(_ theirs: String) {
+      bench.options.copyReader.reports = { nodes, _ in
+        nodes.map { node in
+          let bytes = Array((node.name?.value == "tres" ? theirs : key).utf8)
+          return .success(Self.machine([], key: MachineReport.KeyFile(path, bytes: bytes)))
+        }
+      }
+    }
+    giveTres(key.uppercased())
+    #expect(try verify(bench) == ["tres: \(SafeEditor.otherKey)"])
+    let before = try bench.identity()
+    #expect { try bench.setToken() } throws: { "\($0)".contains(SafeEditor.otherKey) }
+    #expect { try bench.editor().reload() } throws: { "\($0)".contains(SafeEditor.otherKey) }
+    #expect(try bench.identity() == before)
+    #expect(bench.cluster.reloads.isEmpty)
+    giveTres(key)
+    #expect(try verify(bench) == [])
+    #expect(try bench.setToken().result == .verified)
+  }
+
+  private static func machine(
+    _ addresses: [String], key: MachineReport.KeyFile? = nil
+  ) -> MachineReport {
     MachineReport(
       hostName: "", addresses: addresses, unplugged: [], path: "/etc/corosync/corosync.conf",
-      file: nil, keyFile: nil, hasCorosync: true, isRunning: true, cluster: nil, diskFault: nil,
+      file: nil, keyFile: key, hasCorosync: true, isRunning: true, cluster: nil, diskFault: nil,
       needsSudo: false)
   }
 

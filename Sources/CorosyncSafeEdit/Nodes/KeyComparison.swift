@@ -20,24 +20,46 @@ extension SafeEditor {
   /// Throws if a reload would disconnect a member because it has another key file.
   ///
   /// - Parameter reach: The way to reach the other members.
-  /// - Returns: The nodes that could not be asked; empty if all nodes share one file.
+  /// - Returns: The nodes that could not be asked.
   /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` for the first node with another key file,
   ///   and other cases if the local file or the daemon can't be read.
   public func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
-    guard !store.backend.distributes, let state = try clusterState() else { return [] }
+    guard let state = try clusterState() else { return [] }
     let live = configuration(try rethrowing(store.read()).bytes)
-    guard let own = live.keyPath.flatMap({ MachineReport.KeyFile($0).checksum }) else { return [] }
-    let nodes = live.nodes(in: state.joinedIDs.subtracting([state.localNode]))
+    return try requireSameKeys(for: live, in: state, by: reach)
+  }
+
+  /// Throws if a member would load a configuration with another key than this node.
+  ///
+  /// - Returns: The nodes that could not be asked.
+  func requireSameKeys(
+    for configuration: Configuration, in state: ClusterState, by reach: NodeReach
+  ) throws(SafeEditError) -> [UnreachableNode] {
+    let nodes = configuration.nodes(in: state.joinedIDs.subtracting([state.localNode]))
+    let (differing, missing) = compareKeys(of: nodes, for: configuration, by: reach)
+    if let node = differing.first { throw .nodeRefused(node.label, reason: Self.otherKey) }
+    return missing
+  }
+
+  /// Returns the nodes that have another key file than this one, and those that could not be asked.
+  func compareKeys(
+    of nodes: [Node], for configuration: Configuration, by reach: NodeReach
+  ) -> (differing: [Node], missing: [UnreachableNode]) {
+    guard let own = configuration.keyPath.map({ MachineReport.KeyFile($0) }), own.checksum != nil,
+      let reports = options.copyReader.reports
+    else { return ([], []) }
+    var differing: [Node] = []
     var missing: [UnreachableNode] = []
-    for (node, answer) in zip(nodes, reach.reports(of: nodes.map { reach.destination(of: $0) })) {
+    for (node, answer) in zip(nodes, reports(nodes, reach)) {
       switch answer {
       case .failure(let node): missing.append(node)
-      case .success(let report) where report.keyFile?.checksum != own:
-        throw .nodeRefused(node.label, reason: Self.otherKey)
-      case .success: break
+      case .success(let report):
+        // A node reports the key of its present file, and a new shared file can name another one.
+        if store.backend.distributes, report.keyFile?.path != own.path { continue }
+        if report.keyFile?.checksum != own.checksum { differing.append(node) }
       }
     }
-    return missing
+    return (differing, missing)
   }
 }
 

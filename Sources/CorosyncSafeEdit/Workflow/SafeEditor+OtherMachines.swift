@@ -36,7 +36,8 @@ extension SafeEditor {
       return node.addresses.contains { $1.value != former?.addresses[$0]?.value }
     }
     var findings: [NodeFinding] = []
-    var remarks: [String] = []
+    var remarks = try requireSameKeys(for: edit.candidate, in: state, by: reach)
+      .map { remark($0, about: "its key file") }
     for (node, answer) in zip(moved, reports(moved, reach)) {
       switch answer {
       case .success(let report): findings += self.findings(in: report, of: node, edit)

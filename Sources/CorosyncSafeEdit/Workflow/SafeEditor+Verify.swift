@@ -84,17 +84,24 @@ extension SafeEditor {
       copyFault: fault?.message, copy: fault?.copy)
   }
 
-  /// Checks the copies that the other members have of a shared file.
+  /// Checks the copies that the other members have of a shared file, and their key files.
   ///
   /// - Returns: The problems, one clause each, and the nodes that could not be asked. Both are
   ///   empty if there are no copies or if ``EditOptions/reach`` is nil.
   public func copyFaults(
     in proof: RunningProof
   ) -> (messages: [String], missing: [UnreachableNode]) {
+    guard store.backend.distributes, let reach = options.reach else { return ([], []) }
     let others = proof.state.joinedIDs.subtracting([proof.state.localNode])
     let (faults, missing) = otherCopyFaults(besides: proof.configuration, of: others)
     // Problems that this node has too were already reported for it.
-    return (faults.filter { $0.copy == nil || $0.copy != proof.copy }.map(\.message), missing)
+    let messages = faults.filter { $0.copy == nil || $0.copy != proof.copy }.map(\.message)
+    let reached = proof.configuration.nodes(in: others).filter { node in
+      !missing.contains { $0.label == node.label }
+    }
+    let keys = compareKeys(of: reached, for: proof.configuration, by: reach)
+    let otherKeys = keys.differing.map { "\(escaped($0.label)): \(Self.otherKey)" }
+    return (messages + otherKeys, missing + keys.missing)
   }
 }
 
@@ -127,6 +134,9 @@ extension SafeEditor {
     let configuration = configuration(snapshot.bytes)
     if let fault = try nodeCopyFault(besides: configuration) {
       throw .edit(.refused(fault.reason, instead: fault.advice))
+    }
+    if store.backend.distributes, let reach = options.reach {
+      _ = try requireSameKeys(for: configuration, in: before, by: reach)
     }
     let running = try running(besides: configuration)
     // The reload itself corrects the version that runs.
