@@ -365,8 +365,8 @@ struct SeriesTests {
     _ = try runUpTo(1)
     let open = try #require(try series())
     let before = try bench.text()
-    #expect(throws: SafeEditError.self) {
-      try bench.editor(withCluster: false).resume(open, .onward)
+    #expect { try bench.editor(withCluster: false).resume(open, .onward) } throws: {
+      "\($0)".hasSuffix("corosync-edit sync --from NODE")
     }
     #expect(try bench.text() == before)
     #expect(try series() != nil)
