@@ -173,6 +173,24 @@ extension PlainClusterTests {
       #expect(isUndone == true)
     }
 
+    /// The agent on dos hangs after it has replaced the file, and looks like one that waits.
+    @Test(.enabled(if: TestRun.isThorough, "takes a minute; COROSYNC_LABS=all runs it"))
+    func aFarSideThatHangsInACall() throws {
+      let library = "\(try lab.labFolder)/hang.so"
+      let built = try CommandProcess.run(
+        ["clang", "-shared", "-fPIC", "-o", library, Repository.path("Tests/Lab/hang.c")])
+      try #require(built.status == 0, "\(built)")
+      try onDos("echo '\(library)' >/etc/ld.so.preload && touch /run/hang")
+      defer { try? onDos("rm -f /etc/ld.so.preload /run/hang") }
+      let before = try lab.commonFile()
+      let program = try lab.start(
+        LabCluster.program + ["set", "totem.token", "9200", "--yes"], on: "uno")
+      let result = try program.wait(within: .seconds(200))
+      #expect(result.status == 4, "\(result)")
+      #expect(try unversioned(lab.commonFile()) == unversioned(before))
+      #expect(try lab.edit("set", "totem.token", "9100", "--yes").status == 0)
+    }
+
     /// The agent on dos is stopped.
     ///
     /// The guard there takes over, and all nodes get the same file while the agent is still

@@ -22,8 +22,8 @@ protocol Machine: Sendable {
   /// Starts a program that completes a change if this program dies.
   func startGuard(of id: EntryID, state: FilePath) -> any ChangeWatcher
 
-  /// Returns the process that holds a change but is stopped; nil if none does or if the process
-  /// runs.
+  /// Returns the process that holds a change but is stopped or hangs; nil if none does or if the
+  /// process works.
   func stoppedHolder(of id: EntryID, in journal: Journal) -> Int32?
 
   /// Kills a stopped process, which frees its locks.
