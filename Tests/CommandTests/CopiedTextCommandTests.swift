@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-/// Commands on a file whose line ends corosync can't read.
+/// Commands on a file that was saved or copied in a form that corosync can't read.
 @Suite struct CopiedTextCommandTests {
   @Test(arguments: [
     "get totem.token", "fmt", "show", "convert", "draw --offline", "quorum simulate", "cmap",
@@ -16,5 +16,21 @@ import Testing
     #expect(result.errors.contains("\(file):1:1: "), "\(result)")
     #expect(result.errors.contains("carriage returns"), "\(result)")
     #expect(try CommandFile.identity(of: file) == before)
+  }
+
+  @Test(arguments: [
+    (" {", "\u{A0}{", "invisible-character"), (" {", "&nbsp;{", "html-code"),
+    ("{", "\u{FF5B}", "character-look-alike"), ("\n", "<br>\n", "html-code"),
+  ]) func garbledTextIsNotOfAnotherProgram(old: String, new: String, rule: String) throws {
+    let text = goodFile.replacing(old, with: new)
+    let bench = try Bench(text)
+    for words in [["get", "totem.version", "--file"], ["fmt"], ["lint"], ["show"]] {
+      let result = try bench.runBare(arguments: words + [bench.live])
+      let all = result.output + result.errors
+      #expect(result.status == 1 && all.contains("[\(rule)]"), "\(result)")
+      #expect(!all.contains("no file of corosync"), "\(result)")
+    }
+    #expect(try bench.run("set", "totem.token", "5000", "--yes").status == 1)
+    #expect(try bench.text() == text)
   }
 }

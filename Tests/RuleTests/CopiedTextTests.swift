@@ -46,6 +46,10 @@ struct CopiedTextTests {
       bytes: wide("\u{FEFF}# 集群\r\n" + goodFile, bigEndian: true)),
     Variant("UTF-16 without a mark", "text-encoding", bytes: wide(goodFile, bigEndian: false)),
     Variant("big-endian without a mark", "text-encoding", bytes: wide(goodFile, bigEndian: true)),
+    Variant(
+      "UTF-32 without a mark", "text-encoding", bytes: goodFile.utf8.flatMap { [$0, 0, 0, 0] }),
+    Variant("two marks", "byte-order-mark", text: "\u{FEFF}\u{FEFF}" + goodFile),
+    Variant("a mark read as Latin-1", "character-look-alike", text: "ï»¿" + goodFile),
     Variant("UTF-8 with a mark", "byte-order-mark", text: "\u{FEFF}" + goodFile),
   ]
 
@@ -63,6 +67,13 @@ struct CopiedTextTests {
     Variant("old Mac", "line-ends", text: goodFile.replacing("\n", with: "\r")),
     Variant(
       "old Mac, comment first", "line-ends", text: "# x\r" + goodFile.replacing("\n", with: "\r")),
+    Variant("line ends of Windows in vi", "line-ends", line: { "\($1)^M" }),
+    Variant("a pane of tmux", "line-ends", line: { "\($1)     \u{2502}" }),
+    Variant("serial console", "line-ends", text: goodFile.replacing("\n", with: "\n\r")),
+    Variant("line breaks of Word", "line-ends", text: goodFile.replacing("\n", with: "\u{B}")),
+    Variant(
+      "some lines of an old Mac", "line-ends",
+      text: goodFile.replacing("\n", with: "\r", maxReplacements: 4)),
     Variant("converted twice", "line-ends", text: goodFile.replacing("\n", with: "\r\r\n")),
     Variant("line separators", "line-ends", text: goodFile.replacing("\n", with: "\u{2028}")),
     Variant(
@@ -76,6 +87,7 @@ struct CopiedTextTests {
     Variant("list", "text-before-lines", line: { "- \($1)" }),
     Variant("numbers", "text-before-lines", line: { ($0 < 10 ? "  " : " ") + "\($0). \($1)" }),
     Variant("cat -n", "text-before-lines", line: { ($0 < 10 ? "   " : "  ") + "\($0)\t\($1)" }),
+    Variant("numbers without blanks", "text-before-lines", line: { "\($0)\($1)" }),
     Variant("grep -n", "text-before-lines", line: { "\($0):\($1)" }),
     Variant("grep of several files", "text-before-lines", line: { "/etc/corosync.conf:\($1)" }),
     Variant("prompts", "text-before-lines", line: { "root@uno:~# \($1)" }),
@@ -83,6 +95,13 @@ struct CopiedTextTests {
 
   private static let aroundFile: [Variant] = [
     Variant("source of a mail", "file-format", text: quotedPrintable),
+    Variant("a mail with short lines", "file-format", line: { "\($1)=20" }),
+    Variant("numbers on their own lines", "text-around-file", line: { "\($0)\n\($1)" }),
+    Variant("forum", "text-around-file", text: "[CODE]\(goodFile.dropLast())[/CODE]\n"),
+    Variant("ticket", "text-around-file", text: "{code}\n\(goodFile){code}\n"),
+    Variant("vi", "text-around-file", text: goodFile + "~\n~\n\"corosync.conf\" 30L, 400B\n"),
+    Variant("nano", "text-around-file", text: "  GNU nano 7.2   corosync.conf\n" + goodFile),
+    Variant("headers", "text-around-file", text: "From: a\nTo: b\nSubject: c\n\n" + goodFile),
     Variant("Markdown", "text-around-file", text: "```conf\n" + goodFile + "```\n"),
     Variant(
       "terminal", "text-around-file",
@@ -121,6 +140,16 @@ struct CopiedTextTests {
     Variant(
       "Cyrillic letters", "character-look-alike",
       text: goodFile.replacing("totem", with: "t\u{43E}tem")),
+    Variant("pasted", "invisible-character", text: "\u{1B}[200~\(goodFile)\u{1B}[201~"),
+    Variant(
+      "no-break spaces before braces", "invisible-character",
+      text: goodFile.replacing(" {", with: "\u{A0}{")),
+    Variant(
+      "no-break spaces read as Latin-1", "character-look-alike",
+      text: goodFile.replacing("  ", with: "Â\u{A0} ")),
+    Variant("escapes", "character-look-alike", text: goodFile.replacing("_", with: "\\_")),
+    Variant(
+      "Chinese full stops", "character-look-alike", text: goodFile.replacing(".", with: "\u{3002}")),
     Variant("HTML", "html-code", text: goodFile.replacing("  ", with: "&nbsp;&nbsp;")),
     Variant("line breaks of HTML", "html-code", text: goodFile.replacing("\n", with: "<br>\n")),
     Variant(
@@ -167,6 +196,16 @@ struct CopiedTextTests {
     #expect(String(decoding: run.bytes, as: UTF8.self).contains(key))
   }
 
+  @Test func aLigatureOfAPDFIsOneFinding() {
+    let text = goodFile + "logging {\n  to_log\u{FB01}le: no\n}\n"
+    #expect(RuleSet.standard.check(configuration(text)).map(\.rule) == ["character-look-alike"])
+  }
+
+  @Test func valuesOnTheNextLineAreNoLineNumbers() {
+    let text = goodFile.replacing("nodeid: ", with: "nodeid:\n")
+    #expect(!RuleSet.standard.check(configuration(text)).contains { $0.rule == "text-around-file" })
+  }
+
   /// Edits are shown to users and programs, so they must not contain secrets.
   @Test func noRepairTellsASecret() throws {
     let secret = String(repeating: "Sk7", count: 50)
@@ -191,7 +230,7 @@ struct CopiedTextTests {
   @Test(arguments: [
     "PK\u{3}\u{4}x", "{\\rtf1 totem",
     String(repeating: "dG90ZW0gewogIHZlcnNpb246", count: 3), "<!DOCTYPE html>\n<pre>totem {",
-    "%PDF-1.4",
+    "%PDF-1.4", "<!doctype html>\n<pre>totem {",
     "@@ -2,3 +2,3 @@ totem {\n   version: 2\n-  token: 1000\n+  token: 5000\n",
   ]) func whatIsNoTextIsNamed(_ text: String) {
     let found = RuleSet.standard.check(configuration(text))

@@ -75,7 +75,7 @@ extension Document {
   func requireSections(in path: String) throws {
     let findings = SyntaxRule.findings(in: self)
     guard
-      let finding = findings.first(where: SyntaxRule.hidesSections)
+      let finding = findings.first(where: SyntaxRule.hidesSections) ?? garbling
         ?? misopenedSection.flatMap({ line in
           isPlainText ? findings.first { lineIndex(at: $0.range.lowerBound) == line } : nil
         })

@@ -70,6 +70,7 @@ extension CopiedText {
     (Array("%PDF-".utf8), "a PDF document", asText),
     (Array("{\\rtf".utf8), "a document in Rich Text Format", asText),
     (Array("<!DOCTYPE".utf8), "a web page", asText),
+    (Array("<!doctype".utf8), "a web page", asText),
     (Array("<html".utf8), "a web page", asText),
   ]
 
@@ -108,15 +109,28 @@ extension CopiedText {
         "the file is coded as Base64, as mails carry attachments; decode it: base64 -d")
     }
     let equalsSign = UInt8(ascii: "=")
+    // Line breaks alone are no sign of a mail: a mail's source has the code of a character as well.
+    guard let edits = decodingQuotedPrintable(document.bytes),
+      edits.contains(where: { !$0.replacement.isEmpty })
+    else { return nil }
     let wrappedLines = lines.filter { $0.last == equalsSign }
+    let codedLines = lines.filter { $0.contains(equalsSign) }
     let secrets = Secrets(in: document)
     // A key ends with an equals sign too, and must never be joined with the next line.
-    guard let wrapped = wrappedLines.first,
-      !wrappedLines.contains(where: { secrets.start(inLine: $0.indices) != nil })
-    else { return nil }
-    let bytes = document.bytes
+    let mayJoinKey = wrappedLines.contains { secrets.start(inLine: $0.indices) != nil }
+    if mayJoinKey, codedLines.count * 2 <= lines.count { return nil }
+    if mayJoinKey || wrappedLines.isEmpty, !document.becomesReadable(with: edits) { return nil }
+    guard let line = wrappedLines.first ?? codedLines.first else { return nil }
+    return CopiedText(
+      .format, at: line.indices,
+      "the file is coded as quoted-printable, as mails are sent; save the text that the mail shows",
+      "decode it", edits)
+  }
+
+  /// Returns the edits that decode quoted-printable; nil if an equals sign starts no code.
+  private static func decodingQuotedPrintable(_ bytes: [UInt8]) -> [SourceEdit]? {
     var edits: [SourceEdit] = []
-    for place in bytes.places(of: [equalsSign]) {
+    for place in bytes.places(of: [UInt8(ascii: "=")]) {
       let start = place.lowerBound
       let code = bytes[place.upperBound...].prefix(2)
       if code.first == .lineFeed || code.isEmpty {
@@ -131,90 +145,15 @@ extension CopiedText {
         return nil
       }
     }
-    // Line breaks alone are no sign of a mail: a mail's source has the code of a character as well.
-    guard edits.contains(where: { !$0.replacement.isEmpty }) else { return nil }
-    return CopiedText(
-      .format, at: wrapped.indices,
-      "the file is coded as quoted-printable, as mails are sent; save the text that the mail shows",
-      "decode it", edits)
+    return edits
   }
 }
 
-/// An encoding with several bytes for every character.
-struct WideEncoding {
-  /// The number of bytes in a unit: 2 or 4.
-  private let width: Int
-  private let isBigEndian: Bool
-
-  /// The number of bytes in the byte order mark; 0 for a text without one.
-  let markLength: Int
-
-  var name: String { "UTF-\(width * 8)" }
-
-  /// Detects the encoding by a byte order mark, or by zeros in every other byte; nil for other
-  /// texts.
-  init?(of bytes: [UInt8]) {
-    let marks: [(mark: [UInt8], isBigEndian: Bool)] = [
-      ([0xFF, 0xFE, 0, 0], false), ([0, 0, 0xFE, 0xFF], true), ([0xFF, 0xFE], false),
-      ([0xFE, 0xFF], true),
-    ]
-    if let found = marks.first(where: { bytes.starts(with: $0.mark) }) {
-      width = found.mark.count
-      isBigEndian = found.isBigEndian
-      markLength = found.mark.count
-      return
-    }
-    guard bytes.firstIndex(of: 0, in: 0..<bytes.count) != nil else { return nil }
-    var zeros = [0, 0]
-    for (index, byte) in bytes.enumerated() where byte == 0 { zeros[index % 2] += 1 }
-    guard max(zeros[0], zeros[1]) > bytes.count / 4, min(zeros[0], zeros[1]) <= bytes.count / 32
-    else { return nil }
-    width = 2
-    isBigEndian = zeros[0] > zeros[1]
-    markLength = 0
-  }
-
-  /// Returns the text without its byte order mark; bytes that can't be decoded become U+FFFD.
-  func decoded(_ bytes: [UInt8]) -> String {
-    let units = stride(from: markLength, to: bytes.count, by: width).map { start -> UInt32 in
-      let unit = bytes[start..<min(start + width, bytes.count)]
-      guard unit.count == width else { return 0xFFFD }
-      return (isBigEndian ? Array(unit) : unit.reversed()).reduce(0) { $0 << 8 | UInt32($1) }
-    }
-    if width == 2 { return String(decoding: units.map { UInt16($0) }, as: UTF16.self) }
-    return String(decoding: units, as: UTF32.self)
-  }
-
-  /// Returns the edits that convert the file to UTF-8; `text` is its decoded content.
-  ///
-  /// The replacements of edits are shown to people, so a secret only loses the zeros between its
-  /// bytes.
-  func edits(to text: String) -> [SourceEdit] {
-    let bytes = Array(text.utf8)
-    let secrets = Secrets(in: bytes)
-    var edits: [SourceEdit] = []
-    var (start, run): (Int, [UInt8]) = (0, [])
-    var (source, place, lineEnd) = (markLength, 0, -1)
-    var secret: Int?
-    for character in text.unicodeScalars {
-      if place > lineEnd {
-        lineEnd = bytes.firstIndex(of: .lineFeed, in: place..<bytes.count) ?? bytes.count
-        secret = secrets.start(inLine: place..<lineEnd)
-      }
-      let length = width == 2 && character.value > 0xFFFF ? 4 : width
-      if let secret, place >= secret, place < lineEnd, character.isASCII {
-        if source > start { edits.append(SourceEdit(range: start..<source, replacement: run)) }
-        let kept = isBigEndian ? source + length - 1 : source
-        edits.append(.remove(isBigEndian ? source..<kept : kept + 1..<source + length))
-        (start, run) = (source + length, [])
-      } else {
-        run += String(character).utf8
-      }
-      source += length
-      place += UTF8.width(character)
-    }
-    if source > start { edits.append(SourceEdit(range: start..<source, replacement: run)) }
-    return edits
+extension Document {
+  /// Returns true if corosync can read this text only after the edits.
+  fileprivate func becomesReadable(with edits: [SourceEdit]) -> Bool {
+    guard !isWellFormed, let edited = try? edits.apply(to: bytes) else { return false }
+    return Document(edited, release: release).isWellFormed
   }
 }
 
@@ -223,8 +162,9 @@ struct WideEncoding {
 extension CopiedText {
   private static func lineEnds(_ document: Document) -> CopiedText? {
     if let found = carriageReturns(document) ?? shownLineEnds(document) { return found }
+    if document.isWellFormed { return nil }
     // With other line ends, the whole file is a single line.
-    guard document.lines.count <= 2, !document.isWellFormed else { return nil }
+    guard document.lines.count <= 2 else { return signBehindLines(document) }
     return separators.lazy.compactMap { separator, name in
       let places = document.bytes.places(of: separator)
       guard places.count > 2 else { return nil }
@@ -238,6 +178,7 @@ extension CopiedText {
     (Array("\u{2028}".utf8), "another sign than a line feed (U+2028)"),
     (Array("\u{2029}".utf8), "another sign than a line feed (U+2029)"),
     (Array("\u{85}".utf8), "another sign than a line feed (U+85)"),
+    (Array("\u{B}".utf8), "another sign than a line feed (U+B)"),
     (Array("\\r\\n".utf8), "\"\\r\\n\" as text"),
     (Array("\\n".utf8), "\"\\n\" as text"),
   ]
@@ -261,7 +202,29 @@ extension CopiedText {
       "write line ends and tabs", ends + tabs)
   }
 
-  /// Finds carriage returns alone, as old Macs write them, or several before each line feed.
+  /// Finds a sign that a terminal showed behind each line.
+  private static func signBehindLines(_ document: Document) -> CopiedText? {
+    let lines = document.lines.lazy.filter { $0.kind != .blank }.map { document[$0.content] }
+    let signs = [("^M", "a line end of Windows"), ("\u{2502}", "the edge of a window")]
+    for (sign, name) in signs {
+      let length = sign.utf8.count
+      guard lines.allSatisfy({ $0.suffix(length).elementsEqual(sign.utf8) }),
+        let first = lines.first
+      else { continue }
+      let edits = lines.map { line -> SourceEdit in
+        let last = line.dropLast(length).lastIndex { !$0.isBlank }
+        return .remove((last.map { $0 + 1 } ?? line.startIndex)..<line.endIndex)
+      }
+      return CopiedText(
+        .lineEnds, at: first.suffix(length).indices,
+        "\"\(sign)\" is behind each line, as a terminal shows \(name); remove it",
+        "remove it from all lines", Array(edits))
+    }
+    return nil
+  }
+
+  /// Finds carriage returns alone, as old Macs write them, behind each line feed, or several before
+  /// it.
   private static func carriageReturns(_ document: Document) -> CopiedText? {
     let bytes = document.bytes
     guard var index = bytes.firstIndex(of: .carriageReturn, in: 0..<bytes.count),
@@ -280,10 +243,22 @@ extension CopiedText {
       index = next
     }
     let lines = document.lines.count
+    let leading = document.lines.map(\.range.lowerBound).filter {
+      $0 > 0 && bytes[$0...].first == .carriageReturn
+    }
+    if leading.count > 2, leading.count == lines - 1 {
+      return finding(
+        "each line feed is followed by a carriage return, which is part of the next name",
+        leading.map { .remove($0..<$0 + 1) })
+    }
     if alone.count >= lines {
       return finding(
         "the lines end in carriage returns alone, so corosync reads the file as one",
         alone + several)
+    }
+    if alone.count > 2, document.becomesReadable(with: alone + several) {
+      return finding(
+        "some lines end in carriage returns alone, so corosync joins them", alone + several)
     }
     guard several.count * 2 > lines else { return nil }
     return finding(
@@ -389,7 +364,8 @@ private struct LinePrefix {
       let name = document[line.name]
       let section = sections.first { section in
         name.count > section.count && name.suffix(section.count).elementsEqual(section)
-          && !name[name.endIndex - section.count - 1].isAlphanumeric
+          && (!name[name.endIndex - section.count - 1].isAlphanumeric
+            || name.dropLast(section.count).allSatisfy(\.isDigit))
       }
       guard let section else { continue }
       let place = line.range.lowerBound..<line.name.upperBound - section.count
@@ -422,7 +398,7 @@ private struct LinePrefix {
       }
     }
     let sign = text.drop(while: \.isBlank)
-    let isNumber = sign.first?.isDigit == true && sign.count < 8
+    let isNumber = sign.first?.isDigit == true && String(decoding: sign, as: UTF8.self).count < 8
     let isQuote = sign.elementsEqual([UInt8(ascii: "\"")])
     name =
       isNumber ? "a number" : isQuote ? "a quotation mark" : "\"\(escaped(sign.prefix(40)))\""

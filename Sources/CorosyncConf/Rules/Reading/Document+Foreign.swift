@@ -3,7 +3,7 @@ extension Document {
   ///
   /// Such a file has statements, but no section whose name is one of corosync's or close to one.
   /// Much of YAML, for example, consists of lines that corosync can read.
-  package var isForeign: Bool { isWellFormed && hasOnlyOtherLines }
+  package var isForeign: Bool { isWellFormed && hasOnlyOtherLines && !hasGarbledSections }
 
   /// True if corosync can't read the text, and no line opens one of its sections.
   package var isPlainText: Bool { !isWellFormed && hasOnlyOtherLines }
@@ -18,7 +18,29 @@ extension Document {
   /// True if the text was saved or copied in a form in which corosync sees other sections than a
   /// reader does.
   package var hidesSections: Bool {
-    SyntaxRule.findings(in: self).contains(where: SyntaxRule.hidesSections)
+    SyntaxRule.findings(in: self).contains(where: SyntaxRule.hidesSections) || hasGarbledSections
+  }
+
+  /// The finding about foreign characters that hide all sections, or that are on most lines of an
+  /// unreadable text; nil if there is none.
+  ///
+  /// The values of such a text would only mislead.
+  package var garbling: Diagnostic? {
+    let isHidden = hasGarbledSections
+    guard isHidden || !isWellFormed, let slips = MeantLayout(self, .characters)?.slips,
+      isHidden
+        || slips.count > max(10, lines.count { $0.kind != .blank && $0.kind != .comment } / 2)
+    else { return nil }
+    return LayoutRule.findings(slips, .error).first
+  }
+
+  /// True if the text has sections of corosync only after its foreign characters are corrected.
+  private var hasGarbledSections: Bool {
+    hasOnlyOtherLines && MeantLayout(self, .characters)?.document.hasKnownSection == true
+  }
+
+  private var hasKnownSection: Bool {
+    sections.dropFirst().contains { Self.known[self[$0.name]] != nil }
   }
 
   /// The first line that names one of the main sections without opening it, as `totem` alone does;
@@ -40,7 +62,7 @@ extension Document {
 
   private var hasOnlyOtherLines: Bool {
     // Nearly every file has one of the names, for which no other is looked at.
-    if sections.dropFirst().contains(where: { Self.known[self[$0.name]] != nil }) { return false }
+    if hasKnownSection { return false }
     let names = Set(sections.dropFirst().lazy.map { self[$0.name] })
     let isOwn = names.contains { name in
       guard name.count <= Self.longestSectionName + 1 else { return false }

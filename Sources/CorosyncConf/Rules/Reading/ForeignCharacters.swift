@@ -24,7 +24,7 @@ struct ForeignCharacters {
   /// True behind the first equals sign of the line; only this one can be meant as the colon.
   private var isBehindEqualsSign = false
 
-  /// The end of the last color code, whose characters have no other meaning.
+  /// The end of the last code of several characters, whose characters have no other meaning.
   private var codeEnd = 0
 
   /// Returns the replacements for each line that is no comment, and for the byte order mark of the
@@ -45,11 +45,11 @@ struct ForeignCharacters {
     }
   }
 
-  /// Returns true if a byte can belong to such a character, or start HTML code for one.
+  /// Returns true if a byte can belong to such a character, or start a code of HTML or Markdown.
   private static func isSuspicious(_ byte: UInt8) -> Bool {
     let isControl =
       byte < 0x20 && byte != 0 && byte != .tab && byte != .lineFeed && byte != .carriageReturn
-    return isControl || byte >= 0x7F || byte == UInt8(ascii: "&") || byte == UInt8(ascii: "<")
+    return isControl || byte >= 0x7F || "&<\\".utf8.contains(byte)
   }
 
   /// The answers of ``isSuspicious(_:)`` for all bytes; most files are searched to their end.
@@ -112,14 +112,19 @@ extension ForeignCharacters {
 
   private mutating func read(_ character: Unicode.Scalar, at range: Range<Int>) {
     if range.lowerBound < codeEnd { return }
-    if let end = endOfColorCode(at: range.lowerBound) {
+    if let end = endOfTerminalCode(at: range.lowerBound) {
       codeEnd = end
+      let purpose = document.bytes[end - 1] == UInt8(ascii: "~") ? "pasted text" : "a color"
       add(
         .invisibleCharacter, range.lowerBound..<end, "",
-        "a terminal's code for a color stands here, which is text to corosync; remove it")
+        "a terminal's code for \(purpose) stands here, which is text to corosync; remove it")
+    } else if let code = garbledCharacter(at: range.lowerBound) {
+      codeEnd = range.lowerBound + code.text.utf8.count
+      add(.characterLookAlike, range.lowerBound..<codeEnd, code.meant, code.message)
     } else if Self.isInvisible(character) {
       let isSpace = character.properties.isWhitespace
-      if range.lowerBound == 0, character == "\u{FEFF}" {
+      let endOfMarks = found.last.flatMap { $0.kind == .byteOrderMark ? $0.range.upperBound : nil }
+      if range.lowerBound == endOfMarks ?? 0, character == "\u{FEFF}" {
         add(
           .byteOrderMark, range, "",
           "the file starts with a byte order mark, which makes the first line another one for "
@@ -168,14 +173,13 @@ extension ForeignCharacters {
     return name.count == 1 && name[0].allSatisfy { StatementScanner.isLetter($0) }
   }
 
-  /// Returns the end of a code that sets a terminal's color, such as `ESC [ 0 m`; nil if there is
-  /// none.
-  private func endOfColorCode(at place: Int) -> Int? {
+  /// Returns the end of a code that sets a terminal's color, such as `ESC [ 0 m`, or marks pasted
+  /// text; nil if there is none.
+  private func endOfTerminalCode(at place: Int) -> Int? {
     let code = document[place..<line.contentEnd]
     guard code.starts(with: [0x1B, UInt8(ascii: "[")]) else { return nil }
     let rest = code.dropFirst(2).drop { $0.isDigit || $0 == .semicolon }
-    return rest.first == UInt8(ascii: "m") || rest.first == UInt8(ascii: "K")
-      ? rest.startIndex + 1 : nil
+    return rest.first.flatMap { "mK~".utf8.contains($0) ? rest.startIndex + 1 : nil }
   }
 
   private mutating func add(
@@ -219,8 +223,8 @@ extension ForeignCharacters {
   /// Returns the ASCII character that was meant by one that looks like it; nil for any other
   /// character.
   ///
-  /// Names consist of ASCII characters. Values can be any text: in them, only full-width characters
-  /// and dashes are corrected, and not even those in paths and commands.
+  /// Names consist of ASCII characters. Values can be any text: in them, only full-width characters,
+  /// ligatures and dashes are corrected, and not even those in paths and commands.
   private func meant(by character: Unicode.Scalar, at place: Int) -> String? {
     if character.isASCII { return nil }
     let isInValue = place >= valueStart
@@ -232,8 +236,27 @@ extension ForeignCharacters {
     if character.properties.generalCategory == .dashPunctuation || character == "\u{2212}" {
       return "-"
     }
-    return isInValue ? nil : Self.lookAlikes[character]
+    return Self.typeset[character] ?? (isInValue ? nil : Self.lookAlikes[character])
   }
+
+  /// The ligatures of PDF documents, and the full stop of Chinese and Japanese keyboards.
+  private static let typeset: [Unicode.Scalar: String] = [
+    "\u{FB00}": "ff", "\u{FB01}": "fi", "\u{FB02}": "fl", "\u{3002}": ".",
+  ]
+
+  /// A character that has become several when the text was converted.
+  private typealias GarbledCharacter = (text: String, meant: String, message: String)
+
+  private func garbledCharacter(at place: Int) -> GarbledCharacter? {
+    if place >= valueStart, hasFreeValue { return nil }
+    return Self.garbled.first { document[place..<line.contentEnd].starts(with: $0.text.utf8) }
+  }
+
+  private static let garbled: [GarbledCharacter] = [
+    ("ï»¿", "", "\"ï»¿\" is a byte order mark that was read in a wrong encoding; remove it"),
+    ("Â\u{A0}", " ", "\"Â \" is a no-break space that was read in a wrong encoding; write a blank"),
+    ("\\_", "_", "\"\\_\" is how Markdown writes \"_\"; remove the backslash"),
+  ]
 
   private static let lookAlikes: [Unicode.Scalar: String] = {
     let sets: KeyValuePairs = [

@@ -4,33 +4,99 @@ enum SurroundingLines {
   /// Returns a finding for each such line outside of all sections.
   static func slips(in document: Document) -> [MeantLayout.Slip] {
     let lines = document.lines
-    // If corosync can read the file, only its first and last line can be such a line.
-    let ends = [
+    if let numbers = lineNumbers(in: document) { return numbers }
+    // If corosync can read the file, only its first lines and its last one can be such lines.
+    var ends = [
       lines.firstIndex { $0.kind != .blank }, lines.lastIndex { $0.kind != .blank },
     ].compactMap(\.self)
+    ends += lines.prefix { $0.kind == .pair }.indices
     let outer = document.isWellFormed ? Set(ends).sorted() : Array(lines.indices)
     var words: Set<[UInt8]> = []
     return outer.compactMap { index in
       let line = lines[index]
-      guard line.section == 0, line.kind == .pair || line.kind == .invalid else { return nil }
+      if line.kind == .comment { return nil }
       let text = document[line.content].drop(while: \.isBlank)
+      if let slip = forumMark(in: text, of: line) { return slip }
+      guard line.section == 0, line.kind == .pair || line.kind == .invalid else { return nil }
       if let word = endOfHereDocument(text) { words.insert(word) }
       guard let name = words.contains(Array(text)) ? "the end of a command" : name(ofMark: text)
       else { return nil }
-      return MeantLayout.Slip(
-        kind: .textAroundFile, range: text.indices,
-        message: "this line is \(name), and none of the file; remove it",
-        edits: [.remove(line.range)])
+      return slip(removing: line, at: text.indices, name)
     }
+  }
+
+  private static func slip(
+    removing line: Line, at range: Range<Int>, _ name: String
+  ) -> MeantLayout.Slip {
+    MeantLayout.Slip(
+      kind: .textAroundFile, range: range,
+      message: "this line is \(name), and none of the file; remove it",
+      edits: [.remove(line.range)])
+  }
+
+  /// Finds line numbers on lines of their own, as browsers copy them; nil if there are none.
+  private static func lineNumbers(in document: Document) -> [MeantLayout.Slip]? {
+    if document.isWellFormed { return nil }
+    var numbers: [Line] = []
+    for line in document.lines where line.kind == .invalid {
+      let text = document[line.content].drop(while: \.isBlank)
+      if text.elementsEqual(String(numbers.count + 1).utf8) { numbers.append(line) }
+    }
+    // A few numbers may be values that have slipped to the next line.
+    guard numbers.count > 3, numbers.count * 3 > document.lines.count else { return nil }
+    return numbers.map { slip(removing: $0, at: $0.content, "a line number of a web page") }
+  }
+
+  /// Finds a mark that forums and ticket systems put around code; it may share its line with the
+  /// file.
+  private static func forumMark(in text: ArraySlice<UInt8>, of line: Line) -> MeantLayout.Slip? {
+    let mark: ArraySlice<UInt8>
+    if let start = forumMarks.first(where: { text.starts(with: $0.utf8) }) {
+      mark = text.prefix(start.utf8.count)
+    } else if text.first == .closeBrace,
+      forumMarks.contains(where: { text.dropFirst().elementsEqual($0.utf8) })
+    {
+      mark = text.dropFirst()
+    } else {
+      return nil
+    }
+    return MeantLayout.Slip(
+      kind: .textAroundFile, range: mark.indices,
+      message: "\"\(escaped(mark))\" marks code in a forum, and is no part of the file; remove it",
+      edits: [.remove(mark.count == text.count ? line.range : mark.indices)])
+  }
+
+  private static let forumMarks = [
+    "[CODE]", "[/CODE]", "[code]", "[/code]", "{code}", "{noformat}",
+  ]
+
+  /// The kinds of lines that can be told by their first characters.
+  private static let kinds: KeyValuePairs = [
+    "a mark of Markdown": ["```", "~~~"],
+    "a heading of \"head\" or \"tail\"": ["==> "],
+    "a heading of a forum": ["Code:"],
+    "a heading of PuTTY's log": ["=~=~=~"],
+    "a header of a mail": ["From: ", "To: ", "Cc: ", "Date: ", "Sent: ", "Subject: "],
+    screen: ["GNU nano ", "^G ", "^X ", "(END)", "-- INSERT --"],
+  ]
+
+  private static let screen = "from the screen of an editor or pager"
+
+  /// Returns true for the lines that vi shows below a file: `~` and `"corosync.conf" 40L, 600B`.
+  private static func isOfVi(_ line: ArraySlice<UInt8>) -> Bool {
+    let words = line.split(maxSplits: 2, whereSeparator: \.isBlank)
+    if words.count == 1 { return words[0].elementsEqual("~".utf8) }
+    return words.count == 3 && line.first == UInt8(ascii: "\"")
+      && words[1].suffix(2).elementsEqual("L,".utf8)
   }
 
   /// Returns the kind of a line that surrounds copied text; nil for any other line.
   private static func name(ofMark line: ArraySlice<UInt8>) -> String? {
     if endOfHereDocument(line) != nil { return "a command of a shell" }
-    if line.starts(with: "```".utf8) || line.starts(with: "~~~".utf8) {
-      return "a mark of Markdown"
+    for (name, starts) in kinds where starts.contains(where: { line.starts(with: $0.utf8) }) {
+      return name
     }
-    if line.starts(with: "==> ".utf8) { return "a heading of \"head\" or \"tail\"" }
+    if isOfVi(line) { return screen }
     return isPrompt(line) ? "a shell's prompt" : nil
   }
 
