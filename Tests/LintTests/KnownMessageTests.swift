@@ -150,6 +150,8 @@ struct KnownMessageTests {
     ("waiting for quorum...OK", "does not reach the members yet"),
     ("warning: ring0_addr 'uno' for node 'uno' resolves to '10.0.0.1'", "a name in place of"),
     ("got lock request timeout", "held the lock"),
+    ("corosync-qdevice[7]: Received server error 18. Disconnecting from server", "same name"),
+    ("pmxcfs[9]: [database] crit: new index has version 0 - internal error", "config.db"),
   ]) func hasOneAnswer(line: String, word: String) {
     let found = DaemonMessage.find(line)
     #expect(found.count == 1 && found.first?.meaning.contains(word) == true, "\(found)")

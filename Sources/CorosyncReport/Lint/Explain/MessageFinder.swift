@@ -73,8 +73,13 @@ struct MessageFinder: Sendable {
         matches.append(Match(index: index, weight: weight, place: place))
       }
     }
-    return matches
+    guard matches.count > 1 else { return matches }
+    let causes = matches.filter { !Self.generalTexts.contains(known[$0.index].pattern) }
+    return causes.isEmpty ? matches : causes
   }
+
+  /// Texts that programs add to messages of many causes; they count only if they stand alone.
+  private static let generalTexts = ["Disconnecting from server", "internal error"]
 
   private func isPrinted(_ message: DaemonMessage, by line: LogLine) -> Bool {
     guard let program = line.program, !message.programs.isEmpty else { return true }
