@@ -84,6 +84,19 @@ extension PlainClusterTests {
       try lab.commonFile()
     }
 
+    @Test func aNewFileHasTheUsualMode() throws {
+      try lab.stopDaemon("tres")
+      try lab.waitForMembership()
+      _ = try edit("node", "remove", "tres", "--with-files", "--yes")
+      _ = try edit(
+        "node", "add", "tres", "--addr", "10.10.0.3", "--addr", "1=10.10.1.3", "--nodeid", "3",
+        "--with-key", "--yes")
+      let mode = try lab.run(["stat", "-c", "%a", "/etc/corosync/corosync.conf"], on: "tres")
+      #expect(mode.output == "644\n", "\(mode)")
+      try lab.startDaemon("tres")
+      try lab.waitForMembership()
+    }
+
     @Test func aNodeSaysWhyItDoesNotJoin() throws {
       try lab.stopDaemon("tres")
       try lab.waitForMembership()

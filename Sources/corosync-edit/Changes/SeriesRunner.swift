@@ -52,6 +52,8 @@ struct SeriesRunner {
     console.note(warnings.map { "warning: \($0)" })
     if case .stopped(let error) = outcome.ending {
       console.complain(SeriesText.explanation(of: error, workspace.path))
+    } else if case .failed(let step) = outcome.ending, case .rolledBack = step.result {
+      // The reasons were printed when the rollback began.
     } else {
       console.complain(text.reasons.map { "error: \($0)" })
     }
