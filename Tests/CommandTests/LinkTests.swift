@@ -119,6 +119,7 @@ import Testing
       (["add", "1", "--addr", "uno"], 64, "takes NODE=ADDRESS, not \"uno\""),
       (["add", "1", "--addr", "uno=10.9.0.1", "--addr", "uno=10.9.0.2"], 64, "two addresses"),
       (["add", "1", "--addr", "uno=10.9.0.1"], 1, "node dos would have no address on link 1"),
+      (["add", "1", "--addr", "dos=10.9.0.2"], 1, "--addr uno=ADDRESS"),
       (["add", "9", "--network", "10.20.20.0/24"], 1, "corosync has links 0 to 7"),
       (["add", "0", "--network", "10.20.20.0/24"], 1, "link 0 is in use"),
       (["add", "1", "--network", "10.20.20.0/31"], 1, "prefix of 31 bits"),

@@ -2,7 +2,10 @@ import TestSupport
 import Testing
 
 @Suite struct GetTests {
-  @Test(arguments: [("totem.tokn", "totem.token"), ("token", "totem.token")])
+  @Test(arguments: [
+    ("totem.tokn", "totem.token"), ("token", "totem.token"),
+    ("nodelist.dos.nodeid", "nodelist.node[name=dos].nodeid"),
+  ])
   func namesTheKeyThatWasMeant(wrong: String, right: String) throws {
     let bench = try Bench()
     for words in [["get", wrong], ["unset", wrong, "--yes"]] {
@@ -50,6 +53,12 @@ import Testing
     #expect(result.status == 1)
     #expect(result.output.isEmpty)
     #expect(result.errors.contains("has no \"\(path)\""), "\(result)")
+  }
+
+  @Test func pointsToTheDefaultOfAKeyThatIsNotWritten() throws {
+    let result = try Bench().run("get", "totem.join")
+    #expect(result.errors.hasSuffix("corosync-edit explain totem.join\n"), "\(result)")
+    #expect(try runProgram(["explain", "totem.join"]).output.contains("default:"))
   }
 
   @Test func saysThatAFileIsEmpty() throws {

@@ -83,7 +83,7 @@ extension DeviceTests {
       lab.endDevices()
       let none = try lab.edit(["qdevice", "show"])
       #expect(none.lines.contains("device:     none"), "\(none)")
-      #expect(none.lines.last == "qnetd:      unknown: \(Self.absence)", "\(none)")
+      #expect(!none.output.contains("NOT registered"), "\(none)")
     }
   }
 }

@@ -1,11 +1,9 @@
 import CorosyncConf
 
 extension ConfigurationPath {
-  /// Known keys that may have been meant by this path, best first; empty if the key itself is
-  /// known.
+  /// Known keys that may have been meant by this path, best first.
   private var nearestKeys: [String] {
     let section = parent?.names ?? ""
-    if Catalogue.key(last.name, inSection: section) != nil { return [] }
     guard let parent else {
       return Catalogue.keys.filter { $0.name == last.name && !$0.isLegacy && $0.origin == .file }
         .map { "\($0.section).\($0.name)" }
@@ -13,8 +11,22 @@ extension ConfigurationPath {
     return Catalogue.nearestKeys(to: last.name, inSection: section).map { "\(parent).\($0)" }
   }
 
-  /// A question that names what may have been meant, to stand behind a message; else empty.
+  /// The path of a node, if this one has its name in place of `node[name=...]`.
+  private var pathOfNode: String? {
+    let names = components.map(\.name)
+    guard names.count > 1, names[0] == "nodelist", !["node", "nodes"].contains(names[1]),
+      Int(names[1]) == nil
+    else { return nil }
+    return (["nodelist.node[name=\(escaped(names[1]))]"] + names.dropFirst(2)).joined(
+      separator: ".")
+  }
+
+  /// A hint at what may have been meant, to stand behind a message; else empty.
   var didYouMean: String {
+    if Catalogue.key(last.name, inSection: parent?.names ?? "") != nil {
+      return "; to see what applies without it: corosync-edit explain \(escaped(self.names))"
+    }
+    if let pathOfNode { return "; did you mean \"\(pathOfNode)\"?" }
     let names = nearestKeys.prefix(3).map { "\"\($0)\"" }
     return names.isEmpty ? "" : "; did you mean \(list(names, "or"))?"
   }

@@ -140,7 +140,8 @@ struct ReaddressLinkTests {
   static let refusals = [
     RefusalCase(
       "no such link", ReaddressLink(.one, addresses: SmallCluster.addresses("10.9.0.1")),
-      SmallCluster.file(), "node uno has no address on link 1; add the link first"),
+      SmallCluster.file(),
+      "node uno has no address on link 1; add the link first (the file has link 0)"),
     RefusalCase(
       "no such node", ReaddressLink(.lowest, addresses: [NodeID(rawValue: 7): "10.9.0.1"]),
       SmallCluster.file(), "no node has the nodeid 7"),

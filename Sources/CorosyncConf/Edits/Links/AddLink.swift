@@ -86,7 +86,7 @@ public struct AddLink: EditOperation {
       guard let id = node.id?.value, let address = addresses[id] else {
         throw .refused(
           "node \(node.label) would have no address on link \(link)",
-          instead: "give an address for this node, too")
+          instead: "give one for every node, such as --addr \(node.label)=ADDRESS")
       }
       table.set(address, row: row, link: link)
     }
@@ -179,7 +179,8 @@ public struct ReaddressLink: EditOperation {
       guard let id = node.id?.value, let address = addresses[id] else { continue }
       guard let old = node.addresses[link] else {
         throw .refused(
-          "node \(node.label) has no address on link \(link)", instead: "add the link first")
+          "node \(node.label) has no address on link \(link)",
+          instead: "add the link first (the file has \(nodes.configuration.links.phrase))")
       }
       if old.value == address { continue }
       table.set(address, row: row, link: link)

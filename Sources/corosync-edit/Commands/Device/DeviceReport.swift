@@ -154,8 +154,13 @@ extension DeviceReport {
 
 extension DeviceReport {
   var lines: [String] {
-    ["file:       \(file)"] + (device?.lines ?? ["device:     none"])
-      + (running.map(lines) ?? ["running:    unknown: \(reason ?? "no cluster")"])
+    let settings = ["file:       \(file)"] + (device?.lines ?? ["device:     none"])
+    if device == nil, tool == nil, let running, !running.flags.contains(.deviceRegistered) {
+      return settings + [
+        "quorum:     \(running.summary)", "to add a device: corosync-edit qdevice setup HOST",
+      ]
+    }
+    return settings + (running.map(lines) ?? ["running:    unknown: \(reason ?? "no cluster")"])
       + (tool.map(lines) ?? toolReason.map { ["qnetd:      unknown: \($0)"] } ?? [])
   }
 
