@@ -224,26 +224,3 @@ extension PlanText {
     return migration.steps.map(\.title)
   }
 }
-
-extension String {
-  /// Returns the text in lines of at most `width` characters; all lines but the first are indented
-  /// by two more blanks.
-  package func wrapped(_ width: Int = 78, indent: Int = 0) -> [String] {
-    var lines: [String] = []
-    var line = String(repeating: " ", count: indent)
-    var isEmpty = true
-    var columns = indent
-    for word in split(separator: " ", omittingEmptySubsequences: false) {
-      let length = word.unicodeScalars.count
-      if !isEmpty, columns + 1 + length > width {
-        lines.append(line)
-        line = String(repeating: " ", count: indent + 2)
-        (isEmpty, columns) = (true, indent + 2)
-      }
-      line += isEmpty ? "\(word)" : " \(word)"
-      columns += length + (isEmpty ? 0 : 1)
-      isEmpty = false
-    }
-    return lines + [line]
-  }
-}

@@ -4,20 +4,15 @@ import CorosyncConf
 enum Folding {
   /// Returns lines of whole words; only a word that is longer than a line is split.
   static func words(_ text: String, width: Int, indentation: String = "") -> [String] {
-    var lines: [String] = []
-    var line = ""
-    for word in text.split(separator: " ") {
+    let words = text.split(separator: " ")
+    var wrap = WordWrap(width: width, measure: displayWidth)
+    for word in words {
       for (number, piece) in pieces(String(word), width: width - indentation.count).enumerated() {
-        let fits = displayWidth(line) + 1 + displayWidth(piece) <= width
-        if number == 0, !line.isEmpty, fits {
-          line += " \(piece)"
-        } else {
-          if !line.isEmpty { lines.append(line) }
-          line = (lines.isEmpty ? "" : indentation) + piece
-        }
+        if number > 0 { wrap.beginLine(indentation: indentation) }
+        wrap.add(piece, indentation: indentation)
       }
     }
-    return line.isEmpty ? lines : lines + [line]
+    return words.isEmpty ? [] : wrap.lines
   }
 
   /// Returns pieces of at most `width` columns; nothing is lost, and an empty text gives one empty

@@ -20,20 +20,13 @@ struct WrappedLine {
     let indentation = String(
       repeating: " ",
       count: column.map { Self.width(of: String(line[..<$0.range.upperBound])) } ?? start.count + 2)
-    var lines: [String] = []
-    var current = String(start)
-    var isEmpty = true
+    var wrap = WordWrap(width: width, start: String(start), measure: Self.width(of:))
     for part in Self.parts(of: line.dropFirst(start.count)) {
-      if !isEmpty, Self.width(of: current) + 1 + Self.width(of: part) > width {
-        lines.append(current)
-        // A command that does not fit there either gets the whole width of the terminal.
-        let hasRoom = Self.width(of: indentation) + Self.width(of: part) <= width
-        (current, isEmpty) = (hasRoom ? indentation : "\(start)  ", true)
-      }
-      current += isEmpty ? part : " \(part)"
-      isEmpty = false
+      // A command that does not fit below the text gets the whole width of the terminal.
+      let hasRoom = indentation.count + Self.width(of: part) <= width
+      wrap.add(part, indentation: hasRoom ? indentation : "\(start)  ")
     }
-    self.lines = lines + [current]
+    lines = wrap.lines
   }
 
   /// The programs whose commands appear in advice.
@@ -102,16 +95,11 @@ struct TextTable {
       head += (rightAligned.contains(column) ? blanks + text : text + blanks) + "  "
     }
     let indentation = String(repeating: " ", count: head.count)
-    var lines: [String] = []
-    var line = head
+    var wrap = WordWrap(width: Self.width, start: head) { $0.count }
     for word in (row.last ?? "").split(separator: " ") {
-      if line.count + word.count > Self.width, line.count > head.count {
-        lines.append(line)
-        line = indentation
-      }
-      line += word + " "
+      wrap.add(String(word), indentation: indentation)
     }
-    return (lines + [line]).map { line in
+    return wrap.lines.map { line in
       String(line.reversed().drop { $0 == " " }.reversed())
     }
   }
