@@ -1,4 +1,5 @@
 import ArgumentParser
+import CorosyncConf
 import CorosyncSafeEdit
 
 /// A task on several machines, with one question before it and one result.

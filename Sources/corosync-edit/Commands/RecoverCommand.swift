@@ -1,4 +1,5 @@
 import ArgumentParser
+import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 

@@ -1,33 +1,6 @@
 import CorosyncConf
 import FoundationEssentials
 
-/// A JSON object, written as a literal; members whose value is nil are left out.
-struct JSONObject: Encodable, ExpressibleByDictionaryLiteral {
-  private struct Member: Encodable {
-    let value: any Encodable
-
-    func encode(to encoder: any Encoder) throws { try value.encode(to: encoder) }
-  }
-
-  private let members: [String: Member]
-
-  init(dictionaryLiteral members: (String, (any Encodable)?)...) {
-    self.members = Dictionary(
-      uniqueKeysWithValues: members.compactMap { name, value in
-        value.map { (name, Member(value: $0)) }
-      })
-  }
-
-  private init(_ members: [String: Member]) { self.members = members }
-
-  /// The object with more members, which count where both have one.
-  func adding(_ other: JSONObject) -> JSONObject {
-    JSONObject(members.merging(other.members) { _, new in new })
-  }
-
-  func encode(to encoder: any Encoder) throws { try members.encode(to: encoder) }
-}
-
 /// Writes values as JSON, without characters that control a terminal.
 ///
 /// Keys are sorted, the indentation is two spaces, and slashes are not escaped.

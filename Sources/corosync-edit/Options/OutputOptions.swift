@@ -1,4 +1,5 @@
 import ArgumentParser
+import CorosyncConf
 
 struct OutputOptions: ParsableArguments {
   enum Format: String, ExpressibleByArgument, CaseIterable {
