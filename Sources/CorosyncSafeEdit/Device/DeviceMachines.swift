@@ -1,16 +1,5 @@
 import CorosyncConf
 
-/// A reason why a machine can't take part in a quorum device.
-package struct DeviceObstacle: Hashable, Sendable {
-  /// One clause, with the machine.
-  package let message: String
-
-  /// The command that helps; nil if none is known.
-  package let advice: String?
-
-  package init(message: String, advice: String?) { (self.message, self.advice) = (message, advice) }
-}
-
 /// The machines that a quorum device needs: all nodes, and the host of corosync-qnetd.
 package struct DeviceMachines: Sendable {
   private static let service = ServiceControl("corosync-qdevice")
@@ -45,7 +34,7 @@ extension DeviceMachines {
   ///   - server: Where the nodes will look for corosync-qnetd.
   ///   - port: Its TCP port.
   /// - Returns: What is missing or out of reach.
-  package mutating func obstacles(to server: String, port: UInt16) -> [DeviceObstacle] {
+  package mutating func objections(to server: String, port: UInt16) -> [Objection] {
     // A firewall that drops packets is silent.
     let answers = nodes.results(
       of: """
@@ -56,19 +45,19 @@ extension DeviceMachines {
     let ofNodes = zip(nodes, answers).flatMap { node, answer in
       Self.missing(on: node.label, answer, node.line)
     }
-    let ofHost = obstaclesOnHost()
+    let ofHost = objectionsOnHost()
     if !ofHost.isEmpty || !ofNodes.isEmpty { return ofNodes + ofHost }
     services = []
     do throws(SafeEditError) {
       for node in nodes { services.append(try node.state(of: Self.service)) }
     } catch {
-      return [DeviceObstacle(message: "\(error)", advice: nil)]
+      return [Objection(message: "\(error)")]
     }
     let closed = zip(nodes, answers).filter { Self.lines($1).contains("closed") }
       .map { escaped($0.0.label) }
     if closed.isEmpty { return [] }
     return [
-      DeviceObstacle(
+      Objection(
         message:
           "\(list(closed)) can't reach corosync-qnetd at \(escaped(server)), TCP port \(port)",
         advice: "open that port in the firewalls, or name another one with --port")
@@ -83,19 +72,19 @@ extension DeviceMachines {
   /// `line` turns a command of the machine into the one to type here.
   private static func missing(
     on label: String, _ answer: Result<[UInt8], MachineFailure>, _ line: (String) -> String
-  ) -> [DeviceObstacle] {
+  ) -> [Objection] {
     if case .failure(let failure) = answer {
-      return [DeviceObstacle(message: "\(failure)", advice: nil)]
+      return [Objection(message: "\(failure)")]
     }
     return lines(answer).filter { $0.hasPrefix("missing ") }.map { text in
       let command = String(text.dropFirst("missing ".count))
       let package = command.split(separator: " ").last.map(String.init) ?? command
-      return DeviceObstacle(
+      return Objection(
         message: "\(escaped(label)) lacks the package \(escaped(package))", advice: line(command))
     }
   }
 
-  private func obstaclesOnHost() -> [DeviceObstacle] {
+  private func objectionsOnHost() -> [Objection] {
     let answer = Result { () throws(MachineFailure) in
       try host.run(
         """
@@ -110,11 +99,11 @@ extension DeviceMachines {
     let lines = Self.lines(answer)
     return [
       lines.contains("uncertified")
-        ? DeviceObstacle(
+        ? Objection(
           message: "corosync-qnetd has no certificates on \(label)",
           advice: host.line("corosync-qnetd-certutil -i")) : nil,
       lines.contains("stopped")
-        ? DeviceObstacle(
+        ? Objection(
           message: "corosync-qnetd does not run on \(label)",
           advice: host.line("systemctl enable --now corosync-qnetd")) : nil,
     ].compactMap(\.self)

@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncRuntime
+import CorosyncSafeEdit
 import Glibc
 
 /// Checks on this node before the running cluster gets a device, or other settings for it.
@@ -13,33 +14,26 @@ struct DeviceChecks {
     case program = "device-program-missing"
   }
 
-  private struct Objection {
-    let name: Name
-    let message: String
-    let advice: String
-  }
-
   /// The folder in which corosync-qdevice looks for its certificates.
   static let database = "/etc/corosync/qdevice/net/nssdb"
 
   let workspace: Workspace
   let output: OutputOptions
 
-  /// Says what speaks against settings that a device gets, and throws where something does that was
-  /// not overridden.
+  /// Checks the settings; prints the objections and throws, unless `--force` overrides them all.
   ///
-  /// For a file that no daemon here runs with other machines count: what speaks against the
-  /// settings on this one is then only to be said, and returned.
+  /// A file that no daemon here uses may be meant for other machines. The objections are then only
+  /// returned, as warnings.
   ///
-  /// `isNew` tells that the cluster has no device yet, and `getsCertificates` that the command
-  /// itself makes those that are missing.
+  /// `isNew` is true if the cluster has no device yet. `getsCertificates` is true if the command
+  /// itself makes missing certificates.
   func require(
     _ settings: DeviceSettings, isNew: Bool = false, getsCertificates: Bool = false,
     _ change: ChangeOptions
   ) throws -> [String] {
     let ofSettings = Self.host(settings) + Self.programs(settings)
     guard change.reachesCluster(of: workspace) else {
-      return ofSettings.map { "warning: \($0.message) [\($0.name.rawValue)]" }
+      return ofSettings.map { "warning: \($0.text)" }
     }
     let ofCertificates = isNew && !getsCertificates ? Self.certificates(settings) : []
     let ofNode = isNew ? try ofCertificates + runningOption() : []
@@ -48,13 +42,13 @@ struct DeviceChecks {
   }
 
   private func refuse(_ all: [Objection], forced: [String]) throws {
-    let objections = all.filter { !forced.contains($0.name.rawValue) }
+    let objections = all.filter { !$0.isOverridden(by: forced) }
     if objections.isEmpty { return }
     try output.printFailure(workspace.path, objections.map(\.message))
     for objection in objections {
-      output.console.complain("error: \(objection.message) [\(objection.name.rawValue)]")
-      output.console.complain(
-        "  instead: \(objection.advice); to override: --force \(objection.name.rawValue)")
+      output.console.complain("error: \(objection.text)")
+      guard let advice = objection.advice, let name = objection.name else { continue }
+      output.console.complain("  instead: \(advice); to override: --force \(name)")
     }
     throw Failure(.refused, "the change is refused; nothing was written")
   }
@@ -64,7 +58,7 @@ struct DeviceChecks {
     else { return [] }
     return [
       Objection(
-        name: .host,
+        name: Name.host.rawValue,
         message:
           "the host \"\(escaped(host))\" is not known on this machine, and corosync-qdevice would "
           + "not reach it",
@@ -80,7 +74,7 @@ struct DeviceChecks {
         access(path, X_OK) != 0
       else { return nil }
       return Objection(
-        name: .program,
+        name: Name.program.rawValue,
         message: "the program \"\(escaped(path))\" of exec_\(escaped(command.name)) "
           + (access(path, F_OK) == 0 ? "can't be run" : "is not there")
           + " on this machine, and a command that fails counts against its node",
@@ -94,7 +88,7 @@ struct DeviceChecks {
     if settings.encryption == .off || files.contains(where: { access($0, R_OK) == 0 }) { return [] }
     return [
       Objection(
-        name: .certificates,
+        name: Name.certificates.rawValue,
         message:
           "there are no certificates in \(database), without which corosync-qdevice does not "
           + "start on this node",
@@ -112,7 +106,7 @@ struct DeviceChecks {
     guard let option = options.first(where: { status.flags.contains($0.0) })?.1 else { return [] }
     return [
       Objection(
-        name: .runningOption,
+        name: Name.runningOption.rawValue,
         message:
           "corosync runs with \(option), which excludes a quorum device, and keeps it until it "
           + "is restarted",

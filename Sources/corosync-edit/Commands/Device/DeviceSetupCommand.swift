@@ -137,8 +137,8 @@ struct DeviceSetup {
     let preview = try outcome(of: request, isDryRun: true, signals)
     var machines = try machines(local: state.localNode)
     let port = settings.port ?? configuration.quorum.device?.net.port.flatMap { UInt16($0.value) }
-    let obstacles = machines.obstacles(to: host, port: port ?? 5403)
-    if !obstacles.isEmpty { throw try refusal(obstacles) }
+    let objections = machines.objections(to: host, port: port ?? 5403)
+    if !objections.isEmpty { throw try refusal(objections) }
     let certificates = DeviceCertificates(
       of: machines.nodes, signedBy: machines.host,
       for: configuration.totem.clusterName?.value ?? "")
@@ -201,17 +201,17 @@ struct DeviceSetup {
     }
     throw try refusal(
       missing.map { node in
-        DeviceObstacle(
+        Objection(
           message: "\(escaped(node.label)) can't be reached with ssh: \(escaped(node.reason))",
           advice: node.advice)
       })
   }
 
-  private func refusal(_ obstacles: [DeviceObstacle]) throws -> Failure {
-    try output.printFailure(path, obstacles.map(\.message))
-    for obstacle in obstacles {
-      console.complain("error: \(obstacle.message)")
-      if let advice = obstacle.advice { console.complain("  first: \(advice)") }
+  private func refusal(_ objections: [Objection]) throws -> Failure {
+    try output.printFailure(path, objections.map(\.message))
+    for objection in objections {
+      console.complain("error: \(objection.message)")
+      if let advice = objection.advice { console.complain("  first: \(advice)") }
     }
     return Failure(.refused, "the quorum device can't be set up yet; nothing was changed")
   }

@@ -66,12 +66,6 @@ struct ExpectedVotesChange {
 }
 
 struct ExpectedVotesCheck {
-  struct Objection {
-    /// The name for `--force`; nil if the objection can't be overridden.
-    let name: String?
-    let message: String
-  }
-
   static let otherPartition = "other-partition"
 
   let objections: [Objection]
@@ -94,14 +88,12 @@ struct ExpectedVotesCheck {
     if votes < status.totalVotes {
       objections.append(
         Objection(
-          name: nil,
           message:
             "the running members have \(counted(status.totalVotes, "vote")); expect at least as many"
         ))
     } else if needed > status.totalVotes {
       objections.append(
         Objection(
-          name: nil,
           message: "\(counted(needed, "vote")) would be needed, and the running members have "
             + "\(status.totalVotes): "
             + (status.isQuorate ? "quorum would be lost" : "that changes nothing")))

@@ -62,14 +62,14 @@ struct QuorumExpectedCommand: ResultCommand {
       return try output.print(
         json("unchanged"), ["unchanged: \(counted(votes, "vote")) expected already"])
     }
-    let objections = change.check.objections.filter { !overridden.force.contains($0.name ?? "") }
+    let objections = change.check.objections.filter { !$0.isOverridden(by: overridden.force) }
     if !objections.isEmpty {
       let names = objections.compactMap(\.name)
       if output.format == .json {
         try console.output(json: json("refused", objections.map(\.message), forcible: names))
       }
       console.complain(
-        objections.map { "error: \($0.message)\($0.name.map { " [\($0)]" } ?? "")" })
+        objections.map { "error: \($0.text)" })
       if names.count == objections.count {
         console.complain("if they are certainly switched off: --force \(names[0])")
       }
