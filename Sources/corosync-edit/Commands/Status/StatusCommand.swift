@@ -54,10 +54,10 @@ struct StatusCommand: ResultCommand, LookingCommand {
     return found.check
   }
 
-  private func others(_ inspection: Inspection) throws -> [StatusReport.OtherNode] {
+  private func others(_ inspection: Inspection) throws -> [StatusReport.ReportedNode] {
     let (others, missing) = try inspection.editor(reaching: nodes).otherNodes()
     let file = try inspection.workspace.store.read().bytes
-    return others.map { StatusReport.OtherNode($0, besides: file) }
-      + missing.map { StatusReport.OtherNode($0) }
+    return others.map { StatusReport.ReportedNode($0, besides: file) }
+      + missing.map { StatusReport.ReportedNode($0) }
   }
 }

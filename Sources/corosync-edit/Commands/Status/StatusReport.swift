@@ -11,13 +11,13 @@ struct StatusReport {
   private let keptCopies: [KeptCopy]
 
   /// The reports of the other nodes; nil if they were not asked.
-  private let nodes: [OtherNode]?
+  private let nodes: [ReportedNode]?
 
   /// The reason why no corosync runs here; nil if one does, or if that was not checked.
   private let joinCheck: JoinCheck?
 
   init(
-    _ inspection: Inspection, _ keptCopies: [KeptCopy], nodes: [OtherNode]? = nil,
+    _ inspection: Inspection, _ keptCopies: [KeptCopy], nodes: [ReportedNode]? = nil,
     joinCheck: JoinCheck? = nil
   ) throws {
     let view = try inspection.view()
@@ -216,7 +216,7 @@ extension StatusReport {
   }
 
   /// The state of the cluster as one node sees it.
-  struct OtherNode: Encodable {
+  struct ReportedNode: Encodable {
     let name: String
 
     /// True if its file equals that of this node; nil, like all other facts, if it can't be asked.

@@ -1,7 +1,7 @@
 import CorosyncSafeEdit
 import Testing
 
-struct ObjectionTests {
+struct OverriddenObjectionTests {
   @Test func `only an objection with a name can be overridden`() {
     #expect(Objection(name: "a", message: "no").isOverridden(by: ["b", "a"]))
     #expect(!Objection(name: "a", message: "no").isOverridden(by: ["b"]))
