@@ -160,6 +160,7 @@ struct SarifRule: Encodable {
   let shortDescription: SarifMessage?
   let fullDescription: SarifMessage?
   let help: SarifMessage?
+  let helpUri: String?
   let defaultConfiguration: [String: String]?
   let properties: [String: String]?
 
@@ -171,6 +172,7 @@ struct SarifRule: Encodable {
       SarifMessage([$0.finds, $0.why].compactMap(\.self).joined(separator: " "))
     }
     help = description?.fix.map { SarifMessage($0) }
+    helpUri = RulePage.url(of: id)
     defaultConfiguration = description?.severity.map { ["level": $0] }
     properties = description?.daemon.map { ["daemon": $0] }
   }

@@ -90,7 +90,7 @@ public struct LintFindingJSON: Encodable, Sendable {
   public init(_ finding: LintFinding) { self.finding = finding }
 
   private enum CodingKeys: String, CodingKey {
-    case file, severity, rule, message, notes, fixes, daemon
+    case file, severity, rule, message, notes, fixes, daemon, url
   }
 
   public func encode(to encoder: any Encoder) throws {
@@ -107,6 +107,7 @@ public struct LintFindingJSON: Encodable, Sendable {
     try container.encode(finding.fixes.map { Fix($0) }, forKey: .fixes)
     // A missing value is null here; the member always exists.
     try container.encode(finding.stage?.daemonField, forKey: .daemon)
+    try container.encode(RulePage.url(of: finding.rule), forKey: .url)
   }
 
   private struct Place: Encodable {
