@@ -174,6 +174,8 @@ struct NodeSteps {
 
   /// The host name of a node's machine; nil if the machine can't be asked.
   func hostName(of id: NodeID?, by nodes: NodeOptions) -> String? {
+    // A file that no daemon here uses may have the addresses of another network.
+    guard workspace.cluster != nil else { return nil }
     var options = EditOptions()
     options.reach = nodes.reach(for: console)
     guard occasion != nil, let node = configuration.node(id) else { return nil }
