@@ -25,8 +25,11 @@ struct ConfirmCommand: DecidingCommand {
 
   func run() throws {
     let entry = try say(more.map { UserDecision.wait(seconds: $0) } ?? .confirmed)
-    console.output(
-      "change \(entry) " + (more.map { "waits \($0) s from now on" } ?? "stands on all nodes"))
+    let json: JSONObject = [
+      "result": more == nil ? "confirmed" : "waiting", "entry": "\(entry)", "seconds": more,
+    ]
+    let state = more.map { "waits \($0) s from now on" } ?? "stands on all nodes"
+    try output.print(json, ["change \(entry) \(state)"])
   }
 }
 
@@ -41,9 +44,10 @@ struct RollbackCommand: DecidingCommand {
 
   func run() throws {
     let entry = try say(.back)
-    console.output(
+    let json: JSONObject = ["result": "rolling-back", "entry": "\(entry)"]
+    let line =
       "change \(entry) is being taken back on all nodes; to see when it is done: corosync-edit verify"
-    )
+    try output.print(json, [line])
   }
 }
 
