@@ -19,10 +19,10 @@ struct CorosyncEditCommand: ParsableCommand {
     commandName: "corosync-edit",
     abstract: "Change the configuration of a live corosync cluster safely.",
     discussion: """
-      A change is checked, put on record, written in one step, loaded by the running cluster, and \
-      proved on every node; where the proof fails the old content comes back.
+      A change is checked, recorded, written in one step, loaded by the running cluster, and \
+      verified on every node. If that fails, the old content is restored.
 
-      PATH names a key as cmap_keys(7) does, with a selector where a section may stand several \
+      PATH names a key as cmap_keys(7) does, with a selector if a section may appear several \
       times: totem.token, nodelist.node[name=uno].ring0_addr, \
       totem.interface[linknumber=1].knet_link_priority. A number alone counts from 0, as in \
       corosync's map: node[0] is the first node of the file.
@@ -31,8 +31,8 @@ struct CorosyncEditCommand: ParsableCommand {
       read or written; 3 corosync can't be reached; 4 rolled back; 5 the outcome is uncertain; \
       64 wrong usage; 255 ssh failed.
 
-      "corosync-edit --generate-completion-script SHELL" prints what has bash, zsh or fish complete \
-      commands, keys, nodes and changes with the Tab key.
+      "corosync-edit --generate-completion-script SHELL" prints a script with which bash, zsh or \
+      fish completes commands, keys, nodes and changes with the Tab key.
       """,
     version: releaseAndCommit,
     subcommands: [

@@ -49,7 +49,7 @@ extension Catalogue {
       .note("auto is known since 3.1.5.")
 
     entry(
-      "allow_knet_handle_fallback", .string, "Go on without privileges where knet's are refused."
+      "allow_knet_handle_fallback", .string, "Go on without privileges if knet's are refused."
     )
     .since(3, 1, 1)
     .accepts(.words("yes", "no"), since: Release(3, 1, 1), else: .refusedByParser)
@@ -147,7 +147,7 @@ extension Catalogue {
     pollPeriod().only().takesEffect(.none, map: .inert)
   }
 
-  private static let addedLimit = "where there was none, it counts from the next start on"
+  private static let addedLimit = "if there was none, it counts from the next start on"
 
   private static func pollPeriod() -> CatalogueEntry {
     entry("poll_period", .uint64, "Interval of the check.")

@@ -81,8 +81,8 @@ extension Catalogue {
         .restartSilently, map: .inert, "the other keys of the section then belong to another link"
       )
       .note(
-        "May stand anywhere in the section and is not stored itself. At a reload, 8 and more end "
-          + "the reading of interface settings without a message."
+        "May be anywhere in the section and is not stored itself. At a reload, 8 and more end the "
+          + "reading of interface settings without a message."
       )
       .source("coroparse.c main_config_parser_cb; totemconfig.c get_interface_params")
 
@@ -106,7 +106,7 @@ extension Catalogue {
       .defaults("no")
       .only(.udp)
       .note(
-        "Holds for all links, and makes the default port of link N 5405 + 2 * N with every "
+        "Applies to all links, and makes the default port of link N 5405 + 2 * N with every "
           + "transport.")
 
     entry("mcastport", .uint16, "UDP port of the link.")

@@ -23,7 +23,7 @@ extension Catalogue {
       .live()
       .note("Beats the node list and is not compared with it; must include the device's votes.")
 
-    entry("votes", .uint32, "Votes of the local node where there is no node list.")
+    entry("votes", .uint32, "Votes of the local node if there is no node list.")
       .since(1, 0, 0)
       .deprecated(
         Release(2, 0, 0), use: "nodelist.node.quorum_votes", "not read when there is a node list"
@@ -138,7 +138,7 @@ extension Catalogue {
       .takesEffect(.qdeviceRestart, map: .live, alsoLive)
       .note("The heartbeat to qnetd is 0.8 of it, within 1000 to 120000.")
 
-    entry("sync_timeout", .uint32, "The same while a membership is synchronised.")
+    entry("sync_timeout", .uint32, "The limit while a membership is synchronised.")
       .since(2, 3, 4)
       .defaults("30000", in: .milliseconds)
       .takesEffect(.qdeviceRestart, map: .live, alsoLive)

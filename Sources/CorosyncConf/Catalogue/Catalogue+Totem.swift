@@ -8,14 +8,14 @@ extension Catalogue {
       .required()
       .source("totemconfig.c totem_config_validate")
 
-    entry("config_version", .uint64, "Version of the file's content, told to all nodes.")
+    entry("config_version", .uint64, "Version of the file's content, sent to all nodes.")
       .since(2, 1, 0)
       .defaults("0")
       .live()
       .note(
-        "A node that joins with a lower number than the highest one stops. A negative number wraps: "
-          + "-1 is the highest there is. Text that is no number kills releases before 3.1.10, also "
-          + "at a reload."
+        "A node that joins with a lower number than the highest one stops. A negative number "
+          + "wraps: -1 is the highest there is. Text that is not a number kills releases before "
+          + "3.1.10, also at a reload."
       )
       .source("cmap.c cmap_config_version_track_cb, cmap_sync_activate")
 
@@ -76,7 +76,7 @@ extension Catalogue {
       .defaults("no")
       .only(.udpu, .udp)
       .takesEffect(.restartSilently, map: .readOnly)
-      .note("Only where nodeid is missing and the address is IPv4.")
+      .note("Only if nodeid is missing and the address is IPv4.")
       .source("totemconfig.c generate_nodeid")
 
     entry("block_unlisted_ips", .string, "Drop packets from addresses outside the node list.")
@@ -155,7 +155,7 @@ extension Catalogue {
         to: .computed("none, but sha256 with secauth: on"),
         .init(since: .next, value: .computed("sha256; secauth: off is refused"))
       )
-      .note("May stand without a cipher: the traffic is then authentic but readable.")
+      .note("May be set without a cipher: the traffic is then authentic but readable.")
 
     entry("secauth", .string, "Short for crypto_cipher: aes256 and crypto_hash: sha256.")
       .since(1, 0, 0).since(3, 0, 2, "unknown in 2.99.0 to 3.0.1")
@@ -172,8 +172,8 @@ extension Catalogue {
       .defaults("/etc/corosync/authkey")
       .note(
         "Read only when traffic is encrypted or authenticated: at the start and, since 3.1.0, at "
-          + "every reload. At least 128 bytes; bytes behind 4096 are ignored. Beats key. The default "
-          + "is set when corosync is built."
+          + "every reload. At least 128 bytes; bytes after 4096 are ignored. Beats key. The "
+          + "default is set when corosync is built."
       )
       .source("totemconfig.c totem_config_keyread, read_keyfile")
 

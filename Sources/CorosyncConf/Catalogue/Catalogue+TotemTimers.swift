@@ -31,7 +31,7 @@ extension Catalogue {
       .zeroIsDefault()
       .computed("token / (token_retransmits_before_loss_const + 0.2), rounded down")
       .unit(.milliseconds)
-      .note("Where neither it nor hold is below token, an idle ring is lost again and again.")
+      .note("If neither it nor hold is below token, an idle ring is lost again and again.")
 
     entry("hold", .uint32, "How long the representative keeps the token of an idle ring.")
       .accepts(.range(14...UInt64(UInt32.max)), else: .refusedAtStartAndReload)

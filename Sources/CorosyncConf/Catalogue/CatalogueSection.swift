@@ -56,7 +56,7 @@ extension Catalogue {
     CatalogueSection("quorum", "Who may go on when nodes are lost."),
     CatalogueSection("quorum.device", "A quorum device, which votes like a node."),
     CatalogueSection("quorum.device.net", "How the device reaches corosync-qnetd."),
-    CatalogueSection("quorum.device.heuristics", "Commands that tell whether a node is well."),
+    CatalogueSection("quorum.device.heuristics", "Commands that tell whether a node is healthy."),
     CatalogueSection("quorum.device.disk", "A model of device that does not exist."),
     CatalogueSection("logging", "Where and what the daemon logs."),
     CatalogueSection(

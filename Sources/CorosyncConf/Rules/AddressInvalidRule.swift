@@ -2,9 +2,10 @@ enum AddressInvalidRule: Rule {
   static let ids: [RuleID] = ["address-invalid"]
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
-    finds: "A ringX_addr that is no address of the wanted family and can't be the name of a host.",
-    why: "The daemon refuses the file, at start and at a reload. The message names bindnetaddr "
-      + "where it is the own node's address.",
+    finds: "A ringX_addr that is not an address of the wanted family and can't be the name of a "
+      + "host.",
+    why: "The daemon refuses the file, at start and at a reload. The message names bindnetaddr if "
+      + "it is the own node's address.",
     example: Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.300" },
     fix: "Write the node's IPv4 or IPv6 address.",
     source: "totemconfig.c put_nodelist_members_to_config; totemip.c totemip_parse")

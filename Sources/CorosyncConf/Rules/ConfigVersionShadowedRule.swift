@@ -1,7 +1,7 @@
 enum ConfigVersionShadowedRule: Rule {
   static let ids: [RuleID] = ["config-version-shadowed"]
   static let explanation = RuleExplanation(
-    finds: "A config_version in a comment or elsewhere that stands before the real one.",
+    finds: "A config_version in a comment or elsewhere that comes before the real one.",
     why: "Proxmox VE's file system takes the first text of the form config_version: NUMBER in the "
       + "file, comments included, to tell which of two files is newer. corosync reads the real "
       + "key.",

@@ -3,9 +3,9 @@ enum ConfigVersionSignedRule: Rule {
   static let repair = RuleRepair.keepsMap
   static let explanation = RuleExplanation(
     finds: "A config_version with a sign.",
-    why: "The daemon counts a negative number from 2^64 down: -1 is the highest version that there "
-      + "can be, which no change can raise. Proxmox VE's file system finds no number behind a "
-      + "sign, and does not distribute the file.",
+    why: "The daemon counts a negative number from 2^64 down: -1 is the highest version that "
+      + "there can be, which no change can raise. Proxmox VE's file system finds no number "
+      + "after a sign, and does not distribute the file.",
     example: Example.with { $0.setTotem("config_version", "+1") },
     fix: "Write a number without a sign.",
     source: "strtoull(3); coroparse.c safe_atoq; pmxcfs cfs-utils.c")

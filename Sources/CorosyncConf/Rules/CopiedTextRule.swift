@@ -20,7 +20,7 @@ enum CopiedTextRule: Rule {
 
   private static let explanations: [RuleID: RuleExplanation] = [
     "file-format": explanation.about(
-      "A file that is no plain text, such as a Word document or a web page, or a patch.",
+      "A file that is not plain text, such as a Word document or a web page, or a patch.",
       fix: "Save the text that it shows as plain text.",
       example: "@@ -0,0 +1 @@\n"
         + Example().text.split(separator: "\n").map { "+\($0)\n" }.joined()),

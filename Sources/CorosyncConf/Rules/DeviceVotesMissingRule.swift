@@ -2,8 +2,8 @@ enum DeviceVotesMissingRule: Rule {
   static let ids: [RuleID] = ["device-votes-missing"]
   static let stage = RuleStage.start
   static let explanation = RuleExplanation(
-    finds: "A quorum device without votes where expected_votes is set, or where the nodes do not "
-      + "have one vote each.",
+    finds: "A quorum device without votes if expected_votes is set, or if the nodes do not have "
+      + "one vote each.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
       + "goes on without the device.",
     example: Example.with {

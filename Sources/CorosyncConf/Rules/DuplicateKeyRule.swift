@@ -2,12 +2,12 @@ enum DuplicateKeyRule: Rule {
   static let ids: [RuleID] = ["duplicate-key"]
   static let repair = RuleRepair.keepsMap
   static let explanation = RuleExplanation(
-    finds: "A key that stands twice in a section with different values, or in two sections of one "
-      + "name that the daemon takes together.",
+    finds: "A key that appears twice in a section with different values, or in two sections of "
+      + "one name that the daemon takes together.",
     why: "One value counts: the last one, in a section logger_subsys the first one. Other tools "
       + "take the other one: crmsh the first.",
     example: Example.totem("token: 3000", "token: 5000"),
-    fix: "Remove the line that does not count, or the other one where that is wrong.",
+    fix: "Remove the line that does not count, or the other one if that is wrong.",
     source: "coroparse.c main_config_parser_cb, logger_subsys_items")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -2,7 +2,7 @@ enum FencedWhileFormingRule: Rule {
   static let ids: [RuleID] = ["fenced-while-forming"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "With --for proxmox, token and consensus timeouts that come to 45 s or more.",
+    finds: "With --for proxmox, token and consensus timeouts that add up to 45 s or more.",
     why: "So long the nodes are without quorum when one of them fails, and Proxmox VE restarts a "
       + "node with highly available guests that is without quorum for 60 s: one lost node can take all "
       + "others with it. By default that begins at about 30 nodes.",

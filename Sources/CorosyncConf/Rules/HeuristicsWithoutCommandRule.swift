@@ -4,7 +4,7 @@ enum HeuristicsWithoutCommandRule: Rule {
     finds: "Heuristics that are on without a command or with more than 32, commands that "
       + "corosync-qdevice ignores since their name has a dot, and commands that it takes apart "
       + "otherwise than a shell does: it knows no ' and no PATH.",
-    why: "The device votes without looking at what the commands were to tell, or always as if they "
+    why: "The device votes without looking at the results of the commands, or always as if they "
       + "had failed.",
     example: Example.with {
       $0.addDevice("lms")

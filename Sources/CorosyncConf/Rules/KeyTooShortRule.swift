@@ -2,7 +2,7 @@ enum KeyTooShortRule: Rule {
   static let ids: [RuleID] = ["key-too-short"]
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
-    finds: "A totem.key of fewer than 127 bytes, or an empty keyfile, where traffic is protected.",
+    finds: "A totem.key of fewer than 127 bytes, or an empty keyfile, if traffic is protected.",
     why: "The daemon refuses the file, at start and at a reload.",
     example: Example.totem("keyfile:"),
     fix: "Make a key with corosync-keygen, and name its file with keyfile.",

@@ -1,7 +1,7 @@
 enum KeyWithoutCryptoRule: Rule {
   static let ids: [RuleID] = ["key-without-crypto"]
   static let explanation = RuleExplanation(
-    finds: "A keyfile, key or crypto_model where traffic is neither encrypted nor authenticated.",
+    finds: "A keyfile, key or crypto_model if traffic is neither encrypted nor authenticated.",
     why: "The key is not even read: the traffic is open, though the file looks as if it were not.",
     example: Example.with {
       $0.removeCrypto()

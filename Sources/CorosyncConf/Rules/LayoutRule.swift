@@ -4,8 +4,8 @@ enum LayoutRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "Lines that corosync does not read as they were meant.",
-    why: "corosync reads one statement a line, and every character of it counts. Where the value "
-      + "may be any text it takes the wrong one; else it refuses the file.",
+    why: "corosync reads one statement a line, and every character of it counts. If the value may "
+      + "be any text it takes the wrong one; else it refuses the file.",
     example: Example.tail("logging {", "  to_syslog: yes;", "}"),
     fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" a line.",
     source: "coroparse.c parse_section, remove_whitespace")
@@ -100,16 +100,16 @@ extension LayoutRule {
       fix: "Write what it stands for.",
       example: Example.totem("&nbsp;&nbsp;token: 5000")),
     "brace-on-own-line": explanation.about(
-      "A \"{\" on the line below the section's name.", fix: "Write it behind the name.",
+      "A \"{\" on the line below the section's name.", fix: "Write it after the name.",
       example: Example.tail("logging", "{", "  to_syslog: yes", "}")),
     "statements-on-one-line": explanation.about(
-      "Several statements on one line, or a comment behind a brace.",
+      "Several statements on one line, or a comment after a brace.",
       example: Example.tail("logging { to_syslog: yes debug: off }")),
     "semicolon-at-end": explanation.about(
       "A semicolon at the end of a line.", fix: "Remove the semicolon.",
       example: explanation.example),
     "inline-comment": explanation.about(
-      "A # behind a value, or in place of one, with a blank before it. Proxmox VE cuts it off, and "
+      "A # after a value, or in place of one, with a blank before it. Proxmox VE cuts it off, and "
         + "so reads another value than corosync.",
       fix: "Write the comment on a line of its own.",
       example: Example.totem("token: 5000 # 5 seconds")),

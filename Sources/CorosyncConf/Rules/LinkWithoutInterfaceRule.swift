@@ -1,7 +1,7 @@
 enum LinkWithoutInterfaceRule: Rule {
   static let ids: [RuleID] = ["link-without-interface"]
   static let explanation = RuleExplanation(
-    finds: "With --for proxmox, a link without a section interface where another link has one.",
+    finds: "With --for proxmox, a link without a section interface while another link has one.",
     why: "corosync needs no such section. Proxmox VE checks the file before a node joins, and "
       + "refuses every join (\"there is no interface number 1 configured\").",
     example: Example.with {

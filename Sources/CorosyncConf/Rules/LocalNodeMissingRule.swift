@@ -6,7 +6,7 @@ enum LocalNodeMissingRule: Rule {
       "A node list in which the host does not occur whose corosync starts with the file. Judged "
       + "of the file that this machine's corosync reads.",
     why: "The daemon looks for its host name and its addresses in name and ring0_addr of the "
-      + "nodes, and does not start where it finds none.",
+      + "nodes, and does not start if it finds none.",
     example: Example().text,
     fix:
       "Write the host name (uname -n) as the node's name, or give the machine its old name back.",

@@ -3,7 +3,7 @@ enum LocalNodeWithoutLinkRule: Rule {
   static let stage = RuleStage.start
   static let explanation = RuleExplanation(
     finds: "A link with a section interface that this machine's node has no address for and other "
-      + "nodes have, where it is known which node that is.",
+      + "nodes have, if it is known which node that is.",
     why: "The section gives the link a port, so corosync -t passes. The daemon starts without an "
       + "address to send from, never forms a cluster, and answers no program.",
     example: Example.with {

@@ -3,8 +3,8 @@ enum LoggingValueUnknownRule: Rule {
   static let stage = RuleStage.test
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A value in logging or logger_subsys that is none of the key's words, and empty names "
-      + "of log files.",
+    finds: "A value in logging or logger_subsys that the key does not accept, and empty names of "
+      + "log files.",
     why: "The daemon does not start. A running one that reloads the file stops reading its log "
       + "settings at this place, without a message.",
     example: Example.tail("logging {", "  fileline: yes", "}"),

@@ -2,7 +2,7 @@ enum MisplacedKeyRule: Rule {
   static let ids: [RuleID] = ["misplaced-key"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A key that corosync reads in another section than the one it stands in.",
+    finds: "A key that corosync reads in another section than the one it is in.",
     why: "The daemon stores the key as text under the wrong name and never looks at it, so the "
       + "setting has no effect.",
     example: Example.totem("two_node: 0"),

@@ -3,7 +3,7 @@ enum NodeIDNeedsIPv4Rule: Rule {
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
     finds: "Nodes without nodeid and without an IPv4 address, with udp or udpu.",
-    why: "Without nodeid the daemon makes the number of the IPv4 address; where there is none it "
+    why: "Without nodeid the daemon makes the number of the IPv4 address; if there is none it "
       + "refuses the file, at start and at a reload.",
     example: Example.udp("udpu") {
       $0.nodes = (1...3).map { Example.node($0).dropLast() + ["ring0_addr: fd00::\($0)"] }

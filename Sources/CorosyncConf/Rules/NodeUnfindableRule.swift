@@ -2,7 +2,7 @@ enum NodeUnfindableRule: Rule {
   static let ids: [RuleID] = ["node-unfindable"]
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
-    finds: "A node with neither a name nor an address for link 0, behind others.",
+    finds: "A node with neither a name nor an address for link 0, after others.",
     why: "A daemon looks for itself by these two, so that of this node does not start; the others "
       + "take the file. corosync-qdevice leaves the node out of the list that it sends.",
     example: Example.with { $0.nodes[2] = ["nodeid: 3"] },

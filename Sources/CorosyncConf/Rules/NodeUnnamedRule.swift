@@ -1,7 +1,7 @@
 enum NodeUnnamedRule: Rule {
   static let ids: [RuleID] = ["node-unnamed"]
   static let explanation = RuleExplanation(
-    finds: "A node without a name, or with an empty one, where other nodes have one, and any such "
+    finds: "A node without a name, or with an empty one, while other nodes have one, and any such "
       + "node for Proxmox VE and pcs.",
     why: "Tools take the address for the name then, or skip the node. A second link can't be added "
       + "before all nodes have names.",

@@ -5,7 +5,7 @@ enum ReservedKeyRule: Rule {
     finds: "A key that the daemon writes itself, or that only clients of its map can set.",
     why: "The daemon writes over it, or it has the wrong type there and is not read.",
     example: Example.tail("cfg {", "  shutdown_timeout: 5000", "}"),
-    fix: "Remove the key; set it with corosync-cmapctl where that is meant.",
+    fix: "Remove the key; set it with corosync-cmapctl if that is meant.",
     source: "cmap_keys(7)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -5,7 +5,7 @@ package enum SyntaxRule: Rule {
   package static let stage = RuleStage.parse
   package static let explanation = RuleExplanation(
     finds: "Lines that the daemon's reader refuses.",
-    why: "The daemon stops at the first of them: it does not start, and a reload is refused and "
+    why: "The daemon stops at the first such line: it does not start, and a reload is refused and "
       + "leaves the flag config.totemconfig_reload_in_progress set until the next good one.",
     example: Example.tail("to be done"),
     fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" a line.",
@@ -188,23 +188,23 @@ extension SyntaxRule {
       "An opening brace without a name before it.", fix: "Write the section's name before it.",
       example: Example.tail("{", "}")),
     "text-after-opening-brace": explanation.about(
-      "Text behind an opening brace, also behind one in a value.",
+      "Text after an opening brace, also after one in a value.",
       fix: "End the line with the brace, and write no brace in values.",
       example: Example.tail("logging { to the journal", "  to_syslog: yes", "}")),
     "section-path-too-long": explanation.about(
-      "A section whose name comes to more than 254 bytes with those of the sections around it.",
+      "A section whose path, with the names of the sections around it, is longer than 254 bytes.",
       fix: "Write a shorter name.",
       example: Example.tail(String(repeating: "x", count: 255) + " {", "}")),
     "key-name-missing": explanation.about(
-      "A line that starts with a colon and has no blank behind it, from 3.1.10 on.",
+      "A line that starts with a colon and has no blank after it, from 3.1.10 on.",
       fix: "Write the key before the colon.",
       example: Example.tail("logging {", "  :yes", "}")),
     "key-path-too-long": explanation.about(
-      "A key whose name comes to more than 254 bytes with those of the sections around it.",
+      "A key whose path, with the names of the sections around it, is longer than 254 bytes.",
       fix: "Write a shorter name.",
       example: Example.totem(String(repeating: "x", count: 255) + ": 1")),
     "text-around-closing-brace": explanation.about(
-      "Text beside a closing brace.", fix: "Let the brace stand alone on its line.",
+      "Text beside a closing brace.", fix: "Put the brace alone on its line.",
       example: Example.tail("logging {", "  to_syslog: yes", "} of logging")),
     "unexpected-closing-brace": explanation.about(
       "A closing brace that closes nothing.", fix: "Remove it, or open its section above.",
@@ -213,7 +213,7 @@ extension SyntaxRule {
       "A section that is never closed.", fix: "Add a closing brace where the section ends.",
       example: Example.tail("logging {", "  to_syslog: yes")),
     "not-a-statement": explanation.about(
-      "A line that is no key with a value, opens and closes no section, and is no comment.",
+      "A line that is not a key with a value, opens and closes no section, and is not a comment.",
       example: Example.tail("to be done")),
   ]
 }

@@ -3,8 +3,9 @@ enum TieBreakerNodeRule: Rule {
   static let explanation = RuleExplanation(
     finds:
       "An auto_tie_breaker_node that is neither lowest, highest nor a list of numbers of nodes "
-      + "with blanks between them, that names a node which is not there, or that stands without "
-      + "auto_tie_breaker; and a tie_breaker of the quorum device that no node has for its nodeid.",
+      + "with blanks between them, that names a node which is not there, or that is set "
+      + "without auto_tie_breaker; and a tie_breaker of the quorum device that no node has "
+      + "for its nodeid.",
     why: "The daemon switches the tie breaker off, or reads the numbers up to the first comma "
       + "only; with a number that no node has no tie is ever won, and corosync-qnetd gives its "
       + "vote to whichever half.",

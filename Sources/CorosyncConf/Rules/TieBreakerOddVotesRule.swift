@@ -1,7 +1,7 @@
 enum TieBreakerOddVotesRule: Rule {
   static let ids: [RuleID] = ["tie-breaker-odd-votes"]
   static let explanation = RuleExplanation(
-    finds: "auto_tie_breaker without wait_for_all where the votes of the nodes are an odd number.",
+    finds: "auto_tie_breaker without wait_for_all if the votes of the nodes are an odd number.",
     why: "The daemon switches the tie breaker off, with a critical message in the log.",
     example: Example.quorum("auto_tie_breaker: 1"),
     fix: "Add wait_for_all: 1, or remove auto_tie_breaker: an odd number has no ties.",

@@ -3,7 +3,7 @@ enum TieBreakerWithLastManStandingRule: Rule {
   static let stage = RuleStage.start
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "auto_tie_breaker and last_man_standing without wait_for_all, where the votes of the "
+    finds: "auto_tie_breaker and last_man_standing without wait_for_all, if the votes of the "
       + "nodes are an odd number.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 20.",
     example: Example.quorum("auto_tie_breaker: 1", "last_man_standing: 1"),

@@ -6,9 +6,10 @@ enum TimerTooHighRule: Rule {
     finds: "A token_retransmit that, like hold, is not below the token timeout; a send_join that "
       + "is not below it; a merge or join of a minute or more. All but the first are warnings.",
     why: "On an idle ring nothing renews the token in time, so that the cluster forms anew again "
-      + "and again. Before each join message a node waits for up to send_join and does nothing "
-      + "else, answering programs included: nodes come together after minutes or never. Nodes that "
-      + "start or return find each other after merge, or after join where a message was lost.",
+      + "and again. Before each join message a node waits for up to send_join and does "
+      + "nothing else, answering programs included: nodes come together after minutes or "
+      + "never. Nodes that start or return find each other after merge, or after join if a "
+      + "message was lost.",
     example: Example.totem("token_retransmit: 5000"),
     fix: "Remove the key.",
     source: "totemsrp.c memb_join_message_send, start_merge_detect_timeout, "

@@ -4,7 +4,7 @@ enum TrafficUnprotectedRule: Rule {
     finds: "A cluster of several nodes with knet that is neither encrypted nor authenticated, "
       + "which is the default.",
     why: "Every host that can send packets to the nodes can join the cluster or disturb it. The "
-      + "next release does not start where none or off is written; where nothing is, it encrypts, "
+      + "next release does not start if none or off is written; if nothing is, it encrypts, "
       + "and a node that is upgraded stays alone.",
     example: Example.with { $0.removeCrypto() },
     fix: "Make a key with corosync-keygen, copy it to all nodes, and write crypto_cipher: aes256 "

@@ -3,7 +3,7 @@ enum TransportUnknownRule: Rule {
   static let stage = RuleStage.test
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A transport that is none of corosync's; for the next release, also udp and udpu.",
+    finds: "A transport that corosync does not know; for the next release, also udp and udpu.",
     why: "The daemon does not start. A running one ignores the change, so the fault shows at the "
       + "next restart. Before 3.1.0 the word silently meant the default.",
     example: Example.with { $0.setTotem("transport", "knt") },

@@ -2,8 +2,8 @@ enum UnknownKeyRule: Rule {
   static let ids: [RuleID] = ["unknown-key"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A key that no part of corosync reads in its section. In a section node any key may "
-      + "stand for other programs; there only misspelt names are found.",
+    finds: "A key that no part of corosync reads in its section. In a section node other programs "
+      + "may have their own keys; there only misspelt names are found.",
     why: "The daemon stores the key as text and never looks at it, so the setting has no effect. "
       + "Names differ by case: Token is not token.",
     example: Example.totem("tokne: 5000"),

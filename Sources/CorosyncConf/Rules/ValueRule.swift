@@ -4,9 +4,9 @@ package enum ValueRule: Rule {
   package static let explanation = RuleExplanation(
     finds:
       "Values, keys and sections that the daemon's parser refuses though the line is well formed.",
-    why: "The daemon stops at the first of them: it does not start, and a reload is refused. Some "
-      + "make it abort instead (a config_version that is no number, up to 3.1.9), a running one as "
-      + "well when it reloads: that takes down every node that has the file.",
+    why: "The daemon stops at the first such line: it does not start, and a reload is refused. "
+      + "Some make it abort instead (a config_version that is not a number, up to 3.1.9), a "
+      + "running one as well when it reloads: that takes down every node that has the file.",
     example: Example.totem("token: abc"),
     fix: "Write a value that the key takes; \"explain KEY\" lists them.",
     source: "coroparse.c main_config_parser_cb, uidgid_config_parser_cb")
@@ -119,24 +119,24 @@ extension ValueRule {
 
   private static let explanations: [RuleID: RuleExplanation] = [
     "value-out-of-range": explanation.about(
-      "A value that is no number of the key's range, where the parser itself looks.",
+      "A value that is not a number of the key's range, for keys that the parser checks.",
       fix: "Write a number that the key takes; \"explain KEY\" has the range.",
       example: Example.totem("token: abc")),
     "value-aborts-daemon": explanation.about(
-      "A config_version that is no number, or a poll_period within resources, up to 3.1.9.",
+      "A config_version that is not a number, or a poll_period within resources, up to 3.1.9.",
       fix: "Write a number from 1 up.",
       example: Example.with { $0.setTotem("config_version", "one") }),
     "unknown-word": explanation.about(
-      "A value that is none of the key's words, where the parser itself looks.",
+      "A value that the key does not accept, for keys that the parser checks.",
       fix: "Write one of the words that the message lists.",
       example: Example.totem("ip_version: ipv5")),
     "unknown-user": explanation.about(
-      "A uid that is no user of the machine, where users are looked up, that is empty, longer than "
-        + "440 bytes, or the number 4294967295.",
+      "A uid that is not a user of the machine, if users are looked up, that is empty, longer "
+        + "than 440 bytes, or the number 4294967295.",
       fix: "Write the name of a user that every node has, or a number.",
       example: Example.tail("uidgid {", "  uid:", "}")),
     "unknown-group": explanation.about(
-      "A gid that is no group of the machine, where groups are looked up, that is empty, or the "
+      "A gid that is not a group of the machine, if groups are looked up, that is empty, or the "
         + "number 4294967295.",
       fix: "Write the name of a group that every node has, or a number.",
       example: Example.tail("uidgid {", "  gid:", "}")),

@@ -69,6 +69,6 @@ extension RuleExplanation {
       }
 
       """,
-    fix: "Make a new file with \"corosync-edit convert FILE\", which tells what it lacks.",
+    fix: "Make a new file with \"corosync-edit convert FILE\", which shows what it lacks.",
     source: "corosync.conf(5) of the releases")
 }

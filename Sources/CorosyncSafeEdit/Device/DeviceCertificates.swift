@@ -2,8 +2,8 @@
 /// tools.
 ///
 /// All nodes have the same one, for the cluster's name and signed by the host of corosync-qnetd.
-/// What nodes had before is kept beside it until ``keep()``. Source:
-/// corosync-qdevice-net-certutil(8), corosync-qnetd-certutil(8).
+/// The old certificates are kept until ``keep()``. Source: corosync-qdevice-net-certutil(8),
+/// corosync-qnetd-certutil(8).
 package struct DeviceCertificates: Sendable {
   /// The folder of corosync-qdevice's certificates on a node.
   static let folder = "/etc/corosync/qdevice/net/nssdb"
@@ -55,7 +55,7 @@ package struct DeviceCertificates: Sendable {
     return !authority.isEmpty && first.starts(with: authority)
   }
 
-  /// Makes new ones on all nodes.
+  /// Makes new certificates on all nodes.
   ///
   /// Private keys go through the connections alone, and never through an argument.
   package func make() throws(MachineFailure) {
@@ -102,7 +102,7 @@ package struct DeviceCertificates: Sendable {
       """, input: Array(pair))
   }
 
-  /// Gives nodes back what they had before ``make()``; returns where that failed.
+  /// Restores the certificates from before ``make()``; returns the failures.
   package func takeBack() -> [MachineFailure] {
     nodes.results(
       of: """
@@ -113,7 +113,7 @@ package struct DeviceCertificates: Sendable {
     ).failures
   }
 
-  /// Removes what nodes had before ``make()``: the device votes.
+  /// Removes the certificates from before ``make()``; call it when the device votes.
   package func keep() {
     _ = nodes.results(of: "\(Self.start)rm -rf \"$d.before\" \"$d/unproved\"")
   }

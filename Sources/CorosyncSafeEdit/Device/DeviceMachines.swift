@@ -113,7 +113,7 @@ extension DeviceMachines {
 // MARK: corosync-qdevice on the nodes
 
 extension DeviceMachines {
-  /// Starts it on every node, now and whenever the machine starts.
+  /// Starts corosync-qdevice on every node, now and whenever the machine starts.
   ///
   /// One that runs is started again if `isNew` says that its certificates or settings are. All of
   /// them end first: corosync-qnetd refuses a node whose settings differ from those of another.
@@ -137,30 +137,32 @@ extension DeviceMachines {
     }
   }
 
-  /// Ends what ``start(anew:)`` has started; returns where that failed.
+  /// Stops the services that ``start(anew:)`` has started; returns the failures.
   package func takeBack() -> [MachineFailure] {
     Self.failures(.stop, on: nodes(where: { !$0.isRunning }))
       + Self.failures(.disable, on: nodes(where: { !$0.isEnabled }))
   }
 
-  /// Restarts the services that ran before, with their old certificates and settings; returns where
-  /// that failed.
+  /// Restarts the services that ran before, with their old certificates and settings; returns the
+  /// failures.
   package func restartFormer() -> [MachineFailure] {
     Self.failures(.restart, on: nodes(where: \.isRunning))
   }
 
-  /// The nodes whose service was like this.
+  /// Returns the nodes whose service met a condition before the change.
   private func nodes(where condition: (ServiceControl.State) -> Bool) -> [ReachedMachine] {
     zip(nodes, services).filter { condition($1) }.map { $0.0 }
   }
 
-  /// Ends it on nodes for good, and removes its certificates; returns where that failed.
+  /// Stops and disables corosync-qdevice on the nodes, and removes its certificates; returns the
+  /// failures.
   package static func remove(from nodes: [ReachedMachine]) -> [MachineFailure] {
     failures(.stop, on: nodes) + failures(.disable, on: nodes)
       + nodes.results(of: DeviceCertificates.removal).failures
   }
 
-  /// Waits until votequorum counts the device's votes on every node; throws why it does not on one.
+  /// Waits until votequorum counts the device's votes on every node; throws the reason if a node
+  /// does not.
   package func awaitVotes(within limit: Duration) throws(MachineFailure) {
     // "A" tells that the device of a node reports, and "V" that it votes.
     try nodes.run(

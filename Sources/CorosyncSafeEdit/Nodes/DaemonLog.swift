@@ -18,14 +18,14 @@ struct DaemonLog {
     file = Self.file(settings).map { ($0, (try? LocalFileSystem().status(at: $0).size) ?? 0) }
   }
 
-  /// The file that corosync logs to; nil where it writes none.
+  /// The file that corosync logs to; nil if it writes none.
   private static func file(_ settings: LogSettings) -> FilePath? {
     let isWritten = ["yes", "on"].contains(settings.toLogFile?.value)
     return isWritten ? settings.logFile.map { FilePath($0.value) } : nil
   }
 
   /// The lines about faults in the log file since the last start of corosync, without time and tag;
-  /// nil where it writes none.
+  /// nil if it writes none.
   static func faultsSinceStart(_ settings: LogSettings) -> [String]? {
     guard let path = file(settings) else { return nil }
     let lines = String(decoding: newBytes(path, behind: 0), as: UTF8.self)

@@ -39,8 +39,8 @@ enum DaemonTrial {
       isForcible: true)
   }
 
-  /// Why the daemon refuses a content, empty where it does not say; nil where it takes it, or no
-  /// corosync is installed.
+  /// Returns the daemon's reason for refusing a content, empty if it gives none; nil if it accepts
+  /// the content, or no corosync is installed.
   ///
   /// Nobody else may write in `folder`.
   static func refusal(of bytes: [UInt8], in folder: FilePath) -> String? {

@@ -6,7 +6,7 @@ import Subprocess
 ///
 /// Secrets go through its input and output alone.
 struct MachineScript: Codable, Sendable {
-  /// The first lines of every script, with which it finds all tools, and they speak English.
+  /// The first lines of every script, which set the search path and English messages.
   static let start = "exec 2>&1; PATH=$PATH:/usr/local/sbin:/usr/sbin; export PATH LC_ALL=C\n"
 
   let text: String
@@ -17,10 +17,10 @@ struct MachineScript: Codable, Sendable {
   /// The time limit in seconds, after which the script and its programs are ended.
   let limit: Int
 
-  /// Runs it on this machine; returns what it printed.
+  /// Runs the script on this machine, and returns its output.
   ///
-  /// Throws ``NodeRefusal`` with its last line where it ends with anything but 0, and where it does
-  /// not end within the limit.
+  /// Throws ``NodeRefusal`` with its last line if its status is not 0, or if it does not end within
+  /// the limit.
   func run() throws -> [UInt8] {
     let result = try blocking { [self] in
       let result = try await Subprocess.run(
@@ -38,7 +38,7 @@ struct MachineScript: Codable, Sendable {
   /// The status of timeout(1) if it has ended the program.
   static let outOfTime = TerminationStatus.exited(124)
 
-  /// Why a script failed, by what it printed.
+  /// Returns the reason why a script failed, from its output.
   static func reason(_ output: [UInt8], _ status: TerminationStatus) -> String {
     let words = NodeProcess.End(String(decoding: output, as: UTF8.self), isOfSSH: false).words
     return words.isEmpty ? "a command ended with \(status)" : words

@@ -10,7 +10,7 @@ enum MachineTask: Codable, Sendable {
   case service(ServiceControl, ServiceControl.Action)
   /// Do a step of a change of the key.
   case key(KeyTask)
-  /// Do a step on the way into a cluster; a machine that is asked as a node refuses it.
+  /// Do a step of joining a cluster; refused on a connection to a node of the cluster.
   case entry(EntryTask)
   /// Run a script, and return its output.
   case run(MachineScript)

@@ -9,12 +9,11 @@ struct ApplyCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "apply", abstract: "Put a prepared file in the place of the live one.",
     discussion: """
-      The candidate stays as it is, but for a copy that "edit" kept, which has then done its work. \
-      Its config_version is raised in what is written where it is not higher than every one in use. \
-      It is refused where the live file changed after the candidate was made from it: with --base, \
-      or a file CANDIDATE.base beside it, that is told by the content, else by the version. --merge \
-      makes the candidate's changes in the file as it is now, key by key, so that what others \
-      changed stays.
+      The candidate is not changed; only a copy that "edit" kept is removed. The live file gets a \
+      config_version above every one in use. The candidate is refused if the live file changed \
+      after the candidate was made from it. With --base, or a file CANDIDATE.base beside it, the \
+      contents are compared for this, else the versions. --merge makes the candidate's changes in \
+      the file as it is now, key by key, so that what others changed stays.
       """)
 
   @Argument(help: "The prepared file; - reads the standard input.", completion: .file())

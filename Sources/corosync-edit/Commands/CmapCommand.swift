@@ -7,11 +7,11 @@ struct CmapCommand: ResultCommand {
     commandName: "cmap", abstract: "Print the keys that corosync would load from a file.",
     discussion: """
       One line for each key, as corosync-cmapctl prints them, sorted; to a terminal with control \
-      characters made visible, else byte for byte. Secrets (totem.key) are "(secret)", null in JSON, \
-      without --show-secrets. Keys that corosync adds \
-      at its start are not among them. The files of uidgid.d beside the file are read too, in the \
-      order of their names: corosync takes them in the order of the directory, which makes no \
-      difference to the keys. Ends with status 1 where corosync would refuse the file.
+      characters made visible, else byte for byte. Secrets (totem.key) are "(secret)", null in \
+      JSON, without --show-secrets. Keys that corosync adds at its start are not among them. The \
+      files of uidgid.d beside the file are read too, in the order of their names: corosync takes \
+      them in the order of the directory, which makes no difference to the keys. Ends with status \
+      1 if corosync would refuse the file.
       """)
 
   @OptionGroup var input: InputOptions

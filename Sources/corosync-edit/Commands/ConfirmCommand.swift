@@ -6,7 +6,7 @@ import CorosyncStore
 struct ConfirmCommand: DecidingCommand {
   static let configuration = CommandConfiguration(
     commandName: "confirm",
-    abstract: "Let a change stand that was made with --confirm-within.",
+    abstract: "Keep a change that was made with --confirm-within.",
     discussion: """
       Works on any node. A change that nobody confirms in time is taken back on all nodes; \
       "corosync-edit rollback" takes it back at once.

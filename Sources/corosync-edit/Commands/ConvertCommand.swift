@@ -5,13 +5,13 @@ import CorosyncSafeEdit
 struct ConvertCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "convert",
-    abstract: "Make a file of corosync 1.x and 2.x, or for udp and udpu, one for knet.",
+    abstract: "Convert a file for corosync 1.x, 2.x, udp or udpu to knet.",
     discussion: """
       Every node, address and comment stays. The result goes to the standard output, and what \
       changes, with its reasons and the order of the steps for the cluster, to the standard error. \
       A file that lacks what knet needs is refused with what is missing: names of nodes with \
-      several links are given with --name, the nodes of a file without a list of them with --node. A \
-      file that is for knet already stays as it is, also where it names no transport, as that of \
+      several links are given with --name, the nodes of a file without a list of them with --node. \
+      A file that is for knet already stays as it is, also if it names no transport, as that of \
       Proxmox VE.
 
       A running cluster can't change its transport by a reload: it has to be stopped on all nodes.

@@ -7,11 +7,11 @@ import SystemPackage
 
 struct DiffCommand: ResultCommand, LookingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "diff", abstract: "Tell what two files mean differently, and what that would do.",
+    commandName: "diff", abstract: "Compare the meaning of two files, and predict the effect.",
     discussion: """
       Nodes are compared by nodeid, links by number, everything else by key; comments, layout and \
-      the order of sections are no difference. For each difference it is told when it takes effect \
-      in a running cluster, and what is dangerous about it. The most dangerous comes first.
+      the order of sections are ignored. For each difference it shows when it takes effect in a \
+      running cluster, and what is dangerous about it. The most dangerous comes first.
 
       A side is a file, - for the standard input, or the word running for what the corosync of this \
       machine has loaded. (A file of that name is ./running.)

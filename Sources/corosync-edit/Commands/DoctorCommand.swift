@@ -13,8 +13,8 @@ struct DoctorCommand: ResultCommand, LookingCommand {
       at and is right: the files and keys of all nodes, addresses, interfaces, ports, services, logs, \
       disks, clocks, the quorum device, Pacemaker and Proxmox VE.
 
-      It works on any node, with corosync running or not, and changes nothing. Other nodes are asked \
-      with ssh. Ends with status 0 only where nothing is wrong, else with 1.
+      It works on any node, with corosync running or not, and changes nothing. Other nodes are \
+      asked with ssh. Ends with status 0 only if nothing is wrong, else with 1.
       """)
 
   @Argument(

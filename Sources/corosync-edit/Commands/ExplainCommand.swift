@@ -8,9 +8,9 @@ struct ExplainCommand: ResultCommand {
     discussion: """
       Takes the name of a rule, a key such as token or totem.token, a section, or a message of \
       corosync, libknet, corosync-qdevice, corosync-qnetd or Proxmox VE's pmxcfs, in which time, \
-      host and tags don't matter. With - it reads a whole log from the standard input and tells \
+      host and tags don't matter. With - it reads a whole log from the standard input and explains \
       each known message once, the worst first: journalctl -b | corosync-edit explain -. Without \
-      an argument it lists the rules. Ends with status 1 where nothing is known.
+      an argument it lists the rules. Ends with status 1 if nothing is known.
       """)
 
   @Argument(
@@ -21,7 +21,7 @@ struct ExplainCommand: ResultCommand {
 
   @Option(
     help: ArgumentHelp(
-      "The release of corosync whose facts are told. Default: the newest.", valueName: "release"))
+      "The release of corosync to describe. Default: the newest.", valueName: "release"))
   var corosync: Release?
 
   @OptionGroup var output: OutputOptions

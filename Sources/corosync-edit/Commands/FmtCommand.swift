@@ -99,7 +99,7 @@ struct FmtCommand: PrintingCommand {
 struct LayoutOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "What a line is indented by for each section around it: tab, or a number of blanks, 0 to 16.",
+      "The indentation for each level: tab, or a number of blanks, 0 to 16.",
       discussion: "Default: tab, as in corosync's own example file.", valueName: "width"))
   var indent: Layout.Indentation = .tab
 

@@ -6,10 +6,10 @@ struct GetCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "get", abstract: "Print the value of a key of the file, or all keys of a section.",
     discussion: """
-      Prints the values that count to corosync, as they are written. Where the path names one key \
-      that is its value alone; for a section, and where several sections are meant, a line with the \
-      path before each value. Ends with status 1 where the file has no such key, and where it is a \
-      secret (totem.key) and --show-secrets is not given; among others, secrets are null in JSON.
+      Prints the values that corosync uses, as they are written. For one key, only the value is \
+      printed. For one or more sections, each line has a path and a value. Ends with status 1 if \
+      the file has no such key, or if it is a secret (totem.key) and --show-secrets is not given. \
+      In the JSON of a section, secrets are null.
       """)
 
   @Argument(

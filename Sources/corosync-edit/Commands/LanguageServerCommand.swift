@@ -10,13 +10,13 @@ struct LanguageServerCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "lsp", abstract: "Show an editor what is wrong with a file while it is typed.",
     discussion: """
-      Editors start this by themselves: Documentation/editors.md has what to tell them. It speaks \
-      the Language Server Protocol over its standard input and output: findings with their \
-      repairs, what a key means and which value is in use, completion, layout and outline.
+      Editors start this by themselves: Documentation/editors.md has their settings. It speaks the \
+      Language Server Protocol over its standard input and output: findings with their repairs, \
+      what a key means and which value is in use, completion, layout and outline.
 
-      A copy that "corosync-edit edit" has opened is held to what that command looks at when it is \
-      saved, but for what only the running cluster can tell; every other file to what lint finds. \
-      No file is written, and no daemon asked.
+      A copy that "corosync-edit edit" has opened gets the checks of that command, except those \
+      that need the running cluster. Every other file gets the checks of lint. No file is written, \
+      and no daemon asked.
       """)
 
   @OptionGroup var layout: LayoutOptions

@@ -5,14 +5,14 @@ import CorosyncStore
 
 struct RecoverCommand: ResultCommand {
   static let configuration = CommandConfiguration(
-    commandName: "recover", abstract: "Finish or undo what a program that died left behind.",
+    commandName: "recover", abstract: "Finish or undo a change that was interrupted.",
     discussion: """
-      A change whose new content is in place is loaded and proved, and undone where that fails; one \
-      whose content never came into place is closed. Temporary files are removed. A change in steps \
-      that stopped between two of them is then gone on with; with --back the steps that are made are \
-      undone, with --keep the file stays as it is. Where corosync does not run, nothing can be \
-      proved: the old content is put in the file for its next start, and the change stays open until \
-      "recover" is run after that start; --keep closes it with the file as it is.
+      A change whose new content is in place is loaded and proved, and undone if that fails; one \
+      whose content never came into place is closed. Temporary files are removed. A change in \
+      steps that stopped between two of them is then continued; with --back the steps that are \
+      made are undone, with --keep the file stays as it is. If corosync does not run, nothing can \
+      be proved: the old content is put in the file for its next start, and the change stays open \
+      until "recover" is run after that start; --keep closes it with the file as it is.
       """)
 
   @Flag(help: "Undo the steps of a change in steps, instead of going on with it.")

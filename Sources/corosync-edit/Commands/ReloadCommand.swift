@@ -10,9 +10,9 @@ struct ReloadCommand: ResultCommand {
     discussion: """
       For files that were put in place by other means: on a plain cluster every node has its own \
       file, which "set --no-reload" changes there; this then loads them all, from one node. Each \
-      node loads its own file, and where ssh reaches them those have to be the same. There is no \
-      way back by itself, since nothing was written; \
-      "corosync-edit restore" brings back what this program wrote.
+      node loads its own file, and if ssh reaches them those have to be the same. Nothing is \
+      undone automatically, since nothing was written; "corosync-edit restore" brings back what \
+      this program wrote.
       """)
 
   // The other commands of a cluster have it; this one asks nothing.

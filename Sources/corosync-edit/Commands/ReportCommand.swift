@@ -11,9 +11,9 @@ struct ReportCommand: PrintingCommand, LookingCommand {
     discussion: """
       One HTML file for a browser, a ticket or paper, which needs no network and has no secrets: \
       the picture of "draw", which failures and splits leave the cluster quorate, the timers in \
-      effect, and the findings of "lint" with what to do. With --candidate it also tells what that \
-      file would change, as "diff" does. For the file of the running corosync the links show whether \
-      they are connected.
+      effect, and the findings of "lint" with what to do. With --candidate it also shows what that \
+      file would change, as "diff" does. For the file of the running corosync the links show \
+      whether they are connected.
 
         corosync-edit report --html cluster.html
         corosync-edit report --candidate new.conf --html change.html

@@ -8,9 +8,9 @@ struct RestoreCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "restore", abstract: "Bring back the content from before a change.",
     discussion: """
-      The old content gets a new, higher config_version, and is checked, written, loaded and proved \
-      like every change. What was changed later goes with it, and is listed before; with --only-this \
-      it stays. "corosync-edit history" lists the changes.
+      The old content gets a new, higher config_version, and is checked, written, loaded and \
+      proved like every change. Later changes are listed and undone too; --only-this keeps them. \
+      "corosync-edit history" lists the changes.
       """)
 
   @Argument(

@@ -109,7 +109,7 @@ struct UnsetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "unset", abstract: "Remove keys, or sections with all that is in them.",
     discussion: """
-      What is not there needs no removal: that is said, the rest is done, and the exit code is 0.
+      If a path does not exist, a note says so; the others are removed, and the exit code is 0.
       """)
 
   @Argument(

@@ -9,10 +9,10 @@ struct SyncCommand: ChangingCommand {
     commandName: "sync",
     abstract: "Give all nodes the file of one of them.",
     discussion: """
-      Where corosync runs on this node all members get the file, with a higher config_version, and it is \
-      loaded and proved as every change. Where it does not, only this node gets the file as it is, for \
-      the next start of its corosync; so does a new machine, with --with-key also the key file. On \
-      Proxmox VE a node's file is its /etc/corosync/corosync.conf.
+      If corosync runs on this node all members get the file, with a higher config_version, and it \
+      is loaded and proved as every change. If it does not, only this node gets the file as it is, \
+      for the next start of its corosync; so does a new machine, with --with-key also the key \
+      file. On Proxmox VE a node's file is its /etc/corosync/corosync.conf.
       """)
 
   @Option(
@@ -21,7 +21,7 @@ struct SyncCommand: ChangingCommand {
       valueName: "node"))
   var from: String
 
-  @Flag(help: "Where corosync does not run here, bring the key file along, with mode 0400.")
+  @Flag(help: "If corosync does not run here, bring the key file along, with mode 0400.")
   var withKey = false
 
   @OptionGroup var options: ChangingOptions

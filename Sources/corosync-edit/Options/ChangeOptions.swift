@@ -31,8 +31,7 @@ struct ChangeOptions: ParsableArguments {
 
   @Flag(
     help: """
-      Make a change that a reload refuses as a whole in steps that it takes, each proved before the \
-      next.
+      If a reload would refuse the change, make it in several steps, and verify each.
       """)
   var inSteps = false
 
@@ -49,7 +48,7 @@ struct ChangeOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "Take the change back on all nodes where nobody says \"corosync-edit confirm\" in time.",
+      "Take the change back on all nodes if nobody says \"corosync-edit confirm\" in time.",
       discussion: "For changes of the network that you are connected over.",
       valueName: "time"),
     transform: seconds(of:))
@@ -107,7 +106,7 @@ struct ForceOptions: ParsableArguments {
 struct ProofOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "How many seconds the cluster may take to come to the new configuration.",
+      "How many seconds the cluster may take to load the new configuration.",
       valueName: "seconds"))
   var timeout = 30
 

@@ -14,9 +14,9 @@ enum RulesManual {
       .Nd what is wrong with a configuration of corosync
       .Sh DESCRIPTION
       .Xr corosync-edit-lint 8
-      and all commands that change a file hold it to these rules.
+      and all commands that change a file check it against these rules.
       .Ql corosync-edit explain NAME
-      tells more of each.
+      explains one of them.
       A new error refuses a change.
       What the file had before is only shown, unless it keeps the running daemons from
       loading the file.
@@ -80,7 +80,7 @@ enum RulesPage {
     let head = """
       # All rules
 
-      What `corosync-edit lint` finds. Commands that change a cluster hold the new file to the same rules.
+      `corosync-edit lint` finds these mistakes. Commands that change a cluster check the new file against the same rules.
       `corosync-edit explain NAME` also shows an example. This page is made of the program's own texts.
 
       """
@@ -108,7 +108,7 @@ enum KeysPage {
     let head = """
       # All keys
 
-      What `corosync.conf` can hold, for corosync \(Release.newest). `corosync-edit explain KEY` tells more, also for other
+      These are the keys of `corosync.conf` in corosync \(Release.newest). `corosync-edit explain KEY` shows more, also for other
       releases with `--corosync`. This page is made of the program's own tables.
 
       """
@@ -150,7 +150,7 @@ enum MessagesPage {
     let head = """
       # Troubleshooting by message
 
-      What corosync, its network library, the quorum device and Proxmox VE write to the log, and what to do. Search this
+      This page explains the log messages of corosync, its network library, the quorum device and Proxmox VE. Search this
       page for a few words of the message; `*` stands for what varies. Or have the program read the log:
 
       ```sh cluster

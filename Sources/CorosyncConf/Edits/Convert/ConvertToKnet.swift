@@ -193,7 +193,7 @@ enum KnetSign: Equatable {
   }
 }
 
-/// Evidence that a file without evidence of knet is for corosync 1 or 2.
+/// A sign that a file is for corosync 1 or 2; it counts only if nothing in the file needs knet.
 private enum OldSign {
   /// Returns true if the file names another transport, has no node list, or has a key or section
   /// without effect in knet.

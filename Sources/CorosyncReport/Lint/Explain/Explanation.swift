@@ -86,7 +86,7 @@ public struct RuleDescription: Sendable, Encodable {
   public let why: String?
   /// A complete configuration with the fault; nil if there is none.
   public let example: String?
-  /// The way to mend the fault; nil if the finding says it.
+  /// The way to correct the fault; nil if the finding says it.
   public let fix: String?
 
   /// The effect of repairs by `--fix` on what the daemon loads: `none` if there is no repair,
@@ -117,7 +117,7 @@ public struct RuleDescription: Sendable, Encodable {
       severity = "warning"
       finds = "A comment \"# corosync-edit: ignore RULE reason\" that suppresses nothing."
       why =
-        "The fault is gone, or the comment stands at the wrong line or names a rule that does not "
+        "The fault is gone, or the comment is at the wrong line or names a rule that does not "
         + "exist; the next fault of that kind would go unseen."
       fix = "Remove the comment, or put it right above the line of the finding."
       (daemon, example, source) = (nil, nil, nil)

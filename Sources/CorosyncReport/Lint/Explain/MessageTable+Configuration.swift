@@ -10,19 +10,18 @@ extension MessageTable {
     Line too long
       critical: corosync reads 510 bytes of a line; a longer one, also a comment, refuses the whole
         file
-      do: shorten the line; where it is short, it contains a NUL byte
+      do: shorten the line; if it is short, it contains a NUL byte
       rules: line-too-long
     Missing section name before opening bracket
-      critical: there is nothing before a "{", also where it only is in a value or behind one
+      critical: there is nothing before a "{", which opens a section even in or after a value
       do: write the section's name before it, or take the brace out of the value
       rules: section-name-missing
     Extra characters after opening bracket
-      critical: "{" opens a section wherever it stands in a line, and must be the last byte of the
-        line
-      do: break the line behind the brace; a value or a comment behind a key cannot hold one
+      critical: "{" opens a section wherever it is in a line, and must be the last byte of the line
+      do: break the line after the brace; a value or a comment after a key cannot contain one
       rules: text-after-opening-brace
     Start of section makes total cmap path too long
-      critical: the names of nested sections come to more than 254 bytes
+      critical: the names of nested sections are together longer than 254 bytes
       do: look for a missing "}" above: sections then pile up
       rules: section-path-too-long
     Key name can't be empty
@@ -30,24 +29,24 @@ extension MessageTable {
       do: write the key before it, or remove it
       rules: key-name-missing
     New key makes total cmap path too long
-      critical: the names of the key and the sections around it come to more than 254 bytes
+      critical: the names of the key and the sections around it are together longer than 254 bytes
       do: shorten the key's name; most likely a text was taken for a key
       rules: key-path-too-long
     Extra characters before or after closing bracket
-      critical: "}" must stand alone on its line
+      critical: "}" must be alone on its line
       do: put it on a line of its own
       rules: text-around-closing-brace
     Unexpected closing brace
       critical: a "}" closes nothing: more sections are closed than opened
-      do: remove it, or open its section above; the line that is told is the first superfluous one
+      do: remove it, or open its section above; the reported line is the first superfluous one
       rules: unexpected-closing-brace
     Line is not opening or closing section or key value
       critical: the line has neither ":" nor a brace
       do: complete it to "key: value", or make it a comment with "#" as its first character
       rules: not-a-statement
     Missing closing brace
-      critical: the file ends within a section; the line that is told is the last one, not that of
-        the fault
+      critical: the file ends within a section; the reported line is the last one, not that of the
+        fault
       do: find the section that is not closed
       rules: section-not-closed
     Can't format parser error message
@@ -57,27 +56,27 @@ extension MessageTable {
       error: the reload was refused while the file was read; the daemon runs on with its old
         configuration, but the file in place would stop it from starting, and the flag
         config.totemconfig_reload_in_progress stays set until the next good reload
-      do: repair the file and reload again; the reason stands behind the colon
+      do: repair the file and reload again; the reason follows the colon
     Value of key "*" is expected to be integer in range (*..*), but "*" was given
-      critical: the value is no decimal number of that range; the whole file is refused
-      do: write a plain number: no unit, no text behind it (a "#" there is part of the value)
+      critical: the value is not a decimal number of that range; the whole file is refused
+      do: write a plain number: no unit, no text after it (a "#" there is part of the value)
       rules: value-out-of-range
     Value of key "*" is expected to be unsigned integer, but "*" was given
-      critical: the value is no number; releases up to 3.1.9 abort at this, running ones too when
+      critical: the value is not a number; releases up to 3.1.9 abort at this, running ones too when
         they reload
       do: write a number without a sign
       rules: value-out-of-range, value-aborts-daemon
     Assertion `safe_atoq_range*' failed
-      critical: config_version (or poll_period in section resources) is no number; releases up to
+      critical: config_version (or poll_period in section resources) is not a number; releases up to
         3.1.9 abort at this, running ones too when they reload, on every node that has the file
-      do: write a plain number, without text or a comment behind it, before the next reload
+      do: write a plain number, without text or a comment after it, before the next reload
       rules: value-aborts-daemon
     Value of key "*" is expected to be number (0..63)
       critical: the value is neither such a number nor one of the known names
       do: write a number from 0 to 63 or a name such as "ef"
       rules: value-out-of-range
     Can't store key "*" into icmap
-      critical: the name is not too long: it is shorter than 3 bytes or holds a character that names
+      critical: the name is not too long: it is shorter than 3 bytes or has a character that names
         of the map cannot have
       do: use letters, digits and . _ - / : only
       rules: unstorable-name
@@ -100,7 +99,7 @@ extension MessageTable {
       rules: unknown-word
     Invalid system
       critical: the value of the key is an unknown word
-      do: "corosync-edit explain" with the key tells the words
+      do: "corosync-edit explain" with the key shows the words
       rules: unknown-word
     getpwnam_r(): | The '*' user is not found in /etc/passwd | getgrnam_r():
     The '*' group is not found in /etc/group
@@ -114,13 +113,13 @@ extension MessageTable {
     uidgid: Can't add subsection different than uidgid
       critical: a file in the folder uidgid.d has another section; every file there is read,
         whatever its name
-      do: remove the section, or the file where an editor left it behind
+      do: remove the section, or the whole file if it is an editor's backup
     Only memberaddr is allowed in member section
       critical: a section totem.interface.member has another key
       do: remove it; better replace the members by a node list
       rules: key-not-allowed
     Subsections are not allowed within * section
-      critical: a section stands where none may be
+      critical: a section is not allowed at this place
       do: look for a missing "}" above it
       rules: section-not-allowed
     No subsys key in logger_subsys directive | No name key in logging_daemon directive
@@ -191,18 +190,20 @@ extension MessageTable {
       do: number the links from 0 to 7
       rules: interface-number-too-high, link-number-too-high
     failed to parse bindnet address '*'
-      critical: an address of the local node is none and cannot be resolved; bindnetaddr need not be
-        in the file, since the daemon copies the node's own ringX_addr there
-      do: look at this node's ringX_addr; on other nodes the same fault is told as a node address
+      critical: an address of the local node is neither an IP address nor a name that can be
+        resolved; bindnetaddr need not be in the file, since the daemon copies the node's own
+        ringX_addr there
+      do: look at this node's ringX_addr; on other nodes the same fault is reported as a node
+        address
       rules: interface-address-invalid, address-invalid
     failed to parse mcast address '*' | mcastaddr is not a correct multicast address for interface
     Multicast address family does not match bind address family for interface
-      critical: mcastaddr is no multicast address (224.0.0.0/4 or ff00::/8), or IPv6 where the nodes
-        have IPv4
+      critical: mcastaddr is not a multicast address (224.0.0.0/4 or ff00::/8), or IPv6 while the
+        nodes have IPv4
       do: write a multicast address of the family of the nodes
       rules: interface-address-invalid, multicast-address-invalid
     failed to parse node address '*'
-      critical: an address of a node is none of the wanted family and cannot be resolved on this
+      critical: an address of a node is not of the wanted family and cannot be resolved on this
         host; a reload is refused for it too, also for a node that did not change
       do: write an address instead of a name, or look at DNS, /etc/hosts and totem.ip_version
       rules: address-invalid
@@ -243,8 +244,7 @@ extension MessageTable {
         at
       rules: local-node-missing
     No multicast address specified for interface
-      critical: udp needs a multicast address, which is made of cluster_name where mcastaddr is
-        missing
+      critical: udp needs a multicast address, which is made of cluster_name if mcastaddr is missing
       do: set cluster_name
       rules: multicast-address-missing
     No multicast port specified for interface
@@ -309,7 +309,7 @@ extension MessageTable {
     parser error: | parse error in config:
       critical: corosync can't use its configuration file: it does not start, or the reload is
         refused
-      do: the reason stands behind it; "corosync-edit lint" finds all faults of the file at once
+      do: the reason follows; "corosync-edit lint" finds all faults of the file at once
     uidgid.d path too long | uidgid.d dirname path too long | Config file path too long
     PID lock file path too long | logfile name exceed maximum system filename length
     Can't format path into key_name | Can't store path
@@ -318,12 +318,12 @@ extension MessageTable {
     Can't autogenerate multicast address
       critical: corosync 2 and older make a multicast address of the cluster's name and this node's
         own address, and one of them is missing or can't be resolved
-      do: set totem.cluster_name, and look whether ring0_addr of this node is an address of this
+      do: set totem.cluster_name, and check whether ring0_addr of this node is an address of this
         machine
       rules: multicast-address-missing, local-node-missing
     main_iface_change_fn: Assertion
       critical: corosync stopped itself at its start: it found no nodeid for this node
-      do: give every node a nodeid, and look whether the name and ring0_addr of this node are those
+      do: give every node a nodeid, and check whether the name and ring0_addr of this node are those
         of this machine
       rules: node-id-missing, local-node-missing
     Invalid quorum provider
@@ -332,7 +332,7 @@ extension MessageTable {
       rules: quorum-provider-unknown
     Quorum provider: * failed to initialize
       critical: section quorum has a fault, and the daemon exits with code 20
-      do: the next lines tell which
+      do: the next lines show which
     nodelist or quorum.expected_votes must be configured
       critical: at start: there is no node list, or this host was not found in it, often because its
         name resolves to 127.0.1.1; while it runs: a reload was refused before
@@ -374,8 +374,8 @@ extension MessageTable {
       do: remove the option
       rules: incompatible-with-device
     quorum.device.votes must be specified when
-      critical: the device's votes cannot be computed where expected_votes is set or nodes have
-        other votes than 1
+      critical: the device's votes cannot be computed if expected_votes is set or nodes have other
+        votes than 1
       do: set votes in section device
       rules: device-votes-missing
     quorum.device.votes is too high or expected_votes is too low
@@ -391,8 +391,8 @@ extension MessageTable {
       do: remove two_node from section quorum, then start corosync-qdevice
       rules: incompatible-with-device
     disabling quorum device operations
-      error: the file has what does not go with a quorum device; the device is not used until it is
-        mended
+      error: the file has an option that excludes a quorum device; the device is not used until the
+        file is corrected
       do: the line before names the option
       rules: incompatible-with-device
     auto_tie_breaker_node: is meaningless if auto_tie_breaker is set to 0
@@ -415,6 +415,6 @@ extension MessageTable {
     will continue with current runtime data
       error: the file's section quorum cannot be used, and the daemon goes on with the votes that it
         had; it would not start with this file
-      do: the line before tells why
+      do: the line before shows why
     """#
 }

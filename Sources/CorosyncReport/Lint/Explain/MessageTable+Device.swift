@@ -52,7 +52,7 @@ extension MessageTable {
       do: install the newest corosync-qnetd there, or remove section heuristics
     quorum.device.net.* value is not valid
       error: the key has an unknown word
-      do: "corosync-edit explain" with the key tells the words
+      do: "corosync-edit explain" with the key shows the words
       rules: device-value-refused
     quorum.device.net.port must be in range 1-
       error: port is no such number
@@ -97,17 +97,16 @@ extension MessageTable {
       do: write on or off
     Allow of master wins is requested | Disallow of master wins is requested
       notice: an option on corosync-qdevice's command line overrides what its algorithm wants
-      do: nothing where you set it; else remove it from /etc/default/corosync-qdevice or
-        /etc/sysconfig
+      do: nothing if you set it; else remove it from /etc/default/corosync-qdevice or /etc/sysconfig
     Can't connect to qnetd host | Can't initialize non blocking client connection | Connect timeout
     Server didn't send echo reply message on time | Disconnecting from server
     Unhandled error when reading from server | Unhandled error when sending message to server
     POLL_ERR (*) on main socket | Unable to close connection
     Unable to close non-blocking client connection | WARNING: Qdevice's vote is 0
       error: this node does not reach corosync-qnetd, and counts without the device's vote: the
-        cluster stands fewer failures; it tries again by itself
-      do: look whether corosync-qnetd runs on its host, and whether its port (TCP 5403) is open from
-        this node; "corosync-edit qdevice show" names the host
+        cluster survives fewer failures; it tries again by itself
+      do: check whether corosync-qnetd runs on its host, and whether its port (TCP 5403) is open
+        from this node; "corosync-edit qdevice show" names the host
     Server certificate is expired | Server certificate verification failure | Can't start TLS
     Incompatible tls configuration
     Required tls_supported or tls_client_cert_required option is unset | Can't init nss
@@ -122,7 +121,7 @@ extension MessageTable {
     Configured algorithm differs in cluster | Algorithm returned error
       error: corosync-qnetd did not take this node: it still has its old connection, another cluster
         has the same name, or the nodes' settings of the device differ
-      do: wait a minute; then look whether every node has the same file and was restarted:
+      do: wait a minute; then check whether every node has the same file and was restarted:
         "systemctl restart corosync-qdevice", one node after the other
     Received unexpected | Received message doesn't contain seq_number
     Received init reply message without | Received server error without error code
@@ -158,18 +157,18 @@ extension MessageTable {
     Inconsistent algorithm result
       error: the part of corosync-qdevice that runs the commands of the heuristics ended or did not
         answer
-      do: "systemctl restart corosync-qdevice"; where it comes back, remove section heuristics
+      do: "systemctl restart corosync-qdevice"; if it comes back, remove section heuristics
     == corosync-qnetd
     NSS error | NSS warning | Can't open NSS DB directory
       error: corosync-qnetd finds no certificates that it can read, and does not start
-      do: look whether /etc/corosync/qnetd/nssdb has cert9.db and belongs to the user that runs it;
-        where there is none make it with "corosync-qnetd-certutil -i", then set up the device on the
+      do: check whether /etc/corosync/qnetd/nssdb has cert9.db and belongs to the user that runs it;
+        if there is none make it with "corosync-qnetd-certutil -i", then set up the device on the
         cluster again
     Client * doesn't sent any message during
       warning: a node was silent for so long that corosync-qnetd takes it for lost: its cluster may
         now count without this vote there
-      do: look whether that node runs, and at the network between the two; the node connects again
-        by itself
+      do: check that the named node runs, and check the network between the two; the node connects
+        again by itself
     Client doesn't sent valid certificate | Client doesn't sent certificate with valid CN
     TLS is required but doesn't started yet | Can't start TLS
       error: a node came without a certificate for its cluster's name
@@ -202,7 +201,7 @@ extension MessageTable {
     Unhandled error when sending message to client | Can't accept connection
     Can't set client socket to non blocking mode | Can't convert client address to string
     Can't store port to client addr str
-      warning: something came to corosync-qnetd's port that is no corosync-qdevice, or one of
+      warning: something came to corosync-qnetd's port that is not a corosync-qdevice, or one of
         another release, or the connection broke
       do: nothing for a single line; else allow the port (TCP 5403) to the cluster's nodes only
     Can't initialize qnetd | Can't add server socket
@@ -232,11 +231,11 @@ extension MessageTable {
     Can't add * main poll loop | Can't add client to list | Can't add client to cluster list
     Can't initialize logging
       error: a fault inside the program, not of your settings
-      do: restart it with systemctl; where it comes back, install the newest package and report it
-        with the lines before
+      do: restart it with systemctl; if it comes back, install the newest package and report it with
+        the lines before
     Another instance is running | Can't acquire lock
       error: the program runs already, or can't write its lock file in /run
-      do: nothing where "systemctl status" shows it as running; else start it as root by systemd
+      do: nothing if "systemctl status" shows it as running; else start it as root by systemd
     Unknown option | Invalid value * for option | Option * is deprecated and has no effect anymore
       error: the program was started with an option that it does not know
       do: look at its options in /etc/default or /etc/sysconfig
@@ -248,6 +247,6 @@ extension MessageTable {
     Can't store message from IPC client | Can't receive message from IPC client
     Can't send message to IPC client
       warning: corosync-qdevice-tool or corosync-qnetd-tool got no answer; the votes are not touched
-      do: ask again; where it never answers, restart the program
+      do: ask again; if it never answers, restart the program
     """#
 }

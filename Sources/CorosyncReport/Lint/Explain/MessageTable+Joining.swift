@@ -6,7 +6,7 @@ extension MessageTable {
     authentication key '*' already exists | cluster config '*' already exists
     corosync is already running, is this node already in a cluster
       error: this machine is or was in a cluster: its old files are still here, and it can't join
-      do: where it belongs to no cluster, stop corosync here, remove /etc/corosync/corosync.conf and
+      do: if it belongs to no cluster, stop corosync here, remove /etc/corosync/corosync.conf and
         /etc/corosync/authkey, and join again without --force; Proxmox advises to install the
         machine anew
     this host already contains virtual guests
@@ -22,7 +22,7 @@ extension MessageTable {
     waiting for quorum | waiting for pmxcfs mount to appear and get quorate
       warning: the machine has joined, and its corosync does not reach the members yet; for up to a
         minute this is normal
-      do: where it stays so, run "corosync-edit doctor" on this machine: mostly a firewall stops UDP
+      do: if it stays so, run "corosync-edit doctor" on this machine: mostly a firewall stops UDP
         ports 5405 to 5412, or a link has a wrong address
     500 Can't connect to
       error: the member that was named does not answer at port 8006, where its web interface is
@@ -34,20 +34,20 @@ extension MessageTable {
     no links and no fallback ip (new_node_ip) given, cannot join cluster
       error: the cluster has several links, and the new node needs an address on each
       do: join with one option for every link, such as "--link0 10.10.0.4 --link1 10.10.1.4";
-        "corosync-edit link list" on a member tells the links
+        "corosync-edit link list" on a member shows the links
     corosync: link * specified for new node doesn't exist in cluster config
     node '*' has '*', but there is no interface number * configured
     node '*' is missing address for
       error: the new node was given an address for a link that the cluster does not have, or none
         for one that it has
-      do: give an address for just the links that "corosync-edit link list" tells on a member
+      do: give an address for just the links that "corosync-edit link list" shows on a member
     corosync: address '*' already used on link * by node
       error: a node of the cluster has this address already
-      do: give the new machine an address of its own; where it is the same machine as before, remove
+      do: give the new machine an address of its own; if it is the same machine as before, remove
         the old node first: pvecm delnode NAME
     cannot use IP '*', not found on local node | * cannot use '*':
     cannot get the cluster IP for node
-      error: the address of a link is none of this machine, or its name can't be resolved
+      error: the address of a link is not on this machine, or its name can't be resolved
       do: look at "ip addr" and /etc/hosts, and give --link0 an address of this machine
     can't add existing node
       error: the cluster's file has a node of this name already
@@ -64,7 +64,7 @@ extension MessageTable {
     QDevice already configured | Qdevice already configured, must be removed before
     QDevice certificate store already initialised, set force to delete
       error: the cluster has a quorum device, or what an older one left on the nodes
-      do: "pvecm qdevice remove" first; where it finds none, add --force to "pvecm qdevice setup"
+      do: "pvecm qdevice remove" first; if it finds none, add --force to "pvecm qdevice setup"
     No QDevice configured
       warning: the cluster has no quorum device, so none can be removed
       do: nothing
@@ -76,7 +76,7 @@ extension MessageTable {
       error: the machine and the cluster have releases of Proxmox VE that can't join
       do: update both to one release, then join again
     Navigate out of * before running 'pvecm add'
-      error: /etc/pve is replaced when the machine joins, and your shell stands in it
+      error: /etc/pve is replaced when the machine joins, and your shell is in it
       do: run "cd", then the command again
     Corosync config '*' does not exist - is this node part of a cluster
       error: this machine is in no cluster
@@ -84,7 +84,7 @@ extension MessageTable {
     Authorization key must be generated as root | key file '*' already exists
     no authentication key available
       error: the cluster's key could not be made or is not there
-      do: run the command as root; copy /etc/corosync/authkey of a member where it is missing, and
+      do: run the command as root; copy /etc/corosync/authkey of a member if it is missing, and
         never make another one for a cluster that runs
     unable to resolve ring* for node
       error: the file has a name in place of a node's address, and nothing knows the name here: this
@@ -124,8 +124,7 @@ extension MessageTable {
       do: compare "ip addr" with "migration" in /etc/pve/datacenter.cfg
     * command timed out - aborting
       warning: a command held a lock of the cluster for too long and was ended
-      do: try again; where it goes on, look with "corosync-edit status" for nodes that are slow or
-        away
+      do: try again; if it goes on, look with "corosync-edit status" for nodes that are slow or away
     * already exists on node '*'
       error: a guest of this number is on another node
       do: choose another number
@@ -136,17 +135,17 @@ extension MessageTable {
     pve cluster filesystem not online
       critical: pmxcfs does not run on this node, so that /etc/pve is empty and no command of
         Proxmox VE works
-      do: "systemctl status pve-cluster" tells why; then "systemctl restart pve-cluster"
+      do: "systemctl status pve-cluster" shows why; then "systemctl restart pve-cluster"
     no quorum - unable to update files
       critical: this node has no quorum, so that /etc/pve is read-only
-      do: "corosync-edit status" tells which nodes are away; bring them or the network back
+      do: "corosync-edit status" shows which nodes are away; bring them or the network back
     permission denied - invalid PVE ticket (401)
       error: this node and the one that was asked don't share their keys: a node without quorum or
         with an old corosync.conf has those of before; or their clocks differ
-      do: "corosync-edit status" on both tells whether each is a member; then compare "date"
+      do: "corosync-edit status" on both shows whether each is a member; then compare "date"
     client * watchdog is about to expire | watchdog update failed
-      critical: the HA services could not say that this node is well, mostly for want of quorum: it
-        is reset within about 10 s
+      critical: the HA services could not say that this node is healthy, mostly for want of quorum:
+        it is reset within about 10 s
       do: when it is back, look at the lines of corosync and "node lost quorum" in the minute before
     corosync.service - * skipped because of * condition check (ConditionPathExists=
     Corosync Cluster Engine was skipped because of an unmet condition check
@@ -157,19 +156,19 @@ extension MessageTable {
     Dependency failed for Pacemaker High Availability Cluster Manager
     Dependency failed for Corosync Qdevice daemon | pacemaker.service: Job * failed with result 'dependency'
       error: corosync did not start, and so this was not started either
-      do: "journalctl -b -u corosync | corosync-edit explain -" tells why corosync failed
+      do: "journalctl -b -u corosync | corosync-edit explain -" shows why corosync failed
     Can't connect to QDevice socket | Can't open QDevice socket fd
       error: corosync-qdevice does not run on this node
-      do: "systemctl status corosync-qdevice" tells why; it needs corosync, and a section device in
+      do: "systemctl status corosync-qdevice" shows why; it needs corosync, and a section device in
         section quorum
     Can't connect to qnetd socket | Can't open QNetd socket fd
       error: corosync-qnetd does not run on this machine, or this is not the device's server
       do: run the command on the server that "host" in quorum.device.net names; there "systemctl
-        status corosync-qnetd" tells more
+        status corosync-qnetd" shows more
     Could not connect to controller: Connection refused | Could not connect to the CIB
     crm_mon: Error: cluster is not available on this node | cluster is not available on this node
       error: Pacemaker does not run on this machine, or stopped since corosync has no quorum provider
-      do: "systemctl status corosync pacemaker" tells which of them failed; section quorum needs
+      do: "systemctl status corosync pacemaker" shows which of them failed; section quorum needs
         "provider: corosync_votequorum"
     """#
 }

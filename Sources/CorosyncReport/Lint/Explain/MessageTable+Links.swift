@@ -9,7 +9,7 @@ extension MessageTable {
     host: * has no active links
       warning: no link to that node works: when the token timeout is over it is taken for lost; for
         some seconds after a start of corosync this is normal
-      do: where it stays so, look whether the node runs, then at every network between the two
+      do: if it stays so, check that the node runs, then check every network between the two
     * link: * is up | host: * (passive) best link: | host: * has * active links
     Resetting MTU for link | PMTUD link change for host | Global data MTU changed to
     MTU manually set to | Configuring link | Configured link number
@@ -30,14 +30,14 @@ extension MessageTable {
       do: give all interfaces and switch ports of the link one MTU; test it with "ping -M do -s 1472
         ADDRESS", or 8972 for jumbo frames
     tx_sock_error, subsys
-      notice: a packet could not be sent; recv_errno tells why: 90 is "too big", which is normal
+      notice: a packet could not be sent; recv_errno shows why: 90 is "too big", which is normal
         while the size of packets is tried out, 101 and 113 are "no way there"
       do: nothing for 90; else look at "ip route" and the link's interface
     knet_link_set enable(off) for node* | knet_link_clear_config for node* | Unable to find host
     host * link * is not configured | Unable to remove host
       warning: corosync removed a link or node that its network layer did not have, often after a
         reload that was refused or a file whose nodeid was changed
-      do: nothing where "corosync-edit verify" finds nothing; else bring the file in order and run
+      do: nothing if "corosync-edit verify" finds nothing; else bring the file in order and run
         "corosync-edit reload"
     knet_host_add: | knet_host_get_host_list | knet_set_policy failed
     knet_link_set_priority for node* | knet_link_set_enable for node* | Unable to add host
@@ -50,7 +50,7 @@ extension MessageTable {
     Cannot create loopback link to remote node
     Cannot create more than 1 link when loopback is active
     Cannot add loopback link when other links are already configured
-      error: a node or link of the file could not be set up as it stands there
+      error: a node or link of the file could not be set up as written
       do: run "corosync-edit lint" on the file: look for one address on two nodes or links, and for
         IPv4 and IPv6 on one link
     Unable to resolve host: * link
@@ -68,7 +68,7 @@ extension MessageTable {
     Unable to free handle: host(s) or listener(s) are still active
     Internal error. * list is not empty
       warning: corosync could not ask or close its network layer, mostly while it ended
-      do: nothing where corosync was being stopped; else "corosync-edit link list" tells whether all
+      do: nothing if corosync was being stopped; else "corosync-edit link list" shows whether all
         links work
     Failed to set socket buffer via | Error * socket buffer via option
     Socket option * returned unexpected size
@@ -91,7 +91,7 @@ extension MessageTable {
     User-provided * must be connected or bound | Unable to inspect file descriptor
     Pipes are not supported. knet | send local failed
       error: the system refused libknet something that it needs to work: memory, threads, open files
-        or an option of a socket; the reason stands at the end
+        or an option of a socket; the reason is at the end
       do: start corosync as root by systemd, look at "free -m" and at the limits of a container;
         then restart it
     Unable to * SCTP | Unable to set sctp nodelay | Unable to enable * events
@@ -123,8 +123,7 @@ extension MessageTable {
     Too many compress methods | Unable to create decompression context | error *compressing packet
       warning: a packet could not be packed or unpacked: with a wrong key or a damaged packet, or
         for want of memory
-      do: where it goes on, switch compression off: "corosync-edit unset
-        totem.knet_compression_model"
+      do: if it goes on, switch compression off: "corosync-edit unset totem.knet_compression_model"
     knet_handle_crypto | invalid crypto_model | unknown crypto cipher type requested
     unknown crypto hash type requested | crypto communication requires hash specified
     Import symmetric key failed | Unable to find security slot | Unable to generate wrapping key

@@ -20,7 +20,7 @@ extension MessageTable {
       do: run "corosync-edit lint" on the file, then "corosync-edit reload"
     wrote new corosync config
       notice: this node has a new corosync.conf
-      do: nothing; "corosync-edit verify" tells whether all nodes run it
+      do: nothing; "corosync-edit verify" shows whether all nodes run it
     quorum_initialize failed | quorum_dispatch failed | quorum_trackstart failed
     quorum_finalize failed | quorum_fd_get failed | quorum_context_
     quorum_initialize returned wrong quorum_type | cmap_ | confdb_fd_get failed
@@ -28,22 +28,22 @@ extension MessageTable {
     cpg_context_ | cpg_fd_get failed | can't initialize service | qb_loop_poll_add failed
     leaving CPG group
       critical: corosync does not run on this node or was restarted: until it is back /etc/pve is
-        read-only here, and where HA runs the node is reset after a minute
-      do: "systemctl status corosync" tells why it is away; when it runs again pmxcfs connects by
+        read-only here, and if HA runs the node is reset after a minute
+      do: "systemctl status corosync" shows why it is away; when it runs again pmxcfs connects by
         itself
     cpg_join failed | cpg_join retry | cpg_leave retry | cpg_dispatch retry | quorum_dispatch retry
       error: pmxcfs can't join its group again, mostly since corosync has not yet let go of its old
         connection
-      do: wait a minute; where it goes on run "systemctl restart pve-cluster" on this node: guests
-        run on
+      do: wait a minute; if it goes on run "systemctl restart pve-cluster" on this node: guests run
+        on
     cpg_send_message failed | cpg_send_message retry | cpg_send_message retried
       warning: corosync was busy and took no message: the nodes were just finding together, or the
         network is slow
       do: look at corosync's own lines of that time, such as "link: host" and "Retransmit List"
     node lost quorum
       critical: too few nodes are here: /etc/pve is read-only, guests can't be started or changed,
-        and where HA runs this node is reset after a minute
-      do: "corosync-edit status" tells which nodes are away; bring them or the network back
+        and if HA runs this node is reset after a minute
+      do: "corosync-edit status" shows which nodes are away; bring them or the network back
     node has quorum | start cluster connection | starting data syncronisation
     all data is up to date | waiting for updates from leader | data verification successful
     received sync request | received all states | update cluster info | members: | synced members:
@@ -67,8 +67,8 @@ extension MessageTable {
     wrong lock csum | log pointer is NULL
       error: this node's copy of /etc/pve and the others' did not fit together, and pmxcfs starts
         over by itself
-      do: nothing where "all data is up to date" follows; else run "systemctl restart pve-cluster"
-        on this node: guests run on
+      do: nothing if "all data is up to date" follows; else run "systemctl restart pve-cluster" on
+        this node: guests run on
     splite3_open_v2 failed | sqlite3_ | unable to set WAL mode | unable to set synchronous mode
     init database failed | delete_inode | begin transaction failed | commit transaction failed
     rollback transaction failed | select returned error | chmod failed | memdb_open failed
@@ -82,11 +82,11 @@ extension MessageTable {
     missing directory inode | new index | cant encode new index | memdb_recreate_vmlist failed
       critical: the database /var/lib/pve-cluster/config.db is damaged, and /etc/pve is not there on
         this node
-      do: where the other nodes have quorum, run "systemctl stop pve-cluster" here, move config.db
-        to another folder and keep it, and start pve-cluster: the node gets all from the others; on
-        a node without others ask the makers for help first
+      do: if the other nodes have quorum, run "systemctl stop pve-cluster" here, move config.db to
+        another folder and keep it, and start pve-cluster: the node gets all from the others; on a
+        node without others ask the makers for help first
     Unable to resolve node name | Unable to read local node name
-      critical: this machine's name does not stand for one of its addresses, and /etc/pve is not
+      critical: this machine's name does not resolve to one of its addresses, and /etc/pve is not
         mounted
       do: give the name of "uname -n" its address in /etc/hosts, not 127.0.1.1; then "systemctl
         restart pve-cluster"
@@ -98,7 +98,7 @@ extension MessageTable {
     child failed to send | cant create event loop | qb_ipcs_create failed
     Unable to get www-data group ID | option parsing failed | too many arguments
       critical: pmxcfs did not start, and /etc/pve is empty on this node
-      do: look whether something is still in /etc/pve or uses it ("fuser -vm /etc/pve"), then
+      do: check whether something is still in /etc/pve or uses it ("fuser -vm /etc/pve"), then
         "systemctl restart pve-cluster"
     detected duplicate VMID
       error: two nodes have a guest of this number, and /etc/pve can show only one
@@ -109,26 +109,25 @@ extension MessageTable {
       do: nothing for a single line
     RRD create error | RRD update error | RRDC update error
       warning: the curves of load in the web interface were not written; nothing else is touched
-      do: where it goes on, look at the clock and at "df -h /var", then "systemctl restart
-        rrdcached"
+      do: if it goes on, look at the clock and at "df -h /var", then "systemctl restart rrdcached"
     ==
     cfs-lock * no quorum | * cfs lock * no quorum | * cluster not ready - no quorum
       critical: this node has no quorum, so that /etc/pve is read-only and nothing can be started,
         changed or replicated
-      do: "corosync-edit status" tells which nodes are away; bring them or the network back
+      do: "corosync-edit status" shows which nodes are away; bring them or the network back
     cfs-lock * got lock request timeout | got lock request timeout
       warning: another program or node held the lock on a file of /etc/pve for too long, or quorum
         is missing
       do: try again in two minutes, when a lock that nobody holds has run out
     * client watchdog expired
-      critical: the HA services could not say in time that this node is well, mostly for want of
+      critical: the HA services could not say in time that this node is healthy, mostly for want of
         quorum: it is reset within seconds
       do: when it is back, look at the lines of corosync and "node lost quorum" in the minute before
     Cannot initialize CMAP service | Cannot initialise CFG service
     Cannot initialize QUORUM service | Cannot initialise QUORUM service
     Cannot initialize VOTEQUORUM service | Could not initialize corosync configuration API
       error: no corosync answers on this machine, or this user may not ask it
-      do: "systemctl status corosync" tells whether it runs and why it ended; run the command as
+      do: "systemctl status corosync" shows whether it runs and why it ended; run the command as
         root
     """#
 }

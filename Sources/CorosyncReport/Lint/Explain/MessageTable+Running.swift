@@ -3,7 +3,7 @@ extension MessageTable {
   static let running = #"""
     == corosync
     Priority value * is invalid
-      critical: system.priority is no number, max or min
+      critical: system.priority is not a number, max or min
       do: write a number, or remove the key
       rules: priority-invalid
     Can't initialize TOTEM layer | knet_handle_new failed: | Could not initialize default services
@@ -32,14 +32,14 @@ extension MessageTable {
     nozzle IP address prefix must be | Failed to parse IPv4 nozzle IP address
     macaddr for nozzle device is not in the correct format
       error: section nozzle lacks a value or has a wrong one, and the device is not made
-      do: give it ipaddr, a fitting ipprefix and name, and a macaddr only where it is needed
+      do: give it ipaddr, a fitting ipprefix and name, and a macaddr only if it is needed
     Unable to init nozzle device | Unable to add set nozzle | Unable to add nozzle FD to knet
     Unable to set nozzle interface UP | Can't find datafd for channel
     Can't remove datafd for nozzle channel | Can't set nozzle device down
     Can't close nozzle device | strdup failed in nozzle allocation
       error: the network device of section nozzle could not be made, changed or removed
-      do: look with "ip link" whether another device has its name; remove the section where nobody
-        uses it
+      do: look with "ip link" whether another device has its name; remove the section if nobody uses
+        it
     knet_link_set_config failed: Protocol not supported
     Unable to create listener socket: Protocol not supported
     Unable to create recv/send socket: Protocol not supported
@@ -72,7 +72,7 @@ extension MessageTable {
         clusters need it
     Service engine '*' failed to load for reason '*'
       critical: a part of the daemon refused to start, and the daemon exits with code 20
-      do: the reason stands behind it; for corosync_quorum it is section quorum
+      do: the reason follows; for corosync_quorum it is section quorum
     Could not increase RLIMIT_MEMLOCK | Could not lock memory of service
     Could not set SCHED_RR at priority | Could not get maximum scheduler priority
     The Platform is missing process priority setting | Could not set priority
@@ -95,15 +95,15 @@ extension MessageTable {
       do: look with "df -h /var/lib/corosync" for a full disk, and whether it is mounted read-only
     Corosync Executive couldn't * lock file | Corosync Executive couldn't acquire lock
       critical: corosync can't make or lock its file /run/corosync.pid, and does not start
-      do: start it as root by systemd; look whether /run is full
+      do: start it as root by systemd; check whether /run is full
     Another Corosync instance is already running
       error: a second corosync was started on this host, and ends
       do: nothing, or stop the first one
     Unable to reopen log file
       warning: after the log file was rotated corosync could not open it again
-      do: look whether its folder is there and has room, then run "corosync-cfgtool -L"
+      do: check whether its folder is there and has room, then run "corosync-cfgtool -L"
     Corosync Cluster Engine exiting with status * at
-      critical: the daemon ended because of what the lines before tell; status 7 is section logging,
+      critical: the daemon ended because of what the lines before show; status 7 is section logging,
         8 the configuration, 12 and 13 its own start, 15 the network layer, 16 the state directory,
         17 and 18 the lock, 20 a service such as quorum, 21 the file of ring ids
       do: explain the error in the line before
@@ -126,7 +126,7 @@ extension MessageTable {
     Cannot configure new interface definitions: | Configuration is not valid:
       error: the reload was refused; the daemon runs on, but keys that the new file lacks are gone
         from its map
-      do: the reason stands behind the colon; load a correct file soon
+      do: the reason follows the colon; load a correct file soon
     Crypto configuration is not valid:
       error: the reload was refused, on this node; others may have switched
       do: look at the key file on this node
@@ -139,16 +139,16 @@ extension MessageTable {
       do: look at "free -m", then load the file again with "corosync-edit reload"
     Modified entry '*' in corosync.conf cannot be changed at run-time
       warning: the reload went on without this key: its new value waits for a restart of corosync
-      do: run "corosync-edit diff running FILE" with the file's path: it tells what has to be
+      do: run "corosync-edit diff running FILE" with the file's path: it shows what has to be
         restarted, and whether one node after the other or all at once; with another transport a
         node that is restarted alone stays alone
     Could not reload configuration. Error | CS_ERR_INVALID_PARAM
       error: corosync-cfgtool was told by its own node that the reload was refused; 7 or
         CS_ERR_INVALID_PARAM is a bad file, 6 try again
-      do: the log of corosync tells why; from 3.1.9 on the tool's exit status does not show it
+      do: the log of corosync shows why; from 3.1.9 on the tool's exit status does not show it
     Config reload requested by node
       notice: a reload was asked for, and each node reads its own file
-      do: nothing; "corosync-edit verify" tells whether all nodes run the same
+      do: nothing; "corosync-edit verify" shows whether all nodes run the same
     Failed to find node * for set extra info | Failed to set extra info, oversized
     Oversized extra info for node | Sending extra info notification for node * failed
     Sending mcast extra info for node * failed
@@ -157,37 +157,37 @@ extension MessageTable {
       do: nothing
     Can't inform other nodes about new config version
       warning: the other nodes were not told this node's config_version
-      do: "corosync-edit verify" tells whether all nodes run the same; else run "corosync-edit
+      do: "corosync-edit verify" shows whether all nodes run the same; else run "corosync-edit
         reload"
     A processor failed, forming new configuration
       error: no token came in time: a node or all links to it are lost, or a host was too busy to
         answer; the members left form a new membership
       do: look for the node that left in the next line of [QUORUM], and on it for lines of [KNET]
-        and "was not scheduled"; raise totem.token where hosts are slow, not where links fail
+        and "was not scheduled"; raise totem.token if hosts are slow, not if links fail
     A new membership (*) was formed | Failed to receive the leave message
       notice: nodes joined or left, and the members agreed on who is there; "failed" names nodes
         that went without saying so
-      do: where a node left that nobody stopped, look at its log and at lines of [KNET] just before
+      do: if a node left that nobody stopped, look at its log and at lines of [KNET] just before
     Members[ | Sync members[ | Sync joined[ | Sync left[
       notice: the nodeids of the members, and of those that joined and left
-      do: nothing; a nodeid that is missing tells which node is away
+      do: nothing; a nodeid that is missing shows which node is away
     Node * was shut down by sysadmin | Node was shut down by a signal
       notice: corosync was stopped in order on that node, as by "systemctl stop" or a reboot
       do: nothing; start it again when the work there is done
     Killed by node
       critical: another node, or a program there, had this corosync end itself
-      do: the reason stands behind the colon; look at the log of the node that is named, then start
+      do: the reason follows the colon; look at the log of the node that is named, then start
         corosync here
     Token has not been received in * ms
       warning: three quarters of the token timeout are over (totem.token_warning) and no token came;
         nothing is lost yet
-      do: where it comes often, look at the load of the hosts and at the network before raising
+      do: if it comes often, look at the load of the hosts and at the network before raising
         totem.token
     Retransmit List
       warning: messages were lost between the nodes and are asked for again; now and then it is
         harmless
-      do: where it goes on, look for a node or link that is slower than the others and for packets
-        that are too big for a network; then lower window_size and max_messages
+      do: if it goes on, look for a node or link that is slower than the others and for packets that
+        are too big for a network; then lower window_size and max_messages
     FAILED TO RECEIVE
       critical: this node gave up on messages that never came (totem.fail_recv_const), and leaves
         the membership
@@ -200,7 +200,7 @@ extension MessageTable {
       warning: the host did not let corosync run for that long, and the others may have taken this
         node for lost: too busy, slow disks, out of memory, or a virtual machine that stood still (a
         snapshot, a migration)
-      do: look at what else ran on the host then; raise totem.token only where such pauses must be
+      do: look at what else ran on the host then; raise totem.token only if such pauses must be
         endured
     Forcing into GATHER state
       warning: someone set runtime.force_gather, and the nodes form the membership anew
@@ -213,7 +213,7 @@ extension MessageTable {
     This node is within the non-primary component and will NOT provide any services
       critical: too few votes are here: services of the cluster stop on this node, and /etc/pve is
         read-only
-      do: "corosync-edit quorum show" tells the votes; bring the missing nodes back before lowering
+      do: "corosync-edit quorum show" shows the votes; bring the missing nodes back before lowering
         expected_votes by hand
     This node is within the primary component and will provide service
       notice: the members have quorum
@@ -221,12 +221,12 @@ extension MessageTable {
     Waiting for all cluster members
       critical: wait_for_all (or two_node, which switches it on): the node has no quorum until it
         has seen all nodes once since its start
-      do: start the nodes that are missing; where they can't come and are surely off, "corosync-edit
+      do: start the nodes that are missing; if they can't come and are surely off, "corosync-edit
         quorum expected VOTES" with the votes that are here lets this part go on
     waiting for quorum device * poll (but maximum for * ms)
       notice: after a change of the membership corosync waits until the quorum device has voted
-      do: nothing; where it always takes the full time, "corosync-edit qdevice show" tells whether
-        the device is connected
+      do: nothing; if it always takes the full time, "corosync-edit qdevice show" shows whether the
+        device is connected
     Completed service synchronization, ready to provide service
     Corosync Cluster Engine * starting up | Corosync Cluster Engine exiting normally
     Service engine loaded | Service engine unloaded | Unloading all Corosync service engines
@@ -245,7 +245,7 @@ extension MessageTable {
     Unknown node -> we will not deliver message
       warning: corosync could not deliver a message from or to a program on this host, which ended
         or was too slow
-      do: nothing for a single line; where they go on, look which program uses corosync and restart
+      do: nothing for a single line; if they go on, find out which program uses corosync and restart
         that one
     Received * message corrupted | Received message corrupted
     Received * message is too short | Received * message is too long
@@ -289,8 +289,8 @@ extension MessageTable {
     Set watchdog_timeout is out of range
       warning: corosync's own watchdog, or a check of section resources, has an odd value or can't
         work
-      do: look at section resources; remove it where Pacemaker, sbd or Proxmox VE has a watchdog of
-        its own
+      do: look at section resources; remove it if Pacemaker, sbd or Proxmox VE has a watchdog of its
+        own
     Watchdog disabled by configuration | Watchdog not enabled by configuration
     resource * missing a recovery key | resource * missing a state key
       notice: corosync's own watchdog is off, as on most clusters: Pacemaker, sbd and Proxmox VE
@@ -299,7 +299,7 @@ extension MessageTable {
     NOT tickling the watchdog | * resource "*" failed | last_updated * ms too late
     failed to write * to dog
       critical: a check of section resources failed, and the watchdog is about to reset this machine
-      do: the line before names the resource, such as memory or load; remove section resources where
+      do: the line before names the resource, such as memory or load; remove section resources if
         nobody wants that
     Starting pload | pload size limited to | Unable to allocate pload buffer
     Stopping corosync the hard way
@@ -312,7 +312,7 @@ extension MessageTable {
     Unable to determine origin of the qdevice register call | A new qdevice with different name
     Registration request already in progress
       warning: two programs want to be the quorum device, or one asked twice
-      do: look whether a second corosync-qdevice runs, on this node or with another release on
+      do: check whether a second corosync-qdevice runs, on this node or with another release on
         others
     * - qb_loop_timer_add error | Fsm: | get value of notified key * failed
     creating stats tracker * failed | deleting tracker * failed
@@ -322,7 +322,7 @@ extension MessageTable {
     Can't snprintf logger_subsys key_item | No cmap handle | No default logfile | unable to get mode
     unable to set* | unable to unset mode | unable to change mode | Unable to setup logging format
       error: a fault inside corosync, not of your settings
-      do: install the newest package of your distribution; where it comes back, report it with the
+      do: install the newest package of your distribution; if it comes back, report it with the
         lines before
     """#
 }

@@ -66,8 +66,8 @@ struct DeviceSetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "set", abstract: "Change settings of the quorum device.",
     discussion: """
-      With another algorithm the votes change too. From ffsplit that is refused where the device \
-      then has other than 1 vote, at which a running corosync-qdevice ends: remove the device and \
+      With another algorithm the votes change too. A change from ffsplit is refused unless the \
+      device keeps 1 vote, because a running corosync-qdevice would exit: remove the device and \
       add it with the other algorithm. corosync-qdevice takes most settings over only when it is \
       started again, and what to do for that is printed.
 
@@ -113,8 +113,8 @@ struct DeviceRemoveCommand: ChangingCommand {
     commandName: "remove", abstract: "Remove the quorum device.",
     discussion: """
       With --with-service corosync-qdevice is then stopped and disabled on every node, and its \
-      certificates are removed; without it that is left to do. The cluster goes on with the votes of \
-      its nodes; where these are too few without the device, the change is refused.
+      certificates are removed; without it that is left to do. The cluster goes on with the votes \
+      of its nodes; if these are too few without the device, the change is refused.
 
         corosync-edit qdevice remove --with-service
         corosync-edit qdevice remove --with-service --two-node
@@ -154,9 +154,9 @@ struct DeviceShowCommand: ResultCommand, LookingCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Show the quorum device: its settings, and whether it votes.",
     discussion: """
-      The settings are those of the file, with the defaults of corosync-qdevice(8). What runs is \
-      what corosync and corosync-qdevice on this node tell: registered, alive and voting; connected \
-      to which host, and what differs from the file.
+      The settings are those of the file, with the defaults of corosync-qdevice(8). The state \
+      comes from corosync and corosync-qdevice on this node: registered, alive and voting; \
+      connected to which host, and what differs from the file.
       """)
 
   @OptionGroup var input: InputOptions

@@ -27,7 +27,7 @@ struct DeviceOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The same while a membership is synchronised. Default: 30000.", valueName: "ms"))
+      "The limit while a membership is synchronised. Default: 30000.", valueName: "ms"))
   var syncTimeout: UInt32?
 
   @Option(
@@ -76,7 +76,7 @@ extension DeviceTieBreaker: ExpressibleByArgument {
 struct HeuristicsOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "A command that must succeed on a well node, by its path; may be given several times.",
+      "A command that must succeed on a healthy node, by its path; may be given several times.",
       discussion: """
         Such as --exec ping='/bin/ping -q -c 1 10.0.0.254'. No shell reads it: of quotation marks \
         only the double ones count.
@@ -89,7 +89,7 @@ struct HeuristicsOptions: ParsableArguments {
     help: ArgumentHelp(
       """
       When the commands run: on, off, or sync for changes of the membership alone. Default: sync \
-      where commands are given and the file does not say, else off.
+      if commands are given and the file does not say, else off.
       """,
       valueName: "mode"))
   var heuristics: DeviceHeuristics.Mode?
@@ -106,7 +106,7 @@ struct HeuristicsOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The same while a membership is synchronised. Default: half of its timeout.",
+      "The limit while a membership is synchronised. Default: half of its timeout.",
       valueName: "ms"))
   var heuristicsSyncTimeout: UInt32?
 

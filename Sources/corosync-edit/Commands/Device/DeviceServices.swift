@@ -1,7 +1,7 @@
 import CorosyncConf
 import CorosyncSafeEdit
 
-/// The corosync-qdevice of all nodes, which is to end with the device.
+/// The corosync-qdevice services of all nodes, which are stopped when the device is removed.
 struct DeviceServices {
   private let nodes: [ReachedMachine]
   private let missing: [UnreachableNode]
@@ -21,7 +21,8 @@ struct DeviceServices {
     console = output.console
   }
 
-  /// Ends them for good, and removes their certificates; throws the exit code where one is left.
+  /// Stops and disables the services, and removes their certificates; throws an exit code if that
+  /// fails on a node.
   func remove() throws {
     let failures = DeviceMachines.remove(from: nodes)
     let labels = nodes.map(\.label).filter { label in !failures.contains { $0.label == label } }

@@ -7,10 +7,11 @@ struct DeviceSetupCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "setup", abstract: "Set up a quorum device on all nodes.",
     discussion: """
-      The host must run corosync-qnetd, and every node must have corosync-qdevice; what is missing is \
-      named before anything is changed. Root of this node logs in on all of them with ssh. Then the \
-      certificates are made, the device is added to the file, and corosync-qdevice is started on every \
-      node. The command ends when the device votes everywhere; where a step fails, all is as before.
+      The host must run corosync-qnetd, and every node must have corosync-qdevice; what is missing \
+      is named before anything is changed. Root of this node logs in on all of them with ssh. Then \
+      the certificates are made, the device is added to the file, and corosync-qdevice is started \
+      on every node. The command ends when the device votes everywhere; if a step fails, all is as \
+      before.
 
       After an interruption, or with another cluster_name, the same command completes it.
 
@@ -44,7 +45,7 @@ struct DeviceSetupCommand: ChangingCommand {
 }
 
 extension ChangeOptions {
-  /// Refuses options that leave out what a command does on all nodes.
+  /// Refuses options that would keep a command from changing all nodes.
   func requireWholeCluster(for command: String) throws {
     let unfit = [
       (output != nil, "--output"), (noReload, "--no-reload"), (nodes.here, "--here"),
@@ -57,7 +58,7 @@ extension ChangeOptions {
   }
 }
 
-/// Sets a quorum device up, or completes what was begun, and takes its steps back where one fails.
+/// Sets up a quorum device, or completes an interrupted setup; undoes its steps if one fails.
 struct DeviceSetup {
   private let workspace: Workspace
   private let change: ChangeOptions
@@ -69,7 +70,7 @@ struct DeviceSetup {
   private var console: Console { output.console }
   private var path: String { workspace.path }
 
-  /// A device of these settings, of which nil ones are the defaults.
+  /// Prepares the setup; settings that are nil get their defaults.
   init(
     _ workspace: Workspace, _ change: ChangeOptions, _ output: OutputOptions, host: String,
     _ settings: DeviceSettings
@@ -81,12 +82,12 @@ struct DeviceSetup {
 
   // MARK: The change of the file
 
-  /// Half of the nodes can win with ffsplit; lms gives an odd number of them something, too.
+  /// ffsplit for an even number of nodes; lms for an odd one, which gains nothing from ffsplit.
   private var defaultAlgorithm: DeviceAlgorithm {
     configuration.nodes.count.isMultiple(of: 2) ? .ffsplit : .lms
   }
 
-  /// Adds the device; where it is there, only what was asked for is changed.
+  /// Returns the operations that add the device; if it exists, they change only the given settings.
   private func operations() throws -> [any EditOperation] {
     guard let device = configuration.quorum.device else {
       let algorithm = settings.algorithm ?? defaultAlgorithm
@@ -184,7 +185,7 @@ struct DeviceSetup {
     list(machines.nodes.map { escaped($0.label) })
   }
 
-  /// Reaches all machines; throws where one can't be reached.
+  /// Reaches all machines; throws if one can't be reached.
   private func machines(local: NodeID) throws -> DeviceMachines {
     guard let reach = change.nodes.reach(for: console) else {
       throw Failure(.refused, "a quorum device needs all nodes, and COROSYNC_EDIT_HERE is set")
@@ -233,7 +234,7 @@ struct DeviceSetup {
     }
   }
 
-  /// Shows all that is to be done, and asks; throws where that is not to be.
+  /// Shows the planned steps and asks for confirmation; throws if the setup must not go on.
   private func ask(
     _ preview: EditOutcome, _ machines: DeviceMachines, needsCertificates: Bool
   ) throws {
@@ -276,14 +277,14 @@ struct DeviceSetup {
 
   // MARK: The way back
 
-  /// A change of the file that did not come to stand.
+  /// An error for a change of the file that did not succeed.
   private struct Ended: Error {
     let outcome: EditOutcome
 
     init(_ outcome: EditOutcome) { self.outcome = outcome }
   }
 
-  /// Puts the content from before the change back; returns what is in the way.
+  /// Puts the content from before the change back; returns the reasons if that fails.
   private func takeBack(_ entry: EntryID) -> [String] {
     let request = EditRequest(.restore(entry))
     let result = try? outcome(of: request, isDryRun: false, nil).result
@@ -291,7 +292,7 @@ struct DeviceSetup {
     return ["the device is still in the file; \"corosync-edit qdevice remove\" takes it out"]
   }
 
-  /// Takes all steps back, and says what failed; returns how to end.
+  /// Takes all steps back, and says what failed; returns the error to throw.
   private func takeBack(_ undoing: UndoneSteps, because error: any Error) throws -> any Error {
     let reasons: [String]
     var status = ExitStatus.rolledBack
@@ -320,7 +321,7 @@ struct DeviceSetup {
 private struct UndoneSteps {
   private var steps: [() -> [String]] = []
 
-  /// Adds what undoes a step that begins; it returns what is left to do.
+  /// Adds the function that undoes the next step; that function returns its failures.
   mutating func add(_ step: @escaping () -> [String]) { steps.append(step) }
 
   func run() -> [String] { steps.reversed().flatMap { $0() } }

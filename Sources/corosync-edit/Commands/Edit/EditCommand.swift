@@ -8,9 +8,9 @@ struct EditCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "edit", abstract: "Edit a copy of the file, and put it in place when it is good.",
     discussion: """
-      Opens $VISUAL, else $EDITOR, else the first one that is there of editor, nano, vim and vi. A \
-      copy with errors is shown with them, and can be edited again or kept; what was typed is never \
-      lost, and "corosync-edit status" names it. config_version is raised by itself.
+      Opens $VISUAL, else $EDITOR, else the first installed one of editor, nano, vim and vi. A \
+      copy with errors is shown with them, and can be edited again or kept; what was typed is \
+      never lost, and "corosync-edit status" names it. config_version is raised by itself.
       """)
 
   @OptionGroup var options: ChangingOptions

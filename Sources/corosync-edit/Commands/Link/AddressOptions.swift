@@ -7,8 +7,8 @@ struct AddressOptions: ParsableArguments {
   @Option(
     name: .customLong("addr"),
     help: ArgumentHelp(
-      "The address of a node, by its name or nodeid; may be given several times. Of a host name "
-        + "the address is written.",
+      "The address of a node, by its name or nodeid; may be given several times. A host name is "
+        + "replaced by its address.",
       valueName: "node=address"))
   var addresses: [String] = []
 

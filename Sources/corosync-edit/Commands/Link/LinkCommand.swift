@@ -164,8 +164,9 @@ struct LinkMoveCommand: ChangingCommand {
     discussion: """
       A reload refuses that in one step. So the link is removed and added again, while another one \
       carries the cluster: one that stays, or else one that is added for the time of the change. \
-      Each step is loaded and proved on every node before the next. Where the program stops in the \
-      middle the same command goes on, and "corosync-edit recover --back" returns to the beginning.
+      Each step is loaded and proved on every node before the next. If the program stops in the \
+      middle the same command goes on, and "corosync-edit recover --back" returns to the \
+      beginning.
 
         corosync-edit link move 0 --network 10.20.20.0/24
         corosync-edit link move 0 --addr uno=10.20.20.1 --addr dos=10.20.20.2

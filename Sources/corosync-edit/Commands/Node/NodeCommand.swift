@@ -38,10 +38,10 @@ struct NodeRemoveCommand: ChangingCommand {
     commandName: "remove", abstract: "Remove nodes.",
     discussion: """
       Stop corosync there first, and see to it that it does not start again: with its old file it \
-      would form a cluster of its own. expected_votes falls where the file has it, and two_node is \
-      switched on where two nodes are left that would need each other.
+      would form a cluster of its own. expected_votes falls if the file has it, and two_node is \
+      switched on if two nodes are left that would need each other.
 
-      Where each node has a file of its own, --with-files puts the file and the key of the removed \
+      If each node has a file of its own, --with-files puts the file and the key of the removed \
       machine aside, so that its corosync can't start with them.
       """)
 
@@ -96,8 +96,8 @@ struct NodeRenameCommand: ChangingCommand {
     commandName: "rename", abstract: "Give a node another name.",
     discussion: """
       A daemon finds its own node in the list by its machine's host name or by its address on link \
-      0. Where the node is this machine and would not be found by either, the name is refused; of \
-      other nodes that can't be told from here.
+      0. If the node is this machine and would not be found by either, the name is refused. This \
+      is not checked for other nodes.
       """)
 
   @Argument(help: "The node's name or nodeid.")

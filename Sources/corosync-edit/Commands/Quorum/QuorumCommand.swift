@@ -17,9 +17,9 @@ struct QuorumShowCommand: ResultCommand, LookingCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Show votes, options and the device, of the file and running.",
     discussion: """
-      The file's part tells the nodes with their votes, what is expected and needed when all are \
-      there, the options that count, and what is likely not meant. Where the file is that of the \
-      running corosync, what this node's votequorum says stands beside it.
+      From the file it shows the nodes with their votes, what is expected and needed when all are \
+      there, the options that count, and what is likely not meant. If the file is that of the \
+      running corosync, the state of this node's votequorum is shown too.
       """)
 
   @OptionGroup var input: InputOptions

@@ -13,8 +13,8 @@ struct QuorumExpectedCommand: ResultCommand {
       configuration is loaded again or a node starts; the file stays as it is.
 
       Make sure first that the nodes that are away are really off, by fencing or by pulling their \
-      plugs. Nodes that are only out of sight may be quorate among themselves; then both parts write \
-      to what they share. Where the votes of those that are away would be enough for that, the \
+      plugs. Nodes that are only out of sight may be quorate among themselves; then both parts \
+      write to what they share. If the votes of those that are away would be enough for that, the \
       command refuses, and --force other-partition overrides it.
 
         corosync-edit quorum expected 1 --force other-partition

@@ -10,9 +10,9 @@ struct QuorumSetCommand: ChangingCommand {
       auto_tie_breaker_node (lowest, highest, or nodes by name or nodeid, divided by commas), \
       last_man_standing_window (milliseconds) and expected_votes; the VALUE default removes the key.
 
-      What would let two parts of the cluster act at once, or none ever, is refused, and so is what \
-      corosync does not start with; a warning tells of options that it would switch off. Most options \
-      count from the next start of corosync on; the plan says which.
+      Settings are refused if two parts of the cluster could act at once, if none ever could, or \
+      if corosync would not start. A warning names options that corosync would switch off. Most \
+      options count from the next start of corosync on; the plan says which.
 
         corosync-edit quorum set two_node=1
         corosync-edit quorum set wait_for_all=1 auto_tie_breaker=1 \\
@@ -25,7 +25,7 @@ struct QuorumSetCommand: ChangingCommand {
 
   @Option(
     help: ArgumentHelp(
-      "The votes of a node, told by name or nodeid; may be given several times.",
+      "The votes of a node, given by name or nodeid; may be given several times.",
       valueName: "node=votes"))
   var votes: [String] = []
 

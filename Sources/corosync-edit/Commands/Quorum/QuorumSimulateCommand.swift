@@ -15,9 +15,9 @@ struct QuorumSimulateCommand: ResultCommand, LookingCommand {
       in two, failures one after another, a start from nothing. Equal nodes are counted and not told \
       apart.
 
-      --fail and --partition ask about one case; nodes are told by name or nodeid. The command then \
-      ends with status 0 where some part of the cluster is quorate, with 1 where none is. --fail may \
-      be given several times: the nodes of each fail after those before it, when the window of \
+      --fail and --partition ask about one case; nodes are given by name or nodeid. The command \
+      then ends with status 0 if some part of the cluster is quorate, with 1 if none is. --fail \
+      may be given several times: the nodes of each fail after those before it, when the window of \
       last_man_standing has passed.
 
         corosync-edit quorum simulate --fail uno,dos

@@ -8,7 +8,7 @@ struct StatusCommand: ResultCommand, LookingCommand {
   static let configuration = CommandConfiguration(
     commandName: "status", abstract: "Show the file and the running cluster side by side.")
 
-  @Flag(help: "Have the other members say what they see, which are reached with ssh.")
+  @Flag(help: "Also ask the other members what they see, with ssh.")
   var all = false
 
   @Flag(help: "Stay, and show it anew whenever something changes; Ctrl-C ends it.")

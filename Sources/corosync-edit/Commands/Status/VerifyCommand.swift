@@ -9,13 +9,12 @@ struct VerifyCommand: LookingCommand {
     discussion: """
       Every member announces the file's config_version, the running values are the file's, every \
       link is connected, no node is away, and the cluster is quorate. Members that ssh reaches say \
-      so for themselves, and have the same file. Ends with status 1 where something of that does \
-      not hold.
+      so for themselves, and have the same file. Ends with status 1 if one of these checks fails.
 
-      With --format nagios it is a plugin for Nagios and Icinga: one line, and status 0 for OK, 1 for \
-      WARNING, 2 for CRITICAL (the cluster is not quorate, or a node is away) and 3 for UNKNOWN. With \
-      --format prometheus it prints metrics and ends with status 0; corosync_up is 0 where corosync \
-      can't be asked.
+      With --format nagios it is a plugin for Nagios and Icinga: one line, and status 0 for OK, 1 \
+      for WARNING, 2 for CRITICAL (the cluster is not quorate, or a node is away) and 3 for \
+      UNKNOWN. With --format prometheus it prints metrics and ends with status 0; corosync_up is 0 \
+      if corosync can't be asked.
       """)
 
   enum Format: String, ExpressibleByArgument, CaseIterable {
@@ -196,7 +195,7 @@ struct JoinText {
       + (node == nil ? [Self.more()] : [])
   }
 
-  /// Returns the line with the command that looks at more than is told here.
+  /// Returns the line with the command that makes more checks.
   static func more(_ command: String? = nil) -> String {
     "  to find out more: \(command ?? "corosync-edit doctor")"
   }
