@@ -92,9 +92,19 @@ enum RulesPage {
 
   private static func section(_ rule: RuleDescription) -> String {
     let advice = rule.fix.map { "What to do: \($0)" }
-    let more = [rule.why, advice].compactMap { $0?.markdown } + repair(rule)
+    let more = [effect(of: rule), advice?.markdown].compactMap(\.self) + repair(rule)
     return "\n### \(rule.rule)\n\n**\(rule.severity ?? "warning")**: \(rule.finds.markdown)\n"
       + (more.isEmpty ? "" : "\n\(more.joined(separator: " "))\n")
+  }
+
+  private static let inOrder = groups.flatMap { rules(of: $0.stages) }
+
+  /// The effect of a mistake, or a link to the first rule with the same effect.
+  private static func effect(of rule: RuleDescription) -> String? {
+    guard let why = rule.why, let first = inOrder.first(where: { $0.why == why })?.rule else {
+      return nil
+    }
+    return first == rule.rule ? why.markdown : "Same effect as [\(first)](#\(first))."
   }
 
   private static func repair(_ rule: RuleDescription) -> [String] {
