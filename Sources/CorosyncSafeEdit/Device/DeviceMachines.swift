@@ -1,16 +1,5 @@
 import CorosyncConf
 
-/// A reason why a machine can't take part in a quorum device.
-package struct DeviceObstacle: Hashable, Sendable {
-  /// One clause, with the machine.
-  package let message: String
-
-  /// The command that helps; nil if none is known.
-  package let advice: String?
-
-  package init(message: String, advice: String?) { (self.message, self.advice) = (message, advice) }
-}
-
 /// The machines that a quorum device needs: all nodes, and the host of corosync-qnetd.
 package struct DeviceMachines: Sendable {
   private static let service = ServiceControl("corosync-qdevice")
@@ -45,7 +34,7 @@ extension DeviceMachines {
   ///   - server: Where the nodes will look for corosync-qnetd.
   ///   - port: Its TCP port.
   /// - Returns: What is missing or out of reach.
-  package mutating func obstacles(to server: String, port: UInt16) -> [DeviceObstacle] {
+  package mutating func objections(to server: String, port: UInt16) -> [Objection] {
     // A firewall that drops packets is silent.
     let answers = nodes.results(
       of: """
@@ -56,19 +45,19 @@ extension DeviceMachines {
     let ofNodes = zip(nodes, answers).flatMap { node, answer in
       Self.missing(on: node.label, answer, node.line)
     }
-    let ofHost = obstaclesOnHost()
+    let ofHost = objectionsOnHost()
     if !ofHost.isEmpty || !ofNodes.isEmpty { return ofNodes + ofHost }
     services = []
     do throws(SafeEditError) {
       for node in nodes { services.append(try node.state(of: Self.service)) }
     } catch {
-      return [DeviceObstacle(message: "\(error)", advice: nil)]
+      return [Objection(message: "\(error)")]
     }
     let closed = zip(nodes, answers).filter { Self.lines($1).contains("closed") }
       .map { escaped($0.0.label) }
     if closed.isEmpty { return [] }
     return [
-      DeviceObstacle(
+      Objection(
         message:
           "\(list(closed)) can't reach corosync-qnetd at \(escaped(server)), TCP port \(port)",
         advice: "open that port in the firewalls, or name another one with --port")
@@ -83,19 +72,19 @@ extension DeviceMachines {
   /// `line` turns a command of the machine into the one to type here.
   private static func missing(
     on label: String, _ answer: Result<[UInt8], MachineFailure>, _ line: (String) -> String
-  ) -> [DeviceObstacle] {
+  ) -> [Objection] {
     if case .failure(let failure) = answer {
-      return [DeviceObstacle(message: "\(failure)", advice: nil)]
+      return [Objection(message: "\(failure)")]
     }
     return lines(answer).filter { $0.hasPrefix("missing ") }.map { text in
       let command = String(text.dropFirst("missing ".count))
       let package = command.split(separator: " ").last.map(String.init) ?? command
-      return DeviceObstacle(
+      return Objection(
         message: "\(escaped(label)) lacks the package \(escaped(package))", advice: line(command))
     }
   }
 
-  private func obstaclesOnHost() -> [DeviceObstacle] {
+  private func objectionsOnHost() -> [Objection] {
     let answer = Result { () throws(MachineFailure) in
       try host.run(
         """
@@ -110,11 +99,11 @@ extension DeviceMachines {
     let lines = Self.lines(answer)
     return [
       lines.contains("uncertified")
-        ? DeviceObstacle(
+        ? Objection(
           message: "corosync-qnetd has no certificates on \(label)",
           advice: host.line("corosync-qnetd-certutil -i")) : nil,
       lines.contains("stopped")
-        ? DeviceObstacle(
+        ? Objection(
           message: "corosync-qnetd does not run on \(label)",
           advice: host.line("systemctl enable --now corosync-qnetd")) : nil,
     ].compactMap(\.self)
@@ -124,7 +113,7 @@ extension DeviceMachines {
 // MARK: corosync-qdevice on the nodes
 
 extension DeviceMachines {
-  /// Starts it on every node, now and whenever the machine starts.
+  /// Starts corosync-qdevice on every node, now and whenever the machine starts.
   ///
   /// One that runs is started again if `isNew` says that its certificates or settings are. All of
   /// them end first: corosync-qnetd refuses a node whose settings differ from those of another.
@@ -148,30 +137,32 @@ extension DeviceMachines {
     }
   }
 
-  /// Ends what ``start(anew:)`` has started; returns where that failed.
+  /// Stops the services that ``start(anew:)`` has started; returns the failures.
   package func takeBack() -> [MachineFailure] {
     Self.failures(.stop, on: nodes(where: { !$0.isRunning }))
       + Self.failures(.disable, on: nodes(where: { !$0.isEnabled }))
   }
 
-  /// Restarts the services that ran before, with their old certificates and settings; returns where
-  /// that failed.
+  /// Restarts the services that ran before, with their old certificates and settings; returns the
+  /// failures.
   package func restartFormer() -> [MachineFailure] {
     Self.failures(.restart, on: nodes(where: \.isRunning))
   }
 
-  /// The nodes whose service was like this.
+  /// Returns the nodes whose service met a condition before the change.
   private func nodes(where condition: (ServiceControl.State) -> Bool) -> [ReachedMachine] {
     zip(nodes, services).filter { condition($1) }.map { $0.0 }
   }
 
-  /// Ends it on nodes for good, and removes its certificates; returns where that failed.
+  /// Stops and disables corosync-qdevice on the nodes, and removes its certificates; returns the
+  /// failures.
   package static func remove(from nodes: [ReachedMachine]) -> [MachineFailure] {
     failures(.stop, on: nodes) + failures(.disable, on: nodes)
       + nodes.results(of: DeviceCertificates.removal).failures
   }
 
-  /// Waits until votequorum counts the device's votes on every node; throws why it does not on one.
+  /// Waits until votequorum counts the device's votes on every node; throws the reason if a node
+  /// does not.
   package func awaitVotes(within limit: Duration) throws(MachineFailure) {
     // "A" tells that the device of a node reports, and "V" that it votes.
     try nodes.run(

@@ -13,8 +13,8 @@ struct QuorumExpectedCommand: ResultCommand {
       configuration is loaded again or a node starts; the file stays as it is.
 
       Make sure first that the nodes that are away are really off, by fencing or by pulling their \
-      plugs. Nodes that are only out of sight may be quorate among themselves; then both parts write \
-      to what they share. Where the votes of those that are away would be enough for that, the \
+      plugs. Nodes that are only out of sight may be quorate among themselves; then both parts \
+      write to what they share. If the votes of those that are away would be enough for that, the \
       command refuses, and --force other-partition overrides it.
 
         corosync-edit quorum expected 1 --force other-partition
@@ -62,14 +62,14 @@ struct QuorumExpectedCommand: ResultCommand {
       return try output.print(
         json("unchanged"), ["unchanged: \(counted(votes, "vote")) expected already"])
     }
-    let objections = change.check.objections.filter { !overridden.force.contains($0.name ?? "") }
+    let objections = change.check.objections.filter { !$0.isOverridden(by: overridden.force) }
     if !objections.isEmpty {
       let names = objections.compactMap(\.name)
       if output.format == .json {
         try console.output(json: json("refused", objections.map(\.message), forcible: names))
       }
       console.complain(
-        objections.map { "error: \($0.message)\($0.name.map { " [\($0)]" } ?? "")" })
+        objections.map { "error: \($0.text)" })
       if names.count == objections.count {
         console.complain("if they are certainly switched off: --force \(names[0])")
       }

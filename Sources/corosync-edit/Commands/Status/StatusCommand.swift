@@ -8,7 +8,7 @@ struct StatusCommand: ResultCommand, LookingCommand {
   static let configuration = CommandConfiguration(
     commandName: "status", abstract: "Show the file and the running cluster side by side.")
 
-  @Flag(help: "Have the other members say what they see, which are reached with ssh.")
+  @Flag(help: "Also ask the other members what they see, with ssh.")
   var all = false
 
   @Flag(help: "Stay, and show it anew whenever something changes; Ctrl-C ends it.")
@@ -54,10 +54,10 @@ struct StatusCommand: ResultCommand, LookingCommand {
     return found.check
   }
 
-  private func others(_ inspection: Inspection) throws -> [StatusReport.NodeView] {
+  private func others(_ inspection: Inspection) throws -> [StatusReport.ReportedNode] {
     let (others, missing) = try inspection.editor(reaching: nodes).otherNodes()
     let file = try inspection.workspace.store.read().bytes
-    return others.map { StatusReport.NodeView($0, besides: file) }
-      + missing.map { StatusReport.NodeView($0) }
+    return others.map { StatusReport.ReportedNode($0, besides: file) }
+      + missing.map { StatusReport.ReportedNode($0) }
   }
 }
