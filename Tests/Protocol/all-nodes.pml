@@ -11,7 +11,11 @@
  * pass at any time.
  *
  * -DCONFIRM   a person's word is needed (--confirm-within)
+ * -DSLOW=N    node N may need longer than all margins, so that the others end before it has acted
  */
+#ifndef SLOW
+#define SLOW 3
+#endif
 #ifndef FAULTS
 #define FAULTS 1
 #endif
@@ -129,10 +133,14 @@ inline act(i) {
 }
 #define AGAIN(i) (sent[i] && guard[i])
 /* Seen equal for a whole margin after the deadline: by then every living guard has done what it had to. */
-#define still(j) (late[j] && !OPEN(j) && !AGAIN(j) && !due[j])
+#define still(j) (late[j] && (j == SLOW || !OPEN(j) && !AGAIN(j) && !due[j]))
 #define EQUAL(i) (LIVE(i) && all(i,file[i]) && still(0) && still(1) && still(2))
 #define KEPT(i)  (EQUAL(i) && file[i] == 1 && rec[i] != STANDS)
 #define END(i)   (EQUAL(i) && !KEPT(0) && !KEPT(1) && !KEPT(2))      /* a second margin */
+
+/* A guard that runs the way back alone tells the members that have closed the change to open it again. */
+#define calls(j,i) (LIVE(j) && file[j] == 2 && ver[j] == 2 && sees(j,i))
+#define RECALL(i) (SLOW < 3 && !guard[i] && file[i] != 2 && (calls(0,i) || calls(1,i) || calls(2,i)))
 
 /* The word "back", from another person or because not all nodes know that the change is confirmed. */
 #ifdef CONFIRM
@@ -146,6 +154,7 @@ inline act(i) {
   :: due[i] -> d_step { printf("reload on %d: %d to %d\n", i, ver[i], file[i]); ver[i] = file[i]; due[i] = false; meet() } \
   :: !late[i] -> late[i] = true \
   :: OPEN(i) -> act(i) \
+  :: RECALL(i) -> d_step { printf("guard %d: called back\n", i); guard[i] = true; rec[i] = PLACED } \
   :: AGAIN(i) -> d_step { printf("guard %d: way back, corosync started again\n", i); file[i] = 2; boot(i) } \
   :: KEPT(i) -> printf("guard %d: all kept it, it stands\n", i); rec[i] = STANDS \
   :: END(i) -> d_step { printf("guard %d ends\n", i); guard[i] = false; rec[i] = NONE } \

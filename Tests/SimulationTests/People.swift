@@ -52,10 +52,7 @@ extension Simulation {
     of number: Int, on node: Int, _ command: String, confirmWithin seconds: Int? = nil
   ) throws -> SafeEditor? {
     let program = SimulatedProgram(world: world, number: number, node: node)
-    var options = EditOptions()
-    var reach = NodeReach()
-    reach.machine = program
-    options.reach = reach
+    var options = EditOptions(reachingFrom: program)
     options.confirmWithin = seconds
     let live = try program.live(command: "corosync-edit \(command)", needsCluster: true)
     return live.cluster == nil ? nil : live.editor(options, observer: Person(world: world))

@@ -61,7 +61,8 @@ package struct ChangeGuard {
       // If the guard before this one crashed, this one may crash in the same way.
       if held.entry.process.command == Self.command { live.store.clock.sleep(for: .seconds(1)) }
       let editor = SafeEditor(
-        store: live.store, cluster: cluster, options: EditOptions(), observer: SilentObserver())
+        store: live.store, cluster: cluster, options: EditOptions(reachingFrom: live.machine),
+        observer: SilentObserver())
       let result = watched(by: live.machine.startGuard(of: id, state: journal.directory.path)) {
         ChangeGuard(editor: editor, held: held, cluster: cluster).run()
       }
@@ -98,6 +99,7 @@ package struct ChangeGuard {
     // This shows other programs who holds the change now.
     try? held.advance(to: entry.stage)
     var idleSince: Duration?
+    var checksAlone = 0
     while true {
       guard let content = readContent() else {
         return close(.abandoned, "someone else changed the file", .overtaken)
@@ -131,6 +133,9 @@ package struct ChangeGuard {
         cluster.rest(for: act(rule.action) ? .seconds(1) : .seconds(3))
       case .wait:
         idleSince = nil
+        checksAlone = rule.isAheadOfMembers ? checksAlone + 1 : 0
+        // After about 32, 64, 128, … seconds, because ssh may never work without the user.
+        if checksAlone >= 32, checksAlone.nonzeroBitCount == 1 { recallMembers() }
         rest(for: .seconds(1))
       case .stand, .end:
         if idleSince == nil { setPings(content) }
@@ -146,6 +151,14 @@ package struct ChangeGuard {
         idleSince = nil
       }
     }
+  }
+
+  /// Tells the other members to go back, because they may have closed the change.
+  private func recallMembers() {
+    guard let state = try? cluster.state(within: .seconds(5)),
+      let others = try? editor.reachMembers(in: state, besides: state.localNode)
+    else { return }
+    _ = others.group.refusals(of: .back, about: entry.id.description)
   }
 
   /// Rests until the user decides or the time is over.

@@ -62,6 +62,9 @@ package struct GuardRule: Sendable, Hashable {
   /// True if a member runs the old content again, so that all nodes undo the change.
   package var isGivenUp: Bool { runs(.wayBack) }
 
+  /// True if this node runs the rollback content, and a member still runs the old or the new one.
+  var isAheadOfMembers: Bool { own == .wayBack && (runs(.old) || runs(.new)) }
+
   /// True if the node can record the new content as final when it is told to.
   package var canStand: Bool {
     file == .new && own == .new && (!needsWord || record == .confirmed || record == .stands)

@@ -140,7 +140,7 @@ extension NodeAgent {
       throw NodeRefusal("it has no change \(id)")
     }
     let start = clock.now()
-    if entry.isOpen {
+    if try entry.isOpen || word == .back && reopen(entry) {
       try watch(over: id)
       try journal.leave(word, for: id)
       let isRead = clock.poll(every: .milliseconds(50), within: .seconds(10)) {
@@ -157,6 +157,24 @@ extension NodeAgent {
       throw NodeRefusal("the change is confirmed already")
     default: throw NodeRefusal("the time to confirm the change is over")
     }
+  }
+
+  /// Opens a closed change again if a member has taken it back since; returns true if it did.
+  private func reopen(_ entry: JournalEntry) throws -> Bool {
+    let journal = live.store.journal
+    let state = try cluster.state(within: LiveConfiguration.askLimit)
+    guard let content = try live.store.liveContent(of: entry).content, content != .wayBack,
+      GuardRule(entry, file: content, state).isGivenUp
+    else { return false }
+    let lock = try live.store.lock(waiting: .seconds(5))
+    defer { lock.release() }
+    // After a later change, the same version can mean another content.
+    guard try journal.list().entries.first(where: { $0.file == entry.file })?.id == entry.id,
+      let held = try journal.hold(entry.id)
+    else { return false }
+    defer { held.release() }
+    try held.advance(to: .prepared, note: "going back")
+    return true
   }
 }
 

@@ -22,10 +22,7 @@ struct UnconfirmedSteps {
     default: return nil
     }
     guard change.deadline != nil else { return nil }
-    var options = EditOptions()
-    var reach = NodeReach()
-    reach.machine = live.machine
-    options.reach = reach
+    var options = EditOptions(reachingFrom: live.machine)
     // The user can't be asked here if a node may be missing.
     options.forced = [Preflight.Check.members.rawValue]
     editor = live.editor(options, observer: SilentObserver())

@@ -112,6 +112,11 @@ extension SafeEditor {
           _ = guarded.refusals(of: .told, about: open.entry)
         }
       } else {
+        if open.isGuarded, !open.isNew {
+          // Nodes that closed the change before another one went back have to follow it.
+          let closed = zip(group, views).filter { $0.1.open == nil }.map(\.0)
+          _ = closed.refusals(of: .back, about: open.entry)
+        }
         cluster?.rest(for: .milliseconds(200))
       }
     }
