@@ -173,6 +173,22 @@ extension PlainClusterTests {
       #expect(isUndone == true)
     }
 
+    /// The only link has moved, and then the nodes lose each other.
+    @Test(.enabled(if: TestRun.isThorough, "takes a minute; COROSYNC_LABS=all runs it"))
+    func aMoveIsUndoneThoughTheNewNetworkFails() throws {
+      let before = try lab.commonFile()
+      let move = ["link", "move", "0", "--network", "10.10.1.0/24", "--yes"]
+      let program = try lab.start(
+        LabCluster.program + move + ["--confirm-within", "15s"], on: "uno")
+      try program.waitForMessage("all steps are undone in")
+      for node in ClusterTests.nodes { try lab.cut(node, network: 1) }
+      let result = try program.wait(within: .seconds(200))
+      #expect(result.status == 4, "\(result)")
+      #expect(try unversioned(lab.commonFile()) == unversioned(before))
+      #expect(try lab.edit("verify", on: "dos").status == 0)
+      for node in ClusterTests.nodes { try lab.mend(node, network: 1) }
+    }
+
     /// The agent on dos hangs after it has replaced the file, and looks like one that waits.
     @Test(.enabled(if: TestRun.isThorough, "takes a minute; COROSYNC_LABS=all runs it"))
     func aFarSideThatHangsInACall() throws {

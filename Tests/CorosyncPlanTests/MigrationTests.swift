@@ -253,3 +253,17 @@ struct MigrationTests {
     #expect(found == nil)
   }
 }
+
+extension MigrationTests {
+  @Test(arguments: [[0: "10.0.1"], [0: "10.0.1", 1: "10.0.5"], [3: "10.0.1"]])
+  func theOldNetworkCanBeKeptUntilTheLastStep(networks: [Int: String]) throws {
+    let new = Self.file(networks).configuration
+    let subject = HazardSubject(from: Self.file([0: "10.0.0"]).configuration, to: new)
+    let steps = try Migration(subject, rules: .standard, keepsOldNetwork: true).steps
+    #expect(steps.last?.bytes == new.document.bytes)
+    for step in steps.dropLast() {
+      let addresses = Configuration(Document(step.bytes)).nodes.flatMap(\.addresses.values)
+      #expect(addresses.contains { $0.value == "10.0.0.1" }, "\(step.title)")
+    }
+  }
+}

@@ -22,7 +22,11 @@ struct LinkMigration {
   /// The link that exists only during the change; nil if another one carries the cluster.
   private let spare: LinkNumber?
 
-  init(_ subject: HazardSubject) throws(MigrationError) {
+  /// A second temporary link that has old addresses and goes with the last step; nil if none is
+  /// needed.
+  private var fallback: (link: LinkNumber, addresses: [NodeID: String])?
+
+  init(_ subject: HazardSubject, keepsOldNetwork: Bool) throws(MigrationError) {
     let (old, new) = (subject.old, subject.new)
     guard old.totem.transport == .knet, new.totem.transport == .knet else { throw .notKnet }
     self.old = old
@@ -36,16 +40,22 @@ struct LinkMigration {
     coming = after.subtracting(before).sorted()
     let hasCarrier = common.count > replaced.count || !leaving.isEmpty || !coming.isEmpty
     spare = hasCarrier ? nil : try Self.spareLink(old, new)
+    guard keepsOldNetwork, replaced.count == before.count else { return }
+    let dead = Set((subject.cluster?.links ?? []).filter { !$0.isConnected }.map(\.number))
+    guard let source = replaced.first(where: { !dead.contains($0) }) else { return }
+    let former = addresses(of: source, in: old)
+    if former == addresses(of: source, in: new) { return }
+    fallback = (try Self.spareLink(old, new, besides: spare), former)
   }
 
   private static func spareLink(
-    _ old: Configuration, _ new: Configuration
+    _ old: Configuration, _ new: Configuration, besides taken: LinkNumber? = nil
   ) throws(MigrationError) -> LinkNumber {
     let used = Set(old.links + new.links + old.interfaces.keys + new.interfaces.keys)
     let ports = Set(old.links.map { old.port(of: $0) } + new.links.map { new.port(of: $0) })
     for number in LinkNumber.lowest.rawValue...LinkNumber.highest.rawValue {
       let link = LinkNumber(rawValue: number)
-      if !used.contains(link), !ports.contains(old.port(of: link)) { return link }
+      if link != taken, !used.contains(link), !ports.contains(old.port(of: link)) { return link }
     }
     throw .noSpareLink
   }
@@ -70,9 +80,10 @@ extension LinkMigration {
   /// Adds the link that carries the cluster while others are replaced or removed, if there is a new
   /// one.
   private func add(_ list: inout StepList) throws(MigrationError) {
-    if let spare {
-      try list.add("add link \(spare) for the time of the change", [addition(ofSpare: spare)])
-    } else if !coming.isEmpty {
+    if !temporary.isEmpty {
+      try list.add("add \(text(of: temporary)) for the time of the change", temporaryAdditions)
+    }
+    if !coming.isEmpty {
       try list.add("add \(text(of: coming))", coming.map { addition(of: $0, from: new) })
     }
   }
@@ -84,13 +95,13 @@ extension LinkMigration {
     // From here on the steps are made from the new content, so that all of its bytes are taken
     // over.
     var later: [any EditOperation] = leaving.map { addition(of: $0, from: old) }
-    if let spare { later.append(addition(ofSpare: spare)) }
+    later += temporaryAdditions
     list.document = try withoutNewNodes()
     try list.add("add \(links) with \(replaced.count == 1 ? "its" : "their") new settings", later)
   }
 
   private func finish(_ list: inout StepList) throws(MigrationError) {
-    let rest = [spare].compactMap(\.self) + leaving
+    let rest = temporary + leaving
     let added = new.nodes.filter { node in node.id.map { !nodes.contains($0.value) } ?? true }
     var titles = rest.isEmpty ? [] : ["remove \(text(of: rest))"]
     if !added.isEmpty {
@@ -125,12 +136,18 @@ extension LinkMigration {
       allowsSharedAddresses: true, allowsHostNames: true)
   }
 
-  /// Returns the addition of the spare link, with the new addresses of the lowest link that is
-  /// replaced.
-  private func addition(ofSpare link: LinkNumber) -> AddLink {
-    AddLink(
-      link, addresses: addresses(of: replaced.first ?? .lowest, in: new),
-      allowsSharedAddresses: true, allowsHostNames: true)
+  /// The links that exist only during the change.
+  private var temporary: [LinkNumber] { [spare, fallback?.link].compactMap(\.self) }
+
+  /// The additions of the temporary links; the spare one has the new addresses of the lowest link
+  /// that is replaced.
+  private var temporaryAdditions: [any EditOperation] {
+    let carrier = spare.map {
+      (link: $0, addresses: addresses(of: replaced.first ?? .lowest, in: new))
+    }
+    return [carrier, fallback].compactMap(\.self).map {
+      AddLink($0.link, addresses: $0.addresses, allowsSharedAddresses: true, allowsHostNames: true)
+    }
   }
 
   private func addresses(

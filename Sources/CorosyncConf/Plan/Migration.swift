@@ -32,6 +32,16 @@ public struct Migration: Sendable, Hashable {
   /// Uses the addresses in use and those behind host names, as far as the subject knows them.
   /// Throws ``MigrationError`` if the change is impossible without stopping corosync.
   public init(_ subject: HazardSubject, rules: HazardRuleSet = .standard) throws(MigrationError) {
+    try self.init(subject, rules: rules, keepsOldNetwork: false)
+  }
+
+  /// Finds the steps; with `keepsOldNetwork` a link with old addresses exists until the last one.
+  ///
+  /// Each node can undo the last step alone, and the others only together. So nodes that lose the
+  /// new network need that link to find each other again.
+  package init(
+    _ subject: HazardSubject, rules: HazardRuleSet, keepsOldNetwork: Bool
+  ) throws(MigrationError) {
     let hazards = rules.hazards(of: subject)
     let isRefused = { (hazard: Hazard) in
       hazard.kind == .refusedByReload && !hazard.isRemovedBySteps
@@ -41,7 +51,7 @@ public struct Migration: Sendable, Hashable {
       steps = [Step(title: "put the new content in place", bytes: subject.new.document.bytes)]
       return
     }
-    steps = try LinkMigration(subject).steps()
+    steps = try LinkMigration(subject, keepsOldNetwork: keepsOldNetwork).steps()
     try Self.check(steps, of: subject, rules)
   }
 

@@ -257,7 +257,7 @@ extension SafeEditor {
   /// The access to the daemon's machine; nil if no running daemon uses the file.
   private var host: HostReader? { cluster == nil ? nil : options.host }
 
-  private var ruleOptions: RuleOptions {
+  var ruleOptions: RuleOptions {
     RuleOptions(profile: store.backend.distributes ? .proxmox : nil, resolver: host?.resolver)
   }
 

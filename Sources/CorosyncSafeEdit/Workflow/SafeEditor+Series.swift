@@ -4,13 +4,30 @@ import CorosyncStore
 extension SafeEditor {
   /// Returns the change in steps; nil if it needs no steps.
   private func migration(of edit: PreparedEdit) throws(SafeEditError) -> PreparedMigration? {
-    switch edit.plan.migration {
+    switch try steps(of: edit) {
     case .success(let migration)? where migration.steps.count > ChangeSeries.limit:
       throw .migration(.tooManySteps(migration.steps.count, limit: ChangeSeries.limit))
     case .success(let migration)? where migration.steps.count > 1:
       return PreparedMigration(edit: edit.inSteps, migration: migration)
     case .failure(let error)?: throw .migration(error)
     default: return nil
+    }
+  }
+
+  /// Returns the steps of the plan; if they need a confirmation, steps that can be undone without
+  /// the new network.
+  private func steps(
+    of edit: PreparedEdit
+  ) throws(SafeEditError) -> Result<Migration, MigrationError>? {
+    guard options.confirmWithin != nil, case .success? = edit.plan.migration else {
+      return edit.plan.migration
+    }
+    let isLoaded = edit.state?.loadedVersion == edit.live.configVersion
+    let old = isLoaded ? edit.live : try running(besides: edit.live)
+    let subject = HazardSubject(
+      from: old, to: edit.candidate, cluster: edit.state, options: ruleOptions)
+    return Result { () throws(MigrationError) in
+      try Migration(subject, rules: options.hazardRules, keepsOldNetwork: true)
     }
   }
 
