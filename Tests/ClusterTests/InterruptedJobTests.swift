@@ -1,3 +1,4 @@
+import Glibc
 import TestSupport
 import Testing
 
@@ -13,14 +14,17 @@ extension PlainClusterTests {
       case keyRenew = "key renew"
       case deviceSetup = "qdevice setup qnetd"
       case nodeAdd = "node add tres --addr 10.10.0.3 --nodeid 3 --start"
+      case nodeReplace = "node replace tres"
       case create =
         "create demo --node uno=10.10.0.1 --node dos=10.10.0.2 --node tres=10.10.0.3 --start"
+
+      var words: [String] { rawValue.split(separator: " ").map(String.init) + ["--yes"] }
 
       /// The nodes that are a cluster before the job.
       var members: ArraySlice<String> {
         switch self {
         case .keyRenew, .deviceSetup: ClusterTests.nodes[...]
-        case .nodeAdd: ClusterTests.nodes.prefix(2)
+        case .nodeAdd, .nodeReplace: ClusterTests.nodes.prefix(2)
         case .create: []
         }
       }
@@ -40,13 +44,34 @@ extension PlainClusterTests {
     func theSameCommandCompletesIt(_ job: Job, without victim: Victim) throws {
       var step = 1
       while try isInterrupted(job, at: step, victim) { step += 1 }
-      #expect(step > (job == .create ? 2 : 4))
+      #expect(step > (job == .create || job == .nodeReplace ? 2 : 4))
+    }
+
+    /// A machine that fails closes no connection, so the others notice its end only much later.
+    @Test(arguments: [Job.create, .nodeAdd, .nodeReplace], [false, true])
+    func aLateEndOfTheFirstCommandUndoesNothing(_ job: Job, hasStarted: Bool) throws {
+      try begin(job)
+      let file = try lab.configuration(of: "tres")
+      let key = file.replacing("corosync.conf", with: "authkey")
+      let first = try lab.start(LabCluster.program + job.words, on: "uno")
+      try #require(poll(within: .seconds(120)) { access(key, F_OK) == 0 ? true : nil } == true)
+      kill(first.id, SIGSTOP)
+      // The machines complete the step that they have begun.
+      sleep(5)
+      if hasStarted { _ = try lab.run(["systemctl", "start", "corosync"], on: "tres") }
+      let again = try lab.edit(job.words)
+      #expect(again.status == 0, "\(again)")
+      first.kill()
+      _ = try first.wait()
+      sleep(5)
+      try expectMembers(ClusterTests.nodes[...], "\(again)")
+      try lab.commonFile()
     }
 
     /// Interrupts a job when it has announced a number of steps; returns false if it ends before that.
     private func isInterrupted(_ job: Job, at step: Int, _ victim: Victim) throws -> Bool {
       try begin(job)
-      let words = job.rawValue.split(separator: " ").map(String.init) + ["--yes"]
+      let words = job.words
       let program = try lab.start(LabCluster.program + words, on: "uno")
       let hasCome = poll(within: .seconds(120)) {
         let hasEnded = program.linesSoFar.contains { $0.hasPrefix("done: ") }
@@ -110,7 +135,7 @@ extension PlainClusterTests {
         _ = try lab.run(["bash", "-c", script], on: node)
       }
       if job.members.isEmpty { return }
-      let file = try LabCluster.configuration(["--nodes", "\(job.members.count)"])
+      let file = try LabCluster.configuration(["--nodes", job == .nodeAdd ? "2" : "3"])
       let key = (0..<256).map { _ in UInt8.random(in: 0...255) }
       for node in job.members {
         let path = try lab.configuration(of: node)

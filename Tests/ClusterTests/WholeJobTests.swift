@@ -141,6 +141,7 @@ extension PlainClusterTests {
       #expect(try lab.value("totem.cluster_name", on: "tres") == "debian")
       let added = try lab.edit(adding)
       #expect(added.status == 0 && added.errors.contains("cluster \"debian\""), "\(added)")
+      #expect((added.output + added.errors).ranges(of: "name: tres").count == 1, "\(added)")
       try expectMembers(3)
       #expect(try lab.run(["systemctl", "is-enabled", "corosync"], on: "tres").status == 0)
       try lab.commonFile()
@@ -168,6 +169,12 @@ extension PlainClusterTests {
         #expect(
           try lab.run(["corosync-quorumtool"], on: node).output.contains("Nodes:            2"))
       }
+      // After an interruption, only some machines have the file and the key.
+      let key = try keys(of: ["dos"])
+      try makeAnew("tres")
+      _ = try edit(
+        "create", "demo", "--node", "dos=10.10.0.2", "--node", "tres=10.10.0.3", "--start", "--yes")
+      #expect(try keys(of: ["dos", "tres"]) == key)
     }
   }
 }

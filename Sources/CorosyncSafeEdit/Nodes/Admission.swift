@@ -11,6 +11,18 @@ package struct Admission {
 
   package init(_ machines: [ReachedMachine]) { self.machines = machines }
 
+  /// Returns the key of a machine that already has this file, as an interrupted command leaves it;
+  /// nil if there is none.
+  package func existingKey(for configuration: Configuration) -> [UInt8]? {
+    guard let path = configuration.keyPath else { return nil }
+    let begun = machines.filter { $0.report.bytes == configuration.document.bytes }
+    for (machine, result) in zip(begun, begun.results(of: "cat \(shellQuoted(path))")) {
+      guard let key = try? result.get() else { continue }
+      if Checksum(key).text == machine.report.keyFile?.checksum { return key }
+    }
+    return nil
+  }
+
   /// Makes each machine take the files of the cluster and start corosync, and waits until it sees
   /// all members.
   ///

@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 import Glibc
@@ -50,6 +50,10 @@ struct ClusterEntry {
   private let files: [File]
   private let configuration: [UInt8]
   private let state: FilePath?
+  private let claim: EntryClaim
+
+  /// True if corosync already ran with the new files, so that there is nothing to start or stop.
+  private let wasMember: Bool
 
   private static let dependentServices = ["corosync-qdevice", "pacemaker"].map {
     ServiceControl($0)
@@ -59,7 +63,7 @@ struct ClusterEntry {
   private let dependents: [ServiceControl]
 
   /// True once the machine was told to remain a member.
-  private(set) var isPermanent = false
+  private var isPermanent = false
 
   /// Stops a cluster in which the machine is alone, and writes the new files.
   ///
@@ -72,15 +76,19 @@ struct ClusterEntry {
       throw NodeRefusal(
         "its service corosync is masked; first run there: systemctl unmask corosync")
     }
-    let keyPath = Configuration(Document(configuration)).keyPath
-    files = [Daemon.defaultFile, keyPath].compactMap(\.self).map { File($0) }
+    let wanted = Configuration(Document(configuration))
+    files = [Daemon.defaultFile, wanted.keyPath].compactMap(\.self).map { File($0) }
     dependents = Self.dependentServices.filter { (try? $0.state().isRunning) ?? false }
-    let isRunning = Daemon.find() != nil
-    if isRunning, !MachineReport.here().isAloneInCluster {
+    let report = MachineReport.here()
+    let key = wanted.keyPath.flatMap { try? FileContent.read($0) }
+    wasMember = report.runs(wanted) && key == new.key.map { Array($0) }
+    if report.isRunning, !wasMember, !report.isAloneInCluster {
       throw NodeRefusal("its corosync is in a cluster with other nodes")
     }
+    claim = try EntryClaim()
+    if wasMember { return }
     do {
-      if isRunning { try Self.service.perform(.stop) }
+      if report.isRunning { try Self.service.perform(.stop) }
       _ = try OutsideMachine.take(new, state: state)
     } catch {
       try? goBack()
@@ -90,6 +98,7 @@ struct ClusterEntry {
 
   /// Starts corosync; throws the reason that corosync gives, if there is one.
   func start() throws {
+    if wasMember { return }
     do {
       try Self.service.perform(.start)
     } catch {
@@ -103,15 +112,26 @@ struct ClusterEntry {
   mutating func stay() throws {
     if !before.isEnabled { try Self.service.perform(.enable) }
     isPermanent = true
+    try claim.end()
+  }
+
+  /// Restores the previous state after the command is gone, unless a later change has used the
+  /// machine as a node.
+  func abandon() throws {
+    guard claim.isHeld else { return }
+    let isUnchanged = (try? FileContent.read(Daemon.defaultFile)) == configuration
+    if isUnchanged { try goBack() } else { try claim.end() }
   }
 
   /// Restores the previous state as far as possible; throws the first error.
   func goBack() throws {
+    guard claim.isHeld || isPermanent else { return }
+    defer { try? claim.giveBack() }
     var failure: (any Error)?
     func attempt(_ step: () throws -> Void) {
       do { try step() } catch { failure = failure ?? error }
     }
-    attempt { if Daemon.find() != nil { try Self.service.perform(.stop) } }
+    attempt { if !wasMember, Daemon.find() != nil { try Self.service.perform(.stop) } }
     for file in files { attempt { try file.putBack() } }
     if isPermanent, !before.isEnabled { attempt { try Self.service.perform(.disable) } }
     if before.isRunning { attempt { try Self.service.perform(.start) } }
@@ -121,8 +141,22 @@ struct ClusterEntry {
 }
 
 extension MachineReport {
-  /// True if corosync runs a cluster that no other machine can join.
+  /// True if corosync runs a cluster that no other machine can join, or is alone in one after an
+  /// interrupted command.
   package var isAloneInCluster: Bool {
-    cluster?.members.count == 1 && (runsExample || configuration?.nodes.count == 1)
+    cluster?.members.count == 1
+      && (runsExample || configuration?.nodes.count == 1 || isJoining == true)
+  }
+
+  /// True if the machine has this file, and its corosync has loaded it.
+  package func runs(_ wanted: Configuration) -> Bool {
+    guard let cluster, bytes == wanted.document.bytes else { return false }
+    return cluster.name == wanted.totem.clusterName?.value
+      && cluster.version == wanted.configVersion
+  }
+
+  /// True if the machine runs this file as the node with this name.
+  func runs(_ wanted: Configuration, as name: String) -> Bool {
+    runs(wanted) && wanted.nodes.first { $0.label == name }?.id?.value.rawValue == cluster?.node
   }
 }

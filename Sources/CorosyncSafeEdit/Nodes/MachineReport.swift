@@ -67,6 +67,10 @@ package struct MachineReport: Codable, Sendable, Hashable {
   /// True if the program was started with sudo, and so commands for this machine need it too.
   package let needsSudo: Bool
 
+  /// True if a command has begun to make the machine a node, and has not finished; nil if the
+  /// program there is too old to say so.
+  package var isJoining: Bool?
+
   /// This machine as it is now; its corosync is asked unless it is known to give no answer.
   package static func here(askingDaemon asksDaemon: Bool = true) -> MachineReport {
     let daemon = Daemon.find()
@@ -82,7 +86,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
       hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
-      needsSudo: variable("SUDO_USER") != nil)
+      needsSudo: variable("SUDO_USER") != nil, isJoining: EntryClaim.isOpen)
   }
 
   private static func runningCluster() -> Cluster? {

@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 import CorosyncStore
 
 /// The problems of a machine that will become a node, found before its vote counts.
@@ -25,9 +25,11 @@ package struct NewcomerCheck {
   ///   - forced: The checks that the user overrides.
   ///   - isStarted: True if this command will also start corosync there, and stop a cluster in
   ///     which the machine is alone.
+  ///   - cluster: The cluster's file, which the machine may already run after an interrupted
+  ///     command.
   package init(
     _ machine: ReachedMachine, name: String, addresses: [String], key: MachineReport.KeyFile?,
-    forced: Set<String>, isStarted: Bool = false
+    forced: Set<String>, isStarted: Bool = false, cluster: Configuration? = nil
   ) {
     (self.machine, self.name, self.forced) = (machine, name, forced)
     let report = machine.report
@@ -39,7 +41,8 @@ package struct NewcomerCheck {
           : "install its package; where that starts it: \(machine.line("systemctl stop corosync"))")
       return
     }
-    if report.isRunning, !(isStarted && report.isAloneInCluster) { addCluster() }
+    let isMember = cluster.map { report.runs($0, as: name) } ?? false
+    if report.isRunning, !isMember, !(isStarted && report.isAloneInCluster) { addCluster() }
     if let fault = report.diskFault {
       add("disk-unusable", "it can't take the file: \(escaped(fault))", "solve that first")
     }

@@ -36,6 +36,7 @@ package struct OutsideMachine {
   package static func run(state: FilePath?) {
     let channel = NodeChannel(reading: .standardInput, writing: .standardOutput)
     defer { ProgramCopy.remove() }
+    EntryClaim.awaitStep()
     guard (try? channel.send(MachineReport.here())) != nil else { return }
     OutsideMachine(state: state, problem: "it was asked as a machine, not as a node").serve(channel)
   }
@@ -60,7 +61,7 @@ package struct OutsideMachine {
         break
       }
     }
-    if entry?.isPermanent == false { try? entry?.goBack() }
+    if let entry { try? EntryClaim.exclusively { try entry.abandon() } }
   }
 
   private func answer(
@@ -70,16 +71,22 @@ package struct OutsideMachine {
     case .join(let files): return .done(doubts: try Self.take(files, state: state))
     case .leave: return .done(doubts: try Self.putFilesAside())
     case .verify: return .sight(try sight())
-    case .machine(.entry(.take(let files))): entry = try ClusterEntry(files, state: state)
-    case .machine(.entry(.start)): try entry?.start()
-    case .machine(.entry(.stay)): try entry?.stay()
-    case .machine(.entry(.goBack)):
-      defer { entry = nil }
-      try entry?.goBack()
+    case .machine(.entry(let step)): try EntryClaim.exclusively { try perform(step, &entry) }
     case .machine(let task): return try task.perform()
     default: return .refused(problem)
     }
     return .done(doubts: [])
+  }
+
+  private func perform(_ step: EntryTask, _ entry: inout ClusterEntry?) throws {
+    switch step {
+    case .take(let files): entry = try ClusterEntry(files, state: state)
+    case .start: try entry?.start()
+    case .stay: try entry?.stay()
+    case .goBack:
+      defer { entry = nil }
+      try entry?.goBack()
+    }
   }
 
   /// Returns the state of the cluster as the corosync of this machine sees it now.

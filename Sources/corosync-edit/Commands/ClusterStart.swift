@@ -6,9 +6,10 @@ import SystemPackage
 /// The start of a new cluster on the machines of its file, from one of them or from another
 /// machine.
 struct ClusterStart {
+  /// A new key, or the key that an interrupted run has given to the machines.
+  let key: [UInt8]
+
   private let configuration: Configuration
-  private let key: [UInt8]
-  private let forced: Set<String>
   private let console: Console
   private let machines: [ReachedMachine]
 
@@ -19,12 +20,9 @@ struct ClusterStart {
   ///
   /// Throws ``SafeEditError/objected(_:)`` if a machine can't become a node.
   init(
-    _ configuration: Configuration, key: [UInt8], by reach: NodeReach, forced: Set<String>,
-    _ console: Console
+    _ configuration: Configuration, by reach: NodeReach, forced: Set<String>, _ console: Console
   ) throws {
-    (self.configuration, self.key, self.forced, self.console) = (
-      configuration, key, forced, console
-    )
+    (self.configuration, self.console) = (configuration, console)
     let state = try StateDirectory.defaultPath(
       user: Person.user, stateHome: variable("XDG_STATE_HOME"), home: variable("HOME"))
     let (machines, missing) = reach.machines(
@@ -33,12 +31,14 @@ struct ClusterStart {
     if !missing.isEmpty {
       throw SafeEditError.objected(missing.map { NodeFinding(unreachable: $0) })
     }
+    let key = Admission(machines).existingKey(for: configuration) ?? KeyRenewal.makeKey()
+    self.key = key
     let findings = zip(configuration.nodes, machines).flatMap { node, machine in
       NewcomerCheck(
         machine, name: node.label,
         addresses: node.addresses.sorted { $0.key < $1.key }.map(\.value.value),
         key: configuration.keyPath.map { MachineReport.KeyFile($0, bytes: key) }, forced: forced,
-        isStarted: true
+        isStarted: true, cluster: configuration
       ).findings
     }
     if !findings.isEmpty { throw SafeEditError.objected(findings) }
@@ -54,8 +54,13 @@ struct ClusterStart {
 
   /// The steps that will follow, for the user's confirmation.
   var plan: [String] {
-    machines.filter(\.report.isRunning).map {
-      "\(escaped($0.label)) runs \($0.report.clusterText), which is stopped first"
+    machines.compactMap { machine -> String? in
+      let (label, report) = (escaped(machine.label), machine.report)
+      if report.isRunning, !report.runs(configuration) {
+        return "\(label) runs \(report.clusterText), which is stopped first"
+      }
+      let isBegun = report.bytes == configuration.document.bytes && report.keyFile?.checksum != nil
+      return isBegun ? "\(label) has this file already, and keeps its key" : nil
     } + [
       "\(names) get the file and the key, and corosync is started there, now and with the machines"
     ]

@@ -88,13 +88,11 @@ struct CreateCommand: PrintingCommand {
     let document = Document(new.bytes, release: target.release)
     try refuse(
       RuleSet.standard.check(Configuration(document), options: RuleOptions(profile: profile)))
-    // As many random bytes as corosync-keygen(8) makes.
-    let bytesOfKey = KeyRenewal.makeKey()
-    let cluster = start ? try cluster(Configuration(document), bytesOfKey) : nil
+    let cluster = start ? try cluster(Configuration(document)) : nil
     var made: [String] = []
     do {
       if let key {
-        try NewFile.make(key, of: bytesOfKey, .ownerRead)
+        try NewFile.make(key, of: cluster?.key ?? KeyRenewal.makeKey(), .ownerRead)
         made.append(key)
       }
       if let path = output ?? (shown.format == .text && !start ? "-" : nil) {
@@ -126,7 +124,7 @@ struct CreateCommand: PrintingCommand {
   private var job: Job { Job(of: output ?? Daemon.defaultFile, shown) }
 
   /// Checks the machines of the new cluster, and returns it after the user has agreed to start it.
-  private func cluster(_ configuration: Configuration, _ key: [UInt8]) throws -> ClusterStart {
+  private func cluster(_ configuration: Configuration) throws -> ClusterStart {
     outliveTerminal()
     if profile == .proxmox || Daemon.file().hasPrefix("/etc/pve/") {
       throw Failure(
@@ -136,7 +134,7 @@ struct CreateCommand: PrintingCommand {
     }
     do {
       let cluster = try ClusterStart(
-        configuration, key: key, by: ssh.reach(for: console), forced: Set(force), console)
+        configuration, by: ssh.reach(for: console), forced: Set(force), console)
       try job.ask("Start the cluster?", after: cluster.plan, isConfirmed: yes)
       return cluster
     } catch let error as SafeEditError {

@@ -145,9 +145,14 @@ struct NodeAddCommand: ChangingCommand {
   ) throws {
     let live = try workspace.configuration()
     guard let state = try workspace.clusterState(),
-      let id = live.nodes.first(where: { $0.name?.value == name })?.id?.value
+      let node = live.nodes.first(where: { $0.name?.value == name }), let id = node.id?.value
     else { return }
-    if start, !state.joinedIDs.contains(id), live.hasNode(name, at: addresses) { return }
+    if start, live.hasNode(name, at: addresses) {
+      if !state.joinedIDs.contains(id) { return }
+      let open = try workspace.editor(EditOptions(), console: output.console).entryWaitingForWord()
+      if let open, hasAdded(open.id.description, at: addresses, workspace) { return }
+      if NodeAdmission.isUnfinished(node, workspace, change, output.console) { return }
+    }
     throw Failure(
       .refused,
       "\(escaped(name)) is a node of this cluster already; for a machine made anew: corosync-edit node "

@@ -30,8 +30,9 @@ struct NodeAdmission {
 
   /// The lines before the question that describe the changes on the machine.
   private var announcement: [String] {
+    let isMember = (try? machine.report.runs(workspace.configuration())) ?? false
     let own =
-      machine.report.isRunning
+      machine.report.isRunning && !isMember
       ? ["\(label) runs \(machine.report.clusterText), which is stopped first"] : []
     return own + [
       "\(label) gets the file and the key, and its corosync is started, now and with the machine"
@@ -127,8 +128,6 @@ struct NodeAdmission {
       try runner.show(error, workspace.path)
       throw error.exitStatus.code
     }
-    let text = EditText(edit: outcome.edit, path: workspace.path)
-    if !console.isInteractive || change.yes { console.note(text.difference) }
     console.note(outcome.warnings.map { "warning: \($0)" })
     let (_, reasons) = outcome.result.nameAndReasons
     guard reasons.isEmpty else {
@@ -197,10 +196,20 @@ extension NodeAdmission {
       }
       let check = try NewcomerCheck(
         machine, name: node.name, addresses: addresses, key: editor.ownKeyFile(),
-        forced: Set(change.overridden.force), isStarted: true)
+        forced: Set(change.overridden.force), isStarted: true,
+        cluster: try? workspace.configuration())
       if !check.findings.isEmpty { throw .objected(check.findings) }
       return machine
     }
+  }
+
+  /// True if an interrupted command has started the machine of a node, and not told it to stay.
+  static func isUnfinished(
+    _ node: Node, _ workspace: Workspace, _ change: ChangeOptions, _ console: Console
+  ) -> Bool {
+    guard let reach = change.nodes.reach(for: console) else { return false }
+    let editor = workspace.editor(EditOptions(), console: console)
+    return (try? editor.machine(of: node, by: reach))?.report.isJoining == true
   }
 
   /// Ends the command if no running cluster uses the file.

@@ -41,18 +41,20 @@ struct NodeReplaceCommand: ChangingCommand {
     guard let name = old.name?.value, let id = old.id?.value else {
       throw Failure(.refused, "\(escaped(old.label)) has no name or no nodeid in the file")
     }
-    if let state = try workspace.clusterState(), state.joinedIDs.contains(id) {
-      throw Failure(
-        .refused, "\(escaped(name)) is a member; stop corosync on the machine that goes first")
-    }
     var places = old.addresses.mapValues(\.value)
     for (link, address) in try NodeAddCommand.pairs(addresses) {
       places[link] = try HostNames.address(of: address)
     }
+    let isListed = live.hasNode(name, at: places)
+    if let state = try workspace.clusterState(), state.joinedIDs.contains(id),
+      !(isListed && NodeAdmission.isUnfinished(old, workspace, change, output.console))
+    {
+      throw Failure(
+        .refused, "\(escaped(name)) is a member; stop corosync on the machine that goes first")
+    }
     let addition = AddNode(
       name: name, id: id, addresses: places, votes: old.votes?.value, allowsHostNames: true)
     let machine = try NodeAdmission.reach(addition, workspace, change, output)
-    let isListed = live.hasNode(name, at: places)
     let isMoved = !isListed && live.node(id) != nil
     let words = "\(escaped(name)) is a machine made anew"
     if change.dryRun {
