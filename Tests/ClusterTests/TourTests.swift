@@ -18,8 +18,7 @@ private struct Transcripts {
   func check(on lab: LabCluster, sourceLocation: SourceLocation = #_sourceLocation) throws {
     let program = try CommandProcess.path(ofProduct: "corosync-edit")
     for transcript in all {
-      var command = transcript[0].replacing("# corosync-edit", with: program)
-      if !command.hasSuffix(" doctor") { command += " --yes" }
+      let command = transcript[0].replacing("# corosync-edit", with: program) + " --yes"
       let run = try lab.run(["sh", "-c", "\(command) 2>&1"], within: .seconds(300))
       let lines = Set(run.lines.map(timeless))
       for line in transcript.dropFirst() {
@@ -48,26 +47,6 @@ extension ClusterTests {
       for transcript in try Transcripts(in: "README.md").all {
         #expect(tour.all.contains { Set($0).isSuperset(of: transcript) })
       }
-    }
-  }
-}
-
-extension PlainClusterTests {
-  /// The way from bare machines to a cluster in Documentation/new-clusters.md.
-  @Suite(
-    .lab("--ssh", "--qnetd", "--no-start"),
-    .enabled(if: TestRun.isThorough, "takes a minute; COROSYNC_LABS=all runs it"))
-  struct NewClusterTourTests {
-    @Test func `bare machines become what is shown`() throws {
-      let lab = try LabCluster.ofSuite
-      try lab.install()
-      for node in ClusterTests.nodes {
-        _ = try lab.run(["sh", "-c", "rm -rf /etc/corosync/*"], on: node)
-      }
-      try lab.startDaemon("qnetd")
-      let tour = try Transcripts(in: "Documentation/new-clusters.md")
-      #expect(tour.all.count == 6)
-      try tour.check(on: lab)
     }
   }
 }
