@@ -128,6 +128,8 @@ struct NodeAdmission {
       try runner.show(error, workspace.path)
       throw error.exitStatus.code
     }
+    // Without --yes, they were printed before the question.
+    if change.yes { console.note(EditText(edit: outcome.edit, path: workspace.path).remarks) }
     console.note(outcome.warnings.map { "warning: \($0)" })
     let (_, reasons) = outcome.result.nameAndReasons
     guard reasons.isEmpty else {
