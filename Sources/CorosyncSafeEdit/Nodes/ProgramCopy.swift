@@ -30,9 +30,13 @@ struct ProgramCopy: Sendable {
     return bytes.map { ProgramCopy(bytes: $0, filter: "zstd -dcq") } ?? plain
   }()
 
-  /// The checksum of the program; sha256sum(1) is much faster than ``Checksum``.
+  /// The checksum of the program.
+  ///
+  /// openssl(1) is five times as fast as sha256sum(1), which is much faster than ``Checksum``.
   static let checksum: String = {
-    let line = output(of: "sha256sum", [], limit: 1 << 10)
+    let line =
+      output(of: "openssl", ["sha256", "-r"], limit: 1 << 10)
+      ?? output(of: "sha256sum", [], limit: 1 << 10)
     let digits = String(decoding: (line ?? []).prefix(64), as: UTF8.self)
     return digits.count == 64 ? digits : Checksum(plain.bytes).text
   }()

@@ -92,7 +92,8 @@ package enum SSHCommand {
       rm -f "$t"; t=; done 2>/dev/null;
       [ "$t" ] || { echo "no program can run in \(folders[0]);
       install corosync-edit there" >&2; exit 1; };
-      has() { [ "$(sha256sum <"$1" | cut -c 1-64)" = "$h" ]; };
+      sum() { openssl sha256 -r <"$1" 2>/dev/null || sha256sum <"$1"; };
+      has() { [ "$(sum "$1" | cut -c 1-64)" = "$h" ]; };
       if has "$d/$h" 2>/dev/null; then rm -f "$t";
       else echo send $(command -v zstd); read -r n f || exit 1;
       timeout 900 head -c "$n" | $f >"$t"; has "$t" || { rm -f "$t"; exit 1; };
