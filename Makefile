@@ -2,7 +2,7 @@
 # make test       runs all tests; installs the packages that they need
 # make check      runs the tests that need no corosync
 # make simulate   runs RUNS changes of simulated clusters in which things fail
-# make bench      measures time and memory; needs valgrind
+# make bench      measures time and memory; needs valgrind and GNU time
 # make docs       writes the reference of the libraries as websites; fails if a comment is missing
 # make demo       changes a real three-node cluster on this machine; installs the packages it needs
 # make install    installs the program, its manual, completion for shells, and a systemd unit that

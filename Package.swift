@@ -237,7 +237,7 @@ let package = Package(
 
     // What reading costs; Tests/Benchmarks/reader counts the instructions.
     .executableTarget(
-      name: "reader-benchmark", dependencies: ["CorosyncConf", "CorosyncSafeEdit"],
+      name: "reader-benchmark", dependencies: ["CorosyncConf"],
       path: "Tests/Benchmarks/ReaderBenchmark"),
   ],
   swiftLanguageModes: [.v6]

@@ -1,13 +1,10 @@
 import CorosyncConf
-import CorosyncSafeEdit
 
 /// Runs every reader of configurations on generated inputs, for a profiler that counts
 /// instructions.
 ///
 /// `reader-benchmark NAME BYTES [STAGE]` reads one input, and `reader-benchmark list` prints the
-/// names. Size 0 gives the smallest input, as a base to subtract. `reader-benchmark judge COUNT
-/// <FILE` checks a file against all rules COUNT times. `reader-benchmark sizes` prints the sizes of
-/// two values in bytes.
+/// names. Size 0 gives the smallest input, as a base to subtract.
 @main
 enum ReaderBenchmark {
   /// The stages in order; each one includes those before it.
@@ -17,13 +14,6 @@ enum ReaderBenchmark {
 
   static func main() {
     let arguments = CommandLine.arguments
-    if arguments.count > 1, arguments[1] == "sizes" {
-      print(MemoryLayout<Configuration>.size, MemoryLayout<PreparedEdit>.size)
-      return
-    }
-    if arguments.count > 2, arguments[1] == "judge", let count = Int(arguments[2]) {
-      return judge(count)
-    }
     guard arguments.count > 2, let workload = Workload(rawValue: arguments[1]),
       let size = Int(arguments[2])
     else {
@@ -37,14 +27,6 @@ enum ReaderBenchmark {
     let count = workload == .ordinary ? max(1, size / bytes.count) : 1
     for _ in 0..<count { results = read(bytes, until: last) }
     print(count * bytes.count, results)
-  }
-
-  private static func judge(_ count: Int) {
-    var bytes: [UInt8] = []
-    while let line = readLine(strippingNewline: false) { bytes += line.utf8 }
-    var findings = 0
-    for _ in 0..<count { findings += RuleSet.standard.check(Configuration(Document(bytes))).count }
-    print(findings)
   }
 
   /// Reads an input up to a stage.
