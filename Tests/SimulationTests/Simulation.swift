@@ -31,14 +31,13 @@ final class Simulation: Sendable {
   let world: World
   let answers = Mutex<[Answer]>([])
 
-  /// Makes a run; the seed chooses its faults unless `faults` names them, and their moments.
-  static func run(seed: UInt64, faults: [Fault]? = nil, tellsStory: Bool = false) -> Result {
+  /// The same seed always leads to the same run.
+  static func run(seed: UInt64, tellsStory: Bool = false) -> Result {
     var random = SplitMix64(seed: seed)
     let nodes = random.pick([2, 3, 3, 3, 3, 4, 5])
     let world = World(
       seed: seed, nodes: nodes, content: Array(content(nodes: nodes).utf8), tellsStory: tellsStory)
-    let count = random.pick([0, 1, 1, 1, 1, 2, 2, 3])
-    return Simulation(world: world).run(faults: faults ?? [Fault?](repeating: nil, count: count))
+    return Simulation(world: world).run(faults: random.pick([0, 1, 1, 1, 1, 2, 2, 3]))
   }
 
   private init(world: World) { self.world = world }
@@ -77,7 +76,7 @@ final class Simulation: Sendable {
 // MARK: A run
 
 extension Simulation {
-  private func run(faults: [Fault?]) -> Result {
+  private func run(faults count: Int) -> Result {
     var result = Result()
     world.run("the simulation") { director in
       world.state.withLock { state in
@@ -87,7 +86,7 @@ extension Simulation {
       let (node, other, seconds) = world.state.withLock { state in
         let seconds = state.random.chance(25) ? state.random.pick([3, 10, 60]) : nil
         let calls = (seconds == nil ? 1 : 2) * Self.callsPerNode * state.nodes.count
-        state.plan(faults, within: calls)
+        state.plan(count, within: calls)
         result.faults = state.faults.map(\.fault)
         let nodes = state.nodes.count - 1
         return (
@@ -182,11 +181,10 @@ extension Simulation {
 }
 
 extension World.State {
-  /// Gives each fault a random moment; nil stands for a random fault.
-  mutating func plan(_ wanted: [Fault?], within length: Int) {
+  mutating func plan(_ count: Int, within length: Int) {
     steps = 0
-    faults = wanted.map {
-      Fault.Planned(step: random.number(1...length), fault: $0 ?? random.pick(Fault.allCases))
+    faults = (0..<count).map { _ in
+      Fault.Planned(step: random.number(1...length), fault: random.pick(Fault.allCases))
     }.sorted { $0.step < $1.step }
   }
 

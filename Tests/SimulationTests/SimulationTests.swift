@@ -24,14 +24,6 @@ import Testing
     }
   }
 
-  /// With these faults, a node often loads the way back after the others have closed the change.
-  @Test func membersFollowANodeThatGoesBackLate() {
-    for seed: UInt64 in 1...150 {
-      let faults: [Fault] = [.refusingDaemon, .refusingDaemon, .brokenConnection]
-      #expect(Simulation.run(seed: seed, faults: faults).failures == [], "seed \(seed)")
-    }
-  }
-
   @Test(arguments: starts)
   func allNodesEndWithOneFileWhateverFails(from start: UInt64) {
     let count = Self.chosen == nil ? max(1, (Self.wanted ?? 500) / 2) : 1

@@ -1,0 +1,71 @@
+import CorosyncStore
+import Synchronization
+import Testing
+
+@testable import CorosyncSafeEdit
+
+/// A node whose corosync loads the way back only after the other nodes have closed the change.
+@Suite struct LateWayBackTests {
+  private let world = World(seed: 1, nodes: 3, content: content(7), tellsStory: false)
+
+  private static func content(_ version: Int) -> [UInt8] {
+    let text = Simulation.content(nodes: 3)
+    return Array(text.replacing("config_version: 7", with: "config_version: \(version)").utf8)
+  }
+
+  @Test func itsGuardMakesTheOthersFollow() throws {
+    try afterLateWayBack { _ in pass(seconds: 300) }
+  }
+
+  @Test func recoverMakesTheOthersFollowIfItsGuardCannotLogIn() throws {
+    try afterLateWayBack { program in
+      world.state.withLock { $0.nodes[0].hasSSH = false }
+      pass(seconds: 700)
+      #expect(versions == [9, 7, 7])
+      world.state.withLock { $0.nodes[0].hasSSH = true }
+      _ = try program.live(command: "recover")
+        .editor(EditOptions(reachingFrom: program), observer: SilentObserver()).recover()
+    }
+  }
+
+  private var versions: [UInt64] { world.state.withLock { $0.nodes.map(\.corosync.version) } }
+
+  private func pass(seconds: Int) { world.wait(0, for: .time(world.now + .seconds(seconds))) }
+
+  /// Expects that all nodes run the way back after `body`, and that all guards end.
+  private func afterLateWayBack(_ body: (SimulatedProgram) throws -> Void) throws {
+    try world.run("the test") { number in
+      Result {
+        for node in 0..<3 { try record(on: node, isBegun: node == 0) }
+        world.state.withLock { state in
+          for node in 0..<3 { state.startCorosync(node) }
+          for node in 0..<3 { state.startService(on: node) }
+          state.nodes[0].corosync.refused = Self.content(9)
+        }
+        pass(seconds: 200)
+        #expect(versions == [7, 7, 7])
+        world.state.withLock { $0.nodes[0].corosync.refused = nil }
+        try body(SimulatedProgram(world: world, number: number, node: 0))
+        #expect(versions == [9, 9, 9])
+        pass(seconds: 100)
+        #expect(world.state.withLock { $0.living } == [number])
+      }
+    }.get()
+  }
+
+  /// Leaves the record of a change whose program has died.
+  private func record(on node: Int, isBegun: Bool) throws {
+    let program = SimulatedProgram(world: world, number: 0, node: node)
+    let store = try program.live(command: "set").store
+    let lock = try store.lock(waiting: .zero)
+    defer { lock.release() }
+    let change = Change(
+      command: "set", oldVersion: "7", newVersion: "8", wayBackVersion: "9", user: 0,
+      members: [1, 2, 3])
+    let held = try store.stage(
+      Self.content(8), wayBack: Self.content(9), over: store.read(), as: change,
+      id: EntryID(time: UTCTime(secondsSince1970: 0), number: 1), under: lock)
+    defer { held.release() }
+    if isBegun { try held.advance(to: .prepared) }
+  }
+}
