@@ -68,6 +68,20 @@ extension PlainClusterTests {
       try lab.commonFile()
     }
 
+    /// The node failed with the new key, and the others went back to the old one.
+    @Test func aNodeThatIsAloneWithTheNewKeyKeepsTheOldOne() throws {
+      try begin(.keyRenew)
+      let script = """
+        systemctl stop corosync; cd /etc/corosync; cp authkey /run/before
+        new=$PWD/authkey.new-12345678; (umask 277; head -c 256 /dev/urandom >$new)
+        sed -i "/crypto_hash/a keyfile: $new" corosync.conf; systemctl start corosync
+        """
+      try #require(try lab.run(["bash", "-ec", script], on: "uno").status == 0)
+      let again = try lab.edit(Job.keyRenew.words)
+      #expect(again.status == 1 && again.errors.contains("corosync-edit doctor"), "\(again)")
+      #expect(try lab.run(["cmp", "/run/before", "/etc/corosync/authkey"], on: "uno").status == 0)
+    }
+
     /// Interrupts a job when it has announced a number of steps; returns false if it ends before that.
     private func isInterrupted(_ job: Job, at step: Int, _ victim: Victim) throws -> Bool {
       try begin(job)

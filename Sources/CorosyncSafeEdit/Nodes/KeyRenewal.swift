@@ -1,4 +1,5 @@
 package import CorosyncConf
+import CorosyncRuntime
 import CorosyncStore
 import FoundationEssentials
 
@@ -60,6 +61,15 @@ package struct KeyRenewal {
     guard let state = try editor.clusterState() else {
       throw .edit(
         .refused("no corosync runs here with this file", instead: "run this on a member"))
+    }
+    // The others may have taken an interrupted renewal back, and then this node needs its old key.
+    if state.quorum?.isQuorate == false,
+      !editor.options.forced.contains(Preflight.Check.quorum.rawValue)
+    {
+      throw .edit(
+        .refused(
+          "the cluster is not quorate, and other nodes may use another key",
+          instead: "find out why: corosync-edit doctor"))
     }
     try editor.awaitOpenChange(in: state)
     let live = editor.configuration(try rethrowing(editor.store.read()).bytes)
