@@ -1,5 +1,4 @@
 package import CorosyncConf
-import CorosyncRuntime
 import CorosyncStore
 import FoundationEssentials
 
