@@ -61,6 +61,15 @@ package struct KeyRenewal {
       throw .edit(
         .refused("no corosync runs here with this file", instead: "run this on a member"))
     }
+    // The others may have taken an interrupted renewal back, and then this node needs its old key.
+    if state.quorum?.isQuorate == false,
+      !editor.options.forced.contains(Preflight.Check.quorum.rawValue)
+    {
+      throw .edit(
+        .refused(
+          "the cluster is not quorate, and other nodes may use another key",
+          instead: "find out why: corosync-edit doctor"))
+    }
     try editor.awaitOpenChange(in: state)
     let live = editor.configuration(try rethrowing(editor.store.read()).bytes)
     if isShared, !editor.options.forced.contains(Self.consent) {
