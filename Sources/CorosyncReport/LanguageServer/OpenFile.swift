@@ -35,7 +35,9 @@ final class OpenFile {
   private func shown(_ finding: Diagnostic) -> EditorFinding {
     EditorFinding(
       range: text.range(finding.range), severity: finding.severity == .error ? 1 : 2,
-      code: finding.rule.rawValue, message: finding.message,
+      code: finding.rule.rawValue,
+      codeDescription: RulePage.url(of: finding.rule).map { ["href": $0] },
+      message: finding.message,
       relatedInformation: finding.notes.map {
         EditorFinding.Note(location: place($0.range), message: $0.message)
       })

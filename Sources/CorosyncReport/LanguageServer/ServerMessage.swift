@@ -120,6 +120,8 @@ struct EditorFinding: Encodable {
   let range: EditorRange
   let severity: Int
   let code: String
+  /// The link to the rule, as the member `href`; nil if there is none.
+  let codeDescription: [String: String]?
   let source = "corosync-edit"
   let message: String
   let relatedInformation: [Note]
