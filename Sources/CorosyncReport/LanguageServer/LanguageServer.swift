@@ -15,7 +15,7 @@ package struct LanguageServer {
   private var messages = MessageBuffer()
 
   /// The texts that are open in the editor, by their URI.
-  private var files: [String: OpenFile] = [:]
+  private var files: [String: EditorFile] = [:]
 
   /// The URIs of texts that still have to be checked, in the order of their changes.
   private var unjudged: [String] = []
@@ -100,7 +100,7 @@ package struct LanguageServer {
     case .open(let open) where abilities != nil:
       let file = open.textDocument
       let text = EditorText(file.text, abilities?.encoding ?? .utf16)
-      set(OpenFile(file.uri, version: file.version, text, standard(Self.path(of: file.uri))))
+      set(EditorFile(file.uri, version: file.version, text, standard(Self.path(of: file.uri))))
     case .change(let change):
       let file = change.textDocument
       guard let old = files[file.uri] else { break }
@@ -113,7 +113,7 @@ package struct LanguageServer {
     return []
   }
 
-  private mutating func set(_ file: OpenFile) {
+  private mutating func set(_ file: EditorFile) {
     files[file.uri] = file
     if !unjudged.contains(file.uri) { unjudged.append(file.uri) }
   }
@@ -154,7 +154,7 @@ package struct LanguageServer {
     }
   }
 
-  private func file(_ file: FileParameters.File) throws(CallError) -> OpenFile {
+  private func file(_ file: FileParameters.File) throws(CallError) -> EditorFile {
     guard let open = files[file.uri] else {
       throw CallError(.invalidParameters, "\"\(file.uri)\" is not open")
     }
@@ -162,7 +162,7 @@ package struct LanguageServer {
   }
 
   /// Returns the edits that `fmt` would make.
-  private func formatted(_ file: OpenFile) throws(CallError) -> [EditorEdit] {
+  private func formatted(_ file: EditorFile) throws(CallError) -> [EditorEdit] {
     do throws(EditError) {
       if file.document.isForeign { throw .foreignFile }
       return file.shown(try FormatDocument(layout).edits(in: file.configuration.index))

@@ -193,7 +193,7 @@ extension MachineReport {
     let resolver: Resolver? = nil
     #endif
     let machine = RuleOptions.Machine(
-      hostName: CorosyncSafeEdit.hostName(), addresses: NetworkInterfaces.addresses(),
+      hostName: CorosyncStore.hostName(), addresses: NetworkInterfaces.addresses(),
       resolver: resolver, keyFile: { _ in nil })
     return file.flatMap { machine.node(in: $0) }
   }

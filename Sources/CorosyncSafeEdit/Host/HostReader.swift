@@ -122,7 +122,7 @@ extension RuleOptions.Machine {
       file == "/etc/pve/corosync.conf" || file == (try? files.resolve(FilePath(Daemon.defaultFile)))
     else { return nil }
     return RuleOptions.Machine(
-      hostName: CorosyncSafeEdit.hostName(), addresses: NetworkInterfaces.addresses(),
+      hostName: CorosyncStore.hostName(), addresses: NetworkInterfaces.addresses(),
       resolver: HostReader.resolver
     ) { path in
       // Users other than root get no facts about files that only root may read.

@@ -1,3 +1,4 @@
+import CorosyncStore
 import Glibc
 
 /// Returns a word quoted for a shell, if it needs quotes.

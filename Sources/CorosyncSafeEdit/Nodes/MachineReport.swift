@@ -78,7 +78,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
     let bytes = try? FileContent.read(path)
     let keyPath = bytes.flatMap { Configuration(Document($0)).keyPath }
     return MachineReport(
-      hostName: CorosyncSafeEdit.hostName(),
+      hostName: CorosyncStore.hostName(),
       addresses: NetworkInterfaces.addresses().map(\.description),
       unplugged: NetworkInterfaces.addresses(areConnected: false).map(\.description), path: path,
       file: bytes.map { Data($0) },

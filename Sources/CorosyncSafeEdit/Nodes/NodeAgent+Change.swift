@@ -49,7 +49,7 @@ extension NodeAgent {
     return try live.store.place(content, of: staged.held, under: lock).map(\.description)
   }
 
-  func prove(_ staged: Staged) throws -> NodeProof {
+  func prove(_ staged: Staged) throws -> NodeLoadResult {
     let isBack = try live.store.liveContent(of: staged.held.entry).content == .wayBack
     let (content, former) = isBack ? (staged.wayBack, staged.new) : (staged.new, staged.old)
     let start = clock.uptime()
@@ -69,7 +69,7 @@ extension NodeAgent {
       return self.loss(in: state, staged, since: start)
     }
     let pings = proof.reasons.isEmpty ? try staged.editor.oldPings(content, on: cluster) : []
-    return NodeProof(
+    return NodeLoadResult(
       reasons: proof.reasons, needsReload: !pings.isEmpty, doubts: proof.doubts + pings)
   }
 

@@ -71,7 +71,7 @@ enum NodeAnswer: Codable, Sendable {
   case sight(NodeSight)
   /// The request was carried out, with warnings.
   case done(doubts: [String])
-  case proof(NodeProof)
+  case proof(NodeLoadResult)
   case service(ServiceControl.State)
   /// The output of a script.
   case output(Data)
@@ -213,7 +213,7 @@ struct NodeObjection: Codable, Sendable, Hashable {
   let isForcible: Bool
 }
 
-struct NodeProof: Codable, Sendable {
+struct NodeLoadResult: Codable, Sendable {
   /// The reasons why the cluster does not run the content; empty if it does.
   var reasons: [String]
 

@@ -102,7 +102,7 @@ struct ChangeOfAllNodes {
   /// The nodes load them twice if links still use the ping timers of the previous token.
   private func loadAndProve(
     _ version: UInt64, isStoppable: Bool = true, _ doubts: inout [String]
-  ) -> NodeProof {
+  ) -> NodeLoadResult {
     var proof = loadOnce(version, as: .reloading, isStoppable: isStoppable, &doubts)
     if proof.reasons.isEmpty, proof.needsReload {
       proof = loadOnce(version, as: .reloadingForPings, isStoppable: isStoppable, &doubts)
@@ -113,9 +113,9 @@ struct ChangeOfAllNodes {
 
   private func loadOnce(
     _ version: UInt64, as event: EditEvent, isStoppable: Bool, _ doubts: inout [String]
-  ) -> NodeProof {
+  ) -> NodeLoadResult {
     var interruption: String? { isStoppable ? editor.observer.interruption : nil }
-    var result = NodeProof(reasons: [], needsReload: false, doubts: [])
+    var result = NodeLoadResult(reasons: [], needsReload: false, doubts: [])
     if let interruption {
       result.reasons = [interruption]
       return result
@@ -214,7 +214,7 @@ struct ChangeOfAllNodes {
     _ reasons: [String], _ id: EntryID, _ version: UInt64, _ doubts: [String]
   ) -> EditOutcome {
     let state = try? editor.cluster?.state(within: .seconds(5))
-    let standing = views().map { node, view, isLost in
+    let states = views().map { node, view, isLost in
       guard let view else {
         let running = state?.joined.first { $0.id == node.node }?.configVersion
         return "\(node.label) can't be asked"
@@ -229,7 +229,7 @@ struct ChangeOfAllNodes {
     let advice =
       "the nodes settle it among themselves within a minute, as soon as no process hangs; "
       + "\"corosync-edit verify\" tells how it ended"
-    return outcome(.uncertain(reasons: reasons + standing + [advice]), id, version, doubts)
+    return outcome(.uncertain(reasons: reasons + states + [advice]), id, version, doubts)
   }
 
   /// Returns what ends a process on another node, as a clause.

@@ -57,7 +57,7 @@ public enum SafeEditError: Error, Sendable, CustomStringConvertible {
     case .cluster(let error): error.description
     case .edit(let error): error.description
     case .migration(let error): "\(error); nothing was written"
-    case .unfinishedSeries, .seriesElsewhere: "\(standing); nothing was written"
+    case .unfinishedSeries, .seriesElsewhere: "\(seriesProgress); nothing was written"
     case .seriesBusy(let series):
       "process \(series.process.id) is working on \"\(series.plan.purpose)\"; nothing was written"
     case .seriesNeedsCluster(let series):
@@ -84,8 +84,12 @@ public enum SafeEditError: Error, Sendable, CustomStringConvertible {
     }
   }
 
+  /// The former name of ``seriesProgress``.
+  @available(*, deprecated, renamed: "seriesProgress")
+  public var standing: String { seriesProgress }
+
   /// The place where a series of changes stopped, as one clause; empty for other errors.
-  public var standing: String {
+  public var seriesProgress: String {
     if case .seriesElsewhere(let series, let node) = self {
       return "\"\(series.plan.purpose)\" was begun on \(escaped(node)) and is not finished"
     }

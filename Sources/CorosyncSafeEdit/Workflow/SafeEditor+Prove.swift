@@ -13,7 +13,7 @@ extension SafeEditor {
     var later: Configuration?
     if let cluster {
       let proof =
-        observer.interruption.map { Proof(reasons: [$0]) }
+        observer.interruption.map { LoadResult(reasons: [$0]) }
         ?? bringIntoEffect(
           edit.candidate, over: edit.live, before: edit.state, isJustWritten: true, on: cluster,
           held, &warnings)
@@ -47,7 +47,7 @@ extension SafeEditor {
   }
 
   /// The result of making the cluster load a content.
-  struct Proof {
+  struct LoadResult {
     /// The reasons why the cluster does not run the content; empty if it does.
     var reasons: [String]
 
@@ -81,7 +81,7 @@ extension SafeEditor {
     _ configuration: Configuration, over former: Configuration, before: ClusterState?,
     isJustWritten: Bool = false, on cluster: any ClusterRuntime, _ held: HeldEntry,
     _ warnings: inout [String]
-  ) -> Proof {
+  ) -> LoadResult {
     let isWayBack = held.entry.change.undoes != nil
     let stage = held.entry.stage
     // This is recorded before the request, because the daemons may have the new content from then
@@ -109,7 +109,7 @@ extension SafeEditor {
   func loadAndProve(
     _ configuration: Configuration, over former: Configuration, before: ClusterState?,
     on cluster: any ClusterRuntime
-  ) -> Proof {
+  ) -> LoadResult {
     proof(
       after: load(configuration, isJustWritten: false, on: cluster), of: configuration,
       over: former, before: before, on: cluster, whenSeen: { _ in nil })
@@ -123,9 +123,9 @@ extension SafeEditor {
     after failure: LoadFailure?, of configuration: Configuration, over former: Configuration,
     before: ClusterState?, on cluster: any ClusterRuntime,
     whenSeen: (ClusterState) -> String?
-  ) -> Proof {
+  ) -> LoadResult {
     if let failure {
-      return Proof(
+      return LoadResult(
         reasons: [failure.reason],
         state: failure.isSent ? try? cluster.state(within: .seconds(2)) : nil)
     }
@@ -140,7 +140,7 @@ extension SafeEditor {
       // wrong.
       let failure = reload(cluster, as: .reloadingForPings)
       if let failure, failure.isSent {
-        return Proof(reasons: [failure.reason], state: try? cluster.state(within: .seconds(2)))
+        return LoadResult(reasons: [failure.reason], state: try? cluster.state(within: .seconds(2)))
       }
       let later = proof.later
       proof = try proofOfSharedFile(
@@ -150,7 +150,7 @@ extension SafeEditor {
       proof.doubts += try oldPings(proved, on: cluster)
       return proof
     } catch {
-      return Proof(reasons: [error.description], state: nil)
+      return LoadResult(reasons: [error.description], state: nil)
     }
   }
 
@@ -205,7 +205,7 @@ extension SafeEditor {
   func proof(
     of configuration: Configuration, over former: Configuration, before: ClusterState?,
     on cluster: any ClusterRuntime, whenSeen: (ClusterState) -> String?
-  ) throws(RuntimeError) -> Proof {
+  ) throws(RuntimeError) -> LoadResult {
     let version = configuration.configVersion ?? 0
     observer.report(.proving(version: version))
     let expected = ExpectedMap(reloading: configuration, over: former)
@@ -239,7 +239,7 @@ extension SafeEditor {
       Verification(version: version, failures: failures).outdated(besides: $0.localNode)
     }
     let copies = otherCopyFaults(besides: configuration, of: Set(outdated ?? [])).faults
-    return Proof(
+    return LoadResult(
       reasons: (end.map { [$0] }
         ?? failures.map { $0.message(in: configuration, version: version) })
         + copies.map(\.reason),

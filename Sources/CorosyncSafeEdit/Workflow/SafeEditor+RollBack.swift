@@ -5,7 +5,8 @@ import CorosyncStore
 extension SafeEditor {
   /// Restores the old content after a change that failed.
   func rollBack(
-    _ held: HeldEntry, _ edit: PreparedEdit, on cluster: any ClusterRuntime, after proof: Proof,
+    _ held: HeldEntry, _ edit: PreparedEdit, on cluster: any ClusterRuntime,
+    after proof: LoadResult,
     _ warnings: [String]
   ) -> EditOutcome {
     var proof = proof

@@ -20,7 +20,7 @@ extension SafeEditor {
   func proofOfSharedFile(
     of configuration: Configuration, over former: Configuration, before: ClusterState?,
     on cluster: any ClusterRuntime, whenSeen: (ClusterState) -> String?
-  ) throws(RuntimeError) -> Proof {
+  ) throws(RuntimeError) -> LoadResult {
     guard store.backend.distributes else {
       return try proof(
         of: configuration, over: former, before: before, on: cluster, whenSeen: whenSeen)

@@ -133,11 +133,11 @@ public struct ConfigurationStore: Sendable {
   ) throws(StoreError) -> WriteLock {
     let process = journal.process
     let local = try journal.directory.takeLock(
-      for: process, waiting: limit, clock: clock, telling: whenLocked)
+      for: process, waiting: limit, clock: clock, whenLocked: whenLocked)
     let pmxcfs = isOfJournal ? nil : backend.pmxcfs
     do {
       try pmxcfs?.takeLock(
-        for: process, in: fileSystem, clock: clock, waiting: limit, telling: whenLocked)
+        for: process, in: fileSystem, clock: clock, waiting: limit, whenLocked: whenLocked)
     } catch {
       fileSystem.close(local)
       throw error

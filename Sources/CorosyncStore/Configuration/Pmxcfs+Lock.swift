@@ -16,11 +16,11 @@ extension Pmxcfs {
   /// Takes the lock that excludes other nodes; removing ``lockDirectory`` gives it back.
   ///
   /// Waits at most `limit` for a busy file system, and at least ``lockLifetime`` for another
-  /// holder. If this takes long, `telling` is called once with the holder, or with nil if it is
+  /// holder. If this takes long, `whenLocked` is called once with the holder, or with nil if it is
   /// unknown.
   func takeLock(
     for process: ProcessFacts, in fileSystem: any FileSystem, clock: any StoreClock,
-    waiting limit: Duration, telling: (ProcessFacts?) -> Void
+    waiting limit: Duration, whenLocked: (ProcessFacts?) -> Void
   ) throws(StoreError) {
     let start = clock.uptime()
     var isTold = false
@@ -43,7 +43,7 @@ extension Pmxcfs {
             // This asks pmxcfs to check if the lock has expired. Nothing depends on it.
             try? fileSystem.resetTimes(of: lockDirectory)
             if !isTold, waited >= .seconds(1) {
-              telling(holder)
+              whenLocked(holder)
               isTold = true
             }
           }

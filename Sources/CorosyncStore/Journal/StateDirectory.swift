@@ -107,13 +107,13 @@ public struct StateDirectory: Sendable {
 
   /// Takes the lock of this machine, and waits for it at most `limit`.
   ///
-  /// If this takes more than a second, `telling` is called once with the holder, or with nil if it
+  /// If this takes more than a second, `whenLocked` is called once with the holder, or with nil if it
   /// is unknown.
   ///
   /// The file names the holder. It is never removed, because waiting programs have it open.
   func takeLock(
     for process: ProcessFacts, waiting limit: Duration, clock: any StoreClock,
-    telling: (ProcessFacts?) -> Void = { _ in }
+    whenLocked: (ProcessFacts?) -> Void = { _ in }
   ) throws(StoreError) -> OpenFile {
     try prepare()
     let start = clock.uptime()
@@ -126,7 +126,7 @@ public struct StateDirectory: Sendable {
       if try calling(fileSystem.tryLock(file, shared: false)) { return true }
       if !isTold, clock.uptime() - start >= .seconds(1) {
         isTold = true
-        telling(holder())
+        whenLocked(holder())
       }
       return nil
     }

@@ -112,7 +112,7 @@ struct Inspection {
     } catch {
       switch error {
       case .unfinishedSeries, .seriesElsewhere:
-        console.complain(["warning: \(error.standing)"] + error.advice)
+        console.complain(["warning: \(error.seriesProgress)"] + error.advice)
       case .seriesBusy: break  // It says itself what it does.
       default: throw error
       }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
+import CorosyncStore
 import Glibc
 import Synchronization
 import SystemPackage

@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncSafeEdit
+import CorosyncStore
 import Glibc
 
 /// A command of this program with the arguments `words`, ready to be pasted into a shell.

@@ -30,7 +30,7 @@ struct FileKey: Sendable {
 struct KeyMarks: OptionSet, Sendable {
   let rawValue: UInt16
 
-  /// Keys without an entry of their own.
+  /// Keys whose name is not in the catalogue.
   static let unknown = KeyMarks(rawValue: 1)
   /// Keys that may belong to other parts of the map, or that other programs set.
   static let reserved = KeyMarks(rawValue: 2)

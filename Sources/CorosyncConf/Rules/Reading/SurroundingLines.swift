@@ -30,7 +30,7 @@ enum SurroundingLines {
   ) -> MeantLayout.Slip {
     MeantLayout.Slip(
       kind: .textAroundFile, range: range,
-      message: "this line is \(name), and none of the file; remove it",
+      message: "this line is \(name) and not part of the file; remove it",
       edits: [.remove(line.range)])
   }
 

@@ -1,4 +1,5 @@
 import CorosyncSafeEdit
+import CorosyncStore
 import Glibc
 import Subprocess
 import SystemPackage

@@ -217,7 +217,7 @@ struct LocalMachine: Sendable {
     guard let state = try workspace.clusterState() else { return nil }
     node = state.localNode
     addresses = NetworkInterfaces.addresses()
-    hostName = CorosyncSafeEdit.hostName()
+    hostName = CorosyncStore.hostName()
   }
 
   /// Refuses a name for this node with which the daemon here would not find it.

@@ -1,7 +1,7 @@
 import CorosyncConf
 
 /// Completions of keys, values and sections.
-extension OpenFile {
+extension EditorFile {
   /// Returns the completions at a position.
   ///
   /// Behind a colon these are the words that the key accepts. Elsewhere they are the keys and

@@ -1,4 +1,3 @@
-import CorosyncStore
 package import SystemPackage
 
 /// Reading of whole files.

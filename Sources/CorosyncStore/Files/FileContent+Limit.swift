@@ -1,4 +1,3 @@
-import CorosyncStore
 import Glibc
 import SystemPackage
 
@@ -6,7 +5,7 @@ extension FileContent {
   /// Reads a file that the user names; gives up after 5 seconds below `/etc/pve`, because pmxcfs
   /// can hang.
   ///
-  /// Throws `Errno` as ``read(_:limit:)`` does, and ``CorosyncStore/FileSystemError`` when the time
+  /// Throws `Errno` as ``read(_:limit:)`` does, and ``FileSystemError`` when the time
   /// is over.
   package static func readInTime(_ path: String) throws -> [UInt8] {
     guard isOnPmxcfs(path) else { return try read(path) }

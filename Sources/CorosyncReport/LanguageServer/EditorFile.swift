@@ -1,7 +1,7 @@
 import CorosyncConf
 
 /// One version of a text that is open in an editor; each change makes a new object.
-final class OpenFile {
+final class EditorFile {
   let uri: String
   let version: Int?
   let text: EditorText
@@ -22,10 +22,10 @@ final class OpenFile {
   }
 
   /// Returns the file after some changes.
-  func changed(by changes: [ChangeParameters.Change], version: Int?) -> OpenFile {
+  func changed(by changes: [ChangeParameters.Change], version: Int?) -> EditorFile {
     var text = text
     for change in changes { text.replace(change.range, with: change.text) }
-    return OpenFile(uri, version: version, text, standard)
+    return EditorFile(uri, version: version, text, standard)
   }
 
   // MARK: Findings
@@ -106,7 +106,7 @@ final class OpenFile {
 }
 
 /// Information about the file: the explanation of a line, and the outline.
-extension OpenFile {
+extension EditorFile {
   /// Returns the explanation of the key or section in a line; nil for other lines.
   func hover(at position: EditorPosition) -> EditorHover? {
     let offset = text.offset(of: position)
