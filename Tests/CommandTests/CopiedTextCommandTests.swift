@@ -30,6 +30,14 @@ import Testing
       #expect(result.status == 1 && all.contains("[\(rule)]"), "\(result)")
       #expect(!all.contains("no file of corosync"), "\(result)")
     }
+    #expect(try bench.text() == text)
+  }
+
+  /// A change would add a second section `totem`.
+  @Test(arguments: ["\u{A0}{", "&nbsp;{", " \u{FF5B}"])
+  func aFileWithGarbledSectionsIsNotChanged(brace: String) throws {
+    let text = goodFile.replacing(" {", with: brace)
+    let bench = try Bench(text)
     #expect(try bench.run("set", "totem.token", "5000", "--yes").status == 1)
     #expect(try bench.text() == text)
   }
