@@ -97,6 +97,13 @@ extension PlainClusterTests {
       try lab.waitForMembership()
     }
 
+    @Test func aMistypedAddressIsNoReasonToRemoveAMember() throws {
+      let result = try edit(
+        "node", "add", "cuatro", "--addr", "10.10.0.2", "--addr", "1=10.10.1.4", "--yes", status: 1)
+      #expect(result.errors.contains("is the address of node dos"), "\(result)")
+      #expect(!result.errors.contains("node remove"), "\(result)")
+    }
+
     @Test func aNodeSaysWhyItDoesNotJoin() throws {
       try lab.stopDaemon("tres")
       try lab.waitForMembership()

@@ -95,7 +95,8 @@ struct ForceOptions: ParsableArguments {
   func check(against known: Set<String>) throws {
     guard let unknown = force.first(where: { !known.contains($0) }) else { return }
     throw ValidationError(
-      "--force \(unknown): there is no check of this name that can be overridden")
+      "--force \(unknown): no such check can be overridden; run the command without --force, and "
+        + "the refusal names the check")
   }
 
   static var ofChanges: Set<String> {
@@ -177,7 +178,7 @@ func seconds(of text: String) throws -> Int {
   let unit = ["": 1, "s": 1, "m": 60][String(text.dropFirst(digits.count))]
   guard let unit, let number = Int(digits), number <= 3600, (5...3600).contains(number * unit)
   else {
-    throw ValidationError("\"\(text)\" is no time from 5s to 60m, such as 90s or 5m")
+    throw ValidationError("give a time from 5s to 60m, such as 90s or 5m")
   }
   return number * unit
 }

@@ -48,7 +48,7 @@ struct LintReporter {
     let unread = reports.count { $0.failure != nil }
     let files = count(reports.count, "file")
     let clean =
-      unread > 0 && unread == reports.count
+      unread == reports.count
       ? "no file was checked"
       : "nothing found in \(unread == 0 ? "" : "\(reports.count - unread) of ")\(files)"
     let text =

@@ -199,7 +199,8 @@ enum LintBase {
     if revision == "HEAD", try git(["symbolic-ref", "--quiet", "HEAD"], in: folder).bytes != nil {
       return nil
     }
-    let reason = check.reason.isEmpty ? "there is no such revision and no such file" : check.reason
+    let detail = check.reason.isEmpty ? "" : " (git: \(check.reason))"
+    let reason = "there is no such revision and no such file\(detail)"
     throw Failure(
       .files, "cannot read \"\(escaped(revision))\" for \"\(escaped(path.string))\": \(reason)")
   }

@@ -75,6 +75,7 @@ struct NodeAddCommand: ChangingCommand {
       throw proxmox.refusalToAdd(addition)
     }
     try refuseKnown(at: addresses, in: workspace)
+    if workspace.cluster != nil { try refuseTaken(addresses, in: workspace.configuration()) }
     let steps = NodeSteps(workspace, change, output)
     var runner = ChangeRunner(workspace, change, output)
     runner.beforehand = steps.beforeAdding(addition)
@@ -157,6 +158,18 @@ struct NodeAddCommand: ChangingCommand {
       .refused,
       "\(escaped(name)) is a node of this cluster already; for a machine made anew: corosync-edit node "
         + "replace \(shellQuoted(name))")
+  }
+
+  /// Refuses the address of another node, whose machine would be taken for the new one.
+  private func refuseTaken(_ addresses: [LinkNumber: String], in live: Configuration) throws {
+    for node in live.nodes where node.name?.value != name {
+      let taken = node.addresses.values.map(\.value)
+      guard let address = addresses.values.sorted().first(where: taken.contains) else { continue }
+      throw Failure(
+        .refused,
+        "\"\(escaped(address))\" is the address of node \(escaped(node.label)); give every node an "
+          + "address of its own")
+    }
   }
 
   /// Returns the links and addresses that `--addr` gives.

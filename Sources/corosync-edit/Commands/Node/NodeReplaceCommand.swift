@@ -84,8 +84,11 @@ struct NodeReplaceCommand: ChangingCommand {
       let before = Configuration(Document(bytes, release: workspace.release))
       if let id = try? before.nodeID(of: node), let found = before.node(id) { return found }
     }
+    let names = live.nodes.map { escaped($0.label) }
     throw Failure(
-      .refused, "the file has no node \(escaped(node)); \"corosync-edit node add\" adds one")
+      .refused,
+      "the file has no node \(escaped(node))\(names.isEmpty ? "" : ", only \(list(names))"); "
+        + "\"corosync-edit node add\" adds a new one")
   }
 
   /// Removes the old node from the file; returns the journal entry of the change.

@@ -118,6 +118,10 @@ struct QuorumSimulateCommand: ResultCommand, LookingCommand {
       "file": path, "quorate": quorateParts > 0, "groups": verdicts.map { JSONObject($0, names) },
     ]
     try output.print(json, lines)
+    if let partition, !partition.contains("/"), fail.isEmpty {
+      output.console.note(
+        "note: nodes that --partition leaves out count as failed; write a split as A,B/C")
+    }
     if quorateParts == 0 { throw ExitStatus.refused.code }
   }
 
