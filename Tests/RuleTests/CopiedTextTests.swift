@@ -196,6 +196,14 @@ struct CopiedTextTests {
     #expect(String(decoding: run.bytes, as: UTF8.self).contains(key))
   }
 
+  @Test func capitalsOfAWordProcessorAreOneFinding() throws {
+    try isOneFindingWithARepair(
+      Variant("capitals", "file-format") { _, line in
+        let text = line.drop(while: \.isWhitespace)
+        return text.prefix(1).uppercased() + text.dropFirst()
+      })
+  }
+
   @Test func aLigatureOfAPDFIsOneFinding() {
     let text = goodFile + "logging {\n  to_log\u{FB01}le: no\n}\n"
     #expect(RuleSet.standard.check(configuration(text)).map(\.rule) == ["character-look-alike"])

@@ -33,7 +33,8 @@ struct CopiedText {
     let found =
       Self.otherFormat(document) ?? Self.encoding(document) ?? Self.lineEnds(document)
       ?? (document.isWellFormed
-        ? nil : Self.mailCoding(document) ?? Self.patch(document) ?? Self.prefix(document))
+        ? Self.capitals(document)
+        : Self.mailCoding(document) ?? Self.patch(document) ?? Self.prefix(document))
     guard let found else { return nil }
     self = found
   }
@@ -81,6 +82,22 @@ extension CopiedText {
     return CopiedText(
       .format, at: 0..<format.start.count,
       "the file is \(format.name); \(format.advice)")
+  }
+
+  /// Finds the capital letter with which a word processor or a phone begins each line.
+  private static func capitals(_ document: Document) -> CopiedText? {
+    let names = document.lines.lazy.map(\.name).filter { !$0.isEmpty }
+    let capitals = UInt8(ascii: "A")...UInt8(ascii: "Z")
+    guard names.allSatisfy({ capitals.contains(document.bytes[$0.lowerBound]) }),
+      names.count > 2, let totem = names.first(where: { document.text($0) == "Totem" })
+    else { return nil }
+    return CopiedText(
+      .format, at: totem,
+      "each line begins with a capital letter, as a word processor writes it; use small letters",
+      "begin each line with a small letter",
+      names.map {
+        SourceEdit(range: $0.prefix(1), replacement: [document.bytes[$0.lowerBound] | 0x20])
+      })
   }
 
   private static func encoding(_ document: Document) -> CopiedText? {
