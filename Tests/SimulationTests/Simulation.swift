@@ -108,6 +108,10 @@ extension Simulation {
       // An idle agent whose node was forgotten ends after an hour.
       wait(director, most: .seconds(4000))
       world.wait(director, for: .time(world.now + .seconds(20)))
+      // Without a fault, no program has a reason to leave something unsynchronized.
+      for node in world.state.withLock({ $0.nodes }) where result.faults.isEmpty {
+        node.files.losePower(keepingNames: false)
+      }
       result.answers = answers.withLock { $0 }
       result.failures = failures()
       // What a program that was killed leaves is removed by the next change, which has to work.
