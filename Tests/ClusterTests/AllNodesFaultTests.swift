@@ -202,7 +202,8 @@ extension PlainClusterTests {
       let program = try lab.start(
         LabCluster.program + ["set", "totem.token", "9200", "--yes"], on: "uno")
       let result = try program.wait(within: .seconds(200))
-      #expect(result.status == 4, "\(result)")
+      // The program gets no proof from the agent that was ended, and may call the result uncertain.
+      #expect(result.status == 4 || result.status == 5, "\(result)")
       #expect(try unversioned(lab.commonFile()) == unversioned(before))
       #expect(try lab.edit("set", "totem.token", "9100", "--yes").status == 0)
     }
