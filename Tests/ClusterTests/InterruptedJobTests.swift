@@ -68,6 +68,19 @@ extension PlainClusterTests {
       try lab.commonFile()
     }
 
+    /// The machine failed after it got the files, and started corosync with them when it booted.
+    @Test func aMachineThatIsAloneWithTheClustersKeyIsAdded() throws {
+      try begin(.nodeAdd)
+      let file = try LabCluster.configuration(["--nodes", "3"])
+      try CommandFile.write(Array(file.utf8), to: lab.configuration(of: "tres"))
+      let key = try lab.configuration(of: "uno").replacing("corosync.conf", with: "authkey")
+      _ = try lab.run(["cp", "-p", key, "/etc/corosync"], on: "tres")
+      try lab.startDaemon("tres")
+      let again = try lab.edit(Job.nodeAdd.words)
+      #expect(again.status == 0, "\(again)")
+      try expectMembers(ClusterTests.nodes[...], "\(again)")
+    }
+
     /// The node failed with the new key, and the others went back to the old one.
     @Test func aNodeThatIsAloneWithTheNewKeyKeepsTheOldOne() throws {
       try begin(.keyRenew)

@@ -82,7 +82,8 @@ struct ClusterEntry {
     let report = MachineReport.here()
     let key = wanted.keyPath.flatMap { try? FileContent.read($0) }
     wasMember = report.runs(wanted) && key == new.key.map { Array($0) }
-    if report.isRunning, !wasMember, !report.isAloneInCluster {
+    let isLeftOver = report.isAlone(withKey: new.key.map { Checksum(Array($0)).text })
+    if report.isRunning, !wasMember, !isLeftOver, !report.isAloneInCluster {
       throw NodeRefusal("its corosync is in a cluster with other nodes")
     }
     claim = try EntryClaim()
@@ -148,6 +149,12 @@ extension MachineReport {
       && (runsExample || configuration?.nodes.count == 1 || isJoining == true)
   }
 
+  /// True if corosync runs alone with the key of this checksum, as it does after the machine has
+  /// failed in the middle of joining.
+  func isAlone(withKey checksum: String?) -> Bool {
+    cluster?.members.count == 1 && checksum != nil && keyFile?.checksum == checksum
+  }
+
   /// True if the machine has this file, and its corosync has loaded it.
   package func runs(_ wanted: Configuration) -> Bool {
     guard let cluster, bytes == wanted.document.bytes else { return false }
@@ -157,6 +164,12 @@ extension MachineReport {
 
   /// True if the machine runs this file as the node with this name.
   func runs(_ wanted: Configuration, as name: String) -> Bool {
-    runs(wanted) && wanted.nodes.first { $0.label == name }?.id?.value.rawValue == cluster?.node
+    runs(wanted) && isNode(name)
+  }
+
+  /// True if corosync runs as the node that has this name in the machine's file.
+  func isNode(_ name: String) -> Bool {
+    guard let cluster else { return false }
+    return configuration?.nodes.first { $0.id?.value.rawValue == cluster.node }?.label == name
   }
 }

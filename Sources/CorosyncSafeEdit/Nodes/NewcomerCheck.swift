@@ -42,7 +42,9 @@ package struct NewcomerCheck {
       return
     }
     let isMember = cluster.map { report.runs($0, as: name) } ?? false
-    if report.isRunning, !isMember, !(isStarted && report.isAloneInCluster) { addCluster() }
+    let isLeftOver = report.isAlone(withKey: key?.checksum) && report.isNode(name)
+    let canStop = isStarted && (report.isAloneInCluster || isLeftOver)
+    if report.isRunning, !isMember, !canStop { addCluster() }
     if let fault = report.diskFault {
       add("disk-unusable", "it can't take the file: \(escaped(fault))", "solve that first")
     }

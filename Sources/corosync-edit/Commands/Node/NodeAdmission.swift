@@ -100,12 +100,16 @@ struct NodeAdmission {
     }
     let version = configuration.totem.configVersion?.value ?? 0
     guard failures.isEmpty else {
-      failures += admission.goBack()
+      let remains = admission.goBack()
+      failures += remains.filter { !failures.contains($0) }
+      let rest =
+        remains.isEmpty
+        ? "everything is as before" : "may still have the files; the same command tries again"
       let isBack = takeBack(
         version, outcome?.entry, isGuarded: isGuarded, editor, origin)
       try job.fail(
         isBack
-          ? "rolled back: \(label) has not joined, and everything is as before"
+          ? "rolled back: \(label) has not joined, and \(rest)"
           : "\(label) has not joined, and the file still has it: corosync-edit node remove "
             + shellQuoted(name), failures, isBack ? .rolledBack : .uncertain)
     }
