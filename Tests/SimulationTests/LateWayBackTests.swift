@@ -28,6 +28,28 @@ import Testing
     }
   }
 
+  @Test func aChangeThatWasReportedAsDoneIsNotOpenedAgain() throws {
+    try world.run("the test") { _ in
+      Result {
+        for node in 0..<3 { try record(on: node, at: node == 0 ? .prepared : .verified) }
+        startNodes()
+        // Only at their first meeting do nodes with a lower version end.
+        world.state.withLock { state in
+          for node in 0..<3 { state.nodes[node].corosync.hasMet = true }
+        }
+        pass(seconds: 300)
+        #expect(versions == [9, 8, 8])
+      }
+    }.get()
+  }
+
+  private func startNodes() {
+    world.state.withLock { state in
+      for node in 0..<3 { state.startCorosync(node) }
+      for node in 0..<3 { state.startService(on: node) }
+    }
+  }
+
   private var versions: [UInt64] { world.state.withLock { $0.nodes.map(\.corosync.version) } }
 
   private func pass(seconds: Int) { world.wait(0, for: .time(world.now + .seconds(seconds))) }
@@ -36,12 +58,9 @@ import Testing
   private func afterLateWayBack(_ body: (SimulatedProgram) throws -> Void) throws {
     try world.run("the test") { number in
       Result {
-        for node in 0..<3 { try record(on: node, isBegun: node == 0) }
-        world.state.withLock { state in
-          for node in 0..<3 { state.startCorosync(node) }
-          for node in 0..<3 { state.startService(on: node) }
-          state.nodes[0].corosync.refused = Self.content(9)
-        }
+        for node in 0..<3 { try record(on: node, at: node == 0 ? .prepared : .staged) }
+        startNodes()
+        world.state.withLock { $0.nodes[0].corosync.refused = Self.content(9) }
         pass(seconds: 200)
         #expect(versions == [7, 7, 7])
         world.state.withLock { $0.nodes[0].corosync.refused = nil }
@@ -54,7 +73,7 @@ import Testing
   }
 
   /// Leaves the record of a change whose program has died.
-  private func record(on node: Int, isBegun: Bool) throws {
+  private func record(on node: Int, at stage: Stage) throws {
     let program = SimulatedProgram(world: world, number: 0, node: node)
     let store = try program.live(command: "set").store
     let lock = try store.lock(waiting: .zero)
@@ -66,6 +85,7 @@ import Testing
       Self.content(8), wayBack: Self.content(9), over: store.read(), as: change,
       id: EntryID(time: UTCTime(secondsSince1970: 0), number: 1), under: lock)
     defer { held.release() }
-    if isBegun { try held.advance(to: .prepared) }
+    if stage == .verified { _ = try store.place(.new, of: held, under: lock) }
+    try held.advance(to: stage)
   }
 }

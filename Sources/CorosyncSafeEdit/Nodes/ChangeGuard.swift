@@ -146,7 +146,7 @@ package struct ChangeGuard {
           rest(for: .seconds(1))
           continue
         }
-        if rule.action == .end { return end(content) }
+        if rule.action == .end { return end(content, note: Self.closedAlone) }
         try? held.advance(to: .stands)
         idleSince = nil
       }
@@ -188,14 +188,17 @@ package struct ChangeGuard {
     #endif
   }
 
-  private func end(_ content: RecordedContent) -> Recovery.Result {
+  private func end(_ content: RecordedContent, note: String? = nil) -> Recovery.Result {
     switch content {
-    case .new: close(.verified, nil, .verified)
+    case .new: close(.verified, note, .verified)
     case .wayBack:
       close(.rolledBack, "taken back on all nodes", .rolledBack(reasons: [Self.reason]))
     case .old: close(.abandoned, "it was not begun on all nodes", .notWritten)
     }
   }
+
+  /// The note on a change that a guard kept without being told that all nodes keep it.
+  static let closedAlone = "completed by the guard of this node"
 
   static let reason = "the program that made the change ended before all nodes were seen to run it"
 

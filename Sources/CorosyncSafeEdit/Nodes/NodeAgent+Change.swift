@@ -161,6 +161,8 @@ extension NodeAgent {
 
   /// Opens a closed change again if a member has taken it back since; returns true if it did.
   private func reopen(_ entry: JournalEntry) throws -> Bool {
+    // If all nodes were known to keep it, a member with the next version was changed by hand.
+    guard entry.stage != .verified || entry.note == ChangeGuard.closedAlone else { return false }
     let journal = live.store.journal
     let state = try cluster.state(within: LiveConfiguration.askLimit)
     guard let content = try live.store.liveContent(of: entry).content, content != .wayBack,
