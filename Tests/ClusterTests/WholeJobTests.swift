@@ -175,6 +175,15 @@ extension PlainClusterTests {
       _ = try edit(
         "create", "demo", "--node", "dos=10.10.0.2", "--node", "tres=10.10.0.3", "--start", "--yes")
       #expect(try keys(of: ["dos", "tres"]) == key)
+      // The last node of a cluster that was changed since is no remainder of an interruption.
+      try lab.stopDaemon("tres")
+      let path = try lab.configuration(of: "dos")
+      let changed = try CommandFile.text(path) + "# changed\n"
+      try CommandFile.write(Array(changed.utf8), to: path)
+      let again = try lab.edit(
+        "create", "demo", "--node", "dos=10.10.0.2", "--node", "tres=10.10.0.3", "--start", "--yes")
+      #expect(again.status == 1, "\(again)")
+      #expect(try CommandFile.text(path) == changed)
     }
   }
 }

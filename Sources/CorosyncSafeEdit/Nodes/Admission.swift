@@ -15,7 +15,13 @@ package struct Admission {
   /// nil if there is none.
   package func existingKey(for configuration: Configuration) -> [UInt8]? {
     guard let path = configuration.keyPath else { return nil }
-    let begun = machines.filter { $0.report.bytes == configuration.document.bytes }
+    let bytes = configuration.document.bytes
+    // A key that also goes with another file belongs to a cluster that was changed since.
+    let used = machines.filter { $0.report.bytes != bytes }.map(\.report.keyFile?.checksum)
+    let begun = machines.filter { machine in
+      guard machine.report.bytes == bytes, let key = machine.report.keyFile else { return false }
+      return key.permissions & 0o077 == 0 && !used.contains(key.checksum)
+    }
     for (machine, result) in zip(begun, begun.results(of: "cat \(shellQuoted(path))")) {
       guard let key = try? result.get() else { continue }
       if Checksum(key).text == machine.report.keyFile?.checksum { return key }

@@ -126,7 +126,7 @@ struct ClusterEntry {
 
   /// Restores the previous state as far as possible; throws the first error.
   func goBack() throws {
-    guard claim.isHeld || isPermanent else { return }
+    guard claim.isNewest else { return }
     defer { try? claim.giveBack() }
     var failure: (any Error)?
     func attempt(_ step: () throws -> Void) {
@@ -149,10 +149,13 @@ extension MachineReport {
       && (runsExample || configuration?.nodes.count == 1 || isJoining == true)
   }
 
-  /// True if corosync runs alone with the key of this checksum, as it does after the machine has
-  /// failed in the middle of joining.
+  /// True if corosync runs alone and without quorum, with the key of this checksum.
+  ///
+  /// It does so after the machine has failed in the middle of joining. With quorum it may be the
+  /// last node that runs the cluster's services.
   func isAlone(withKey checksum: String?) -> Bool {
-    cluster?.members.count == 1 && checksum != nil && keyFile?.checksum == checksum
+    cluster?.members.count == 1 && cluster?.isQuorate == false && checksum != nil
+      && keyFile?.checksum == checksum
   }
 
   /// True if the machine has this file, and its corosync has loaded it.

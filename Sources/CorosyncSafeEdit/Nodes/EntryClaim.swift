@@ -7,7 +7,7 @@ import SystemPackage
 /// If the machine of a command fails, its process here notices that only after minutes. By then
 /// the command may have been repeated, and the first process must not undo the work of the second.
 struct EntryClaim {
-  /// The file with the id of the process that has the right; it is empty if none has it.
+  /// The file with the id of the process that has the right; negative after ``end()``.
   private static let path: FilePath = "/run/corosync-edit.entry"
 
   private static var owner: pid_t? {
@@ -37,6 +37,13 @@ struct EntryClaim {
     if isOpen { try? exclusively(within: .seconds(5)) {} }
   }
 
+  /// Waits while a later process has the right, which it gives back if it fails.
+  static func awaitLaterEntry() {
+    _ = SystemClock().poll(every: .milliseconds(200), within: .seconds(900)) {
+      isOpen && owner != getpid() ? nil : true
+    }
+  }
+
   private static func write(_ owner: pid_t?) throws {
     let file = try FileDescriptor.open(path, .writeOnly, options: [.truncate, .closeOnExec])
     try file.closeAfter { _ = try file.writeAll((owner.map { "\($0)" } ?? "").utf8) }
@@ -53,9 +60,12 @@ struct EntryClaim {
   /// False if a later process has taken the right, or if the entry is permanent.
   var isHeld: Bool { Self.owner == getpid() }
 
+  /// False if a later process has taken the right.
+  var isNewest: Bool { Self.owner?.magnitude == getpid().magnitude }
+
   /// Returns the right to the process that had it before.
   func giveBack() throws { try Self.write(formerOwner) }
 
   /// Ends the right of all processes.
-  func end() throws { try Self.write(nil) }
+  func end() throws { try Self.write(-getpid()) }
 }

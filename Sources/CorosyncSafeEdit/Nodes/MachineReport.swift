@@ -32,6 +32,9 @@ package struct MachineReport: Codable, Sendable, Hashable {
 
     /// The nodeids of the members, including this machine.
     package let members: [UInt32]
+
+    /// True if the members have quorum; nil if that is not known.
+    var isQuorate: Bool?
   }
 
   /// The host name, as `uname -n` prints it.
@@ -97,7 +100,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
     return Cluster(
       name: name?.stringBytes.map { String(decoding: $0, as: UTF8.self) },
       node: state.localNode.rawValue, version: state.loadedVersion,
-      members: state.joined.map(\.id.rawValue).sorted())
+      members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate)
     #else
     return nil
     #endif

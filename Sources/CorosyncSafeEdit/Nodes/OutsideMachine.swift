@@ -61,7 +61,9 @@ package struct OutsideMachine {
         break
       }
     }
-    if let entry { try? EntryClaim.exclusively { try entry.abandon() } }
+    guard let entry else { return }
+    EntryClaim.awaitLaterEntry()
+    try? EntryClaim.exclusively { try entry.abandon() }
   }
 
   private func answer(
