@@ -150,6 +150,7 @@ private struct SimulatedWatcher: ChangeWatcher {
     index = world.state.withLock { state in
       state.watchers.append(World.Watcher(parent: program.number, id: id))
       let index = state.watchers.count - 1
+      guard !state.programs[program.number].isDead else { return index }
       state.startGuard(index, on: node, after: state.random.number(1000...50_000))
       return index
     }

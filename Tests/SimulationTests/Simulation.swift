@@ -128,6 +128,7 @@ extension Simulation {
       end(director)
     }
     world.state.withLock { state in
+      if state.isEndless { result.failures = ["a program loops without a pause"] }
       (result.steps, result.mark) = (state.steps, state.mark)
       (result.seconds, result.story) = (
         state.now / 1_000_000, state.story?.lines.withLock { $0 } ?? []

@@ -51,6 +51,9 @@ final class World: Sendable {
     /// How many calls were made.
     var steps = 0
 
+    /// True if there were so many calls that a program must be looping without a pause.
+    var isEndless: Bool { steps > 500_000 }
+
     /// How many of a hundred calls let others come first.
     var switches = 5
 
@@ -180,6 +183,7 @@ extension World.State {
       return false
     }
     steps += 1
+    if isEndless { kill(program) }
     now += random.number(20...200)
     mark = (mark ^ UInt64(program)) &* 0x100_0000_01b3
     for byte in call.utf8 { mark = (mark ^ UInt64(byte)) &* 0x100_0000_01b3 }

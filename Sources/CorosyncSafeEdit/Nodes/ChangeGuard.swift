@@ -118,6 +118,8 @@ package struct ChangeGuard {
       if let word {
         follow(word, content, rule)
         journal.forgetWord(for: entry.id)
+        // A read-only disk keeps the decision.
+        if journal.word(for: entry.id) != nil { clock.sleep(for: .seconds(1)) }
         idleSince = nil
         continue
       }

@@ -1,11 +1,14 @@
 import CorosyncStore
 import Synchronization
+import SystemPackage
 import Testing
 
 @testable import CorosyncSafeEdit
 
-/// A node whose corosync loads the way back only after the other nodes have closed the change.
-@Suite struct LateWayBackTests {
+/// Guards in situations that random faults lead to only rarely.
+@Suite struct GuardTests {
+  private static let id = EntryID(time: UTCTime(secondsSince1970: 0), number: 1)
+
   private let world = World(seed: 1, nodes: 3, content: content(7), tellsStory: false)
 
   private static func content(_ version: Int) -> [UInt8] {
@@ -13,11 +16,11 @@ import Testing
     return Array(text.replacing("config_version: 7", with: "config_version: \(version)").utf8)
   }
 
-  @Test func itsGuardMakesTheOthersFollow() throws {
+  @Test func aGuardThatGoesBackLateMakesTheOthersFollow() throws {
     try afterLateWayBack { _ in pass(seconds: 300) }
   }
 
-  @Test func recoverMakesTheOthersFollowIfItsGuardCannotLogIn() throws {
+  @Test func recoverMakesTheOthersFollowIfThatGuardCannotLogIn() throws {
     try afterLateWayBack { program in
       world.state.withLock { $0.nodes[0].hasSSH = false }
       pass(seconds: 700)
@@ -43,6 +46,20 @@ import Testing
     }.get()
   }
 
+  @Test func aDecisionOnAReadOnlyDiskDoesNotKeepTheGuardBusy() throws {
+    try world.run("the test") { number in
+      Result {
+        try record(on: 0, at: .staged)
+        let program = SimulatedProgram(world: world, number: number, node: 0)
+        try program.live(command: "rollback").store.journal.leave(.back, for: Self.id)
+        world.state.withLock { $0.nodes[0].diskFault = .readOnlyFileSystem }
+        startNodes()
+        pass(seconds: 30)
+        #expect(world.state.withLock { $0.steps } < 5000)
+      }
+    }.get()
+  }
+
   private func startNodes() {
     world.state.withLock { state in
       for node in 0..<3 { state.startCorosync(node) }
@@ -54,6 +71,8 @@ import Testing
 
   private func pass(seconds: Int) { world.wait(0, for: .time(world.now + .seconds(seconds))) }
 
+  /// Lets one node load the way back only after the others have closed the change.
+  ///
   /// Expects that all nodes run the way back after `body`, and that all guards end.
   private func afterLateWayBack(_ body: (SimulatedProgram) throws -> Void) throws {
     try world.run("the test") { number in
@@ -83,7 +102,7 @@ import Testing
       members: [1, 2, 3])
     let held = try store.stage(
       Self.content(8), wayBack: Self.content(9), over: store.read(), as: change,
-      id: EntryID(time: UTCTime(secondsSince1970: 0), number: 1), under: lock)
+      id: Self.id, under: lock)
     defer { held.release() }
     if stage == .verified { _ = try store.place(.new, of: held, under: lock) }
     try held.advance(to: stage)
