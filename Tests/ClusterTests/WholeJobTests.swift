@@ -93,7 +93,11 @@ extension PlainClusterTests {
       for node in ClusterTests.nodes {
         #expect(try lab.joinCounts(on: node) == ["1", "1", "1"])
       }
-      _ = try edit("verify")
+      // A link that lost its pings while the key changed needs a moment to connect again.
+      let isVerified = try poll(within: .seconds(60)) {
+        try lab.edit("verify").status == 0 ? true : nil
+      }
+      #expect(isVerified == true)
     }
 
     /// Resets a node's machine to its state after the installation of corosync, which runs with its

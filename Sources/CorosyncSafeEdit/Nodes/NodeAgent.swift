@@ -247,8 +247,13 @@ extension NodeAgent {
   private func check(_ candidate: NodeCandidate) throws -> NodeAnswer {
     let editor = editor(candidate.forced, proof: LiveConfiguration.askLimit)
     let bytes = Array(candidate.bytes)
-    let edit = try editor.prepare(
-      EditRequest(.candidate(bytes, base: try live.store.read().bytes), command: "", user: 0))
+    let base = try live.store.read().bytes
+    let request = EditRequest(.candidate(bytes, base: base), command: "", user: 0)
+    var edit = try editor.prepare(request)
+    if edit.objections.preflight.contains(where: { $0.check == .links }) {
+      editor.waitForLinks()
+      edit = try editor.prepare(request)
+    }
     var objections = edit.objections.hazards.map {
       NodeObjection(
         id: $0.id.rawValue, message: $0.message, advice: $0.advice, isForcible: $0.kind == .accepted

@@ -78,7 +78,7 @@ extension SafeEditor {
   }
 
   /// Gives links time to connect again, which can take a moment after another change.
-  private func waitForLinks() {
+  func waitForLinks() {
     _ = try? cluster?.wait(within: .seconds(5)) { state in state.links.allSatisfy(\.isConnected) }
   }
 
