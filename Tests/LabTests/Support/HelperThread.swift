@@ -27,6 +27,9 @@ struct HelperThread {
     for call in trace.calls where call.thread != trace.main && !threads.contains(call.thread) {
       threads.append(call.thread)
     }
+    // On a machine with /etc/pve, the program has looked at that on threads that have ended.
+    let ended = trace.calls[..<trace.range.lowerBound].filter { $0.name == "exit" }.map(\.thread)
+    threads.removeAll(where: ended.contains)
     return threads.enumerated().compactMap { HelperThread($1, ordinal: $0, in: trace) }
   }
 
