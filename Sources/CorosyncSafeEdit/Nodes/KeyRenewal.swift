@@ -100,7 +100,8 @@ package struct KeyRenewal {
     let open = former.flatMap { NewKeyFile(path: $0) }
     isResumed = open != nil && wasEncrypted
     newKey = open ?? NewKeyFile(for: former ?? Configuration.usualKeyPath)
-    protection = isResumed ? SlowNodeProtection() : SlowNodeProtection(insteadOf: live)
+    let before = isResumed ? editor.configuration(beforeKeyFile: newKey.path) : nil
+    protection = SlowNodeProtection(insteadOf: before ?? live)
   }
 
   /// Gives all members the new key.
@@ -202,6 +203,21 @@ package struct KeyRenewal {
     let put = KeyTask.put(Data(key), path: newKey.place)
     let taken = ready.ask { _ in .machine(.key(put)) }.filter { $0.answer.refusal == nil }
     _ = taken.map(\.machine).ask { _ in .join(files) }
+  }
+}
+
+extension SafeEditor {
+  /// Returns the content before the change that named a key file; nil if this node has no record of
+  /// it.
+  fileprivate func configuration(beforeKeyFile path: String) -> Configuration? {
+    let journal = store.journal
+    for entry in (try? journal.list().entries) ?? [] {
+      guard let new = try? journal.newBytes(of: entry.id), configuration(new).keyPath == path,
+        let old = (try? journal.oldBytes(of: entry.id)).map(configuration), old.keyPath != path
+      else { continue }
+      return old
+    }
+    return nil
   }
 }
 

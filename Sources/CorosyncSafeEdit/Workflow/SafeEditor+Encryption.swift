@@ -1,72 +1,11 @@
 import CorosyncConf
-package import CorosyncStore
-
-/// The setting that keeps slow nodes in the cluster while its encryption changes.
-///
-/// A node that loads its file later than the others can't read their first messages with the new
-/// key. It asks for a missing message only after `totem.miss_count_const` tokens, by default 5. By
-/// then the others no longer accept the old key, which it still uses, and it is lost. With 1 it
-/// asks at once. Source: the daemon's `message_handler_req_exec_cfg_reconfig_crypto` and
-/// `orf_token_rtr`.
-struct SlowNodeProtection {
-  private static let path: ConfigurationPath = "totem.miss_count_const"
-
-  /// The value without this setting; nil if the file has none.
-  private let former: String?
-
-  /// Keeps the value that a configuration has.
-  init(insteadOf configuration: Configuration) { former = Self.value(in: configuration) }
-
-  /// Removes a value that an interrupted change has left.
-  init() { former = nil }
-
-  private static func value(in configuration: Configuration) -> String? {
-    configuration.projection["\(path)"]?.value.text
-  }
-
-  /// True if the new configuration only takes back this setting.
-  static func isOnlyDifference(_ old: Configuration, _ new: Configuration) -> Bool {
-    func others(_ configuration: Configuration) -> [CmapKey: CmapValue] {
-      let entries = configuration.projection.entries.filter {
-        !["\(path)", "totem.config_version"].contains($0.key.description)
-      }
-      return Dictionary(entries.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
-    }
-    return value(in: old) == "1" && value(in: new) != "1" && others(old) == others(new)
-  }
-
-  /// The warning if the setting could not be taken back.
-  static let rest =
-    "totem.miss_count_const is still 1, which does no harm; to take it out: corosync-edit unset \(path)"
-
-  /// The operations that are made together with the change of the encryption.
-  var beginning: [any EditOperation] { former == "1" ? [] : [SetKey(Self.path, to: "1")] }
-
-  /// Returns the operations that bring back the former value afterwards.
-  func ending(in live: Configuration) -> [any EditOperation] {
-    guard Self.value(in: live) != former else { return [] }
-    return [former.map { SetKey(Self.path, to: $0) } ?? UnsetKey(Self.path)]
-  }
-}
-
-extension Journal {
-  /// True if a change only ends the one before it, which changed the encryption.
-  ///
-  /// For the user both are one change.
-  package func ends(_ entry: JournalEntry, _ former: JournalEntry) -> Bool {
-    guard entry.change.command == former.change.command, let old = try? oldBytes(of: entry.id),
-      let new = try? newBytes(of: entry.id), old == (try? newBytes(of: former.id))
-    else { return false }
-    return SlowNodeProtection.isOnlyDifference(
-      Configuration(Document(old)), Configuration(Document(new)))
-  }
-}
+import CorosyncStore
 
 extension SafeEditor {
   /// Makes a change after the user has confirmed it, and loses no node that is slow while the
   /// encryption changes.
   ///
-  /// Such a change takes a second one, which brings back the setting that it needs.
+  /// Such a change takes a second one, which ends the timers of ``SlowNodeProtection``.
   func runKeepingSlowNodes(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
     // Most changes are found not to concern it without a question to the cluster.
     guard try concernsEncryption(request), let edit = try? prepare(request), changesEncryption(edit)
@@ -77,10 +16,11 @@ extension SafeEditor {
     else { return try runOnce(request, isConfirmed: false) }
     let first = try runOnce(extended, isConfirmed: false)
     guard first.result == .verified else { return first }
+    let warning = protection.warning(about: first.edit.candidate)
     do throws(SafeEditError) {
       let live = configuration(try rethrowing(store.read()).bytes)
       let last = try runOnce(request.with(.operations(protection.ending(in: live))))
-      if last.result != .verified { return first.adding([SlowNodeProtection.rest]) }
+      if last.result != .verified { return first.adding([warning]) }
       let whole = check(
         last.edit.candidate, over: first.edit.live, first.edit.snapshot, first.edit.state,
         addedLine: nil)
@@ -88,7 +28,7 @@ extension SafeEditor {
         result: .verified, edit: whole, entry: first.entry, version: last.version,
         nodes: last.nodes, state: last.state, warnings: first.warnings + last.warnings)
     } catch {
-      return first.adding(["\(SlowNodeProtection.rest) (\(error))"])
+      return first.adding(["\(error)", warning])
     }
   }
 
