@@ -16,7 +16,7 @@ struct MoveLink: ParsableCommand {
       throw ValidationError("cannot read \"\(file)\"")
     }
     guard let network = IPNetwork(network) else {
-      throw ValidationError("\"\(network)\" is no network such as 10.20.20.0/24")
+      throw ValidationError("\"\(network)\" is not a network such as 10.20.20.0/24")
     }
     let old = Configuration(Document(Array(bytes)))
     let addresses = try LinkAddresses(network: network, hostPartLink: link).addresses(in: old)

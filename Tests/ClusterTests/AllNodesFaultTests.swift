@@ -135,16 +135,16 @@ extension PlainClusterTests {
     @Test func anotherKeyFile() throws {
       try onDos("cp -p /etc/corosync/authkey /run/key && chmod 600 /etc/corosync/authkey")
       try onDos("head -c 256 /dev/urandom >/etc/corosync/authkey")
-      try expectRefusal(["dos: its key file is another one"])
+      try expectRefusal(["dos: its key file differs from that of this node"])
       let before = try lab.files()
       let all = try lab.edit("status", "--all")
-      #expect(all.output.contains("file is another one than that of this node"), "\(all)")
+      #expect(all.output.contains("file differs from that of this node"), "\(all)")
       for command in [
         ["verify"], ["reload", "--here"], ["set", "totem.token", "9400", "--here", "--yes"],
       ] {
         let result = try lab.edit(command)
         #expect(result.status == 1, "\(result)")
-        let words = "error: dos: its key file is another one"
+        let words = "error: dos: its key file differs from that of this node"
         #expect((result.output + result.errors).contains(words), "\(result)")
       }
       #expect(try lab.files() == before)

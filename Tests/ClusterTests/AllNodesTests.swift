@@ -326,7 +326,7 @@ extension PlainClusterTests {
       #expect(try lab.edit("confirm", "--in", "90s", on: "tres").status == 0)
       let confirmed = try lab.edit("confirm", on: "dos")
       #expect(confirmed.status == 0, "\(confirmed)")
-      #expect(confirmed.output.contains("stands on all nodes"), "\(confirmed)")
+      #expect(confirmed.output.contains("is confirmed on all nodes"), "\(confirmed)")
       _ = try change("set", "totem.token", "4600", "--confirm-within", "60s")
       #expect(try lab.commonFile().contains("token: 4600"))
       #expect(try lab.edit("rollback", on: "tres").status == 0)

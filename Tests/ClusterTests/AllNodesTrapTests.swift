@@ -133,7 +133,7 @@ extension MovingClusterTests {
       try lab.waitForMembership()
       #expect(try lab.commonFile().contains("token: 5300\n"))
       let all = try edit("status", "--all").output
-      #expect(all.contains("each node for itself:"), "\(all)")
+      #expect(all.contains("as each node sees it:"), "\(all)")
       for node in ["dos ", "tres"] {
         #expect(all.contains("  \(node)  the same file, runs config_version"), "\(all)")
       }

@@ -19,7 +19,7 @@ extension PlainClusterTests {
         make: "sed -i 's/hires/on/' $c"),
       Fault(cause: "key-missing", words: "the key file", make: "rm $k"),
       Fault(
-        cause: "key-differs", words: "is another one than", make: "head -c 256 /dev/zero >$k",
+        cause: "key-differs", words: "differs from that of", make: "head -c 256 /dev/zero >$k",
         mend: "rm $k.old"),
       Fault(
         cause: "node-unknown", words: "has the name \"vier\" or an address of the machine",
@@ -77,7 +77,7 @@ extension PlainClusterTests {
       Fault(cause: "key-exposed", words: "others than root can read", make: "chmod 644 $k"),
       Fault(cause: "mtu-differs", words: "net0 has MTU 1400", make: "ip link set net0 mtu 1400"),
       Fault(
-        cause: "not-at-boot", words: "does not start with the machine",
+        cause: "not-at-boot", words: "does not start at boot",
         make: "systemctl disable corosync"),
       Fault(
         cause: "pacemaker-stopped", words: "Pacemaker does not",
@@ -91,7 +91,7 @@ extension PlainClusterTests {
         cause: "corosync-stopped", words: "a signal has stopped corosync",
         make: "kill -STOP $(cat /run/corosync.pid)"),
       Fault(
-        cause: "port-filtered", words: "UDP port 5405 does not pass",
+        cause: "port-filtered", words: "UDP port 5405 is blocked",
         make:
           "ip rule add pref 9 lookup local; ip rule del pref 0; ip rule add pref 5 ipproto udp dport 5405 blackhole",
         mend: "ip rule del pref 5", isFollowed: false),

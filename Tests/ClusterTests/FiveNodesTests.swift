@@ -59,7 +59,7 @@ extension PlainClusterTests {
       #expect(expected.status == 0, "\(expected)")
       let one = try lab.edit("node", "remove", "cinco", "--yes")
       #expect(one.status == 1, "\(one)")
-      let start = "in one change: corosync-edit "
+      let start = "remove them together: corosync-edit "
       let advice = try #require(one.errors.split(separator: "\n").first { $0.contains(start) })
       let words = advice.split(separator: start).last?.split(separator: " ").map { String($0) }
       let all = try lab.edit((words ?? []) + ["--yes"])

@@ -100,7 +100,8 @@ extension ClusterTests {
       let bad = try lab.edit("verify")
       #expect(bad.status == 1)
       #expect(
-        bad.lines == ["error: corosync runs another value of \"totem.token\" than the file has"])
+        bad.lines == ["error: corosync runs a different value of \"totem.token\" than the file has"]
+      )
       let proof = try decode(Proof.self, try lab.edit("verify", "--format", "json"))
       #expect(!proof.verified && proof.failures.count == 1)
       // This reload still computes the pings from the map's token; only the next one uses the

@@ -76,7 +76,7 @@ import Testing
 
   /// A change that could be live does not take effect if another one has the reload refused.
   @Test func aRefusedReloadTakesNothing() throws {
-    let none = "the reload is refused as a whole: none of this takes effect by it"
+    let none = "the reload is refused as a whole: none of these changes takes effect"
     let moved = Bench.content("10.0.0.2", "10.0.0.9")
     #expect(!(try run(moved).lines.contains(none)))
     let both = try run(moved.replacing("token: 3000", with: "token: 5000"))

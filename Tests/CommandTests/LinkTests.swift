@@ -115,7 +115,7 @@ import Testing
       (
         ["add", "1", "--network", "10.20.20.5/24"], 64,
         "\"10.20.20.5/24\" is an address in 10.20.20.0/24; give the network itself"
-      ), (["add", "1", "--network", "10.20.20.0"], 64, "is no network such as 10.20.20.0/24"),
+      ), (["add", "1", "--network", "10.20.20.0"], 64, "is not a network such as 10.20.20.0/24"),
       (["add", "1", "--addr", "uno"], 64, "takes NODE=ADDRESS, not \"uno\""),
       (["add", "1", "--addr", "uno=10.9.0.1", "--addr", "uno=10.9.0.2"], 64, "two addresses"),
       (["add", "1", "--addr", "uno=10.9.0.1"], 1, "node dos would have no address on link 1"),

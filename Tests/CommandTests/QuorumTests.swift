@@ -559,7 +559,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("two_nodes=1", "\"two_nodes\" is no option of quorum; there are two_node,"),
+    ("two_nodes=1", "\"two_nodes\" is not a quorum option; the options are two_node,"),
     ("two_node=2", "two_node is 0 or 1, not \"2\""),
     ("expected_votes=0", "expected_votes is a number from 1 to 4294967295"),
     ("expected_votes", "is not of the form KEY=VALUE"),

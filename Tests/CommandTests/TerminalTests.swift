@@ -188,7 +188,7 @@ import Testing
     do {
       let killed = try terminal("edit", editor: editor)
       try killed.expect("typed")
-      #expect(try bench.run("status").output.contains("someone edits the file now: "))
+      #expect(try bench.run("status").output.contains("someone is editing the file: "))
       killed.kill()
       _ = try killed.end()
     }

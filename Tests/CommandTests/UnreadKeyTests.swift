@@ -23,8 +23,8 @@ import Testing
     #expect(refused.status == 1, "\(refused)")
     #expect(refused.errors.contains("--force key-not-read"), "\(refused)")
     let advice = try #require(
-      refused.errors.split(separator: "\n").first { $0.hasPrefix("what was meant: ") })
-    let command = advice.dropFirst("what was meant: ".count)
+      refused.errors.split(separator: "\n").first { $0.hasPrefix("you probably meant: ") })
+    let command = advice.dropFirst("you probably meant: ".count)
     let followed = try CommandProcess.run(
       ["sh", "-c", String(command)], environment: bench.environmentWithProgram)
     let same = try bench.runBare(arguments: ["set"] + meant + options)

@@ -70,13 +70,13 @@ import Testing
     ])
     #expect(
       error.description
-        == "dos: change 2026-01-02T03:04:05Z-7 is not settled yet; process 4711 there is at work on "
-        + "it, and if it hangs, \"kill -9 4711\" there ends it, or a restart of the machine if its disk "
-        + "hangs; nothing was written")
+        == "dos: change 2026-01-02T03:04:05Z-7 is not finished yet; process 4711 there is working on "
+        + "it, and if it hangs, \"kill -9 4711\" there ends it; if its disk hangs, restart the "
+        + "machine; nothing was written")
     let unknown = SafeEditError.notSettled([("uno", change(nil, isGuarded: true))])
     #expect(
       unknown.description
-        == "uno: change 2026-01-02T03:04:05Z-7 is not settled yet; nothing was written")
+        == "uno: change 2026-01-02T03:04:05Z-7 is not finished yet; nothing was written")
   }
 
   /// Without the record of the last change it is unknown if the candidate lacks it.

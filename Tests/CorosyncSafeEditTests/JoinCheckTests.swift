@@ -55,7 +55,7 @@ struct JoinCheckTests {
       commands: ["\(sync) --with-key", start]),
     Case(
       machine: tres(key: "b"),
-      problem: "the key file /etc/corosync/authkey is another one than that of uno",
+      problem: "the key file /etc/corosync/authkey differs from that of uno",
       commands: ["mv /etc/corosync/authkey /etc/corosync/authkey.old", "\(sync) --with-key", start]),
     Case(
       machine: tres(hostName: "vier", addresses: ["10.9.0.3"]),

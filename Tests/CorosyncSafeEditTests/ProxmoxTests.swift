@@ -52,9 +52,9 @@ import Testing
     let bench = try Bench(onPmxcfs: true)
     let copy = try pmxcfs(bench).copy
     try CommandFile.write(Array(Bench.content(token: 5000, version: 8).utf8), to: copy)
-    #expect(try verify(bench).contains { $0.contains("takes no change of the cluster's file") })
+    #expect(try verify(bench).contains { $0.contains("gets no updates from the cluster's file") })
     bench.cluster.change { $0.isQuorate = false }
-    #expect(try !verify(bench).contains { $0.contains("takes no change of the cluster's file") })
+    #expect(try !verify(bench).contains { $0.contains("gets no updates from the cluster's file") })
   }
 
   @Test func aReloadThatNeverComesIsAskedFor() throws {
@@ -70,7 +70,7 @@ import Testing
     try pmxcfs(bench).change { $0.reloads = false }
     try bench.overwrite(Bench.content(token: 5000, version: 8))
     let advice = try bench.refusal { try bench.setToken(6000) }?.preflight.first?.advice
-    #expect(advice == "have the cluster load the file first: corosync-edit reload")
+    #expect(advice == "load the file first: corosync-edit reload")
     #expect(try bench.editor().reload()?.reasons == [])
     #expect(bench.cluster.versions == [8, 8, 8])
     #expect(try bench.setToken(6000).result == .verified)
@@ -105,7 +105,7 @@ import Testing
       Issue.record("not rolled back")
       return
     }
-    #expect(reasons.first?.contains("has config_version 30, and takes no change") == true)
+    #expect(reasons.first?.contains("has config_version 30, and gets no updates") == true)
     #expect(bench.cluster.versions == [31, 31, 31])
     #expect(bench.witness.events.contains("kept 30"))
   }
@@ -163,7 +163,8 @@ import Testing
         Issue.record("not uncertain but \(outcome.result)")
         return
       }
-      #expect(reasons.first == "someone else changed the same since; what stands is theirs")
+      #expect(
+        reasons.first == "someone else has since changed the same settings; their change stays")
     }
     #expect(try bench.text().contains("cluster_name: other"))
   }
@@ -177,7 +178,7 @@ import Testing
     try CommandFile.write(Array(theirs.utf8), to: copy)
     let messages = try verify(bench)
     #expect(messages.count == 1)
-    #expect(messages.first?.contains("has config_version 30, and takes no change") == true)
+    #expect(messages.first?.contains("has config_version 30, and gets no updates") == true)
     #expect(messages.first?.hasSuffix("corosync-edit set totem.config_version 31") == true)
     let outcome = try bench.setToken()
     #expect(outcome.result == .verified)
@@ -222,7 +223,7 @@ import Testing
     try CommandFile.write(
       Array(Bench.content(token: 9000, version: 30).utf8), to: try pmxcfs(bench).copy)
     #expect { try bench.editor().reload() } throws: {
-      "\($0)".contains("takes no change of the cluster's file")
+      "\($0)".contains("gets no updates from the cluster's file")
     }
     #expect(bench.cluster.reloads.isEmpty)
   }

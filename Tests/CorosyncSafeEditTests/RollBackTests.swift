@@ -131,7 +131,9 @@ import Testing
     let outcome = try bench.setToken()
     try expectOldContent(outcome, version: 9)
     #expect(
-      reasons(of: outcome) == ["corosync runs another value of \"totem.token\" than the file has"])
+      reasons(of: outcome) == [
+        "corosync runs a different value of \"totem.token\" than the file has"
+      ])
   }
 
   @Test func goesBackWhereTheDaemonCouldNotApplyEverything() throws {

@@ -120,7 +120,7 @@ import Testing
       (.linkDown(.lowest, to: two), "link 0 to dos is not connected"),
       (
         .keyDiffers("totem.token"),
-        "corosync runs another value of \"totem.token\" than the file has"
+        "corosync runs a different value of \"totem.token\" than the file has"
       ),
       (
         .keyWaits("totem.netmtu"),

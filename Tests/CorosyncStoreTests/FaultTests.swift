@@ -115,7 +115,7 @@ import Testing
     #expect(written.entry.entry.stage == .written)
     #expect(
       written.doubts.map(\.description) == [
-        #"the new content of "/etc/corosync/corosync.conf" stands but may not survive a power"#
+        #"the new content of "/etc/corosync/corosync.conf" is in place but may not survive a power"#
           + #" failure: cannot fsync "/etc/corosync": input/output error (EIO)"#
       ])
   }
@@ -132,7 +132,7 @@ import Testing
       error?.description
         == #"cannot rename "/etc/corosync/.corosync.conf.corosync-edit.20261121T041530Z-000001""#
         + #" to "/etc/corosync/corosync.conf": no space left on device (ENOSPC);"#
-        + #" "df -h" and "df -i" show what is full; the old content of "/etc/corosync/corosync.conf" stands"#
+        + #" "df -h" and "df -i" show what is full; the old content of "/etc/corosync/corosync.conf" is in place"#
     )
   }
 }

@@ -86,7 +86,7 @@ import Testing
     #expect(
       error?.description
         == "another program in the cluster still holds"
-        + #" "/etc/pve/priv/lock/file-corosync_conf" after 130 s; one that died loses it after 120 s"#
+        + #" "/etc/pve/priv/lock/file-corosync_conf" after 130 s; the lock of a dead program expires after 120 s"#
     )
     // The lock on this machine is free again, and the lock in the cluster is untouched.
     #expect(bench.files.list("/etc/pve/priv/lock") == ["file-corosync_conf"])

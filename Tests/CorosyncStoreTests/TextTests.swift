@@ -33,12 +33,12 @@ import Testing
         .write(
           WriteFailure(cause: failure, file: path, liveContent: nil, leftovers: ["/a"])),
         #"cannot rename "/a" to "/b": input/output error (EIO);"#
-          + #" which content of "/etc/corosync.conf" stands is not known; left behind: "/a""#
+          + #" which content of "/etc/corosync.conf" is in place is not known; left behind: "/a""#
       ),
       (
         .write(WriteFailure(cause: failure, file: path, liveContent: .new)),
         #"cannot rename "/a" to "/b": input/output error (EIO);"#
-          + #" the new content of "/etc/corosync.conf" stands"#
+          + #" the new content of "/etc/corosync.conf" is in place"#
       ),
       (
         .otherHardLinks(path, count: 2),

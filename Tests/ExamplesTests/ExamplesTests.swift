@@ -47,7 +47,7 @@ struct ExamplesTests {
   @Test func `move-link refuses what is no network`() throws {
     let run = try run("move-link", Self.file, "0", "10.20.20.0")
     #expect(run.status == 64)
-    #expect(run.errors.contains("\"10.20.20.0\" is no network"), "\(run)")
+    #expect(run.errors.contains("\"10.20.20.0\" is not a network"), "\(run)")
   }
 
   @Test func `set-value changes the line of the value and of the version alone`() throws {

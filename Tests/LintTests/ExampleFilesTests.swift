@@ -92,7 +92,7 @@ struct FaultyFileTests {
     kill(run.id, SIGILL)
     let result = try run.wait()
     #expect(result.status == 2, "\(result)")
-    #expect(result.errors.contains("error: this program has a fault that \"\(pipe)\" brings to"))
+    #expect(result.errors.contains("error: this program has a fault that \"\(pipe)\" triggers"))
     #expect(result.output.split(separator: "\"ruleId\" : \"duplicate-node-id\"").count == 3)
     #expect(result.output.contains("\"executionSuccessful\" : false"))
   }

@@ -83,7 +83,7 @@ public enum Preflight {
       advice: "find out why: \(away.doctorCommand)")
   }
 
-  static let adviceToReload = "have the cluster load the file first: corosync-edit reload"
+  static let adviceToReload = "load the file first: corosync-edit reload"
 
   private static func version(_ configuration: Configuration, _ state: ClusterState) -> Finding? {
     let file = configuration.configVersion ?? 0

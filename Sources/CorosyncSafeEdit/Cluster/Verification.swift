@@ -131,7 +131,7 @@ extension Verification.Failure {
       "the quorum device does not vote: corosync-qdevice does not run on this node"
     case .deviceSilent:
       "the quorum device does not vote for this node; \"corosync-edit qdevice show\" tells more"
-    case .keyDiffers(let key): "corosync runs another value of \"\(key)\" than the file has"
+    case .keyDiffers(let key): "corosync runs a different value of \"\(key)\" than the file has"
     case .keyWaits(let key):
       "corosync uses the file's \"\(key)\" only after a restart, on each node"
     case .keyNotInFile(let key):

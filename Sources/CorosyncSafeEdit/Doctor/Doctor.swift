@@ -179,7 +179,7 @@ package struct Doctor: Sendable {
       let names = list(machines.map { escaped($0.label) }, "nor")
       return Cause(
         kind: .networkCut, message: "no other node answers, neither \(names)",
-        advice: "look at the switch, the VLAN and \"ip route\": the interfaces here are well")
+        advice: "check the switch, the VLAN and \"ip route\": the interfaces here work")
     }
   }
 }

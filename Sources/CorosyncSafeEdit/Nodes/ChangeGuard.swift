@@ -195,7 +195,7 @@ package struct ChangeGuard {
     case .new: close(.verified, note, .verified)
     case .wayBack:
       close(.rolledBack, "taken back on all nodes", .rolledBack(reasons: [Self.reason]))
-    case .old: close(.abandoned, "it was not begun on all nodes", .notWritten)
+    case .old: close(.abandoned, "it was not started on all nodes", .notWritten)
     }
   }
 

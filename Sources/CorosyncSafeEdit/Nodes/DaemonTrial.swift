@@ -35,7 +35,8 @@ enum DaemonTrial {
     return NodeObjection(
       id: name,
       message: "its own corosync refuses the file" + (reason.isEmpty ? "" : ": \(escaped(reason))"),
-      advice: advice(reason) ?? "leave out what it names, or install a newer corosync there",
+      advice: advice(reason)
+        ?? "remove the setting that it names, or install a newer corosync there",
       isForcible: true)
   }
 

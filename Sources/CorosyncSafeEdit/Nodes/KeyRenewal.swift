@@ -138,7 +138,8 @@ package struct KeyRenewal {
     let failures = ask(.keep(Data(Self.makeKey()), path: newKey.path))
     guard failures.isEmpty else {
       _ = ask(.drop(newKey.path))
-      throw .edit(.refused("not all nodes take the new key: \(failures.joined(separator: "; "))"))
+      throw .edit(
+        .refused("not all nodes could store the new key: \(failures.joined(separator: "; "))"))
     }
     do throws(SafeEditError) {
       let outcome = try change(
@@ -180,7 +181,8 @@ package struct KeyRenewal {
     let isRare = checksums.count { $0 == own.report.keyFile?.checksum } * 2 < checksums.count
     guard !isRare, let key = try? FileContent.read(path) else {
       throw .nodeRefused(
-        own.label, reason: "its key file is not that of the other nodes; run this on one of them")
+        own.label,
+        reason: "its key file differs from that of the other nodes; run this on one of them")
     }
     let rest = machines.filter { $0.report.keyFile?.checksum != own.report.keyFile?.checksum }
     for (machine, answer) in rest.ask({ _ in .machine(.key(.put(Data(key), path: path))) }) {
@@ -211,7 +213,7 @@ extension NodeFinding {
     self.init(
       node: machine.label, id: "unreachable",
       message: "it can't be reached with ssh: \(escaped(machine.reason))",
-      advice: machine.advice ?? "say where ssh finds it: --ssh \(machine.label)=HOST",
+      advice: machine.advice ?? "give its address for ssh: --ssh \(machine.label)=HOST",
       isForcible: false)
   }
 }

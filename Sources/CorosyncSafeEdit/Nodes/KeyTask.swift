@@ -30,7 +30,7 @@ enum KeyTask: Codable, Sendable {
       try Self.lock(path)
     case .settle(let path, let place):
       guard Self.pathInUse == path else {
-        throw NodeRefusal("its corosync.conf names another key file than \(escaped(path))")
+        throw NodeRefusal("its corosync.conf names a key file other than \(escaped(path))")
       }
       let key = try FileContent.read(path)
       if (try? FileContent.read(place)) == key { return }

@@ -38,7 +38,8 @@ package struct NewcomerCheck {
         "corosync-missing", "corosync is not installed there",
         isStarted
           ? "install its package first"
-          : "install its package; where that starts it: \(machine.line("systemctl stop corosync"))")
+          : "install its package; if that starts corosync: \(machine.line("systemctl stop corosync"))"
+      )
       return
     }
     let isMember = cluster.map { report.runs($0, as: name) } ?? false
@@ -46,7 +47,7 @@ package struct NewcomerCheck {
     let canStop = isStarted && (report.isAloneInCluster || isLeftOver)
     if report.isRunning, !isMember, !canStop { addCluster() }
     if let fault = report.diskFault {
-      add("disk-unusable", "it can't take the file: \(escaped(fault))", "solve that first")
+      add("disk-unusable", "it can't store the file: \(escaped(fault))", "solve that first")
     }
     if let key, let other = report.keyFile, other.path == key.path, other.checksum != key.checksum {
       let path = shellQuoted(key.path)
@@ -95,7 +96,7 @@ package struct NewcomerCheck {
     }
     add(
       "other-cluster", "it runs \(report.clusterText)",
-      "take it out of that first: \(stop)\(removal ?? "")")
+      "remove it from that cluster first: \(stop)\(removal ?? "")")
   }
 
   private mutating func addAddresses(_ addresses: [String]) {
@@ -109,7 +110,7 @@ package struct NewcomerCheck {
     add(
       Self.addressNotHere,
       "no interface there has \(list(missing.map { escaped($0) }, "or"))",
-      "give one the address first, or use what there is: "
+      "add the address to an interface first, or use an existing one: "
         + list(usable.map(\.description), "or"),
       isForcible: true)
   }

@@ -7,7 +7,7 @@ import FoundationEssentials
 extension NodeAgent {
   func stage(_ staging: NodeStaging) throws {
     guard staged == nil, let snapshot, let id = EntryID(staging.entry) else {
-      throw NodeRefusal("a change is on record already")
+      throw NodeRefusal("a change is already in progress")
     }
     let editor = editor(staging.forced, proof: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
@@ -81,7 +81,7 @@ extension NodeAgent {
     let kept = Set(staged.new.nodes.compactMap(\.id?.value))
     let members = staged.before.joinedIDs.intersection(kept)
     if let node = members.subtracting(state.joinedIDs).min() {
-      return "\(staged.new.label(of: node)) is a member no more"
+      return "\(staged.new.label(of: node)) is no longer a member"
     }
     let rejoined = members.filter { state.joining(of: $0) != staged.before.joining(of: $0) }
     if let node = rejoined.min() {
@@ -116,7 +116,7 @@ extension NodeAgent {
     case .new: try staged.held.advance(to: .verified)
     case .wayBack: try staged.held.advance(to: .rolledBack)
     case .old:
-      try staged.held.advance(to: .abandoned, note: "it was given up before it was written")
+      try staged.held.advance(to: .abandoned, note: "it was cancelled before it was written")
     case nil: try staged.held.advance(to: .abandoned, note: "someone else changed the file")
     }
     // Removes the oldest changes; failures don't matter.
@@ -154,7 +154,7 @@ extension NodeAgent {
     switch word {
     case .stands: throw NodeRefusal("it does not run the new content")
     case .back where now.stage != .abandoned, .wait where now.stage == .stands:
-      throw NodeRefusal("the change is confirmed already")
+      throw NodeRefusal("the change is already confirmed")
     default: throw NodeRefusal("the time to confirm the change is over")
     }
   }

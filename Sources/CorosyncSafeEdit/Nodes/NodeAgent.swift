@@ -180,7 +180,7 @@ package final class NodeAgent {
 
   /// Returns the recorded change; throws if there is none.
   func change() throws -> Staged {
-    guard let staged else { throw NodeRefusal("no change is on record there") }
+    guard let staged else { throw NodeRefusal("no change is in progress there") }
     return staged
   }
 

@@ -223,7 +223,7 @@ extension NodeConnection {
     guard case .node(let node) = greeting, let expected else { return }
     if let problem = node.problem { throw Failure(reason: problem) }
     guard let id = node.node.map({ NodeID(rawValue: $0) }) else {
-      throw Failure(reason: "the machine is no node of a running cluster", isOfAddress: true)
+      throw Failure(reason: "the machine is not a node of a running cluster", isOfAddress: true)
     }
     guard id == expected else {
       throw Failure(

@@ -84,7 +84,7 @@ enum NodeAnswer: Codable, Sendable {
   var refusal: String? { if case .refused(let reason) = self { reason } else { nil } }
 
   /// The message for an answer that does not fit the request.
-  static let makesNoSense = "it gave no answer that makes sense"
+  static let makesNoSense = "it gave an unexpected answer"
 }
 
 /// The first message of the program on a node.

@@ -17,7 +17,7 @@ package struct OutsideMachine {
     guard let path = configuration.keyPath else { return nil }
     if let own = try? FileContent.read(path) {
       guard own != key else { return nil }
-      throw NodeRefusal("\(escaped(path)) is another key; move it away first")
+      throw NodeRefusal("\(escaped(path)) holds a different key; move it away first")
     }
     try ConfigurationFile.make(FilePath(path), with: key, permissions: 0o400)
     return path
@@ -118,7 +118,7 @@ package struct OutsideMachine {
           guard error.errno == .fileExists else { throw error }
         }
       }
-      throw NodeRefusal("\(escaped(path)).removed and others like it are there already")
+      throw NodeRefusal("\(escaped(path)).removed and similar names already exist")
     }
   }
 

@@ -72,7 +72,7 @@ extension NodeReach {
   ) throws(UnreachableNode) -> PlainHost {
     let destination = destination(label: name, id: nil, name: name, addresses: [])
     guard let target = destination.targets.first else {
-      throw UnreachableNode(label: name, reason: "ssh takes no such name", advice: nil)
+      throw UnreachableNode(label: name, reason: "the name is not valid for ssh", advice: nil)
     }
     func reached(_ options: [String]) throws(NodeConnection.Failure) -> PlainHost {
       let host = PlainHost(name, target, options)

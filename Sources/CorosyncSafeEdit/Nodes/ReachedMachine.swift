@@ -144,7 +144,8 @@ private final class OwnProgram: MachineProgram {
       }
       self.report = report
     } catch {
-      throw NodeConnection.Failure(reason: "this program can't be started once more: \(error)")
+      throw NodeConnection.Failure(
+        reason: "a second process of this program can't be started: \(error)")
     }
   }
 

@@ -135,15 +135,15 @@ package enum SSHCommand {
     guard end.isOfSSH else {
       // Other addresses of the machine would lead to the same error.
       return NodeConnection.Failure(
-        reason: words.isEmpty ? "the program there ended without a word" : words)
+        reason: words.isEmpty ? "the program there ended without a message" : words)
     }
     if words.contains("Host key verification failed") || words.contains("host key is known") {
       return NodeConnection.Failure(
-        reason: "its host key is not known here, or is another one than before")
+        reason: "its host key is not known here, or has changed")
     }
     let needsPassword = words.contains("Permission denied")
     return NodeConnection.Failure(
-      reason: words.isEmpty ? "ssh ended without a word" : words, isOfAddress: !needsPassword,
+      reason: words.isEmpty ? "ssh ended without a message" : words, isOfAddress: !needsPassword,
       needsPassword: needsPassword)
   }
 }

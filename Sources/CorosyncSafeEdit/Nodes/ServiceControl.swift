@@ -51,7 +51,7 @@ package struct ServiceControl: Codable, Sendable, Hashable, CustomStringConverti
       "systemctl", "show", "--property=Id,LoadState,ActiveState,UnitFileState", "\(name).service",
     ])
     guard result.isSuccess, let shown = ServiceState.parse(result.output)[name] else {
-      throw refusal("can't be asked for", result.words)
+      throw refusal("can't be queried", result.words)
     }
     return State(shown)
   }

@@ -227,14 +227,14 @@ struct ChangeOfAllNodes {
         + (process.map { "; if its process \($0) hangs, \(Self.wayToEnd($0))" } ?? "")
     }
     let advice =
-      "the nodes settle it among themselves within a minute, as soon as no process hangs; "
+      "the nodes finish or undo the change by themselves within a minute, as soon as no process hangs; "
       + "\"corosync-edit verify\" tells how it ended"
     return outcome(.uncertain(reasons: reasons + states + [advice]), id, version, doubts)
   }
 
   /// Returns what ends a process on another node, as a clause.
   static func wayToEnd(_ process: Int32) -> String {
-    "\"kill -9 \(process)\" there ends it, or a restart of the machine if its disk hangs"
+    "\"kill -9 \(process)\" there ends it; if its disk hangs, restart the machine"
   }
 
   /// Returns the file and record of each node; a lost node is asked again with a new connection.

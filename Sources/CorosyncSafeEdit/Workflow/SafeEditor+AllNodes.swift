@@ -140,7 +140,7 @@ extension SafeEditor {
     let limit = options.lockLimit + options.proofLimit + .seconds(10)
     for (node, answer) in group.ask(.look, within: limit) {
       guard case .view(let view) = answer else {
-        let reason = answer.refusal ?? "another program is at work on its file"
+        let reason = answer.refusal ?? "another program is working on its file"
         throw .nodeRefused(node.label, reason: reason)
       }
       views.append((node, view))
@@ -163,7 +163,7 @@ extension SafeEditor {
   }
 
   static let otherKey =
-    "its key file is another one than that of this node, so it would lose the others at the next "
+    "its key file differs from that of this node, so it would be cut off at the next "
     + "reload; make them the same first"
 
   /// Makes every node check the change, and throws their objections.
@@ -197,9 +197,9 @@ extension SafeEditError {
       return .outrun(tries: SafeEditor.tries)
     }
     let process = first.change.process.map {
-      "; process \($0) there is at work on it, and if it hangs, \(ChangeOfAllNodes.wayToEnd($0))"
+      "; process \($0) there is working on it, and if it hangs, \(ChangeOfAllNodes.wayToEnd($0))"
     }
     return .nodeRefused(
-      first.node, reason: "change \(first.change.entry) is not settled yet\(process ?? "")")
+      first.node, reason: "change \(first.change.entry) is not finished yet\(process ?? "")")
   }
 }

@@ -47,7 +47,7 @@ extension SafeEditor {
     guard let found = ProxmoxVersion(firstIn: document.bytes) else {
       throw .edit(
         .refused(
-          "Proxmox VE finds no config_version in the new content, and would give it to no node",
+          "Proxmox VE finds no config_version in the new content, and would not copy it to any node",
           instead: "write the number after \"config_version: \" without a sign"))
     }
     guard found.value < highest else { return }
@@ -101,7 +101,7 @@ extension SafeEditor {
     guard copy != file.document.bytes else { return nil }
     guard let copy else {
       return NodeCopyFault(
-        node: node, reason: "\(name) is missing, without which corosync does not start",
+        node: node, reason: "\(name) is missing, and corosync does not start without it",
         advice: "\"systemctl restart pve-cluster\" on the node writes it", version: 0, copy: nil)
     }
     let version = ProxmoxVersion(firstIn: copy)?.value ?? 0
@@ -111,7 +111,7 @@ extension SafeEditor {
     let isNewer = version > shared
     let difference =
       isNewer
-      ? "has config_version \(version), and takes no change of the cluster's file, which has \(shared)"
+      ? "has config_version \(version), and gets no updates from the cluster's file, which has \(shared)"
       : "is not the cluster's file"
     let next = max(version, shared, file.configVersion ?? 0).addingReportingOverflow(1)
     let toKeepIt = "to keep \(version): corosync-edit sync --from \(escaped(node))"
@@ -125,7 +125,7 @@ extension SafeEditor {
     return NodeCopyFault(
       node: node, reason: "\(name) \(difference)\(startFault)",
       advice: ways.isEmpty
-        ? "put the file right: corosync-edit edit" : ways.joined(separator: "; "),
+        ? "correct the file: corosync-edit edit" : ways.joined(separator: "; "),
       version: version, copy: copy, isNewer: isNewer)
   }
 

@@ -142,9 +142,9 @@ extension SafeEditor {
       guard let open = view.series, open.id != series?.id.description else { continue }
       let advice =
         open.isHeld
-        ? "it is under way there" : "to bring it to its end, run there: corosync-edit recover"
+        ? "it is under way there" : "to finish it, run there: corosync-edit recover"
       throw .nodeRefused(
-        node.label, reason: "\"\(escaped(open.purpose))\" is not at its end; \(advice)")
+        node.label, reason: "\"\(escaped(open.purpose))\" is not finished; \(advice)")
     }
   }
 

@@ -130,7 +130,8 @@ extension SafeEditor {
       let (group, missing) = try reachMembers(
         in: clusterState(), among: Set(members.map { NodeID(rawValue: $0) }))
     else {
-      throw .nodeRefused("this node", reason: "it is connected to no other; \(Self.stillWaits)")
+      throw .nodeRefused(
+        "this node", reason: "it is not connected to any other node; \(Self.stillWaits)")
     }
     // One node that takes the change back takes all others with it.
     if word != .back || group.isEmpty, let node = missing.first {
@@ -157,7 +158,7 @@ extension SafeEditor {
   static let stillWaits = "the change is taken back when its time is over, unless you confirm it"
   static let isUndone = "all nodes take the change back"
   static let isSettled =
-    "the nodes settle it among themselves; \"corosync-edit verify\" tells how it ended"
+    "the nodes finish or undo the change by themselves; \"corosync-edit verify\" tells how it ended"
 }
 
 extension [NodeConnection] {

@@ -199,7 +199,7 @@ extension SafeEditor {
       guard own <= max(highest, UInt64(Int64.max)) else {
         throw .edit(
           .refused(
-            "config_version \(own) can hardly be raised any more",
+            "config_version \(own) is too high to leave room for later changes",
             instead: "give a number a little above \(highest)"))
       }
       return document

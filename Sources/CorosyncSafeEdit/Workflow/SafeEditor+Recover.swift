@@ -107,7 +107,7 @@ extension SafeEditor {
       if let held = try rethrowing(journal.hold(entry.id)) {
         defer { held.release() }
         try rethrowing(
-          held.advance(to: .abandoned, note: "the file of another node took its place"))
+          held.advance(to: .abandoned, note: "it was replaced by the file of another node"))
       } else {
         // The guard of the change waits for a corosync that does not run.
         try rethrowing(journal.leave(.told, for: entry.id))
@@ -128,7 +128,7 @@ extension SafeEditor {
   /// Completes a change of all nodes with ``GuardRule``, which every node follows.
   private func finishByRule(_ held: HeldEntry, isKeeping: Bool) -> Recovery.Result {
     if isKeeping {
-      try? held.advance(to: .abandoned, note: "closed without a proof")
+      try? held.advance(to: .abandoned, note: "closed without verification")
       return .kept(reasons: [])
     }
     guard let cluster else { return .waitingForOthers }
@@ -146,7 +146,7 @@ extension SafeEditor {
       if result.isFinal || !isKeeping { return result }
       reasons = result.reasons
     }
-    advance(held, to: .abandoned, note: "closed without a proof", &warnings)
+    advance(held, to: .abandoned, note: "closed without verification", &warnings)
     return .kept(reasons: reasons)
   }
 
@@ -159,14 +159,14 @@ extension SafeEditor {
     if undos.contains(where: \.isOpen) {
       return cluster == nil
         ? .waiting(.old, unseenVersion: nil)
-        : .failed(reasons: ["the way back from it is not proved yet"])
+        : .failed(reasons: ["its rollback is not verified yet"])
     }
     if undos.contains(where: { $0.stage == .verified || $0.stage == .completed }) {
-      advance(held, to: .rolledBack, note: "found with another content", &warnings)
+      advance(held, to: .rolledBack, note: "found with different content", &warnings)
       return .rolledBack(reasons: [])
     }
     guard live.content == .old else {
-      advance(held, to: .abandoned, note: "found with another content", &warnings)
+      advance(held, to: .abandoned, note: "found with different content", &warnings)
       return .overtaken
     }
     if held.entry.mayBeLoaded { return try finishBySomeoneElse(held, live.file, &warnings) }

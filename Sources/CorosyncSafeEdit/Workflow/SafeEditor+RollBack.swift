@@ -121,7 +121,7 @@ extension SafeEditor {
   ) -> Return {
     let second = write(way.old, way, undoing: root, loading, &warnings)
     if second.undo != nil {
-      advance(undo, to: .abandoned, note: "the exact old content took its place", &warnings)
+      advance(undo, to: .abandoned, note: "it was replaced by the exact old content", &warnings)
     }
     return second
   }

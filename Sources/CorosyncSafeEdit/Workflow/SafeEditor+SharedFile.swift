@@ -32,7 +32,9 @@ extension SafeEditor {
       let outdated = state.joined.filter { $0.configVersion != configuration.configVersion }
       if outdated.isEmpty { return nil }
       later = laterFile(than: configuration, over: former)
-      if later != nil { return "someone else changed the same since; what stands is theirs" }
+      if later != nil {
+        return "someone else has since changed the same settings; their change stays"
+      }
       guard clock.uptime() - lastReload >= options.timeToSpread else { return nil }
       let copies = otherCopyFaults(besides: configuration, of: Set(outdated.map(\.id))).faults
       if copies.contains(where: \.isNewer) { return "a node keeps a newer file of its own" }

@@ -67,7 +67,7 @@ extension SafeEditor {
       ?? Preflight.Finding(
         check: .version,
         message:
-          "the file has this already, and other changes that the cluster does not run either",
+          "the file already has this change and others, but the cluster has not loaded them",
         risk: "the reload brings all of them into effect", advice: Preflight.adviceToReload)
     var refused = edit
     refused.objections = Objections(findings: [], hazards: [], preflight: [finding])
@@ -95,7 +95,9 @@ extension SafeEditor {
     return outcome(
       reloaded.reasons.isEmpty ? .verified : .uncertain(reasons: reloaded.reasons), loading,
       state: reloaded.state,
-      warnings: ["the file had this already, and the cluster did not run it: it was loaded now"])
+      warnings: [
+        "the file already had this change, but the cluster did not run it; it is loaded now"
+      ])
   }
 
   /// Returns a change of only the version.

@@ -10,7 +10,7 @@ import Glibc
 /// change, replace the file, reload, and wait until all nodes run the new content.
 public struct SafeEditor: Sendable {
   static let cannotWait = EditError.refused(
-    "only a change of several nodes that each have a file of their own can wait to be confirmed",
+    "a change can wait for confirmation only if several nodes each have their own file",
     instead:
       "make it without --confirm-within; if it moves the network that you are connected over, log in "
       + "over another one first")

@@ -49,9 +49,9 @@ public enum StoreError: Error, Sendable, CustomStringConvertible {
     case .call(let error): error.description
     case .write(let failure): failure.description
     case .notDurable(let path, let error):
-      "the new content of \(quoted(path)) stands but may not survive a power failure: \(error)"
+      "the new content of \(quoted(path)) is in place but may not survive a power failure: \(error)"
     case .notKept(let path, let lost):
-      "\(quoted(path)) could not be given all that it had: "
+      "\(quoted(path)) could not keep all of its attributes: "
         + lost.map(\.description).joined(separator: "; ")
     case .changedMeanwhile(let now):
       "\(quoted(now.path)) was changed since it was read; nothing was written"
@@ -69,12 +69,12 @@ public enum StoreError: Error, Sendable, CustomStringConvertible {
     case .clusterLocked(let path, let waited, let holder):
       (holder.map { $0.inWords } ?? "another program in the cluster")
         + " still holds \(quoted(path)) after \(waited.inSeconds);"
-        + " one that died loses it after 120 s"
+        + " the lock of a dead program expires after 120 s"
     case .nodeCopy(let path, let shared):
-      "\(quoted(path)) is this node's copy of \(quoted(shared)), which takes its place with the next"
+      "\(quoted(path)) is this node's copy of \(quoted(shared)), which overwrites it at the next"
         + " change: change that one, with --file \(shared)"
     case .pveClusterStopped(let path):
-      "pve-cluster is not running on this node, without which \(quoted(path)) can't be changed:"
+      "pve-cluster is not running on this node, so \(quoted(path)) can't be changed:"
         + " start it with \"systemctl start pve-cluster\", then try again"
     case .lockReleased: "the write lock was released before the change"
     case .entryDamaged(let path, let damage): "cannot read \(quoted(path)): \(damage)"
@@ -129,9 +129,9 @@ public struct WriteFailure: Error, Hashable, Sendable, CustomStringConvertible {
       text += " \(waited.inSeconds), try again when it has finished"
     }
     switch liveContent {
-    case .old: text += "; the old content of \(quoted(file)) stands"
-    case .new: text += "; the new content of \(quoted(file)) stands"
-    default: text += "; which content of \(quoted(file)) stands is not known"
+    case .old: text += "; the old content of \(quoted(file)) is in place"
+    case .new: text += "; the new content of \(quoted(file)) is in place"
+    default: text += "; which content of \(quoted(file)) is in place is not known"
     }
     for leftover in leftovers { text += "; left behind: \(quoted(leftover))" }
     return text

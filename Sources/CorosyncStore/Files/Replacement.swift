@@ -216,7 +216,7 @@ public enum LostAttribute: Hashable, Sendable, CustomStringConvertible {
     switch self {
     case .owner(let old, let now): "its owner is user \(now) now and was user \(old)"
     case .group(let old, let now):
-      "its group is \(now) now and was \(old), and may do no more than everybody"
+      "its group is \(now) now and was \(old), and has no more rights than other users"
     case .accessControlList: "its access control list is gone"
     case .securityLabel: "it has another SELinux label"
     }

@@ -133,7 +133,7 @@ public enum EntryDamage: Error, Hashable, Sendable, CustomStringConvertible {
     case .unreadable(let file, let errno):
       "its file \(quoted(file)) can't be read: \(errno.explained)"
     case .altered(let file):
-      "its file \(quoted(file)) was damaged or changed since it was recorded, by its checksum"
+      "its file \(quoted(file)) was damaged or changed since it was recorded: its checksum differs"
     case .brokenLine: "a line is broken or incomplete"
     case .badValue(let key): "the key \(quoted(key)) is missing or has no valid value"
     case .unknownFormat(let version):

@@ -73,7 +73,7 @@ struct OutcomeText {
   var summary: String {
     let version = outcome.version.map { String($0) } ?? "none"
     return switch outcome.result {
-    case .unchanged: "nothing to do: \(path) already is as asked"
+    case .unchanged: "nothing to do: \(path) is already as requested"
     case .dryRun: "dry run: nothing was written"
     case .written: "written to \(path), config_version \(version); not loaded: \(notLoaded)"
     case .verified where !outcome.nodes.isEmpty:
@@ -193,7 +193,7 @@ extension SafeEditError {
       }
     case .unreachable(_, let edit): Self.byHand(edit)
     case .differentFiles:
-      ["to give all nodes the file of one: corosync-edit sync --from NODE"]
+      ["to copy one node's file to all nodes: corosync-edit sync --from NODE"]
     case .awaitsWord:
       ["to keep it: corosync-edit confirm; to take it back: corosync-edit rollback"]
     default: []

@@ -33,7 +33,8 @@ enum HostNames {
     let found = addresses(of: text).filter { !$0.isLoopback }
     guard let address = found.first else {
       throw Failure(
-        .refused, "\"\(text)\" is no address, and no host of this name is known; give its address")
+        .refused,
+        "\"\(text)\" is not an address, and no host of this name is known; give its address")
     }
     guard found.count == 1 else {
       throw Failure(

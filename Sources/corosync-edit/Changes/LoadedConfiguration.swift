@@ -134,6 +134,6 @@ struct LiveState {
     func name(_ version: UInt64?) -> String { version.map { "config_version \($0)" } ?? "none" }
     console.note(
       "note: the file has \(name(version)), and corosync runs \(name(state.loadedVersion)): the "
-        + "states of links are those of what runs")
+        + "link states are those of the running configuration")
   }
 }

@@ -166,7 +166,7 @@ struct SeriesText {
     let force = checks.sorted().map { " --force \($0)" }.joined()
     return [
       "to go on: corosync-edit recover\(force)", "to go back: corosync-edit recover --back\(force)",
-      "to leave it so: corosync-edit recover --keep",
+      "to leave it as it is: corosync-edit recover --keep",
     ]
   }
 

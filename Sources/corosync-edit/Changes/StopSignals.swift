@@ -116,7 +116,7 @@ final class StopSignals: Sendable {
       }
       state.reason = "stopped by \(name)"
       console.complain(
-        "stopping: what is not proved yet is taken back; a second signal ends the program at once")
+        "stopping: an unverified change is taken back; a second signal ends the program at once")
     }
   }
 }

@@ -47,7 +47,7 @@ struct ApplyCommand: ChangingCommand {
 
   func validate() throws {
     if !merge, !(mine + theirs).isEmpty {
-      throw ValidationError("--mine and --theirs choose what --merge takes; give it too")
+      throw ValidationError("--mine and --theirs need --merge")
     }
     if let path = mine.first(where: theirs.contains) {
       throw ValidationError("--mine and --theirs both have \"\(path)\"")

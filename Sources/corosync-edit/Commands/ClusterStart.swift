@@ -62,7 +62,7 @@ struct ClusterStart {
       let isBegun = report.bytes == configuration.document.bytes && report.keyFile?.checksum != nil
       return isBegun ? "\(label) has this file already, and keeps its key" : nil
     } + [
-      "\(names) get the file and the key, and corosync is started there, now and with the machines"
+      "\(names) get the file and the key, and corosync is started there, now and at boot"
     ]
   }
 

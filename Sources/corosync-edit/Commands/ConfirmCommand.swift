@@ -28,7 +28,7 @@ struct ConfirmCommand: DecidingCommand {
     let json: JSONObject = [
       "result": more == nil ? "confirmed" : "waiting", "entry": "\(entry)", "seconds": more,
     ]
-    let state = more.map { "waits \($0) s from now on" } ?? "stands on all nodes"
+    let state = more.map { "waits \($0) s from now on" } ?? "is confirmed on all nodes"
     try output.print(json, ["change \(entry) \(state)"])
   }
 }

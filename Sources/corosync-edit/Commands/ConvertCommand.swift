@@ -46,10 +46,11 @@ struct ConvertCommand: ResultCommand {
 
   func validate() throws {
     if inPlace, change.output != nil || input.files.file == "-" {
-      throw ValidationError("--in-place writes the file itself, and takes no other one")
+      throw ValidationError(
+        "--in-place writes the file itself; it can't be used with --output or the standard input")
     }
     if output.format == .json, change.output == "-" {
-      throw ValidationError("--format json prints the file's text; --output takes a path then")
+      throw ValidationError("--format json prints the file's text; give --output a path, not -")
     }
   }
 
@@ -114,7 +115,7 @@ struct ConvertCommand: ResultCommand {
     throw Failure(
       .refused,
       "the running corosync can't change its transport by a reload; \"--no-reload\" writes the file "
-        + "for the start of all nodes, \"--output\" another one")
+        + "for a restart of all nodes, \"--output\" writes a copy")
   }
 
   /// The file with its edits and a higher version; unchanged if there are no edits.
@@ -197,7 +198,7 @@ private struct ConversionReport {
   }
 
   private static let stepsWithKnet = [
-    "see what the running cluster makes of it: corosync-edit diff OLD NEW",
+    "see its effect on the running cluster: corosync-edit diff OLD NEW",
     "put it in place: corosync-edit apply NEW",
   ]
 
@@ -240,7 +241,7 @@ private struct ConversionReport {
     let steps = steps.enumerated().map { "  \($0 + 1). \($1)" }
     let head =
       wasForKnet
-      ? "the file was for knet already, and the cluster need not be stopped for that; what to do:"
+      ? "the file already used knet, so the cluster need not be stopped; next steps:"
       : "the cluster has to be stopped for this, in this order:"
     return changeLines + [head] + steps
   }

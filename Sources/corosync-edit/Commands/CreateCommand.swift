@@ -145,14 +145,14 @@ struct CreateCommand: PrintingCommand {
   func validate() throws {
     if key == "-" { throw ValidationError("--key takes the path of a file") }
     if shown.format == .json, output == "-" {
-      throw ValidationError("--format json prints the file's text; --output takes a path then")
+      throw ValidationError("--format json prints the file's text; give --output a path, not -")
     }
     let checks = start ? NewcomerCheck.forcible : []
     for rule in force where !checks.contains(rule) && RuleSet.rule(RuleID(rawValue: rule)) == nil {
       throw ValidationError(
         "--force \(rule): there is no rule of this name; \"corosync-edit explain\" lists all")
     }
-    if yes, !start { throw ValidationError("--yes goes with --start") }
+    if yes, !start { throw ValidationError("--yes needs --start") }
     if nodes.isEmpty { throw ValidationError("name the nodes with --node NAME=ADDRESS") }
   }
 
@@ -198,7 +198,7 @@ struct CreateCommand: PrintingCommand {
     let refused = findings.map(\.rule.rawValue).filter { !force.contains($0) }
     guard let first = refused.first else { return }
     console.complain(
-      "nothing was written; \"--force \(first)\" writes the file in spite of that")
+      "nothing was written; \"--force \(first)\" writes the file anyway")
     throw ExitStatus.refused.code
   }
 

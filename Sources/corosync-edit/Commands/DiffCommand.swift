@@ -128,7 +128,7 @@ struct DiffReport {
       return ["config_version: \(texts[0]) -> \(texts[1])\(rest)"]
     }
     let place = after == nil ? "in neither file" : "\(texts[1]) in both files"
-    return ["config_version: \(place); raise it, or nodes with the old one join"]
+    return ["config_version: \(place); raise it, or nodes with the old file can join"]
   }
 
   private var refusals: [String] {
@@ -140,7 +140,7 @@ struct DiffReport {
   /// A note for changes that would be live if they were not refused together with others.
   private var nothingTaken: [String] {
     plan.isRefused && plan.items.count > 1
-      ? ["the reload is refused as a whole: none of this takes effect by it"] : []
+      ? ["the reload is refused as a whole: none of these changes takes effect"] : []
   }
 
   private var startFaults: [String] {

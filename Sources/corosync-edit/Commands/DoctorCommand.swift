@@ -42,7 +42,7 @@ struct DoctorCommand: ResultCommand, LookingCommand {
     if let node {
       reach = reach ?? NodeReach()
       guard SSHTarget(node) != nil else {
-        throw ValidationError("\"\(escaped(node))\" is no name or address of a node")
+        throw ValidationError("\"\(escaped(node))\" is not a valid name or address of a node")
       }
     }
     let report = Doctor(reach: reach) { DaemonMessage.advice(for: $0) }.look(at: node)

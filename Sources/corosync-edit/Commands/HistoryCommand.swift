@@ -86,7 +86,7 @@ extension EntryID: ExpressibleByArgument {
   init(named text: String) throws {
     guard let id = EntryID(text) else {
       throw ValidationError(
-        "\"\(escaped(text))\" is no change; \"corosync-edit history\" lists them")
+        "\"\(escaped(text))\" is not the id of a change; \"corosync-edit history\" lists them")
     }
     self = id
   }

@@ -135,7 +135,7 @@ extension Recovery.Result {
         "waiting",
         "it was made on all nodes, and corosync does not run here; the others know which file is right"
       )
-    case .kept: ("kept", "the change is closed unproved, and the file stays as it is")
+    case .kept: ("kept", "the change is closed without verification, and the file stays as it is")
     case .inProgress: ("in-progress", "another program is working on it")
     }
   }

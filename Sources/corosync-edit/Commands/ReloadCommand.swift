@@ -57,7 +57,7 @@ struct ReloadCommand: ResultCommand {
       console.complain(reasons.map { "error: \($0)" })
       if !workspace.store.backend.distributes {
         console.complain(
-          "if a node has another file: corosync-edit sync --from NODE gives all nodes that of one"
+          "if a node has another file: corosync-edit sync --from NODE copies one node's file to all nodes"
         )
       }
       throw ExitStatus.uncertain.code

@@ -30,7 +30,7 @@ struct RestoreCommand: ChangingCommand {
     let id = try choice.id(in: workspace)
     let entry = try workspace.entry(id)
     guard entry.file == workspace.store.file.realPath else {
-      throw Failure(.refused, "change \(id) is one of \"\(entry.file)\", not of this file")
+      throw Failure(.refused, "change \(id) belongs to \"\(entry.file)\", not to this file")
     }
     if case .last = choice {
       output.console.note("taking back change \(id): \(escaped(entry.change.command))")

@@ -57,7 +57,7 @@ struct InputOptions: ParsableArguments {
   func validate() throws {
     if let path, named.file != nil {
       throw ValidationError(
-        "\"\(escaped(path))\" is a second file beside that of --file, and the command takes one")
+        "\"\(escaped(path))\" is a second file besides --file, but the command takes only one")
     }
   }
 }

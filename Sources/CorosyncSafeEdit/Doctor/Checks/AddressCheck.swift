@@ -19,7 +19,7 @@ enum AddressCheck: MachineCheck {
           kind: .addressMissing,
           message: "no interface has \(address), the address of link \(link)",
           commands: addition(of: address, to: machine),
-          advice: "give one the address, as the network's settings of the machine do it",
+          advice: "add the address to an interface in the machine's network settings",
           needsRestart: needsRestart)
       }
       guard out.contains(address) else { return nil }

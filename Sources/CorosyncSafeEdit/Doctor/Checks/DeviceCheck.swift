@@ -15,7 +15,7 @@ enum DeviceCheck: MachineCheck {
         ? [
           Cause(
             kind: .notAtBoot,
-            message: "\(service) does not start with the machine, as corosync does",
+            message: "\(service) does not start at boot, but corosync does",
             commands: ["systemctl enable \(service)"])
         ] : []
     }
@@ -63,7 +63,7 @@ enum DeviceCheck: MachineCheck {
         Cause(
           kind: .deviceHostAway,
           message: "\(escaped(host)), the host of the quorum device, does not answer",
-          advice: "look whether it runs, and whether TCP port "
+          advice: "check that it runs, and that TCP port "
             + "\(escaped(device.net.port?.value ?? "5403")) is open from this node")
       ]
     }

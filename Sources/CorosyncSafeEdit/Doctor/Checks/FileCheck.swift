@@ -23,7 +23,9 @@ enum FileCheck: MachineCheck {
         Cause(
           kind: .exampleRuns,
           message: "corosync runs the example of its package, and is in no cluster",
-          advice: "to join one, run on a node of it: corosync-edit node add NAME --addr ADDRESS")
+          advice:
+            "to join a cluster, run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
+        )
       ]
     }
     // Problems that have their own check are reported there.

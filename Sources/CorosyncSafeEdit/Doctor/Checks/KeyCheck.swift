@@ -37,12 +37,12 @@ enum KeyCheck: MachineCheck {
       if machine.isMember {
         return Cause(
           kind: .keyDiffers,
-          message: "the key file \(path) is another one than that of \(escaped(member.label))",
+          message: "the key file \(path) differs from that of \(escaped(member.label))",
           commands: ["corosync-edit key renew"], place: member.label)
       }
       return Cause(
         kind: .keyDiffers,
-        message: "the key file \(path) is another one than that of \(escaped(member.label))",
+        message: "the key file \(path) differs from that of \(escaped(member.label))",
         commands: aside + fetching, needsRestart: true)
     }
     guard let fault = key.facts.fault else { return nil }

@@ -23,14 +23,14 @@ enum LinkCheck: MachineCheck {
           return Cause(
             kind: .portFiltered,
             message:
-              "UDP port \(file.port(of: link)) does not pass to or from \(label), \(address)",
+              "UDP port \(file.port(of: link)) is blocked to or from \(label), \(address)",
             commands: machine.health?.firewall?.opening(file.port(of: link)) ?? [],
             advice: "open it in both firewalls; \"nft list ruleset\" shows their rules",
             peer: other.label)
         }
         return Cause(
           kind: .networkCut, message: "\(label) does not answer at \(address), on link \(link)",
-          advice: "look at the switch and the VLAN between the two: both machines are well",
+          advice: "check the switch and the VLAN between the two: both machines work",
           peer: other.label)
       }
     }

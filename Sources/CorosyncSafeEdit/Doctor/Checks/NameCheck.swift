@@ -30,7 +30,7 @@ enum NameCheck: MachineCheck {
       let isUsual = address == IPAddress("127.0.1.1")
       return Cause(
         kind: .nameIsLoopback,
-        message: "the host name \(quoted) stands for \(address), where no other node gets",
+        message: "the host name \(quoted) stands for \(address), which no other node can reach",
         commands: isUsual
           ? elsewhere.map { ["sed -i 's/^127.0.1.1[[:space:]]/\($0) /' /etc/hosts"] } ?? [] : [],
         advice: "give it the machine's own address in /etc/hosts", needsRestart: true)

@@ -12,8 +12,8 @@ enum QuorumCheck: MachineCheck {
       return [
         Cause(
           kind: .waitsForAll,
-          message: "quorum waits until all nodes were there once (wait_for_all)\(ending)",
-          advice: "start them; where they stay off: corosync-cmapctl -s "
+          message: "there is no quorum until all nodes have been seen once (wait_for_all)\(ending)",
+          advice: "start them; if they stay off: corosync-cmapctl -s "
             + "quorum.cancel_wait_for_all u8 1")
       ]
     }
@@ -23,7 +23,7 @@ enum QuorumCheck: MachineCheck {
         message:
           "the cluster has \(counted(quorum.votes, "vote")) of \(quorum.expected), and needs "
           + "\(quorum.needed)\(ending)",
-        advice: "bring the other nodes back; where they are gone for good: corosync-edit quorum "
+        advice: "bring the other nodes back; if they are gone for good: corosync-edit quorum "
           + "expected \(quorum.votes)")
     ]
   }

@@ -21,7 +21,7 @@ enum ReleaseCheck: MachineCheck {
       Cause(
         kind: .releaseOld, message: "corosync is older than on other nodes: \(finding.message)",
         commands: machine.health?.installer.map { ["\($0) install corosync"] } ?? [],
-        advice: "install the release of the others")
+        advice: "install the release that the other nodes have")
     ]
   }
 }

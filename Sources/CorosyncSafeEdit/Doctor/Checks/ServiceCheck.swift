@@ -36,7 +36,7 @@ enum ServiceCheck: MachineCheck {
     }
     return [
       Cause(
-        kind: .notAtBoot, message: "corosync does not start with the machine, as it does elsewhere",
+        kind: .notAtBoot, message: "corosync does not start at boot, but it does on other nodes",
         commands: ["systemctl enable corosync"])
     ]
   }

@@ -90,7 +90,7 @@ struct DeviceChecks {
       Objection(
         name: Name.certificates.rawValue,
         message:
-          "there are no certificates in \(database), without which corosync-qdevice does not "
+          "there are no certificates in \(database), so corosync-qdevice does not "
           + "start on this node",
         advice: "make them with corosync-qdevice-net-certutil, or give --tls off")
     ]

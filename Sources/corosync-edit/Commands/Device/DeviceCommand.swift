@@ -201,7 +201,7 @@ struct DeviceSteps {
   func afterAdding(isDone: Bool) -> [String] {
     [
       "\(Self.start(isDone)): systemctl enable --now corosync-qdevice",
-      "the device has no vote until then; \"corosync-edit qdevice show\" tells when it casts it",
+      "the device has no vote until then; \"corosync-edit qdevice show\" shows when it votes",
     ]
   }
 

@@ -77,7 +77,7 @@ extension DeviceReport.Device {
       "device:     model \(escaped(model)), host \(host.map { escaped($0) } ?? "missing"), "
         + "port \(escaped(port)), tls \(escaped(tls))",
       "algorithm:  \(escaped(algorithm)), tie breaker \(escaped(tieBreaker))",
-      "votes:      \(votes.map { String($0) } ?? "not known: corosync needs them written")",
+      "votes:      \(votes.map { String($0) } ?? "not known: corosync needs them in the file")",
       "timers:     timeout \(timeout) ms, sync_timeout \(syncTimeout) ms",
       "heuristics: \(escaped(heuristics))",
     ] + commands.keys.sorted().map { "  \(escaped($0)): \(escaped(commands[$0] ?? ""))" }

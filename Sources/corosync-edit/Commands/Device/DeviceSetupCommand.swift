@@ -112,7 +112,7 @@ struct DeviceSetup {
     guard settings.algorithm == nil, configuration.quorum.device == nil, defaultAlgorithm == .lms
     else { return [] }
     return [
-      "note: \(count) nodes are an odd number, so algorithm lms is taken: the last node goes on with the "
+      "note: \(count) nodes are an odd number, so algorithm lms is used: the last node goes on with the "
         + "device, but without the device no node may fail"
     ]
   }

@@ -83,7 +83,7 @@ struct KeptCopy: Encodable {
   let remove: String
 
   var lines: [String] {
-    if isOpen { return ["someone edits the file now: \(escaped(path))"] }
+    if isOpen { return ["someone is editing the file: \(escaped(path))"] }
     return ["what was typed in an earlier edit is kept: \(escaped(path))"]
       + advice.map { "  \($0)" }
   }

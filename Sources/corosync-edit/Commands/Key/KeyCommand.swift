@@ -75,7 +75,7 @@ struct KeyRenewCommand: ResultCommand {
       try job.fail(text.summary, reasons, outcome.result.exitStatus)
     case .unfinished(let reasons):
       try job.fail(
-        "\(members) \(verb(renewal)) the new key, and its file is not in its place yet; to go on: "
+        "\(members) \(verb(renewal)) the new key, but the key file is not in place yet; to go on: "
           + "corosync-edit key renew"
           + (workspace.store.backend.distributes ? " --force \(KeyRenewal.consent)" : ""), reasons,
         .uncertain)
@@ -88,7 +88,7 @@ struct KeyRenewCommand: ResultCommand {
   private func plan(_ renewal: KeyRenewal, _ members: String) -> [String] {
     let first =
       renewal.isResumed
-      ? "\(members) \(verb(renewal)) a new key already; its file gets to its place"
+      ? "\(members) \(verb(renewal)) a new key already; the key file will be put in place"
       : "\(members) \(renewal.members.count == 1 ? "gets" : "get") a new key, and no member leaves"
     return [first]
       + (renewal.wasEncrypted

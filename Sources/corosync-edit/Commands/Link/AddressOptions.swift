@@ -90,7 +90,7 @@ struct AddressOptions: ParsableArguments {
   /// `10.20.20.5/24`.
   private static func network(of text: String) throws -> IPNetwork {
     guard let network = IPNetwork(text) else {
-      throw ValidationError("\"\(text)\" is no network such as 10.20.20.0/24 or fd00:20::/64")
+      throw ValidationError("\"\(text)\" is not a network such as 10.20.20.0/24 or fd00:20::/64")
     }
     guard IPAddress(text.prefix { $0 != "/" }) == network.address else {
       throw ValidationError("\"\(text)\" is an address in \(network); give the network itself")

@@ -61,7 +61,8 @@ struct LinkAddCommand: ChangingCommand {
     }
     if (settings.pingInterval == nil) != (settings.pingTimeout == nil) {
       throw ValidationError(
-        "--ping-interval and --ping-timeout belong together: the other one would follow the token")
+        "--ping-interval and --ping-timeout belong together: corosync would compute the other from the token"
+      )
     }
   }
 
@@ -185,7 +186,7 @@ struct LinkMoveCommand: ChangingCommand {
   func validate() throws {
     switch (swap, addresses.isEmpty) {
     case (nil, true):
-      throw ValidationError("say where to: --network, --addr NODE=ADDRESS or --swap LINK")
+      throw ValidationError("give the new addresses: --network, --addr NODE=ADDRESS or --swap LINK")
     case (.some, false):
       throw ValidationError("--swap excludes other addresses")
     case (link, _): throw ValidationError("a link can't be exchanged with itself")

@@ -47,7 +47,7 @@ enum FaultyFile {
   }
 
   static func failure(at file: String) -> String {
-    "this program has a fault that \"\(escaped(file))\" brings to light; please report it with the "
+    "this program has a fault that \"\(escaped(file))\" triggers; please report it with the "
       + "file"
   }
 

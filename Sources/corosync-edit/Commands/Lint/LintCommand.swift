@@ -69,9 +69,9 @@ struct LintCommand: PrintingCommand {
   }
 
   func validate() throws {
-    if unsafe, !fix, !diff { throw ValidationError("--unsafe goes with --fix or --diff") }
+    if unsafe, !fix, !diff { throw ValidationError("--unsafe needs --fix or --diff") }
     if updateBaseline, baseline == nil {
-      throw ValidationError("--update-baseline goes with --baseline")
+      throw ValidationError("--update-baseline needs --baseline")
     }
     if updateBaseline, fix || diff {
       throw ValidationError("--update-baseline does not go with --fix and --diff")

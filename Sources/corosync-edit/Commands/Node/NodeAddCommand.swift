@@ -156,7 +156,7 @@ struct NodeAddCommand: ChangingCommand {
     }
     throw Failure(
       .refused,
-      "\(escaped(name)) is a node of this cluster already; for a machine made anew: corosync-edit node "
+      "\(escaped(name)) is already a node of this cluster; for a reinstalled or new machine: corosync-edit node "
         + "replace \(shellQuoted(name))")
   }
 

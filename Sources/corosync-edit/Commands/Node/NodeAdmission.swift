@@ -35,7 +35,7 @@ struct NodeAdmission {
       machine.report.isRunning && !isMember
       ? ["\(label) runs \(machine.report.clusterText), which is stopped first"] : []
     return own + [
-      "\(label) gets the file and the key, and its corosync is started, now and with the machine"
+      "\(label) gets the file and the key, and its corosync is started, now and at boot"
     ]
   }
 

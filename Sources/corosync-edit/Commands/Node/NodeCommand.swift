@@ -86,7 +86,8 @@ struct NodeRemoveCommand: ChangingCommand {
     let others = away.map(\.label).filter { !labels.contains($0) }
     guard !others.isEmpty else { return nil }
     let names = (labels + others).map { shellQuoted($0.replacing("nodeid ", with: "")) }
-    return "where all that are away are gone for good, in one change: corosync-edit node remove "
+    return
+      "if all nodes that are away are gone for good, remove them together: corosync-edit node remove "
       + names.joined(separator: " ")
   }
 }

@@ -50,13 +50,13 @@ struct NodeReplaceCommand: ChangingCommand {
       !(isListed && NodeAdmission.isUnfinished(old, workspace, change, output.console))
     {
       throw Failure(
-        .refused, "\(escaped(name)) is a member; stop corosync on the machine that goes first")
+        .refused, "\(escaped(name)) is a member; first stop corosync on the old machine")
     }
     let addition = AddNode(
       name: name, id: id, addresses: places, votes: old.votes?.value, allowsHostNames: true)
     let machine = try NodeAdmission.reach(addition, workspace, change, output)
     let isMoved = !isListed && live.node(id) != nil
-    let words = "\(escaped(name)) is a machine made anew"
+    let words = "\(escaped(name)) is a reinstalled or new machine"
     if change.dryRun {
       return try Job(workspace, output).finish(
         "dry-run",
@@ -95,7 +95,7 @@ struct NodeReplaceCommand: ChangingCommand {
   private func remove(_ id: NodeID, _ name: String, _ workspace: Workspace) throws -> EntryID? {
     try Job(workspace, output).ask(
       "Replace \(escaped(name))?",
-      after: ["\(escaped(name)) has other addresses: its node is removed, and added anew"],
+      after: ["\(escaped(name)) has other addresses: its node is removed and added again"],
       isConfirmed: change.yes)
     var change = change
     change.yes = true

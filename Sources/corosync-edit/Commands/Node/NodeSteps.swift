@@ -134,7 +134,7 @@ struct NodeSteps {
     let steps =
       [device].compactMap(\.self)
       + (runsPacemaker ? ["start Pacemaker there: systemctl enable --now pacemaker"] : [])
-      + (runsPcsd ? ["have pcs know it, on this node: pcs host auth \(shellQuoted(name))"] : [])
+      + (runsPcsd ? ["make it known to pcs, on this node: pcs host auth \(shellQuoted(name))"] : [])
     if !steps.isEmpty { print(steps, at: " for \(escaped(name))") }
   }
 
@@ -153,7 +153,7 @@ struct NodeSteps {
     let steps =
       isProxmox
       ? [
-        "never let it come back into this network with its old configuration: install it anew, or "
+        "never let it come back into this network with its old configuration: reinstall it, or "
           + "stop pve-cluster and corosync there and remove its files",
         "when its guests are moved: remove /etc/pve/nodes/\(label)",
       ]

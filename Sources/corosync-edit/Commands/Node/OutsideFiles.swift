@@ -49,7 +49,7 @@ struct NewcomerFiles {
       try editor.give(newcomer, withKey: withKey, command: Person.command)
       return true
     } catch {
-      console.complain("error: the new machine has not got the file: \(error)")
+      console.complain("error: the new machine did not get the file: \(error)")
       return false
     }
   }

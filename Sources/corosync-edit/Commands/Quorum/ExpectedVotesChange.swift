@@ -22,7 +22,7 @@ struct ExpectedVotesChange {
     self.runtime = runtime
     guard let status = try runtime.quorumStatus(within: Self.limit) else {
       throw Failure(
-        .refused, "corosync runs without a quorum provider: there is nothing to expect")
+        .refused, "corosync runs without a quorum provider: there are no expected votes to set")
     }
     before = status
     let members = try cluster.state(within: Self.limit).joined.map(\.id)
@@ -129,7 +129,7 @@ struct ExpectedVotesCheck {
       "expected votes: \(status.highestExpectedVotes) -> \(votes); needed: \(status.quorum) -> \(needed)"
     ]
     if !status.isQuorate && needed <= status.totalVotes {
-      risks.append("this part becomes quorate, and starts at once what waits for quorum")
+      risks.append("this part becomes quorate, and services that wait for quorum start at once")
     }
     if !away.isEmpty {
       risks.append(

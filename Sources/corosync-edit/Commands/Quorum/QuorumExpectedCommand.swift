@@ -34,7 +34,7 @@ struct QuorumExpectedCommand: ResultCommand {
   @OptionGroup var output: OutputOptions
 
   func validate() throws {
-    if votes == 0 { throw ValidationError("the votes to expect are a number above 0") }
+    if votes == 0 { throw ValidationError("the expected votes must be a number above 0") }
     try overridden.check(against: [ExpectedVotesCheck.otherPartition])
   }
 

@@ -78,7 +78,7 @@ struct QuorumAssignmentParser {
     let (key, value) = try Self.split(text)
     guard let option = QuorumOption(rawValue: key) else {
       let known = QuorumOption.allCases.map(\.rawValue).joined(separator: ", ")
-      throw ValidationError("\"\(key)\" is no option of quorum; there are \(known)")
+      throw ValidationError("\"\(key)\" is not a quorum option; the options are \(known)")
     }
     if value == "default" { return SetQuorum.Assignment(option, .byDefault) }
     return SetQuorum.Assignment(option, try self.value(value, of: option))

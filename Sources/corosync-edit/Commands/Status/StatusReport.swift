@@ -60,7 +60,7 @@ struct StatusReport {
     return head + (running?.lists(limit) ?? [])
       + (views.map {
         $0.shown.isEmpty
-          ? [] : ["each node for itself:"] + TextTable($0.shown).lines + $0.rest.map { "  \($0)" }
+          ? [] : ["as each node sees it:"] + TextTable($0.shown).lines + $0.rest.map { "  \($0)" }
       } ?? [])
       + (running?.sums ?? ["running:   unknown: \(view.reason ?? "no cluster")"])
       + (joinCheck.map { check in
