@@ -119,7 +119,7 @@ extension PlainClusterTests {
       #expect(members == count, sourceLocation: sourceLocation)
     }
 
-    /// How often uno and dos have joined the cluster.
+    /// Returns the number of times that uno and dos have joined the cluster.
     private func joinCounts() throws -> [String?] {
       try [1, 2].map { try lab.value("runtime.members.\($0).join_count", on: "uno") }
     }

@@ -28,7 +28,7 @@ extension DeviceTests {
         .filter { !$0.contains("config_version:") }
     }
 
-    /// What votequorum of a node says of its device: `A,V,NMW` where that votes; nil without one.
+    /// Returns the device flags of a node: `A,V,NMW` if the device votes; nil without a device.
     private func device(of node: String) throws -> String? {
       let lines = try lab.run(["corosync-quorumtool", "-s"], on: node).lines
       return lines.first { $0.hasSuffix("(local)") }?.split(separator: " ").first {

@@ -100,9 +100,9 @@ package struct MemoryDisk {
       user: node.user, group: node.group, linkCount: linkCount(of: inode))
   }
 
-  /// What a power failure leaves.
+  /// Simulates a power failure: content that was not synchronized is lost.
   ///
-  /// - Parameter keepingNames: Whether the names in directories reached the disk all the same,
+  /// - Parameter keepingNames: True if the names in directories reached the disk anyway,
   ///   with files that were not synchronized empty or as they were synchronized last.
   package mutating func losePower(keepingNames: Bool) {
     open = [:]

@@ -14,7 +14,7 @@ package final class MemoryFileSystem: FileSystem {
     package var description: String { "\(name) \(path)" }
   }
 
-  /// What happens to calls, by their number from 0.
+  /// The failures to inject into calls, which are numbered from 0.
   package enum Plan {
     case none
     /// The call with this number fails.
@@ -75,7 +75,7 @@ extension MemoryFileSystem.Plan {
   }
 }
 
-/// What the tests do to it.
+/// Members with which tests control and inspect the file system.
 extension MemoryFileSystem {
   package var calls: [Call] { state.withLock { $0.calls } }
 
