@@ -30,3 +30,12 @@ void fiber_free(Fiber fiber) {
   if (context->uc_stack.ss_sp) munmap(context->uc_stack.ss_sp, stack_size);
   free(context);
 }
+
+// The hooks of Swift's runtime; a runtime without them is only slower.
+extern void *_swift_willThrow __attribute__((weak));
+extern void *_swift_willThrowTypedImpl __attribute__((weak));
+
+void fiber_stop_backtraces(void) {
+  if (&_swift_willThrow) __atomic_store_n(&_swift_willThrow, NULL, __ATOMIC_RELAXED);
+  if (&_swift_willThrowTypedImpl) __atomic_store_n(&_swift_willThrowTypedImpl, NULL, __ATOMIC_RELAXED);
+}

@@ -19,6 +19,7 @@ enum Fault: String, CaseIterable {
   case killedProgram = "a program is killed"
   case stoppedProgram = "a program is stopped for a while"
   case powerLoss = "a node loses its power"
+  case blackout = "all nodes lose their power"
   case fullDisk = "a disk is full"
   case readOnlyDisk = "a disk becomes read-only"
   case slowDisk = "a disk is slow"
@@ -34,7 +35,7 @@ enum Fault: String, CaseIterable {
   case strayReload = "somebody reloads"
   case interruption = "the person types Ctrl-C"
 
-  /// What is to go wrong at a call, by its number.
+  /// A fault with the number of the call that it precedes.
   struct Planned {
     let step: Int
     let fault: Fault
@@ -59,6 +60,12 @@ extension World.State {
     case .powerLoss:
       losePower(node)
       schedule(.mend(fault, node: node), after: max(length, .seconds(4)))
+      return
+    case .blackout:
+      for node in nodes.indices {
+        losePower(node)
+        schedule(.mend(.powerLoss, node: node), after: random.number(.seconds(4)...(.seconds(60))))
+      }
       return
     case .fullDisk: nodes[node].diskFault = .noSpace
     case .readOnlyDisk: nodes[node].diskFault = .readOnlyFileSystem
@@ -142,7 +149,7 @@ extension World.State {
     release(program)
   }
 
-  /// Is called when a program comes to its end.
+  /// Records that a program has ended.
   mutating func end(_ program: Int) {
     if !programs[program].isDead {
       tell("\(programs[program].name) ends")

@@ -15,22 +15,25 @@ struct Node {
   var isUp = true
   var corosync = Corosync()
 
-  /// What calls fail with that change the disk; nil where they work.
+  /// The contents that its corosync has run, over all of its starts.
+  var contentsRun: [Loaded] = []
+
+  /// The error of calls that change the disk; nil if they work.
   var diskFault: Errno?
 
-  /// How long a call that changes the disk takes at most.
+  /// The longest time that a call takes to change the disk.
   var diskDelay: Time = 0
 
-  /// Whether a node has the same letter: others can't be reached by corosync.
+  /// The part of a split network; corosync reaches only the nodes in the same part.
   var side = 0
 
-  /// Whether ssh to and from the node works.
+  /// True if ssh to and from the node works.
   var hasSSH = true
 
-  /// Whether `corosync-edit guard` is started with the machine.
+  /// True if `corosync-edit guard` is started with the machine.
   var hasService = true
 
-  /// How far its clock is off, in seconds.
+  /// The error of its clock in seconds.
   var clockError = 0
 
   init(number: Int, content: [UInt8]) {
@@ -42,37 +45,37 @@ struct Node {
   var content: [UInt8] { files.bytes(at: Self.file) ?? [] }
 }
 
-/// The corosync of a node: what the real one was seen to do.
+/// The corosync of a node, which behaves as the real one was seen to.
 struct Corosync {
   var isRunning = false
 
   /// The content that it runs.
   var loaded: Loaded?
 
-  /// The content from whose token the timers of its pings are, which is the one before the last reload.
+  /// The content before the last reload, whose token gives the timers of the pings.
   var pings: Loaded?
 
   /// The nodes that it takes for members, itself among them.
   var members: Set<Int> = []
 
-  /// How often each node has joined, and which of its starts that was.
+  /// The join count of each node, and the number of the start with which it last joined.
   var joins: [Int: UInt32] = [:]
   var known: [Int: Int] = [:]
 
-  /// How often it was started.
+  /// The number of its starts.
   var start = 0
 
   /// The versions that the nodes announced last.
   var versions: [Int: UInt64] = [:]
 
-  /// Whether it has met others since its start; only then versions are compared.
+  /// True if it has met others since its start; only then versions are compared.
   var hasMet = false
 
-  /// Whether it refuses the next content that it does not run yet, and which one that was.
+  /// True if it will refuse the next new content; `refused` is the content that it has refused.
   var refuses = false
   var refused: [UInt8]?
 
-  /// Until when it answers nobody.
+  /// The time until which it answers nobody.
   var busyUntil: Time = 0
 
   /// The verdict of the last reload, with the number of all that it made.
@@ -112,7 +115,7 @@ final class Loaded: Sendable {
 // MARK: The cluster
 
 extension World.State {
-  /// A content as a daemon has it; nil where it refuses the content.
+  /// A content as a daemon has it; nil if it refuses the content.
   mutating func load(_ bytes: [UInt8]) -> Loaded? {
     if let known = contents[bytes] { return known }
     let loaded = Loaded(bytes)
@@ -120,7 +123,7 @@ extension World.State {
     return loaded
   }
 
-  /// Whether two nodes could speak to each other now.
+  /// True if two nodes could speak to each other now.
   func areConnected(_ first: Int, _ second: Int) -> Bool {
     nodes[first].isUp && nodes[second].isUp && nodes[first].side == nodes[second].side
   }
@@ -130,7 +133,7 @@ extension World.State {
     Set(nodes.indices.filter { nodes[$0].corosync.isRunning && areConnected(node, $0) })
   }
 
-  /// Whether the members of a node are those that it can speak to, so that messages go around.
+  /// True if the members of a node are those that it can speak to, so that messages go around.
   func isWhole(_ node: Int) -> Bool {
     let members = nodes[node].corosync.members
     return members == reachable(from: node)
@@ -149,6 +152,7 @@ extension World.State {
     corosync.known = [node: corosync.start]
     corosync.versions = [node: loaded.version]
     nodes[node].corosync = corosync
+    nodes[node].contentsRun.append(loaded)
     tell("corosync starts on \(node + 1) with version \(loaded.version)")
     schedule(.gather, after: random.number(.milliseconds(200)...(.seconds(2))))
   }
@@ -160,7 +164,7 @@ extension World.State {
     schedule(.gather, after: random.number(.milliseconds(100)...(.seconds(6))))
   }
 
-  /// Has the nodes that can speak to each other be members together.
+  /// Forms a membership of each group of nodes that reach each other.
   mutating func gather() {
     var isDone: Set<Int> = []
     for node in nodes.indices where nodes[node].corosync.isRunning && !isDone.contains(node) {
@@ -191,7 +195,7 @@ extension World.State {
     }
   }
 
-  /// Has the members of a node read their files.
+  /// Makes the members of a node read their files.
   mutating func reload(from node: Int) {
     for member in nodes[node].corosync.members.sorted() where areConnected(node, member) {
       let delay = random.chance(3) ? random.number(0...(.seconds(4))) : random.number(500...20_000)
@@ -217,6 +221,7 @@ extension World.State {
     }
     nodes[node].corosync.pings = current
     nodes[node].corosync.loaded = new
+    if isNew { nodes[node].contentsRun.append(new) }
     tell("corosync loads version \(new.version) on \(node + 1)")
     for member in nodes.indices where nodes[member].corosync.members.contains(node) {
       if areConnected(member, node) { nodes[member].corosync.versions[node] = new.version }

@@ -5,9 +5,9 @@ import TestSupport
 
 @testable import CorosyncSafeEdit
 
-/// What people ask for, and what they are told.
+/// The commands of users, and their results.
 extension Simulation {
-  /// What one person asked for, and was told.
+  /// The result of a user's command.
   struct Answer {
     enum Kind: String {
       case verified
@@ -20,30 +20,38 @@ extension Simulation {
 
     let kind: Kind
 
-    /// What the file has where the change stands.
+    /// The line that the file has if the change is kept.
     let line: String
     let words: String
+
+    /// True if the user was told that every node has run the change.
+    var isProved = false
   }
 
-  /// Has a person make a change on a node.
+  /// Starts a user's change on a node.
   func change(
     _ line: String, _ key: String, _ value: String, on node: Int, after delay: Time = 0,
     confirmWithin seconds: Int? = nil
   ) {
     world.start("set \(key)", on: node, after: delay) { [self] number in
       let answer = answer(of: number, on: node, line, key, value, confirmWithin: seconds)
-      // Who kills the program is told nothing.
+      // A program that was killed prints no result.
       guard tell(answer, by: number) else { return }
       if answer.kind == .waiting, let seconds { letPeopleDecide(about: line, within: seconds) }
     }
   }
 
-  /// Returns false where the program was killed before it could say anything.
+  /// Records a result; returns false if the program was killed before it could print it.
   private func tell(_ answer: Answer, by number: Int) -> Bool {
     world.state.withLock { state in
       guard !state.programs[number].isDead else { return false }
       state.tell("TOLD: \(answer.kind.rawValue): \(answer.words)")
       answers.withLock { $0.append(answer) }
+      if answer.isProved, let node = state.nodeThatNeverRan(answer.line) {
+        untruths.withLock {
+          $0.append("\(answer.line) was verified before node \(node + 1) ran it")
+        }
+      }
       return true
     }
   }
@@ -77,13 +85,14 @@ extension Simulation {
         case .unconfirmed: .waiting
         case .dryRun: .notWritten
         }
-      return Answer(kind: kind, line: line, words: "\(outcome.result)")
+      return Answer(
+        kind: kind, line: line, words: "\(outcome.result)", isProved: outcome.result == .verified)
     } catch {
       return Answer(kind: .notWritten, line: line, words: "\(error)")
     }
   }
 
-  /// Has up to two people decide about a change, often when its time is just over.
+  /// Lets up to two users decide about a change, often when its time is just over.
   private func letPeopleDecide(about line: String, within seconds: Int) {
     let count = world.state.withLock { $0.random.pick([0, 1, 1, 1, 2]) }
     for _ in 0..<count {
@@ -99,7 +108,7 @@ extension Simulation {
     }
   }
 
-  /// What a person is told who decides about a change; nil if it does not wait for that.
+  /// Returns the result of a user's decision about a change; nil if it does not wait for one.
   private func answer(
     to word: UserDecision, of number: Int, on node: Int, _ line: String
   ) -> Answer? {
@@ -126,7 +135,11 @@ extension Simulation {
 }
 
 extension World.State {
-  /// What somebody decides about a change that waits so long for it, on which node and when.
+  fileprivate func nodeThatNeverRan(_ line: String) -> Int? {
+    nodes.firstIndex { node in !node.contentsRun.contains { $0.bytes.contains(line.utf8) } }
+  }
+
+  /// Picks a decision about a change that waits this long, with its node and its time.
   fileprivate mutating func decision(
     within seconds: Int
   ) -> (word: UserDecision, node: Int, delay: Time) {
@@ -139,7 +152,7 @@ extension World.State {
   }
 }
 
-/// Says yes to everything, and may change his mind.
+/// A user who confirms everything, and may type Ctrl-C.
 private struct Person: EditObserver {
   let world: World
 

@@ -1,6 +1,6 @@
 import TestSupport
 
-/// What a program and the one that it started say to each other, by pipes or by ssh.
+/// The connection between a program and one that it started, by pipes or by ssh.
 struct Pipe {
   enum Side: Int {
     case asking
@@ -9,14 +9,14 @@ struct Pipe {
     var other: Side { self == .asking ? .answering : .asking }
   }
 
-  /// What one side sent and the other has not read.
+  /// The bytes that one side has sent and the other has not read.
   struct Flow {
     var parts: [(time: Time, bytes: [UInt8])] = []
 
-    /// When the reader sees that nothing more comes.
+    /// The time at which the reader sees that nothing more comes.
     var end: Time?
 
-    /// When the reader's own ssh gave the connection up.
+    /// The time at which the reader's own ssh gave the connection up.
     var abortion: Time?
   }
 
@@ -34,7 +34,7 @@ struct Pipe {
   /// The other machine has lost its power, and knows nothing of the connection any more.
   var isForgotten = false
 
-  /// When there is something to read on a side, or the end.
+  /// The time at which a side can read something, or sees the end.
   func arrival(at side: Side) -> Time? {
     let flow = flows[side.rawValue]
     if let abortion = flow.abortion { return abortion }
@@ -51,7 +51,7 @@ extension World.State {
     return pipes.count - 1
   }
 
-  /// False where the other side is known to be gone.
+  /// Sends bytes; returns false if the other side is known to be gone.
   mutating func write(_ bytes: [UInt8], to pipe: Int, from side: Pipe.Side) -> Bool {
     let reader = side.other.rawValue
     guard pipes[pipe].flows[side.rawValue].abortion == nil,

@@ -9,7 +9,7 @@ import TestSupport
 
 @testable import CorosyncSafeEdit
 
-/// What one program of the simulation has of the world: its clocks, the disk and the corosync of its
+/// The world as one program of the simulation sees it: its clocks, the disk and the corosync of its
 /// node, its connections, and other programs.
 struct SimulatedProgram: Sendable {
   let world: World
@@ -197,7 +197,7 @@ extension World.State {
     }
   }
 
-  /// What is started with a machine.
+  /// Starts the guard that systemd starts at boot.
   mutating func startService(on node: Int) {
     start("service", on: node, after: random.number(.milliseconds(100)...(.seconds(5)))) {
       [world] number in
@@ -249,16 +249,16 @@ struct SimulatedStream: ByteStream {
 // MARK: Corosync
 
 extension SimulatedProgram: ClusterRuntime {
-  /// The daemon as it is now; throws where it does not answer in time.
+  /// The daemon as it is now; throws if it does not answer in time.
   private func corosync(
-    _ call: DaemonCall, within limit: Duration
+    _ call: DaemonCall, within limit: Duration, wasSent: Bool = false
   ) throws(RuntimeError) -> (corosync: Corosync, state: World.State) {
     guard world.step(number, call.rawValue) else { throw .callFailed(CallSite(call), .library) }
     let (busy, deadline) = world.state.withLock { state in
       (state.nodes[node].corosync.busyUntil, state.now + Time(limit))
     }
     if busy > world.now { world.wait(number, for: .time(Swift.min(busy, deadline))) }
-    if busy > deadline { throw .deadlinePassed(site: CallSite(call), wasSent: false) }
+    if busy > deadline { throw .deadlinePassed(site: CallSite(call), wasSent: wasSent) }
     let state = world.state.withLock { $0 }
     guard state.nodes[node].corosync.isRunning, !state.programs[number].isDead else {
       throw .callFailed(CallSite(call), .library)
@@ -316,7 +316,7 @@ extension SimulatedProgram: ClusterRuntime {
       return state.nodes[node].corosync.reloads
     }
     while true {
-      let corosync = try corosync(.cfgReload, within: limit).corosync
+      let corosync = try corosync(.cfgReload, within: limit, wasSent: true).corosync
       if corosync.reloads > count { return corosync.wasRefused ? .refused : .accepted }
       guard uptime() < deadline else {
         throw .deadlinePassed(site: CallSite(.cfgReload), wasSent: true)

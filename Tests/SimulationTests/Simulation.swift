@@ -9,32 +9,35 @@ import TestSupport
 
 /// A change of all nodes of a simulated cluster, with whatever goes wrong meanwhile.
 final class Simulation: Sendable {
-  /// What came of a run.
+  /// The result of a run.
   struct Result {
-    /// What must not be; empty in a good run.
+    /// The violated conditions; empty in a good run.
     var failures: [String] = []
 
-    /// What the people were told.
+    /// The results of the users' commands.
     var answers: [Answer] = []
     var faults: [Fault] = []
     var steps = 0
 
-    /// How long the run took on the simulated clocks, in seconds.
+    /// The duration of the run on the simulated clocks, in seconds.
     var seconds = 0
     var mark: UInt64 = 0
     var story: [String] = []
   }
 
-  /// About as many calls has a change without a fault on each node.
+  /// The approximate number of calls on each node in a change without a fault.
   private static let callsPerNode = 330
 
   let world: World
   let answers = Mutex<[Answer]>([])
 
-  /// The same seed always leads to the same run.
+  /// The results that were untrue when they were printed.
+  let untruths = Mutex<[String]>([])
+
+  /// Makes a run; the same seed always leads to the same one.
   static func run(seed: UInt64, tellsStory: Bool = false) -> Result {
     var random = SplitMix64(seed: seed)
-    let nodes = random.pick([2, 3, 3, 3, 3, 4, 5])
+    let nodes = random.pick([1, 2, 2, 3, 3, 3, 4, 5])
     let world = World(
       seed: seed, nodes: nodes, content: Array(content(nodes: nodes).utf8), tellsStory: tellsStory)
     return Simulation(world: world).run(faults: random.pick([0, 1, 1, 1, 1, 2, 2, 3]))
@@ -84,7 +87,9 @@ extension Simulation {
       }
       world.wait(director, for: .time(.seconds(10)))
       let (node, other, seconds) = world.state.withLock { state in
-        let seconds = state.random.chance(25) ? state.random.pick([3, 10, 60]) : nil
+        // Only a change of several nodes can wait for a confirmation.
+        let isConfirmed = state.nodes.count > 1 && state.random.chance(25)
+        let seconds = isConfirmed ? state.random.pick([3, 10, 60]) : nil
         let calls = (seconds == nil ? 1 : 2) * Self.callsPerNode * state.nodes.count
         state.plan(count, within: calls)
         result.faults = state.faults.map(\.fault)
@@ -105,6 +110,7 @@ extension Simulation {
       world.state.withLock { $0.endFaults() }
       wait(director, most: .seconds(300))
       bringBack(director)
+      if world.state.withLock({ $0.nodes.count == 1 }) { recover(director) }
       // An idle agent whose node was forgotten ends after an hour.
       wait(director, most: .seconds(4000))
       world.wait(director, for: .time(world.now + .seconds(20)))
@@ -157,7 +163,7 @@ extension Simulation {
     }
   }
 
-  /// What `corosync-edit sync --from NODE` does where no corosync runs.
+  /// Does the work of `corosync-edit sync --from NODE` on a node whose corosync does not run.
   private func copyFile(to node: Int) {
     let bytes = world.state.withLock { state in
       state.nodes.first(where: \.corosync.isRunning)?.content
@@ -176,7 +182,21 @@ extension Simulation {
     }
   }
 
-  /// Ends what still runs.
+  /// Runs `corosync-edit recover`, because a single node has no guard.
+  private func recover(_ director: Int) {
+    world.start("recover", on: 0) { [world] number in
+      let program = SimulatedProgram(world: world, number: number, node: 0)
+      do {
+        _ = try program.live(command: "corosync-edit recover")
+          .editor(EditOptions(reachingFrom: program), observer: SilentObserver()).recover()
+      } catch {
+        world.state.withLock { $0.tell("recover fails: \(error)") }
+      }
+    }
+    wait(director, most: .seconds(300))
+  }
+
+  /// Kills the programs that still run.
   private func end(_ director: Int) {
     world.state.withLock { state in
       for program in state.programs.indices where program != director { state.kill(program) }
@@ -215,7 +235,7 @@ extension World.State {
 extension Simulation {
   private func failures() -> [String] {
     let state = world.state.withLock { $0 }
-    var failures: [String] = []
+    var failures = untruths.withLock { $0 }
     let versions = state.nodes.map { Loaded($0.content)?.version ?? 0 }
     let first = state.nodes[0].content
     if !state.nodes.allSatisfy({ $0.content == first }) {

@@ -9,10 +9,14 @@ import Testing
   /// The number of runs that `make simulate` asks for; nil for the usual ones.
   private static let wanted = number("COROSYNC_EDIT_SIMULATE")
 
-  /// The first seeds: always the same one, and with `make simulate` also a new one each time.
+  /// The first seeds, which run in parallel: always the same two, but `make simulate` takes a new
+  /// second one each time.
   private static let starts: [UInt64] =
     chosen.map { [$0] }
-    ?? [1_000_000_000] + (wanted == nil ? [] : [.random(in: 2_000_000_000...9_000_000_000)])
+    ?? [1_000_000_000, wanted == nil ? 1_500_000_000 : .random(in: 2_000_000_000...9_000_000_000)]
+
+  /// The number of failed runs after which the others are not made.
+  private static let failureLimit = 20
 
   private static func number(_ name: String) -> UInt64? {
     getenv(name).flatMap { UInt64(String(cString: $0)) }
@@ -26,18 +30,25 @@ import Testing
 
   @Test(arguments: starts)
   func allNodesEndWithOneFileWhateverFails(from start: UInt64) {
-    let count = Self.chosen == nil ? max(1, (Self.wanted ?? 500) / 2) : 1
-    for seed in start..<(start + count) {
+    let count = Self.chosen == nil ? max(1, (Self.wanted ?? 1000) / 2) : 1
+    var (runs, failed) = (0, 0)
+    var faults: [Fault: Int] = [:]
+    for seed in start..<(start + count) where failed < Self.failureLimit {
       let result = Simulation.run(seed: seed, tellsStory: Self.chosen != nil)
+      runs += 1
+      for fault in result.faults { faults[fault, default: 0] += 1 }
       for line in result.story { print(line) }
       if result.failures.isEmpty { continue }
+      failed += 1
       Issue.record(
         """
         \(result.failures.joined(separator: "; "))
           faults: \(result.faults.map(\.rawValue).joined(separator: ", "))
           to run it again: COROSYNC_EDIT_SEED=\(seed) make simulate
         """)
-      return
     }
+    guard Self.wanted != nil, Self.chosen == nil else { return }
+    let rows = Fault.allCases.map { "  \(faults[$0] ?? 0) times: \($0.rawValue)" }
+    print((["\(runs) runs from seed \(start), \(failed) failed"] + rows).joined(separator: "\n"))
   }
 }

@@ -42,29 +42,29 @@ final class World: Sendable {
     /// The contents that a daemon has read.
     var contents: [[UInt8]: Loaded] = [:]
 
-    /// Whether the person wants the change to end.
+    /// True after the user has typed Ctrl-C.
     var isInterrupted = false
 
     /// This world while it is in use, for programs that start by themselves.
     var world: World?
 
-    /// How many calls were made.
+    /// The number of calls so far.
     var steps = 0
 
     /// True if there were so many calls that a program must be looping without a pause.
     var isEndless: Bool { steps > 500_000 }
 
-    /// How many of a hundred calls let others come first.
+    /// The percentage of calls before which another program may run.
     var switches = 5
 
-    /// What happened, in words; nil where nobody wants to know.
+    /// The events of the run in words; nil if they are not needed.
     let story: Story?
 
-    /// Tells two runs apart.
+    /// A hash of all calls, which tells two runs apart.
     var mark: UInt64 = 0xcbf2_9ce4_8422_2325
   }
 
-  /// What a program waits for.
+  /// The event that a program waits for.
   enum Wait {
     case time(Time)
     /// Something to read at an end of a pipe, or this moment.
@@ -78,9 +78,9 @@ final class World: Sendable {
     let node: Int
     let fiber: Fiber
     var wait: Wait
-    /// It was killed: nothing that it does has an effect any more.
+    /// True if it was killed, so that its calls have no effect.
     var isDead = false
-    /// It was stopped, and does nothing until it is continued.
+    /// True if it was stopped, and does nothing until it is continued.
     var isStopped = false
     var hasEnded = false
     var files: Set<CInt> = []
@@ -90,6 +90,7 @@ final class World: Sendable {
   let state: Mutex<State>
 
   init(seed: UInt64, nodes: Int, content: [UInt8], tellsStory: Bool) {
+    fiber_stop_backtraces()
     var state = State(random: SplitMix64(seed: seed), story: tellsStory ? Story() : nil)
     state.switches = state.random.pick([0, 1, 5, 20, 60])
     state.nodes = (0..<nodes).map { Node(number: $0, content: content) }
@@ -136,9 +137,9 @@ extension World {
     if let next { fiber_switch(own, next) }
   }
 
-  /// Is called before each call of a program: time passes, something may fail, others may come first.
+  /// Precedes each call of a program: time passes, something may fail, others may run first.
   ///
-  /// Returns false where the program is dead, and the call must do nothing.
+  /// Returns false if the program is dead, and the call must do nothing.
   func step(_ program: Int, _ call: String) -> Bool {
     let (lives, yields) = state.withLock { state in
       let lives = state.count(program, call)
@@ -175,7 +176,7 @@ extension World.State {
     return number
   }
 
-  /// Counts a call, before which something may fail; returns false where the program is dead.
+  /// Counts a call, before which something may fail; returns false if the program is dead.
   fileprivate mutating func count(_ program: Int, _ call: String) -> Bool {
     if programs[program].isDead {
       programs[program].calls += 1
@@ -194,7 +195,7 @@ extension World.State {
     return !programs[program].isDead
   }
 
-  /// The program whose turn it is, which may be any that can go on; nil where none ever can.
+  /// The program whose turn it is, which may be any that can go on; nil if none ever can.
   mutating func next() -> Int? {
     while true {
       while let (time, event) = events.first, time <= now {
@@ -218,7 +219,7 @@ extension World.State {
     }
   }
 
-  /// From when on a program can go on; the end of time where that is not known.
+  /// The time at which a program can go on; the end of time if that is unknown.
   private func time(of program: Int) -> Time {
     if programs[program].isDead { return now }
     if programs[program].isStopped { return .max }
@@ -243,7 +244,7 @@ extension World.State {
   }
 }
 
-/// What happened in a run.
+/// The events of a run in words.
 final class Story: Sendable {
   let lines = Mutex<[String]>([])
 }

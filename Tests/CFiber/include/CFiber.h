@@ -15,3 +15,8 @@ void fiber_switch(Fiber current, Fiber next);
 
 /// Frees a fiber that will not run again.
 void fiber_free(Fiber fiber);
+
+/// Stops the backtrace that Swift Testing takes of each thrown error, in the whole process.
+///
+/// Fibers throw errors by the million, and the backtraces would take a third of their time.
+void fiber_stop_backtraces(void);
