@@ -11,16 +11,16 @@ import SystemPackage
 /// This program starts it over ssh; users don't.
 struct AgentCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "agent", abstract: "Make a change on this node for another one.",
+    commandName: "agent", abstract: "Make a change on this node at the request of another node.",
     shouldDisplay: false)
 
-  @Argument(help: "The version of what is spoken.")
+  @Argument(help: "The version of the protocol.")
   var version: Int
 
-  @Flag(help: "Tell of this machine, whatever runs here, in place of being a node.")
+  @Flag(help: "Answer as a machine outside the cluster, even if corosync runs here.")
   var machine = false
 
-  @Flag(help: "With --machine: tell all by which the cause of a fault is found, and end.")
+  @Flag(help: "With --machine: print the facts that doctor needs, and exit.")
   var health = false
 
   @Option(help: "The directory of the lock and the journal.")
@@ -46,7 +46,8 @@ struct AgentCommand: ParsableCommand {
 /// It is started by `agent`, and when the machine starts.
 struct GuardCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "guard", abstract: "Watch over a change of all nodes.", shouldDisplay: false)
+    commandName: "guard", abstract: "Finish or undo a change of all nodes if its program dies.",
+    shouldDisplay: false)
 
   @Argument(help: "The change. Default: the one that is open.")
   var id: EntryID?
@@ -116,7 +117,8 @@ enum MemberCommand {
 /// Runs a command that was sent by a machine outside of the cluster: see ``MemberCommand``.
 struct RelayCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "relay", abstract: "Run a command of another machine.", shouldDisplay: false)
+    commandName: "relay", abstract: "Run a command that another machine has sent.",
+    shouldDisplay: false)
 
   @Argument(help: "The arguments, each in hexadecimal digits.")
   var digits: [String] = []

@@ -7,13 +7,15 @@ import SystemPackage
 
 struct ApplyCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "apply", abstract: "Put a prepared file in the place of the live one.",
+    commandName: "apply", abstract: "Replace the live file with a prepared one.",
     discussion: """
-      The candidate is not changed; only a copy that "edit" kept is removed. The live file gets a \
-      config_version above every one in use. The candidate is refused if the live file changed \
-      after the candidate was made from it. With --base, or a file CANDIDATE.base beside it, the \
-      contents are compared for this, else the versions. --merge makes the candidate's changes in \
-      the file as it is now, key by key, so that what others changed stays.
+      The prepared file, the candidate, is not changed. It is removed only if it is a copy that \
+      "edit" kept. The live file gets a config_version that is higher than all versions in use.
+
+      The candidate is refused if the live file was changed after the candidate was made from it. \
+      To find this out, the live file is compared with the file of --base, or with CANDIDATE.base. \
+      Without such a file, the versions are compared. --merge makes the candidate's changes in the \
+      live file, key by key, and keeps the changes of others.
       """)
 
   @Argument(help: "The prepared file; - reads the standard input.", completion: .file())
@@ -26,7 +28,7 @@ struct ApplyCommand: ChangingCommand {
     completion: .file())
   var base: String?
 
-  @Flag(help: "Make the candidate's changes in the file as it is now, and keep those of others.")
+  @Flag(help: "Make the candidate's changes in the live file, and keep the changes of others.")
   var merge = false
 
   @Option(
@@ -38,7 +40,7 @@ struct ApplyCommand: ChangingCommand {
 
   @Option(
     help: ArgumentHelp(
-      "With --merge, leave this key or section as the file has it; may be given several times.",
+      "With --merge, take this key or section from the live file; may be given several times.",
       valueName: "key"),
     transform: { try ConfigurationPath(parsing: $0) })
   var theirs: [ConfigurationPath] = []

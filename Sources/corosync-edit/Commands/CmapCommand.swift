@@ -6,12 +6,14 @@ struct CmapCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "cmap", abstract: "Print the keys that corosync would load from a file.",
     discussion: """
-      One line for each key, as corosync-cmapctl prints them, sorted; to a terminal with control \
-      characters made visible, else byte for byte. Secrets (totem.key) are "(secret)", null in \
-      JSON, without --show-secrets. Keys that corosync adds at its start are not among them. The \
-      files of uidgid.d beside the file are read too, in the order of their names: corosync takes \
-      them in the order of the directory, which makes no difference to the keys. Ends with status \
-      1 if corosync would refuse the file.
+      Prints one line for each key, sorted, in the format of corosync-cmapctl. On a terminal, \
+      control characters are made visible; other output has the exact bytes. Secrets (totem.key) \
+      are printed as "(secret)", or as null in JSON, unless you give --show-secrets. Keys that \
+      corosync adds when it starts are left out.
+
+      The files in the folder uidgid.d beside the file are read too, sorted by name. corosync \
+      reads them in the order of the directory, but gets the same keys. Ends with status 1 if \
+      corosync would refuse the file.
       """)
 
   @OptionGroup var input: InputOptions

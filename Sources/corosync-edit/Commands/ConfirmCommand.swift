@@ -8,14 +8,14 @@ struct ConfirmCommand: DecidingCommand {
     commandName: "confirm",
     abstract: "Keep a change that was made with --confirm-within.",
     discussion: """
-      Works on any node. A change that nobody confirms in time is taken back on all nodes; \
-      "corosync-edit rollback" takes it back at once.
+      You can type this on any node. If nobody confirms a change in time, it is undone on all \
+      nodes. "corosync-edit rollback" undoes it at once.
       """)
 
   @Option(
     name: .customLong("in"),
     help: ArgumentHelp(
-      "Don't decide yet: give so much time from now on, such as 90s or 5m.", valueName: "time"),
+      "Don't confirm yet, but wait for this time from now, such as 90s or 5m.", valueName: "time"),
     transform: seconds(of:))
   var more: Int?
 
@@ -36,7 +36,7 @@ struct ConfirmCommand: DecidingCommand {
 struct RollbackCommand: DecidingCommand {
   static let configuration = CommandConfiguration(
     commandName: "rollback",
-    abstract: "Take back at once a change that waits to be confirmed.")
+    abstract: "Undo a change that waits for confirmation, at once.")
 
   @OptionGroup var nodes: NodeOptions
   @OptionGroup var files: FileOptions

@@ -7,14 +7,16 @@ struct ConvertCommand: ResultCommand {
     commandName: "convert",
     abstract: "Convert a file for corosync 1.x, 2.x, udp or udpu to knet.",
     discussion: """
-      Every node, address and comment stays. The result goes to the standard output, and what \
-      changes, with its reasons and the order of the steps for the cluster, to the standard error. \
-      A file that lacks what knet needs is refused with what is missing: names of nodes with \
-      several links are given with --name, the nodes of a file without a list of them with --node. \
-      A file that is for knet already stays as it is, also if it names no transport, as that of \
-      Proxmox VE.
+      Every node, address and comment stays. The new file is printed on the standard output. The \
+      standard error has the changes, their reasons, and the steps to take on the cluster, in \
+      order.
 
-      A running cluster can't change its transport by a reload: it has to be stopped on all nodes.
+      If the file lacks something that knet needs, it is refused with a list of what is missing. \
+      Use --name to name nodes that have several links, and --node if the file has no list of \
+      nodes. If the file is for knet already, it stays as it is, even if it names no transport, as \
+      on Proxmox VE.
+
+      A reload can't change the transport, so you have to stop corosync on all nodes.
 
         corosync-edit convert corosync.conf --name 10.0.0.1=uno \\
           --name 10.0.0.2=dos -o new.conf
@@ -30,13 +32,13 @@ struct ConvertCommand: ResultCommand {
   @Option(
     name: .customLong("node"),
     help: ArgumentHelp(
-      "A node of a file without a list of nodes: its name and its address on every ring.",
+      "For a file without a list of nodes: a node's name, and its address on every ring.",
       valueName: "name=address,..."))
   var nodes: [String] = []
 
   @Flag(
     help: """
-      Write the file itself; that of a running corosync with another transport only with \
+      Change the file itself. If a running corosync uses it with another transport, you also need \
       --no-reload.
       """)
   var inPlace = false

@@ -8,14 +8,15 @@ struct CreateCommand: PrintingCommand {
   static let configuration = CommandConfiguration(
     commandName: "create", abstract: "Write the configuration of a new cluster.",
     discussion: """
-      A complete file: knet, encrypted, with a node list, votequorum and comments that explain it. \
-      The first address of a node is for link 0, the second one for link 1, and so on. Nodes are \
-      numbered from 1 in the order given. The file is held to every rule before it is written, and \
-      no file is ever overwritten.
+      Writes a complete file. It uses knet with encryption, and has a node list, votequorum and \
+      comments that explain the settings. The first address of a node is for link 0, the second \
+      one for link 1, and so on. Nodes are numbered from 1 in the order given. The file is checked \
+      against all rules before it is written, and no file is ever overwritten.
 
-      With --start the cluster runs when the command ends: each machine gets file and key, and its \
-      corosync is started, now and with the machine; where one does not join, all are as before. It \
-      works from one of the machines, and from any other that reaches them with ssh.
+      With --start, the cluster runs when the command ends. Each machine gets the file and the \
+      key. corosync is started there, now and at every boot. If a machine does not join, \
+      everything is undone on all machines. You can type the command on one of the machines, or on \
+      any other that reaches them with ssh.
 
         corosync-edit create demo --node uno=10.0.0.1 --node dos=10.0.0.2 --start
         corosync-edit create demo --node uno=10.0.0.1,10.1.0.1 \\
@@ -25,7 +26,7 @@ struct CreateCommand: PrintingCommand {
 
   @Argument(
     help: """
-      The cluster's name: up to 32 letters, digits, "-" and "_"; others only with --force \
+      The cluster's name: up to 32 letters, digits, "-" and "_". Other names need --force \
       cluster-name-unusable.
       """)
   var name: String
@@ -33,11 +34,11 @@ struct CreateCommand: PrintingCommand {
   @Option(
     name: .customLong("node"),
     help: ArgumentHelp(
-      "A node: the name of its host and its addresses. Of a host name the address is written.",
+      "A node: its host name and addresses. An address that is a host name is looked up.",
       valueName: "name=address,..."))
   var nodes: [String] = []
 
-  @Flag(help: "Write host names as they are given.")
+  @Flag(help: "Write host names to the file, not their addresses.")
   var keepNames = false
 
   @Option(
@@ -56,24 +57,24 @@ struct CreateCommand: PrintingCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Also make a key, in this file, which must not exist.", valueName: "path"),
+      "Also write a new key to this file, which must not exist.", valueName: "path"),
     completion: .file())
   var key: String?
 
   @Option(
     help: ArgumentHelp(
-      "Write the file in spite of what this rule finds; may be given several times.",
+      "Write the file even if this rule finds a mistake; may be given several times.",
       valueName: "rule"))
   var force: [String] = []
 
   @Option(
-    name: .customLong("for"), help: "The tool that also reads the file, or the platform.")
+    name: .customLong("for"), help: "Another tool that reads the file, or the nodes' platform.")
   var profile: Profile?
 
-  @Flag(help: "Start the cluster on all of its machines, which ssh reaches.")
+  @Flag(help: "Start the cluster on all of its machines, with ssh.")
   var start = false
 
-  @Flag(name: .shortAndLong, help: "With --start, don't ask before it begins.")
+  @Flag(name: .shortAndLong, help: "With --start, don't ask for confirmation.")
   var yes = false
 
   @OptionGroup var ssh: SSHOptions

@@ -10,11 +10,12 @@ struct DiffCommand: ResultCommand, LookingCommand {
     commandName: "diff", abstract: "Compare the meaning of two files, and predict the effect.",
     discussion: """
       Nodes are compared by nodeid, links by number, everything else by key; comments, layout and \
-      the order of sections are ignored. For each difference it shows when it takes effect in a \
-      running cluster, and what is dangerous about it. The most dangerous comes first.
+      the order of sections are ignored. The output says when each difference takes effect in a \
+      running cluster, and what its dangers are. The most dangerous difference comes first.
 
-      A side is a file, - for the standard input, or the word running for what the corosync of this \
-      machine has loaded. (A file of that name is ./running.)
+      Each argument is a file, - for the standard input, or the word "running" for the \
+      configuration that corosync has loaded on this machine. For a file with that name, write \
+      ./running.
 
       Exit status: 0 no difference in meaning; 1 differences; 2 a file could not be read; 3 corosync \
       could not be asked.

@@ -7,20 +7,21 @@ import Glibc
 struct DoctorCommand: ResultCommand, LookingCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor",
-    abstract: "Tell why corosync does not start here, or why a node does not join.",
+    abstract: "Find out why corosync does not start here, or why a node does not join.",
     discussion: """
-      The first line has the cause and what to type. Then comes what else is wrong, and what was looked \
-      at and is right: the files and keys of all nodes, addresses, interfaces, ports, services, logs, \
-      disks, clocks, the quorum device, Pacemaker and Proxmox VE.
+      The first line has the cause and the commands to type. The next lines have other faults, and \
+      the checks that found no fault. The command checks the files and keys of all nodes, \
+      addresses, interfaces, ports, services, logs, disks, clocks, the quorum device, Pacemaker \
+      and Proxmox VE.
 
-      It works on any node, with corosync running or not, and changes nothing. Other nodes are \
-      asked with ssh. Ends with status 0 only if nothing is wrong, else with 1.
+      You can type it on any node, even if corosync does not run there. It changes nothing, and \
+      asks the other nodes with ssh. Ends with status 0 if there is no fault, otherwise with 1.
       """)
 
   @Argument(
     help: ArgumentHelp(
-      "The node, by its name or nodeid, or where ssh finds it.",
-      discussion: "Default: this machine, and all nodes where this one is a member.",
+      "The node: its name, its nodeid, or its address for ssh.",
+      discussion: "Default: this machine, and all other nodes if this machine is a member.",
       valueName: "node"))
   var node: String?
 

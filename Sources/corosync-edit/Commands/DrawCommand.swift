@@ -7,10 +7,10 @@ struct DrawCommand: PrintingCommand, LookingCommand {
   static let configuration = CommandConfiguration(
     commandName: "draw", abstract: "Draw the nodes and the links between them.",
     discussion: """
-      As text for a terminal, as wide as the terminal or 80 columns, or as an SVG picture, which \
-      follows the reader's choice of a light or a dark page. For the file of the running corosync \
-      each link shows whether it is connected and which one carries the traffic, as this node \
-      sees it.
+      The drawing is text or an SVG picture. Text is as wide as the terminal, or 80 columns. The \
+      picture adapts to the reader's light or dark theme. If corosync runs with this file, the \
+      drawing also shows which links are connected and which one carries the traffic from this \
+      node.
 
         corosync-edit draw
         corosync-edit draw --format svg --output cluster.svg
@@ -24,7 +24,7 @@ struct DrawCommand: PrintingCommand, LookingCommand {
 
   @OptionGroup var input: InputOptions
 
-  @Option(help: "Draw with the characters of a terminal, as a picture, or print the facts as JSON.")
+  @Option(help: "Draw as text or as a picture, or print the facts as JSON.")
   var format = Format.text
 
   @Option(
@@ -35,13 +35,13 @@ struct DrawCommand: PrintingCommand, LookingCommand {
     completion: .file())
   var output: String?
 
-  @Flag(help: "Use nothing but ASCII in text.")
+  @Flag(help: "Draw text with ASCII characters only.")
   var ascii = false
 
   @Option(
     help: ArgumentHelp(
-      "How many columns text may take, 30 to 10000.",
-      discussion: "Default: those of the terminal, else 80.", valueName: "columns"))
+      "The width of the text, 30 to 10000 columns.",
+      discussion: "Default: the width of the terminal, else 80.", valueName: "columns"))
   var width: Int?
 
   @Flag(help: "Don't ask the running corosync.")

@@ -4,13 +4,14 @@ import CorosyncReport
 
 struct ExplainCommand: ResultCommand {
   static let configuration = CommandConfiguration(
-    commandName: "explain", abstract: "Tell what a rule, a key or a message of corosync means.",
+    commandName: "explain", abstract: "Explain a rule, a key or a message of corosync.",
     discussion: """
       Takes the name of a rule, a key such as token or totem.token, a section, or a message of \
-      corosync, libknet, corosync-qdevice, corosync-qnetd or Proxmox VE's pmxcfs, in which time, \
-      host and tags don't matter. With - it reads a whole log from the standard input and explains \
-      each known message once, the worst first: journalctl -b | corosync-edit explain -. Without \
-      an argument it lists the rules. Ends with status 1 if nothing is known.
+      corosync, libknet, corosync-qdevice, corosync-qnetd or Proxmox VE's pmxcfs. You can leave \
+      the time, the host and the tags in the message. With - it reads a whole log from the \
+      standard input and explains each known message once, the worst first: journalctl -b | \
+      corosync-edit explain -. Without an argument it lists the rules. Ends with status 1 if it \
+      does not know the text.
       """)
 
   @Argument(
@@ -77,10 +78,11 @@ struct ExplainCommand: ResultCommand {
 
 struct SchemaCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "schema", abstract: "Print all that is known of every key and section, as JSON.",
+    commandName: "schema", abstract: "Print the facts about every key and section, as JSON.",
     discussion: """
-      Types, limits, words, defaults, units, releases, what a reload does with a change, and \
-      where it is documented. The member "format" is raised when the shape changes.
+      Prints types, limits, allowed words, defaults, units, releases, the effect of a reload, and \
+      references to the documentation. If the structure of the JSON changes, its member "format" \
+      gets a higher number.
       """)
 
   func run() throws { try Console().output(json: Catalogue.schema) }

@@ -6,18 +6,21 @@ import SystemPackage
 
 struct FmtCommand: PrintingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "fmt", abstract: "Lay files out: indentation, blanks and line ends only.",
+    commandName: "fmt", abstract: "Format files: only indentation, spaces and line ends change.",
     discussion: """
-      What corosync reads from a file stays exactly as it was, and every comment stays with its \
-      line. A file that corosync can't read is refused and left alone, with what is wrong in it, and \
-      so is one that has none of corosync's sections. \
-      The file of the running corosync is not written, since a change of it has to be numbered, \
-      loaded and proved: for that, "fmt - <FILE >NEW" and "apply NEW".
+      The keys and values that corosync reads stay exactly the same, and every comment stays with \
+      its line. A file is refused and left unchanged if corosync can't read it, or if it has no \
+      section of corosync; the output says what is wrong.
+
+      The file of the running corosync is not written, because every change of it needs a higher \
+      version and has to be loaded and verified. For that file, use "fmt - <FILE >NEW" and "apply \
+      NEW".
       """)
 
   @OptionGroup var input: InputListOptions
 
-  @Flag(help: "Write nothing; name the files whose layout differs, and end with status 1 for any.")
+  @Flag(
+    help: "Write nothing; list the files that would change, and end with status 1 if any would.")
   var check = false
 
   @Flag(help: "Write nothing; print the lines that would change.")
@@ -99,7 +102,7 @@ struct FmtCommand: PrintingCommand {
 struct LayoutOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "The indentation for each level: tab, or a number of blanks, 0 to 16.",
+      "The indentation for each level: tab, or a number of spaces, 0 to 16.",
       discussion: "Default: tab, as in corosync's own example file.", valueName: "width"))
   var indent: Layout.Indentation = .tab
 

@@ -13,7 +13,7 @@ struct GetCommand: ResultCommand {
       """)
 
   @Argument(
-    help: "What to print, such as totem.token, nodelist, or 'nodelist.node[name=uno]'.",
+    help: "The path to print, such as totem.token, nodelist, or 'nodelist.node[name=uno]'.",
     transform: { try ConfigurationPath(parsing: $0) })
   var path: ConfigurationPath
 

@@ -8,15 +8,16 @@ import SystemPackage
 
 struct LanguageServerCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "lsp", abstract: "Show an editor what is wrong with a file while it is typed.",
+    commandName: "lsp", abstract: "Show mistakes in an editor while you type.",
     discussion: """
-      Editors start this by themselves: Documentation/editors.md has their settings. It speaks the \
-      Language Server Protocol over its standard input and output: findings with their repairs, \
-      what a key means and which value is in use, completion, layout and outline.
+      Your editor starts this command; Documentation/editors.md has the settings. It speaks the \
+      Language Server Protocol over its standard input and output. The editor gets findings with \
+      their repairs, the meaning of each key and its value in use, completion, formatting and an \
+      outline.
 
       A copy that "corosync-edit edit" has opened gets the checks of that command, except those \
-      that need the running cluster. Every other file gets the checks of lint. No file is written, \
-      and no daemon asked.
+      that need the running cluster. Every other file gets the checks of lint. The command writes \
+      no file and does not talk to corosync.
       """)
 
   @OptionGroup var layout: LayoutOptions

@@ -7,21 +7,25 @@ struct RecoverCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "recover", abstract: "Finish or undo a change that was interrupted.",
     discussion: """
-      A change whose new content is in place is loaded and proved, and undone if that fails; one \
-      whose content never came into place is closed. Temporary files are removed. A change in \
-      steps that stopped between two of them is then continued; with --back the steps that are \
-      made are undone, with --keep the file stays as it is. If corosync does not run, nothing can \
-      be proved: the old content is put in the file for its next start, and the change stays open \
-      until "recover" is run after that start; --keep closes it with the file as it is.
+      If the new content of a change is in the file, it is loaded and verified; if that fails, the \
+      change is undone. If the new content was never written, the change is closed. Temporary \
+      files are removed.
+
+      Then an unfinished change in steps continues. With --back, its finished steps are undone \
+      instead. With --keep, the file stays as it is.
+
+      If corosync does not run, nothing can be verified. Then the old content is written to the \
+      file for the next start, and the change stays open. Start corosync, and type "recover" \
+      again. With --keep, the change is closed, and the file stays as it is.
       """)
 
-  @Flag(help: "Undo the steps of a change in steps, instead of going on with it.")
+  @Flag(help: "Undo the finished steps of a change in steps, instead of continuing it.")
   var back = false
 
   @Flag(
     help: """
-      Leave the file as it is: forget the other steps of a change in steps, and close a change that \
-      can't be proved now.
+      Leave the file as it is: cancel the remaining steps of a change in steps, and close a change \
+      that can't be verified now.
       """)
   var keep = false
 

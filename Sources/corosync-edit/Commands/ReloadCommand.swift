@@ -6,13 +6,13 @@ import CorosyncStore
 struct ReloadCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "reload",
-    abstract: "Have the running cluster load the file as it is, and prove it.",
+    abstract: "Make the running cluster load the file as it is, and verify it.",
     discussion: """
-      For files that were put in place by other means: on a plain cluster every node has its own \
-      file, which "set --no-reload" changes there; this then loads them all, from one node. Each \
-      node loads its own file, and if ssh reaches them those have to be the same. Nothing is \
-      undone automatically, since nothing was written; "corosync-edit restore" brings back what \
-      this program wrote.
+      Use this for files that were written without a reload. On a plain cluster, for example, type \
+      "set --no-reload" on every node, and then "reload" on one node. Each node loads its own \
+      file. All nodes that ssh reaches must have the same file. This command does not write the \
+      file, so it undoes nothing if the reload fails. "corosync-edit restore" undoes changes that \
+      this program made.
       """)
 
   // The other commands of a cluster have it; this one asks nothing.

@@ -7,13 +7,13 @@ import CorosyncStore
 struct ReportCommand: PrintingCommand, LookingCommand {
   static let configuration = CommandConfiguration(
     commandName: "report",
-    abstract: "Write a page about a cluster: its links, what it survives, what is wrong.",
+    abstract: "Write a page about a cluster's links, fault tolerance and mistakes.",
     discussion: """
-      One HTML file for a browser, a ticket or paper, which needs no network and has no secrets: \
-      the picture of "draw", which failures and splits leave the cluster quorate, the timers in \
-      effect, and the findings of "lint" with what to do. With --candidate it also shows what that \
-      file would change, as "diff" does. For the file of the running corosync the links show \
-      whether they are connected.
+      Writes one HTML file for a browser, a ticket or a printer. It needs no network and has no \
+      secrets. It shows the picture of "draw", the failures and splits that the cluster survives, \
+      the timers in effect, and the findings of "lint" with their repairs. With --candidate it \
+      also shows what that file would change, as "diff" does. If corosync runs with the file, the \
+      page shows which links are connected.
 
         corosync-edit report --html cluster.html
         corosync-edit report --candidate new.conf --html change.html
@@ -28,7 +28,7 @@ struct ReportCommand: PrintingCommand, LookingCommand {
   var html: String
 
   @Option(
-    help: ArgumentHelp("Tell what this file would change.", valueName: "file"),
+    help: ArgumentHelp("Also show what this file would change.", valueName: "file"),
     completion: .file())
   var candidate: String?
 

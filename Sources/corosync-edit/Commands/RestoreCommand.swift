@@ -9,18 +9,18 @@ struct RestoreCommand: ChangingCommand {
     commandName: "restore", abstract: "Bring back the content from before a change.",
     discussion: """
       The old content gets a new, higher config_version, and is checked, written, loaded and \
-      proved like every change. Later changes are listed and undone too; --only-this keeps them. \
+      verified like every change. Later changes are listed and undone too; --only-this keeps them. \
       "corosync-edit history" lists the changes.
       """)
 
   @Argument(
     help: ArgumentHelp(
-      "The change whose old content is to come back; \"last\" for the newest one.",
+      "The change whose old content is restored; \"last\" is the newest one that was not undone.",
       valueName: "id"),
     transform: { try EntryChoice($0) })
   var choice: EntryChoice
 
-  @Flag(help: "Take back this change alone, and keep what was changed later.")
+  @Flag(help: "Undo only this change, and keep later ones.")
   var onlyThis = false
 
   @OptionGroup var options: ChangingOptions

@@ -6,8 +6,8 @@ struct SetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "set", abstract: "Give keys new values.",
     discussion: """
-      Either one PATH and its VALUE, whose words are joined with blanks, or any number of \
-      PATH=VALUE, which are written and loaded together.
+      Give one PATH and its VALUE, or any number of PATH=VALUE. If the VALUE after a PATH has \
+      several words, they are joined with spaces. Several values are written and loaded together.
 
         corosync-edit set totem.token 5000
         corosync-edit set totem.token=5000 'nodelist.node[name=uno].quorum_votes=2'
@@ -107,13 +107,13 @@ struct SetCommand: ChangingCommand {
 
 struct UnsetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "unset", abstract: "Remove keys, or sections with all that is in them.",
+    commandName: "unset", abstract: "Remove keys, or sections with their content.",
     discussion: """
       If a path does not exist, a note says so; the others are removed, and the exit code is 0.
       """)
 
   @Argument(
-    help: "What to remove, such as totem.token or 'totem.interface[linknumber=1]'.",
+    help: "The paths to remove, such as totem.token or 'totem.interface[linknumber=1]'.",
     transform: { try ConfigurationPath(parsing: $0) })
   var paths: [ConfigurationPath]
 

@@ -7,13 +7,14 @@ struct ShowCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Print the settings of a file, and the defaults in effect.",
     discussion: """
-      Every key under its own name, with the value that counts, and below "effective" the timers \
-      and other settings of totem that are in use: defaults and what corosync computes.
+      Prints every key under its own name, with the value that corosync uses. The part "effective" \
+      lists the timers and other settings of totem in use, including defaults and values that \
+      corosync computes.
 
-      As JSON, sections are objects and values strings, or numbers for keys that corosync stores \
-      as numbers; keys that the file does not have are absent. nodelist.node, totem.interface and \
-      its member, logging.logger_subsys and logging.logging_daemon are lists of objects, \
-      uidgid.uid and uidgid.gid of numbers. Secrets (totem.key) are null without --show-secrets.
+      In JSON, sections are objects. Values are strings, or numbers if corosync stores numbers. \
+      Keys that are not in the file are absent. nodelist.node, totem.interface and its member, \
+      logging.logger_subsys and logging.logging_daemon are lists of objects. uidgid.uid and \
+      uidgid.gid are lists of numbers. Secrets (totem.key) are null without --show-secrets.
       """)
 
   @OptionGroup var secrets: SecretOptions

@@ -7,21 +7,22 @@ import SystemPackage
 struct SyncCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "sync",
-    abstract: "Give all nodes the file of one of them.",
+    abstract: "Copy the file of one node to all nodes.",
     discussion: """
-      If corosync runs on this node all members get the file, with a higher config_version, and it \
-      is loaded and proved as every change. If it does not, only this node gets the file as it is, \
-      for the next start of its corosync; so does a new machine, with --with-key also the key \
-      file. On Proxmox VE a node's file is its /etc/corosync/corosync.conf.
+      If corosync runs on this node, all members get the file with a higher config_version. It is \
+      loaded and verified like every change. If corosync does not run here, for example on a new \
+      machine, only this node gets the file, unchanged, for the next start of corosync. With \
+      --with-key it also gets the key file. On Proxmox VE a node's file is its \
+      /etc/corosync/corosync.conf.
       """)
 
   @Option(
     help: ArgumentHelp(
-      "The node whose file is right, by its name or nodeid, or where ssh finds it.",
+      "The node that has the right file: its name, its nodeid, or its address for ssh.",
       valueName: "node"))
   var from: String
 
-  @Flag(help: "If corosync does not run here, bring the key file along, with mode 0400.")
+  @Flag(help: "If corosync does not run here, also copy the key file, with mode 0400.")
   var withKey = false
 
   @OptionGroup var options: ChangingOptions

@@ -26,7 +26,7 @@ struct ChangeOptions: ParsableArguments {
   @Flag(name: .shortAndLong, help: "Don't ask before writing.")
   var yes = false
 
-  @Flag(help: "Write the file and leave the running cluster alone.")
+  @Flag(help: "Write the file, but don't load it.")
   var noReload = false
 
   @Flag(
@@ -48,8 +48,8 @@ struct ChangeOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "Take the change back on all nodes if nobody says \"corosync-edit confirm\" in time.",
-      discussion: "For changes of the network that you are connected over.",
+      "Undo the change on all nodes unless you type \"corosync-edit confirm\" in time.",
+      discussion: "Use this if you change the network that you are connected over.",
       valueName: "time"),
     transform: seconds(of:))
   var confirmWithin: Int?
@@ -87,7 +87,7 @@ extension ChangeOptions {
 struct ForceOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Override the check of this name, which the refusal prints; may be given several times.",
+      "Override the check with this name, as the refusal prints it; may be given several times.",
       valueName: "check"))
   var force: [String] = []
 
@@ -107,7 +107,7 @@ struct ForceOptions: ParsableArguments {
 struct ProofOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "How many seconds the cluster may take to load the new configuration.",
+      "The time in which the cluster must load the new configuration.",
       valueName: "seconds"))
   var timeout = 30
 
@@ -126,8 +126,8 @@ struct NodeOptions: ParsableArguments {
     help: ArgumentHelp(
       "Change only this node's file.",
       discussion: """
-        Without it all nodes get the same file where each has its own. Also set by the variable \
-        COROSYNC_EDIT_HERE, for nodes that share one file.
+        By default all nodes are changed if each node has its own file. The variable \
+        COROSYNC_EDIT_HERE also sets this option; use it for nodes that share one file.
         """))
   var here = false
 
@@ -145,7 +145,7 @@ struct SSHOptions: ParsableArguments {
   @Option(
     name: .customLong("ssh"),
     help: ArgumentHelp(
-      "Where ssh finds a node, by its name or nodeid; may be given several times.",
+      "The ssh address of a node, given by name or nodeid; may be given several times.",
       discussion: "Default: its name in the file, then its addresses.",
       valueName: "node=[user@]host[:port]"))
   var targets: [String] = []

@@ -8,8 +8,8 @@ struct FileOptions: ParsableArguments {
     help: ArgumentHelp(
       "The configuration file.",
       discussion: """
-        Default: /etc/pve/corosync.conf where it exists, else the file of the running corosync, \
-        else /etc/corosync/corosync.conf.
+        Default: /etc/pve/corosync.conf if it exists, else the file of the running corosync, else \
+        /etc/corosync/corosync.conf.
         """,
       valueName: "path"),
     completion: .file())
@@ -19,7 +19,7 @@ struct FileOptions: ParsableArguments {
     help: ArgumentHelp(
       "The directory of the lock, the journal and the backups.",
       discussion: """
-        Default: /var/lib/corosync-edit; for others than root corosync-edit below XDG_STATE_HOME.
+        Default: /var/lib/corosync-edit for root, $XDG_STATE_HOME/corosync-edit for other users.
         """,
       valueName: "path"),
     completion: .directory)
@@ -29,7 +29,7 @@ struct FileOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       "Run the whole command on this member of a cluster, with ssh.",
-      discussion: "Files that are named are those there.",
+      discussion: "File names in the command refer to files on that member.",
       valueName: "[user@]host[:port]"))
   var cluster: String?
 
@@ -40,8 +40,9 @@ struct FileOptions: ParsableArguments {
 struct InputOptions: ParsableArguments {
   @Argument(
     help: ArgumentHelp(
-      "The file, also taken with --file.",
-      discussion: "- is the standard input where no running cluster is asked.", valueName: "file"),
+      "The file. You can also give it with --file.",
+      discussion: "- reads the standard input if the command needs no running cluster.",
+      valueName: "file"),
     completion: .file())
   var path: String?
 
@@ -65,12 +66,12 @@ struct InputOptions: ParsableArguments {
 /// The files that a command reads one by one, given with `--file` or without.
 struct InputListOptions: ParsableArguments {
   @Argument(
-    help: "Files, and for lint folders; - is the standard input.", completion: .file())
+    help: "The files; - is the standard input. lint also takes folders.", completion: .file())
   var paths: [String] = []
 
   @Option(
     name: .shortAndLong,
-    help: ArgumentHelp("The same as a file without this option.", valueName: "path"),
+    help: ArgumentHelp("A file; the same as giving it as an argument.", valueName: "path"),
     completion: .file())
   var file: [String] = []
 
@@ -84,7 +85,7 @@ struct InputListOptions: ParsableArguments {
 struct ReleaseOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "The release of corosync whose rules count. Default: the installed one, else the newest.",
+      "Use the rules of this corosync release. Default: the installed one, else the newest.",
       valueName: "release"))
   var corosync: Release?
 

@@ -35,14 +35,14 @@ struct OutputOptions: ParsableArguments {
 
 /// The options for the amount of output and its colors, the same for every command.
 struct ConsoleOptions: ParsableArguments {
-  @Flag(name: .shortAndLong, help: "Say nothing about the work, only results and errors.")
+  @Flag(name: .shortAndLong, help: "Print only results and errors, no progress.")
   var quiet = false
 
   @Option(
     help: ArgumentHelp(
-      "Color lines: on a terminal (auto), always or never.",
+      "Use colors only on a terminal (auto), always or never.",
       discussion: """
-        The default, auto, has no colors with TERM=dumb, nor where NO_COLOR is set to something.
+        The default, auto, uses no colors if TERM is dumb or NO_COLOR is not empty.
         """))
   var color: ColorChoice?
 

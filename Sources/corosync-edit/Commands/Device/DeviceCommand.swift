@@ -7,10 +7,10 @@ struct DeviceCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "qdevice", abstract: "Set up, change, remove or show the quorum device.",
     discussion: """
-      The device is corosync-qnetd on a host outside of the cluster, whose votes corosync-qdevice \
-      casts on every node. "setup" does all that it needs: certificates, the file, and the service on \
-      every node. "add", "set" and "remove" change section quorum.device alone, and print what is left \
-      to do.
+      The device is corosync-qnetd on a host outside the cluster. corosync-qdevice casts its votes \
+      on every node. "setup" does everything: it makes the certificates, changes the file, and \
+      starts the service on every node. "add", "set" and "remove" change only the section \
+      quorum.device, and print what you still have to do.
 
         corosync-edit qdevice setup qnetd.example.org
         corosync-edit qdevice set --tie-breaker highest
@@ -28,9 +28,10 @@ struct DeviceAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "add", abstract: "Add a quorum device.",
     discussion: """
-      Do it in this order: certificates on every node, this command, then corosync-qdevice on every \
-      node. Algorithm ffsplit is for even numbers of nodes and gives the device one vote; lms lets \
-      the last node go on, with as many votes as all others have. two_node is removed.
+      Follow this order: make the certificates on every node, type this command, and start \
+      corosync-qdevice on every node. The algorithm ffsplit is for an even number of nodes, and \
+      gives the device one vote. With lms the device gets the votes of all nodes but one, so the \
+      last node can continue alone. two_node is removed.
 
         corosync-edit qdevice add qnetd.example.org --algorithm ffsplit
         corosync-edit qdevice add 10.0.0.254 --algorithm lms --tls off \\
@@ -40,7 +41,7 @@ struct DeviceAddCommand: ChangingCommand {
   @Argument(help: "The host with corosync-qnetd: its address or name. It must not be a node.")
   var host: String
 
-  @Option(help: "How corosync-qnetd decides: ffsplit for an even number of nodes, else lms.")
+  @Option(help: "The algorithm of corosync-qnetd: ffsplit for an even number of nodes, else lms.")
   var algorithm: DeviceAlgorithm
 
   @OptionGroup var device: DeviceOptions
@@ -66,10 +67,10 @@ struct DeviceSetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "set", abstract: "Change settings of the quorum device.",
     discussion: """
-      With another algorithm the votes change too. A change from ffsplit is refused unless the \
-      device keeps 1 vote, because a running corosync-qdevice would exit: remove the device and \
-      add it with the other algorithm. corosync-qdevice takes most settings over only when it is \
-      started again, and what to do for that is printed.
+      A new algorithm also changes the votes of the device. A change from ffsplit is refused \
+      unless the device keeps 1 vote, because a running corosync-qdevice would exit. In that case, \
+      remove the device and add it with the new algorithm. Most settings take effect only when \
+      corosync-qdevice is restarted; the output says how to do that.
 
         corosync-edit qdevice set --tie-breaker highest
         corosync-edit qdevice set --algorithm ffsplit
@@ -78,7 +79,7 @@ struct DeviceSetCommand: ChangingCommand {
   @Option(help: "The host with corosync-qnetd: its address or name.")
   var host: String?
 
-  @Option(help: "How corosync-qnetd decides: ffsplit for an even number of nodes, else lms.")
+  @Option(help: "The algorithm of corosync-qnetd: ffsplit for an even number of nodes, else lms.")
   var algorithm: DeviceAlgorithm?
 
   @OptionGroup var device: DeviceOptions
@@ -112,15 +113,16 @@ struct DeviceRemoveCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "remove", abstract: "Remove the quorum device.",
     discussion: """
-      With --with-service corosync-qdevice is then stopped and disabled on every node, and its \
-      certificates are removed; without it that is left to do. The cluster goes on with the votes \
-      of its nodes; if these are too few without the device, the change is refused.
+      With --with-service, the command then stops and disables corosync-qdevice on every node, and \
+      removes its certificates. Without this option you have to do that yourself. The cluster \
+      continues with the votes of its nodes. The change is refused if these are too few for \
+      quorum.
 
         corosync-edit qdevice remove --with-service
         corosync-edit qdevice remove --with-service --two-node
       """)
 
-  @Flag(help: "Write two_node: 1, so that one of two nodes can go on alone.")
+  @Flag(help: "Write two_node: 1, so that one of two nodes can continue alone.")
   var twoNode = false
 
   @Flag(help: "Also stop corosync-qdevice on every node, and remove its certificates.")
@@ -154,9 +156,9 @@ struct DeviceShowCommand: ResultCommand, LookingCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Show the quorum device: its settings, and whether it votes.",
     discussion: """
-      The settings are those of the file, with the defaults of corosync-qdevice(8). The state \
-      comes from corosync and corosync-qdevice on this node: registered, alive and voting; \
-      connected to which host, and what differs from the file.
+      The settings come from the file, with the defaults of corosync-qdevice(8). The state comes \
+      from corosync and corosync-qdevice on this node. It shows if the device is registered, alive \
+      and voting, the host to which it is connected, and the settings that differ from the file.
       """)
 
   @OptionGroup var input: InputOptions

@@ -6,33 +6,35 @@ struct DeviceOptions: ParsableArguments {
   @Option(help: ArgumentHelp("The TCP port of corosync-qnetd. Default: 5403.", valueName: "number"))
   var port: UInt16?
 
-  @Option(help: "Whether the connection is encrypted: on, off or required. Default: on.")
+  @Option(help: "Encryption of the connection: on, off or required. Default: on.")
   var tls: DeviceEncryption?
 
   @Option(
     help: ArgumentHelp(
-      "Which of two equal parts gets the votes: lowest, highest or a nodeid. Default: lowest.",
+      "In a tie, the part with this node wins: lowest, highest or a nodeid. Default: lowest.",
       valueName: "which"))
   var tieBreaker: DeviceTieBreaker?
 
   @Option(
     help: ArgumentHelp(
-      "The votes of the device. Default: what the algorithm needs.", valueName: "number"))
+      "The votes of the device. Default: the number that the algorithm needs.", valueName: "number")
+  )
   var votes: UInt32?
 
   @Option(
     help: ArgumentHelp(
-      "How often corosync-qdevice must report to corosync. Default: 10000.", valueName: "ms"))
+      "The time in which corosync-qdevice must report to corosync. Default: 10000.", valueName: "ms"
+    ))
   var deviceTimeout: UInt32?
 
   @Option(
     help: ArgumentHelp(
-      "The limit while a membership is synchronised. Default: 30000.", valueName: "ms"))
+      "Replaces --device-timeout while nodes join or leave. Default: 30000.", valueName: "ms"))
   var syncTimeout: UInt32?
 
   @Option(
     help: ArgumentHelp(
-      "How long a connection to corosync-qnetd may take. Default: 0.8 of the device's timeout.",
+      "The time limit for connecting to corosync-qnetd. Default: 0.8 of the device's timeout.",
       valueName: "ms"))
   var connectTimeout: UInt32?
 
@@ -76,10 +78,10 @@ extension DeviceTieBreaker: ExpressibleByArgument {
 struct HeuristicsOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "A command that must succeed on a healthy node, by its path; may be given several times.",
+      "A command, with its path, that must succeed on a healthy node; may be given several times.",
       discussion: """
-        Such as --exec ping='/bin/ping -q -c 1 10.0.0.254'. No shell reads it: of quotation marks \
-        only the double ones count.
+        Example: --exec ping='/bin/ping -q -c 1 10.0.0.254'. The command runs without a shell. \
+        Only double quotes group words in it.
         """,
       valueName: "name=command"),
     transform: { try Self.command($0) })
@@ -88,8 +90,8 @@ struct HeuristicsOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       """
-      When the commands run: on, off, or sync for changes of the membership alone. Default: sync \
-      if commands are given and the file does not say, else off.
+      The mode of the heuristics: on, off, or sync, which runs the commands only when nodes join \
+      or leave. Default: sync if you give commands and the file has no mode, otherwise off.
       """,
       valueName: "mode"))
   var heuristics: DeviceHeuristics.Mode?
@@ -101,12 +103,12 @@ struct HeuristicsOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "How long the commands may take. Default: half of the device's timeout.", valueName: "ms"))
+      "The time limit for the commands. Default: half of the device's timeout.", valueName: "ms"))
   var heuristicsTimeout: UInt32?
 
   @Option(
     help: ArgumentHelp(
-      "The limit while a membership is synchronised. Default: half of its timeout.",
+      "The time limit for the commands while nodes join or leave. Default: half of --sync-timeout.",
       valueName: "ms"))
   var heuristicsSyncTimeout: UInt32?
 

@@ -7,13 +7,13 @@ struct DeviceSetupCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "setup", abstract: "Set up a quorum device on all nodes.",
     discussion: """
-      The host must run corosync-qnetd, and every node must have corosync-qdevice; what is missing \
-      is named before anything is changed. Root of this node logs in on all of them with ssh. Then \
-      the certificates are made, the device is added to the file, and corosync-qdevice is started \
-      on every node. The command ends when the device votes everywhere; if a step fails, all is as \
-      before.
+      The host must run corosync-qnetd, and every node must have corosync-qdevice. If something is \
+      missing, the command says so and changes nothing. Root of this node must be able to log in \
+      to all of these machines with ssh. Then the certificates are made, the device is added to \
+      the file, and corosync-qdevice is started on every node. The command ends when the device \
+      votes on every node. If a step fails, all steps are undone.
 
-      After an interruption, or with another cluster_name, the same command completes it.
+      Type the same command again if it was interrupted, or if you have changed cluster_name.
 
         corosync-edit qdevice setup qnetd.example.org
         corosync-edit qdevice setup 10.0.0.254 --algorithm lms --yes
@@ -24,8 +24,8 @@ struct DeviceSetupCommand: ChangingCommand {
 
   @Option(
     help: """
-      How corosync-qnetd decides: ffsplit or lms. Default: ffsplit for an even number of nodes, lms for \
-      an odd one.
+      The algorithm of corosync-qnetd: ffsplit or lms. Default: ffsplit for an even number of \
+      nodes, lms for an odd one.
       """)
   var algorithm: DeviceAlgorithm?
 

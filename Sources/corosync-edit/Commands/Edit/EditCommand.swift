@@ -6,11 +6,12 @@ import SystemPackage
 
 struct EditCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "edit", abstract: "Edit a copy of the file, and put it in place when it is good.",
+    commandName: "edit", abstract: "Edit a copy of the file, and load it if it passes the checks.",
     discussion: """
-      Opens $VISUAL, else $EDITOR, else the first installed one of editor, nano, vim and vi. A \
-      copy with errors is shown with them, and can be edited again or kept; what was typed is \
-      never lost, and "corosync-edit status" names it. config_version is raised by itself.
+      Opens $VISUAL, else $EDITOR, else the first installed one of editor, nano, vim and vi. If \
+      the copy has errors, they are shown, and you can edit it again or keep it. Your text is \
+      never lost: "corosync-edit status" lists the kept copies. config_version is raised \
+      automatically.
       """)
 
   @OptionGroup var options: ChangingOptions

@@ -18,12 +18,12 @@ struct KeyRenewCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "renew", abstract: "Give all nodes a new key while the cluster runs.",
     discussion: """
-      No node leaves the cluster: all take both keys until each was seen to use the new one, and \
-      go back to the old one if a node does not take it. A cluster without encryption gets it, and \
-      a node that has lost its key file gets the new one. The key is never printed, and its file \
-      can be read by root only.
+      No node leaves the cluster: all nodes accept both keys until every node uses the new one. If \
+      a node does not accept the new key, all nodes go back to the old one. If the cluster has no \
+      encryption, this command switches it on. A node that has lost its key file gets the new one. \
+      The key is never printed, and its file can be read by root only.
 
-      When the command was interrupted, run it again: it goes on where it stopped.
+      If the command is interrupted, type it again to continue.
       """)
 
   @Flag(help: "Reach and check all nodes; change nothing.")

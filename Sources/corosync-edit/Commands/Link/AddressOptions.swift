@@ -14,7 +14,7 @@ struct AddressOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The network of all other nodes, whose host parts come from another link.",
+      "The network for all nodes without --addr. Their host parts come from another link.",
       valueName: "address/bits"),
     transform: network(of:))
   var network: IPNetwork?
@@ -25,7 +25,7 @@ struct AddressOptions: ParsableArguments {
       valueName: "link"))
   var hostPartOf: LinkNumber?
 
-  @Flag(help: "Write host names as they are given.")
+  @Flag(help: "Write host names to the file, not their addresses.")
   var keepNames = false
 
   var isEmpty: Bool { addresses.isEmpty && network == nil }

@@ -38,8 +38,9 @@ struct LinkAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "add", abstract: "Add a link.",
     discussion: """
-      Every node gets an address on it: one given for it, or one in the network, with the host part \
-      that it has on another link. Every node that is reached says whether it has its address.
+      Every node gets an address on the link. Give the addresses with --addr, or give the network \
+      with --network; then each node keeps the host part of its address on another link. The \
+      program asks each node that it can reach if the machine has the address.
 
         corosync-edit link add 1 --network 10.20.20.0/24
         corosync-edit link add 1 --network fd00:20::/64 --host-part-of 2
@@ -101,9 +102,9 @@ struct LinkSetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "set", abstract: "Change settings of a link.",
     discussion: """
-      Settings that are not given stay. Priority and ping timers change on a running link; for \
-      another port or transport the link is removed and added again, in steps that are proved one \
-      by one, as "link move" does.
+      Settings that you don't give stay as they are. The priority and the ping timers change while \
+      the link runs. For a new port or transport, the link is removed and added again, as with \
+      "link move". Each step is verified before the next one.
 
         corosync-edit link set 1 --priority 20
         corosync-edit link set 1 --ping-interval 500 --ping-timeout 2000
@@ -131,23 +132,23 @@ struct LinkSettingsOptions: ParsableArguments {
   @Option(help: "The UDP port (mcastport).")
   var port: UInt16?
 
-  @Option(help: "In passive mode the link with the highest number is used first, 0 to 255.")
+  @Option(help: "The priority, 0 to 255. Passive mode uses the link with the highest one first.")
   var priority: UInt8?
 
-  @Option(help: "What carries the packets of the link: udp or sctp.")
+  @Option(help: "The protocol for the packets of the link: udp or sctp.")
   var transport: String?
 
   @Option(help: ArgumentHelp("The time between two pings.", valueName: "ms"))
   var pingInterval: UInt32?
 
   @Option(
-    help: ArgumentHelp("How long without an answer until the link is down.", valueName: "ms"))
+    help: ArgumentHelp("The link is down after this time without an answer.", valueName: "ms"))
   var pingTimeout: UInt32?
 
-  @Option(help: ArgumentHelp("How many samples the latency is made of.", valueName: "count"))
+  @Option(help: ArgumentHelp("The number of pings for computing the latency.", valueName: "count"))
   var pingPrecision: UInt32?
 
-  @Option(help: ArgumentHelp("How many answers until the link is up.", valueName: "count"))
+  @Option(help: ArgumentHelp("The link is up after this number of answers.", valueName: "count"))
   var pongCount: UInt32?
 
   var settings: LinkSettings {
@@ -163,11 +164,11 @@ struct LinkMoveCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "move", abstract: "Give a link other addresses, without losing a node.",
     discussion: """
-      A reload refuses that in one step. So the link is removed and added again, while another one \
-      carries the cluster: one that stays, or else one that is added for the time of the change. \
-      Each step is loaded and proved on every node before the next. If the program stops in the \
-      middle the same command goes on, and "corosync-edit recover --back" returns to the \
-      beginning.
+      A running corosync refuses a new address for a link. So the link is removed and added again, \
+      while another link carries the traffic. If there is no other link, a temporary one is added. \
+      Each step is loaded and verified on every node before the next one. If the program stops \
+      between two steps, type the same command again to continue, or "corosync-edit recover \
+      --back" to undo the steps.
 
         corosync-edit link move 0 --network 10.20.20.0/24
         corosync-edit link move 0 --addr uno=10.20.20.1 --addr dos=10.20.20.2

@@ -5,18 +5,19 @@ struct LintCommand: PrintingCommand {
   static let configuration = CommandConfiguration(
     commandName: "lint", abstract: "Find every mistake in configuration files, and repair some.",
     discussion: """
-      Of folders the files corosync.conf, *.corosync.conf, templates of them such as \
-      corosync.conf.j2, and those that a settings file names are linted, without hidden folders. The \
-      settings file .corosync-edit of a file's folder, or of the \
-      nearest one above it in the repository, has lines such as "ignore: RULE" with the keys select, \
-      ignore, severity, corosync, for, files; the command line overrides it. A comment \
-      "# corosync-edit: ignore RULE reason" suppresses findings about the next line.
+      In a folder, lint checks the files corosync.conf and *.corosync.conf, templates of them such \
+      as corosync.conf.j2, and the files that a settings file names. It skips hidden folders.
 
-      --fix makes the safe repairs, with which nothing goes that a person may have meant: they write \
-      the same in another way, or put in what certainly got lost. With --unsafe all of them are made; \
-      look at --diff before. Of a file with lines that corosync can't read nothing but the layout is \
-      repaired. With - the \
-      repaired text goes to the standard output. The file of the running cluster is never changed.
+      The settings file is .corosync-edit in the folder of the checked file, or in the nearest \
+      folder above it in the repository. It has lines such as "ignore: RULE". Its keys are select, \
+      ignore, severity, corosync, for and files. The command line overrides it. A comment "# \
+      corosync-edit: ignore RULE reason" suppresses findings about the next line.
+
+      --fix makes only repairs that keep the meaning of your file: they write a value in another \
+      form, or add something that is certainly missing. With --unsafe it makes all repairs; look \
+      at them with --diff first. If corosync can't read some lines of a file, only its layout is \
+      repaired. With - the repaired text goes to the standard output. The file of the running \
+      cluster is never changed.
 
       Exit status: 0 nothing found; 1 findings that are shown, of any severity; 2 a file could not \
       be read or written (the others are linted); 64 wrong usage.
@@ -28,7 +29,7 @@ struct LintCommand: PrintingCommand {
   @Flag(help: "Make the safe repairs.")
   var fix = false
 
-  @Flag(help: "With --fix or --diff: also repairs that may change the meaning of a file.")
+  @Flag(help: "With --fix or --diff: also make repairs that may change the meaning of a file.")
   var unsafe = false
 
   @Flag(help: "Show what --fix would change, and change nothing.")
@@ -42,12 +43,12 @@ struct LintCommand: PrintingCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Show only findings that this file does not list; it is made where it does not exist.",
+      "Hide the findings that this file lists. If it does not exist, it is created.",
       valueName: "path"),
     completion: .file())
   var baseline: String?
 
-  @Flag(help: "Write today's findings to the baseline.")
+  @Flag(help: "Write the current findings to the baseline.")
   var updateBaseline = false
 
   @Option(name: .customLong(FaultyFile.option), help: .hidden)

@@ -6,25 +6,25 @@ import CorosyncReport
 struct LintSelectionOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Show only findings of these rules; several separated by commas, or given again.",
+      "Show only findings of these rules. Separate them with commas, or repeat the option.",
       valueName: "rule"))
   var select: [String] = []
 
   @Option(
     help: ArgumentHelp(
-      "Don't show findings of these rules; several separated by commas, or given again.",
+      "Don't show findings of these rules. Separate them with commas, or repeat the option.",
       valueName: "rule"))
   var ignore: [String] = []
 
-  @Option(help: "The lowest severity that is shown and counts. Default: warning.")
+  @Option(help: "The lowest severity that is shown and affects the exit status. Default: warning.")
   var severity: Diagnostic.Severity?
 
-  @Flag(help: "Show only what the daemon itself refuses.")
+  @Flag(help: "Show only mistakes for which corosync refuses the file.")
   var daemonOnly = false
 
   @OptionGroup var target: ReleaseOptions
 
-  @Option(name: .customLong("for"), help: "The tool that also reads the files, or their platform.")
+  @Option(name: .customLong("for"), help: "Another tool that reads the files, or their platform.")
   var profile: Profile?
 
   @Flag(help: "Look host names up, as corosync does.")

@@ -8,17 +8,18 @@ struct NodeAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "add", abstract: "Add a node.",
     discussion: """
-      The node needs an address on every link of the cluster. Its nodeid is the next above the \
-      highest, unless one is given: a lower one that is free may have been that of a node that is \
-      gone. expected_votes rises where the file has it. The second node of a cluster comes with \
-      two_node, so that the first one stays quorate; with the third one it is switched off.
+      The node needs an address on every link of the cluster. Unless you give a nodeid, it gets \
+      one more than the highest, because a lower free nodeid may have belonged to a removed node. \
+      If the file has expected_votes, the number rises. Adding the second node switches two_node \
+      on, so that the first node keeps quorum. Adding the third one switches it off.
 
-      Where each node has a file of its own the new machine gets it by ssh, for the start of its \
-      corosync. It is looked at before its vote counts: nothing is written where another corosync \
-      runs there, or where it has another key.
+      If each node has its own file, the file is copied to the new machine with ssh, so that \
+      corosync can start there. The machine is checked before its vote counts. Nothing is written \
+      if another corosync runs there, or if the machine has another key.
 
-      With --start the machine is a member when the command ends, or everything is as before. A cluster \
-      in which it is alone, as Debian's package starts one, is stopped first.
+      With --start, the machine is a member when the command ends. If it does not join, everything \
+      is undone. If the machine runs a cluster without other nodes, as it does after Debian's \
+      package is installed, that cluster is stopped first.
 
         corosync-edit node add cuatro --addr 10.10.0.4 --start
         corosync-edit node add cuatro --addr 0=10.10.0.4 --addr 1=10.20.20.4 \\
@@ -31,27 +32,28 @@ struct NodeAddCommand: ChangingCommand {
   @Option(
     name: .customLong("addr"),
     help: ArgumentHelp(
-      "The node's address on a link, on link 0 without a number; may be given several times. Of a "
-        + "host name the address is written.",
+      "The node's address on a link; may be given several times. For link 0 you can leave out "
+        + "the number. A host name is replaced by its address.",
       valueName: "link=address"))
   var addresses: [String]
 
-  @Option(help: ArgumentHelp("The node's number. Default: the next.", valueName: "number"))
+  @Option(
+    help: ArgumentHelp("The nodeid. Default: one more than the highest.", valueName: "number"))
   var nodeid: UInt32?
 
   @Option(help: ArgumentHelp("The node's votes. Default: 1.", valueName: "number"))
   var votes: UInt32?
 
-  @Flag(help: "Bring the key file to the new machine as well, with mode 0400.")
+  @Flag(help: "Also copy the key file to the new machine, with mode 0400.")
   var withKey = false
 
   @Flag(
     help:
-      "Bring file and key, start corosync there, now and with the machine, and wait until it has joined."
+      "Copy the file and key, start corosync there now and at every boot, and wait until it joins."
   )
   var start = false
 
-  @Flag(help: "Write host names as they are given.")
+  @Flag(help: "Write host names to the file, not their addresses.")
   var keepNames = false
 
   @OptionGroup var options: ChangingOptions

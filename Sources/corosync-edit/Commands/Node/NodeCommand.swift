@@ -7,7 +7,8 @@ struct NodeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "node", abstract: "List, add, replace, remove or rename the nodes.",
     discussion: """
-      These commands change the node list; what is left to do on the machine itself is printed.
+      These commands change the node list, and print what you still have to do on the machine \
+      itself.
 
         corosync-edit node list
         corosync-edit node add cuatro --addr 10.10.0.4
@@ -37,18 +38,18 @@ struct NodeRemoveCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "remove", abstract: "Remove nodes.",
     discussion: """
-      Stop corosync there first, and see to it that it does not start again: with its old file it \
-      would form a cluster of its own. expected_votes falls if the file has it, and two_node is \
-      switched on if two nodes are left that would need each other.
+      Stop corosync on these nodes first, and make sure that it does not start again: with its old \
+      file it would form a cluster of its own. expected_votes falls if the file has it, and \
+      two_node is switched on if two nodes are left and neither could continue alone.
 
-      If each node has a file of its own, --with-files puts the file and the key of the removed \
-      machine aside, so that its corosync can't start with them.
+      If each node has a file of its own, --with-files renames the file and the key file on the \
+      removed machine, so that its corosync can't start with them.
       """)
 
   @Argument(help: "The names or nodeids of the nodes.")
   var node: [String]
 
-  @Flag(help: "Rename corosync.conf and the key file there, to names that end in .removed.")
+  @Flag(help: "Rename corosync.conf and the key file on the removed machine, to end in .removed.")
   var withFiles = false
 
   @OptionGroup var options: ChangingOptions
@@ -96,9 +97,9 @@ struct NodeRenameCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "rename", abstract: "Give a node another name.",
     discussion: """
-      A daemon finds its own node in the list by its machine's host name or by its address on link \
-      0. If the node is this machine and would not be found by either, the name is refused. This \
-      is not checked for other nodes.
+      corosync finds its own node in the list by the host name of the machine, or by its address \
+      on link 0. If you rename this node, the name is refused if corosync would no longer find the \
+      node. This is not checked for other nodes.
       """)
 
   @Argument(help: "The node's name or nodeid.")

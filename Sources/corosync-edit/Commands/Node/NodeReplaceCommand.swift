@@ -5,11 +5,12 @@ import CorosyncStore
 
 struct NodeReplaceCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "replace", abstract: "Have a machine made anew take the place of a node.",
+    commandName: "replace", abstract: "Replace a node's machine with a new or reinstalled one.",
     discussion: """
-      The machine has the host name of the node that is gone, and becomes the node of the same name, \
-      number and votes. It gets file and key, and its corosync is started, now and with the machine; \
-      where it does not join, everything is as before. Without --addr it has the same addresses.
+      The new machine must have the host name of the old one. It gets the same name, nodeid and \
+      votes, and the same addresses unless you give others with --addr. The file and the key are \
+      copied to it, and corosync is started there, now and at every boot. If the machine does not \
+      join, everything is undone.
 
         corosync-edit node replace tres
         corosync-edit node replace tres --addr 10.10.0.33
@@ -21,7 +22,7 @@ struct NodeReplaceCommand: ChangingCommand {
   @Option(
     name: .customLong("addr"),
     help: ArgumentHelp(
-      "A new address on a link, on link 0 without a number; may be given several times.",
+      "A new address on a link (link 0 if you give no number); may be given several times.",
       valueName: "link=address"))
   var addresses: [String] = []
 

@@ -6,7 +6,7 @@ import CorosyncSafeEdit
 struct QuorumCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "quorum",
-    abstract: "Show and change who may act, and try out what a cluster survives.",
+    abstract: "Show and change votes and quorum options, and simulate failures.",
     subcommands: [
       QuorumShowCommand.self, QuorumSetCommand.self, QuorumExpectedCommand.self,
       QuorumSimulateCommand.self,
@@ -15,11 +15,11 @@ struct QuorumCommand: ParsableCommand {
 
 struct QuorumShowCommand: ResultCommand, LookingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "show", abstract: "Show votes, options and the device, of the file and running.",
+    commandName: "show", abstract: "Show the configured and running votes, options and device.",
     discussion: """
-      From the file it shows the nodes with their votes, what is expected and needed when all are \
-      there, the options that count, and what is likely not meant. If the file is that of the \
-      running corosync, the state of this node's votequorum is shown too.
+      Shows the nodes of the file with their votes, the expected and the needed votes when all \
+      nodes are present, the options in effect, and likely mistakes. If corosync runs with this \
+      file, the state of this node's votequorum is shown too.
       """)
 
   @OptionGroup var input: InputOptions

@@ -6,16 +6,17 @@ import CorosyncSafeEdit
 struct QuorumExpectedCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "expected",
-    abstract: "Have the running nodes expect another number of votes, for now.",
+    abstract: "Change the expected votes of the running cluster temporarily.",
     discussion: """
-      For a part of a cluster that has to go on although most of it is gone for good: with fewer \
-      votes expected, fewer are enough. It counts for all nodes that see each other, until the \
-      configuration is loaded again or a node starts; the file stays as it is.
+      Use this if a part of a cluster has to continue although most nodes are gone permanently. \
+      With fewer expected votes, fewer votes are needed for quorum. The number applies to all \
+      nodes that see each other, until the configuration is loaded again or a node starts. The \
+      file is not changed.
 
-      Make sure first that the nodes that are away are really off, by fencing or by pulling their \
-      plugs. Nodes that are only out of sight may be quorate among themselves; then both parts \
-      write to what they share. If the votes of those that are away would be enough for that, the \
-      command refuses, and --force other-partition overrides it.
+      First make sure that the missing nodes are really off: fence them, or cut their power. Nodes \
+      that are only unreachable may have quorum among themselves, and then both parts write to \
+      their shared data. The command is refused if the missing nodes have enough votes for that; \
+      --force other-partition overrides this.
 
         corosync-edit quorum expected 1 --force other-partition
       """)
@@ -26,7 +27,7 @@ struct QuorumExpectedCommand: ResultCommand {
   @Flag(help: "Check everything and show what would happen; change nothing.")
   var dryRun = false
 
-  @Flag(name: .shortAndLong, help: "Don't ask before it is set.")
+  @Flag(name: .shortAndLong, help: "Don't ask before the number is set.")
   var yes = false
 
   @OptionGroup var overridden: ForceOptions

@@ -7,12 +7,14 @@ struct QuorumSetCommand: ChangingCommand {
     commandName: "set", abstract: "Set options of quorum, and the votes of nodes.",
     discussion: """
       KEY is one of two_node, wait_for_all, auto_tie_breaker, last_man_standing (VALUE 0 or 1), \
-      auto_tie_breaker_node (lowest, highest, or nodes by name or nodeid, divided by commas), \
-      last_man_standing_window (milliseconds) and expected_votes; the VALUE default removes the key.
+      auto_tie_breaker_node (lowest, highest, or nodes by name or nodeid, separated by commas), \
+      last_man_standing_window (milliseconds) and expected_votes. The VALUE "default" removes the \
+      key.
 
-      Settings are refused if two parts of the cluster could act at once, if none ever could, or \
-      if corosync would not start. A warning names options that corosync would switch off. Most \
-      options count from the next start of corosync on; the plan says which.
+      Settings are refused if two parts of the cluster could have quorum at the same time, if no \
+      part could ever have it, or if corosync would not start. A warning names options that \
+      corosync would switch off. Most options take effect at the next start of corosync; the \
+      output says which.
 
         corosync-edit quorum set two_node=1
         corosync-edit quorum set wait_for_all=1 auto_tie_breaker=1 \\
@@ -20,7 +22,7 @@ struct QuorumSetCommand: ChangingCommand {
         corosync-edit quorum set --votes uno=2 --votes dos=1
       """)
 
-  @Argument(help: ArgumentHelp("KEY=VALUE, several of them.", valueName: "key=value"))
+  @Argument(help: ArgumentHelp("The options to set, each as KEY=VALUE.", valueName: "key=value"))
   var arguments: [String] = []
 
   @Option(

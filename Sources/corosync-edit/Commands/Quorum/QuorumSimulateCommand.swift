@@ -6,19 +6,19 @@ import CorosyncSafeEdit
 struct QuorumSimulateCommand: ResultCommand, LookingCommand {
   static let configuration = CommandConfiguration(
     commandName: "simulate",
-    abstract: "Tell which failures and splits leave a cluster quorate.",
+    abstract: "Show after which failures and splits a cluster has quorum.",
     discussion: """
-      Each node is followed through corosync's own steps, with the options of the file and the \
-      algorithm of the quorum device. No running cluster is needed or touched.
+      The simulation follows corosync's own steps on each node, with the options of the file and \
+      the algorithm of the quorum device. No running cluster is needed or touched.
 
-      Without a question everything is tried: nodes that fail at once, the device with them, splits \
-      in two, failures one after another, a start from nothing. Equal nodes are counted and not told \
-      apart.
+      By default all cases are simulated: nodes that fail at the same time, with and without the \
+      device; splits into two parts; failures one after another; and a start after all nodes were \
+      off. Equal nodes are treated as interchangeable.
 
-      --fail and --partition ask about one case; nodes are given by name or nodeid. The command \
-      then ends with status 0 if some part of the cluster is quorate, with 1 if none is. --fail \
-      may be given several times: the nodes of each fail after those before it, when the window of \
-      last_man_standing has passed.
+      --fail and --partition simulate only one case. Give the nodes by name or nodeid. The command \
+      then ends with status 0 if some part of the cluster is quorate, with 1 if none is. If you \
+      give --fail several times, the groups fail one after another, and the window of \
+      last_man_standing passes between them.
 
         corosync-edit quorum simulate --fail uno,dos
         corosync-edit quorum simulate --partition uno,dos/tres,cuatro \\
@@ -34,12 +34,12 @@ struct QuorumSimulateCommand: ResultCommand, LookingCommand {
   var before: String?
 
   @Option(
-    help: ArgumentHelp("Let these nodes fail at once.", valueName: "nodes"))
+    help: ArgumentHelp("These nodes fail at the same time.", valueName: "nodes"))
   var fail: [String] = []
 
   @Option(
     help: ArgumentHelp(
-      "Split the nodes into these groups, divided by slashes; nodes that are left out fail.",
+      "Split the nodes into these groups, separated by slashes; nodes that are left out fail.",
       valueName: "groups"))
   var partition: String?
 
@@ -48,7 +48,7 @@ struct QuorumSimulateCommand: ResultCommand, LookingCommand {
       "The nodes that see the quorum device, or none. Default: all.", valueName: "nodes"))
   var device: String?
 
-  @Flag(help: "No node ran before: each group starts by itself.")
+  @Flag(help: "All nodes were off before, and each group starts separately.")
   var coldStart = false
 
   @OptionGroup var output: OutputOptions

@@ -11,7 +11,7 @@ struct StatusCommand: ResultCommand, LookingCommand {
   @Flag(help: "Also ask the other members what they see, with ssh.")
   var all = false
 
-  @Flag(help: "Stay, and show it anew whenever something changes; Ctrl-C ends it.")
+  @Flag(help: "Keep running, and update the output when something changes; Ctrl-C ends it.")
   var watch = false
 
   @OptionGroup var nodes: NodeOptions

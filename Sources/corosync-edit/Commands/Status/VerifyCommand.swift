@@ -5,11 +5,12 @@ import CorosyncStore
 
 struct VerifyCommand: LookingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "verify", abstract: "Prove that the running cluster runs what the file says.",
+    commandName: "verify", abstract: "Check that the cluster runs the file.",
     discussion: """
-      Every member announces the file's config_version, the running values are the file's, every \
-      link is connected, no node is away, and the cluster is quorate. Members that ssh reaches say \
-      so for themselves, and have the same file. Ends with status 1 if one of these checks fails.
+      Checks that every member reports the file's config_version, the running values match the \
+      file, every link is connected, no node is away, and the cluster has quorum. Members that ssh \
+      reaches make these checks too, and must have the same file. Ends with status 1 if one of \
+      these checks fails.
 
       With --format nagios it is a plugin for Nagios and Icinga: one line, and status 0 for OK, 1 \
       for WARNING, 2 for CRITICAL (the cluster is not quorate, or a node is away) and 3 for \
