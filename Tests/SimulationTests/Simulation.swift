@@ -104,11 +104,13 @@ extension Simulation {
         let delay = world.state.withLock { $0.random.number(0...(.seconds(15))) }
         change("join: 70", "totem.join", "70", on: other, after: delay)
       }
-      wait(director, most: .seconds(900))
+      // Guards wait without end for a corosync that does not run, and that takes most of the calls.
+      let patience = world.state.withLock { $0.random.chance(10) ? 900 : 150 }
+      wait(director, most: .seconds(patience))
       let pause = world.state.withLock { $0.random.number(0...(.seconds(60))) }
       world.wait(director, for: .time(world.now + pause))
       world.state.withLock { $0.endFaults() }
-      wait(director, most: .seconds(300))
+      wait(director, most: .seconds(patience / 3))
       bringBack(director)
       if world.state.withLock({ $0.nodes.count == 1 }) { recover(director) }
       // An idle agent whose node was forgotten ends after an hour.
@@ -151,16 +153,20 @@ extension Simulation {
   /// that they have sent away.
   private func bringBack(_ director: Int) {
     for isSecond in [false, true] {
-      let stopped = world.state.withLock { state in
-        state.nodes.indices.filter { !state.nodes[$0].corosync.isRunning }
-      }
+      let stopped = stoppedNodes
       if stopped.isEmpty { return }
-      if isSecond { for node in stopped { copyFile(to: node) } }
-      wait(director, most: .seconds(60))
+      if isSecond {
+        for node in stopped { copyFile(to: node) }
+        wait(director, most: .seconds(60))
+      }
       world.state.withLock { state in for node in stopped { state.startCorosync(node) } }
       world.wait(director, for: .time(world.now + .seconds(30)))
-      wait(director, most: .seconds(7200))
+      if stoppedNodes.isEmpty { wait(director, most: .seconds(7200)) }
     }
+  }
+
+  private var stoppedNodes: [Int] {
+    world.state.withLock { $0.nodes.filter { !$0.corosync.isRunning }.map(\.number) }
   }
 
   /// Does the work of `corosync-edit sync --from NODE` on a node whose corosync does not run.
