@@ -6,8 +6,9 @@ import FoundationEssentials
 /// The steps of a change on this node.
 extension NodeAgent {
   func stage(_ staging: NodeStaging) throws {
-    guard staged == nil, let snapshot, let id = EntryID(staging.entry) else {
-      throw NodeRefusal("a change is already in progress")
+    guard staged == nil else { throw NodeRefusal("a change is already in progress") }
+    guard let snapshot, let id = EntryID(staging.entry) else {
+      throw NodeRefusal("it got an unexpected request")
     }
     let editor = editor(staging.forced, proof: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
