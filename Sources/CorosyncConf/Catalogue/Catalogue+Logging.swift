@@ -70,7 +70,7 @@ extension Catalogue {
         : $0.unchecked().undescribed().takesEffect(.none, map: .inert, "live for the name corosync")
     }
 
-  /// The default of a missing key: its own, or the value in `logging`.
+  /// The two defaults of a missing key: `own` in the section `logging`, `inherited` in subsections.
   private struct Absence {
     let own: CatalogueKey.DefaultValue
     var inherited: CatalogueKey.DefaultValue { .computed("the value in logging") }
@@ -135,10 +135,10 @@ extension Catalogue {
     }
   }
 
-  /// The old name of a key.
+  /// Marks an entry as the old name of the key `name`.
   ///
-  /// In `logging` itself it has no effect since 2.3.6, because the daemon then applies the new name
-  /// or its default.
+  /// In `logging` itself the old name has no effect since 2.3.6, because the daemon overrides it
+  /// with the value or the default of the new key.
   private static func former(
     _ entry: CatalogueEntry, of name: String, in section: String
   ) -> CatalogueEntry {

@@ -107,8 +107,8 @@ extension Catalogue {
 extension Catalogue {
   /// Section `totem`: encryption and authentication of the traffic.
   ///
-  /// A reload changes them from 3.1.0 on if corosync was built with libknet 1.17 or later. Other
-  /// builds restore the old values with a notice, as 3.0 did, and may then refuse the reload.
+  /// A reload changes these keys from 3.1.0 on if corosync was built with libknet 1.17 or later.
+  /// Other builds restore the old values with a notice, as 3.0 did, and may then refuse the reload.
   /// Source: cfg.c remove_ro_entries.
   static let totemCrypto = table(
     "totem", man: .corosyncConf,
@@ -291,7 +291,7 @@ extension Catalogue {
       .source("totemconfig.c (1.4)")
   }
 
-  /// A name that only manual pages used.
+  /// Makes the entry for a wrong name of the key `actual`, which only manual pages used.
   private static func misnamed(
     _ name: String, _ actual: String, until page: String
   ) -> CatalogueEntry {

@@ -1,7 +1,7 @@
 /// All keys and sections that a corosync configuration can have.
 ///
 /// This is the only place in the package that knows the names, types, limits and defaults of keys.
-/// The catalogue describes the releases 3.1.x and marks what only older ones have.
+/// The catalogue describes the releases 3.1.x, and marks the keys that only older releases have.
 public enum Catalogue {
   /// All keys, grouped by section; their order has no other meaning.
   public static let keys: [CatalogueKey] = tables.joined().enumerated()
@@ -77,7 +77,7 @@ public enum Catalogue {
   /// Sections whose subsections can have any name.
   private static let anyDepth: Set<String> = ["resources.process", "nodelist.node"]
 
-  /// The names that a misspelt key probably stands for, at most three, best first; may be empty.
+  /// The names that were probably meant by a misspelt key, at most three, best first; may be empty.
   ///
   /// A third of the letters of `name` can be wrong, missing, extra or swapped with the next one: at
   /// least one letter and at most three. A wrong case counts half. Removed keys are never proposed.
@@ -97,8 +97,8 @@ public enum Catalogue {
     }
   }
 
-  /// The paths that a misspelt path of a section probably stands for, at most three, best first;
-  /// may be empty.
+  /// The section paths that were probably meant by a misspelt one, at most three, best first; may
+  /// be empty.
   public static func nearestSections(to path: String) -> [String] {
     nearest(to: path, in: sections.lazy.filter { !$0.isLegacy && !$0.name.isEmpty }.map(\.name))
   }
@@ -132,7 +132,7 @@ public enum Catalogue {
   }
 }
 
-/// The number of typing mistakes between two names.
+/// Counts the typing mistakes between two names.
 enum EditDistance {
   /// The cost of a letter that is wrong, missing, extra or swapped; a wrong case costs half.
   static let unit = 2

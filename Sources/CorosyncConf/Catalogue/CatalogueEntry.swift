@@ -9,12 +9,12 @@ struct CatalogueEntry: Sendable {
   var zeroMeansDefault = false
   var defaults = ByRelease(CatalogueKey.DefaultValue.none)
   var unit: CatalogueKey.Unit?
-  /// Nil for all transports, unless the table sets a default.
+  /// The transports that use the key; nil for the default of the table, or else for all.
   var only: [Transport]?
   var since: [Release] = []
   var sinceNote: String?
   var retirement: CatalogueKey.Retirement?
-  /// Nil for no effect, unless the table sets a default.
+  /// The effect of a change; nil for the default of the table, or else for no effect.
   var effect: Effect?
   var effectNote: String?
   var origin = CatalogueKey.Origin.file
@@ -220,14 +220,16 @@ extension Catalogue {
 
   /// Returns the keys of a section, with the facts that they share.
   ///
+  /// Each shared fact is a default: it applies only to entries that don't set the fact themselves.
+  ///
   /// - Parameters:
   ///   - section: the path of the section.
   ///   - prefix: the start of the keys' names in the map; nil for the path of the section.
-  ///   - since: the first release of entries that name none; nil for none.
-  ///   - man: the manual page for entries that name none; nil for none.
-  ///   - source: the daemon's function that reads the entries that name none.
-  ///   - transport: the only transport that uses the entries that name none; nil for all.
-  ///   - effect: the effect of changing the entries that name none; nil for no effect.
+  ///   - since: the first release that has the keys; nil for none.
+  ///   - man: the manual page that describes the keys; nil for none.
+  ///   - source: the daemon's function that reads the keys.
+  ///   - transport: the only transport that uses the keys; nil for all.
+  ///   - effect: the effect of changing the keys; nil for no effect.
   ///   - entries: the keys themselves.
   /// - Returns: the keys in the order of the entries.
   static func table(

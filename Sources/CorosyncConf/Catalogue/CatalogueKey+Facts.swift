@@ -4,12 +4,13 @@ extension CatalogueKey {
     /// The allowed values.
     public let values: ValueSet
 
-    /// The list of libknet on the host that replaces ``values``; nil if there is none.
+    /// The list of libraries from the host's libknet that replaces ``values``; nil if there is
+    /// none.
     ///
-    /// ``values`` has the entries of every known libknet then.
+    /// If there is such a list, ``values`` has the libraries that any known libknet offers.
     public let list: KnetLibrary.List?
 
-    /// ``transports`` without the hashing that a set needs.
+    /// The same as ``transports``, but as an array, which needs no hashing.
     let concerned: [Transport]?
 
     /// The transports to which the limit applies; nil for all.
@@ -47,7 +48,7 @@ extension CatalogueKey {
     case replacedByDefault
     /// The daemon uses the default, and says so in the log.
     case replacedByDefaultWithWarning
-    /// The daemon treats the value like this word.
+    /// The daemon acts as if the file had this value instead.
     case countsAs(String)
     /// libknet refuses the value, which only the log shows.
     case refusedByLibknet
@@ -147,7 +148,7 @@ extension CatalogueKey {
       case deprecated
       /// The key was removed; the daemon ignores its value or stores it as an unused string.
       case removed
-      /// The key never did what it says, or no longer does.
+      /// The key does not work as intended: it never did, or it no longer does.
       case defective
     }
 
@@ -202,9 +203,9 @@ public struct ByRelease<Value: Sendable & Hashable>: Sendable, Hashable {
 
 /// A change of a fact, as the tables of the catalogue have it.
 ///
-/// Unlike ``ByRelease/Change``, it does not require a hashable value: for each type of value, Swift
-/// would search all conformances of the program when it makes the first array, which takes as long
-/// as reading a file.
+/// Unlike ``ByRelease/Change``, it does not require a hashable value. With that requirement, Swift
+/// would search all conformances of the program when it makes the first array for each type of
+/// value. That search takes as long as reading a file.
 struct LaterValue<Value: Sendable>: Sendable {
   let since: Release
   let value: Value

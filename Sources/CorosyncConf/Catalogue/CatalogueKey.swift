@@ -7,7 +7,7 @@ public final class CatalogueKey: Sendable {
   private let entry: CatalogueEntry
   let number: Int
 
-  /// The marks of every line with the key, by which rules skip files that they can't concern.
+  /// The marks that every line with this key gets; a rule skips a file that lacks its mark.
   let marks: KeyMarks
 
   init(_ entry: CatalogueEntry, number: Int) {
@@ -73,7 +73,7 @@ public final class CatalogueKey: Sendable {
   /// Empty if the key is older than corosync or belongs to another program: see ``sinceNote``.
   public var since: [Release] { entry.since }
 
-  /// More about the origin of the key than ``since`` can tell.
+  /// A note on the history of the key that ``since`` can't express; nil if there is none.
   public var sinceNote: String? { entry.sinceNote }
 
   /// The reason why the key should no longer be used; nil if it is current.
@@ -82,7 +82,7 @@ public final class CatalogueKey: Sendable {
   /// The effect of a changed value when the daemon reloads the file.
   public var effects: ByRelease<ReloadEffect> { entry.effects }
 
-  /// More about the effect than ``effects`` can tell.
+  /// A note on the effect of a change that ``effects`` can't express; nil if there is none.
   public var effectNote: String? { entry.effectNote }
 
   /// The effect of setting the key in the daemon's map.

@@ -4,7 +4,7 @@ public struct CatalogueSection: Sendable, Hashable {
   public enum Repetition: Sendable, Hashable {
     /// The sections are merged; the last value of a key counts.
     case merged
-    /// Each section stands for itself, and is numbered by its position in the file.
+    /// The sections stay separate, and each is numbered by its position in the file.
     case numbered
     /// The values of these keys identify a section; sections with equal values are merged.
     case identified(by: [String])
@@ -44,7 +44,7 @@ public struct CatalogueSection: Sendable, Hashable {
 }
 
 extension Catalogue {
-  /// All sections with a meaning, in the order of the manual page, legacy ones last.
+  /// All known sections, in the order of the manual page, legacy ones last.
   public static let sections: [CatalogueSection] = [
     CatalogueSection("", "Top level of the file."),
     CatalogueSection("totem", "The protocol: cluster, transport, encryption, timers."),
@@ -87,7 +87,7 @@ extension Catalogue {
     CatalogueSection("qb", "Local communication in 2.x.", isLegacy: true),
   ]
 
-  /// The section with a path; nil if it has no meaning.
+  /// The section with a path; nil if the catalogue does not have it.
   public static func section(_ path: String) -> CatalogueSection? { FileSection.named(path)?.known }
 }
 
@@ -112,7 +112,7 @@ enum SectionHandler: Int, Sendable, CaseIterable {
   /// The section `resources` and the two kinds of sections in it.
   case resources, resourcesSystem, resourcesProcess
 
-  /// The rules that a section with this path switches to; nil if it keeps those around it.
+  /// The parser's rules for a section with this path; nil if those of the enclosing section apply.
   static func ofSection(_ path: String) -> SectionHandler? { byPath[path] }
 
   private static let byPath: [String: SectionHandler] = [
@@ -136,7 +136,7 @@ enum SectionHandler: Int, Sendable, CaseIterable {
     }
   }
 
-  /// The rules for keys that the parser does not store as any string.
+  /// The rules for the keys whose values the parser checks or converts.
   var valueRules: ValueRules { Self.valueRules[rawValue] }
 
   private static let valueRules: [ValueRules] = {

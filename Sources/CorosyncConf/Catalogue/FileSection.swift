@@ -9,20 +9,21 @@ final class FileSection: Sendable {
   let prefix: [UInt8]
   let known: CatalogueSection?
 
-  /// The rules that the daemon's parser switches to; nil if it keeps those around it.
+  /// The parser's rules for this section; nil if the rules of the enclosing section apply.
   let handler: SectionHandler?
 
   /// True if the daemon merges sections with this path.
   let isMerged: Bool
 
-  /// True if a key can replace one in another section with this path.
+  /// True if a key in this section can override the same key in another section with this path.
   let sharesKeys: Bool
 
-  /// True if the section is in a part of the map that is not for files.
+  /// True if the section is in a reserved part of the map, which files should not set.
   let isReserved: Bool
 
-  /// True if a key of the section can be in such a part, as `cfg.shutdown_timeout` at the top level
-  /// is.
+  /// True if a key with dots in its name can reach a reserved part of the map from this section.
+  ///
+  /// An example is `cfg.shutdown_timeout` at the top level.
   let canReserve: Bool
 
   /// A hash of the path.
@@ -49,7 +50,7 @@ final class FileSection: Sendable {
     code = path.utf8.code
   }
 
-  /// The entry for the name of a key, which can be the one for any name; nil if there is none.
+  /// The catalogue's entry for the name of a key, possibly the wildcard `*`; nil if there is none.
   func key(_ name: Span<UInt8>) -> CatalogueKey? {
     guard let keys else { return nil }
     if let number = keys.names.number(of: name) { return keys.keys[number] }
@@ -121,7 +122,8 @@ extension FileSection {
 extension Document {
   /// The path and catalogue entry of each section, by its index in ``sections``.
   ///
-  /// A section whose path is too long for the daemon has those of the section around it.
+  /// If a section's path is too long for the daemon, the section gets the path and entry of the
+  /// enclosing section.
   var fileSections: [FileSection] {
     var found: [FileSection] = []
     found.reserveCapacity(sections.count)
@@ -161,7 +163,8 @@ struct RingNumber {
 
 /// A hash table of names and their numbers, with a lookup by bytes that makes no strings.
 struct NameTable: Sendable {
-  /// An entry of the table: the last eight bytes of a name and its number, negative if it is free.
+  /// An entry of the table: the last eight bytes of a name and its number, which is negative in a
+  /// free slot.
   private struct Slot {
     var end: UInt64 = 0
     var number = -1

@@ -7,11 +7,12 @@ public struct Secrets: Sendable {
   /// The text that replaces a secret.
   public static let replacement = "(secret)"
 
-  /// The shortest part of a secret that is found in messages, in bytes.
+  /// The length in bytes of the shortest part of a secret that is recognized in messages.
   private static let pieceLength = 6
 
-  /// The most parts to keep, more than all real secrets have: a file full of secrets must not use
-  /// up the memory.
+  /// The highest number of parts to keep, so that a file full of secrets can't use up the memory.
+  ///
+  /// Real secrets have fewer parts than this.
   private static let pieceLimit = 1 << 16
 
   /// The parts of lines that are secrets, in order.
@@ -60,7 +61,7 @@ public struct Secrets: Sendable {
   private static func pieces(of secrets: some Sequence<ArraySlice<UInt8>>) -> Set<UInt64> {
     var pieces: Set<UInt64> = []
     for secret in secrets where pieces.count < pieceLimit {
-      // No message shows more of a secret.
+      // No message shows more than the first 512 bytes of a secret.
       forEachPiece(of: secret.prefix(512)) { _, piece in pieces.insert(piece) }
     }
     return pieces
@@ -114,8 +115,8 @@ public struct Secrets: Sendable {
 
   /// Returns a message about the text with all parts of its secrets replaced.
   ///
-  /// Plain words stay, because they are the program's own, unless they are quoted or follow the
-  /// name of a secret.
+  /// A part that consists of plain words (see `isPlain`) stays, because it is probably the
+  /// program's own text. It is still replaced if it is in quotes or follows the name of a secret.
   public func hidden(in message: String) -> String {
     if pieces.isEmpty { return message }
     let bytes = Array(message.utf8)
@@ -157,9 +158,9 @@ extension Secrets {
   ///
   /// If the value is missing, this is the end of the line.
   ///
-  /// The first word of a statement can be a secret key whatever follows it. Any other word needs a
-  /// colon or an equals sign behind it, or has to be the exact name of a secret before something
-  /// that is not a plain word.
+  /// The first word of a statement is enough if it looks like the name of a secret. Any other word
+  /// counts in two cases: it looks like such a name and a colon or an equals sign follows, or it is
+  /// exactly such a name and the next word is not plain.
   private static func start(in line: ArraySlice<UInt8>, isStatement: Bool? = nil) -> Int? {
     guard canHaveSecret(line) else { return nil }
     if line.contains(0) {
@@ -186,8 +187,9 @@ extension Secrets {
     return nil
   }
 
-  /// True if a line has at least two of the letters of `key`, as every name does that counts as a
-  /// secret's.
+  /// True if a line has at least two of the letters `k`, `e` and `y`.
+  ///
+  /// Every name that counts as the name of a secret has two of them, so other lines can be skipped.
   private static func canHaveSecret(_ line: ArraySlice<UInt8>) -> Bool {
     var count = 0
     for byte in line {
@@ -200,10 +202,11 @@ extension Secrets {
     return false
   }
 
-  /// The start of a line that can only be the rest of the secret above it, for example of one that
-  /// was wrapped; nil for other lines.
+  /// The offset at which a line continues the secret above it, as after a line wrap; nil if the
+  /// line does not continue it.
   ///
-  /// Such a line is a single word without a key, or starts with a word that no key looks like.
+  /// Such a line is a single word without a colon or brace, or its first word is not plain and so
+  /// can't be the name of a key.
   private static func startOfRest(in line: ArraySlice<UInt8>) -> Int? {
     let words = line.split { $0.isBlank || $0 == .carriageReturn || $0 == .numberSign }
     guard let word = words.first, word.contains(where: isLetter) else { return nil }
@@ -233,7 +236,7 @@ extension Secrets {
 
   /// The parts of a secret's line that are hidden in messages.
   ///
-  /// Plain words are left out in comments and behind a second key.
+  /// Plain words are not hidden if they are in a comment or follow a second key on the line.
   private static func parts(
     ofSecret secret: ArraySlice<UInt8>, isComment: Bool
   ) -> [ArraySlice<UInt8>] {
@@ -262,8 +265,8 @@ extension Secrets {
 
   /// True if the value of a key must not be shown.
   ///
-  /// `key` is the name with or without its path. `value` is the text in the file, which is searched
-  /// for a second key.
+  /// `key` is the name of the key, with or without its path. `value` is its text in the file; the
+  /// result is also true if that text contains a secret key.
   public static func hides(_ key: some StringProtocol, value: some Sequence<UInt8> = []) -> Bool {
     start(in: (Array(key.utf8) + [.colon] + value)[...]) != nil
   }

@@ -180,7 +180,7 @@ struct WholeNumber: Sendable, Hashable {
     return magnitude <= max && (min <= 0 || magnitude >= min.magnitude)
   }
 
-  /// Removes `0x` or nothing from the start of the text, and returns the base.
+  /// Returns the base of the number, and removes `0x` if the text starts with it.
   ///
   /// A `0x` without digits stays and fails later at the `x`, as with `strtol`.
   private static func takeBase<Text: Collection<UInt8>>(_ text: inout Text) -> UInt64

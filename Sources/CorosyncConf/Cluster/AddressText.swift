@@ -88,7 +88,7 @@ extension IPAddress {
 
 /// Checks for the names of hosts.
 package enum HostName {
-  /// True if a host can have the name.
+  /// True if the text is a well-formed host name.
   ///
   /// Such a name has letters, digits and `_`, dots between its parts, and `-` inside a part. The
   /// last part is not all digits.

@@ -8,7 +8,7 @@ public struct ClusterState: Sendable, Hashable {
     /// True if the node is in the membership now.
     public let isJoined: Bool
 
-    /// The configuration version that the node announced last; nil if it has announced none.
+    /// The `config_version` that the node announced last; nil if it has announced none.
     public let configVersion: UInt64?
 
     /// The number of times that the node has joined; nil if it is unknown.
@@ -100,7 +100,7 @@ public struct ClusterState: Sendable, Hashable {
   /// The id of the node that reports the state.
   public let localNode: NodeID
 
-  /// The configuration version that the node's daemon has loaded; nil if it has none.
+  /// The `config_version` that the node's daemon has loaded; nil if it has none.
   public let loadedVersion: UInt64?
 
   /// All known nodes, the local one included, sorted by id.
@@ -144,7 +144,7 @@ extension ClusterState {
     return connected
   }
 
-  /// The links from the local node to another one, each with true if it is connected.
+  /// The state of each link from the local node to `peer`: true if the link is connected.
   ///
   /// Empty if no link to the node is known.
   public func connections(to peer: NodeID) -> [LinkNumber: Bool] {

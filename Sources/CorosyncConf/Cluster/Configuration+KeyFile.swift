@@ -1,5 +1,5 @@
 extension Configuration {
-  /// The path where the daemon looks for the key if the file names none.
+  /// The path of the key file that the daemon reads if the configuration names none.
   package static let usualKeyPath = "/etc/corosync/authkey"
 
   /// The path of the key file in use; nil if the configuration needs none.

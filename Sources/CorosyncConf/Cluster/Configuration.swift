@@ -3,7 +3,8 @@ import Synchronization
 /// The meaning of a configuration file to the daemon, as typed values.
 ///
 /// All values come from the ``Projection``, the map that the daemon makes of the file, so repeated
-/// keys and sections count as they do there. A value that the daemon refuses is missing.
+/// keys and sections are treated as the daemon treats them. A value that the daemon refuses is
+/// missing.
 public final class Configuration: Sendable {
   /// The parsed file.
   public let document: Document
@@ -30,8 +31,8 @@ public final class Configuration: Sendable {
 
   /// True if the daemon uses the node list when it starts.
   ///
-  /// The first node needs a name or an address on link 0. Without both the daemon goes on as if
-  /// there were no node list. Source: the daemon's `totem_config_read`.
+  /// The first node needs a name or an address on link 0. If it has neither, the daemon goes on as
+  /// if there were no node list. Source: the daemon's `totem_config_read`.
   public let nodeListCounts: Bool
 
   private let madeIndex = OnDemand<DocumentIndex>()
@@ -89,7 +90,9 @@ extension Configuration {
 }
 
 extension Node {
-  /// True if the node has neither a name nor an address on link 0, by which a daemon finds itself.
+  /// True if the node has neither a name nor an address on link 0.
+  ///
+  /// A daemon needs one of the two to find its own node in the list.
   var isUnfindable: Bool { name == nil && addresses[.lowest] == nil }
 }
 
@@ -138,7 +141,7 @@ extension Configuration {
     }
   }
 
-  /// The paths of all sections with these names.
+  /// The path of each section that matches `names`, a path without selectors.
   ///
   /// A link has a path even if it has no section.
   private func places(ofSection names: String) -> [String] {
@@ -153,9 +156,9 @@ extension Configuration {
 }
 
 extension Configuration {
-  /// The task before any node gets the next release of corosync, as one clause.
+  /// The work to do before any node is upgraded to the next release of corosync, as one clause.
   ///
-  /// Nil if a node with that release can join the others.
+  /// Nil if an upgraded node can join the others without any change.
   public var taskBeforeUpgrade: String? {
     guard !projection.release.isAlwaysEncrypted, nodes.count > 1, let transport = totem.transport
     else { return nil }

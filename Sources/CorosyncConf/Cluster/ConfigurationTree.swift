@@ -119,7 +119,7 @@ struct TreeBuilder {
       case .loggingDaemon(let name, nil): note(Self.text(name), of: "logging_daemon")
       case .loggingDaemon(let name, let subsystem?):
         note("\(Self.text(name)).\(Self.text(subsystem))", of: "logging_daemon")
-        // A section with the name `corosync` is stored as that of the subsystem.
+        // The keys of a section with the name `corosync` are stored under `logger_subsys`.
         note(Self.text(subsystem), of: "logger_subsys")
       default: break
       }
@@ -153,7 +153,7 @@ struct TreeBuilder {
     places[child(name, of: 0)].value = value
   }
 
-  /// The steps to a key; nil if only elements of a list can be at its place.
+  /// The steps from the root to a key; nil if the key is inside a list but in none of its elements.
   private func steps(of name: String, _ parts: [Substring]) -> [Step]? {
     guard parts.count > 2 else { return parts.map { .name($0) } }
     switch (parts[0], parts[1]) {
@@ -191,7 +191,7 @@ struct TreeBuilder {
       + parts[(last + 1)...].map { .name($0) }
   }
 
-  /// Stores a value at the end of the steps; returns false if there is something else on the way.
+  /// Stores a value at the end of the steps; returns false if that conflicts with the tree so far.
   @discardableResult
   private mutating func set(_ value: ConfigurationTree, at steps: ArraySlice<Step>) -> Bool {
     var place = 0
@@ -224,7 +224,7 @@ struct TreeBuilder {
   // MARK: Building
 
   func tree() -> ConfigurationTree {
-    // A place has a higher index than the one around it, so its tree is made first.
+    // A child has a higher index than its parent, so in reverse order the children are made first.
     var trees = [ConfigurationTree?](repeating: nil, count: places.count)
     for index in places.indices.reversed() {
       trees[index] = tree(of: places[index], trees)

@@ -79,7 +79,7 @@ extension IPAddress: CustomStringConvertible {
 }
 
 extension IPAddress {
-  /// The kind of an address that no host in a network can have, with its article; nil for others.
+  /// Words such as "a loopback" for an address that no host in a network can have; otherwise nil.
   package var specialKind: String? {
     switch self {
     case .v4(let number):
@@ -118,7 +118,7 @@ extension IPAddress {
     }
   }
 
-  /// True for an address that other networks can use for other machines.
+  /// True for an address that is not unique worldwide, so that other networks can use it too.
   ///
   /// These are private, shared and link-local addresses, and those for documentation.
   var isPrivate: Bool {
@@ -178,10 +178,10 @@ public struct IPNetwork: Sendable, Hashable, CustomStringConvertible {
     part & ~hosts == 0 ? address.withNumber(address.number | part) : nil
   }
 
-  /// The kind of an address that no host of this network can have, with its article; nil for
-  /// others.
+  /// Words such as "the network's broadcast" for an address that no host of this network can have;
+  /// otherwise nil.
   package func specialKind(of other: IPAddress) -> String? {
-    // A network with one or two addresses has neither.
+    // A network with one or two addresses has no network address and no broadcast address.
     guard contains(other), address.width - prefixLength > 1 else { return nil }
     let part = hostPart(of: other)
     if part == 0 { return "the network's own" }

@@ -2,7 +2,7 @@
 ///
 /// Source: corosync.conf(5).
 public final class Logging: Sendable {
-  /// `timestamp`: `on`, `off` or `hires`; `hires` if it is missing.
+  /// `timestamp`: `on`, `off` or `hires`; the default is `hires`.
   public let timestamp: Sourced<String>?
 
   /// `fileline`: `on` or `off`; the source file and line in each line of the log.
@@ -51,7 +51,7 @@ public final class LoggingSubsystem: Sendable {
   /// `subsys` as written, such as `QUORUM` or `TOTEM`.
   public let name: String
 
-  /// The name with its place in the file; nil if the map can't store it.
+  /// The name with its place in the file; nil if the map can't store keys with this name.
   public let subsystem: Sourced<String>?
 
   /// The settings that differ from the section `logging`.
@@ -69,10 +69,10 @@ public final class LoggingSubsystem: Sendable {
 ///
 /// Such sections are from releases in which several programs shared the file.
 ///
-/// corosync itself reads none of it.
+/// corosync itself reads none of these settings.
 ///
-/// A section with the name `corosync` counts as the section `logging` or that of a subsystem, and
-/// is found there.
+/// A section with the name `corosync` is not a `LoggingDaemon`: its settings count as those of the
+/// section `logging` or, with `subsys`, of that subsystem.
 public final class LoggingDaemon: Sendable {
   /// `name` as written.
   public let name: String
@@ -102,7 +102,7 @@ private struct LoggingName: Hashable {
   let daemon: String?
   let subsystem: String?
 
-  /// Nil for other sections, and for one that counts as the section `logging`.
+  /// Returns nil if the section is not about logging, or if it counts as `logging` itself.
   init?(_ role: Projection.SectionInstance.Role) {
     func text(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
     switch role {

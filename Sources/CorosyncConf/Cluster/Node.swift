@@ -23,12 +23,12 @@ public final class Node: Sendable {
   /// Other keys that the daemon reads as addresses, such as `ring8_addr` and `ring00_addr`.
   let strayAddresses: [NodeAddress]
 
-  /// `quorum_votes`; 1 if it is missing.
+  /// `quorum_votes`; nil if it is missing, and the node then has 1 vote.
   public let votes: Sourced<UInt32>?
 
   /// The addresses of the node as written, by link: `ringX_addr`.
   ///
-  /// A host name can stand in place of an address.
+  /// Each one can also be a host name.
   public var addresses: NodeAddresses { NodeAddresses(all: linkAddresses) }
 
   /// The votes of the node: `quorum_votes`, or 1 if it is missing.
@@ -89,7 +89,7 @@ public final class Node: Sendable {
     nodes.sort { $0.position < $1.position }
     let areDistinct = zip(nodes, nodes.dropFirst()).allSatisfy { $0.position < $1.position }
     if areDistinct { return nodes.map { Node(position: $0, keys[$1]) } }
-    // Keys that are written with a dot can have two numbers for one node, such as 1 and 01.
+    // A key that is written with dots can spell the same position in another way: 01 for 1.
     return Dictionary(grouping: nodes, by: \.position).sorted { $0.key < $1.key }
       .map { Node(position: $0, $1.flatMap { keys[$0.keys] }[...]) }
   }

@@ -13,13 +13,13 @@ public final class Quorum: Sendable {
   /// `two_node`: one of two nodes is enough for quorum.
   public let twoNode: Sourced<Bool>?
 
-  /// `wait_for_all`; has the value of `two_node` if it is missing.
+  /// `wait_for_all`; nil if it is missing, and the daemon then uses the value of `two_node`.
   public let waitForAll: Sourced<Bool>?
 
   /// `auto_tie_breaker`: one half of the cluster can stay quorate.
   public let autoTieBreaker: Sourced<Bool>?
 
-  /// `auto_tie_breaker_node` as written: the nodes that decide which half.
+  /// `auto_tie_breaker_node` as written: the nodes that decide which half stays quorate.
   public let autoTieBreakerNode: Sourced<String>?
 
   /// `last_man_standing`: the expected votes follow the nodes that are left.
@@ -28,7 +28,7 @@ public final class Quorum: Sendable {
   /// `last_man_standing_window`: the time before the expected votes are lowered.
   public let lastManStandingWindow: Sourced<Milliseconds>?
 
-  /// `votes` of this node, from releases before the node list.
+  /// `votes`: the votes of the local node, a key from the releases that had no node list.
   ///
   /// `nodelist.node.quorum_votes` takes precedence.
   public let votes: Sourced<UInt32>?
@@ -65,14 +65,14 @@ public final class QuorumDevice: Sendable {
   /// `model`, which is `net` in practice.
   public let model: Sourced<String>
 
-  /// `votes`; if it is missing, the sum of the nodes' votes minus one.
+  /// `votes`; nil if it is missing, and the default is the sum of the nodes' votes minus one.
   public let votes: Sourced<UInt32>?
 
-  /// `timeout`: the time in which the device must report to votequorum; 10000 if it is missing.
+  /// `timeout`: the time in which the device must report to votequorum; the default is 10000.
   public let timeout: Sourced<Milliseconds>?
 
-  /// `sync_timeout`: the limit in place of ``timeout`` while a membership forms; 30000 if it is
-  /// missing.
+  /// `sync_timeout`: the limit in place of ``timeout`` while a membership forms; the default is
+  /// 30000.
   public let syncTimeout: Sourced<Milliseconds>?
 
   /// The section `net`: the connection to corosync-qnetd.
@@ -102,16 +102,16 @@ public final class QuorumDeviceNet: Sendable {
   /// `host`: the address or name of the server, which is required.
   public let host: Sourced<String>?
 
-  /// `port`: the TCP port of the server, 1 to 65535; 5403 if it is missing.
+  /// `port`: the TCP port of the server, 1 to 65535; the default is 5403.
   public let port: Sourced<String>?
 
-  /// `tls`: `on`, `off` or `required`; `on` if it is missing.
+  /// `tls`: `on`, `off` or `required`; the default is `on`.
   public let tls: Sourced<String>?
 
-  /// `algorithm`: `ffsplit`, `lms`, `2nodelms` or `test`; `ffsplit` if it is missing.
+  /// `algorithm`: `ffsplit`, `lms`, `2nodelms` or `test`; the default is `ffsplit`.
   public let algorithm: Sourced<String>?
 
-  /// `tie_breaker`: `lowest`, `highest` or a node id; `lowest` if it is missing.
+  /// `tie_breaker`: `lowest`, `highest` or a node id; the default is `lowest`.
   public let tieBreaker: Sourced<String>?
 
   /// `keep_active_partition_tie_breaker`: `on` or `off`.
@@ -132,7 +132,7 @@ public final class QuorumDeviceNet: Sendable {
 /// All values are text, as in the daemon; corosync-qdevice reads them when it starts. Source:
 /// corosync-qdevice(8).
 public final class Heuristics: Sendable {
-  /// `mode`: `on`, `off` or `sync`; `off` if it is missing.
+  /// `mode`: `on`, `off` or `sync`; the default is `off`.
   public let mode: Sourced<String>?
 
   /// `timeout`: the limit for the commands in milliseconds, 1000 to 120000.

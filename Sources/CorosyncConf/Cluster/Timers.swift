@@ -1,7 +1,8 @@
 /// The totem timers in effect, from the file and the daemon's defaults.
 ///
 /// The daemon shows them as `runtime.config.totem.*`. All are in milliseconds, except for the
-/// counts. Source: the daemon's `totem_volatile_config_read` and `calc_knet_ping_timers`.
+/// counts and the percentage `tokenWarning`. Source: the daemon's `totem_volatile_config_read` and
+/// `calc_knet_ping_timers`.
 public struct Timers: Sendable, Hashable {
   /// The token timeout, including `token_coefficient` for each node above two.
   public let token: Milliseconds
@@ -51,8 +52,8 @@ public struct Timers: Sendable, Hashable {
 
   /// Computes the timers for `links`, which the daemon sets up.
   ///
-  /// `membersOfLink0` is the number of nodes with an address on link 0; it decides on the
-  /// surcharge.
+  /// `membersOfLink0` is the number of nodes with an address on link 0; `token_coefficient` is
+  /// added for each of them above two.
   init(
     totem: Totem, interfaces: [LinkNumber: Interface], links: [LinkNumber], membersOfLink0: Int
   ) {
@@ -144,7 +145,7 @@ public struct RuntimeSettings: Sendable, Hashable {
 
   /// Computes the settings of a daemon that has just started.
   ///
-  /// The daemon has the release for which the document was parsed.
+  /// Assumes the corosync release for which the document was parsed.
   public init(_ configuration: Configuration) {
     let release = configuration.document.release
     var values = Self.computed(configuration.timers)

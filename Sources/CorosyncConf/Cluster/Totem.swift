@@ -1,7 +1,8 @@
 /// The section `totem`: the settings of the cluster's protocol.
 ///
-/// Each value is the one that the daemon uses; nil if the file does not have the key. Some numbers
-/// mean the default if they are 0: ``Timers`` has the values in effect. Source: corosync.conf(5).
+/// Each value is the one that the daemon reads from the file; nil if the file does not have the
+/// key. For some numbers, 0 means the default: ``Timers`` has the values in effect. Source:
+/// corosync.conf(5).
 public final class Totem: Sendable {
   /// `version`: the version of the file format, which is always 2.
   public let version: Sourced<UInt32>?
@@ -71,7 +72,7 @@ public final class Totem: Sendable {
 
   private let hasOnlyKnet: Bool
 
-  /// The transport; knet if the key is missing, nil if the release does not know the word.
+  /// The transport; knet if the key is missing, nil if the release has no transport of that name.
   public var transport: Transport? {
     guard let transportName else { return .knet }
     let transport = Transport(rawValue: transportName.value)
@@ -108,7 +109,7 @@ public final class Totem: Sendable {
 
 /// The encryption and authentication of the cluster's traffic, from the section `totem`.
 public final class Crypto: Sendable {
-  /// `secauth` as written; only `on` turns it on.
+  /// `secauth` as written; only `on` turns on encryption and authentication.
   public let secauth: Sourced<String>?
 
   /// `crypto_model` as written: the library for encryption.
@@ -136,13 +137,15 @@ public final class Crypto: Sendable {
   /// The hash in effect, such as `none` or `sha256`.
   public var effectiveHash: String { hash?.value ?? (isOnOtherwise ? "sha256" : "none") }
 
-  /// True if the traffic is encrypted or authenticated, so that a key is needed.
+  /// True if the traffic is encrypted or authenticated, so that a shared key is needed.
   public var isOn: Bool { effectiveCipher != "none" || effectiveHash != "none" }
 
   /// True if the release encrypts by default.
   private let isOnByDefault: Bool
 
-  /// True if a missing cipher or hash means that it is on: by `secauth`, or else by default.
+  /// True if a missing cipher or hash means aes256 or sha256, not `none`.
+  ///
+  /// `secauth` decides this; if it is missing too, the default of the release does.
   private var isOnOtherwise: Bool { secauth.map { $0.value == "on" } ?? isOnByDefault }
 
   init(_ projection: Projection) {
@@ -199,7 +202,7 @@ public final class Interface: Sendable {
   /// `member.memberaddr` as written, in the order of the daemon's numbers: the last one in the file
   /// comes first.
   ///
-  /// These are the nodes in releases before the node list, which takes precedence.
+  /// Releases without a node list named the nodes in this way. A node list takes precedence.
   public let members: [Sourced<String>]
 
   /// True if the daemon's map has any key of the link.

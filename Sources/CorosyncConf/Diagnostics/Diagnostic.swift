@@ -19,7 +19,7 @@ public struct Diagnostic: Sendable, Hashable {
   /// Repairs, the best one first; may be empty.
   public internal(set) var fixIts: [FixIt]
 
-  /// The number of later findings of the same kind that were not made, because there are too many.
+  /// The number of later findings of the same kind that were left out, because there are too many.
   package internal(set) var unmadeCount = 0
 
   /// Creates a finding of a rule at a place.
@@ -45,7 +45,7 @@ extension Diagnostic {
   }
 }
 
-/// The identity of a finding in two files, which does not depend on its position.
+/// Identifies a finding by its rule and message, so that it can be recognized in another file.
 package struct FindingIdentity: Hashable {
   private let rule: RuleID
   private let message: String
@@ -95,7 +95,8 @@ extension Diagnostic {
 
     /// True if the daemon loads other keys or values afterwards, or accepts a file that it refused.
     ///
-    /// A safe repair that does so writes the same in another way, or adds what was certainly lost.
+    /// A repair can be safe and still change the map: it then writes the same setting in another
+    /// way, or adds something that was certainly lost.
     public let changesMap: Bool
 
     /// The edits, which don't overlap and are applied together.

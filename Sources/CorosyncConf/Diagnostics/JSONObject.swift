@@ -17,7 +17,7 @@ package struct JSONObject: Encodable, ExpressibleByDictionaryLiteral {
 
   private init(_ members: [String: Member]) { self.members = members }
 
-  /// Returns the members of both objects; if both have a name, `other` wins.
+  /// Returns the members of both objects; for a name that is in both, the value of `other` is used.
   package func adding(_ other: JSONObject) -> JSONObject {
     JSONObject(members.merging(other.members) { _, new in new })
   }

@@ -12,7 +12,7 @@ public func escaped(_ bytes: some Sequence<UInt8>) -> String {
 /// ``escaped(_:)-(Sequence<UInt8>)``.
 public func escaped(_ text: String) -> String { escaped(text.utf8) }
 
-/// Text that a terminal only displays, made from any bytes.
+/// Converts any bytes to text that is safe to print on a terminal.
 ///
 /// Printable characters stay as they are. Control characters, bytes that are no UTF-8 and
 /// characters that change the direction of text are escaped. So are characters that look like
@@ -112,12 +112,12 @@ private func isWide(_ value: UInt32) -> Bool {
   }
 }
 
-/// Text for XML 1.0.
+/// Escapes text for XML 1.0.
 package enum XMLText {
-  /// Returns text that can stand between tags and in attributes with double quotes.
+  /// Returns the text escaped for use between tags and in attributes with double quotes.
   ///
-  /// Characters that control a terminal are written by their numbers, and those that XML can't hold
-  /// become U+FFFD.
+  /// Characters that control a terminal become references such as `&#10;`. Characters that XML does
+  /// not allow become U+FFFD.
   package static func escape(_ text: String) -> String {
     var result = ""
     for scalar in text.unicodeScalars {

@@ -235,7 +235,7 @@ package struct RepeatableSection {
   /// True if the daemon merges sections whose identifying keys are equal.
   package let isMerged: Bool
 
-  /// Finds a kind by the path of its sections, such as `nodelist.node`; nil for other sections.
+  /// Finds a kind by its path, such as `nodelist.node`; nil if the path is not of such a kind.
   package init?(names: String) {
     isMerged = names == "totem.interface" || names == "logging.logger_subsys"
     switch names {

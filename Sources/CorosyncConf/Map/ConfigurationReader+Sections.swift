@@ -22,7 +22,8 @@ extension ConfigurationReader {
 
   /// Handles a closing brace, as the daemon does.
   ///
-  /// Up to 3.1.9 the closing braces of subsections are handled like that of the section itself.
+  /// Up to 3.1.9 the closing brace of a subsection is handled as if it closed the enclosing
+  /// section.
   mutating func end(_ frame: Frame, _ line: Line, _ index: Int) {
     let brace = Brace(line: index, range: line.content, frame: frame)
     switch frame.handler {
@@ -122,11 +123,11 @@ extension ConfigurationReader {
     logger.begin()
   }
 
-  /// Stores the items of a section, from the last line to the first, and then the keys that name
-  /// it.
+  /// Stores the items of a section, from the last line to the first, and then `names`, the keys
+  /// that identify the section.
   ///
-  /// Reports only the first name that the map can't store: the section's name is usually at fault,
-  /// and all names contain it.
+  /// Reports only the first key that the map can't store: the section's name is usually at fault,
+  /// and that name is part of every key.
   private mutating func storeLogger(
     prefix: [UInt8], _ names: [LoggerBuffer.Item], _ brace: Brace
   ) {
@@ -202,7 +203,7 @@ struct LinkBuffer {
   /// Removes everything, as the daemon does at the start of a section.
   mutating func begin() { self = LinkBuffer() }
 
-  /// Replaces the value of a field; nil if the daemon drops the new value.
+  /// Replaces the value of a field; `held` is nil if the daemon drops the new value.
   mutating func take(_ field: Field, _ held: Held?) {
     fields.removeAll { $0.field == field }
     if let held { fields.append(held) }
@@ -246,8 +247,8 @@ struct LoggerBuffer {
 
   /// Marks everything as freed, as the daemon does at a closing brace.
   ///
-  /// Matters up to 3.1.9, where the closing brace of a subsection does this before the section
-  /// ends.
+  /// This matters up to 3.1.9, where the closing brace of a subsection frees the values before the
+  /// section ends.
   mutating func free() {
     name?.isFreed = true
     subsystem?.isFreed = true

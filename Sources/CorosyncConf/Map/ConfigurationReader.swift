@@ -1,6 +1,6 @@
 /// Turns the lines of a file into keys of the map, as the daemon's `main_config_parser_cb` does.
 ///
-/// Goes on after an error, where the daemon stops.
+/// Unlike the daemon, it continues after an error.
 struct ConfigurationReader {
   struct Frame {
     let section: Int
@@ -178,7 +178,7 @@ struct Item {
 }
 
 extension ConfigurationReader {
-  /// Stores the value of a line, or keeps it until the section ends if the handler needs that.
+  /// Stores the value of a line; some handlers keep the value and store it when the section ends.
   mutating func read(_ item: Item, _ frame: Frame) {
     switch frame.handler {
     case .interface: readInterface(item, frame)
@@ -195,8 +195,9 @@ extension ConfigurationReader {
     if let value = value(item, frame, key: item.path) { set(item.prefix, item.key, value, item) }
   }
 
-  /// Converts a value by the rules of its section; reports it under `key` and returns nil if the
-  /// daemon refuses it.
+  /// Converts a value by the rules of its section.
+  ///
+  /// If the daemon refuses the value, reports a problem under the name `key` and returns nil.
   private mutating func value(
     _ item: Item, _ frame: Frame, key: @autoclosure () -> [UInt8]
   ) -> CmapValue? {

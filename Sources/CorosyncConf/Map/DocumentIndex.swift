@@ -51,7 +51,7 @@ public struct DocumentIndex: Sendable {
   /// The indices of the sections with the full path `path`, such as `totem.interface`, in order.
   public func sections(_ path: String) -> [Int] { byPath[path] ?? [] }
 
-  /// The line of a key whose value the daemon uses; nil if the section does not have the key.
+  /// The line from which the daemon takes a key's value; nil if the section does not have the key.
   ///
   /// This is the last line with the key. In `logger_subsys` and `logging_daemon` it is the first
   /// one, except for `subsys` and `name`.
@@ -66,7 +66,8 @@ public struct DocumentIndex: Sendable {
   /// The lines of a section whose values the daemon uses, in the order in which their keys first
   /// occur.
   ///
-  /// There is one line for each key, but all lines of a key for which `isCollected` is true.
+  /// There is one line for each key. If `isCollected` is true for a key, all its lines are
+  /// included.
   package func countingPairs(
     inSection section: Int, isCollected: (_ name: Range<Int>) -> Bool
   ) -> [Line] {
@@ -90,7 +91,7 @@ public struct DocumentIndex: Sendable {
       && !key.elementsEqual("subsys".utf8) && !key.elementsEqual("name".utf8)
   }
 
-  /// The value of a key that the daemon uses; nil if the section does not have the key.
+  /// The value that the daemon uses for a key; nil if the section does not have the key.
   public func value(_ key: String, inSection section: Int) -> ArraySlice<UInt8>? {
     pair(key, inSection: section).map { document[$0.value] }
   }
@@ -98,7 +99,7 @@ public struct DocumentIndex: Sendable {
   /// True for a `totem.interface` section.
   func isInterface(_ section: Int) -> Bool { interfaces.contains(section) }
 
-  /// The sections that a path names, in the order of the file; the top level if it is nil.
+  /// The sections that a path names, in the order of the file; the top level if `path` is nil.
   ///
   /// Without a selector these are all sections with the path, which the daemon either merges or
   /// numbers.
@@ -117,7 +118,7 @@ public struct DocumentIndex: Sendable {
     return matches
   }
 
-  /// The line of the key that a path names and whose value the daemon uses; nil if there is none.
+  /// The line from which the daemon takes the value of the key at `path`; nil if there is none.
   ///
   /// If the daemon merges several sections, the last one with the key counts.
   public func pair(_ path: ConfigurationPath) -> Line? {
@@ -169,7 +170,8 @@ public struct DocumentIndex: Sendable {
     return own.elementsEqual(value.utf8)
   }
 
-  /// The link number of an `interface` section: 0 if it is missing, nil if it is not a number.
+  /// The link number of an `interface` section: 0 if `linknumber` is missing, nil if its value is
+  /// not a number.
   public func linkNumber(ofInterface section: Int) -> Int? {
     guard let value = value("linknumber", inSection: section) else { return 0 }
     return Int(String(decoding: value, as: UTF8.self))
@@ -185,7 +187,7 @@ public struct DocumentIndex: Sendable {
     return result
   }
 
-  /// The value of a key that the daemon uses, with a path that names only this value.
+  /// A value that the daemon uses, with a path that names only this value.
   public struct FoundValue: Sendable, Hashable {
     /// The path of the key, with selectors if several sections or lines have it.
     public let path: ConfigurationPath
@@ -254,7 +256,7 @@ public struct DocumentIndex: Sendable {
 }
 
 extension Document {
-  /// The value of a key that the daemon uses, as written in the file; nil if there is none.
+  /// The value that the daemon uses for a key, as written in the file; nil if there is none.
   ///
   /// The path must name one value. The nodes have an address each, so `nodelist.node.ring0_addr` is
   /// nil, and `nodelist.node[name=uno].ring0_addr` is the address of one node. To set a value, use

@@ -12,7 +12,7 @@ extension Projection {
     /// The index in ``Document/lines``.
     public let line: Int
 
-    /// The bytes of the value; empty if the value is.
+    /// The byte range of the value; empty for an empty value.
     public let range: Range<Int>
 
     /// The file that contains the line.

@@ -126,7 +126,7 @@ extension Projection {
   public struct SectionInstance: Sendable, Hashable {
     /// The meaning of the section in the daemon's map.
     public enum Role: Sendable, Hashable {
-      /// A node with the keys `nodelist.node.POSITION.*`; a section without keys has none.
+      /// A node with the keys `nodelist.node.POSITION.*`; an empty section adds no keys to the map.
       ///
       /// Up to 3.1.9 a subsection ends its node, so one section can become several nodes.
       case node(position: Int)

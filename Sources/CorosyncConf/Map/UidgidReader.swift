@@ -60,10 +60,12 @@ struct UidgidReader {
 }
 
 extension Item {
-  /// The most bytes in a name that the daemon can report; its message overflows a buffer for more.
+  /// The length in bytes of the longest user or group name that the daemon can report.
+  ///
+  /// With a longer name, the daemon's message overflows a buffer.
   private static let longestName = 440
 
-  /// Stores the user or group of a line in a `uidgid` section, which may connect to the daemon.
+  /// Stores the user or group from a line of a `uidgid` section as allowed to connect.
   ///
   /// `name` is the key without the path of its section.
   func storeAccess(_ name: ArraySlice<UInt8>, _ users: UserLookup, _ store: inout EntryStore) {
@@ -102,7 +104,7 @@ public struct UserLookup: Sendable {
     case missing
     /// The name was not looked up: it is accepted, but its key is missing in the map.
     ///
-    /// Empty names and names of more than 440 bytes are refused all the same.
+    /// Empty names and names of more than 440 bytes are still refused.
     case unchecked
   }
 
@@ -173,8 +175,8 @@ extension UserLookup {
 }
 #else
 extension UserLookup {
-  /// A lookup that accepts every name, because a fully static program can't rely on the C
-  /// library's.
+  /// A lookup that accepts every name, because a fully static program can't rely on the C library's
+  /// lookups.
   public static let system = unchecked
 }
 #endif

@@ -1,4 +1,4 @@
-/// The rules for the keys of a section that the daemon's parser does not store as any string.
+/// The rules for those keys of a section whose values the daemon's parser checks or converts.
 final class ValueRules: Sendable {
   private let names: NameTable
   private let readers: [ValueReader]
@@ -9,7 +9,7 @@ final class ValueRules: Sendable {
     readers = known.map(\.reader)
   }
 
-  /// The rule for a key; nil if it is stored as any string.
+  /// The rule for a key; nil if the parser stores its value as an unchecked string.
   subscript(name: ArraySlice<UInt8>) -> ValueReader? { names[name].map { readers[$0] } }
 }
 
@@ -20,7 +20,7 @@ struct ValueReader: Sendable {
   /// The checks that the parser itself makes, with their releases.
   private let checks: [CatalogueKey.Constraint]
 
-  /// Makes the rule for a key; nil if all releases store it as any string.
+  /// Makes the rule for a key; nil if all releases store its value as an unchecked string.
   init?(_ key: CatalogueKey) {
     types = key.types
     checks = key.constraints.filter { $0.otherwise == .refusedByParser }
@@ -125,9 +125,9 @@ public struct ValueProblem: Sendable, Hashable {
     case unknownUser
     /// The host has no group with this name.
     case unknownGroup
-    /// The user id is 4294967295, which the daemon takes for its own error code.
+    /// The user id is 4294967295, which the daemon also uses as an error code.
     case reservedUserID
-    /// The group id is 4294967295, which the daemon takes for its own error code.
+    /// The group id is 4294967295, which the daemon also uses as an error code.
     case reservedGroupID
     /// The user or group is unknown, and its name is longer than 440 bytes.
     ///

@@ -14,7 +14,9 @@ public struct QuorumCluster: Sendable {
 
   private(set) var nodes: RunningNodes
 
-  /// The groups of running nodes that see each other, by place; empty if no node runs.
+  /// The groups of running nodes that see each other; empty if no node runs.
+  ///
+  /// A node is given by its place, which is its index in `settings.members`.
   private(set) var groups: [[Int]] = []
   var device: QuorumDeviceServer?
 
@@ -95,7 +97,7 @@ extension QuorumCluster {
     if let device { askDevice(device.connected, changed: []) }
   }
 
-  /// Loads other settings of the same nodes on all running nodes; the membership stays.
+  /// Reloads all running nodes with new settings for the same nodes; the membership stays.
   ///
   /// Votes and expected votes change at once, but not the options that are read only at a start.
   /// Nodes that are missing in the new settings keep running with their votes.
@@ -166,9 +168,9 @@ extension QuorumCluster {
     }
     for places in alike.values.sorted(by: { $0[0] < $1[0] }) {
       let example = started(at: places[0])
-      // These nodes are simulated separately: one that is quorate alone remembers itself as the one
-      // that breaks ties, and one that joins others hears of their quorum before or after its own
-      // message.
+      // Two kinds of nodes are simulated one by one, because their states can differ. A node that
+      // is quorate alone remembers itself as the node that breaks ties. A node that joins running
+      // nodes hears of their quorum either before or after its own message.
       if example.isQuorate || !areAlone {
         for place in places { nodes.start(started(at: place), at: [place]) }
       } else {
@@ -192,8 +194,7 @@ extension QuorumCluster {
     return node
   }
 
-  /// Sends the messages of a new membership to all its members, in one order, before it is
-  /// complete.
+  /// Begins a new membership: all members receive the message of each member, in the same order.
   private mutating func beginMembership(_ group: [Int]) {
     let kinds = nodes.kinds(of: group)
     nodes.change(kinds) { $0.beginMembership(group) }
@@ -272,10 +273,10 @@ public struct QuorumVerdict: Sendable, Hashable {
 // MARK: A cluster that runs
 
 extension QuorumCluster {
-  /// The cluster after it has loaded a change, and after the removed nodes are gone.
+  /// Makes the cluster as it is after it has loaded a change and the removed nodes are gone.
   ///
-  /// Before the change it ran with the old file, in the state that one of its nodes reports; nil
-  /// means that all nodes ran.
+  /// Before the change the cluster ran with `old`. `state` is the report of one node from that
+  /// time; nil means that all nodes ran.
   init(loading new: Configuration, over old: Configuration, seen state: ClusterState?) {
     let (before, after) = (QuorumSettings(old), QuorumSettings(new))
     self = state.map { QuorumCluster(before, seen: $0) } ?? .running(before)
@@ -288,12 +289,13 @@ extension QuorumCluster {
     nodes.change { $0.hearLate(thatAllWereQuorate: wereQuorate[$0.own]) }
   }
 
-  /// Makes a cluster in the state that one of its nodes reports, after all nodes were together
-  /// once.
+  /// Makes a cluster in the state that one of its nodes reports.
   ///
-  /// Values that a running votequorum can have for other reasons, such as expected votes that were
-  /// set by hand or by `last_man_standing`, are those of the report. The device keeps its current
-  /// vote, because its server is not simulated.
+  /// Assumes that all nodes were together once.
+  ///
+  /// Values that can differ from the settings are taken from the report, such as expected votes
+  /// that were set by hand or by `last_man_standing`. The device keeps its current vote, because
+  /// its server is not simulated.
   private init(_ settings: QuorumSettings, seen state: ClusterState) {
     self = .running(settings)
     device = nil
@@ -305,10 +307,11 @@ extension QuorumCluster {
 }
 
 extension Votequorum {
-  /// Receives the new expected votes again, from before members were lost.
+  /// Receives the new expected votes a second time, in a message that was delayed until after the
+  /// loss of members.
   ///
-  /// A reload closes the links to removed nodes, and the token can be lost there. The node that
-  /// started the reload then sends its message only in the next membership.
+  /// A reload closes the links to removed nodes, and the token can be lost on those links. The node
+  /// that started the reload then sends its message only in the next membership.
   fileprivate mutating func hearLate(thatAllWereQuorate wereQuorate: Bool) {
     if wereQuorate && rules.waitsForAll { setWaiting(false) }
     receiveExpectedVotes(rules.expected)
@@ -317,7 +320,7 @@ extension Votequorum {
   fileprivate mutating func adopt(_ seen: ClusterState.QuorumState, deviceVotes: Bool) {
     setFlag(.deviceVotes, deviceVotes)
     if seen.isQuorate {
-      // Whatever was lost before, this group has won the tie.
+      // The group is quorate, so treat it as the winner of any tie, whichever nodes it lost before.
       previousMembers = members
       (lowest, highest) = (members.first, members.last)
     }

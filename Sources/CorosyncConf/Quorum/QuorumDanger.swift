@@ -8,7 +8,7 @@ public enum QuorumDanger: Sendable, Hashable {
 
   /// A cluster in two parts, which are both quorate.
   public struct Split: Sendable, Hashable {
-    /// The smaller part, as one example of its kind.
+    /// The nodes of the smaller part; other nodes with the same roles would give the same result.
     public let part: [NodeID]
     /// The state of the cluster before the split.
     public let history: QuorumSettings.History
@@ -21,8 +21,8 @@ extension QuorumSettings {
   /// The danger of these settings; nil if there is none or if corosync does not start with them.
   ///
   /// Two nodes with `two_node` and one vote each both stay quorate when they lose sight of each
-  /// other. This is the purpose of the option, because fencing stops one of them, and is no danger.
-  /// If both can become quorate alone after a start, it is one.
+  /// other. This is the purpose of the option, and is no danger because fencing stops one of them.
+  /// It is a danger if each of them can become quorate alone after a start.
   public var danger: QuorumDanger? {
     guard startFaults.isEmpty, !members.isEmpty else { return nil }
     let running = QuorumCluster.running(self)
@@ -39,11 +39,13 @@ extension QuorumSettings {
     return firstSplitBrain(of: clusters).map { .splitBrain($0) }
   }
 
-  /// The smallest part that becomes quorate after a start with a device that the others don't have,
-  /// if they are quorate as well; nil if there is none.
+  /// The smallest part that becomes quorate after a start because only this part has the device.
   ///
-  /// With ffsplit corosync-qdevice exits on nodes that see one whose votes are not 1, and goes on
-  /// where none is seen. Until all nodes have met, corosync expects the votes of the nodes alone.
+  /// Nil if there is no such part, or if the other nodes are not quorate at the same time.
+  ///
+  /// With ffsplit, corosync-qdevice exits if it sees a node that does not have exactly 1 vote. It
+  /// keeps running in a part without such a node. Until all nodes have met, corosync expects only
+  /// the votes of the nodes, not those of the device.
   private var partWithOwnDevice: [NodeID]? {
     guard deviceFault == .ofNodeVotes, !isWaitingForAll else { return nil }
     let needed = Int(QuorumCount.majority(of: max(votesOfNodes, expectedVotes ?? 0)))
@@ -54,11 +56,12 @@ extension QuorumSettings {
     return part.map(\.id)
   }
 
-  /// The nodes that are left after failures in a row, if the others become quorate when they start
-  /// without them; nil if there are none.
+  /// The nodes that stay quorate while the others fail one after another.
   ///
-  /// `last_man_standing` lowers the expected votes of the nodes that are left. The others expect
-  /// all votes after a start, and have more than half of them. Only `wait_for_all` makes them wait.
+  /// Nil unless the failed nodes also become quorate when they start again as a separate part.
+  ///
+  /// `last_man_standing` lowers the expected votes of the nodes that are left. The restarted nodes
+  /// expect all votes, and have more than half of them. Only `wait_for_all` makes them wait.
   private var lastPart: [NodeID]? {
     guard isVoting, isLastManStandingInEffect, !isWaitingForAll, device == nil else { return nil }
     var cluster = QuorumCluster.running(self)

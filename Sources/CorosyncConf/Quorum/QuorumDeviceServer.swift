@@ -1,4 +1,4 @@
-/// A model of corosync-qnetd: the nodes that it remembers, and its decision who gets the vote.
+/// A model of corosync-qnetd, which remembers the nodes and decides which of them get the vote.
 ///
 /// Source: corosync-qdevice's qnetd-algo-ffsplit.c, qnetd-algo-lms.c and qnetd-algo-2nodelms.c, and
 /// the node's side in qdevice-model-net.c. Heuristics are assumed to be off.
@@ -47,7 +47,8 @@ struct QuorumDeviceServer: Sendable {
       winners = Set(ffsplitWinners(in: view, settings))
       casting = view.connected.intersection(winners)
     case .lms, .twoNodeLMS:
-      // A node without a change is not asked again, even if all others are gone.
+      // A node gets a new answer only if it has just connected or its membership has changed, even
+      // if all others are gone.
       for place in asking.sorted() {
         let answer =
           settings.algorithm == .lms

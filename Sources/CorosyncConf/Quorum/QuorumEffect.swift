@@ -16,7 +16,7 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     /// The votes needed for quorum.
     public let quorum: UInt32
 
-    /// The number of nodes that can fail at once, whichever they are.
+    /// The number of nodes that can fail at once without a loss of quorum, whichever they are.
     ///
     /// Nil if the whole cluster is not quorate, or if the number was not computed.
     public let survivedFailures: Int?
@@ -24,7 +24,7 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     /// True if there is at least one node whose failure the cluster survives.
     public let survivesSomeNode: Bool
 
-    /// True if ``survivedFailures`` is exact; in a large cluster it can be too low or missing.
+    /// True if ``survivedFailures`` is exact; in a large cluster that number can be too low or nil.
     public let isExact: Bool
   }
 

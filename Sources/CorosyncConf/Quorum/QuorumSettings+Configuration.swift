@@ -3,8 +3,8 @@ extension QuorumSettings {
 
   /// Reads the settings as the daemon does when it starts.
   ///
-  /// A file without a node list has only `expected_votes`. The nodes are made up then, with
-  /// `quorum.votes` each and numbered from 1.
+  /// A file without a node list has only `expected_votes`. The nodes are then invented, at most 64:
+  /// each has `quorum.votes` votes, and their ids start at 1.
   public init(_ configuration: Configuration) {
     let quorum = configuration.quorum
     var members = configuration.nodes.map { node in
@@ -34,8 +34,8 @@ extension QuorumSettings {
   /// The id of a node, or the one that the daemon gives it.
   static func id(of node: Node) -> NodeID { node.id?.value ?? madeUpID(of: node) }
 
-  /// The id that the daemon gives to a node of udp or udpu without one: its IPv4 address as a
-  /// number.
+  /// The id that the daemon gives to a node without `nodeid` under udp or udpu: the node's IPv4
+  /// address as a number.
   private static func madeUpID(of node: Node) -> NodeID {
     guard let address = node.addresses[.lowest],
       case .address(.v4(let number)) = AddressText(address.value)
@@ -45,7 +45,7 @@ extension QuorumSettings {
 }
 
 extension AutoTieBreaker {
-  /// Reads `auto_tie_breaker_node` as the daemon does; off if the text has no meaning.
+  /// Reads `auto_tie_breaker_node` as the daemon does; an invalid text turns the tie breaker off.
   init(_ text: String?) {
     switch text {
     case nil, "lowest": self = .lowest
@@ -89,7 +89,7 @@ extension QuorumDeviceSettings {
 
 /// The options in effect, some of which corosync turns on or off by itself.
 extension QuorumSettings {
-  /// True if `wait_for_all` is in effect; `two_node` turns it on if it is missing.
+  /// True if `wait_for_all` is in effect; if that key is missing, it has the value of `two_node`.
   public var isWaitingForAll: Bool { waitForAll ?? twoNode }
 
   /// True if `two_node` is in effect; a tie breaker turns it off.
@@ -103,8 +103,10 @@ extension QuorumSettings {
   /// The tie breaker in effect.
   public var effectiveTieBreaker: AutoTieBreaker { isTieBreakerOdd ? .off : tieBreaker }
 
-  /// True if the number of votes is odd, so that the daemon ignores the tie breaker or does not
-  /// start.
+  /// True if a tie breaker is set, but the sum of the nodes' votes is odd and `wait_for_all` is
+  /// off.
+  ///
+  /// The daemon then ignores the tie breaker or does not start.
   var isTieBreakerOdd: Bool {
     tieBreaker != .off && hasNodeList && votesOfNodes % 2 == 1 && !isWaitingForAll
   }
@@ -189,16 +191,16 @@ extension Votequorum {
 extension QuorumSettings {
   /// A reason why corosync does not start with the settings.
   ///
-  /// A reload accepts them all the same.
+  /// A reload still accepts such settings.
   public enum StartFault: Sendable, Hashable {
-    /// An option that can't be used with a quorum device, by its key.
+    /// An option that can't be used with a quorum device; the text is the name of its key.
     case optionWithDevice(String)
     /// `auto_tie_breaker` with `last_man_standing`, if the number of votes is odd and
     /// `wait_for_all` is off.
     case tieBreakerWithLastManStanding
     /// The device has no `votes`, and the daemon can't compute them.
     case deviceVotesMissing
-    /// The device has so many of `expected_votes` that fewer than two are left for the nodes.
+    /// The device's votes leave fewer than two of `expected_votes` for the nodes.
     case deviceVotesTooHigh
   }
 

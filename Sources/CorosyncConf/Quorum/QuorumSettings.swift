@@ -8,7 +8,7 @@ public struct QuorumSettings: Sendable, Hashable {
   /// An id occurs twice if the file has it twice, which corosync refuses.
   public var members: [QuorumMember]
 
-  /// True if the nodes are from a node list; otherwise they are made up.
+  /// True if the nodes are from a node list; otherwise they are invented from `expected_votes`.
   public var hasNodeList = true
 
   /// True if votequorum runs; without it every partition acts as quorate.
@@ -20,7 +20,7 @@ public struct QuorumSettings: Sendable, Hashable {
   /// `two_node`: one of two nodes is enough for quorum.
   public var twoNode = false
 
-  /// `wait_for_all` as written; nil if it has the value of `two_node`.
+  /// `wait_for_all` as written; nil if it is missing, so that the value of `two_node` applies.
   public var waitForAll: Bool?
 
   /// `auto_tie_breaker` and `auto_tie_breaker_node`.

@@ -1,8 +1,8 @@
 /// The failures and splits that a running cluster survives.
 ///
-/// Nodes with the same role are only counted, so a cluster of many equal nodes is checked
-/// completely. If there are more cases than ``caseLimit(nodes:)``, the survey stops early and
-/// ``isComplete`` is false.
+/// For nodes with the same role it matters only how many fail, not which, so a cluster of many
+/// equal nodes is checked completely. If there are more cases than ``caseLimit(nodes:)``, the
+/// survey stops early and ``isComplete`` is false.
 public struct QuorumSurvey: Sendable, Hashable {
   /// Nodes that fail at the same time, and the decision of the rest.
   public struct Failure: Sendable, Hashable {

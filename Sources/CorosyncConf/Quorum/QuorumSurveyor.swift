@@ -12,7 +12,7 @@ struct QuorumSurveyor {
     running = .running(settings)
   }
 
-  /// The decision of the whole cluster; without votes if it has no nodes.
+  /// The decision of the whole cluster; all its numbers are 0 if the cluster has no nodes.
   var whole: QuorumVerdict {
     running.verdicts.first
       ?? QuorumVerdict(
@@ -102,8 +102,9 @@ struct QuorumSurveyor {
       }
   }
 
-  /// Finds ``survivedAtOnce()`` for equal nodes by binary search, since more failures are never
-  /// better.
+  /// Finds ``survivedAtOnce()`` for equal nodes by binary search.
+  ///
+  /// This works because further failures never bring quorum back.
   private func survivedOfEqualNodes() -> Int {
     var (survived, lost) = (0, count)
     while lost - survived > 1 {

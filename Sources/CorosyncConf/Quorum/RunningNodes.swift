@@ -1,4 +1,4 @@
-/// The running nodes, by their place among the members of the settings.
+/// The states of the running nodes, by place: the index of a node in the members of the settings.
 ///
 /// Nodes with the same votes that have always been together have the same state. Only one node of
 /// each such kind is simulated, its example, so that many equal nodes take little longer than a
@@ -40,7 +40,9 @@ struct RunningNodes: Sendable {
     examples.append(example)
   }
 
-  /// Splits kinds whose nodes have different keys from now on; nodes without a key stop running.
+  /// Splits each kind into new kinds, one for each value that `key` returns for its nodes.
+  ///
+  /// A node for which `key` returns nil stops running.
   mutating func divide<Key: Hashable>(by key: (Int) -> Key?) {
     var parts: [Part<Key>: Int] = [:]
     var divided: [Votequorum] = []

@@ -19,7 +19,7 @@ extension Votequorum {
 
   mutating func finishMembership() { recalculate(allowDecrease: false, byCurrentNodes: false) }
 
-  /// Receives the message of a node about itself, which can be this node.
+  /// Receives the message that a node sends about itself; the sender can be this node.
   mutating func receive(_ info: NodeInfo) {
     let index = info.node
     let before = peers[index]
@@ -114,7 +114,7 @@ extension Votequorum {
     if !rules.waitsForAll && isWaiting { setWaiting(false) }
   }
 
-  /// The votes of this node and the expected votes, by new settings.
+  /// The votes of this node and the expected votes, according to the new settings.
   func configured(of new: QuorumSettings, _ id: NodeID) -> (votes: UInt32, expected: UInt32) {
     let votes = new.members.first { $0.id == id }?.votes ?? peers[own].votes
     return (votes, rules.expected)
@@ -193,8 +193,8 @@ extension Votequorum {
     }
   }
 
-  /// True if the first listed node in this partition comes before all listed nodes that were just
-  /// lost.
+  /// True if this partition has a node that comes earlier in `auto_tie_breaker_node` than every
+  /// node that was just lost.
   private var winsTieByList: Bool {
     guard let first = rules.listed.firstIndex(where: { $0.map(members.contains) ?? false })
     else { return false }

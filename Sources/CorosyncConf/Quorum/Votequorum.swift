@@ -37,7 +37,7 @@ struct Votequorum: Sendable, Hashable {
   private(set) var own: Int
   var rules: VotequorumRules
 
-  /// Only ``update(_:_:)`` changes these, except for flags.
+  /// The state of each node, by place; change everything but flags only through ``update(_:_:)``.
   private(set) var peers: [Peer]
   private(set) var present = Present()
   var deviceVotes: UInt32
@@ -75,15 +75,15 @@ struct Votequorum: Sendable, Hashable {
 
   var nodeInfo: NodeInfo { nodeInfo(at: own) }
 
-  /// The message that an equal node at another place sends about itself.
+  /// The message that the node at `place` sends about itself, if its state is equal to this one.
   func nodeInfo(at place: Int) -> NodeInfo {
     NodeInfo(
       node: place, votes: peers[own].votes, expected: expected, flags: peers[own].flags,
       deviceVotes: deviceVotes)
   }
 
-  /// The state of the node at another place that has the same votes and was always together with
-  /// this one.
+  /// The state of the node at `place`, which must have the same votes as this node and must always
+  /// have been together with it.
   func seen(from place: Int) -> Votequorum {
     guard place != own else { return self }
     var other = self
@@ -120,7 +120,7 @@ struct Votequorum: Sendable, Hashable {
     private(set) var votes: UInt32 = 0
     private(set) var count: UInt32 = 0
 
-    /// Nil if it has to be computed again.
+    /// The highest expected votes of any member; nil if the value has to be computed again.
     var highestExpected: UInt32? = 0
 
     mutating func replace(_ old: Peer, by new: Peer) {
@@ -151,7 +151,7 @@ struct VotequorumRules: Sendable, Hashable {
   let allowsDownscale: Bool
   let tracksExpectedVotes: Bool
 
-  /// The places of the nodes that break ties by a list; nil for an id that no node has.
+  /// The places of the nodes in `auto_tie_breaker_node`; nil for an id that no node has.
   let listed: [Int?]
 
   init(_ settings: QuorumSettings) {

@@ -87,7 +87,7 @@ extension [UInt64] {
 extension RandomAccessCollection where Index == Int {
   /// The number of leading elements for which `isBefore` holds, found by binary search.
   ///
-  /// `isBefore` must not hold for any element behind the first one for which it fails.
+  /// The elements for which `isBefore` is true must come before all others.
   package func prefixCount(where isBefore: (Element) -> Bool) -> Int {
     var (low, high) = (startIndex, endIndex)
     while low < high {

@@ -34,14 +34,14 @@ public struct Document: Sendable {
 
   /// Parses a text by the rules of `release`.
   ///
-  /// A file may have bytes that no text can hold, so read it as bytes.
+  /// A file can have bytes that are not valid UTF-8, so parse a file from its bytes instead.
   public init(_ text: String, release: Release = .newest) {
     self.init(Array(text.utf8), release: release)
   }
 
   /// The file as text.
   ///
-  /// Bytes that are not valid UTF-8 become U+FFFD here, so write ``bytes`` to a file.
+  /// Bytes that are not valid UTF-8 become U+FFFD here, so use ``bytes`` to save the file.
   public var text: String { text(0..<bytes.count) }
 
   /// True if the daemon's parser accepts every line.
@@ -57,7 +57,7 @@ public struct Document: Sendable {
 
   /// The index of the line that contains the byte at `offset`.
   ///
-  /// For the end of the file this is the last line, and nil if the file is empty.
+  /// The end of the file counts as part of the last line. Returns nil if the file is empty.
   public func lineIndex(at offset: Int) -> Int? {
     guard !lines.isEmpty else { return nil }
     return max(0, lines.prefixCount { $0.range.lowerBound <= offset } - 1)
@@ -118,7 +118,7 @@ public struct Line: Sendable, Hashable {
   /// The offset of the line end: of the `\r` in `\r\n`, of the `\n`, or of the end of the file.
   public let contentEnd: Int
 
-  /// The kind of the line, which decides about the other properties.
+  /// The kind of the line, which determines the meaning of `name` and `value`.
   public let kind: Kind
 
   /// The name of a section (``Kind/open``) or key (``Kind/pair``), trimmed as the daemon does;
@@ -140,7 +140,7 @@ public struct Line: Sendable, Hashable {
 
 /// A section of a configuration: `name { … }`, or the top level that holds all others.
 public struct Section: Sendable, Hashable {
-  /// The daemon accepts paths with fewer bytes than this, and one byte less at the top level.
+  /// The length in bytes from which the daemon refuses a path; one less at the top level.
   package static let pathLimit = 255
 
   /// The name, trimmed as the daemon does; empty for the top level.
@@ -186,7 +186,7 @@ public struct SourcePosition: Sendable, Hashable, Comparable, CustomStringConver
 
 /// An error that the daemon's parser finds in a file.
 ///
-/// The daemon stops at its first error; a document lists all that can be told apart.
+/// The daemon stops at its first error; a document also lists the later ones that it can detect.
 public struct SyntaxProblem: Sendable, Hashable {
   /// The errors of the daemon's parser; the raw value is its message.
   public enum Kind: String, Sendable, Hashable, CaseIterable {

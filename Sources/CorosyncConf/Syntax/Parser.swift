@@ -35,7 +35,7 @@ struct Parser {
     reportUnclosedSections()
   }
 
-  /// The end of the line that starts at `start`, as the daemon's `fgets` reads it.
+  /// The offset behind the line that starts at `start`, as the daemon's `fgets` reads the line.
   ///
   /// Only a line that starts with NUL is split. Other lines that are too long stay whole, because
   /// the daemon refuses them and reads no further.
@@ -236,8 +236,8 @@ struct LineScanner {
 
   /// Trims a name as the daemon's `remove_whitespace` does.
   ///
-  /// Removes blanks before it, and blanks, colons and opening braces behind it, but never its first
-  /// byte.
+  /// Removes blanks before the name, and blanks, colons and opening braces behind it. The first
+  /// byte of the name always stays.
   private func trimName(_ range: Range<Int>) -> Range<Int> {
     let start = trim(range).lowerBound
     var end = range.upperBound

@@ -74,13 +74,14 @@ extension Release {
   package var isAlwaysEncrypted: Bool { self >= .next }
 }
 
-/// Changes during the 3.1 series in how the daemon stores values; the catalogue has those of keys.
+/// Changes within 3.1.x in how the daemon stores values; changes of keys are in the catalogue.
 extension Release {
   /// True if the parser refuses a bad unsigned number; older daemons abort.
   var refusesBadUnsigned: Bool { self >= Release(3, 1, 10) }
 
   /// True if the parser tells subsections of special sections from the section itself.
   ///
-  /// In older releases their keys and closing braces count as the section's own.
+  /// Older releases treat the keys and the closing brace of a subsection as if they belonged to the
+  /// enclosing section.
   package var separatesSubsections: Bool { self >= Release(3, 1, 10) }
 }
