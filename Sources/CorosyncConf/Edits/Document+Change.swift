@@ -1,13 +1,13 @@
 extension Document {
-  /// Makes changes one after the other, and raises `config_version` if the file is different then.
+  /// Makes changes one after the other, and raises `config_version` if the file has changed.
   ///
   /// ```swift
   /// var document = Document(bytes)
   /// if try document.change(SetKey("totem.token", to: "5000")) { save(document.bytes) }
   /// ```
   ///
-  /// The nodes tell by the version which of two files is newer. If a change sets a higher version
-  /// itself, that one stays.
+  /// The nodes use `config_version` to tell which of two files is newer. If one of the changes sets
+  /// a higher `config_version`, that value stays.
   ///
   /// - Returns: True if the file is different.
   /// - Throws: ``EditError`` if one of the changes can't be made, or if corosync would ignore the

@@ -12,20 +12,21 @@ public protocol EditOperation: Sendable {
 extension EditOperation {
   /// Returns `document` with the change and the next `config_version`.
   ///
-  /// The version rises even if the change alters nothing.
-  /// ``Document/change(_:)-(EditOperation...)`` keeps the file as it is then.
+  /// `config_version` rises even if the change alters nothing. In that case
+  /// ``Document/change(_:)-(EditOperation...)`` keeps the file as it is.
   ///
-  /// Throws ``EditError`` if the change can't be made or the version can't rise.
+  /// Throws ``EditError`` if the change can't be made or `config_version` can't rise.
   @available(*, deprecated, message: "use document.change(_:), which keeps an unchanged file")
   public func nextVersion(of document: Document) throws(EditError) -> Document {
     let version = Configuration(document).totem.configVersion?.value
     return try SetConfigVersion.after([version ?? 0]).apply(to: apply(to: document))
   }
 
-  /// Returns `document` with the change alone.
+  /// Returns `document` with the change, without raising `config_version`.
   ///
-  /// Throws ``EditError`` if the change can't be made. A text in which corosync sees other sections
-  /// than a reader does is always refused, since no change would find its place.
+  /// Throws ``EditError`` if the change can't be made. Always throws if corosync sees other
+  /// sections in the text than a human reader does, since the right place for a change can't be
+  /// found then.
   public func apply(to document: Document) throws(EditError) -> Document {
     if document.misopenedSection != nil || document.hidesSections {
       throw .notWellFormed(problems: max(1, document.problems.count))
@@ -33,7 +34,8 @@ extension EditOperation {
     return try applied(to: document)
   }
 
-  /// Does the work of ``apply(to:)`` without the check of the text's form.
+  /// Does the work of ``apply(to:)`` without checking that corosync sees the sections as they are
+  /// written.
   func applied(to document: Document) throws(EditError) -> Document {
     let edits = try edits(in: DocumentIndex(document))
     do {
@@ -53,7 +55,7 @@ public enum EditError: Error, Sendable, Hashable, CustomStringConvertible {
   /// Several sections have this path, and the daemon keeps them apart; `choices` has a path for
   /// each.
   case ambiguous(ConfigurationPath, choices: [ConfigurationPath])
-  /// Several lines have this key, and each of them counts.
+  /// Several lines have this key, and the daemon uses all of them.
   ///
   /// `choices` has a path for each line, and `addition` is the path that adds another one.
   case severalLines(ConfigurationPath, choices: [ConfigurationPath], addition: ConfigurationPath)
@@ -65,23 +67,23 @@ public enum EditError: Error, Sendable, Hashable, CustomStringConvertible {
   case unwritableValue(String, reason: String)
   /// A section of this kind can't be made by setting a key; `instead` says how to add one.
   case notMade(ConfigurationPath, instead: String)
-  /// The daemon can't read the file, or sees other sections in it than a reader does; `problems` is
-  /// the number of faulty lines.
+  /// The daemon can't read the file, or sees other sections in it than a human reader does;
+  /// `problems` is the number of faulty lines.
   case notWellFormed(problems: Int)
   /// The daemon would load other keys from the file after it was formatted.
   case wouldChangeMeaning
   /// The file lacks what a conversion needs; each element is a clause.
   case notConvertible([String])
-  /// The version in use is the highest possible one, so it can't be raised.
+  /// `config_version` has the highest possible value, so it can't be raised.
   case versionAtMaximum(UInt64)
   /// The change doesn't fit the file, or would harm corosync or the cluster.
   ///
   /// The first value is the reason, a clause. `instead` says what to do; nil if the reason already
-  /// does.
+  /// says that.
   case refused(String, instead: String? = nil)
   /// Two changes of one file contradict each other in these keys and sections, at least one.
   case conflicts([MergeConflict])
-  /// Two changes of one file can't be merged at all; a clause that says why.
+  /// Two changes of one file can't be merged at all; the value is a clause that says why.
   case notMergeable(String)
 
   public var description: String {
@@ -179,8 +181,7 @@ extension Document {
 }
 
 extension DocumentIndex {
-  /// Throws if a path names several sections that the daemon keeps apart, or sections within such
-  /// ones.
+  /// Throws if a path names several sections that the daemon keeps apart, or sections inside those.
   func requireOne(of sections: [Int], at path: ConfigurationPath?) throws(EditError) {
     var path = path
     while let current = path, sections.count > 1 {
@@ -193,7 +194,8 @@ extension DocumentIndex {
     }
   }
 
-  /// Returns the sections with this path that are among `sections` or around them, each once.
+  /// Returns the indices of the sections at `path` that are one of `sections` or enclose one of
+  /// them, sorted and without duplicates.
   private func sections(_ path: ConfigurationPath, around sections: [Int]) -> [Int] {
     let named = Set(self.sections(path.names))
     var found: Set<Int> = []

@@ -1,10 +1,10 @@
 /// Changes the layout of a file and nothing else.
 ///
 /// Each line is indented by the depth of its section. Keys are written `key: value`, and sections
-/// `name {`. Blanks at the ends of lines go, and so do repeated blank lines and those at the start
-/// and end of the file. All lines get the line end that most of them have, the last one too.
-/// Comments stay between the same lines and are indented like keys. Formatting a file twice gives
-/// the same result as formatting it once.
+/// `name {`. Blanks at the ends of lines are removed, and so are repeated blank lines and blank
+/// lines at the start and end of the file. All lines get the line end that most of them have, the
+/// last one too. Comments stay between the same lines and are indented like keys. Formatting a file
+/// twice gives the same result as formatting it once.
 ///
 /// A line stays as it is if the daemon would read the new one differently or not at all: if it
 /// would be longer than 510 bytes, or if it has odd bytes, such as a carriage return in a value.
@@ -49,7 +49,7 @@ public struct Layout: Sendable, Hashable {
   public enum Indentation: Sendable, Hashable {
     /// One tab, as in the example file of corosync and in the manual pages' examples.
     case tab
-    /// This many blanks; 0 if it is lower, and 16 if it is higher.
+    /// This many blanks; a number below 0 counts as 0, and one above 16 as 16.
     case blanks(Int)
 
     var bytes: [UInt8] {
@@ -86,7 +86,7 @@ struct LineFormatter {
 
   func edits() -> [SourceEdit] {
     var edits: [SourceEdit] = []
-    // The blank lines before the next line, of which one stays.
+    // The blank lines since the last line with text; at most one of them stays.
     var blanks: [Line] = []
     var isFirst = true
     for line in document.lines {
@@ -171,7 +171,7 @@ struct LineFormatter {
   }
 
   private func pair(_ line: Line, _ depth: Int) -> [Part]? {
-    // The daemon separates name and value of such lines in another way.
+    // If the name is empty or has a colon, the daemon splits the line in another way.
     guard !line.name.isEmpty, !document[line.name].contains(.colon) else { return nil }
     if line.value.isEmpty { return parts(line, line.name, depth, end: [.colon]) }
     return [
@@ -183,15 +183,18 @@ struct LineFormatter {
     ]
   }
 
-  /// Returns the blanks before a line; none if they would be longer than a line may be, as in
-  /// sections nested deeper than any path can be.
+  /// Returns the indentation for a depth; empty if it would be longer than a line may be.
+  ///
+  /// That only happens in sections that are nested deeper than any path can be.
   private func indentation(_ depth: Int) -> [UInt8] {
     guard depth * step.count <= Self.lineLimit else { return [] }
     return [UInt8](repeatElement(step, count: depth).joined())
   }
 
-  /// Returns true if a line has bytes that would mean something else in another place, or whose
-  /// loss would damage a character.
+  /// Returns true if a line has bytes that make it unsafe to format.
+  ///
+  /// A NUL or a carriage return would mean something else in another place, and replacing a byte
+  /// outside ASCII would damage a character.
   private func isOdd(_ line: Line, _ parts: [Part]) -> Bool {
     let hasControl = document[line.content].contains { $0 == 0 || $0 == .carriageReturn }
     return hasControl

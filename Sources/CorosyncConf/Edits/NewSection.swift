@@ -18,7 +18,8 @@ struct NewSection {
     self.sections = sections
   }
 
-  /// Returns the bytes of all its lines; its keys and inner sections stand one step deeper.
+  /// Returns the bytes of the section's lines, with keys and inner sections indented by `step`
+  /// more.
   ///
   /// Throws for names and values that the daemon would not read back.
   func lines(
@@ -47,8 +48,8 @@ struct InsertionPoint {
   private let needsLineEnd: Bool
   private let lineEnd: [UInt8]
 
-  /// Creates the place for a new key: behind the section's own keys, before its first inner
-  /// section.
+  /// Creates the place for a new key: behind the section's last key that comes before its first
+  /// inner section.
   init(inSection section: Int, of index: DocumentIndex) {
     let document = index.document
     let firstChild = index.children[section].first.flatMap { document.sections[$0].openLine }
@@ -66,7 +67,7 @@ struct InsertionPoint {
 
   /// Creates the place before the line that closes a section.
   ///
-  /// The end of the file for the top level, and for a section without a closing brace.
+  /// The place is the end of the file for the top level, and for a section without a closing brace.
   init(atEndOfSection section: Int, of document: Document) {
     lineEnd = document.lineEnd
     if let close = document.sections[section].closeLine {
@@ -88,7 +89,7 @@ extension Line {
   fileprivate var endsWithoutLineEnd: Bool { contentEnd == range.upperBound }
 }
 
-/// Removes lines and whole sections from a file, each section with the blank line that set it off.
+/// Removes lines and whole sections from a file, each section with its separating blank line.
 struct SectionRemoval {
   private let document: Document
   private var ranges: [Range<Int>] = []
@@ -99,9 +100,10 @@ struct SectionRemoval {
 
   /// Removes a section with everything in it.
   ///
-  /// Comments around it stay, since they may be about what comes next. With `withComments` the
-  /// comments right above it go too, if every section of its kind has some there. Of those above
-  /// the first section only the last line goes: the others may be about all of them.
+  /// Comments around it stay, since they may be about what comes next. With `withComments`, the
+  /// comments right above it are removed too if there are several sections of its kind and each has
+  /// a comment above it. Above the first of these sections, only the last comment line is removed:
+  /// the other lines may be about all the sections.
   mutating func add(section: Int, withComments: Bool = false) {
     guard let open = document.sections[section].openLine,
       let close = document.sections[section].closeLine
@@ -120,8 +122,8 @@ struct SectionRemoval {
     ranges.append(document.lines[first].range.lowerBound..<document.lines[last].range.upperBound)
   }
 
-  /// Returns true if a section is the first of its kind; nil if it is the only one, or if one of
-  /// them has no comment above it.
+  /// Returns true if a section is the first of its kind; nil if it is the only one, or if any
+  /// section of that kind has no comment above it.
   private func isFirst(ofCommented section: Int) -> Bool? {
     let own = document.sections[section]
     let alike = document.sections.filter {
@@ -154,8 +156,9 @@ struct SectionRemoval {
 extension DocumentIndex {
   /// Returns edits that split a section into several before some of its keys.
   ///
-  /// The section must have a closing brace and no inner section. `keys` are lines of its keys,
-  /// without the first one. Comments right above such a key go with it.
+  /// The section must have a closing brace and no inner section. `keys` are the line indices of the
+  /// keys that start a new section, never the first key. Comments right above such a key move into
+  /// the new section too.
   package func dividing(_ section: Int, before keys: [Int]) -> [SourceEdit] {
     let siblings = document.sections[section].parent.map { parent in
       children[parent].filter {

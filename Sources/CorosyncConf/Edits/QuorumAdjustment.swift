@@ -12,7 +12,7 @@ struct QuorumAdjustment {
   /// `voteChange` is the change of the nodes' total votes.
   func nodeChangeEdits(voteChange: Int64, newNodeCount: Int) throws(EditError) -> [SourceEdit] {
     var edits = try deviceVoteEdits(voteChange: voteChange)
-    // The votes of the device change by as much as those of the nodes.
+    // If the device's votes are adjusted, they change by `voteChange` too.
     let change = edits.isEmpty ? voteChange : 2 * voteChange
     let quorum = configuration.quorum
     if let expected = quorum.expectedVotes {
@@ -25,22 +25,22 @@ struct QuorumAdjustment {
     return edits
   }
 
-  /// Returns the edits that adjust `expected_votes`, if the file has them, when the quorum device
-  /// gets `deviceVotes` votes.
+  /// Returns the edits that adjust `expected_votes`, if the file has that key, when the quorum
+  /// device gets `deviceVotes` votes.
   func expectedVotesEdits(deviceVotes: UInt32) throws(EditError) -> [SourceEdit] {
     let quorum = configuration.quorum
     guard let expected = quorum.expectedVotes else { return [] }
     let settings = QuorumSettings(configuration)
     let change = Int64(deviceVotes) - Int64(settings.votesOfDevice ?? 0)
     let all = Int64(settings.votesOfNodes) + Int64(deviceVotes)
-    // Someone may have adjusted them by hand already.
+    // Someone may have adjusted `expected_votes` by hand already.
     if change == 0 || Int64(expected.value) == all { return [] }
     let number = UInt32(clamping: max(1, Int64(expected.value) + change))
     return try document.replacingValue(at: expected.range, with: "\(number)")
   }
 
-  /// Returns the edits that switch `two_node` on if the only node needs that to stay quorate when
-  /// it gets a second one.
+  /// Returns the edits that switch `two_node` on if the only node would otherwise lose quorum when
+  /// a second node is added.
   ///
   /// Two votes are needed from then on, but there is only one until the new node has joined.
   /// Source: votequorum(5); seen on a running cluster.
@@ -49,7 +49,7 @@ struct QuorumAdjustment {
     return try SetKey(QuorumOption.twoNode.path, to: "1").edits(in: configuration.index)
   }
 
-  /// Returns true if `two_node` has to be switched on when the only node gets a second one.
+  /// Returns true if `two_node` has to be switched on when a second node is added.
   func needsTwoNode(secondNodeVotes: UInt32) -> Bool {
     var settings = QuorumSettings(configuration)
     settings.members.append(QuorumMember(NodeID(rawValue: .max), votes: secondNodeVotes))
@@ -57,7 +57,8 @@ struct QuorumAdjustment {
     return settings.needsTwoNode
   }
 
-  /// Returns the edit that keeps the votes of an lms device at one less than those of all nodes.
+  /// Returns the edit that keeps the votes of an lms device at one less than the sum of the nodes'
+  /// votes.
   ///
   /// Empty if the device has another number of votes. If the file has no votes for the device, the
   /// daemon computes them itself.

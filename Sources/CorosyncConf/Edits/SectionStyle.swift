@@ -20,7 +20,7 @@ struct SectionStyle {
     valueColumn = Self.valueColumn(of: pairs)
   }
 
-  /// Returns the most frequent text, the last one of equally frequent ones; nil if there are none.
+  /// Returns the most frequent text; the last of them in a tie, and nil if `texts` is empty.
   private static func usual(_ texts: [[UInt8]]) -> [UInt8]? {
     var counts: [[UInt8]: Int] = [:]
     for text in texts { counts[text, default: 0] += 1 }
@@ -30,7 +30,8 @@ struct SectionStyle {
 
   /// Returns the usual bytes between key and value in a section.
   ///
-  /// If the section has few lines or they differ, the first lines of the file decide.
+  /// If the section has fewer than two values, or no separator is used by most of them, the first
+  /// lines of the file decide.
   private static func separator(of pairs: [Line], in document: Document) -> [UInt8] {
     // An empty value may have no blank before it, but Proxmox VE needs one before other values.
     let own = pairs.filter { !$0.value.isEmpty }.map { separator(of: $0, in: document) }
@@ -49,8 +50,8 @@ struct SectionStyle {
     valueColumn = nil
   }
 
-  /// Makes a layout for the keys of a new section, one step deeper than the keys beside the
-  /// section, whose layout is `outer`.
+  /// Makes a layout for the keys of a new section, one step deeper than `outer`, the layout of the
+  /// keys in the enclosing section.
   init(insideNewSectionBeside outer: SectionStyle, step: [UInt8]) {
     lineEnd = outer.lineEnd
     indentation = outer.indentation + step
@@ -77,7 +78,8 @@ struct SectionStyle {
 
   private static func separator(of line: Line, in document: Document) -> [UInt8] {
     let between = Array(document[line.name.upperBound..<line.value.lowerBound])
-    // Several blanks line values up, which they wouldn't do behind a name of another length.
+    // Several blanks are there to align values. Behind a name of another length they would not
+    // align, so they are not copied.
     return between.count <= 3 && between.contains(.colon) ? between : [.colon, .space]
   }
 
@@ -102,7 +104,8 @@ extension Document {
     Array(bytes[line.content].prefix(while: \.isBlank))
   }
 
-  /// The blanks that the first indented key has more than the line that opens its section.
+  /// One level of indentation: the extra blanks of the first key that is indented deeper than its
+  /// section's opening line.
   ///
   /// Empty if no key is indented, and a tab if no section has keys.
   var indentationStep: [UInt8] {
@@ -216,7 +219,8 @@ struct SectionTemplate {
 extension Document {
   /// Returns true if there is a blank line between a section and its neighbour of the same kind.
   ///
-  /// A section without such a neighbour counts as spaced if a blank line stands before or after it.
+  /// A section without such a neighbour counts as spaced if there is a blank line before or after
+  /// it.
   fileprivate func areSpaced(_ section: Int, among siblings: [Int]) -> Bool {
     guard let place = siblings.firstIndex(of: section) else { return false }
     let pair =

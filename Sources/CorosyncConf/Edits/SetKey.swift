@@ -52,8 +52,8 @@ public struct SetKey: EditOperation, CustomStringConvertible {
     return [try newSection(in: index)]
   }
 
-  /// Throws if corosync ignores the new value because it uses another line of the same key: one in
-  /// a second node list, or one with dots in its name.
+  /// Throws if corosync ignores the new value because it uses another line of the same key: a line
+  /// in a second node list, or a line with dots in the key's name.
   package func requireEffect(in candidate: Configuration) throws(EditError) {
     guard CollectedKey(names: path.names) == nil, let line = candidate.index.pair(path) else {
       return
@@ -129,7 +129,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
 /// Removes a key, or a section with everything in it.
 ///
 /// All lines of the key are removed, also those in sections that the daemon merges with this one.
-/// If only the last line went, an earlier one would take effect.
+/// If only the last line were removed, an earlier one would take effect.
 public struct UnsetKey: EditOperation {
   /// The path of the key or section.
   public let path: ConfigurationPath
@@ -161,13 +161,14 @@ public struct UnsetKey: EditOperation {
 
 /// Sets `totem.config_version` to a number.
 public struct SetConfigVersion: EditOperation {
-  /// The new version.
+  /// The new value of `config_version`.
   public let version: UInt64
 
-  /// Creates the change to a version.
+  /// Creates the change of `config_version` to a number.
   public init(_ version: UInt64) { self.version = version }
 
-  /// Returns the change to the version after the highest of `versions`; 1 if there are none.
+  /// Returns the change that sets `config_version` to the highest of `versions` plus 1; to 1 if
+  /// there are none.
   ///
   /// Throws ``EditError/versionAtMaximum(_:)`` if the highest one can't be raised.
   public static func after(_ versions: some Sequence<UInt64>) throws(EditError) -> SetConfigVersion
@@ -177,9 +178,10 @@ public struct SetConfigVersion: EditOperation {
     return SetConfigVersion(highest + 1)
   }
 
-  /// Returns `document` with the new version.
+  /// Returns `document` with the new `config_version`.
   ///
-  /// A text in a form that corosync reads differently is returned unchanged; rules report it.
+  /// If corosync sees other sections in the text than a human reader does, the document is returned
+  /// unchanged; rules report that fault.
   ///
   /// Throws ``EditError`` if the number can't be written.
   public func apply(to document: Document) throws(EditError) -> Document {
@@ -192,7 +194,7 @@ public struct SetConfigVersion: EditOperation {
     guard index.pair(path) == nil, let version = index.pair(.totemVersion) else {
       return try set.edits(in: index)
     }
-    // People look for it next to the key `version`.
+    // People look for `config_version` next to the key `version`.
     let style = SectionStyle(section: version.section, in: index)
     let line = style.line("config_version", String(self.version).utf8)
     let lineIndex = index.document.lineIndex(at: version.range.lowerBound)

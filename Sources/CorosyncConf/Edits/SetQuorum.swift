@@ -26,10 +26,10 @@ public struct SetQuorum: EditOperation {
     self.votes = votes
   }
 
-  /// Returns the edits, each of the line that the daemon uses.
+  /// Returns the edits; if a key has several lines, the one that the daemon uses is changed.
   ///
   /// Throws ``EditError`` if votequorum is off or a node does not exist. Doesn't check that the
-  /// options fit together; rules do.
+  /// options fit together; the lint rules check that.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     try index.document.requireWellFormed()
     let old = Configuration(index.document)

@@ -1,9 +1,10 @@
-/// Makes the daemons read their key from another file, and switches encryption on if it is off.
+/// Makes the daemons read their secret key from another key file, and switches encryption on if it
+/// is off.
 package struct UseKeyFile: EditOperation {
-  /// The path that the file has now; nil for none.
+  /// The expected current value of `totem.keyfile`; nil if it is not set.
   private let former: String?
 
-  /// The new path; nil for the daemon's default.
+  /// The path of the new key file; nil for the daemon's default.
   private let path: String?
 
   /// Creates the change from one path to another.
@@ -11,10 +12,10 @@ package struct UseKeyFile: EditOperation {
     (self.path, self.former) = (path, former)
   }
 
-  /// Returns the edits, which also remove a key that is written in the file itself.
+  /// Returns the edits; a change to the default key file also removes the secret in `totem.key`.
   ///
-  /// Throws ``EditError`` if the file has another path by now, as another change of the key leaves
-  /// it.
+  /// Throws ``EditError`` if `totem.keyfile` no longer has the expected value, for example because
+  /// somebody else has renewed the secret key.
   package func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     let crypto = Configuration(index.document).totem.crypto
     guard crypto.keyFile?.value == former else {

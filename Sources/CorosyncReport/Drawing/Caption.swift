@@ -1,6 +1,6 @@
 import CorosyncConf
 
-/// The words of a picture, which all its forms share and which are safe for terminals.
+/// The texts that all output formats of a picture share, escaped for terminals.
 struct Caption {
   private let drawing: Drawing
 
@@ -25,7 +25,7 @@ struct Caption {
     }
   }
 
-  /// The votes that are needed; nil without a quorum provider.
+  /// The line about quorum and the votes that are needed; nil without a quorum provider.
   var quorum: String? {
     guard let quorum = drawing.quorum else { return nil }
     let needed = "\(quorum.needed) of \(Self.count(Int(quorum.expected), "vote")) needed"
@@ -35,7 +35,7 @@ struct Caption {
     return "Quorum: \(isQuorate ? "yes" : "NO"), \(present) present, \(needed)"
   }
 
-  /// The order in which links take over; nil for a single link.
+  /// The line about how links take over or share the traffic; nil for a single link.
   var failover: String? {
     switch drawing.mode {
     case nil: nil

@@ -96,10 +96,10 @@ struct SVGLayout {
   static let cardHeight = 46.0
   static let lead = 15.0
 
-  /// The texts at the top, with the height of each.
+  /// The texts at the top of the picture, with the height of each.
   let head: [(text: SVGText, height: Double)]
 
-  /// The lines at the top of each link.
+  /// The lines of text above each link.
   let linkHeads: [[SVGText]]
 
   let cardX: Double
@@ -107,7 +107,7 @@ struct SVGLayout {
   let deviceWidth: Double
   let rails: [Double]
 
-  /// The base line of the first line at the top of the links.
+  /// The y position of the baseline of the first text above the links.
   let linkHeadY: Double
   let rowsY: Double
 
@@ -117,7 +117,7 @@ struct SVGLayout {
 
   let width: Double
 
-  /// Lays out a picture; `hasHead` is false for a page that has the same texts above it.
+  /// Lays out a picture; `hasHead` is false if the web page already shows the title and summary.
   init(_ drawing: Drawing, hasHead: Bool = true) {
     head = hasHead ? Self.head(drawing) : []
     linkHeads = drawing.links.map { link in

@@ -38,7 +38,7 @@ extension Drawing {
     return lines.map { String(trimmed($0)) }
   }
 
-  /// Returns the quorum device and the meanings of the signs.
+  /// Returns the lines about the quorum device and the meanings of the signs.
   private func tail(_ caption: Caption, width: Int, style: TextStyle) -> [String] {
     var parts = [
       legendEntries.map { "\(style.sign($0.state)) \($0.meaning)" }.joined(separator: ", ")
@@ -76,7 +76,8 @@ extension Drawing {
   }
 }
 
-/// As many links side by side as fit into the width, with all nodes below each other.
+/// One block of a text picture: as many links side by side as fit into the width, with all nodes
+/// below each other.
 struct TextBand {
   private let drawing: Drawing
   private let style: TextStyle
@@ -85,13 +86,13 @@ struct TextBand {
   private let widths: [Int]
   private let isLoose: Bool
 
-  /// The columns from the sign of a node to its address.
+  /// The number of columns from the sign of a node to its address.
   private static let lead = 3
 
-  /// The columns of the wire from a name to the first link.
+  /// The number of columns of the wire from a name to the first link.
   private static let wireWidth = 3
 
-  /// The highest number of nodes with empty lines between them.
+  /// Up to this many nodes are drawn with empty lines between them.
   private static let looseNodes = 10
 
   static func bands(_ drawing: Drawing, width: Int, style: TextStyle, isLoose: Bool) -> [TextBand] {

@@ -29,7 +29,7 @@ public struct Drawing: Sendable {
   /// The quorum device; nil if there is none.
   public let device: DrawnDevice?
 
-  /// The votes; nil without a quorum provider.
+  /// The votes and the state of quorum; nil without a quorum provider.
   public let quorum: DrawnQuorum?
 
   /// True if a running daemon reported the state of the links.
@@ -85,7 +85,7 @@ public struct DrawnNode: Sendable, Hashable {
   /// The name of the node, or else its id or address.
   public let label: String
 
-  /// The id of the node; nil if the file has none.
+  /// The id of the node; nil if the file gives it none.
   public let id: NodeID?
   /// The node's votes.
   public let votes: UInt32
@@ -150,7 +150,7 @@ public struct DrawnLink: Sendable, Hashable {
   public var isFirstChoice: Bool { rank == 1 }
 }
 
-/// The votes of a picture.
+/// The votes and the state of quorum that a picture shows.
 public struct DrawnQuorum: Sendable, Hashable {
   /// The number of votes when all nodes and the device work.
   public let expected: UInt32
@@ -164,7 +164,7 @@ public struct DrawnQuorum: Sendable, Hashable {
   /// True if the cluster has quorum; nil if no daemon was asked.
   public let isQuorate: Bool?
 
-  /// True if corosync starts with these settings of quorum, and always if a daemon was asked.
+  /// True if corosync starts with these settings of quorum, and always true if a daemon was asked.
   public let isStartable: Bool
 
   /// Nil if votequorum is not in use.
@@ -194,7 +194,8 @@ public struct DrawnDevice: Sendable, Hashable {
   /// The algorithm of the device, such as `ffsplit`; nil with a model other than `net`.
   public let algorithm: String?
 
-  /// The votes as written, or else as the daemon computes them; nil if the daemon refuses to do so.
+  /// The votes as written, or else as the daemon computes them; nil if the daemon refuses to
+  /// compute them.
   public let votes: UInt32?
 
   init?(_ configuration: Configuration, _ settings: QuorumSettings) {

@@ -45,7 +45,7 @@ struct NodeReader {
     let connected = id.flatMap { state?.connections(to: $0) } ?? [:]
     let carrying = order.first { connected[$0.number] == true }?.number
     return plan.links.map { link in
-      // The address in use is drawn: a file that is not loaded yet may have another one.
+      // The address in use is drawn: a file that is not loaded yet may have another address.
       let address = addresses[link.number].map { written in
         state?.address(of: id, on: link.number, besides: written).map { "\($0)" } ?? written
       }

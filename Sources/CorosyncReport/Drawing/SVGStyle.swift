@@ -58,7 +58,7 @@ enum SVGStyle {
     "  .link\(link) { stroke: \(color); } .full\(link) { fill: \(color); }"
   }
 
-  /// Returns the class for a link's lines, and the one for shapes that are filled with its color.
+  /// Returns the CSS class for a link's lines; `fill` returns the class for shapes in its color.
   static func line(_ link: DrawnLink) -> String { "link\(Int(link.number.rawValue) % links.count)" }
   static func fill(_ link: DrawnLink) -> String { "full\(Int(link.number.rawValue) % links.count)" }
 
@@ -79,7 +79,7 @@ struct SVGText {
   let text: String
   let look: Look
 
-  /// The whole text, if only a part of it fits.
+  /// The whole text if `text` was shortened; nil otherwise.
   private let full: String?
 
   init(_ text: String, _ look: Look, limit: Int? = nil) {
@@ -104,7 +104,7 @@ struct SVGText {
     }
   }
 
-  /// Returns the element at a place, which is the start of the text's base line.
+  /// Returns the SVG element; `x` and `y` are the start of the text's baseline.
   func element(x: Double, y: Double) -> String {
     let tip = full.map { "<title>\(XMLText.escape($0))</title>" } ?? ""
     return "<text class=\"\(look.rawValue)\" x=\"\(number(x))\" y=\"\(number(y))\">"

@@ -2,7 +2,7 @@ import FoundationEssentials
 
 /// A request or notification from an editor, in JSON-RPC 2.0.
 struct ClientMessage: Decodable {
-  /// The number of a request; nil for a notification, which gets no answer.
+  /// The id of a request; nil for a notification, which gets no answer.
   let id: MessageID?
 
   /// The call, or an error if the message can't be understood.
@@ -98,7 +98,8 @@ enum MessageID: Codable, Hashable {
   }
 }
 
-/// The abilities of the editor that matter here; a missing one counts as absent.
+/// The abilities of the editor that matter here; one that the editor doesn't mention counts as
+/// unsupported.
 struct ClientAbilities: Decodable {
   let capabilities: Capabilities
 

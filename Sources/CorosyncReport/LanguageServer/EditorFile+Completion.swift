@@ -4,7 +4,7 @@ import CorosyncConf
 extension EditorFile {
   /// Returns the completions at a position.
   ///
-  /// Behind a colon these are the words that the key accepts. Elsewhere they are the keys and
+  /// Behind a colon these are the values that the key accepts. Elsewhere they are the keys and
   /// sections that the section around the position accepts and does not have yet.
   func completions(at position: EditorPosition, withCursor hasCursor: Bool) -> [EditorCompletion] {
     let line = text.line(position.line)
@@ -26,7 +26,8 @@ extension EditorFile {
       + sections(in: section, at: name, isNamed: isNamed, hasCursor: hasCursor)
   }
 
-  /// Returns the section around the line that starts at an offset, whatever the line says.
+  /// Returns the index of the section around the line that starts at an offset, whatever that line
+  /// contains.
   private func section(before offset: Int) -> Int {
     guard offset > 0, let index = document.lineIndex(at: offset - 1) else { return 0 }
     let line = document.lines[index]
@@ -68,7 +69,7 @@ extension EditorFile {
       homes.flatMap { index.pairs[$0] }.lazy.map { self.document.lines[$0] }
         .filter { !line.contains($0.name.lowerBound) }.map { self.document.text($0.name) })
     return Catalogue.keys.filter { $0.section == path && isOffered($0) }.flatMap { key in
-      // One link more than the file has.
+      // Numbered keys such as `ringX_addr` are offered for one more link than the file has.
       let names = Catalogue.spellings(of: key.name).prefix(configuration.links.count + 1)
       return names.filter { !present.contains($0) || key.isCollected }.map { name in
         EditorCompletion(
@@ -81,7 +82,7 @@ extension EditorFile {
     }
   }
 
-  /// Returns true if a key is in use today, with the file's release and transport.
+  /// Returns true if a key is documented and works with the file's corosync release and transport.
   private func isOffered(_ key: CatalogueKey) -> Bool {
     key.isForFiles && !key.manPages.isEmpty && key.isKnown(in: document.release)
       && (configuration.totem.transport.map(key.isUsed(by:)) ?? true)
@@ -109,6 +110,6 @@ extension EditorFile {
 }
 
 extension CatalogueKey {
-  /// True if each line with the key counts.
+  /// True if the daemon uses every line with the key, not only the last one.
   fileprivate var isCollected: Bool { CollectedKey(names: "\(section).\(name)") != nil }
 }

@@ -55,7 +55,7 @@ final class EditorFile {
     }
   }
 
-  /// Returns the places in the notes of the findings about a line.
+  /// Returns the other places that the findings about a line refer to in their notes.
   func otherPlaces(at position: EditorPosition) -> [EditorPlace] {
     findings(in: EditorRange(start: position, end: position)).flatMap { finding in
       finding.notes.map { place($0.range) }
@@ -90,7 +90,7 @@ final class EditorFile {
     }
   }
 
-  /// Returns a remark about text that a repair removes though it may have been meant.
+  /// Returns a remark for the title of an unsafe repair, which quotes the text that it removes.
   private func loss(by fix: Diagnostic.FixIt) -> String {
     let texts = fix.edits.lazy.filter { !$0.range.isEmpty }.map { [self] edit in
       let excerpt = Excerpt(edit.range, in: document, secrets).marked.drop { $0 == " " }
@@ -127,8 +127,7 @@ extension EditorFile {
     return EditorHover(contents: .init(value: words), range: text.range(line.name))
   }
 
-  /// Returns the value that corosync uses for a key, if it is known how that is computed; nil
-  /// otherwise.
+  /// Returns the value that corosync uses for a key, or nil if this program can't compute it.
   private func valueInEffect(_ key: CatalogueKey, _ line: Line) -> String? {
     let effective = configuration.effectiveTotem
     let quorum = QuorumSettings(configuration)
@@ -152,7 +151,7 @@ extension EditorFile {
 
   // MARK: Outline
 
-  /// The number of nested sections in the outline; corosync's own sections are four deep.
+  /// The deepest nesting of sections in the outline; corosync's own sections are four deep.
   private static let depthLimit = 8
 
   /// The sections of the file, with nodes and links by their names.
@@ -176,7 +175,7 @@ extension EditorFile {
     return inner[0].reversed()
   }
 
-  /// The names of sections that are one of several, by their index.
+  /// The labels of repeatable sections such as nodes and links, by the section's index.
   private var names: [Int: String] {
     let nodes = Dictionary(
       configuration.nodes.map { ($0.position, $0.label) }, uniquingKeysWith: { first, _ in first })

@@ -1,13 +1,14 @@
 import CorosyncConf
 
-/// A position in a text as editors count it: the line, and the units of the agreed encoding in that
-/// line, both from 0.
+/// A position in a text as editors count it: line and column, both from 0.
+///
+/// The column counts code units of the encoding that was agreed with the editor.
 struct EditorPosition: Codable, Sendable, Hashable {
   let line: Int
   let character: Int
 }
 
-/// A part of a text, from its first position to the one behind it.
+/// A part of a text, from `start` up to but not including `end`.
 struct EditorRange: Codable, Sendable, Hashable {
   let start: EditorPosition
   let end: EditorPosition
@@ -54,7 +55,8 @@ struct EditorText: Sendable {
     }
     let start = offset(of: range.start)
     let end = max(start, offset(of: range.end))
-    // A line feed at the start joins a carriage return that the line before ends with.
+    // Start one line earlier: if that line ends with `\r`, a `\n` at the start of the change forms
+    // one line end with it.
     let first = max(line(at: start) - 1, 0)
     let last = line(at: end)
     let behind = last + 1 < starts.count ? starts[last + 1] : bytes.count
@@ -85,8 +87,8 @@ struct EditorText: Sendable {
 
   /// Returns the offset of a position.
   ///
-  /// A position behind the end of a line counts as the end of that line, and one within a character
-  /// as its start.
+  /// A position behind the end of a line counts as the end of that line, and a position within a
+  /// character as the start of that character.
   func offset(of position: EditorPosition) -> Int {
     let line = line(position.line)
     var offset = line.lowerBound
@@ -110,8 +112,8 @@ struct EditorText: Sendable {
     let before = bytes[starts[line]..<offset]
     let count =
       encoding == .utf8
-      // All bytes of a character but the first start with the bits 10; one of four bytes is two
-      // units.
+      // All bytes of a character but the first start with the bits 10; a character of four bytes is
+      // two UTF-16 units.
       ? before.count : before.reduce(0) { $0 + ($1 & 0xC0 == 0x80 ? 0 : $1 >= 0xF0 ? 2 : 1) }
     return EditorPosition(line: line, character: count)
   }
@@ -130,7 +132,7 @@ struct MessageBuffer {
 
   private var bytes: ArraySlice<UInt8> = []
 
-  /// The length in the current header; nil before it was read.
+  /// The `Content-Length` of the current message; nil until that header is read.
   private var length: Int?
 
   /// True if the header is complete and the message follows.

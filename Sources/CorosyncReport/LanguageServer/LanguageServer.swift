@@ -28,7 +28,7 @@ package struct LanguageServer {
   /// True if the editor has told the server to exit.
   package private(set) var hasEnded = false
 
-  /// True if the editor announced the end before, as the protocol requires.
+  /// True if the editor has sent `shutdown`, which the protocol requires before `exit`.
   package var hasEndedWell: Bool { isShutDown }
 
   /// True if a text has to be checked, and no incomplete message is waiting that may change it.
@@ -184,7 +184,7 @@ package enum FileStandard: Sendable {
   case lint(Linter)
 
   /// The checks of `edit`, whose result replaces a live file; `isRunning` is true if a running
-  /// corosync uses that file.
+  /// corosync uses the live file.
   case replacement(of: Configuration, RuleOptions, isRunning: Bool)
 
   var release: Release {
@@ -213,7 +213,7 @@ package enum FileStandard: Sendable {
     }
   }
 
-  /// All rules except those about the version, which is raised when the file is put in place.
+  /// All rules except those about `config_version`, which is raised when the file is installed.
   private static let rules = RuleSet.standard.without(
     ["config-version-missing", "config-version-not-raised"])
 }

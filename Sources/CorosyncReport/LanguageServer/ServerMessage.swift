@@ -138,7 +138,7 @@ struct EditorFix: Encodable {
   /// The edits of a repair.
   ///
   /// If the editor supports it, they name the version of the text, so that the editor doesn't apply
-  /// them to another one.
+  /// them to another version.
   struct Change: Encodable {
     struct File: Encodable {
       let uri: String

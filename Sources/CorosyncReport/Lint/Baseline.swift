@@ -47,7 +47,7 @@ public struct Baseline: Sendable, Hashable {
   /// The number of findings in the baseline.
   public var count: Int { entries.count }
 
-  /// Returns true if the baseline has a finding.
+  /// Returns true if the baseline has the finding with this fingerprint.
   public func contains(_ fingerprint: Fingerprint) -> Bool { entries[fingerprint] != nil }
 
   /// The text of the baseline, with a line end behind every line.

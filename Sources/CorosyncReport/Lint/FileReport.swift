@@ -14,7 +14,7 @@ public struct FileReport: Sendable {
   /// here; ``count`` includes the others.
   public private(set) var findings: [LintFinding]
 
-  /// The number of other findings, which the baseline has.
+  /// The number of findings that are left out because the baseline has them.
   public let knownCount: Int
 
   /// The reason why the file could not be read, in one clause; nil if it was read.
@@ -24,7 +24,8 @@ public struct FileReport: Sendable {
   /// is no configuration yet.
   public let traits: ClusterTraits?
 
-  /// A hash of the file's content, which copies of the file share within one run of a program.
+  /// A hash of the file's content, which is the same for equal files, but only within one run of
+  /// the program.
   let content: Int
 
   let suppressions: SuppressionList
@@ -57,7 +58,7 @@ public struct FileReport: Sendable {
     suppressions = SuppressionList()
   }
 
-  /// The number of all findings, which can be higher than that of ``findings``.
+  /// The number of all findings, which can be higher than the number of elements in ``findings``.
   public var count: Int { findings.reduce(0) { $0 + 1 + $1.unmadeCount } }
 
   /// Returns the number of all findings with a severity.
@@ -65,7 +66,7 @@ public struct FileReport: Sendable {
     findings.reduce(0) { $0 + ($1.severity == severity ? 1 + $1.unmadeCount : 0) }
   }
 
-  /// Adds findings that need other files too.
+  /// Adds findings that come from a comparison with other files.
   mutating func add(_ others: [LintFinding]) {
     guard !others.isEmpty else { return }
     findings = (findings + others).sorted {
@@ -158,8 +159,7 @@ public struct CrossFileCheck: Sendable {
   }
 }
 
-/// The documents that findings referred to most recently, since many findings refer to the same
-/// one.
+/// A cache of the documents that findings refer to, since many findings refer to the same one.
 private struct DocumentCache {
   private static let capacity = 64
 

@@ -12,7 +12,7 @@ public struct FixRun: Sendable {
     /// The repair as an imperative.
     public let title: String
 
-    /// The line of the finding, after the earlier repairs.
+    /// The line number of the finding, in the file as it was after the earlier rounds of repairs.
     public let line: Int
 
     /// True if the daemon loads other keys or values because of the repair, or accepts a file that
@@ -20,7 +20,7 @@ public struct FixRun: Sendable {
     public let changesMap: Bool
   }
 
-  /// The highest number of rounds, and of harmful repairs that are sorted out.
+  /// The highest number of rounds, and of harmful repairs that are skipped.
   ///
   /// The limit ends repairs that cause each other again and again.
   private static let limit = 40
@@ -33,7 +33,7 @@ public struct FixRun: Sendable {
 
   /// Repairs a file.
   ///
-  /// A repair is left out if the daemon would refuse the file for a new reason because of it.
+  /// A repair is left out if it would give the daemon a new reason to refuse the file.
   ///
   /// - Parameters:
   ///   - source: The file.
@@ -44,7 +44,7 @@ public struct FixRun: Sendable {
     var seen: Set<[UInt8]> = [bytes]
     var futile: Set<RuleID> = []
     var harmful: Set<Fingerprint> = []
-    // The highest number of repairs in a round, to find a harmful one among several.
+    // The highest number of repairs in a round; halved to find a harmful one among several.
     var most = Int.max
     var now = linter.check(source)
     if !now.findings.contains(where: { !$0.diagnostic.fixIts.isEmpty }) { return }
@@ -117,7 +117,7 @@ public struct FixRun: Sendable {
 
     /// Returns true if the daemon refuses the file for a reason that it did not have before.
     ///
-    /// A repair that mends one refusal may reveal another one that it had hidden, which is no harm.
+    /// Repairing one fault may reveal a second fault that the first had hidden; that is no harm.
     func isHarmful(_ before: [RuleID: Int], _ after: [RuleID: Int]) -> Bool {
       // Before this repair, the text could not be checked at all.
       if applied.contains(where: \.rule.isAboutWholeText) { return false }

@@ -32,7 +32,8 @@ public struct LintFinding: Sendable, Hashable {
   /// Identifies the finding even after the lines around it change.
   public let fingerprint: Fingerprint
 
-  /// The number of later findings of the same kind that were not made, because there are too many.
+  /// The number of later findings of the same kind that were only counted, because there are too
+  /// many.
   let unmadeCount: Int
 }
 
@@ -69,7 +70,7 @@ extension LintFinding {
 
     /// The edits of the repair.
     ///
-    /// Empty if their text would show a secret; only this package can make such a repair.
+    /// Empty if their text would show a secret; then only this package can apply the repair.
     public let edits: [Edit]
   }
 
@@ -134,13 +135,13 @@ extension Secrets {
 public struct SourceSpan: Sendable, Hashable {
   /// One end of a span.
   public struct Point: Sendable, Hashable, Comparable {
-    /// The physical line, from 1.
+    /// The number of the physical line, from 1.
     public let line: Int
 
-    /// The byte in the line, from 1.
+    /// The column in bytes, from 1.
     public let column: Int
 
-    /// The Unicode scalar in the line, from 1; a byte that is no UTF-8 counts as one.
+    /// The column in Unicode scalars, from 1; a byte that is no UTF-8 counts as one.
     public let character: Int
 
     public static func < (left: Point, right: Point) -> Bool {
@@ -151,7 +152,8 @@ public struct SourceSpan: Sendable, Hashable {
   /// The position of the first byte.
   public let start: Point
 
-  /// The position behind the last byte; equal to ``start`` if something is missing there.
+  /// The position behind the last byte; equal to ``start`` if the span marks the place of something
+  /// that is missing.
   public let end: Point
 }
 
@@ -182,7 +184,7 @@ public struct Excerpt: Sendable, Hashable {
   /// The text before the part, escaped.
   public let before: String
 
-  /// The marked part, escaped; empty if something is missing there.
+  /// The marked part, escaped; empty if it marks the place of something that is missing.
   public let marked: String
 
   /// The text behind the part, escaped.

@@ -58,7 +58,7 @@ extension LintSettings {
   /// can't be understood.
   ///
   /// The items of a list are separated by blanks or commas. A list may have several lines, whose
-  /// items are joined; any other key may only have one.
+  /// items are joined; any other key may only have one line.
   public init(parsing bytes: [UInt8]) throws(LintSettingsError) {
     self.init()
     let lines = bytes.split(separator: .lineFeed, omittingEmptySubsequences: false)
@@ -150,8 +150,8 @@ extension LintSettings {
 /// A pattern for paths: `*` stands for any characters except a slash, `?` for a single one, and
 /// `**` for any folders.
 ///
-/// A pattern without a slash matches the name of a file in any folder. Matching takes at most the
-/// product of both lengths.
+/// A pattern without a slash matches the name of a file in any folder. Matching takes time in
+/// proportion to the pattern's length times the path's length, at most.
 public struct GlobPattern: Sendable, Hashable {
   private let parts: [[UInt8]]
 
@@ -173,9 +173,9 @@ public struct GlobPattern: Sendable, Hashable {
     )
   }
 
-  /// Returns true if items match a pattern in which some items stand for any number of items.
+  /// Returns true if items match a pattern, in which a star stands for any number of items.
   ///
-  /// Only the last of these has to be tried again, so the time is not exponential.
+  /// After a mismatch only the latest star has to be tried again, so the time is not exponential.
   private static func matches<Item>(
     _ items: [Item], _ pattern: [Item], isStar: (Item) -> Bool, fits: (Item, Item) -> Bool
   ) -> Bool {

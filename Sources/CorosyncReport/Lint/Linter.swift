@@ -30,8 +30,8 @@ public struct Linter: Sendable {
       knownCount: checked.knownCount)
   }
 
-  /// Returns the number of findings of each rule for which the daemon refuses the file, shown or
-  /// not.
+  /// Returns the number of faults for which the daemon refuses the file, by rule; findings that are
+  /// not shown count too.
   func refusals(_ source: LintSource) -> [RuleID: Int] {
     let configuration = Configuration(Document(source.bytes, release: options.release))
     let findings = RuleSet.daemonOnly.check(configuration, options: options.rules)
@@ -100,10 +100,10 @@ public struct LintSource: Sendable {
   /// The content of the file.
   public let bytes: [UInt8]
 
-  /// The content that this one replaces; nil if there is none.
+  /// The older content that `bytes` replaces; nil if there is none.
   public let base: [UInt8]?
 
-  /// Creates a source; `base` is the content that this one replaces, if there is any.
+  /// Creates a source; `base` is the older content that `bytes` replaces, if there is any.
   public init(name: String, identity: String? = nil, bytes: [UInt8], base: [UInt8]? = nil) {
     self.name = name
     self.identity = identity ?? name
@@ -123,7 +123,7 @@ struct CheckedFile {
   let suppressions: SuppressionList
   let findings: [Finding]
 
-  /// The number of other findings, which the baseline has.
+  /// The number of findings that are left out because the baseline has them.
   let knownCount: Int
 
   /// True if the file is no configuration yet, or in a form that corosync can't read.
@@ -157,7 +157,7 @@ public struct LintOptions: Sendable {
     finding.severity <= severity && shows(finding.rule)
   }
 
-  /// Returns true if findings with this name are shown.
+  /// Returns true if the findings of this rule are shown.
   func shows(_ rule: RuleID) -> Bool {
     !ignored.contains(rule) && selected?.contains(rule) ?? true
   }
@@ -175,7 +175,8 @@ public enum LintRules {
   /// Returns true if a finding can have this name.
   public static func isKnown(_ id: RuleID) -> Bool { known.contains(id) }
 
-  /// Returns the names that a wrong one was probably meant to be, the best one first; may be empty.
+  /// Returns the names that a misspelt name was probably meant to be, the best one first; may be
+  /// empty.
   public static func nearest(to name: String) -> [String] {
     Catalogue.nearest(to: name, in: ids.lazy.map(\.rawValue))
   }

@@ -2,16 +2,17 @@ import CorosyncConf
 
 /// The single finding about a file for corosync 1 or 2.
 ///
-/// This finding replaces those about each line that corosync 3 does not read.
+/// This finding replaces the separate findings about the lines that corosync 3 does not read.
 enum OldReleaseFile {
   static let id: RuleID = "old-release-file"
 
-  /// Findings about lines that only older releases read.
+  /// The rules that find lines that only older releases read.
   private static let leftovers: Set<RuleID> = [
     "retired-key", "retired-section", "member-section", "key-of-other-transport",
   ]
 
-  /// Findings that a conversion mends too, some of which mean little by themselves.
+  /// All rules whose faults a conversion mends; some of these faults alone don't show that a file
+  /// is old.
   private static let followers: Set<RuleID> = leftovers.union([
     "node-list-missing", "node-name-missing", "too-many-links", "interface-repeated",
     "bindnetaddr-with-node-list", "crypto-without-knet", "ttl-without-multicast",

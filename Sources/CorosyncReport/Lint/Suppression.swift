@@ -49,14 +49,14 @@ struct Suppression: Sendable, Hashable {
 struct SuppressionList: Sendable {
   private var suppressions: [Suppression] = []
 
-  /// The indices of the suppressions that apply to each line.
+  /// The indices of the suppressions that apply to each line, by line number.
   private var byLine: [Int: [Int]] = [:]
 
   init() {}
 
   /// Finds the suppressions in a document.
   ///
-  /// Several in a row apply to the line below the last one.
+  /// Several suppressions in a row all apply to the line below the last of them.
   init(_ document: Document) {
     var waiting: [Int] = []
     for line in document.lines where line.kind == .comment || !waiting.isEmpty {

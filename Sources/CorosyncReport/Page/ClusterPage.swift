@@ -9,14 +9,14 @@ public import CorosyncConf
 public struct ClusterPage: Sendable {
   /// The effects of replacing the file by another one.
   public struct Change: Sendable {
-    /// The other file as it was named.
+    /// The name of the new file, as it was given.
     public let file: String
 
     /// The effects in words, a sentence each; a line that starts with blanks belongs to the one
     /// before.
     public let lines: [String]
 
-    /// The findings about the other file that the old file did not have.
+    /// The findings about the new file that the old file did not have.
     public let findings: [LintFinding]
 
     let plan: Plan
@@ -41,7 +41,7 @@ public struct ClusterPage: Sendable {
 
   /// Creates the page about a configuration, with the findings of linting its file.
   ///
-  /// `state` is the running cluster; nil if none was asked.
+  /// `state` is the state of the running cluster; nil if no daemon was asked.
   public init(
     _ configuration: Configuration, report: FileReport, state: ClusterState? = nil,
     change: Change? = nil, time: String
@@ -53,7 +53,7 @@ public struct ClusterPage: Sendable {
     drawing = Drawing(configuration, state: state)
   }
 
-  /// The page; takes as much time as a `QuorumSurvey`.
+  /// The page as HTML; making it takes as long as making a `QuorumSurvey`.
   public var html: String {
     let caption = Caption(drawing)
     let version = configuration.totem.configVersion.map { "config_version \($0.value)" }

@@ -6,7 +6,7 @@ struct PictureSection {
 
   init(_ drawing: Drawing) { self.drawing = drawing }
 
-  /// The highest width of a picture that has another section beside it.
+  /// The greatest width, in pixels, at which a picture still has another section beside it.
   private static let columnWidth = 580.0
 
   var html: HTML {

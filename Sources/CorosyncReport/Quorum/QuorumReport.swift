@@ -102,7 +102,7 @@ package struct QuorumNames {
     ids.map { name($0) }.joined(separator: ", ")
   }
 
-  /// Returns the names for a number of nodes of each role: `uno and any 2 others`.
+  /// Describes a group of nodes, given by their number for each role: `uno and 2 of the others`.
   func kind(_ counts: [Int]) -> String {
     let parts = zip(roles, counts).filter { $1 > 0 }.map { part($0, $1) }
     return CorosyncConf.list(parts)

@@ -6,12 +6,12 @@ package struct QuorumTable {
   struct Row: Hashable {
     let what: String
 
-    /// The votes that are left and those that are needed; empty if the row stands for different
-    /// ones.
+    /// The votes that are left and those that are needed; empty if the row covers cases with
+    /// different votes.
     let votes: String
     let result: String
 
-    /// The event in words that stay the same for another configuration.
+    /// The event in general words, by which rows of two configurations are matched.
     let key: String
   }
 
@@ -91,7 +91,9 @@ package struct QuorumTable {
     return verdict.isQuorate ? "quorate" : "NOT quorate"
   }
 
-  /// Returns the first of many rows, and a last one about the rest, whose result `summary` returns.
+  /// Shortens a long list to its first rows and one row about the rest.
+  ///
+  /// `summary` returns the result to show in that last row.
   private static func shortened(_ rows: [Row], _ summary: (ArraySlice<Row>) -> String) -> [Row] {
     guard rows.count > linesOfOneKind + 1, let first = rows.first else { return rows }
     let rest = rows.dropFirst(linesOfOneKind)
@@ -185,7 +187,8 @@ package struct QuorumTable {
     return quorate.isEmpty ? Self.none : "quorate: \(names.list(quorate.sorted()))"
   }
 
-  /// Returns the kinds of nodes that one half has more of than the other.
+  /// Returns words that identify one half: the kinds of nodes that it has more of than the other
+  /// half, or else its first node.
   private func mark(of half: Int, in split: QuorumSurvey.Split) -> String {
     let counts = zip(survey.roles, split.counts).map { role, count in
       half == 1 ? count : role.nodes.count - count

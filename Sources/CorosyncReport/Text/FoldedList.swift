@@ -5,7 +5,7 @@ package struct FoldedList<Element> {
   /// The elements that are shown, in their order.
   package let shown: [Element]
 
-  /// The elements that are left out, a line for each kind: `and 34 more (joined)`.
+  /// A line for each kind that says how many elements are left out: `and 34 more (joined)`.
   package let rest: [String]
 
   /// Shortens a list; `limit` is the number of elements of one kind that are shown, nil for all,

@@ -1,5 +1,5 @@
 extension ConversionDraft {
-  /// Gives every node what knet needs, or writes a node list if the file has none.
+  /// Gives every node the name and id that knet needs, or writes a node list if the file has none.
   ///
   /// Returns the number of links.
   mutating func convertNodes(_ interfaces: OldInterfaces, _ operation: ConvertToKnet) -> Int {
@@ -81,7 +81,7 @@ extension ConversionDraft {
 
   /// Reports members of old `interface` sections that are in no node of the node list.
   ///
-  /// A node list counts in place of the members, so they would be lost.
+  /// Corosync uses the node list instead of the members, so these members would be lost.
   private mutating func refuseLostMembers(_ nodes: [OldNode], _ interfaces: OldInterfaces) {
     guard !configuration.nodes.isEmpty else { return }
     let known = Set(nodes.flatMap(\.addresses.values).map { OldAddress($0) })
@@ -92,7 +92,8 @@ extension ConversionDraft {
     }
   }
 
-  /// Returns the nodes with ids and given names; reports names that are missing but needed.
+  /// Returns the nodes with their ids and the names from `names`; reports a missing name that is
+  /// needed.
   private mutating func complete(
     _ nodes: [OldNode], _ links: [LinkNumber], _ names: inout [OldAddress: String]
   ) -> [OldNode] {
@@ -126,7 +127,7 @@ extension ConversionDraft {
 
   /// Reports names that several nodes would have.
   ///
-  /// A name that was repeated before the conversion is left to the rules.
+  /// A name that was already repeated before the conversion is not reported here; a rule finds it.
   private mutating func refuseRepeatedNames(_ nodes: [OldNode]) {
     let old = configuration.nodes.compactMap(\.name?.value)
     let owners = Dictionary(grouping: nodes.filter { $0.name != nil }) { $0.name ?? "" }
@@ -197,9 +198,9 @@ extension ConversionDraft {
   }
 }
 
-/// A node while its file is converted.
+/// The name, id and addresses of a node during a conversion.
 struct OldNode {
-  /// The node's position in the file's node list; nil if it is in none.
+  /// The node's position in the file's node list; nil if the node is not from that list.
   let position: Int?
 
   var name: String?
@@ -256,7 +257,7 @@ extension OldNode {
   /// Returns the nodes with their addresses on all rings; nil if the file doesn't say which
   /// addresses belong together.
   ///
-  /// With several rings, the last part of the IPv4 addresses must be different for each node and
+  /// With several rings, the last byte of the IPv4 addresses must be different for each node and
   /// the same on every ring.
   static func pairing(_ members: [LinkNumber: [OldAddress]]) -> [OldNode]? {
     let links = members.keys.sorted()
@@ -271,8 +272,8 @@ extension OldNode {
     return rows.map { OldNode(addresses: $0) }
   }
 
-  /// Returns the index of each address by its last part; nil if two addresses share it, or if one
-  /// is no IPv4 address.
+  /// Returns the index of each address, by its last byte; nil if two addresses have the same last
+  /// byte, or if one is not an IPv4 address.
   private static func places(_ addresses: [OldAddress]) -> [UInt32: Int]? {
     var places: [UInt32: Int] = [:]
     for (place, address) in addresses.enumerated() {

@@ -4,7 +4,7 @@ extension ConversionDraft {
     for problem in configuration.projection.problems where problem.source == .main {
       guard let line = document.lineIndex(at: problem.range.lowerBound) else { continue }
       let value = document.text(problem.range)
-      // Values of keys that are removed are no loss.
+      // A bad value does not matter if the conversion replaces it or removes its key.
       if value == "3des" || isRetired(line) { continue }
       miss("\(place(line)): corosync can't read the value \"\(value)\"")
     }
@@ -50,7 +50,8 @@ extension ConversionDraft {
     note(
       "added \"transport: knet\"", at: nil,
       "what corosync 3 takes without it, but 1.x and 2.x took udp")
-    // The last key may be removed, and the comment above it is not about the transport.
+    // Not behind the last key: if that key is removed, the comment above it would seem to be about
+    // the transport.
     insert(
       [("transport", Transport.knet.rawValue)], inSection: totem,
       behind: self.lines(of: "version", in: [totem]).last)
@@ -99,12 +100,12 @@ extension ConversionDraft {
     rename(line: line, to: "link_mode", "its name with knet: \(how)")
   }
 
-  /// Writes the encryption that the file meant in the keys of today.
+  /// Writes the file's encryption settings as `crypto_cipher` and `crypto_hash`.
   ///
-  /// Returns true if there is any.
+  /// Returns true if traffic is encrypted or authenticated.
   ///
-  /// Releases before 3 encrypted unless `secauth` was `off`, whatever else it said. No such release
-  /// reads a file that names knet, so its keys keep the meaning that they have today.
+  /// Releases before 3 encrypted unless `secauth` was exactly `off`. They can't read a file with
+  /// `transport: knet`, so the keys of such a file keep the meaning that they have in corosync 3.
   mutating func convertCrypto() -> Bool {
     let sections = index.sections("totem")
     guard let totem = sections.last else { return false }
@@ -139,7 +140,7 @@ extension ConversionDraft {
     return cipher != "none" || hash != "none"
   }
 
-  /// Replaces the lines of `secauth` by other keys of encryption.
+  /// Replaces the lines of `secauth` with `keys`, which name the cipher and the hash.
   private mutating func write(
     _ keys: [KeyValue], for switches: [Int], in totem: Int
   ) {
@@ -170,9 +171,9 @@ extension ConversionDraft {
     }
   }
 
-  /// Notes the keys that are removed with a section though they don't belong to it.
+  /// Records a change for each key that is removed with a section but doesn't belong in it.
   ///
-  /// Sections within it are reported as faults, since they got there by a missing brace.
+  /// Inner sections are reported as faults, since a missing brace put them there.
   mutating func tellOfStrangers(in section: Int) {
     let outer = document.path(ofSection: section).map { document.text($0) }
     for inner in index.children[section] {
@@ -206,7 +207,7 @@ extension ConversionDraft {
     where Catalogue.key(name(ofLine: line), inSection: "quorum")?.isLegacy == true {
       removeRetired(line: line, section: "quorum")
     }
-    // In a file for corosync 3, a missing provider is not for a conversion to mend.
+    // A conversion adds no provider to a file that is already for corosync 3.
     guard configuration.quorum.provider == nil, !isForKnet else { return }
     var keys: [KeyValue] = [("provider", "corosync_votequorum")]
     if nodeCount == 2, configuration.quorum.twoNode == nil, configuration.quorum.device == nil {

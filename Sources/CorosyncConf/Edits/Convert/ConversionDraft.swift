@@ -1,4 +1,4 @@
-/// The edits of a conversion while they are collected, with their reasons.
+/// Collects the edits of a conversion, with their reasons.
 struct ConversionDraft {
   let index: DocumentIndex
   let configuration: Configuration
@@ -8,7 +8,7 @@ struct ConversionDraft {
   /// The reasons why the file can't be converted, each a clause.
   private(set) var missing: [String] = []
 
-  /// True if the file names knet, so that no older release reads it.
+  /// True if the file has `transport: knet`, so that no release before corosync 3 reads it.
   let isForKnet: Bool
   var nodeCount = 0
 
@@ -48,7 +48,7 @@ struct ConversionDraft {
     drop(line: line, for: keys)
   }
 
-  /// Removes a line without noting the change.
+  /// Removes a line without recording the change in `changes`.
   mutating func drop(line: Int, for keys: [KeyValue] = []) {
     let lines = keys.isEmpty ? [] : style(ofLine: line, keys)
     edits.append(
@@ -81,7 +81,7 @@ struct ConversionDraft {
     keepComment(ofLine: line)
   }
 
-  /// Adds keys to a section, behind one of its lines or, if `line` is nil, behind its own keys.
+  /// Adds keys to a section, behind `line`; if that is nil, behind the section's existing keys.
   mutating func insert(
     _ keys: [KeyValue], inSection section: Int, behind line: Int? = nil
   ) {
@@ -125,7 +125,7 @@ struct OldInterfaces {
   /// The peers of each link in the order of the file.
   var members: [LinkNumber: [String]] = [:]
 
-  /// The line that opens the first section of each link.
+  /// For each link, the index of the line that opens its first section.
   var lines: [LinkNumber: Int] = [:]
 }
 
@@ -159,7 +159,8 @@ extension ConversionDraft {
 
   func name(ofLine line: Int) -> String { document.text(document.lines[line].name) }
 
-  /// Returns the link number of a section, from `linknumber` or else `ringnumber`; 0 without both.
+  /// Returns the link number of a section, from `linknumber` or else `ringnumber`; 0 if it has
+  /// neither.
   ///
   /// Reports an invalid number and returns nil.
   private mutating func link(ofInterface section: Int) -> LinkNumber? {
@@ -174,8 +175,8 @@ extension ConversionDraft {
     return LinkNumber(rawValue: number)
   }
 
-  /// Returns the line of a section's key that the daemon uses; nil if the section does not have the
-  /// key.
+  /// Returns the index of the line that the daemon uses for a key in a section; nil if the section
+  /// does not have the key.
   func line(of key: String, inSection section: Int) -> Int? {
     index.pair(key, inSection: section).flatMap { document.lineIndex(at: $0.range.lowerBound) }
   }
@@ -239,7 +240,9 @@ extension ConversionDraft {
     } ?? false
   }
 
-  /// Removes a section with everything in it, and the blank line before it unless text follows.
+  /// Removes a section with everything in it.
+  ///
+  /// A blank line before it is removed too, unless a key, section or comment follows directly.
   mutating func dropAll(_ section: Int) {
     guard let lines = lines(of: section) else { return }
     var first = lines.lowerBound

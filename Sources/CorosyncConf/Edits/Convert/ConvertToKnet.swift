@@ -2,14 +2,14 @@
 ///
 /// Every node, address and comment stays. Details that knet needs and the file doesn't have are not
 /// guessed: the names of nodes with several links, and the nodes if there is no list of them. A
-/// file that is for knet without naming it stays as it is.
+/// file that already uses knet by default, without a key `transport`, stays as it is.
 public struct ConvertToKnet: EditOperation {
   /// The names of nodes, by one of their addresses as written in the file.
   public let names: [String: String]
 
   /// The nodes of a file that has no list of them.
   ///
-  /// If the file has sections `member`, these nodes must have all of their addresses.
+  /// If the file has sections `member`, every address in them must belong to one of these nodes.
   public let nodes: [NewNode]
 
   /// True if a running daemon uses knet with this file, which the file alone may not show.
@@ -58,7 +58,7 @@ public struct ConvertToKnet: EditOperation {
     KnetSign(index, runsKnet: false) == nil && OldSign.isIn(index)
   }
 
-  /// Returns an empty conversion, for a file that is for knet without naming it.
+  /// Returns an empty conversion, for a file that already uses knet by default.
   private func nothing(_ sign: KnetSign) throws(EditError) -> Conversion {
     guard names.isEmpty, nodes.isEmpty else {
       throw .notConvertible([
@@ -104,7 +104,8 @@ public struct Conversion: Sendable, Hashable {
   /// The reason why there is nothing to convert, a clause; nil if there are ``changes``.
   public let reasonForNone: String?
 
-  /// True if traffic is encrypted or authenticated afterwards, so that every node needs the key.
+  /// True if traffic is encrypted or authenticated afterwards, so that every node needs the secret
+  /// key.
   public let needsKey: Bool
 
   /// Creates a result, with its changes in the order of the file's lines.
@@ -135,11 +136,11 @@ public struct ConversionChange: Sendable, Hashable {
 /// Most such files, for example those of Proxmox VE, have no key `transport`: without it corosync 3
 /// uses knet, and older releases used udp.
 enum KnetSign: Equatable {
-  /// The file names knet.
+  /// The file has `transport: knet`.
   case transport
   /// A line with a key that no release before corosync 3 reads.
   case key(name: String, line: Int)
-  /// The daemon that the file belongs to runs knet.
+  /// A running daemon uses knet with this file.
   case running
   /// No line is only for older releases, as in the files that packages of corosync 3 bring.
   case nothingOlder
@@ -152,7 +153,7 @@ enum KnetSign: Equatable {
       document.text(document.lines[$0].name) == "transport"
     }
     if let last = transports.last {
-      // Text behind the word was meant as a comment.
+      // Text behind the first word of the value was meant as a comment.
       let word = document[document.lines[last].value].prefix { $0 != .space && $0 != .tab }
       guard word.elementsEqual(Transport.knet.rawValue.utf8) else { return nil }
       self = .transport
@@ -171,7 +172,7 @@ enum KnetSign: Equatable {
     self = .running
   }
 
-  /// Returns true if a key is only read by releases that use knet if no transport is named.
+  /// Returns true if a key is only read by releases whose default transport is knet.
   private static func isNew(_ name: String, inSection path: String) -> Bool {
     guard let key = Catalogue.key(name, inSection: path), !key.isWildcard,
       let first = key.since.first
@@ -193,10 +194,14 @@ enum KnetSign: Equatable {
   }
 }
 
-/// A sign that a file is for corosync 1 or 2; it counts only if nothing in the file needs knet.
+/// Looks for signs that a file is for corosync 1 or 2.
+///
+/// They count only if nothing in the file needs knet.
 private enum OldSign {
-  /// Returns true if the file names another transport, has no node list, or has a key or section
-  /// without effect in knet.
+  /// Returns true if the file names a transport or the cipher 3des, has no node list, or has a key
+  /// or section without effect in knet.
+  ///
+  /// Callers have already ruled out `transport: knet`.
   static func isIn(_ index: DocumentIndex) -> Bool {
     if index.sections("nodelist.node").isEmpty { return true }
     let document = index.document

@@ -13,10 +13,10 @@ public struct NewConfiguration: Sendable, Hashable {
 
   /// Creates a configuration after checking that it can work.
   ///
-  /// Doesn't check what rules find, such as odd cluster names. Nodes without an id get the lowest
-  /// free ones in their order. With `allowsHostNames`, host names are accepted as addresses and
-  /// written as they are. With a `profile`, the file has the values that the guide for the platform
-  /// asks for. Takes time in proportion to the number of addresses.
+  /// Doesn't check for faults that the lint rules find, such as odd cluster names. Nodes without an
+  /// id get the lowest free ones in their order. With `allowsHostNames`, host names are accepted as
+  /// addresses and written as they are. With a `profile`, the file has the values that the guide
+  /// for the platform asks for. Takes time in proportion to the number of addresses.
   ///
   /// Throws ``EditError`` for the first fault.
   public init(
@@ -185,7 +185,7 @@ public struct NewLink: Sendable, Hashable {
   /// The number of the link.
   public let number: LinkNumber
 
-  /// `knet_link_priority`: the working link with the highest number carries the traffic.
+  /// `knet_link_priority`: the working link with the highest priority carries the traffic.
   public var priority: UInt8?
 
   /// `mcastport`: the UDP port.

@@ -1,9 +1,9 @@
 /// Adds a quorum device of model net: a section `quorum.device` with the votes that its algorithm
 /// needs.
 ///
-/// `two_node` is removed, since it can't be combined with a device and a reload switches it off.
-/// Written `expected_votes` are adjusted so that they still count all votes, here and in
-/// ``RemoveDevice`` and ``SetDevice``.
+/// `two_node` is removed, since it can't be combined with a device and a reload switches it off. If
+/// the file has `expected_votes`, the value is adjusted so that it still counts all votes, here and
+/// in ``RemoveDevice`` and ``SetDevice``.
 ///
 /// Throws ``EditError`` if the file can't have a device or a setting does not fit.
 public struct AddDevice: EditOperation {
@@ -90,8 +90,8 @@ public struct RemoveDevice: EditOperation {
 
 /// Changes settings of the quorum device.
 ///
-/// With a new algorithm the device also gets the votes that it needs. Heuristics with commands get
-/// mode sync if they have no mode.
+/// With a new algorithm the device also gets the votes that this algorithm needs. Heuristics with
+/// commands get mode sync if they have no mode.
 ///
 /// Throws ``EditError`` if there is no device of model net or a setting does not fit.
 public struct SetDevice: EditOperation {
@@ -111,7 +111,9 @@ public struct SetDevice: EditOperation {
       + index.setting(heuristics(configuration).pairs, in: .device.appending("heuristics"))
   }
 
-  /// Returns the heuristics, with a mode if there are commands, which would never run without one.
+  /// Returns the heuristics to write, with mode sync added if there are commands but no mode.
+  ///
+  /// Without a mode the commands would never run.
   private func heuristics(_ configuration: Configuration) -> DeviceHeuristics {
     var heuristics = settings.heuristics
     if !heuristics.commands.isEmpty, configuration.quorum.device?.heuristics.mode == nil {
@@ -138,8 +140,8 @@ public struct SetDevice: EditOperation {
     guard settings.votes != nil || settings.algorithm != nil else { return [] }
     let path = ConfigurationPath.device.appending("votes")
     let former = configuration.quorum.device?.net.algorithm?.value ?? "ffsplit"
-    // The needs of the algorithms for developers are not known here, so given votes are taken as
-    // they are.
+    // It is not known here how many votes `2nodelms` and `test` need, so with these algorithms the
+    // given votes are used unchanged.
     let algorithm = settings.algorithm ?? DeviceAlgorithm(rawValue: former)
     var votes = settings.votes
     if let algorithm {
@@ -155,7 +157,7 @@ public struct SetDevice: EditOperation {
   }
 }
 
-/// The requirements for a quorum device: those of the file, and those of the device's settings.
+/// Checks that the file and the device's settings meet the requirements of a quorum device.
 private struct DeviceRequirements {
   let configuration: Configuration
 
@@ -190,7 +192,7 @@ private struct DeviceRequirements {
         "the device would have 0 votes, with which it decides nothing",
         instead: "give it votes (with algorithm lms it has those of all nodes but one)")
     }
-    // Together with `expected_votes` the daemon needs them written.
+    // If the file has `expected_votes`, the daemon needs the device's votes in the file too.
     let isKnown =
       algorithm == .lms && quorum.hasOneVotePerNode && configuration.quorum.expectedVotes == nil
     return isKnown ? asked : asked ?? all

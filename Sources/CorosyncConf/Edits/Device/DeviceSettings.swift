@@ -4,7 +4,7 @@ public struct DeviceSettings: Sendable, Hashable {
   /// The name or address of the host that runs corosync-qnetd.
   public var host: String?
 
-  /// The addresses of the host's name; empty if nobody looked them up.
+  /// The addresses that the host's name resolves to; empty if the name was not looked up.
   public var hostAddresses: [IPAddress] = []
   /// The way in which corosync-qnetd decides who gets the votes.
   public var algorithm: DeviceAlgorithm?
@@ -61,7 +61,7 @@ public enum DeviceAlgorithm: String, Sendable, Hashable, CaseIterable {
   /// One vote, for one half of an evenly split cluster; for even numbers of nodes.
   case ffsplit
 
-  /// The votes of all nodes but one, so that the last node can go on with the device.
+  /// As many votes as all nodes but one have, so that the last node can go on with the device.
   case lms
 }
 
@@ -75,16 +75,17 @@ public enum DeviceEncryption: String, Sendable, Hashable, CaseIterable {
   case required
 }
 
-/// The commands whose results tell corosync-qnetd which nodes are healthy:
+/// The settings for the commands whose results tell corosync-qnetd which nodes are healthy:
 /// `quorum.device.heuristics`.
 public struct DeviceHeuristics: Sendable, Hashable {
   /// The occasions on which the commands run.
   public enum Mode: String, Sendable, Hashable, CaseIterable {
-    /// The occasions of ``sync``, and regular intervals.
+    /// The commands run as with ``sync``, and also at regular intervals.
     case on
-    /// None; the commands never run.
+    /// The commands never run.
     case off
-    /// The start, a change of the membership, and a new connection to corosync-qnetd.
+    /// The commands run at the start, when the membership changes, and on each new connection to
+    /// corosync-qnetd.
     case sync
   }
 
@@ -107,7 +108,7 @@ public struct DeviceHeuristics: Sendable, Hashable {
   static let limit = 32
 
   /// The occasions on which the commands run; nil leaves the mode as it is, or sets ``Mode/sync``
-  /// for commands without one.
+  /// if there are commands but no mode.
   public var mode: Mode?
   /// The time between two runs.
   public var interval: Milliseconds?
@@ -116,7 +117,7 @@ public struct DeviceHeuristics: Sendable, Hashable {
   /// The time limit for the commands while a membership is synchronised.
   public var syncTimeout: Milliseconds?
 
-  /// The commands to write; each replaces the command with its name.
+  /// The commands to write; each replaces an existing command of the same name.
   public var commands: [Command] = []
 
   /// Creates heuristics that change nothing.

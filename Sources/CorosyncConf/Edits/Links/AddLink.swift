@@ -137,8 +137,8 @@ public struct AddLink: EditOperation {
 
 /// Gives nodes other addresses on an existing link, in place.
 ///
-/// A running cluster refuses to load such a change; there, a link is moved by adding a new one and
-/// removing the old one.
+/// A running cluster refuses to load such a change. In a running cluster, a link is moved by adding
+/// a new one and removing the old one.
 public struct ReaddressLink: EditOperation {
   /// The number of the link.
   public let link: LinkNumber

@@ -1,7 +1,7 @@
 /// The source of the nodes' addresses on a link.
 ///
-/// They are given one by one, or made from a network and the host part of each node's address on
-/// another link.
+/// The addresses are given one by one, or made from a network and the host part of each node's
+/// address on another link.
 public struct LinkAddresses: Sendable, Hashable {
   /// Addresses by the name or nodeid of a node.
   public var given: [String: String]
@@ -9,7 +9,7 @@ public struct LinkAddresses: Sendable, Hashable {
   /// The network for the addresses of all other nodes; nil if they get none.
   public var network: IPNetwork?
 
-  /// The link that provides the host parts; nil for the lowest one that fits.
+  /// The link that provides the host parts; nil for the lowest link that can provide them.
   public var hostPartLink: LinkNumber?
 
   /// Creates a source from given addresses and a network for the other nodes.
@@ -21,13 +21,13 @@ public struct LinkAddresses: Sendable, Hashable {
     self.hostPartLink = hostPartLink
   }
 
-  /// Returns the addresses by node id, without the nodes for which nothing is known.
+  /// Returns the addresses by node id, without the nodes that get no address.
   ///
   /// A link provides host parts if its addresses lie in one network with a prefix as long as that
   /// of ``network``.
   ///
-  /// Throws ``EditError`` if no link does, if an address would be the network's own or its
-  /// broadcast address, or if two nodes would get the same one.
+  /// Throws ``EditError`` if no link provides host parts, if an address would be the network
+  /// address or the broadcast address, or if two nodes would get the same address.
   public func addresses(in configuration: Configuration) throws(EditError) -> [NodeID: String] {
     let nodes = try NodeTable(configuration.index)
     try nodes.requireIDs()
@@ -89,7 +89,7 @@ public struct LinkAddresses: Sendable, Hashable {
   }
 
   /// Returns the reason why a link provides no host parts for a network, as a clause; nil if it
-  /// does.
+  /// provides them.
   private func obstacle(
     to link: LinkNumber, for rest: [Node], _ network: IPNetwork
   ) -> String? {
@@ -254,8 +254,8 @@ struct AddressTable {
       instead: "use one family for a link")
   }
 
-  /// Throws if a new address is the first or last one of a network of 256 addresses in which the
-  /// whole link lies.
+  /// Throws if a new address ends in .0 or .255 and all IPv4 addresses of the link are in one /24
+  /// network.
   private func checkEdges(_ link: LinkNumber) throws(EditError) {
     let numbers = rows.compactMap { row -> UInt32? in
       if case .v4(let number) = IPAddress(row.addresses[link] ?? "") { number } else { nil }

@@ -41,7 +41,7 @@ struct LinkTable {
     return edits
   }
 
-  /// Returns the line whose value the daemon uses for a link.
+  /// Returns the line from which the daemon takes a key's value for a link; nil if there is none.
   private func countingLine(_ key: String, of link: LinkNumber) -> Line? {
     sections(of: link).reversed().lazy.compactMap { index.pair(key, inSection: $0) }.first
   }
@@ -155,8 +155,8 @@ public struct RemoveLink: EditOperation {
   /// Throws if corosync would still see settings of link 0 after its removal, though no node has an
   /// address on it.
   ///
-  /// Corosync takes a key `x.y` in any section `interface`, and a key in a section within one, for
-  /// a setting of link 0. Source: totemconfig.c `get_interface_params`.
+  /// In any section `interface`, corosync treats a key with a dot (`x.y`) or a key in an inner
+  /// section as a setting of link 0. Source: totemconfig.c `get_interface_params`.
   private func refuseStrayKeys(
     after edits: [SourceEdit], of nodes: NodeTable
   ) throws(EditError) {

@@ -11,8 +11,9 @@ public struct SetLink: EditOperation {
     self.settings = settings
   }
 
-  /// Returns the edits, each of the line that the daemon uses if several sections are about the
-  /// link.
+  /// Returns the edits that change the settings.
+  ///
+  /// If the link has several sections, each edit changes the line that the daemon uses.
   ///
   /// Throws ``EditError`` if there is no such link, or if corosync has no use for a setting.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
@@ -42,7 +43,7 @@ public struct LinkSettings: Sendable, Hashable {
   /// `knet_transport`: `udp` or `sctp`.
   public var transport: String?
 
-  /// `knet_link_priority`: in passive mode, the working link with the highest number carries the
+  /// `knet_link_priority`: in passive mode, the working link with the highest priority carries the
   /// traffic.
   public var priority: UInt8?
 
@@ -121,7 +122,8 @@ extension LinkSettings {
   /// The interval at which libknet checks its links; shorter timers have no effect.
   static let lowestPing = Milliseconds(rawValue: 200)
 
-  /// Throws if a ping timer is too short for libknet; newer releases don't accept such a timeout.
+  /// Throws if a ping timer is too short for libknet; newer releases of libknet don't accept such a
+  /// timeout.
   public func checkPings() throws(EditError) {
     let timers = [("knet_ping_interval", pingInterval), ("knet_ping_timeout", pingTimeout)]
     for (key, timer) in timers {

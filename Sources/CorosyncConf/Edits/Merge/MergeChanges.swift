@@ -1,11 +1,11 @@
-/// Merges the changes between two versions of a file into a third one, which others changed
+/// Merges the changes between two copies of a file into a third copy, which others have changed
 /// meanwhile.
 ///
 /// Keys are compared by their meaning. All other bytes of the file stay as they are, and new
 /// comments are taken over. If both sides changed the same key differently, the merge fails with
 /// both values, unless a side was chosen.
 public struct MergeChanges: EditOperation {
-  /// The side that counts if both changed a key or section differently.
+  /// The side that wins if both changed a key or section differently.
   public enum Side: Sendable, Hashable {
     /// The file that others changed.
     case theirs
@@ -69,7 +69,7 @@ public struct MergeChanges: EditOperation {
   }
 }
 
-/// A key or section that two changes of one file left in different ways.
+/// A key or section that the two sides of a merge changed in different ways.
 public struct MergeConflict: Sendable, Hashable {
   /// The state of the key or section on one side.
   public enum Remains: Sendable, Hashable {
@@ -113,13 +113,13 @@ extension MergeConflict: CustomStringConvertible {
   }
 }
 
-/// The sections and keys of a document, by paths that stay the same in other versions of the file.
+/// The sections and keys of a document, by paths that stay the same in changed copies of the file.
 ///
 /// A node is identified by its `nodeid` and a link by its number. Sections that the daemon merges
 /// have one path. The document is read once.
 struct KeyTable {
   struct Key {
-    /// The section; nil for the top level.
+    /// The path of the key's section; nil for the top level.
     let section: ConfigurationPath?
 
     /// All lines with the key, at least one.
@@ -133,7 +133,7 @@ struct KeyTable {
   /// The path of each section; nil for the top level.
   private(set) var paths: [ConfigurationPath?] = [nil]
 
-  /// The sections with each path, at least one.
+  /// The indices of the sections with each path, at least one.
   private(set) var sections: [ConfigurationPath: [Int]] = [:]
 
   private(set) var keys: [ConfigurationPath: Key] = [:]
@@ -199,7 +199,7 @@ struct KeyTable {
     document.sections[section].parent.flatMap { paths[$0] }
   }
 
-  /// Returns a section and those around it, the innermost first.
+  /// Returns the paths of a section and of those around it, the innermost first.
   static func chain(from section: ConfigurationPath?) -> some Sequence<ConfigurationPath> {
     sequence(state: section) { next in
       defer { next = next?.parent }

@@ -1,7 +1,7 @@
-/// The changes that a file needs to get what another change of its base did.
+/// The changes that `theirs` needs in order to include the changes from `base` to `mine`.
 ///
 /// A section that one side removed and the other left alone is removed. If the other side changed
-/// it, that is a conflict, and so is a key with two new values.
+/// it, that is a conflict, and so is a key that the two sides changed differently.
 struct MergePlan {
   private(set) var conflicts: [MergeConflict] = []
 
@@ -76,7 +76,7 @@ struct MergePlan {
   }
 
   private mutating func decide(key path: ConfigurationPath) {
-    // Whoever writes the file raises the version.
+    // `config_version` is not merged: whoever writes the file raises it.
     guard let section = (mine.keys[path] ?? base.keys[path]).map(\.section),
       section.map({ !settled.contains($0) }) ?? true, path != .configVersion
     else { return }
@@ -98,8 +98,8 @@ struct MergePlan {
     value.map { .value(String(decoding: $0, as: UTF8.self)) } ?? .removed
   }
 
-  /// Returns true if ``MergeChanges/Side/mine`` was chosen for a conflict; notes it if there is no
-  /// choice.
+  /// Returns true if ``MergeChanges/Side/mine`` was chosen for a conflict; records the conflict if
+  /// no side was chosen.
   private mutating func choose(_ conflict: MergeConflict) -> Bool {
     guard let side = choices[conflict.path] else {
       conflicts.append(conflict)
@@ -141,11 +141,11 @@ struct MergeComments {
   /// The positions in ``added``, in the order of the file.
   private(set) var places: [Place] = []
 
-  /// The lines to remove from the other file.
+  /// The comment lines to remove from `theirs`.
   private(set) var removed: [Line] = []
 
-  /// Compares the comments outside of the sections in `settled`, which are added or removed as a
-  /// whole.
+  /// Compares the comments outside of the sections in `settled`, which are added, removed or kept
+  /// as a whole.
   init(
     base: KeyTable, theirs: KeyTable, mine: KeyTable, without settled: Set<ConfigurationPath>
   ) {

@@ -1,8 +1,8 @@
 /// Adds a node behind the last one, in the same layout.
 ///
-/// `expected_votes` rise by the node's votes if the file has them. `two_node` is switched off if
-/// the cluster no longer has two nodes. A second node switches it on if the first one needs that to
-/// stay quorate.
+/// If the file has `expected_votes`, the value rises by the node's votes. `two_node` is switched
+/// off if the cluster no longer has two nodes. When a second node is added, `two_node` is switched
+/// on if the first node would otherwise lose quorum.
 public struct AddNode: EditOperation {
   /// The name of the node, which must be its host name.
   public let name: String
@@ -44,8 +44,8 @@ public struct AddNode: EditOperation {
 
   /// Returns the edits that add the node.
   ///
-  /// Throws ``EditError`` if the name, the id or an address is in use or can't work, or if the
-  /// node's links are not those of the others.
+  /// Throws ``EditError`` if the name, the id or an address is in use or can't work, or if the node
+  /// does not have the same links as the other nodes.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     let nodes = try NodeTable(index)
     try nodes.requireIDs()

@@ -7,7 +7,7 @@ struct NodeTable {
 
   var document: Document { index.document }
 
-  /// The index in ``nodes`` of the node with an id; of the last one if several share it.
+  /// The index in ``nodes`` of the node with each id; of the last node if several share the id.
   private let positions: [NodeID: Int]
 
   /// The ids that several nodes share.
@@ -48,13 +48,15 @@ struct NodeTable {
     }
   }
 
-  /// Returns the sections of a node; several if the file has a second `nodelist`, whose nodes are
-  /// counted from the first one again.
+  /// Returns the indices of a node's sections.
+  ///
+  /// There are several if the file has a second `nodelist`: the daemon numbers the nodes of each
+  /// list from the start, and merges those with the same position.
   func sections(of node: Node) -> [Int] { configuration.nodeSections[node.position] ?? [] }
 
   /// Returns the node with an id.
   ///
-  /// Throws ``EditError`` if no node has it, or several have.
+  /// Throws ``EditError`` if no node has the id, or several nodes have it.
   func node(_ id: NodeID) throws(EditError) -> Node {
     guard let place = positions[id] else {
       let known = positions.keys.sorted().map { "\($0)" }.joined(separator: ", ")
@@ -133,7 +135,8 @@ struct NodeTable {
     }
   }
 
-  /// Throws if `name` is no host name, or if another node would be found by it.
+  /// Throws if `name` is no host name, or if another node has it as its name or its address on link
+  /// 0.
   func check(newName name: String, for node: Node? = nil) throws(EditError) {
     guard HostName.isPlausible(name) else {
       throw .refused(

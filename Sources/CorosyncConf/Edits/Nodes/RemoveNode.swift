@@ -1,6 +1,6 @@
 /// Removes a node.
 ///
-/// `expected_votes` fall by the node's votes if the file has them. The node is removed from
+/// If the file has `expected_votes`, the value falls by the node's votes. The node is removed from
 /// `auto_tie_breaker_node` if others are listed there. `two_node` is switched off unless two nodes
 /// are left, and is never switched on.
 public struct RemoveNode: EditOperation {
@@ -13,7 +13,7 @@ public struct RemoveNode: EditOperation {
   /// Returns the edits that remove the node.
   ///
   /// Throws ``EditError`` if there is no such node, if it is the last one, or if corosync would
-  /// ignore the remaining list.
+  /// ignore the remaining node list.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     let nodes = try NodeTable(index)
     let node = try nodes.node(id)

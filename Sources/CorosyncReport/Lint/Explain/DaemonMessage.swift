@@ -35,7 +35,7 @@ public struct DaemonMessage: Sendable, Hashable {
   /// The names of the programs that print it; empty for any.
   public let programs: [String]
 
-  /// The number of the explanation, which several messages may share.
+  /// Identifies the cause; messages with the same number share one explanation.
   let cause: Int
 
   /// All known messages, starting with those about reading the file.
@@ -45,7 +45,7 @@ public struct DaemonMessage: Sendable, Hashable {
   /// may be empty.
   ///
   /// The line may have a time, a host and tags before the message, and may be cut off within it.
-  /// The best match is the one with the most text of its own.
+  /// The best match is the one that matches the most fixed text, not counting `*`.
   public static func find(_ line: String) -> [DaemonMessage] {
     MessageFinder.standard.messages(in: LogLine(Array(line.utf8.prefix(LogLine.limit))))
   }

@@ -4,7 +4,7 @@ public import CorosyncConf
 public enum Explanation: Sendable {
   /// A rule of `lint`.
   case rule(RuleDescription)
-  /// The keys with a name, or those of a section; at least one.
+  /// All keys with one name, or all keys of a section; at least one.
   case keys([KeyExplanation])
   /// The messages that a line of a log may contain, the best match first; at least one.
   case messages([DaemonMessage])
@@ -45,8 +45,8 @@ public enum Explanation: Sendable {
 
   /// Returns the keys that a text names.
   ///
-  /// These are the key with a path, the keys of a section, or all keys with a name in any section.
-  /// The last part of a section's path is enough.
+  /// The text may be the path of one key, the path of a section (for all its keys), or a bare name
+  /// (for the keys of that name in any section). The last part of a section's path is enough.
   private static func keys(_ text: String) -> [CatalogueKey] {
     guard let path = try? ConfigurationPath(parsing: text) else { return [] }
     let section = path.parent?.names ?? ""
@@ -78,15 +78,15 @@ public struct RuleDescription: Sendable, Encodable {
   public let severity: String?
 
   /// The stage at which the daemon refuses the file: `parse`, `test`, `start` or `reload`; nil if
-  /// it accepts it.
+  /// the daemon accepts the file.
   public let daemon: String?
   /// The fault that the rule finds: one sentence.
   public let finds: String
-  /// The consequences of the fault; nil if the finding says it all.
+  /// The consequences of the fault; nil if the finding needs no more explanation.
   public let why: String?
   /// A complete configuration with the fault; nil if there is none.
   public let example: String?
-  /// The way to correct the fault; nil if the finding says it.
+  /// The way to correct the fault; nil if the finding's message already says how.
   public let fix: String?
 
   /// The effect of repairs by `--fix` on what the daemon loads: `none` if there is no repair,

@@ -14,9 +14,9 @@ public struct KeyExplanation: Sendable, Encodable {
   public let values: String?
   /// The unit of the number; nil if it has none.
   public let unit: String?
-  /// The default without the key, in words.
+  /// The default that applies if the key is missing, in words.
   public let absent: String
-  /// The first release of each release line that knows the key.
+  /// The first release that knows the key, for each release line of corosync.
   public let since: [String]
   /// The transports with which the key has an effect.
   public let transports: [String]
@@ -71,7 +71,7 @@ public struct KeyExplanation: Sendable, Encodable {
 }
 
 extension ValueSet {
-  /// Returns the values in words; `nothing` if any value is accepted.
+  /// Returns the values in words, or the argument `nothing` if any value is accepted.
   fileprivate func words(or nothing: String?) -> String? {
     switch self {
     case .anything: nothing

@@ -110,7 +110,7 @@ extension LogSummary.Entry: Encodable {
 /// The line may come from syslog or the journal (`Nov 21 04:05:06 uno corosync[12]:   [KNET  ]
 /// ...`), from corosync's own file or from a terminal, or may be a message alone.
 struct LogLine {
-  /// The number of bytes that are read of a line; corosync's messages have up to 511.
+  /// The highest number of bytes that are read from a line; corosync's messages have up to 511.
   static let limit = 1024
 
   /// The time as written; nil if the line does not begin with one.
@@ -168,7 +168,7 @@ struct LogLine {
     return name.isEmpty || (needsNumber && !hasNumber) ? nil : name
   }
 
-  /// Returns the program whose tags the line has, and their position.
+  /// Returns the program that a tag in the line belongs to, and the position of the tag.
   ///
   /// `[KNET  ]` is a tag of corosync, and `[dcdb] crit:` one of pmxcfs.
   private static func taggedProgram(_ bytes: ArraySlice<UInt8>) -> (name: String, tag: Int)? {

@@ -42,7 +42,7 @@ struct MessageFinder: Sendable {
       .map { known[$0.index] }.filter { causes.insert($0.cause).inserted }
   }
 
-  /// Returns the message in a line of a whole log; nil if there is none.
+  /// Returns the best match in a line of a log that may mix many programs; nil if there is none.
   ///
   /// If the line doesn't show which program printed it, short texts that any program could print
   /// are ignored.
@@ -78,7 +78,8 @@ struct MessageFinder: Sendable {
     return causes.isEmpty ? matches : causes
   }
 
-  /// Texts that programs add to messages of many causes; they count only if they stand alone.
+  /// Texts that programs add to messages of many causes; they count only if no other message
+  /// matches.
   private static let generalTexts = ["Disconnecting from server", "internal error"]
 
   private func isPrinted(_ message: DaemonMessage, by line: LogLine) -> Bool {
@@ -106,7 +107,7 @@ struct MessageFinder: Sendable {
 
 /// The text of a message, in which `*` stands for any text.
 private struct MessageText {
-  /// The text before the first `*`, apart from one at the very start.
+  /// The text before the first `*`; a `*` at the very start of the pattern is skipped.
   let start: [UInt8]
 
   /// The other pieces of the text, each of which follows a `*`.
@@ -146,10 +147,10 @@ private struct MessageText {
     return result
   }
 
-  /// Returns the number of bytes of the message's own text at a position; nil if another text is
-  /// there.
+  /// Returns how many bytes of the message's fixed text match at a position; nil if the message is
+  /// not there.
   ///
-  /// The line may be cut off within the message if enough of it is left.
+  /// The line may be cut off within the message if enough of the message is left.
   func weight(in text: [UInt8], at place: Int) -> Int? {
     guard Self.has(start, in: text, at: place) else {
       let left = text.count - place

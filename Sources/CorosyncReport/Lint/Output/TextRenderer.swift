@@ -1,6 +1,6 @@
 import CorosyncConf
 
-/// Prints findings as text for people: the place, the line, and carets under the faulty part.
+/// Formats findings as text for people: the place, the line, and carets under the faulty part.
 public struct TextRenderer: Sendable {
   /// True if the text is for a terminal that shows colors.
   public let usesColors: Bool
