@@ -5,8 +5,8 @@ public import CorosyncConf
 /// The corosync daemon on this node, in this network namespace.
 ///
 /// Every operation blocks its caller, but never longer than the given limit, because the client
-/// libraries, which know no limit, run on a separate thread. Connections are opened when they are
-/// first needed, kept, and replaced after a restart of the daemon. The object can be used from
+/// libraries, which have no time limit, run on a separate thread. Connections are opened when they
+/// are first needed, kept, and replaced after a restart of the daemon. The object can be used from
 /// several threads; their operations run one after another.
 ///
 /// All operations throw ``RuntimeError``: `.deadlinePassed` when the limit is over, and
@@ -134,8 +134,8 @@ public final class CorosyncDaemon: Sendable {
         guard case .callFailed(let site, let code) = error, site.call == .votequorumInitialize,
           code == .library || code == .notSupported
         else { throw error }
-        // Without a provider there is no answer, just as without a daemon. The map shows which it
-        // is.
+        // A missing provider gives the same error as a missing daemon. The map shows which of the
+        // two is missing.
         let hasProvider = try session.withCmap(.configuration, policy) {
           (handle) throws(RuntimeError) in
           try handle.value(of: "quorum.provider", policy) != nil
@@ -149,8 +149,8 @@ public final class CorosyncDaemon: Sendable {
   ///
   /// Returns false if the daemon refuses.
   ///
-  /// The daemon refuses fewer votes than are present, and so many that a quorate partition would
-  /// lose its quorum. The members apply the change after this returns. Source:
+  /// The daemon refuses fewer votes than are present, and a number so high that a quorate partition
+  /// would lose its quorum. The members apply the change after this returns. Source:
   /// votequorum_setexpected(3).
   public func setExpectedVotes(
     _ votes: UInt32, within limit: Duration

@@ -10,10 +10,10 @@ public struct DaemonProcess: Hashable, Sendable {
 
   /// The file given to the daemon with `-c`, as an absolute path; nil for the default file.
   ///
-  /// A relative path is completed with the daemon's working directory, or stays relative if that
-  /// can't be read. At its start the daemon reads such a path from the directory in which it was
-  /// started. Then it changes to its state directory, and at a reload it looks for the file there,
-  /// as this path does.
+  /// A relative path is completed with the daemon's current working directory, or stays relative if
+  /// that directory can't be read. At its start the daemon looks for the file in the directory in
+  /// which it was started. Then it changes to its state directory. So this path names the file that
+  /// a reload reads.
   public let configurationFile: String?
 
   /// Finds the daemon; nil if none runs in this network namespace or if it can't be seen.
@@ -27,7 +27,7 @@ public struct DaemonProcess: Hashable, Sendable {
     return noted(in: ProcessTable(directory: "/run"), table) ?? running(in: table)
   }
 
-  /// True if there is a corosync of which this user can't find out the network namespace.
+  /// True if a corosync runs whose network namespace this user can't read.
   public static func isHidden() -> Bool { isHidden(in: ProcessTable(directory: "/proc")) }
 
   static func isHidden(in table: ProcessTable) -> Bool {
@@ -39,8 +39,8 @@ public struct DaemonProcess: Hashable, Sendable {
     }
   }
 
-  /// Finds the daemon by its lock file, because a search takes thousands of calls on a busy
-  /// machine.
+  /// Finds the daemon by its lock file, because a search of all processes takes thousands of calls
+  /// on a busy machine.
   static func noted(in run: ProcessTable, _ table: ProcessTable) -> DaemonProcess? {
     guard let id = run.lockHolder(), let own = table.networkNamespace(of: "self") else {
       return nil
@@ -101,9 +101,9 @@ struct DaemonArguments {
   }
 }
 
-/// Reads what is needed here from proc(5).
+/// Reads facts about processes from proc(5).
 ///
-/// Every read is bounded. A process that ends meanwhile gives nil.
+/// Every read has a size limit. A process that ends meanwhile gives nil.
 struct ProcessTable {
   let directory: String
 
@@ -118,7 +118,7 @@ struct ProcessTable {
     return ids
   }
 
-  /// The id in corosync's lock file in this directory (`corosync_flock` in `exec/main.c`).
+  /// The process id in corosync's lock file in this directory (`corosync_flock` in `exec/main.c`).
   ///
   /// Nil if there is no such file or it can't be read.
   func lockHolder() -> Int32? {
@@ -133,7 +133,8 @@ struct ProcessTable {
     return String(decoding: bytes.prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
   }
 
-  /// True if a process runs a program file with this name, or if that can't be read.
+  /// True if a process runs a program file with this name, or if the name of its program file can't
+  /// be read.
   func isProgram(_ name: String, _ id: Int32) -> Bool {
     guard let path = link("\(id)/exe") else { return true }
     // The kernel marks a file that was replaced, for example by an upgrade.

@@ -1,8 +1,9 @@
 /// The status that the corosync-qdevice of this node reports.
 ///
-/// Words are those of corosync.conf, such as `ffsplit` for `Fifty-Fifty split` in the tool; unknown
-/// words stay as they are. Times are local, in the form `2026-01-31T23:59:59`. Source: the output
-/// of `corosync-qdevice-tool -sv`, qdevice-ipc-cmd.c and qdevice-net-ipc-cmd.c of corosync-qdevice.
+/// Values are spelled as in corosync.conf, such as `ffsplit` for the tool's `Fifty-Fifty split`;
+/// unknown values stay as they are. Times are local, in the form `2026-01-31T23:59:59`. Source: the
+/// output of `corosync-qdevice-tool -sv`, qdevice-ipc-cmd.c and qdevice-net-ipc-cmd.c of
+/// corosync-qdevice.
 public struct DeviceStatus: Hashable, Sendable {
   /// The state of the connection to corosync-qnetd.
   public enum Connection: String, Hashable, Sendable, CaseIterable {
@@ -19,7 +20,7 @@ public struct DeviceStatus: Hashable, Sendable {
   /// The model of the device, in practice `net`.
   public let model: String
 
-  /// The state of the connection; nil if the tool reports an unknown word.
+  /// The state of the connection; nil if the tool reports an unknown state.
   public let connection: Connection?
 
   /// The address or name of the corosync-qnetd server, as in the file.
@@ -34,9 +35,9 @@ public struct DeviceStatus: Hashable, Sendable {
   /// The value of `tls` in the file: `on`, `off` or `required`; nil if it is not reported.
   public let tls: String?
 
-  /// True if the connection is encrypted; nil if there is none.
+  /// True if the connection is encrypted; nil if there is no connection.
   public let isEncrypted: Bool?
-  /// The local time at which the connection was made; nil if there is none.
+  /// The local time at which the connection was made; nil if there is no connection.
   public let connectedSince: String?
 
   /// The local time of the last answer from corosync-qnetd; nil if there is no connection.
@@ -51,7 +52,7 @@ public struct DeviceStatus: Hashable, Sendable {
   /// The local time of the last report to votequorum; nil if there was none yet.
   public let lastPoll: String?
 
-  /// True if the device cast its votes in this report.
+  /// True if the device cast its votes in its last report to votequorum.
   public let castsVote: Bool
 
   /// The mode of the heuristics: `on`, `off` or `sync`; nil if it is not reported.
@@ -60,7 +61,7 @@ public struct DeviceStatus: Hashable, Sendable {
   /// The result of the heuristics: `pass`, `fail` or `undefined`; nil if they are off.
   public let heuristicsResult: String?
 
-  /// Parses the output of the tool; nil if it is something else.
+  /// Parses the output of the tool; nil if the text has no `Model` line.
   public init?(output: String) {
     let lines = DeviceStatusLines(output)
     guard let model = lines["Model"] else { return nil }

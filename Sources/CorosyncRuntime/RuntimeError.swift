@@ -9,7 +9,7 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
   ///
   /// `site` is the last call that was started; nil if the operation has not started, because
   /// earlier ones did not return. `wasSent` is false if the daemon has certainly not carried out
-  /// this call: it always answered that it was busy.
+  /// this call: the call was not made, or the daemon always answered that it was busy.
   case deadlinePassed(site: CallSite?, wasSent: Bool)
 
   /// Corosync runs without a quorum provider (`quorum.provider` is not set).

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Tells the user of this program once what it waits for, if that takes long.
+/// Tells the user once what the program is waiting for, if the wait takes long.
 package struct WaitNotice {
   /// The time after which the user is told.
   package static let patience = Duration.seconds(1)
@@ -12,18 +12,18 @@ package struct WaitNotice {
     receiver.withLock { $0 = function }
   }
 
-  /// Shows names at once.
+  /// Shows at once the names of what the program is waiting for.
   package static func tell(_ names: [String]) {
     receiver.withLock { $0 }?(names)
   }
 
-  /// The time of the notice; nil if the user was told.
+  /// The time at which the notice is due; nil after it was shown.
   private var time: Duration?
 
-  /// Begins a wait at a time of any clock.
+  /// Begins a wait at `start`; any clock will do, if later calls use the same one.
   package init(from start: Duration) { time = start + Self.patience }
 
-  /// Shows the names of what has not answered yet, if it is time to.
+  /// Shows the names of what has not answered yet, if the notice is due.
   package mutating func tell(at now: Duration, _ names: @autoclosure () -> [String]) {
     guard let time, now >= time else { return }
     self.time = nil

@@ -4,7 +4,7 @@ import Synchronization
 /// Runs operations on a separate thread, so that callers can give up on them.
 ///
 /// The client libraries wait for the daemon without a limit. If a caller's deadline passes, the
-/// thread is left behind with its connections, and the next operation gets a new one.
+/// thread is left behind with its connections, and the next operation gets a new thread.
 final class CallThread: Sendable {
   private let worker = Mutex<Worker?>(nil)
 
@@ -14,7 +14,7 @@ final class CallThread: Sendable {
 
   /// Runs `operation`, and waits for its result until the deadline.
   ///
-  /// If this takes long, the user is told, unless `isQuiet` is true.
+  /// If the wait takes long, the user gets a notice, unless `isQuiet` is true.
   func perform<Value: Sendable>(
     within limit: Duration, isQuiet: Bool = false,
     _ operation: @escaping @Sendable (inout Session, CallPolicy) throws(RuntimeError) -> Value
@@ -53,7 +53,8 @@ final class CallThread: Sendable {
     }
   }
 
-  /// Leaves `hanging` behind; the operations of other callers move to the next thread.
+  /// Abandons the thread of `hanging`; the waiting operations of other callers move to a new
+  /// thread.
   private func replace(_ hanging: Worker) throws(RuntimeError) {
     let stranded = worker.withLock { current -> [Worker.Job] in
       if current === hanging { current = nil }
@@ -186,9 +187,8 @@ final class Reply<Value: Sendable>: Sendable {
 
   /// Waits for the result; returns nil if there is none by the deadline.
   func wait(until deadline: ContinuousClock.Instant) -> Result<Value, RuntimeError>? {
-    // `raise` is called only once, so the signal is no longer needed. Closing it here, and not with
-    // the last reference, is always done by this thread, which keeps the order of the program's
-    // calls the same.
+    // `raise` is called only once, so the signal is no longer needed. Either thread can drop the
+    // last reference. Closing the signal here keeps the program's system calls in a fixed order.
     if isReady.wait(until: deadline) { isReady.close() }
     return result.withLock { $0 }
   }

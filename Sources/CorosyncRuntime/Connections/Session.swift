@@ -3,9 +3,9 @@ import Synchronization
 
 /// The connections of one thread, each opened when it is first needed.
 ///
-/// A connection is taken out while it is used, and put back only after a success. So the next
-/// operation after an error starts with a new one. A connection whose daemon has ended is replaced
-/// before it is used.
+/// A connection is taken out of the session while it is used, and put back only after a success. So
+/// after an error the next operation opens a new connection. A connection whose daemon has ended is
+/// replaced before it is used.
 struct Session: ~Copyable {
   private var configuration: CmapHandle?
   private var statistics: CmapHandle?
@@ -90,8 +90,8 @@ protocol DaemonHandle: ~Copyable {
 /// Allows one thread at a time to open or close connections, or to add trackers to them.
 ///
 /// If two threads ask at the same moment, libqb's tables of handles (`qb_hdb_handle_create`) give
-/// them the same slot, and one of two trackers never reports anything. And `cmap_finalize` goes
-/// through the table with a cursor that all threads share.
+/// both threads the same slot, and one of two trackers never reports anything. And `cmap_finalize`
+/// goes through the table with a cursor that all threads share.
 enum ConnectionGate {
   private static let gate = Mutex(())
 

@@ -3,10 +3,10 @@ import CCorosync
 import Glibc
 import Synchronization
 
-/// Wakes one thread from another, and counts, so that no call of `raise` is lost.
+/// Wakes one thread from another; calls of `raise` are counted, so that none is lost.
 ///
-/// This is not a semaphore from Dispatch: on Linux those measure their limit by the time of day, so
-/// a clock that is set back would extend it.
+/// This is not a semaphore from Dispatch: on Linux those measure their time limit by the time of
+/// day, so setting the clock back would make a wait longer.
 final class Signal: Sendable {
   private let descriptor: Int32
   private let isClosed = Atomic(false)
@@ -18,8 +18,9 @@ final class Signal: Sendable {
 
   deinit { close() }
 
-  /// Closes the descriptor before the last reference is gone; no thread can raise or wait after
-  /// that.
+  /// Closes the descriptor without waiting for `deinit`.
+  ///
+  /// No thread may call `raise` or `wait` afterwards; this is not checked.
   func close() {
     if !isClosed.exchange(true, ordering: .acquiringAndReleasing) { Glibc.close(descriptor) }
   }
@@ -34,7 +35,9 @@ final class Signal: Sendable {
     while read(descriptor, &count, MemoryLayout<UInt64>.size) < 0, errno == EINTR {}
   }
 
-  /// Waits for a call of `raise`; returns false if there is none by the deadline.
+  /// Waits until `raise` has been called; returns false if the deadline passes first.
+  ///
+  /// Unlike `wait()`, this does not lower the count, so the next wait returns at once too.
   func wait(until deadline: ContinuousClock.Instant) -> Bool {
     PolledDescriptor(number: descriptor).waitForInput(until: deadline)
   }
@@ -68,7 +71,7 @@ struct PolledDescriptor {
 
 /// Starts detached threads.
 enum DetachedThread {
-  /// The size of a stack, on which `*_dispatch` of the client libraries alone needs 1 MiB.
+  /// The stack size of each thread, 4 MiB; the client libraries' `*_dispatch` functions need 1 MiB.
   private static let stackSize = 4 << 20
 
   private final class Entry {
@@ -79,7 +82,7 @@ enum DetachedThread {
     }
   }
 
-  /// Runs `body` on a new thread that receives no signals of the process.
+  /// Runs `body` on a new thread that blocks all POSIX signals except those of a crash.
   static func start(_ body: @escaping @Sendable () -> Void) throws(RuntimeError) {
     var attributes = pthread_attr_t()
     pthread_attr_init(&attributes)
@@ -87,7 +90,8 @@ enum DetachedThread {
     pthread_attr_setstacksize(&attributes, stackSize)
     pthread_attr_setdetachstate(&attributes, Int32(PTHREAD_CREATE_DETACHED))
 
-    // A signal would interrupt the library's waits, so the other threads of the program take it.
+    // A signal would interrupt the library's waits, so signals are left to the program's other
+    // threads.
     var blocked = sigset_t()
     sigfillset(&blocked)
     for signal in [SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT] {

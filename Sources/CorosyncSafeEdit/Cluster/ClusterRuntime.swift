@@ -53,7 +53,7 @@ extension ClusterState {
     joined.first { $0.id == node }.map { $0.joinCount ?? 0 }
   }
 
-  /// True if a member other than this node has loaded a configuration's version.
+  /// True if a member other than this node has loaded the `config_version` of `configuration`.
   func isFollowed(_ configuration: Configuration) -> Bool {
     let version = configuration.configVersion
     return joined.contains { $0.id != localNode && $0.configVersion == version }

@@ -7,8 +7,8 @@ struct ExpectedMap {
     "logging.", "totem.", "nodelist.", "quorum.", "uidgid.config.", "nozzle.",
   ]
 
-  /// The sections of a daemon's map that are compared with a file; the daemon reads no keys of
-  /// others.
+  /// The sections of a daemon's map that are compared with a file; the daemon reads no other
+  /// sections.
   static let sections = [
     "logging.", "nodelist.", "nozzle.", "quorum.", "resources.", "system.", "totem.", "uidgid.",
   ]
@@ -17,7 +17,7 @@ struct ExpectedMap {
 
   /// The keys that the daemon reads only when it starts, with their values in the file.
   ///
-  /// Until the next start the map has the values of the last one.
+  /// Until the daemon starts again, its map keeps the values from its last start.
   let atStart: [CmapKey: CmapValue]
 
   let absent: Set<CmapKey>
@@ -65,7 +65,7 @@ struct ExpectedMap {
   }
 }
 
-/// The distinction between keys that a daemon created itself and keys from its file.
+/// Tells the keys that a daemon created itself from the keys that came from its file.
 struct DaemonKeys {
   private let transport: CmapValue?
 

@@ -9,8 +9,8 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
 
   let daemon: CorosyncDaemon
 
-  /// Creates the cluster for a daemon, by default the one of this machine; connects only with the
-  /// first call.
+  /// Creates the cluster for a daemon, by default this machine's; the first call opens the
+  /// connection.
   public init(_ daemon: CorosyncDaemon = CorosyncDaemon()) { self.daemon = daemon }
 
   public func state(within limit: Duration) throws(RuntimeError) -> ClusterState {

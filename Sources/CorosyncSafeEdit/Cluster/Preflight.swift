@@ -26,7 +26,7 @@ public enum Preflight {
     case quorum
     /// Every node that stays in the node list is a member.
     case members
-    /// The daemon has loaded the version of the file.
+    /// The daemon has loaded the file's `config_version`.
     case version
     /// Every link that stays in the file is connected to every member that stays.
     case links
@@ -149,7 +149,7 @@ extension Configuration {
 extension [Node] {
   /// The command that tells why these nodes are away, or why links to them are down.
   ///
-  /// It checks a single node, or all if there are several.
+  /// For one node the command names that node; for several it checks all nodes.
   package var doctorCommand: String {
     let name = count == 1 ? first?.nameOrID : nil
     return "corosync-edit doctor" + (name.map { " \(shellQuoted($0))" } ?? "")
@@ -157,7 +157,7 @@ extension [Node] {
 }
 
 extension Node {
-  /// The name of the node, or its id if it has no name that can be typed; nil without both.
+  /// The name of the node, or its id if it has no name that can be typed; nil if it has neither.
   fileprivate var nameOrID: String? {
     guard let name = name?.value, escaped(name) == name, !name.hasPrefix("-") else {
       return id.map { "\($0.value)" }

@@ -5,7 +5,7 @@ import CorosyncRuntime
 public struct Verification: Sendable, Hashable {
   /// A difference between the cluster and the configuration.
   public enum Failure: Sendable, Hashable {
-    /// A member reports another version of the configuration; `found` is nil if it reports none.
+    /// A member reports another `config_version`; `found` is nil if it reports none.
     case memberVersion(NodeID, found: UInt64?)
     /// A node that was a member before the change is not one any more.
     case memberLost(NodeID)
@@ -30,7 +30,7 @@ public struct Verification: Sendable, Hashable {
     case notApplied(String)
   }
 
-  /// The version that every member must report.
+  /// The `config_version` that every member must report.
   public let version: UInt64
 
   /// The differences, in the order of the cases; empty if the cluster runs the configuration.
@@ -39,7 +39,7 @@ public struct Verification: Sendable, Hashable {
   /// True if there are no differences.
   public var isComplete: Bool { failures.isEmpty }
 
-  /// Returns the members, other than the local node, that do not report the version.
+  /// Returns the members, other than the local node, that report another `config_version` or none.
   func outdated(besides local: NodeID) -> [NodeID] {
     failures.compactMap { failure in
       if case .memberVersion(let id, _) = failure, id != local { id } else { nil }
@@ -116,7 +116,7 @@ public struct Verification: Sendable, Hashable {
 extension Verification.Failure {
   /// Returns the difference as one clause, with the names of the configuration's nodes.
   ///
-  /// `version` is the version that every member must report.
+  /// `version` is the `config_version` that every member must report.
   public func message(in configuration: Configuration, version: UInt64) -> String {
     switch self {
     case .memberVersion(let id, let found):
@@ -147,9 +147,10 @@ extension Verification.Failure {
 
 /// The timers of a daemon's knet pings, compared with those of its file.
 ///
-/// Up to 3.1.10 a reload calculates timers that are not set from the previous token. Lost links are
-/// then noticed late, and after a shorter token too late for another link to take over. A second
-/// reload corrects the timers. Source: the daemon's `calc_knet_ping_timers`.
+/// Up to corosync 3.1.10, if the file does not set the ping timers, a reload calculates them from
+/// the previous token timeout. Lost links are then noticed late; if the token timeout became
+/// shorter, too late for another link to take over. A second reload corrects the timers. Source:
+/// the daemon's `calc_knet_ping_timers`.
 enum RunningPings {
   /// Returns the links whose pings use other timers than the configuration gives, in ascending
   /// order.

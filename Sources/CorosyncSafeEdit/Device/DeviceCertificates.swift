@@ -1,9 +1,8 @@
-/// The certificates by which corosync-qdevice and corosync-qnetd know each other, made by their own
-/// tools.
+/// The certificates that corosync-qdevice and corosync-qnetd use to identify each other.
 ///
-/// All nodes have the same one, for the cluster's name and signed by the host of corosync-qnetd.
-/// The old certificates are kept until ``keep()``. Source: corosync-qdevice-net-certutil(8),
-/// corosync-qnetd-certutil(8).
+/// The tools of these two programs make them. All nodes have the same certificate, which has the
+/// cluster's name and is signed by the host of corosync-qnetd. The old certificates are kept until
+/// ``keep()``. Source: corosync-qdevice-net-certutil(8), corosync-qnetd-certutil(8).
 package struct DeviceCertificates: Sendable {
   /// The folder of corosync-qdevice's certificates on a node.
   static let folder = "/etc/corosync/qdevice/net/nssdb"
@@ -24,7 +23,7 @@ package struct DeviceCertificates: Sendable {
 
     """
 
-  /// The file of corosync-qnetd's host with the certificate that signs all others.
+  /// The path, on the host of corosync-qnetd, of the certificate that signs all others.
   static let authority = "/etc/corosync/qnetd/nssdb/qnetd-cacert.crt"
 
   /// The nodes, this one first.
@@ -38,7 +37,7 @@ package struct DeviceCertificates: Sendable {
 
   private var name: String { shellQuoted(cluster) }
 
-  /// True if all nodes have one certificate for this cluster that the host signed.
+  /// True if all nodes have the same certificate for this cluster, signed by the host.
   package func areThere() -> Bool {
     let look = """
       \(Self.start)n=\(name)
@@ -57,10 +56,10 @@ package struct DeviceCertificates: Sendable {
 
   /// Makes new certificates on all nodes.
   ///
-  /// Private keys go through the connections alone, and never through an argument.
+  /// Private keys are sent only as input and output, never as arguments of a command.
   package func make() throws(MachineFailure) {
     let authority = try host.run("cat \(Self.authority)")
-    // What an earlier call left half made is not worth keeping.
+    // Certificates that an earlier call left unfinished are deleted, not kept as a backup.
     try nodes.run(
       """
       \(Self.start)if [ -e "$d" ] && [ ! -e "$d/unproved" ]; then
@@ -77,7 +76,7 @@ package struct DeviceCertificates: Sendable {
       cat "$d/qdevice-net-node.crq"
       """
     ).joined()
-    // The tool ends with 0 where it could not sign, too.
+    // The tool exits with 0 even if it could not sign.
     let certificate = try host.run(
       """
       \(Self.start)c=/etc/corosync/qnetd/nssdb/cluster-\(name).crt

@@ -8,7 +8,7 @@ package struct DeviceMachines: Sendable {
   package let nodes: [ReachedMachine]
   package let host: PlainHost
 
-  /// The services of the nodes as they were, in their order.
+  /// The state of corosync-qdevice on each node before the change, in the order of the nodes.
   private var services: [ServiceControl.State] = []
 
   package init(nodes: [ReachedMachine], host: PlainHost) { (self.nodes, self.host) = (nodes, host) }
@@ -17,7 +17,7 @@ package struct DeviceMachines: Sendable {
 // MARK: Before anything is changed
 
 extension DeviceMachines {
-  /// A function that prints the line with which a machine installs a package.
+  /// A shell function that prints the command that installs a package on the machine.
   private static let installing = """
     missing() {
       for t in apt-get dnf zypper; do
@@ -28,14 +28,15 @@ extension DeviceMachines {
 
     """
 
-  /// Looks at all machines, and changes nothing.
+  /// Checks all machines, and changes nothing on them.
   ///
   /// - Parameters:
-  ///   - server: Where the nodes will look for corosync-qnetd.
+  ///   - server: The name or address at which the nodes will reach corosync-qnetd.
   ///   - port: Its TCP port.
-  /// - Returns: What is missing or out of reach.
+  /// - Returns: An objection for each thing that is missing or can't be reached.
   package mutating func objections(to server: String, port: UInt16) -> [Objection] {
-    // A firewall that drops packets is silent.
+    // The connection test needs a time limit, because a firewall may drop packets without an
+    // answer.
     let answers = nodes.results(
       of: """
         \(Self.installing)command -v corosync-qdevice-net-certutil >/dev/null || missing corosync-qdevice
@@ -69,7 +70,9 @@ extension DeviceMachines {
       .map(String.init)
   }
 
-  /// `line` turns a command of the machine into the one to type here.
+  /// Returns an objection for each package that a machine lacks, or one if the machine failed.
+  ///
+  /// `line` turns a command for that machine into the command to type on this one.
   private static func missing(
     on label: String, _ answer: Result<[UInt8], MachineFailure>, _ line: (String) -> String
   ) -> [Objection] {
@@ -115,8 +118,9 @@ extension DeviceMachines {
 extension DeviceMachines {
   /// Starts corosync-qdevice on every node, now and whenever the machine starts.
   ///
-  /// One that runs is started again if `isNew` says that its certificates or settings are. All of
-  /// them end first: corosync-qnetd refuses a node whose settings differ from those of another.
+  /// Pass true for `isNew` if the certificates or settings have changed. The service is then
+  /// stopped on all nodes first, because corosync-qnetd refuses a node whose settings differ from
+  /// those of another node.
   package func start(anew isNew: Bool) throws(MachineFailure) {
     try Self.perform(.enable, on: nodes)
     if isNew { try Self.perform(.stop, on: nodes) }

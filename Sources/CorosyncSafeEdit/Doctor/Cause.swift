@@ -2,7 +2,7 @@
 package struct Cause: Sendable, Hashable {
   /// The known problems, the most important first.
   ///
-  /// While an earlier one exists, the later ones can't be corrected or only follow from it.
+  /// While an earlier problem exists, later ones either can't be corrected or are only its results.
   package enum Kind: String, Sendable, Hashable, CaseIterable {
     // The machine and the program.
     case machineAway = "machine-away"
@@ -69,7 +69,8 @@ package struct Cause: Sendable, Hashable {
     /// True if corosync can't run, or can't join the others, while the problem exists.
     package var isBlocking: Bool { self < .pmxcfsStopped }
 
-    /// True if a link is down, which another problem at one of its ends can explain.
+    /// True if the problem is a link that is down; a problem at one end of the link may be the
+    /// reason.
     var isOfLink: Bool { self == .portFiltered || self == .networkCut }
 
     /// True if several machines can see the same problem.

@@ -53,7 +53,7 @@ package struct Diagnosis: Sendable {
     if !causes.contains(where: \.kind.isBlocking) { causes.insert(cause, at: 0) }
   }
 
-  /// Adds the command that starts corosync after the last command on which the start depends.
+  /// Adds the command that starts corosync, after all commands that must run before the start.
   private mutating func start(_ machine: Examination) {
     let service = machine.manager
     let blocking = causes.indices.filter {

@@ -48,7 +48,8 @@ package struct Doctor: Sendable {
           Examination.Other(label: wanted.0, report: $0.machine, health: $0, asked: $1)
         })
     }.filter { examined in
-      // If this machine has another name in the file, it has also answered as a node.
+      // If this machine has another name in the file, it was also asked over ssh; that answer is
+      // dropped.
       own != nil || examined.other?.report.hostName != here.machine.hostName
     }
     let round = Round(here: here, label: own?.label ?? here.machine.hostName, machines, advice)
@@ -248,8 +249,9 @@ package struct DoctorReport: Sendable {
     if !diagnosis.sound.isEmpty { machineCount += 1 }
   }
 
-  /// Leaves out the links with another problem at one of their ends, which explains them; `label`
-  /// is the name of this machine.
+  /// Removes the findings about links that are explained by a problem at one of their ends.
+  ///
+  /// `label` is the name of this machine.
   fileprivate mutating func dropExplainedLinks(seenFrom label: String) {
     let blocked = Set(
       findings.filter { $0.cause.kind.isBlocking && !$0.cause.kind.isOfLink }

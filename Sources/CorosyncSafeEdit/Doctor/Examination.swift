@@ -25,8 +25,7 @@ struct Examination {
 
   let others: [Other]
 
-  /// A member of the largest cluster, whose files are the right ones; nil if no other machine runs
-  /// one.
+  /// A member of the largest cluster, whose files count as correct; nil if there is none.
   let member: Other?
 
   /// The word before "file" in messages: "this machine's" or "its".
@@ -49,7 +48,8 @@ struct Examination {
     self.advice = advice
     own = isHere ? "this machine's" : "its"
     let running = others.filter { $0.report.cluster != nil && $0.report.file != nil }
-    // If one member has another file or key than the rest, those of the rest are right.
+    // If one member has another file or key file than the rest, the files of the rest count as
+    // correct.
     let reports = running.map(\.report) + (machine.cluster == nil ? [] : [machine])
     func weight(_ report: MachineReport) -> (Int, Int) {
       let alike = reports.count {
@@ -68,7 +68,7 @@ struct Examination {
     }
   }
 
-  /// The machine for the rules.
+  /// The facts about the machine, in the form that the rules need.
   var facts: RuleOptions.Machine { machine.facts(names: health?.names) }
 
   var manager: ServiceManager { health?.manager ?? .systemd }
@@ -81,12 +81,12 @@ struct Examination {
     ]
   }
 
-  /// Returns the address for a text of the file, which can also be a host name on the machine.
+  /// Returns the IP address for a value in the file; a host name is resolved as on that machine.
   func address(_ text: String) -> IPAddress? {
     IPAddress(text) ?? health?.names[text]?.first.flatMap { IPAddress($0) }
   }
 
-  /// True if the running corosync has loaded another version than that of the machine's file.
+  /// True if the running corosync has loaded another `config_version` than the machine's file has.
   var hasOtherVersion: Bool {
     guard let cluster = machine.cluster, let configuration else { return false }
     return cluster.version != configuration.configVersion
@@ -101,8 +101,9 @@ struct Examination {
 }
 
 extension MachineReport {
-  /// Returns the machine for the rules; `names` has the addresses of host names there, nil if
-  /// unknown.
+  /// Returns the facts about the machine, in the form that the rules need.
+  ///
+  /// `names` has the addresses that host names resolve to on that machine; nil if they are unknown.
   func facts(names: [String: [String]]? = nil) -> RuleOptions.Machine {
     let key = keyFile
     let resolver = names.map { names in

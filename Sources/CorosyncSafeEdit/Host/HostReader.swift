@@ -3,7 +3,7 @@ import CorosyncStore
 import Glibc
 import SystemPackage
 
-/// Access to the files and names on a machine that a daemon reads along with its configuration.
+/// A reader of the files and names on a machine that a daemon reads along with its configuration.
 public struct HostReader: Sendable {
   /// The lookup of users and groups.
   public var users: UserLookup
@@ -50,7 +50,7 @@ extension HostReader {
     }
   }
 
-  /// Returns the access to this machine, with the folder `uidgid.d` beside a file.
+  /// Returns a reader for this machine, which looks for the folder `uidgid.d` beside `file`.
   ///
   /// `node` returns the nodeid of this machine; nil if it is not a node of the running cluster.
   public static func system(
@@ -115,7 +115,7 @@ package struct UidgidFolder {
 }
 
 extension RuleOptions.Machine {
-  /// Returns this machine if its corosync starts with the file at `path`; nil for any other file.
+  /// Returns the facts about this machine if its corosync starts with the file at `path`; else nil.
   package static func here(startingWith path: String) -> RuleOptions.Machine? {
     let files = BoundedFileSystem()
     guard path != "-", isInstalled("corosync"), let file = try? files.resolve(FilePath(path)),

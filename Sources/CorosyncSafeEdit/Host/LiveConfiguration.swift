@@ -17,7 +17,7 @@ package struct LiveConfiguration: Sendable {
   /// The reason why ``cluster`` is nil, as one clause; nil if there is a cluster.
   package let reasonForNoCluster: String?
 
-  /// The machine on which programs run that make a change.
+  /// The machine that runs the programs of a change.
   let machine: any Machine
 
   /// The path from which the running daemon reads its file; the folder `uidgid.d` is beside it.
@@ -155,7 +155,7 @@ package struct Daemon: Sendable {
   /// reads it at its next start.
   package static func file(of daemon: Daemon? = find()) -> String {
     let folder = Pmxcfs().root
-    // Only a mounted file system can hang; other nodes don't need the extra thread.
+    // Only a mounted `/etc/pve` can hang; without it, the thread for the time limit is not needed.
     let files: any FileSystem =
       LocalFileSystem().protection(of: folder) == .mounted ? BoundedFileSystem() : LocalFileSystem()
     func isThere(_ path: FilePath) -> Bool {
@@ -163,7 +163,7 @@ package struct Daemon: Sendable {
         _ = try files.status(at: path)
         return true
       } catch {
-        // The file is there, and reading it reports the error.
+        // A file on a dead file system counts as present, so that reading it reports the error.
         return error.isOfDeadFileSystem
       }
     }

@@ -13,8 +13,9 @@ protocol Machine: Sendable {
   /// The addresses of the machine's network interfaces.
   var addresses: [IPAddress] { get }
 
-  /// Starts the program that works on a node: `executable` on this machine, which is ssh for
-  /// another node.
+  /// Starts the agent of a node by running `executable` on this machine.
+  ///
+  /// For another node, `executable` is ssh.
   func startAgent(
     of node: NodeID?, _ executable: Executable, _ arguments: [String]
   ) throws -> NodeProcess
@@ -22,14 +23,14 @@ protocol Machine: Sendable {
   /// Starts a program that completes a change if this program dies.
   func startGuard(of id: EntryID, state: FilePath) -> any ChangeWatcher
 
-  /// Returns the process that holds a change but is stopped or hangs; nil if none does or if the
-  /// process works.
+  /// Returns the process that holds a change but is stopped or hangs; nil if there is no such
+  /// process.
   func stoppedHolder(of id: EntryID, in journal: Journal) -> Int32?
 
   /// Kills a stopped process, which frees its locks.
   func end(_ process: Int32)
 
-  /// Returns the access to what a daemon reads along with its file; nil to check nothing there.
+  /// Returns a reader of what a daemon reads along with its file; nil to check none of that.
   func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader?
 
   /// Returns the objection of this machine's corosync to a content; nil if it accepts it.
@@ -37,7 +38,7 @@ protocol Machine: Sendable {
     to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
   ) -> NodeObjection?
 
-  /// Returns a closure that lists the errors that the daemon has logged since this call.
+  /// Returns a closure that lists the errors that the daemon has logged since the closure was made.
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String]
 }
 

@@ -5,7 +5,8 @@ import Glibc
 package enum NetworkInterfaces {
   /// Returns all addresses, including loopback ones; empty if they can't be read.
   ///
-  /// `areConnected` selects the interfaces that are up and have a cable, or only the others.
+  /// If `areConnected` is true, only interfaces that are up and have a cable count; if false, only
+  /// the others; if nil, all.
   package static func addresses(areConnected: Bool? = nil) -> [IPAddress] {
     var first: UnsafeMutablePointer<ifaddrs>?
     guard getifaddrs(&first) == 0, let first else { return [] }

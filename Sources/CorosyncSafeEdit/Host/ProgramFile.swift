@@ -2,12 +2,13 @@ import Glibc
 import Synchronization
 import SystemPackage
 
-/// The file of `corosync-edit`, which a change of all nodes starts on each of them.
+/// The executable `corosync-edit`, which a change of all nodes starts on each node.
 package enum ProgramFile {
   private static let isThisProcess = Atomic(false)
 
-  /// Makes this process start itself; other programs that use this library start the installed
-  /// `corosync-edit`.
+  /// Uses the executable of this process from now on.
+  ///
+  /// Other programs that use this library don't call this, and start the installed `corosync-edit`.
   package static func useThisProcess() { isThisProcess.store(true, ordering: .releasing) }
 
   static var path: FilePath {

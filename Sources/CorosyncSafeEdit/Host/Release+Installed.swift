@@ -12,7 +12,7 @@ extension Release {
     return content.flatMap { Release(compiledInto: $0) } ?? printed(by: program)
   }
 
-  /// Finds the release in the content of the daemon's program, where it is a string of its own.
+  /// Finds the release in the bytes of the daemon's executable, where it is a separate C string.
   ///
   /// Nil if no string, or more than one, is a release.
   init?(compiledInto program: [UInt8]) {
@@ -39,7 +39,7 @@ extension Release {
     self = found
   }
 
-  /// Runs the program to read its release, as for a build between two releases.
+  /// Runs the program to read its release, which is needed for a build between two releases.
   private static func printed(by program: String) -> Release? {
     let text = try? blocking {
       try await run(
@@ -53,7 +53,7 @@ extension Release {
 }
 
 extension FileDescriptor {
-  /// Reads a file of the system at once, and closes it.
+  /// Reads a whole file with one call, and closes it.
   fileprivate func closeAfterReadingAll() throws -> [UInt8] {
     try closeAfter {
       let size = Int(try seek(offset: 0, from: .end))

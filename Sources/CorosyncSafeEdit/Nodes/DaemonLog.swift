@@ -4,28 +4,30 @@ import Glibc
 import Subprocess
 import SystemPackage
 
-/// The faults that the corosync of this machine has logged since a moment, or since its last start.
+/// Reads the errors that this machine's corosync has logged since a moment, or since its last
+/// start.
 struct DaemonLog {
   /// The largest part of a log file that is read, in bytes from its end.
   private static let limit = 1 << 20
 
-  /// The log file with its size at the start; nil if the daemon logs only to the system journal.
+  /// The log file with its size when this value was made; nil if the daemon logs only to the system
+  /// journal.
   private let file: (path: FilePath, start: Int64)?
   private let start = time(nil)
 
-  /// Starts now, with the log file that the settings name.
+  /// Starts to watch the log file that the settings name; earlier lines are ignored.
   init(_ settings: LogSettings) {
     file = Self.file(settings).map { ($0, (try? LocalFileSystem().status(at: $0).size) ?? 0) }
   }
 
-  /// The file that corosync logs to; nil if it writes none.
+  /// The file that corosync logs to; nil if it writes no log file.
   private static func file(_ settings: LogSettings) -> FilePath? {
     let isWritten = ["yes", "on"].contains(settings.toLogFile?.value)
     return isWritten ? settings.logFile.map { FilePath($0.value) } : nil
   }
 
   /// The lines about faults in the log file since the last start of corosync, without time and tag;
-  /// nil if it writes none.
+  /// nil if there is no log file.
   static func faultsSinceStart(_ settings: LogSettings) -> [String]? {
     guard let path = file(settings) else { return nil }
     let lines = String(decoding: newBytes(path, behind: 0), as: UTF8.self)

@@ -27,7 +27,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
     package let name: String?
     package let node: UInt32
 
-    /// The version of the configuration that the daemon has loaded; nil if it has none.
+    /// The `config_version` that the daemon has loaded; nil if its configuration has none.
     package let version: UInt64?
 
     /// The nodeids of the members, including this machine.
@@ -74,7 +74,9 @@ package struct MachineReport: Codable, Sendable, Hashable {
   /// program there is too old to say so.
   package var isJoining: Bool?
 
-  /// This machine as it is now; its corosync is asked unless it is known to give no answer.
+  /// Returns the current report of this machine.
+  ///
+  /// Pass false for `askingDaemon` if corosync is known to give no answer.
   package static func here(askingDaemon asksDaemon: Bool = true) -> MachineReport {
     let daemon = Daemon.find()
     let path = daemon?.configurationFile ?? Daemon.defaultFile
@@ -132,7 +134,7 @@ extension MachineReport.KeyFile {
     }
   }
 
-  /// The file for the rules.
+  /// The facts about the key file, in the form that the rules need.
   var facts: HostFacts.KeyFile {
     let content: HostFacts.KeyFile.Content =
       if let fault { .unreadable(fault) } else { .bytes(size) }

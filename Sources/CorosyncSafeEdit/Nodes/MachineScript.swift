@@ -4,7 +4,7 @@ import Subprocess
 
 /// A script for `sh` that root runs on a machine, for the tools of other packages.
 ///
-/// Secrets go through its input and output alone.
+/// Secrets must be passed only through its input and output, never in its text.
 struct MachineScript: Codable, Sendable {
   /// The first lines of every script, which set the search path and English messages.
   static let start = "exec 2>&1; PATH=$PATH:/usr/local/sbin:/usr/sbin; export PATH LC_ALL=C\n"
@@ -19,8 +19,8 @@ struct MachineScript: Codable, Sendable {
 
   /// Runs the script on this machine, and returns its output.
   ///
-  /// Throws ``NodeRefusal`` with its last line if its status is not 0, or if it does not end within
-  /// the limit.
+  /// Throws ``NodeRefusal`` with the last line of the output if the exit status is not 0. Also
+  /// throws if the script does not end within the limit.
   func run() throws -> [UInt8] {
     let result = try blocking { [self] in
       let result = try await Subprocess.run(
@@ -45,12 +45,12 @@ struct MachineScript: Codable, Sendable {
   }
 }
 
-/// A machine did not do what it was asked for.
+/// The error of a machine that did not carry out a request.
 package struct MachineFailure: Error, Hashable, CustomStringConvertible {
   /// The name of the machine.
   package let label: String
 
-  /// One clause.
+  /// The reason, as one clause.
   package let reason: String
 
   package var description: String { "\(escaped(label)): \(escaped(reason))" }
@@ -72,8 +72,7 @@ extension [ReachedMachine] {
     }
   }
 
-  /// Runs a script on all machines at once, and throws the first failure when it has ended
-  /// everywhere.
+  /// Runs a script on all machines at once, waits for all of them, and throws the first failure.
   @discardableResult
   func run(
     _ script: String, input: [UInt8] = [], within limit: Duration = .seconds(60)

@@ -8,7 +8,7 @@ enum MachineTask: Codable, Sendable {
   case look(ServiceControl)
   /// Start or stop a service, or enable it for the start of the machine.
   case service(ServiceControl, ServiceControl.Action)
-  /// Do a step of a change of the key.
+  /// Do a step of a renewal of the encryption key.
   case key(KeyTask)
   /// Do a step of joining a cluster; refused on a connection to a node of the cluster.
   case entry(EntryTask)

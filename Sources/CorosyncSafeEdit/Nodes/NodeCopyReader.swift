@@ -8,7 +8,7 @@ package struct NodeCopyReader: Sendable {
   /// it.
   package var copies: @Sendable (FilePath, [Node], NodeReach) -> [Result<[UInt8]?, UnreachableNode>]
 
-  /// Returns the reports of the nodes' machines, in their order; nil if nobody is asked for them.
+  /// Returns the reports of the nodes' machines, in their order; nil to ask for no reports.
   package var reports: (@Sendable ([Node], NodeReach) -> [Result<MachineReport, UnreachableNode>])?
 
   package init(
@@ -17,7 +17,7 @@ package struct NodeCopyReader: Sendable {
     self.copies = copies
   }
 
-  /// Reads over ssh, which Proxmox VE allows root between all nodes.
+  /// Reads over ssh, which root can use between all nodes of Proxmox VE.
   package static let ssh: NodeCopyReader = {
     var reader = copiesOverSSH
     reader.reports = { nodes, reach in reach.reports(of: nodes.map { reach.destination(of: $0) }) }

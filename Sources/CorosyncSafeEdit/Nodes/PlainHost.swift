@@ -3,8 +3,9 @@ import FoundationEssentials
 import Subprocess
 package import SystemPackage
 
-/// A host outside of the cluster that runs scripts by ssh alone: it may be of another kind than the
-/// nodes, so that this program could not run there.
+/// A host outside of the cluster, on which only shell scripts are run over ssh.
+///
+/// It may be another kind of system than the nodes, so this program may not run there.
 package struct PlainHost: Sendable {
   package let label: String
   private let target: SSHTarget
@@ -30,7 +31,7 @@ package struct PlainHost: Sendable {
   fileprivate func attempt(
     _ script: String, _ input: [UInt8]
   ) throws(NodeConnection.Failure) -> [UInt8] {
-    // No shell on the way there reads it.
+    // The script is sent as base64, so that no shell on the way interprets it.
     let text = Data((MachineScript.start + script).utf8).base64EncodedString()
     let words =
       ["60", "ssh"] + options + SSHCommand.options + target.arguments
@@ -55,7 +56,7 @@ package struct PlainHost: Sendable {
     if result.status == SSHCommand.ownFailure {
       throw SSHCommand.failure(NodeProcess.End(result.errors, isOfSSH: true))
     }
-    // What sudo says comes by the error output.
+    // Messages of sudo arrive on the error output.
     let output = result.output.isEmpty ? Array(result.errors.utf8) : result.output
     throw NodeConnection.Failure(
       reason: result.status == .exited(124)
@@ -64,9 +65,9 @@ package struct PlainHost: Sendable {
 }
 
 extension NodeReach {
-  /// Reaches a host outside of the cluster; throws why it can't be reached.
+  /// Reaches a host outside of the cluster; throws the reason if that fails.
   ///
-  /// On a terminal ssh asks for a password once, and about a host that it has never seen.
+  /// On a terminal, ssh asks once for a password, and asks the user to accept an unknown host key.
   package func plainHost(
     _ name: String, state: FilePath
   ) throws(UnreachableNode) -> PlainHost {

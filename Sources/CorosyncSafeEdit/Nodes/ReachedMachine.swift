@@ -25,7 +25,8 @@ package struct ReachedMachine: Sendable {
     (label, self.report, program, self.target) = (connection.label, report, connection, target)
   }
 
-  /// Creates the report of this machine; `state` is the folder of the lock and the journal.
+  /// Connects to this machine through a second process; `state` is the folder of the lock and the
+  /// journal.
   init(here label: String, state: FilePath) throws(NodeConnection.Failure) {
     let program = try OwnProgram(state: state)
     (self.label, report, self.program, target) = (label, program.report, program, nil)
@@ -188,7 +189,7 @@ extension SafeEditor {
   ) -> (machines: [ReachedMachine], missing: [UnreachableNode]) {
     let found = reach.machines(of: nodes, from: local, state: store.journal.directory.path)
     let own = found.machines.first(where: \.isHere)?.report.cluster
-    // A name can lead to a machine of another cluster, which must get nothing of this one.
+    // A name can lead to a machine of another cluster, which must get no data of this cluster.
     let strangers = found.machines.filter { machine in
       guard let other = machine.report.cluster else { return false }
       let id = nodes.first { $0.label == machine.label }?.id?.value.rawValue

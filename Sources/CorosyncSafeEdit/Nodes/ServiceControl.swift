@@ -39,7 +39,7 @@ package struct ServiceControl: Codable, Sendable, Hashable, CustomStringConverti
   /// The time limit of a call in seconds; systemd itself gives a service 90 s.
   private static let limit = 100
 
-  /// The time limit for a machine's answer that a call has ended.
+  /// The time limit for a machine to report that a call has ended.
   static let answerLimit = Duration.seconds(limit + 20)
 
   private static var hasSystemd: Bool { ServiceManager.here == .systemd }

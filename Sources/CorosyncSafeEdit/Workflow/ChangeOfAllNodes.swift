@@ -99,7 +99,7 @@ struct ChangeOfAllNodes {
 
   /// Makes all nodes load their files and check that the cluster runs them.
   ///
-  /// The nodes load them twice if links still use the ping timers of the previous token.
+  /// The nodes load them twice if links still use the ping timers of the previous token timeout.
   private func loadAndProve(
     _ version: UInt64, isStoppable: Bool = true, _ doubts: inout [String]
   ) -> NodeLoadResult {
@@ -121,11 +121,12 @@ struct ChangeOfAllNodes {
       return result
     }
     editor.observer.report(event)
-    // This node tells all others to load their files. For a rollback another node does it if this
+    // This node tells all others to load their files. In a rollback, the next node is asked if this
     // one fails.
     for connection in group.prefix(isStoppable ? 1 : group.count) {
       let reasons = failures([connection].ask(.reload, within: proofLimit), &doubts)
-      // That another node is lost does not excuse the failure of one that answers.
+      // The reasons of all nodes are kept, so that a lost node does not hide the failure of a node
+      // that answers.
       result.reasons = reasons.isEmpty ? [] : result.reasons + reasons
       if reasons.isEmpty { break }
     }
@@ -156,11 +157,12 @@ struct ChangeOfAllNodes {
     return result
   }
 
-  /// Restores the old content on all nodes at the same time; on a lost node its guard does this.
+  /// Restores the old content on all nodes at the same time; on a lost node, that node's guard
+  /// restores it.
   ///
   /// If no node was asked to load the new content, the exact old content is restored. If this
-  /// fails, or a node may have loaded the new content, the old content gets the higher version
-  /// `version`.
+  /// fails, or a node may have loaded the new content, the old content gets `version` as its new,
+  /// higher `config_version`.
   private func goBack(
     _ id: EntryID, _ reasons: [String], version: UInt64, isLoaded: Bool = true
   ) -> EditOutcome {
@@ -175,14 +177,14 @@ struct ChangeOfAllNodes {
     var proof = loadAndProve(version, isStoppable: false, &doubts)
     let ready = answers.filter { if case .done = $0.answer { true } else { false } }.map(\.node)
     if !proof.reasons.isEmpty, ready.count > 1 {
-      // The request of the first one reaches only members. A node that was cut off joins again with
-      // its own file.
+      // The first node's reload reaches only members. So every other node is asked to reload too: a
+      // node that was cut off joins again once it has loaded its own file.
       for node in ready.dropFirst() { _ = [node].ask(.reload, within: Self.stepLimit) }
       proof = loadAndProve(version, isStoppable: false, &doubts)
     }
     let living = proof.reasons.filter { !lost.contains($0) }
-    // Where no node answers any more, nobody has seen the old content: the guards may have kept the
-    // new.
+    // If no node answers any more, none was seen to run the old content, and the guards may have
+    // kept the new content.
     guard living.isEmpty, lost.count < group.count else {
       return uncertain(reasons + living, id, version, doubts)
     }
@@ -209,7 +211,8 @@ struct ChangeOfAllNodes {
       }
   }
 
-  /// Returns a result that the guards will still change, with the current state of each node.
+  /// Returns an uncertain outcome, which the guards will still decide, with the current state of
+  /// each node.
   private func uncertain(
     _ reasons: [String], _ id: EntryID, _ version: UInt64, _ doubts: [String]
   ) -> EditOutcome {
@@ -232,7 +235,7 @@ struct ChangeOfAllNodes {
     return outcome(.uncertain(reasons: reasons + states + [advice]), id, version, doubts)
   }
 
-  /// Returns what ends a process on another node, as a clause.
+  /// Returns advice on how to end a process on another node, as a clause.
   static func wayToEnd(_ process: Int32) -> String {
     "\"kill -9 \(process)\" there ends it; if its disk hangs, restart the machine"
   }

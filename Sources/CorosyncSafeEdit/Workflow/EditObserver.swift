@@ -45,7 +45,7 @@ public enum EditEvent: Sendable {
   ///
   /// The value is nil if the program is not known.
   case waitingForLock(ProcessFacts?)
-  /// This node's own copy of a shared file had changes, which were saved at a path before they are
+  /// This node's own copy of a shared file had changes, and was saved at this path before being
   /// replaced.
   case nodeCopyKept(version: UInt64, as: String)
   /// An unfinished change of another program is completed or undone first.
@@ -59,8 +59,8 @@ public enum EditEvent: Sendable {
   case setAside(DamagedEntry, at: String)
   /// The file changed in the meantime, so the change is made again from the current content.
   case startingOver
-  /// The programs on these nodes have answered, this node first; `version` is that of this node's
-  /// file.
+  /// The programs on these nodes have answered, this node first; `version` is this node's
+  /// `config_version`.
   ///
   /// `haveOneFile` is true if the files of all nodes are equal.
   case reached([String], version: UInt64?, haveOneFile: Bool)
@@ -69,11 +69,11 @@ public enum EditEvent: Sendable {
   /// The daemons are asked to load the file.
   case reloading
   /// The daemons are asked to load the file again, to correct the ping timers after a change of the
-  /// token.
+  /// token timeout.
   case reloadingForPings
   /// A step of a series starts.
   case step(SeriesStep)
-  /// The program waits until every member runs this version.
+  /// The program waits until every member runs this `config_version`.
   case proving(version: UInt64)
   /// The program still waits for the node with this name.
   case waitingFor(String)

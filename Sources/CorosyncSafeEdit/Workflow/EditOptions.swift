@@ -15,7 +15,7 @@ public struct EditOptions: Sendable {
   /// True to make all checks and write nothing.
   public var isDryRun = false
 
-  /// The time limit for a lock, and for the change of another program.
+  /// The time limit to wait for a lock, and for another program's change to end.
   public var lockLimit: Duration = .seconds(30)
 
   /// The time limit for the cluster to run the new configuration; a rollback has the same limit.
@@ -35,7 +35,7 @@ public struct EditOptions: Sendable {
   /// The rules that the new content must follow.
   public var rules: RuleSet = .standard
 
-  /// The access to the files and names that the daemon reads with its configuration; nil to check
+  /// The reader of the files and names that the daemon reads with its configuration; nil to check
   /// none of them.
   public var host: HostReader?
 
@@ -90,7 +90,7 @@ public struct EditRequest: Sendable {
     case operations([any EditOperation])
     /// A complete content; `base` is the content from which it was made, nil if unknown.
     case candidate([UInt8], base: [UInt8]?)
-    /// The file of another node, which is copied without changes, including its version.
+    /// The file of another node, which is copied without changes, including its `config_version`.
     case copy([UInt8])
     /// The content of the file before an earlier change.
     case restore(EntryID)
@@ -99,7 +99,7 @@ public struct EditRequest: Sendable {
   /// The source of the new content.
   public let content: Content
 
-  /// True if the user sets the version.
+  /// True if the user sets `config_version`.
   var setsVersion: Bool {
     guard case .operations(let operations) = content else { return false }
     return operations.contains { ($0 as? SetKey)?.path == .configVersion }

@@ -31,7 +31,7 @@ public struct EditOutcome: Sendable {
   /// The journal entry of the change; nil if nothing was written.
   public let entry: EntryID?
 
-  /// The version of the file's current content; nil if it has none.
+  /// The `config_version` of the file's current content; nil if it has none.
   public let version: UInt64?
 
   /// The names of the nodes whose files were changed together, this node first; empty if only this
@@ -116,8 +116,9 @@ public struct Recovery: Sendable {
     case failed(reasons: [String])
     /// The change stays open until corosync runs on this node, which will start with this content.
     ///
-    /// `unseenVersion` is a version of the new content that other members may run. It is nil if
-    /// they can't, or if the content in the file has a higher version.
+    /// `unseenVersion` is the `config_version` of the new content, which other members may be
+    /// running. It is nil if they can't be running it, or if the file has a higher
+    /// `config_version`.
     case waiting(RecordedContent, unseenVersion: UInt64?)
     /// This change of all nodes stays open until corosync runs on this node.
     ///

@@ -9,11 +9,11 @@ public struct PreparedEdit: Sendable {
   /// The configuration in the file before the change.
   public let live: Configuration
 
-  /// The new configuration, with its new version.
+  /// The new configuration, with its new `config_version`.
   public let candidate: Configuration
 
-  /// The number of the line, from 1, that was added to the user's own text for the version; nil if
-  /// none was.
+  /// The number, from 1, of the `config_version` line that was added to the user's text; nil if no
+  /// line was added.
   public let addedLine: Int?
 
   /// The findings of the rules in the candidate that the current file does not have.
@@ -35,16 +35,16 @@ public struct PreparedEdit: Sendable {
   /// The objections to the change that were not overridden.
   public internal(set) var objections: Objections
 
-  /// The change without the objections that steps avoid.
+  /// The change without the objections that don't apply if it is made in steps.
   var inSteps: PreparedEdit {
     var edit = self
     edit.objections.hazards.removeAll(where: \.isRemovedBySteps)
     return edit
   }
 
-  /// Removes the finding that the version is not higher than that of the current file.
+  /// Removes the finding that `config_version` is not higher than that of the current file.
   ///
-  /// The file of another node is copied with its version.
+  /// The file of another node is copied with its `config_version` unchanged.
   mutating func acceptLowerVersion() {
     newFindings.removeAll { $0.rule == Self.versionNotRaised }
     objections.accept(Self.versionNotRaised)
@@ -102,7 +102,7 @@ public struct Objections: Sendable, Hashable {
 
 /// A change in steps that is ready to start.
 public struct PreparedMigration: Sendable {
-  /// The whole change, without the objections that steps avoid.
+  /// The whole change, without the objections that don't apply if it is made in steps.
   public let edit: PreparedEdit
 
   /// The steps that lead to the wanted file.

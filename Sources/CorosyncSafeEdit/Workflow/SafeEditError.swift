@@ -4,7 +4,7 @@ public import CorosyncStore
 
 /// The reason why a change was not made.
 ///
-/// The file was not changed by it.
+/// The change has not touched the file.
 public enum SafeEditError: Error, Sendable, CustomStringConvertible {
   /// The file could not be read, locked or written.
   case store(StoreError)
@@ -14,7 +14,8 @@ public enum SafeEditError: Error, Sendable, CustomStringConvertible {
   case migration(MigrationError)
   /// A series of changes is unfinished.
   ///
-  /// The number is that of the steps in the file; nil if the file has none of the series' contents.
+  /// The number says how many steps the file contains; nil if the file has none of the series'
+  /// contents.
   case unfinishedSeries(ChangeSeries, Int?)
   /// A running program is working on a series of changes.
   case seriesBusy(ChangeSeries)
@@ -26,8 +27,9 @@ public enum SafeEditError: Error, Sendable, CustomStringConvertible {
   case edit(EditError)
   /// There are objections to the change, in ``PreparedEdit/objections``.
   case refused(PreparedEdit)
-  /// The file was changed since the candidate was made from it; `base` is nil if its source is not
-  /// known.
+  /// The file was changed after the candidate was made from it.
+  ///
+  /// `base` is the content from which the candidate was made; nil if that is not known.
   case staleCandidate(base: [UInt8]?, live: Snapshot, reason: String)
   /// Nodes that the change needs can't be reached.
   case unreachable([UnreachableNode], PreparedEdit)

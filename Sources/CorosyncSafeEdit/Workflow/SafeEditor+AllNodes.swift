@@ -68,7 +68,7 @@ extension SafeEditor {
     throw .outrun(tries: Self.tries)
   }
 
-  /// Returns a change of only the version, for nodes whose files differ from this one's.
+  /// Returns a change of only `config_version`, for nodes whose files differ from this one's.
   private func raisingVersion(
     of edit: PreparedEdit, above usedVersion: UInt64, _ request: EditRequest
   ) throws(SafeEditError) -> EditRequest {
@@ -80,7 +80,7 @@ extension SafeEditor {
       .operations([operation]), command: request.command, user: request.user, login: request.login)
   }
 
-  /// Waits until the nodes have completed an interrupted change of all nodes, or taken it back.
+  /// Waits until the nodes have completed an interrupted change of all nodes, or undone it.
   ///
   /// Throws ``SafeEditError/awaitsWord(_:secondsLeft:)`` if the change waits for a confirmation.
   package func awaitOpenChange(in state: ClusterState) throws(SafeEditError) {
@@ -113,7 +113,7 @@ extension SafeEditor {
         }
       } else {
         if open.isGuarded, !open.isNew {
-          // Nodes that closed the change before another one went back have to follow it.
+          // A node has undone the change, so nodes that had already closed it must undo it too.
           let closed = zip(group, views).filter { $0.1.open == nil }.map(\.0)
           _ = closed.refusals(of: .back, about: open.entry)
         }
@@ -134,7 +134,8 @@ extension SafeEditor {
     }
   }
 
-  /// Returns the files and records of the nodes; throws if their files or keys prevent a change.
+  /// Returns the files and records of the nodes; throws if their files or key files prevent a
+  /// change.
   private func look(at group: [NodeConnection]) throws(SafeEditError) -> [NodeView] {
     var views: [(node: NodeConnection, view: NodeView)] = []
     let limit = options.lockLimit + options.proofLimit + .seconds(10)
@@ -155,7 +156,8 @@ extension SafeEditor {
           DifferentFile(label: $0.node.label, bytes: Array($0.view.file), own: Array(own.file))
         })
     }
-    // Different files can name different keys; the keys of the new file are compared later.
+    // Different configurations can name different key files; the key files of the new content are
+    // compared later.
     if others.isEmpty, let other = views.first(where: { $0.view.keyFile != own.keyFile }) {
       throw .nodeRefused(other.node.label, reason: Self.otherKey)
     }
@@ -168,7 +170,7 @@ extension SafeEditor {
 
   /// Makes every node check the change, and throws their objections.
   private func check(_ edit: PreparedEdit, on group: [NodeConnection]) throws(SafeEditError) {
-    // These hazards don't apply if all nodes change at the same time and use the same key.
+    // These hazards don't apply if all nodes change at the same time and use the same key file.
     let forced = options.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
     let candidate = NodeCandidate(bytes: Data(edit.bytes), forced: forced.sorted())
     var findings: [NodeFinding] = []
@@ -190,8 +192,9 @@ extension SafeEditor {
 }
 
 extension SafeEditError {
-  /// Returns an error that names the program that keeps a change unfinished; the one that made the
-  /// change comes first.
+  /// Returns an error that names the program that keeps a change unfinished.
+  ///
+  /// The program that made the change is named in preference to a guard.
   static func notSettled(_ open: [(node: String, change: NodeOpenChange)]) -> SafeEditError {
     guard let first = open.first(where: { !$0.change.isGuarded }) ?? open.first else {
       return .outrun(tries: SafeEditor.tries)

@@ -5,9 +5,11 @@ extension SafeEditor {
   /// Makes a change after the user has confirmed it, and loses no node that is slow while the
   /// encryption changes.
   ///
-  /// Such a change takes a second one, which ends the timers of ``SlowNodeProtection``.
+  /// A change of the encryption is followed by a second change, which removes the timers of
+  /// ``SlowNodeProtection``.
   func runKeepingSlowNodes(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
-    // Most changes are found not to concern it without a question to the cluster.
+    // Most changes don't touch the encryption, and the first test shows that without asking the
+    // cluster.
     guard try concernsEncryption(request), let edit = try? prepare(request), changesEncryption(edit)
     else { return try runOnce(request, isConfirmed: false) }
     let protection = SlowNodeProtection(insteadOf: edit.candidate)
@@ -32,10 +34,10 @@ extension SafeEditor {
     }
   }
 
-  /// True if a change of a running cluster's file gives one of the keys for encryption another
-  /// value.
+  /// True if a change of a running cluster's file gives an encryption setting another value.
   private func concernsEncryption(_ request: EditRequest) throws(SafeEditError) -> Bool {
-    // The user's decision ends a change that waits for it, and so a second one could not follow.
+    // A change that waits for confirmation ends with the user's decision, so no second change could
+    // follow.
     guard cluster != nil, !options.isDryRun, options.confirmWithin == nil else { return false }
     let old = configuration(try rethrowing(store.read()).bytes)
     let new: [UInt8]?
@@ -72,7 +74,7 @@ extension SafeEditor {
 }
 
 extension Configuration {
-  /// True if one of the keys for encryption has another value.
+  /// True if an encryption setting has another value in `other`.
   func encryptsDifferently(than other: Configuration) -> Bool {
     ["crypto_model", "crypto_cipher", "crypto_hash", "secauth", "keyfile", "key"].contains {
       projection["totem.\($0)"]?.value != other.projection["totem.\($0)"]?.value

@@ -13,13 +13,14 @@ struct NodeCopyFault {
   /// The solution, as one clause.
   let advice: String
 
-  /// The version that Proxmox VE finds in the copy; 0 if it finds none.
+  /// The `config_version` that Proxmox VE finds in the copy; 0 if it finds none.
   let version: UInt64
 
   /// The content of the copy; nil if it is missing.
   let copy: [UInt8]?
 
-  /// True if the copy has a higher version than the shared file, which therefore never replaces it.
+  /// True if the copy has a higher `config_version` than the shared file, so the node keeps the
+  /// copy.
   var isNewer = false
 
   var message: String { "\(reason); \(advice)" }
@@ -27,11 +28,14 @@ struct NodeCopyFault {
 
 /// The copies of the shared file that the daemons read on Proxmox VE.
 ///
-/// The file system replaces a copy only if it finds no lower version in the new content.
+/// The file system replaces a copy only if the new content's `config_version` is at least as high
+/// as the copy's.
 extension SafeEditor {
-  /// Returns the versions that Proxmox VE finds in contents and in the other copy of the file.
+  /// Returns each `config_version` that Proxmox VE finds in `contents` and in the copies of the
+  /// file.
   ///
-  /// A new content needs a higher version. The result is empty for other file systems.
+  /// A new content needs a higher number than all of these. The result is empty for other file
+  /// systems.
   func versionsOfProxmox(in contents: [Configuration]) throws(SafeEditError) -> [UInt64] {
     guard store.isOfProxmox else { return [] }
     let copy = try rethrowing(store.counterpart())
@@ -65,10 +69,10 @@ extension SafeEditor {
         instead: "write that line without \"config_version:\""))
   }
 
-  /// Returns an old content with a version that Proxmox VE accepts for a rollback.
+  /// Returns an old content with a `config_version` that Proxmox VE accepts for a rollback.
   ///
-  /// If Proxmox VE finds another number before the real version, that number may have to be raised
-  /// too.
+  /// If Proxmox VE finds another number before the real `config_version`, that number may have to
+  /// be raised too.
   func readableByProxmox(_ configuration: Configuration, above found: [UInt64]) -> Configuration {
     guard let version = configuration.configVersion, let highest = found.max(),
       let found = ProxmoxVersion(firstIn: configuration.document.bytes), found.value < highest
@@ -80,8 +84,8 @@ extension SafeEditor {
 
   /// Returns the problem of this node's copy; nil if there is none.
   ///
-  /// A node without quorum does not get the others' changes of the shared file, so there the two may
-  /// differ.
+  /// A node without quorum does not get the others' changes of the shared file, so on that node the
+  /// copy and the shared file may differ.
   func nodeCopyFault(besides file: Configuration) throws(SafeEditError) -> NodeCopyFault? {
     guard let path = store.backend.pmxcfs?.nodeCopy else { return nil }
     let bytes = try rethrowing(store.nodeCopy())
@@ -197,10 +201,11 @@ extension SafeEditor {
     }
   }
 
-  /// Saves changes in this node's copy, which the next content replaces.
+  /// Saves this node's copy under another name if it has changes, which the next content would
+  /// replace.
   ///
-  /// A copy with a lower version is only an earlier version of the shared file: another node may
-  /// have changed both since this change was prepared.
+  /// A copy with a lower `config_version` is only an earlier state of the shared file: another node
+  /// may have changed both since this change was prepared.
   func keepNodeCopy() throws(StoreError) {
     guard let path = store.backend.pmxcfs?.nodeCopy else { return }
     let live = try store.read().bytes
@@ -212,7 +217,8 @@ extension SafeEditor {
     observer.report(.nodeCopyKept(version: version, as: kept))
   }
 
-  /// Saves the content of another node's copy on this node, and says where; nil if there is none.
+  /// Saves another node's copy on this node, and returns a message with the path; nil without a
+  /// copy.
   func keep(_ fault: NodeCopyFault) -> String? {
     guard let path = store.backend.pmxcfs?.nodeCopy, let bytes = fault.copy else { return nil }
     let place = (try? save(bytes, fault.version, beside: path)).map { "; it is kept here as \($0)" }

@@ -133,7 +133,7 @@ extension SafeEditor {
 
   /// Throws if another node has recorded a series to which this change does not belong.
   ///
-  /// This node was not a member when the series started.
+  /// That happens if this node was not a member when the series started.
   func refuseDuringSeries(
     of views: some Sequence<(NodeConnection, NodeView)>
   ) throws(SafeEditError) {
@@ -177,7 +177,7 @@ extension SafeEditor {
     return node?.id.map { state.joinedIDs.contains($0.value) } == true ? name : nil
   }
 
-  /// True if a change of the series' first content has the same result as the series.
+  /// True if the request, applied to the series' first content, gives the series' last content.
   func leads(_ series: ChangeSeries, where request: EditRequest) throws(SafeEditError) -> Bool {
     guard let first = series.plan.contents.first, let last = series.plan.contents.last else {
       return false
@@ -194,7 +194,8 @@ extension SafeEditor {
     return unversioned(end) == unversioned(last)
   }
 
-  /// Returns a content with the version 0, because each step has another version.
+  /// Returns a content with `config_version` 0, so that contents can be compared without that
+  /// number.
   private func unversioned(_ bytes: [UInt8]) -> [UInt8] {
     let document = Document(bytes, release: options.release)
     return (try? SetConfigVersion(0).apply(to: document).bytes) ?? bytes

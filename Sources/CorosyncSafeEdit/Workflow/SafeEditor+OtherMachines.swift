@@ -5,11 +5,11 @@ import SystemPackage
 /// The checks of other nodes before a change that only this node makes.
 ///
 /// These nodes don't check the change themselves: they share the file on Proxmox VE, or keep their
-/// own. Without these checks a problem there would only show after the reload.
+/// own files unchanged. Without these checks a problem there would only show after the reload.
 extension SafeEditor {
-  /// Returns the files of their own that other nodes would keep in place of the shared one.
+  /// Returns the newer copies that other nodes would keep in place of the shared file.
   ///
-  /// - Returns: The files, and a remark for each node that could not be asked.
+  /// - Returns: The copies, and a remark for each node that could not be asked.
   func newerCopies() throws(SafeEditError) -> (copies: [NodeCopyFault], remarks: [String]) {
     guard store.backend.distributes, options.reach != nil, let state = try clusterState() else {
       return ([], [])

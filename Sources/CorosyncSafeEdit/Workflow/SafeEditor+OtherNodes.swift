@@ -133,7 +133,7 @@ extension SafeEditor {
       throw .nodeRefused(
         "this node", reason: "it is not connected to any other node; \(Self.stillWaits)")
     }
-    // One node that takes the change back takes all others with it.
+    // To undo the change one node is enough, because all others follow it.
     if word != .back || group.isEmpty, let node = missing.first {
       throw .nodeRefused(node.label, reason: "\(node.reason); \(Self.stillWaits)")
     }

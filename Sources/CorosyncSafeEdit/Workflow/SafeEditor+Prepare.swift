@@ -7,7 +7,8 @@ extension SafeEditor {
   ///
   /// - Parameters:
   ///   - request: The change.
-  ///   - usedVersion: The highest version in the records of other nodes; the new version is higher.
+  ///   - usedVersion: The highest `config_version` in the records of other nodes; the new content
+  ///     gets a higher one.
   /// - Returns: The change with all objections to it.
   /// - Throws: ``SafeEditError`` if the new content can't be made.
   public func prepare(
@@ -136,7 +137,8 @@ extension SafeEditor {
     else { return }
     let last = try rethrowing(version > current ? nil : lastChange(to: snapshot))
     let before = last.map { configuration($0.base) }
-    // What stood there before the last change has nothing to lose: it takes that change back.
+    // A candidate that equals the content before the last change is not stale: it undoes that
+    // change.
     if let before, changes(from: before, to: candidate).isEmpty { return }
     if version < current {
       throw .staleCandidate(
@@ -165,7 +167,7 @@ extension SafeEditor {
     return (last.id, old)
   }
 
-  /// The differences between two configurations, without their versions.
+  /// The differences between two configurations, without `config_version`.
   private func changes(
     from old: Configuration, to new: Configuration
   ) -> [ConfigurationDifference.Change] {
@@ -175,16 +177,16 @@ extension SafeEditor {
 
   /// True if a configuration still has the old value of every changed key.
   ///
-  /// Somebody has then probably made it from the content before the change, and raised its version
-  /// by hand.
+  /// Somebody has then probably made the configuration from the content before the change, and
+  /// raised its `config_version` by hand.
   private func lacks(
     _ changes: [ConfigurationDifference.Change], _ candidate: Configuration
   ) -> Bool {
     !changes.isEmpty && changes.allSatisfy { candidate.projection.value($0.key) == $0.old }
   }
 
-  /// Returns the document with a version above all others in use; unchanged if the user has raised
-  /// it already.
+  /// Returns the document with a `config_version` above all in use; unchanged if the user has
+  /// raised it.
   private func raised(
     _ document: Document, over live: Configuration, _ state: ClusterState?, by request: EditRequest,
     above usedVersion: UInt64
@@ -242,9 +244,11 @@ extension SafeEditor {
       oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections)
   }
 
-  /// Returns the finding that the daemon runs another version, with advice for Proxmox VE.
+  /// Returns `finding` with other advice if this node's copy of the file on Proxmox VE has a
+  /// problem.
   ///
-  /// A reload does not help there if nodes keep copies that are newer than the file.
+  /// The finding says that the daemon runs another `config_version`. Its usual advice is a reload,
+  /// which does not help if the node keeps a copy that is newer than the shared file.
   private func advisingToLoad(
     _ finding: Preflight.Finding, _ live: Configuration
   ) -> Preflight.Finding {
@@ -254,7 +258,7 @@ extension SafeEditor {
     return finding
   }
 
-  /// The access to the daemon's machine; nil if no running daemon uses the file.
+  /// The reader of the daemon's machine; nil if no running daemon uses the file.
   private var host: HostReader? { cluster == nil ? nil : options.host }
 
   var ruleOptions: RuleOptions {
@@ -285,7 +289,7 @@ extension SafeEditor {
 
   /// True if a hazard is an objection; the user can't override those that a reload refuses.
   ///
-  /// The daemons would be left with only a part of their keys.
+  /// Such a reload would leave the daemons with only a part of their settings.
   private func isRefused(_ hazard: Hazard, _ state: ClusterState?) -> Bool {
     switch hazard.kind {
     case .refusedByReload: true

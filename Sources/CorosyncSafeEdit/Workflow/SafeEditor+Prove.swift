@@ -51,7 +51,7 @@ extension SafeEditor {
     /// The reasons why the cluster does not run the content; empty if it does.
     var reasons: [String]
 
-    /// The versions of the copies that members keep in place of the shared file.
+    /// The `config_version` of each of the copies that members keep in place of the shared file.
     var keptVersions: [UInt64] = []
 
     /// The differences from the file that are no reason for a rollback.
@@ -93,11 +93,13 @@ extension SafeEditor {
     let proof = proof(
       after: failure, of: configuration, over: former, before: before, on: cluster
     ) { state in
-      // This is recorded at once, because nobody can see it any more if this node's daemon dies.
+      // The stage is recorded at once: if this node's daemon dies, nobody can see any more that
+      // another member has loaded the content.
       if held.entry.stage == .reloaded, state.isFollowed(configuration) {
         advance(held, to: .followed, &doubts)
       }
-      // By then this node has loaded the content, and so it is known what a rollback has to undo.
+      // An interruption counts only after this node has loaded the content, because only then is it
+      // known what a rollback has to undo.
       let isLoaded = state.loadedVersion == configuration.configVersion
       return isWayBack || !isLoaded ? nil : observer.interruption
     }
@@ -156,8 +158,8 @@ extension SafeEditor {
 
   /// Makes all members load the file; returns the failure, or nil if none is known.
   ///
-  /// Proxmox VE does this itself once after each change, but reports no failure. `isJustWritten` is
-  /// true if it can still happen.
+  /// Proxmox VE reloads by itself once after each change, but reports no failure. `isJustWritten`
+  /// is true if that reload can still come.
   private func load(
     _ configuration: Configuration, isJustWritten: Bool, on cluster: any ClusterRuntime
   ) -> LoadFailure? {
@@ -212,7 +214,7 @@ extension SafeEditor {
     var failures: [Verification.Failure] = []
     var last: ClusterState?
     var end: String?
-    /// The time since which only links are missing that the change does not need.
+    /// The time since which all remaining failures are dead links that the change accepts.
     var restingSince: Duration?
     _ = try cluster.wait(within: options.proofLimit) { (state) throws(RuntimeError) in
       last = state
@@ -250,7 +252,8 @@ extension SafeEditor {
 
   /// The name in ``EditOptions/forced`` that accepts links which don't connect.
   ///
-  /// Only the program itself uses it, and passes it to the other nodes with the user's names.
+  /// Users don't give this name. The program adds it, and passes it to the other nodes with the
+  /// names that the user gave to `--force`.
   static let deadLinks = "dead-links"
 
   private func isDispensable(_ failure: Verification.Failure) -> Bool {
@@ -304,6 +307,6 @@ extension Verification.Failure {
 extension Configuration {
   /// The longest time that a working link takes to connect.
   ///
-  /// knet first counts some answers, for about one token timeout.
+  /// knet first waits for several answers to its pings, which takes about one token timeout.
   var timeToConnect: Duration { .milliseconds(max(5000, Int(timers.token.rawValue))) }
 }

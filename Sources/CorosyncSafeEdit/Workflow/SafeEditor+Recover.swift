@@ -97,8 +97,8 @@ extension SafeEditor {
     return (try store.liveContent(of: held.entry), removed)
   }
 
-  /// Closes the unfinished changes of all nodes on this node, which will receive the file of
-  /// another one.
+  /// Closes this node's records of unfinished changes of all nodes, before it gets another node's
+  /// file.
   ///
   /// Throws ``SafeEditError/store(_:)``.
   public func leaveToOthers() throws(SafeEditError) {
@@ -180,7 +180,7 @@ extension SafeEditor {
 extension SafeEditor {
   /// Makes the cluster run the new content, which is in the file, or restores the old one.
   ///
-  /// If the change is itself a rollback, it never restores what that has undone.
+  /// If the change is itself a rollback, the content that it has undone is never restored.
   private func finish(
     _ held: HeldEntry, _ snapshot: Snapshot, _ warnings: inout [String]
   ) throws(SafeEditError) -> Recovery.Result {
@@ -228,7 +228,7 @@ extension SafeEditor {
   /// Reloads again if a rollback changes the ping timers.
   ///
   /// The other nodes load the old content for the first time, and keep the previous timers. This
-  /// node's timers may be right since its start, and so don't show this.
+  /// node may have started with the old content, so its timers can be right while theirs are wrong.
   private func setPings(
     _ way: WayBack, on cluster: any ClusterRuntime, _ warnings: inout [String]
   ) {
@@ -271,7 +271,7 @@ extension SafeEditor {
 extension SafeEditor {
   /// Writes the old content for the next start of a daemon that does not run now.
   ///
-  /// If no other member was seen with the new content, these are the exact old bytes, which the
+  /// If no other member was seen with the new content, the exact old bytes are written, which the
   /// others have too or will read when they start. On pmxcfs the file stays as it is, because all
   /// nodes have it.
   private func waitForStart(
@@ -280,8 +280,8 @@ extension SafeEditor {
     let (held, root, isWayBack) = (unverified.held, unverified.root, unverified.isWayBack)
     if store.backend.distributes { return .waiting(isWayBack ? .old : .new, unseenVersion: nil) }
     let isFollowed = isShared(held.entry) || isShared(root)
-    // The first recovery reports no version, because corosync has not started with the old content
-    // yet.
+    // The first recovery reports no `unseenVersion`, because corosync has not started with the old
+    // content yet.
     let unseenVersion = isWayBack && !isFollowed ? root.unseenVersion : nil
     let waiting = Recovery.Result.waiting(.old, unseenVersion: unseenVersion)
     if unverified.isExact || isWayBack && isFollowed { return waiting }
@@ -335,7 +335,8 @@ extension JournalEntry {
     concernsCluster && (stage == .reloaded || stage == .followed)
   }
 
-  /// The version of the new content, if other members may run it unseen; nil otherwise.
+  /// The new content's `config_version` if other members may run it without this node knowing; else
+  /// nil.
   fileprivate var unseenVersion: UInt64? {
     mayBeLoaded && change.members?.count != 1 ? change.newVersion.flatMap { UInt64($0) } : nil
   }

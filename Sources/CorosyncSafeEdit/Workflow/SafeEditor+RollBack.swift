@@ -44,7 +44,7 @@ extension SafeEditor {
   struct Return {
     var reasons: [String]
 
-    /// The version of the file's current content; nil if it has none.
+    /// The `config_version` of the file's current content; nil if it has none.
     var version: UInt64?
     var state: ClusterState?
 
@@ -67,8 +67,8 @@ extension SafeEditor {
 
   /// Writes the old content, and makes the cluster run it.
   ///
-  /// If the content needs a new version, it is also above the versions in `kept`, which are those
-  /// of files that members keep.
+  /// If the content needs a new `config_version`, it gets one above the numbers in `kept`. Those
+  /// come from the copies that members keep in place of the shared file.
   func goBack(
     _ way: WayBack, _ held: HeldEntry, on cluster: any ClusterRuntime, above kept: [UInt64],
     _ warnings: inout [String]
@@ -97,8 +97,8 @@ extension SafeEditor {
     return replaceWayBack(undo, again, undoing: root, .now(cluster), &warnings)
   }
 
-  /// Returns which daemons have loaded the new content, as the change's record and the members'
-  /// versions show.
+  /// Returns which daemons have loaded the new content, as the change's record and each member's
+  /// `config_version` show.
   private func nodesThatLoaded(
     _ new: Configuration, _ entry: JournalEntry, in state: ClusterState?
   ) -> LoadedBy {
@@ -113,8 +113,9 @@ extension SafeEditor {
     entry.stage == .followed || store.backend.distributes
   }
 
-  /// Writes the exact old bytes in place of those with a higher version, which no other member has
-  /// loaded.
+  /// Replaces a rollback content that no other member has loaded with the exact old bytes.
+  ///
+  /// That rollback content is the old content with a higher `config_version`.
   func replaceWayBack(
     _ undo: HeldEntry, _ way: WayBack, undoing root: JournalEntry, _ loading: Loading,
     _ warnings: inout [String]
@@ -130,7 +131,8 @@ extension SafeEditor {
   /// answer.
   ///
   /// Nodes that have loaded the new content would stop at their next start if the file had a lower
-  /// version. If none has, the others still have the old bytes, and so these are restored exactly.
+  /// `config_version`. If no other node has loaded it, the others still have the old bytes, and so
+  /// these are restored exactly.
   func content(
     of way: WayBack, after loadedBy: LoadedBy, in state: ClusterState?, above kept: [UInt64] = []
   ) -> Configuration {
@@ -141,8 +143,8 @@ extension SafeEditor {
     }
   }
 
-  /// Returns the old content with a version above all others in use; unchanged if it can't have
-  /// one.
+  /// Returns the old content with a `config_version` above all in use; unchanged if that can't be
+  /// set.
   private func raisedOld(
     _ way: WayBack, _ state: ClusterState?, above kept: [UInt64]
   ) -> Configuration {
@@ -206,9 +208,9 @@ extension SafeEditor {
 
 /// The daemons that have loaded the new content, which decides what a rollback writes.
 ///
-/// It is for files that only this node changes, and for shared ones. ``GuardRule`` decides if all
-/// nodes change their own files together. For both, ``CorosyncStore/Stage`` records the progress of
-/// the change.
+/// This type is used for files that only this node changes, and for shared files. If all nodes
+/// change their own files together, ``GuardRule`` decides instead. In both cases
+/// ``CorosyncStore/Stage`` records the progress of the change.
 enum LoadedBy: Hashable {
   /// No daemon was asked to load the content.
   case nobody

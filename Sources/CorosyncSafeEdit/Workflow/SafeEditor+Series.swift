@@ -14,8 +14,10 @@ extension SafeEditor {
     }
   }
 
-  /// Returns the steps of the plan; if they need a confirmation, steps that can be undone without
-  /// the new network.
+  /// Returns the steps of the plan.
+  ///
+  /// If the user has to confirm the change, the steps are planned so that they can be undone
+  /// without the new network.
   private func steps(
     of edit: PreparedEdit
   ) throws(SafeEditError) -> Result<Migration, MigrationError>? {
@@ -108,7 +110,7 @@ extension SafeEditor {
           case true?: outcomes.append(result)
           case false?:
             waitForRest()
-            // The user can't be asked here if a node may be missing.
+            // A node may be missing, and the user can't be asked to override that check.
             let editor = forcing([Preflight.Check.members.rawValue])
             return takenBack(editor.walk(held, from: position, .back))
           case nil: return outcome(.failed(result))
@@ -131,7 +133,8 @@ extension SafeEditor {
     guard let id else { return nil }
     var hasSpoken = false
     while let entry = try? store.journal.entry(id) {
-      // At the stage before, other nodes may not know it yet, and the change can still be undone.
+      // Only `verified` counts. At the stage before it, other nodes may not know the decision yet,
+      // and the change can still be undone.
       if entry.stage == .verified { return true }
       guard entry.isOpen, (try? store.liveContent(of: entry))?.content == .new else { return false }
       if observer.interruption != nil, !hasSpoken {
@@ -173,7 +176,7 @@ extension SafeEditor {
       ending: .unconfirmed, warnings: outcome.warnings)
   }
 
-  /// Closes the record of a series; returns a warning if this fails, because the steps are done.
+  /// Closes the record of a series; a failure is only a warning, because the steps are done.
   private func removingRecord(of held: HeldSeries) -> [String] {
     do {
       try takeOffRecord(held)

@@ -2,11 +2,11 @@ import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
 
-/// The differences between a running cluster and a configuration, without the version.
+/// The differences between a running cluster and a configuration, without `config_version`.
 struct RunningDifference {
   private let changes: [ConfigurationDifference.Change]
 
-  /// Compares two configurations; `isExact` includes the version.
+  /// Compares two configurations; `isExact` includes `config_version`.
   init(from old: Configuration, to new: Configuration, isExact: Bool = false) {
     let version = ConfigurationPath.configVersion.names
     changes = ConfigurationDifference(from: old, to: new, in: RunningDocument.sections).changes
@@ -78,8 +78,8 @@ extension SafeEditor {
     _ edit: PreparedEdit, _ request: EditRequest, _ running: Configuration, _ state: ClusterState,
     isConfirmed: Bool
   ) throws(SafeEditError) -> EditOutcome {
-    // Nodes of Proxmox VE keep their copies until the file has a higher version. With the same
-    // version, it would also be unclear which content runs.
+    // Nodes of Proxmox VE keep their copies until the file has a higher `config_version`. With the
+    // same number, it would also be unclear which content runs.
     let copyFault = try nodeCopyFault(besides: edit.live)
     if copyFault != nil || state.loadedVersion == edit.live.configVersion {
       return try runOnce(try raisingVersion(of: edit, state, request), isConfirmed: isConfirmed)
@@ -100,7 +100,7 @@ extension SafeEditor {
       ])
   }
 
-  /// Returns a change of only the version.
+  /// Returns a change of only `config_version`.
   private func raisingVersion(
     of edit: PreparedEdit, _ state: ClusterState, _ request: EditRequest
   ) throws(SafeEditError) -> EditRequest {

@@ -126,7 +126,7 @@ extension SafeEditor {
   /// - Returns: The result; nil if no running daemon uses the file.
   /// - Throws: ``SafeEditError/refused(_:)`` if the daemons could not load the file or if a check
   ///   of the cluster fails and is not overridden. ``SafeEditError/differentFiles(_:)`` if nodes
-  ///   would load other files, because these could lose the others.
+  ///   would load other files, because those nodes could be cut off from the others.
   public func reload() throws(SafeEditError) -> ReloadOutcome? {
     guard let cluster, let before = try clusterState() else { return nil }
     if let (group, _) = try reachMembers(in: before) { _ = try viewsAfterOpenChanges(of: group) }
@@ -139,7 +139,8 @@ extension SafeEditor {
       _ = try requireSameKeys(for: configuration, in: before, by: reach)
     }
     let running = try running(besides: configuration)
-    // The reload itself corrects the version that runs.
+    // The daemon may run another `config_version` than the file has, because the reload corrects
+    // that.
     let edit = check(
       configuration, over: running, snapshot, before, addedLine: nil, accepting: [.version],
       isWritten: false)

@@ -63,8 +63,8 @@ public struct SafeEditor: Sendable {
   /// The series to which the changes of this editor belong; nil for single changes.
   private(set) var series: ChangeSeries?
 
-  /// The highest version of the files that other nodes keep in place of the shared one; 0 if there
-  /// are none.
+  /// The highest `config_version` of the copies that other nodes keep in place of the shared file;
+  /// 0 if there are none.
   private(set) var highestCopyVersion: UInt64 = 0
 
   /// Returns a copy of this editor that makes or undoes a step of a series.
@@ -115,7 +115,8 @@ public struct SafeEditor: Sendable {
     var editor = self
     editor.highestCopyVersion = copies.map(\.version).max() ?? 0
     let outcome = try editor.runUntilWritten(request, isConfirmed: isConfirmed)
-    // The change replaces these copies, too. One that equals the file came with another change.
+    // The change replaces these copies, too. A copy that equals the shared file is not saved,
+    // because it only came from another change.
     let replaced = copies.filter { $0.copy != outcome.edit.snapshot.bytes }
     return outcome.adding((outcome.entry == nil ? [] : replaced.compactMap(keep)) + remarks)
   }
@@ -201,7 +202,8 @@ public struct SafeEditor: Sendable {
   /// True if the current file should become the backup beside it, for the user to restore after a
   /// bad change.
   ///
-  /// This is the content that the cluster ran before the command, not the result of a step.
+  /// The backup should hold the content that the cluster ran before the command, not the result of
+  /// a step.
   private func isKnownToWork(_ edit: PreparedEdit) throws(SafeEditError) -> Bool {
     guard store.backend.distributes else { return true }
     let version = edit.live.configVersion
@@ -256,6 +258,6 @@ extension Configuration {
   /// The value of `config_version`; nil if there is none.
   var configVersion: UInt64? { totem.configVersion?.value }
 
-  /// The version as text for the journal.
+  /// The `config_version` as text for the journal.
   var versionText: String? { configVersion.map { String($0) } }
 }

@@ -18,7 +18,7 @@ package import CorosyncStore
 struct SlowNodeProtection {
   private static let retransmit = Milliseconds(rawValue: 100)
 
-  /// The shortest interval that libknet keeps.
+  /// The shortest ping interval that libknet can keep to.
   private static let pingInterval = Milliseconds(rawValue: 200)
 
   /// The configuration without these timers.
@@ -46,7 +46,8 @@ struct SlowNodeProtection {
         SetKey(section.appending("knet_ping_timeout"), to: "\(timeout.rawValue)"),
       ]
     }
-    // A key can't be set if the file has two sections for it; the change must work without it.
+    // A setting can't be changed if the file has two sections for it; the change then goes without
+    // that setting.
     return settings.filter { (try? $0.edits(in: former.index))?.isEmpty == false }
   }
 
@@ -56,7 +57,7 @@ struct SlowNodeProtection {
     return restored + removed.map { UnsetKey($0) }
   }
 
-  /// Returns the warning that the file still has these timers, with the commands that end them.
+  /// Returns the warning that the file still has these timers, with the commands that remove them.
   func warning(about live: Configuration) -> String {
     let (restored, removed) = leftovers(in: live)
     let commands = [
@@ -68,8 +69,8 @@ struct SlowNodeProtection {
       + commands.joined(separator: " && ")
   }
 
-  /// Returns the former values of the keys that still have these timers, and the keys and sections
-  /// that the file did not have.
+  /// Returns what removes these timers: the former values to restore, and the added settings and
+  /// sections to delete.
   private func leftovers(
     in live: Configuration
   ) -> (restored: [SetKey], removed: [ConfigurationPath]) {
@@ -91,7 +92,7 @@ struct SlowNodeProtection {
     former.index.sections(section).isEmpty && live.index.values(at: section).count == 3
   }
 
-  /// True if a configuration is the former one with these timers, apart from its version.
+  /// True if a configuration is the former one with these timers, apart from `config_version`.
   func isOnlyDifference(in protected: Configuration) -> Bool {
     guard !settings.isEmpty, let expected = try? former.document.applying(beginning) else {
       return false
@@ -102,7 +103,8 @@ struct SlowNodeProtection {
 }
 
 extension Journal {
-  /// True if a change only ends the one before it, which changed the encryption.
+  /// True if `entry` only removes the short timers that `former`, a change of the encryption, has
+  /// set.
   ///
   /// For the user both are one change.
   package func ends(_ entry: JournalEntry, _ former: JournalEntry) -> Bool {

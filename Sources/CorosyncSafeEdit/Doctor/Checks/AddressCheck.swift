@@ -13,7 +13,7 @@ enum AddressCheck: MachineCheck {
     return node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
       guard let address = machine.address(text.value), !address.isLoopback else { return nil }
       if !all.contains(address) {
-        // An address that corosync has not loaded is no reason to change the machine.
+        // corosync has not loaded this file, so its addresses are no reason to change the machine.
         if machine.hasOtherVersion { return nil }
         return Cause(
           kind: .addressMissing,
@@ -46,8 +46,8 @@ enum AddressCheck: MachineCheck {
 
   /// Returns the command that gives an interface the address; empty if the interface is not clear.
   ///
-  /// The length of the network prefix comes from other machines, which usually have the same
-  /// interface names.
+  /// The prefix length and the interface name are taken from another machine in the same network,
+  /// because nodes usually have the same interface names.
   private static func addition(of address: IPAddress, to machine: Examination) -> [String] {
     for other in machine.others.lazy.compactMap({ $0.health?.interfaces }).joined() {
       for own in other.addresses {

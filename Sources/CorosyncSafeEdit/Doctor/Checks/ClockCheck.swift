@@ -2,7 +2,7 @@
 enum ClockCheck: MachineCheck {
   static let subject = "clock"
 
-  /// The difference in seconds that is ignored.
+  /// The largest difference between clocks that is ignored, in seconds.
   private static let tolerance = 10.0
 
   static func causes(_ machine: Examination) -> [Cause]? {
@@ -28,8 +28,10 @@ enum ClockCheck: MachineCheck {
 }
 
 extension MachineHealth {
-  /// Returns the least number of seconds by which the clock is ahead of this machine's; nil is this
-  /// machine.
+  /// Returns the seconds by which the clock is at least ahead of this machine's; negative if
+  /// behind.
+  ///
+  /// `asked` has the times of the request and the answer; it is nil for this machine.
   fileprivate func difference(_ asked: ClosedRange<Double>?) -> Double {
     guard let asked else { return 0 }
     return time < asked.lowerBound ? time - asked.lowerBound : max(0, time - asked.upperBound)

@@ -7,7 +7,7 @@ enum FileCheck: MachineCheck {
   static func causes(_ machine: Examination) -> [Cause]? {
     guard machine.machine.hasCorosync else { return nil }
     guard let file = machine.configuration else {
-      // What is fetched takes the place of a file.
+      // `sync` can only replace a file, so an empty one is made first.
       let making = "touch \(shellQuoted(machine.machine.path))"
       let fetching = machine.bringFiles()
       return [
@@ -93,7 +93,7 @@ enum FileCheck: MachineCheck {
     let version = file.configVersion
     let running = member.report.cluster?.version
     let isOther = version == running
-    // A member that runs the same version as the others only has to load its file.
+    // A member that runs the same `config_version` as the others needs only their file, no restart.
     if machine.isMember, machine.machine.cluster?.version == running {
       return Cause(
         kind: .fileNotLoaded, message: "\(machine.own) file differs from that of \(label)",
@@ -107,7 +107,8 @@ enum FileCheck: MachineCheck {
       commands: machine.bringFiles(), needsRestart: true)
   }
 
-  /// Returns the cause if corosync runs with another version than that of its file; nil if not.
+  /// Returns the cause if corosync runs with another `config_version` than its file has; nil if
+  /// not.
   private static func notLoaded(_ file: Configuration, _ machine: Examination) -> Cause? {
     guard machine.hasOtherVersion, machine.isMember, !machine.machine.runsExample else {
       return nil

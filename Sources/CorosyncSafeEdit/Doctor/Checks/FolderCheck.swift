@@ -1,6 +1,6 @@
 import CorosyncConf
 
-/// The check of the folders to which corosync writes; it ends or can't answer without them.
+/// The check of the folders to which corosync writes; without them corosync exits or can't answer.
 enum FolderCheck: MachineCheck {
   static let subject = "disk"
 

@@ -18,7 +18,7 @@ enum KeyCheck: MachineCheck {
     ]
   }
 
-  /// Returns the reason why the machine can't talk to the members with its key; nil if it can.
+  /// Returns the reason why the machine can't talk to the members with its key file; nil if it can.
   static func fault(_ machine: Examination) -> Cause? {
     let other = machine.member?.report.keyFile
     guard let wanted = other ?? machine.machine.keyFile, machine.usesKey else { return nil }
@@ -33,7 +33,8 @@ enum KeyCheck: MachineCheck {
         commands: fetching, advice: advice, needsRestart: true)
     }
     if let member = machine.member, let other = other?.checksum, other != checksum {
-      // A member already uses the key of the others, so that a new one brings the files in line.
+      // A member's daemon already uses the same key as the others, and only its key file differs. A
+      // renewal gives all nodes the same key file again.
       if machine.isMember {
         return Cause(
           kind: .keyDiffers,

@@ -20,7 +20,7 @@ enum MTUCheck: MachineCheck {
       let counts = Dictionary(grouping: others, by: \.self).mapValues(\.count)
       guard let usual = counts.max(by: { ($0.value, ~$0.key) < ($1.value, ~$1.key) }),
         usual.key != own.interface.mtu,
-        // If the MTUs are evenly divided, the larger one has to change.
+        // If both MTUs are equally common, the machines with the larger one have to change.
         usual.value > isSame + 1 || (usual.value == isSame + 1 && own.interface.mtu > usual.key)
       else { return nil }
       let name = own.interface.name

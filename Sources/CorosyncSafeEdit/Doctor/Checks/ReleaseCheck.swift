@@ -1,6 +1,6 @@
 import CorosyncConf
 
-/// The check for keys in the file that only the newer corosync of another node knows.
+/// The check for settings in the file that only the newer corosync of another node knows.
 enum ReleaseCheck: MachineCheck {
   static let subject = "release"
 

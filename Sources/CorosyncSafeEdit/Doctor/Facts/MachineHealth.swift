@@ -27,8 +27,8 @@ package struct MachineHealth: Codable, Sendable {
     let expected: UInt32
     let needed: UInt32
 
-    /// True if the cluster needs all nodes at once before it first has quorum, and has not had them
-    /// yet.
+    /// True if the cluster has enough votes but no quorum, because `wait_for_all` still waits for
+    /// nodes.
     let waitsForAll: Bool
 
     /// The vote of the quorum device for this node; nil if there is no device.

@@ -19,7 +19,7 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
   /// True if the interface is switched on.
   var isUp: Bool
 
-  /// True if the cable has a connection; false while the interface is switched off.
+  /// True if a cable is connected; false while the interface is switched off.
   var hasCable: Bool
   var isLoopback = false
 

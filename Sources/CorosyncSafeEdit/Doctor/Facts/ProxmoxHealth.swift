@@ -7,7 +7,7 @@ struct ProxmoxHealth: Codable, Sendable, Hashable {
   /// True if the file system is mounted at `/etc/pve`.
   let isMounted: Bool
 
-  /// True if the file system is mounted, but its program hangs or has ended; nil is false.
+  /// True if the file system is mounted, but its program hangs or has ended; nil means false.
   var isDead: Bool?
 
   /// The process id of pmxcfs if it was started for this node alone, with `pmxcfs -l`; nil
@@ -17,7 +17,7 @@ struct ProxmoxHealth: Codable, Sendable, Hashable {
   /// The content of the shared file; nil if there is none or it can't be read.
   var file: Data?
 
-  /// Returns the state of this node; nil on other machines, and on nodes without a cluster.
+  /// Returns the state of this node; nil if the machine has no pmxcfs database.
   static func here() -> ProxmoxHealth? {
     let files = BoundedFileSystem()
     guard (try? files.status(at: Pmxcfs.database)) != nil else { return nil }

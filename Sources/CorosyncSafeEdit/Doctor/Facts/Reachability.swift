@@ -3,7 +3,7 @@ import Glibc
 
 /// A test that shows if machines answer at their addresses.
 enum Reachability {
-  /// Any TCP port works, because a running machine accepts or refuses the connection.
+  /// The TCP port to test; any port would do, because a running machine accepts or refuses.
   private static let port: UInt16 = 22
 
   /// The value in place of a descriptor if the machine refused the connection at once.

@@ -21,7 +21,7 @@ package enum ServiceManager: String, Codable, Sendable, Hashable {
 
   /// Returns the command that stops a service and waits for its end.
   ///
-  /// Nil if that needs the id of the service's process, and `process` is nil.
+  /// Nil if there is no service manager and `process`, the process id of the service, is nil.
   func stop(_ service: String, _ process: Int32?) -> String? {
     command("stop", service) ?? process.map { Self.ending($0) }
   }
@@ -33,7 +33,7 @@ package enum ServiceManager: String, Codable, Sendable, Hashable {
 
   /// Returns the command that ends one process and waits for its end.
   ///
-  /// A command that takes the name of a program would also end those of containers.
+  /// Killing by program name would also end processes of that name in containers.
   static func ending(_ process: Int32) -> String {
     "kill \(process) && while kill -0 \(process) 2>/dev/null; do sleep 1; done"
   }

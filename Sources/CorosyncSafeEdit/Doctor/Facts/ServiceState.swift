@@ -14,7 +14,7 @@ package struct ServiceState: Codable, Sendable, Hashable {
   /// The state of the unit file, such as `enabled` or `disabled`; empty if there is none.
   var file = ""
 
-  /// The reason for the last end, such as `success`, `exit-code` or `start-limit-hit`.
+  /// The reason why the service last ended, such as `success`, `exit-code` or `start-limit-hit`.
   var result = "success"
 
   /// True if a condition of the unit prevented the last start.

@@ -3,14 +3,14 @@ import CorosyncRuntime
 package import CorosyncStore
 package import SystemPackage
 
-/// The completion of a change of all nodes on this node when the program that made it is gone.
+/// Completes or undoes a change of all nodes on this node, after the program that made it is gone.
 package struct ChangeGuard {
   /// The time without further work after which a change counts as complete.
   ///
   /// By then the other nodes have also noticed that the program is gone, and have done their part.
   static let margin = Duration.seconds(15)
 
-  /// The time without further work after which the guard of a new content ends.
+  /// The time without further work after which the guard ends if the file has the new content.
   ///
   /// The program that makes the change may have lost only this node. Then it still waits for the
   /// others, and undoes the change when its time is over.
@@ -72,7 +72,7 @@ package struct ChangeGuard {
     }
   }
 
-  /// Works while a second guard waits, which takes over if this program is killed.
+  /// Runs `work` while a second guard waits, which takes over if this program is killed.
   ///
   /// The other nodes don't notice that a guard is missing.
   private static func watched(
@@ -118,7 +118,7 @@ package struct ChangeGuard {
       if let word {
         follow(word, content, rule)
         journal.forgetWord(for: entry.id)
-        // A read-only disk keeps the decision.
+        // On a read-only disk the decision can't be deleted; the pause prevents a busy loop.
         if journal.word(for: entry.id) != nil { clock.sleep(for: .seconds(1)) }
         idleSince = nil
         continue
@@ -136,7 +136,8 @@ package struct ChangeGuard {
       case .wait:
         idleSince = nil
         checksAlone = rule.isAheadOfMembers ? checksAlone + 1 : 0
-        // After about 32, 64, 128, … seconds, because ssh may never work without the user.
+        // Only after about 32, 64, 128, … seconds, because ssh may fail every time without the
+        // user.
         if checksAlone >= 32, checksAlone.nonzeroBitCount == 1 { recallMembers() }
         rest(for: .seconds(1))
       case .stand, .end:
@@ -155,7 +156,7 @@ package struct ChangeGuard {
     }
   }
 
-  /// Tells the other members to go back, because they may have closed the change.
+  /// Tells the other members to undo the change, because they may have closed it as complete.
   private func recallMembers() {
     guard let state = try? cluster.state(within: .seconds(5)),
       let others = try? editor.reachMembers(in: state, besides: state.localNode)
@@ -163,16 +164,17 @@ package struct ChangeGuard {
     _ = others.group.refusals(of: .back, about: entry.id.description)
   }
 
-  /// Rests until the user decides or the time is over.
+  /// Waits until the user decides or the time is over.
   private func rest(for limit: Duration) {
     _ = clock.poll(every: .milliseconds(200), within: limit) { journal.word(for: entry.id) }
   }
 
-  /// Returns the content that the file has; nil if another program changed it or if it can't be
-  /// read for a minute.
+  /// Returns which of the change's contents the file has.
+  ///
+  /// Nil if another program changed the file, or if the file can't be read for a minute.
   ///
   /// The guard keeps trying if the file is missing for a moment, because the other nodes depend on
-  /// it.
+  /// the guard.
   private func readContent() -> RecordedContent? {
     let live = clock.poll(every: .milliseconds(200), within: .seconds(60)) {
       try? editor.store.liveContent(of: entry)
@@ -212,7 +214,7 @@ package struct ChangeGuard {
   }
 
   /// Makes all nodes load their files again if links still use the ping timers of the previous
-  /// token.
+  /// token timeout.
   private func setPings(_ content: RecordedContent) {
     guard content != .old, let bytes = try? editor.store.read().bytes else { return }
     let failures = try? RunningPings.failures(
@@ -238,13 +240,14 @@ package struct ChangeGuard {
 
   /// True if the user still has time to decide.
   ///
-  /// Until then the guard does nothing by itself, even if it knows that the change is confirmed:
-  /// the guards of other nodes may not know it, and undo the change at the end of this time.
+  /// During this time the guard does not act by itself, even if it knows that the change is
+  /// confirmed. The guards of other nodes may not know of the confirmation, and would then undo the
+  /// change when the time is over.
   private var isWaitingForWord: Bool { entry.secondsForWord(at: clock.now()) ?? 0 > 0 }
 
   /// Records the user's decision, unless the change was already decided in another way.
   ///
-  /// The agent that has passed the decision on sees in the record if it is followed.
+  /// The agent that passed the decision on reads the record to see if the guard followed it.
   private func follow(_ word: UserDecision, _ content: RecordedContent, _ rule: GuardRule?) {
     let isOpen = isWaitingForWord && content == .new && entry.stage != .stands
     do throws(StoreError) {
@@ -266,8 +269,9 @@ package struct ChangeGuard {
 }
 
 extension UserDecision {
-  /// True if a node follows this decision according to its record, which was read at `end`; the
-  /// decision was made after `start`.
+  /// True if a node's record of the change shows that the node follows this decision.
+  ///
+  /// The decision was made after `start`, and the record was read at `end`.
   func isFollowed(by entry: JournalEntry, from start: UTCTime, to end: UTCTime) -> Bool {
     switch self {
     case .confirmed: return [.confirmed, .stands, .verified].contains(entry.stage)
@@ -276,7 +280,7 @@ extension UserDecision {
     case .back: return [.prepared, .rolledBack].contains(entry.stage)
     case .wait(let seconds):
       let deadline = start.adding(seconds: seconds)
-      // Where the new time is already over, the change may be undone by now.
+      // If the new deadline has already passed, the change may be undone by now.
       return entry.deadline ?? start >= deadline && (entry.stage == .reloaded || end >= deadline)
     }
   }

@@ -8,8 +8,9 @@ import SystemPackage
 final class GuardProcess: ChangeWatcher {
   static let command = "guard"
 
-  /// The number of failures in a row, each within ``life``, after which the program is not
-  /// restarted.
+  /// The number of failures in a row after which the program is not restarted.
+  ///
+  /// A run that lasts longer than ``life`` starts the count again.
   static let attempts = 6
   static let life = Duration.seconds(2)
 
@@ -43,7 +44,7 @@ final class GuardProcess: ChangeWatcher {
   /// Runs the program until it ends; returns true if the change does not need it any more.
   private func run(_ executable: FilePath, _ arguments: Arguments) async -> Bool {
     var options = PlatformOptions()
-    // The program keeps running after this program, its connection and its terminal have ended.
+    // The guard keeps running after this program, its connection and its terminal have ended.
     options.createSession = true
     let outcome = try? await Subprocess.run(
       .path(executable), arguments: arguments, platformOptions: options, input: .none,

@@ -3,9 +3,9 @@ package import CorosyncStore
 
 /// The rule by which a node completes a change of all nodes when the program that made it is gone.
 ///
-/// Each node decides alone, from its own record and from the versions that the members report. The
-/// rule brings all nodes to the same file, at whatever moment a program died. A model in
-/// `Tests/Protocol` checks this.
+/// Each node decides alone, from its own record and from the `config_version` that each member
+/// reports. The rule brings all nodes to the same file, at whatever moment a program died. A model
+/// in `Tests/Protocol` checks this.
 package struct GuardRule: Sendable, Hashable {
   /// The last step of the change that the node has recorded.
   package enum Record: Sendable, Hashable, CaseIterable {
@@ -24,11 +24,14 @@ package struct GuardRule: Sendable, Hashable {
     case goBack
     /// Make all nodes load their files.
     case reload
-    /// Record a new content as final, if nothing else was to do for ``ChangeGuard/margin``; all
-    /// nodes run it.
+    /// Record the new content as final, because all nodes run it.
+    ///
+    /// The guard first waits until it has had nothing to do for ``ChangeGuard/margin``.
     case stand
-    /// End the guard after another ``ChangeGuard/margin``; all nodes run the file, and this is
-    /// recorded.
+    /// End the guard, because all nodes run the file and nothing is left to record.
+    ///
+    /// The guard first waits for another ``ChangeGuard/margin``, or longer if the file has the new
+    /// content.
     case end
     case wait
   }
@@ -36,7 +39,7 @@ package struct GuardRule: Sendable, Hashable {
   package let record: Record
   package let file: RecordedContent
 
-  /// The content that this node's daemon runs; nil if it runs another one.
+  /// The content that this node's daemon runs; nil if it is none of the change's contents.
   package let own: RecordedContent?
 
   /// The contents that the members run, including this node; nil for any other content.
@@ -59,7 +62,7 @@ package struct GuardRule: Sendable, Hashable {
     return file == .new && record != .stands ? .stand : .end
   }
 
-  /// True if a member runs the old content again, so that all nodes undo the change.
+  /// True if a member runs the rollback content, so that all nodes undo the change.
   package var isGivenUp: Bool { runs(.wayBack) }
 
   /// True if this node runs the rollback content, and a member still runs the old or the new one.

@@ -14,7 +14,8 @@ extension NodeAgent {
     let new = editor.configuration(Array(staging.bytes))
     var wayBack = Configuration(
       try SetConfigVersion(staging.wayBackVersion).apply(to: old.document))
-    // A text that corosync can't read may take no version. The guard must still tell the two apart.
+    // If corosync can't parse the old content, setting `config_version` may not change it. The
+    // guard must still tell the rollback content from the old content, so a line end is added.
     if wayBack.document.bytes == snapshot.bytes {
       wayBack = editor.configuration(snapshot.bytes + [UInt8(ascii: "\n")])
     }
@@ -30,7 +31,8 @@ extension NodeAgent {
     let held = try live.store.stage(
       new.document.bytes, wayBack: wayBack.document.bytes, over: snapshot, as: change, id: id,
       under: lock, allowingHardLinks: staging.forced.contains("hard-links"))
-    // Until the user can decide, the guards undo a change that the user has not seen.
+    // The deadline is in the past until the user is asked, so the guards undo a change that the
+    // user has not seen.
     if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
     let watcher = live.machine.startGuard(of: id, state: live.store.journal.directory.path)
     staged = Staged(
@@ -53,7 +55,7 @@ extension NodeAgent {
     let isBack = try live.store.liveContent(of: staged.held.entry).content == .wayBack
     let (content, former) = isBack ? (staged.wayBack, staged.new) : (staged.new, staged.old)
     let start = clock.uptime()
-    // By then the daemon has logged its errors. After that, the log is read only every few seconds.
+    // The log is first read after 5 s, when the daemon has logged its errors, and then every 3 s.
     var nextLook = start + .seconds(5)
     let now = try cluster.state(within: LiveConfiguration.askLimit)
     let before = isBack ? staged.before.keepingMembers(of: now).withoutJoinCounts : staged.before
@@ -133,7 +135,7 @@ extension NodeAgent {
 
   /// Leaves the user's decision for the guard, and waits until the guard has read it.
   ///
-  /// Throws if the guard does not follow it.
+  /// Throws if the guard does not follow the decision.
   func pass(_ word: UserDecision, _ id: String) throws {
     let journal = live.store.journal
     guard let id = EntryID(id), let entry = try? journal.entry(id) else {
@@ -159,9 +161,10 @@ extension NodeAgent {
     }
   }
 
-  /// Opens a closed change again if a member has taken it back since; returns true if it did.
+  /// Opens a closed change again if a member has undone it since; returns true if it did.
   private func reopen(_ entry: JournalEntry) throws -> Bool {
-    // If all nodes were known to keep it, a member with the next version was changed by hand.
+    // If all nodes were known to keep the change, a member that has the rollback's `config_version`
+    // got it from an edit by hand.
     guard entry.stage != .verified || entry.note == ChangeGuard.closedAlone else { return false }
     let journal = live.store.journal
     let state = try cluster.state(within: LiveConfiguration.askLimit)
@@ -170,7 +173,7 @@ extension NodeAgent {
     else { return false }
     let lock = try live.store.lock(waiting: .seconds(5))
     defer { lock.release() }
-    // After a later change, the same version can mean another content.
+    // After a later change, the same `config_version` can mean another content.
     guard try journal.list().entries.first(where: { $0.file == entry.file })?.id == entry.id,
       let held = try journal.hold(entry.id)
     else { return false }
@@ -181,10 +184,10 @@ extension NodeAgent {
 }
 
 extension JournalEntry {
-  /// Returns the number of seconds in which the user can still decide about the change; nil if it
-  /// does not wait for this.
+  /// Returns the number of seconds in which the user can still decide about the change; nil if the
+  /// change waits for no decision.
   package func secondsForWord(at now: UTCTime) -> Int? {
-    // A change that is being undone is at this stage again.
+    // A change that is being undone is at the stage `prepared` again.
     guard isOpen, stage != .prepared, let deadline else { return nil }
     return max(0, now.seconds(until: deadline))
   }

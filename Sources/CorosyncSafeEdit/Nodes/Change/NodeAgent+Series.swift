@@ -12,7 +12,7 @@ struct NodeSeries: Codable, Sendable {
   init(_ series: ChangeSeries) { (id, record) = ("\(series.id)", Data(series.text)) }
 }
 
-/// A series of changes on a node that is not complete.
+/// An unfinished series of changes, as one node reports it.
 struct NodeOpenSeries: Codable, Sendable {
   let id: String
   let purpose: String

@@ -41,7 +41,7 @@ package final class NodeAgent {
   var snapshot: Snapshot?
   var staged: Staged?
 
-  /// True if the user has to confirm the change, which the guard waits for.
+  /// True once the guard has to take over, to wait for the user's confirmation.
   private var isLeftToGuard = false
 
   /// Answers requests on the standard input until it ends.
@@ -113,8 +113,8 @@ package final class NodeAgent {
       } catch {
         return nil
       }
-      // A machine that loses power does not close its connections, and may be back before it is
-      // missed.
+      // A machine that loses power does not close its connections, and may be back before the time
+      // limit is over. So check if the node that started the change has left or rejoined.
       if let staged, let state = try? cluster.state(within: .seconds(2)),
         state.joining(of: staged.starter) != staged.before.joining(of: staged.starter)
       {
@@ -206,7 +206,8 @@ extension NodeAgent {
     let snapshot = try live.store.read()
     self.snapshot = snapshot
     let entries = try live.store.journal.list().entries
-    // The rollback content of a verified change was never written, so its version is still free.
+    // The rollback content of a verified change was never written, so its `config_version` is still
+    // free.
     let versions = entries.filter { $0.file == live.store.file.realPath && $0.stage != .verified }
       .compactMap { $0.change.wayBackVersion.flatMap { UInt64($0) } }
     return NodeView(
@@ -233,7 +234,7 @@ extension NodeAgent {
     let content = try live.store.liveContent(of: entry).content
     let state = try cluster.state(within: LiveConfiguration.askLimit)
     let action = content.map { GuardRule(entry, file: $0, state).action }
-    // Whoever knows that the change stands needs no more decision.
+    // A node that has recorded the change as final waits for no decision.
     let seconds = entry.stage == .stands ? nil : entry.secondsForWord(at: clock.now())
     return NodeOpenChange(
       entry: entry.id.description, secondsForWord: seconds,

@@ -9,7 +9,7 @@ import SystemPackage
 /// Such a program neither continues the change nor gives it up. An agent that is frozen or hangs
 /// in a call counts too, as soon as the other nodes have undone the change without it.
 struct StoppedHolder {
-  /// The seconds after the replacement of the file in which an agent is not suspected to hang.
+  /// The seconds that must pass after the file was replaced before an agent can count as hanging.
   private static let usualTime = 10
 
   let process: Int32
@@ -24,9 +24,11 @@ struct StoppedHolder {
     self.process = process
   }
 
-  /// True if an agent leaves the new content in the file while other members run the old one again.
+  /// True if an agent still has the new content in the file while a member runs the rollback
+  /// content.
   ///
-  /// The state of its process does not tell: one that hangs sleeps like one that waits for work.
+  /// The state of the process does not show this: an agent that hangs sleeps just like one that
+  /// waits for work.
   private static func isLeftBehind(_ entry: JournalEntry, in journal: Journal) -> Bool {
     #if Runtime
     var facts = stat()
@@ -56,7 +58,8 @@ struct StoppedHolder {
     return bytes?.split(separator: UInt8(ascii: ")")).last?.dropFirst().first
   }
 
-  /// True if the process has the record open; its number may belong to another process by now.
+  /// True if the process has the record open; the recorded process id may belong to another process
+  /// by now.
   private static func hasOpen(_ record: String, _ process: Int32) -> Bool {
     func file(_ path: String) -> (dev_t, ino_t)? {
       var facts = stat()

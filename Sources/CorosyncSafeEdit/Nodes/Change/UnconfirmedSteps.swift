@@ -1,12 +1,11 @@
 import CorosyncConf
 import CorosyncStore
 
-/// The earlier steps of a change whose last step nobody confirmed, if the program that made them is
-/// gone.
+/// Undoes the earlier steps of a series if nobody confirmed its last step and its program is gone.
 ///
-/// The user was promised that all steps are undone. So the guard of a node does it.
+/// The user was promised that all steps are undone. So the guard of a node undoes them.
 struct UnconfirmedSteps {
-  /// The time without progress after which a node does the work of the one before it.
+  /// The time without progress after which a node takes over from the node whose turn came before.
   private static let patience = Duration.seconds(60)
 
   /// The time after which the steps are left to the user, for example while nodes are away.
@@ -15,7 +14,7 @@ struct UnconfirmedSteps {
   private let editor: SafeEditor
   private let command: String
 
-  /// Returns nil if the change was not the last step of several, or if it stands.
+  /// Returns nil if the change was not the last step of several, or if it was not undone.
   init?(after change: JournalEntry, _ result: Recovery.Result, in live: LiveConfiguration) {
     switch result {
     case .rolledBack, .notWritten: break
@@ -23,7 +22,7 @@ struct UnconfirmedSteps {
     }
     guard change.deadline != nil else { return nil }
     var options = EditOptions(reachingFrom: live.machine)
-    // The user can't be asked here if a node may be missing.
+    // A node may be missing, and the user can't be asked to override that check.
     options.forced = [Preflight.Check.members.rawValue]
     editor = live.editor(options, observer: SilentObserver())
     command = change.change.command
@@ -50,8 +49,9 @@ struct UnconfirmedSteps {
     }
   }
 
-  /// The number of nodes whose turn comes first: that of the lost program, then those with lower
-  /// ids.
+  /// Returns the number of nodes whose turn comes before this node's.
+  ///
+  /// The node that started the series comes first, then the members in the order of their ids.
   private func turn(in series: ChangeSeries) -> Int {
     if series.process.node == editor.store.journal.process.node { return 0 }
     guard let state = try? editor.clusterState() else { return 1 }

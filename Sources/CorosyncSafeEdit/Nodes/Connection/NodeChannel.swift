@@ -20,8 +20,8 @@ protocol ByteStream: Sendable {
 
 /// A connection that transfers messages, each as one line of JSON.
 ///
-/// One thread can close it while another one waits for input, which then keeps the files open until
-/// its wait is over.
+/// One thread can close the channel while another waits for input. The file descriptors then stay
+/// open until that wait is over.
 final class NodeChannel: Sendable {
   /// The error if the other side is gone or does not use the protocol.
   struct Lost: Error {}

@@ -6,7 +6,7 @@ import Subprocess
 import Synchronization
 import SystemPackage
 
-/// The work of the program on another machine.
+/// The role of the program on another machine.
 enum AgentRole: String, Sendable {
   /// It takes part in changes, as the node with the expected id.
   case node = ""
@@ -46,7 +46,7 @@ final class NodeConnection: Sendable {
     var number = 0
     var isLost = false
 
-    /// The notice that the answer is awaited; nil if the user knows that.
+    /// The notice to show if the answer takes long; nil if the user already expects a wait.
     var notice: WaitNotice?
   }
 
@@ -152,7 +152,7 @@ extension NodeConnection {
     case machine(MachineReport)
     case health
 
-    /// Reads the message, and sends the program to the machine if it asks for it; nil if no message
+    /// Reads the message, and sends the executable if the machine asks for it; nil if no message
     /// arrives in time.
     fileprivate init?(
       of channel: NodeChannel, _ role: AgentRole, within limit: Duration
@@ -298,8 +298,8 @@ final class NodeProcess: Sendable {
 
 /// Runs asynchronous work from synchronous code and returns its result.
 ///
-/// All uses of Subprocess go through this function. The program's main function is synchronous
-/// because an asynchronous one starts more slowly.
+/// Code that waits for a Subprocess call goes through this function. The program's main function is
+/// synchronous because an asynchronous one starts more slowly.
 package func blocking<Value: Sendable>(
   _ work: @Sendable @escaping () async throws -> Value
 ) throws -> Value {
@@ -338,8 +338,8 @@ final class AwaitedResult<Value: Sendable>: Sendable {
   private let state: Mutex<State>
   private let isDone = DispatchGroup()
 
-  /// Begins the work on a thread of its own; without `onThread` it is done when the value is first
-  /// needed.
+  /// Begins the work on a new thread; if `onThread` is false, the first use of the value does the
+  /// work.
   init(onThread: Bool, _ work: @escaping @Sendable () -> Value) {
     state = Mutex(onThread ? .begun : .delayed(work))
     guard onThread else { return }
@@ -352,7 +352,7 @@ final class AwaitedResult<Value: Sendable>: Sendable {
     }
   }
 
-  /// True if ``value`` is returned at once, or has nobody else to wait for.
+  /// True if ``value`` is returned at once, or is computed on the caller's thread.
   var isThere: Bool { state.withLock { if case .begun = $0 { false } else { true } } }
 
   /// The result; waits for it if needed.

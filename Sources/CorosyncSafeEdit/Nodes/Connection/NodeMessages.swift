@@ -35,8 +35,10 @@ enum NodeTask: Codable, Sendable {
   case reload
   /// Check that the cluster, as the node sees it, runs the current content of the file.
   case prove
-  /// Write the old content; `isPlaced` gives it a higher version, because a node may have loaded
-  /// the new one.
+  /// Write the old content back.
+  ///
+  /// If `isPlaced` is true, it gets a higher `config_version`, because a node may have loaded the
+  /// new content.
   case goBack(isPlaced: Bool)
   /// Record that the change is final.
   case stand
@@ -110,7 +112,8 @@ struct NodeView: Codable, Sendable {
   /// The number for the node's next change.
   let nextNumber: Int
 
-  /// The highest version that the rollback of a recorded change may have used; 0 if there is none.
+  /// The highest `config_version` that the rollback of a recorded change may have used; 0 if there
+  /// is none.
   let highestVersion: UInt64
 
   /// The unfinished change of all nodes; nil if there is none.
@@ -124,8 +127,8 @@ struct NodeView: Codable, Sendable {
 struct NodeOpenChange: Codable, Sendable {
   let entry: String
 
-  /// The number of seconds in which the user can still confirm the change; nil if it does not wait
-  /// for this.
+  /// The number of seconds in which the user can still confirm the change; nil if the change waits
+  /// for no confirmation.
   let secondsForWord: Int?
 
   /// True if the node's guard has the change, because the program that made it is gone.
@@ -136,14 +139,13 @@ struct NodeOpenChange: Codable, Sendable {
   /// True if the guard has nothing left to do.
   let isAtRest: Bool
 
-  /// The process that holds the change; nil if the node has an older version of this program.
+  /// The process that holds the change; nil if the node has an older release of this program.
   let process: Int32?
 }
 
 /// The state of the running cluster as one node reports it.
 public struct NodeSight: Codable, Sendable, Hashable {
-  /// The version of the configuration that the node's corosync has loaded; nil if it has no
-  /// version.
+  /// The `config_version` that the node's corosync has loaded; nil if its configuration has none.
   public let version: UInt64?
 
   /// True if the node sees a quorum; nil if no quorum provider is loaded.
@@ -193,7 +195,7 @@ struct NodeStaging: Codable, Sendable {
   /// The time limit for the cluster to load the new content, in seconds.
   let proofSeconds: Int
 
-  /// The node on which the program runs that makes the change.
+  /// The nodeid of the node that started the change.
   let starter: UInt32
 
   let members: [UInt32]
@@ -217,7 +219,8 @@ struct NodeLoadResult: Codable, Sendable {
   /// The reasons why the cluster does not run the content; empty if it does.
   var reasons: [String]
 
-  /// True if links use the ping timers of the previous token, which another reload corrects.
+  /// True if links use the ping timers of the previous token timeout, which another reload
+  /// corrects.
   var needsReload: Bool
   var doubts: [String]
 }

@@ -145,8 +145,7 @@ extension EditOptions {
 extension NodeReach {
   typealias Connecting = Result<NodeConnection, NodeConnection.Failure>
 
-  /// The connections to addresses of a machine that have begun, of which the first to answer
-  /// counts.
+  /// The started connections to the addresses of one machine; the first that answers is used.
   struct Attempts {
     let destination: NodeDestination
     let connections: [Connecting]
@@ -157,7 +156,7 @@ extension NodeReach {
   /// Starts the program on machines; `local` is this node, nil if it is none of them.
   ///
   /// Each machine is first tried at its first address, then at all others. If ssh needs a password,
-  /// it asks for it on the terminal at the end.
+  /// the user is asked for it on the terminal after these attempts.
   ///
   /// - Returns: The connections or failures, in the order of the machines.
   func connect(
@@ -207,7 +206,7 @@ extension NodeReach {
     return Attempts(destination: destination, connections: [connection])
   }
 
-  /// Begins connections to addresses of a machine, which ssh gives up after a number of seconds.
+  /// Begins connections to addresses of a machine; ssh gives each one up after `seconds`.
   ///
   /// Without `targets`, all addresses are tried.
   func attempts(
@@ -222,7 +221,7 @@ extension NodeReach {
     return Attempts(destination: destination, connections: connections)
   }
 
-  /// Waits until each machine has answered at one of its addresses, or failed at all.
+  /// Waits until each machine has answered at one of its addresses, or has failed at all of them.
   func firstAnswers(of machines: [Attempts]) -> [Connecting] {
     let clock = machine.clock
     var notice = WaitNotice(from: clock.uptime())

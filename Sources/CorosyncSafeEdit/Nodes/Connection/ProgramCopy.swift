@@ -3,10 +3,10 @@ import Glibc
 import Subprocess
 import SystemPackage
 
-/// The program `corosync-edit` as other machines get it, if it is not installed there.
+/// The copy of `corosync-edit` that is sent to machines on which it is not installed.
 ///
-/// A node keeps its copy for the next command, until another version arrives or the machine leaves
-/// the cluster.
+/// A node keeps its copy for the next command, until a different build arrives or the machine
+/// leaves the cluster.
 struct ProgramCopy: Sendable {
   /// The folders that can hold the copy, because programs may not be allowed to run in /var.
   static let folders = ["/var/lib/corosync-edit/program", "/root/.corosync-edit"]
@@ -20,11 +20,11 @@ struct ProgramCopy: Sendable {
   /// The line before the bytes: their number and the filter for them.
   var head: String { "\(bytes.count) \(filter)" }
 
-  /// The program as it is.
+  /// The program without compression.
   static let plain = ProgramCopy(
     bytes: (try? FileContent.read(ProgramFile.path.string, limit: 1 << 30)) ?? [], filter: "cat")
 
-  /// The program in a third of the bytes; ``plain`` if this machine can't compress it quickly.
+  /// The program compressed to a third of its size; ``plain`` if zstd is missing or fails here.
   static let compressed: ProgramCopy = {
     let bytes = output(of: "zstd", ["-1", "-c"], limit: 1 << 30)
     return bytes.map { ProgramCopy(bytes: $0, filter: "zstd -dcq") } ?? plain
@@ -41,7 +41,7 @@ struct ProgramCopy: Sendable {
     return digits.count == 64 ? digits : Checksum(plain.bytes).text
   }()
 
-  /// Runs a program with this one as its input; returns nil if that fails.
+  /// Runs a program with the executable of `corosync-edit` as its input; returns nil if that fails.
   private static func output(
     of program: String, _ arguments: [String], limit: Int
   ) -> [UInt8]? {
@@ -57,8 +57,9 @@ struct ProgramCopy: Sendable {
     }
   }
 
-  /// Removes the file of this program if it is such a copy on a machine that is in no cluster; the
-  /// process keeps running.
+  /// Removes this program's executable if it is a sent copy and the machine has no corosync.conf.
+  ///
+  /// The process keeps running.
   static func remove() {
     let files = LocalFileSystem()
     guard let path = try? files.resolve("/proc/self/exe"),

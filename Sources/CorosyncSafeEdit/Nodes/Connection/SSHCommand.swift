@@ -14,7 +14,7 @@ package enum SSHCommand {
 
   /// The options that connect ssh to the command's input and output, with ``plainCommand``.
   ///
-  /// Releases before 8.7 don't know the last three; the first one makes them ignore these.
+  /// OpenSSH before 8.7 does not know the last three options; `IgnoreUnknown` makes it skip them.
   package static let session =
     plainCommand + [
       "-o", "IgnoreUnknown=*", "-o", "SessionType=default", "-o", "StdinNull=no", "-o",
@@ -25,7 +25,7 @@ package enum SSHCommand {
   static let master =
     plainCommand + ["-f", "-N", "-o", "ControlMaster=yes", "-o", "ControlPersist=60"]
 
-  /// The options that make ssh report if such a connection is open.
+  /// The options that make ssh report if a shared connection is open.
   static let check = plainCommand + ["-O", "check"]
 
   /// The options of all connections; the user's ssh configuration applies to everything else.
@@ -69,10 +69,10 @@ package enum SSHCommand {
 
   /// Returns the command that starts this program on another machine.
   ///
-  /// If the machine has no program that accepts these arguments, the script asks for the checksum
-  /// of this one. It starts the copy with this checksum, which an earlier command may have left in
-  /// the first folder from which programs can run, or asks for a new one. Before that, it removes
-  /// incomplete copies of programs that died; afterwards it removes other versions.
+  /// If no installed `corosync-edit` accepts these arguments, the script asks for the checksum of
+  /// this program. It looks for a copy with that checksum in the first folder from which programs
+  /// can run, asks for a new copy if there is none, and starts it. It also removes incomplete
+  /// copies that dead processes left, and copies with other checksums.
   ///
   /// The command contains no text of the user or of a file.
   static func script(
@@ -105,7 +105,8 @@ package enum SSHCommand {
 
   /// Returns the first message of the program on the other machine; nil if none arrives in time.
   ///
-  /// Sends this program to the machine if it asks for it. `limit` is the time for the first line.
+  /// Sends this program to the machine if the machine asks for it. `limit` is the time for the
+  /// first line.
   static func greeting<Greeting: Decodable>(
     _ type: Greeting.Type, of channel: NodeChannel, within limit: Duration
   ) throws(NodeChannel.Lost) -> Greeting? {
@@ -129,7 +130,7 @@ package enum SSHCommand {
     throw NodeChannel.Lost()
   }
 
-  /// Returns the error that the end of ssh means.
+  /// Returns the failure that matches the exit status and the last message of ssh.
   static func failure(_ end: NodeProcess.End) -> NodeConnection.Failure {
     let words = end.words
     guard end.isOfSSH else {
@@ -209,8 +210,8 @@ public struct SSHTarget: Hashable, Sendable, CustomStringConvertible {
   /// Returns the command line with which the user runs a command on the machine, with this
   /// program's ssh keys.
   ///
-  /// Those are root's if this program was started with sudo. Without a command, it is the command
-  /// line of `ssh-copy-id`. `needsSudo` is true if the login on the machine is not root.
+  /// The keys are root's if this program was started with sudo. If `command` is nil, the result is
+  /// a command line for `ssh-copy-id`. `needsSudo` is true if the login on the machine is not root.
   package func line(_ command: String?, needsSudo: Bool = false) -> String {
     let own = variable("SUDO_USER") == nil ? "" : "sudo "
     let place = (port.map { "-p \($0) " } ?? "") + (user.map { "\($0)@" } ?? "") + host

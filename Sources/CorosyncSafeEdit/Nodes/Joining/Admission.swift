@@ -11,12 +11,14 @@ package struct Admission {
 
   package init(_ machines: [ReachedMachine]) { self.machines = machines }
 
-  /// Returns the key of a machine that already has this file, as an interrupted command leaves it;
-  /// nil if there is none.
+  /// Returns the content of the key file that an interrupted command left on a machine.
+  ///
+  /// Only machines that already have this configuration count. Nil if none of them has such a key.
   package func existingKey(for configuration: Configuration) -> [UInt8]? {
     guard let path = configuration.keyPath else { return nil }
     let bytes = configuration.document.bytes
-    // A key that also goes with another file belongs to a cluster that was changed since.
+    // If a machine has the same key with another configuration, the key belongs to a cluster that
+    // was changed since.
     let used = machines.filter { $0.report.bytes != bytes }.map(\.report.keyFile?.checksum)
     let begun = machines.filter { machine in
       guard machine.report.bytes == bytes, let key = machine.report.keyFile else { return false }
@@ -56,8 +58,8 @@ package struct Admission {
   /// Makes the machines permanent members; returns the reasons of those that failed.
   package func stay() -> [String] { ask(.stay) }
 
-  /// Copies this machine's key of Pacemaker, if there is one; returns the reasons of machines that
-  /// failed.
+  /// Copies this machine's Pacemaker key file, if there is one; returns the reasons of machines
+  /// that failed.
   package func bringKeyOfPacemaker() -> [String] {
     guard let key = try? FileContent.read(KeyTask.pathForPacemaker) else { return [] }
     return machines.refusals(of: .machine(.key(.putForPacemaker(Data(key)))))

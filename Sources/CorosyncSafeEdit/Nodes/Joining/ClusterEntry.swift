@@ -10,7 +10,7 @@ enum EntryTask: Codable, Sendable {
   case take(NodeFiles)
   /// Start corosync with these files.
   case start
-  /// Remain a member, and start corosync with the machine from now on.
+  /// Remain a member, and start corosync at every boot from now on.
   case stay
   /// Restore the previous state.
   case goBack
@@ -18,7 +18,7 @@ enum EntryTask: Codable, Sendable {
 
 /// A machine that is joining a cluster; its previous state is restored unless it is told to stay.
 struct ClusterEntry {
-  /// The previous content of a file; `bytes` is nil if there was no file.
+  /// The previous content of a file; `bytes` is nil if the file was missing or could not be read.
   private struct File {
     let path: String
     let isThere: Bool
@@ -149,10 +149,10 @@ extension MachineReport {
       && (runsExample || configuration?.nodes.count == 1 || isJoining == true)
   }
 
-  /// True if corosync runs alone and without quorum, with the key of this checksum.
+  /// True if corosync runs alone and without quorum, and its key file has this checksum.
   ///
-  /// It does so after the machine has failed in the middle of joining. With quorum it may be the
-  /// last node that runs the cluster's services.
+  /// This happens if the machine failed while it was joining. A machine with quorum does not count,
+  /// because it may be the last node that runs the cluster's services.
   func isAlone(withKey checksum: String?) -> Bool {
     cluster?.members.count == 1 && cluster?.isQuorate == false && checksum != nil
       && keyFile?.checksum == checksum

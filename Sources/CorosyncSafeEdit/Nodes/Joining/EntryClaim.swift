@@ -4,10 +4,11 @@ import SystemPackage
 
 /// The right of one process to undo this machine's entry into a cluster.
 ///
-/// If the machine of a command fails, its process here notices that only after minutes. By then
-/// the command may have been repeated, and the first process must not undo the work of the second.
+/// If the machine that runs a command fails, the command's process on this machine notices that
+/// only after minutes. By then the command may have been repeated, and the first process must not
+/// undo the work of the second.
 struct EntryClaim {
-  /// The file with the id of the process that has the right; negative after ``end()``.
+  /// The file with the id of the process that has the right; the id is negative after ``end()``.
   private static let path: FilePath = "/run/corosync-edit.entry"
 
   private static var owner: pid_t? {
@@ -37,7 +38,8 @@ struct EntryClaim {
     if isOpen { try? exclusively(within: .seconds(5)) {} }
   }
 
-  /// Waits while a later process has the right, which it gives back if it fails.
+  /// Waits while a later process has the right, because that process gives the right back if it
+  /// fails.
   static func awaitLaterEntry() {
     _ = SystemClock().poll(every: .milliseconds(200), within: .seconds(900)) {
       isOpen && owner != getpid() ? nil : true

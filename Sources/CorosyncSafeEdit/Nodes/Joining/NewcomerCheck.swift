@@ -12,7 +12,7 @@ package struct NewcomerCheck {
   private let name: String
   private let forced: Set<String>
 
-  /// The problems; if the first explains others, they are left out.
+  /// The problems; those that only follow from the first one are left out.
   package private(set) var findings: [NodeFinding] = []
 
   /// Checks a machine.
@@ -58,7 +58,7 @@ package struct NewcomerCheck {
     addAddresses(addresses)
   }
 
-  /// Returns the finding that a machine can't be reached, if it should receive files.
+  /// Returns a finding for a machine that should receive files but can't be reached.
   package static func finding(_ machine: UnreachableNode) -> NodeFinding {
     NodeFinding(
       node: machine.label, id: "unreachable",

@@ -10,8 +10,8 @@ package import SystemPackage
 package struct OutsideMachine {
   /// Writes the key file that a configuration uses, readable only for its owner.
   ///
-  /// Returns its path; nil if the configuration uses no key or if the same key is already there.
-  /// Throws if another key is there.
+  /// Returns its path; nil if the configuration uses no key or if the file already holds this key.
+  /// Throws if it holds another key.
   @discardableResult
   package static func put(key: [UInt8], for configuration: Configuration) throws -> String? {
     guard let path = configuration.keyPath else { return nil }
@@ -47,7 +47,7 @@ package struct OutsideMachine {
   /// restored.
   func serve(_ channel: NodeChannel) {
     var entry: ClusterEntry?
-    // A machine that is half in a cluster does not wait long for a starter that is gone.
+    // While the machine is joining, the wait is shorter, because the command may be gone.
     while let request = try? channel.message(
       NodeRequest.self, within: .seconds(entry == nil ? 3600 : 600))
     {

@@ -3,10 +3,10 @@ import CorosyncStore
 
 /// The comparison of the nodes' key files.
 ///
-/// A reload makes each node read its own key file, and a node with another key loses the others.
-/// The nodes send only a checksum, which is never printed.
+/// A reload makes each node read its own key file, and a node with another key loses contact with
+/// the others. The nodes send only a checksum, which is never printed.
 extension SafeEditor {
-  /// True if another node has the same key file as this one.
+  /// True if another node has the same key file as this one, or if `options.host` is nil.
   private func hasSameKey(_ view: NodeView, as own: Configuration) -> Bool {
     guard let host = options.host else { return true }
     return view.keyFile == host.keyDigest(of: own)
@@ -29,7 +29,10 @@ extension SafeEditor {
     return try requireSameKeys(for: live, in: state, by: reach)
   }
 
-  /// Throws if a member would load a configuration with another key than this node.
+  /// Throws if another member's key file differs from the one that `configuration` names on this
+  /// node.
+  ///
+  /// Nothing is compared if `configuration` uses no key file, or if this node can't read it.
   ///
   /// - Returns: The nodes that could not be asked.
   func requireSameKeys(
@@ -54,7 +57,8 @@ extension SafeEditor {
       switch answer {
       case .failure(let node): missing.append(node)
       case .success(let report):
-        // A node reports the key of its present file, and a new shared file can name another one.
+        // A node reports the key file that its present configuration names. A new shared
+        // configuration can name another path, and then the two can't be compared.
         if store.backend.distributes, report.keyFile?.path != own.path { continue }
         if report.keyFile?.checksum != own.checksum { differing.append(node) }
       }

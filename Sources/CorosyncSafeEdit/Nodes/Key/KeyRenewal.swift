@@ -2,7 +2,7 @@ package import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 
-/// The renewal of the key of a running cluster, without the loss of a node.
+/// The renewal of the encryption key of a running cluster, without the loss of a node.
 ///
 /// At a reload each daemon reads its key file again, and accepts both keys until all nodes send
 /// with the new one. The new key first gets its own file on every node, and the configuration names
@@ -13,12 +13,12 @@ package struct KeyRenewal {
     case done(EditOutcome)
     /// Not all members were seen with the new key; the outcome has the current state.
     case failed(EditOutcome)
-    /// All members use the new key, but its file could not be moved to its final place, for these
-    /// reasons.
+    /// All members use the new key, but the key file could not be moved to its final path, for
+    /// these reasons.
     case unfinished([String])
   }
 
-  /// The name with which users of Proxmox VE accept that a slow node can be cut off.
+  /// The name for `--force` with which users of Proxmox VE accept that a slow node can be cut off.
   package static let consent = "crypto-changed"
 
   /// The length of a key in bytes, as corosync-keygen(8) makes it.
@@ -61,7 +61,7 @@ package struct KeyRenewal {
       throw .edit(
         .refused("no corosync runs here with this file", instead: "run this on a member"))
     }
-    // The others may have taken an interrupted renewal back, and then this node needs its old key.
+    // The other nodes may have undone an interrupted renewal, and then this node needs its old key.
     if state.quorum?.isQuorate == false,
       !editor.options.forced.contains(Preflight.Check.quorum.rawValue)
     {
@@ -146,7 +146,7 @@ package struct KeyRenewal {
       let outcome = try change(
         [UseKeyFile(newKey.path, insteadOf: former)] + protection.beginning, request)
       if outcome.result == .verified { return nil }
-      // Nodes whose configuration names the file keep it.
+      // Nodes whose configuration names the new key file don't remove it.
       _ = ask(.drop(newKey.path))
       return outcome
     } catch {
@@ -191,7 +191,8 @@ package struct KeyRenewal {
     }
   }
 
-  /// Copies the key and the file to the nodes that are not members, for their next start.
+  /// Copies the key file and the configuration to the nodes that are not members, for their next
+  /// start.
   ///
   /// Machines that run corosync, or have the key of another cluster, are left alone.
   private func copyToOtherNodes(_ bytes: [UInt8], _ request: EditRequest) {

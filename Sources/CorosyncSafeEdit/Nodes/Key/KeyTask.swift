@@ -10,14 +10,15 @@ enum KeyTask: Codable, Sendable {
   case keep(Data, path: String)
   /// Copy the key from the file that the daemon reads now to its final place.
   case settle(from: String, to: String)
-  /// Write a key, whether there is already one or not.
+  /// Write a key file, even if one already exists.
   case put(Data, path: String)
   /// Write the key by which Pacemaker reaches its remote nodes, if the machine has none.
   case putForPacemaker(Data)
   /// Remove a file that no daemon reads.
   case drop(String)
 
-  /// Anyone with the key can read and forge all traffic.
+  /// The permissions of key files, strict because anyone with the key can read and forge all
+  /// traffic.
   static let permissions: UInt32 = 0o400
 
   /// Carries out the step on this machine; throws the reason if it can't.
@@ -52,7 +53,9 @@ enum KeyTask: Codable, Sendable {
 
   static let pathForPacemaker = "/etc/pacemaker/authkey"
 
-  /// Pacemaker reads the file as its own user; a machine without Pacemaker gets no key.
+  /// Writes Pacemaker's key file if it is missing; a machine without Pacemaker gets none.
+  ///
+  /// The file is given to the user `hacluster`, because Pacemaker reads it as that user.
   private static func putForPacemaker(_ key: [UInt8]) throws {
     let path = FilePath(pathForPacemaker)
     guard access(path.removingLastComponent().string, F_OK) == 0, access(path.string, F_OK) != 0
@@ -71,8 +74,9 @@ enum KeyTask: Codable, Sendable {
     return (try? FileContent.read(file)).flatMap { Configuration(Document($0)).keyPath }
   }
 
-  /// Locks a file until this program ends, which marks its renewal as unfinished; returns false if
-  /// another program has locked it.
+  /// Locks a new key file until this program ends; returns false if another program has locked it.
+  ///
+  /// The lock shows that the renewal is still under way.
   @discardableResult
   private static func lock(_ path: String) throws -> Bool {
     let files = LocalFileSystem()
@@ -95,7 +99,7 @@ enum KeyTask: Codable, Sendable {
 
 /// The file that holds a new key until it replaces the old one, such as `authkey.new-1a2b3c4d`.
 struct NewKeyFile: Sendable {
-  /// The final place of the key.
+  /// The final path of the key file.
   let place: String
   let path: String
 
