@@ -7,7 +7,7 @@ import Glibc
 
 @main
 struct CorosyncEditCommand: ParsableCommand {
-  /// The version without the commit; `make release` sets it.
+  /// The release number of this program, without the commit; `make release` sets it.
   static let release = "0.1.0"
 
   private static var releaseAndCommit: String {
@@ -49,13 +49,13 @@ struct CorosyncEditCommand: ParsableCommand {
 
   /// Runs the command in the arguments, and exits with its code.
   ///
-  /// If the results can't be written, the code is at least that for files.
+  /// If the results can't be written, the code is at least 2, the one for file errors.
   static func main() {
     StandardOutput.reserveNumbers()
     ProgramFile.useThisProcess()
     Signals.begin()
-    // Swift reads the arguments there, and its threads end the program if they can't read their own
-    // state.
+    // Swift needs /proc: it reads the arguments there, and its threads end the program if they
+    // can't read their state there.
     guard access("/proc/self/cmdline", R_OK) == 0 else {
       Console().complain(
         "error: /proc is not mounted, and no command works without it: mount -t proc proc /proc")
@@ -69,7 +69,8 @@ struct CorosyncEditCommand: ParsableCommand {
     Glibc.exit(code)
   }
 
-  /// Runs the command and returns its exit code; a ``Failure`` has its own.
+  /// Runs the command and returns its exit code; for a ``Failure`` this is the status of the
+  /// failure.
   private static func run() -> Int32 {
     var console = Console()
     let arguments = Array(CommandLine.arguments.dropFirst())
@@ -92,7 +93,7 @@ struct CorosyncEditCommand: ParsableCommand {
       var command = try parseAsRoot()
       if let command = command as? any PrintingCommand {
         console = command.console
-        // A log or a mail of cron needs no line about each second.
+        // These notes are only for a terminal; they would clutter a log or a mail from cron.
         if console.showsProgress {
           WaitNotice.show { [console] names in
             console.note("waiting for \(list(names.map { escaped($0) }))")
@@ -128,7 +129,8 @@ struct CorosyncEditCommand: ParsableCommand {
 
   /// The exit code of a command that failed.
   ///
-  /// Nagios gets another one, because it takes 1 and 2 for findings.
+  /// With `--format nagios` the code is 3 (UNKNOWN), because Nagios reads 1 and 2 as WARNING and
+  /// CRITICAL.
   private static func code(
     _ code: Int32, _ message: String, for arguments: [String], _ console: Console
   ) -> Int32 {

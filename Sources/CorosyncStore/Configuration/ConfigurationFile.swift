@@ -14,7 +14,7 @@ public struct ConfigurationFile: Sendable {
   private(set) var fileSystem: any FileSystem
   private let clock: any StoreClock
 
-  /// Finds the file at `path`; symbolic links are followed once and for all.
+  /// Finds the file at `path`; symbolic links are followed now, and not again later.
   ///
   /// - Throws: ``StoreError/call(_:)``, with `ENOENT` if nothing is there, and `ELOOP` for links
   ///   that form a circle.
@@ -30,7 +30,7 @@ public struct ConfigurationFile: Sendable {
 
   /// Runs `body` while the folder of the file is held open.
   ///
-  /// Everything happens in this folder then, even if another folder takes its place.
+  /// All calls of `body` use this folder, even if another folder is moved to its path.
   func inHeldFolder<Value>(
     _ retry: RetryPolicy, _ body: (ConfigurationFile) throws(StoreError) -> Value
   ) throws(StoreError) -> Value {
@@ -44,9 +44,9 @@ public struct ConfigurationFile: Sendable {
 
   /// Reads the file as it is at one moment.
   ///
-  /// If the file changes while it is read, this is tried a few times. A program that empties the
-  /// file and fills it later can't be told from one that has finished; this package never does
-  /// that.
+  /// If the file changes while it is read, it is read again, up to five times in all. If another
+  /// program empties the file and fills it later, the result can be incomplete; this package never
+  /// writes like that.
   ///
   /// - Throws: ``StoreError/notRegularFile(_:_:)``, ``StoreError/tooLarge(_:limit:)``,
   ///   ``StoreError/unsettled(_:tries:)``, or ``StoreError/call(_:)``.
@@ -54,7 +54,7 @@ public struct ConfigurationFile: Sendable {
     try readLive(with: []).snapshot
   }
 
-  /// Reads the file with its extended attributes, as far as they are among `attributes`.
+  /// Reads the file and those of its extended attributes that are listed in `attributes`.
   func readLive(with attributes: [ExtendedAttribute]) throws(StoreError) -> LiveFile {
     let tries = 5
     for attempt in 1...tries {
@@ -86,7 +86,7 @@ public struct ConfigurationFile: Sendable {
   }
 }
 
-/// The content of a configuration file at one moment, never half of it.
+/// The complete content of a configuration file at one moment.
 public struct Snapshot: Hashable, Sendable {
   /// The path of the file, without symbolic links.
   public let path: FilePath
@@ -116,7 +116,7 @@ extension ConfigurationFile {
   /// - Parameters:
   ///   - bytes: The new content.
   ///   - snapshot: The file as it was when the new content was made from it.
-  /// - Returns: The doubts that remain although the new content is in place, as in
+  /// - Returns: The problems that remain although the new content is in place, as in
   ///   ``Written/doubts``.
   /// - Throws: ``StoreError/changedMeanwhile(now:)``, ``StoreError/otherHardLinks(_:count:)``,
   ///   errors of reading, or ``StoreError/write(_:)``, which says what the file contains now.
@@ -138,9 +138,9 @@ extension ConfigurationFile {
   /// Makes a new file, which exists with all of its content or not at all.
   ///
   /// - Parameters:
-  ///   - path: The path of the new file; nothing can be there yet.
+  ///   - path: The path of the new file; nothing may exist there yet.
   ///   - bytes: The content.
-  ///   - permissions: The permission bits of the file, without those in the process's mask.
+  ///   - permissions: The permission bits of the file; the umask of the process is applied.
   ///   - fileSystem: The file system of the file.
   /// - Throws: ``StoreError/call(_:)``, with `EEXIST` if something is there already.
   public static func make(
@@ -150,8 +150,8 @@ extension ConfigurationFile {
     try make(path, with: bytes, permissions, replacesOther: false, fileSystem)
   }
 
-  /// Makes a file that takes the place of any other at its path, whose owner and permissions are
-  /// not kept.
+  /// Makes a file, and replaces any other file at that path without keeping its owner and
+  /// permissions.
   ///
   /// Throws as ``make(_:with:permissions:fileSystem:)`` does.
   package static func put(
@@ -198,7 +198,7 @@ extension ConfigurationFile {
 }
 
 extension RetryPolicy {
-  /// The policy for files that are not on a cluster file system.
+  /// The retry policy for files that are not on a cluster file system.
   fileprivate static var short: RetryPolicy {
     RetryPolicy(limit: .seconds(5), clock: SystemClock())
   }

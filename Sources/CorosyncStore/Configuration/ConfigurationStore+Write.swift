@@ -3,10 +3,10 @@ import SystemPackage
 extension ConfigurationStore {
   /// Replaces the content of the file, if it still has the content of `snapshot`.
   ///
-  /// The old content is in the journal on disk before the file is touched, and the new one takes
-  /// its place at once. If this throws, the error tells which content the file has. The entry is
-  /// closed as failed or abandoned then, unless that content is unknown or a temporary file is
-  /// left.
+  /// The old content is saved in the journal before the file is touched. The new content then
+  /// replaces it in a single step. If this throws, the error tells which content the file has. The
+  /// journal entry is then closed as failed or abandoned; it stays open if the file's content is
+  /// unknown or a temporary file is left.
   ///
   /// - Parameters:
   ///   - bytes: The new content.
@@ -14,12 +14,12 @@ extension ConfigurationStore {
   ///   - change: The description of the change for the journal.
   ///   - lock: The right to change the file.
   ///   - allowingHardLinks: True to go on if the file has other names.
-  ///   - keepingBackup: True to leave the backup beside the file as it is, because its content is
-  ///     better than that of the file.
-  /// - Returns: The entry at stage ``Stage/written``, and the doubts that remain.
+  ///   - keepingBackup: True not to overwrite the backup beside the file, because the backup has
+  ///     better content than the file.
+  /// - Returns: The entry at stage ``Stage/written``, and the problems that remain.
   /// - Throws: ``StoreError/changedMeanwhile(now:)``, ``StoreError/otherHardLinks(_:count:)``,
   ///   ``StoreError/tooLarge(_:limit:)``, ``StoreError/write(_:)``, errors of reading, and
-  ///   ``StoreError/call(_:)`` where the journal could not be written.
+  ///   ``StoreError/call(_:)`` if the journal could not be written.
   public func write(
     _ bytes: [UInt8], over snapshot: Snapshot, as change: Change, under lock: WriteLock,
     allowingHardLinks: Bool = false, keepingBackup: Bool = false
@@ -62,7 +62,7 @@ public struct Written: Sendable {
   /// The journal entry of the change, which this program holds.
   public let entry: HeldEntry
 
-  /// The doubts that remain although the new content is in place; usually empty.
+  /// The problems that remain although the new content is in place; usually empty.
   ///
   /// ``StoreError/notDurable(_:_:)`` means that a power failure can bring the old content back,
   /// ``StoreError/notKept(_:_:)`` that the new file lacks attributes of the old one. Any other
@@ -73,14 +73,14 @@ public struct Written: Sendable {
 
 /// Changes that all nodes make together.
 ///
-/// First every node stores all contents on its disk. Then each node puts one of them in place when
-/// it is told to.
+/// First every node stores all contents on its disk. Then each node writes one of these contents to
+/// its file when it is told to.
 extension ConfigurationStore {
   /// Records a change, if the file still has the content of `snapshot`; the file is not changed.
   ///
   /// - Parameters:
   ///   - bytes: The new content.
-  ///   - wayBack: The old content with a version above that of the new content.
+  ///   - wayBack: The old content with a `config_version` above that of the new content.
   ///   - snapshot: The file as it was when the new content was made from it.
   ///   - change: The description of the change, with ``Change/wayBackVersion``.
   ///   - id: The id of the change, which is the same on every node.
@@ -106,9 +106,11 @@ extension ConfigurationStore {
     }
   }
 
-  /// Gives the file one of the contents of an entry, if it has another one of them now.
+  /// Writes one of an entry's contents to the file, if the file now has another content of that
+  /// entry.
   ///
-  /// - Returns: The doubts that remain although the content is in place, as in ``Written/doubts``.
+  /// - Returns: The problems that remain although the content is in place, as in
+  ///   ``Written/doubts``.
   /// - Throws: ``StoreError/changedMeanwhile(now:)`` if another program has changed the file, or
   ///   the errors of ``write(_:over:as:under:allowingHardLinks:keepingBackup:)``.
   public func place(

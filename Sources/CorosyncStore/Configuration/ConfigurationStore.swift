@@ -4,7 +4,7 @@ public import SystemPackage
 ///
 /// A change has these steps: ``lock(waiting:isOfJournal:)``, ``read()``,
 /// ``write(_:over:as:under:allowingHardLinks:keepingBackup:)``, ``WriteLock/release()``, and then
-/// stages of the ``HeldEntry`` until a final one.
+/// advancing the ``HeldEntry`` until it reaches a final stage.
 public struct ConfigurationStore: Sendable {
   /// The configuration file.
   public let file: ConfigurationFile
@@ -26,8 +26,9 @@ public struct ConfigurationStore: Sendable {
   /// Nil for other files.
   public private(set) var sharedFile: FilePath?
 
-  /// Called with the holder of a lock if waiting for it takes more than a second; nil if the holder
-  /// is unknown.
+  /// Called if waiting for a lock takes more than a second.
+  ///
+  /// The argument is the holder of the lock, or nil if the holder is unknown.
   public var whenLocked: @Sendable (ProcessFacts?) -> Void = { _ in }
 
   /// The clock of the store, which the code that uses the store should use too.
@@ -40,14 +41,14 @@ public struct ConfigurationStore: Sendable {
 
   var sizeLimit: Int { backend.distributes ? Pmxcfs.sizeLimit : ConfigurationFile.sizeLimit }
 
-  /// Opens the store for the file at `path`, which must exist, and the state in `state`, which can
-  /// be missing.
+  /// Opens the store for the file at `path`; the file must exist, but the state directory can be
+  /// missing.
   ///
   /// - Parameters:
   ///   - path: The path of the file; symbolic links are followed.
   ///   - state: The directory with the lock and the journal; its file system is used for the file
   ///     too.
-  ///   - process: This program, as other programs see it in its lock and its journal entries.
+  ///   - process: The description of this program for the lock and the journal entries.
   ///   - backend: The kind of file system; nil to find it out from the mount table.
   ///   - clock: The clock for waiting and for the names of journal entries.
   /// - Throws: ``StoreError/call(_:)``, with `ENOENT` if the file does not exist.
@@ -76,11 +77,10 @@ public struct ConfigurationStore: Sendable {
   /// Reads the file as it is at one moment (``ConfigurationFile/read()``).
   public func read() throws(StoreError) -> Snapshot { try file.read() }
 
-  /// A store for a node whose daemon does not run: its copy of a file on Proxmox VE can be changed
-  /// then.
+  /// A copy of this store that may change the node's copy of the file on Proxmox VE.
   ///
-  /// The file that all nodes share can't be written on such a node, and does not replace a copy
-  /// with a higher version.
+  /// Use it only if the node's daemon does not run. The shared file can't be written on such a
+  /// node, and pmxcfs does not overwrite a node's copy that has a higher `config_version`.
   package var forNextStart: ConfigurationStore {
     var store = self
     switch objection {
@@ -146,19 +146,20 @@ public struct ConfigurationStore: Sendable {
       file: local, clusterLock: pmxcfs?.lockDirectory, fileSystem: fileSystem, retry: retry)
   }
 
-  /// The content of an entry that its file has now, and the file itself.
+  /// Reads the file of an entry, and finds out which of the recorded contents it has now.
   ///
-  /// The content is nil if another program has changed the file.
+  /// `content` is nil if another program has changed the file.
   ///
-  /// The stage does not show this: a program may have died after it replaced the file and before it
-  /// recorded that. The entry can be about another file than this store.
+  /// The stage of the entry does not show the content: a program may have died after it replaced
+  /// the file and before it recorded that. The entry can be about a different file than the one of
+  /// this store.
   public func liveContent(
     of entry: JournalEntry
   ) throws(StoreError) -> (content: RecordedContent?, file: Snapshot) {
     let file = try ConfigurationFile(path: entry.file, fileSystem: fileSystem, clock: clock)
     let snapshot = try file.read()
-    // If a link has taken the place of the file, this is another program's change, wherever the
-    // link leads.
+    // If a symbolic link has taken the place of the file, this is another program's change,
+    // wherever the link leads.
     guard file.realPath == entry.file else { return (nil, snapshot) }
     return (try journal.content(of: entry, equalTo: snapshot.bytes), snapshot)
   }

@@ -25,7 +25,7 @@ struct FileWriter {
   /// Throws if the file is protected, which would otherwise show only at the rename.
   private func requireUnprotected() throws(StoreError) {
     let folder = file.realPath.removingLastComponent()
-    // The folder can be a mount.
+    // A folder that is a mount point does not prevent the rename.
     if let protection = file.fileSystem.protection(of: folder), protection != .mounted {
       throw .protected(folder, protection)
     }
@@ -36,7 +36,7 @@ struct FileWriter {
 
   /// Replaces the file with `bytes`, by way of the file `temporary` beside it.
   ///
-  /// - Returns: The doubts that remain after the new content is in place.
+  /// - Returns: The problems that remain after the new content is in place.
   func replace(
     _ live: LiveFile, with bytes: [UInt8], by temporary: FilePath.Component
   ) throws(AbortedWrite) -> [StoreError] {
@@ -69,8 +69,8 @@ struct FileWriter {
 
   /// Writes `bytes` beside the file and removes them again.
   ///
-  /// This shows that the folder can be written to and the disk has room, before anything depends on
-  /// it.
+  /// This shows that the folder can be written to and the disk has room, before the change depends
+  /// on that.
   func rehearse(
     _ live: LiveFile, with bytes: [UInt8], by temporary: FilePath.Component
   ) throws(StoreError) {
@@ -111,7 +111,8 @@ struct FileWriter {
     }
   }
 
-  /// Finds out the result of a failed rename; returns if the new content is in place nevertheless.
+  /// Finds out the result of a failed rename; throws unless the new content is in place and the
+  /// temporary file is gone.
   ///
   /// A network or cluster file system can report a failure although the call succeeded.
   private func judge(
@@ -129,7 +130,7 @@ struct FileWriter {
   private func aborted(
     by error: FileSystemError, discarding replacement: Replacement
   ) -> AbortedWrite {
-    // A file that had this name before belongs to another program and stays.
+    // If the temporary file existed already, it belongs to another program and is not removed.
     let isForeign = error.call == "open" && error.errno == .fileExists
     let isGone = isForeign || replacement.discard()
     var failure = failure(error, liveContent: .old)
@@ -155,7 +156,7 @@ struct FileWriter {
   }
 }
 
-/// A failed change, as the caller and the journal are told about it.
+/// A failed change: the error for the caller, and the stage for the journal.
 struct AbortedWrite: Error {
   /// The error for the caller.
   var error: StoreError

@@ -43,7 +43,7 @@ struct MountTable {
     return Mount(point: point, type: String(decoding: fields[hyphen + 1], as: UTF8.self))
   }
 
-  /// The bytes of a field in which some are written like `\040`.
+  /// Decodes a field, in which some bytes are written as octal escapes such as `\040`.
   private static func unescaped(_ field: ArraySlice<UInt8>) -> [UInt8] {
     var bytes: [UInt8] = []
     var rest = field

@@ -5,7 +5,8 @@ import SystemPackage
 /// The lock is a directory, which can't be removed without quorum. pmxcfs drops the lock 120 s
 /// after its holder died.
 extension Pmxcfs {
-  /// The longest time for which a dead holder can keep the lock, and some more to notice its end.
+  /// The longest time for which a dead holder can keep the lock, plus time to notice that it has
+  /// expired.
   static let lockLifetime = Duration.seconds(130)
 
   /// The directory whose existence is the lock.
@@ -40,7 +41,7 @@ extension Pmxcfs {
           if let holder, isLeftBehind(holder, by: process, in: fileSystem) {
             try removeLock(in: fileSystem)
           } else {
-            // This asks pmxcfs to check if the lock has expired. Nothing depends on it.
+            // This asks pmxcfs to check if the lock has expired. A failure does not matter.
             try? fileSystem.resetTimes(of: lockDirectory)
             if !isTold, waited >= .seconds(1) {
               whenLocked(holder)
@@ -99,7 +100,8 @@ extension Pmxcfs {
 
   /// The file with the name of the program that took the lock last.
   ///
-  /// The file is not inside the lock's directory, because that could not be removed then.
+  /// The file is not inside the lock's directory, because a directory with a file in it can't be
+  /// removed.
   private var holderFile: FilePath { sharedRecords.appending("lock") }
 
   private func record(
@@ -121,14 +123,14 @@ extension Pmxcfs {
     return try? ProcessFacts(text)
   }
 
-  /// The time at which the lock was taken, which nobody can change.
+  /// The time at which the lock was taken; no program can change this time.
   private func lockTime(in fileSystem: any FileSystem) throws(FileSystemError) -> Int64 {
     try fileSystem.status(at: lockDirectory).modified.components.seconds
   }
 
   /// True if the lock was left by a program of this machine that died, or by this program.
   ///
-  /// This program leaves its lock behind if it can't remove it without quorum.
+  /// This program leaves its lock behind if quorum is lost, because the lock can't be removed then.
   private func isLeftBehind(
     _ holder: ProcessFacts, by process: ProcessFacts, in fileSystem: any FileSystem
   ) -> Bool {

@@ -102,7 +102,7 @@ public struct Pmxcfs: Sendable {
     }
   }
 
-  /// The reason why a file must not be changed; nil if it can be.
+  /// Returns the reason why a file must not be changed; nil if it can be.
   ///
   /// On Proxmox VE a file can be the node's copy of one that all nodes share.
   ///
@@ -132,8 +132,8 @@ public enum BackendError: Hashable, Sendable {
   /// The cluster has no quorum, which makes pmxcfs read-only.
   ///
   /// - Parameters:
-  ///   - members: The file that shows this.
-  ///   - isSeen: True if this file was read and shows it.
+  ///   - members: The file `.members`, which shows if the cluster has quorum.
+  ///   - isSeen: True if that file was read and shows no quorum; false if the loss is only assumed.
   case notQuorate(members: FilePath, isSeen: Bool)
 
   /// pmxcfs was still synchronizing after this time.

@@ -14,7 +14,7 @@ public enum StoreError: Error, Sendable, CustomStringConvertible {
   case changedMeanwhile(now: Snapshot)
   /// The path is not that of a regular file.
   case notRegularFile(FilePath, FileKind)
-  /// The file has other names, which would keep the old content.
+  /// The file has other hard links, which would keep the old content.
   case otherHardLinks(FilePath, count: UInt64)
   /// The file or its folder is protected against changes.
   case protected(FilePath, FileProtection)
@@ -43,7 +43,8 @@ public enum StoreError: Error, Sendable, CustomStringConvertible {
   /// Neither `XDG_STATE_HOME` nor `HOME` is a path for the state directory.
   case noStateDirectory
 
-  /// The call, the path and, if that can be in doubt, the content of the file, in one clause.
+  /// The error in one clause: the call, the path and, if it may be unclear, which content the file
+  /// has.
   public var description: String {
     switch self {
     case .call(let error): error.description
@@ -99,7 +100,7 @@ func calling<Value>(
   }
 }
 
-/// A failed change of the live file, with the content that it has now.
+/// A failed change of the live file, with the content that the file has now.
 public struct WriteFailure: Error, Hashable, Sendable, CustomStringConvertible {
   /// The call that failed.
   public var cause: FileSystemError

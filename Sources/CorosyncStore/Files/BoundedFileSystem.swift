@@ -6,10 +6,11 @@ public import SystemPackage
 /// on its own thread. When the time is up, the call throws `Errno.timedOut` and its thread is left
 /// behind.
 public struct BoundedFileSystem: FileSystem {
-  /// The limit for calls that only read.
+  /// The limit for calls that read, and for opening, closing and locking, even if that creates a
+  /// file.
   private let lookLimit: Duration
 
-  /// The limit for calls that change something, because the cluster has to agree on it first.
+  /// The longer limit for all other calls, because the cluster has to agree on each change first.
   private let changeLimit: Duration
 
   private let root: FilePath

@@ -17,7 +17,7 @@ extension FileContent {
 
   private static func isOnPmxcfs(_ path: String) -> Bool {
     let whole = path.hasPrefix("/") ? path : "\(workingDirectory)/\(path)"
-    // Normalizing a path costs more than reading a small file.
+    // The quick test comes first, because normalizing a path costs more than reading a small file.
     return strstr(whole, "/pve") != nil
       && FilePath(whole).lexicallyNormalized().starts(with: Pmxcfs().root)
   }

@@ -11,7 +11,7 @@ public enum FileProtection: Hashable, Sendable, CaseIterable {
   /// The file is mounted by itself, such as a single file that a container gets from its host.
   case mounted
 
-  /// The protection in one clause, with the way to remove it.
+  /// The protection in one clause, with advice on how to remove it.
   func explained(for path: FilePath) -> String {
     switch self {
     case .immutable:

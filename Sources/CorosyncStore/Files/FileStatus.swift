@@ -26,7 +26,7 @@ public struct FileStatus: Hashable, Sendable {
   /// The id of the owning group.
   public var group: UInt32
 
-  /// The number of names that the file has; 0 after it was removed or replaced.
+  /// The number of hard links of the file; 0 after it was removed or replaced.
   public var linkCount: UInt64
 
   /// Makes a status from its facts.

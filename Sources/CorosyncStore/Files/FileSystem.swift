@@ -7,8 +7,8 @@ public import SystemPackage
 public protocol FileSystem: Sendable {
   /// Returns this file system bound to a folder that is held open (openat(2)).
   ///
-  /// Files that are opened, looked at, renamed, removed or listed in the folder then belong to it,
-  /// even if another folder takes its place.
+  /// Calls that open, inspect, rename, remove or list files then use the open folder, even if
+  /// another folder is moved to its path.
   ///
   /// - Parameter folder: The folder, opened for ``OpenPurpose/folder``.
   /// - Returns: The file system for this folder, which works as long as the folder is open.
@@ -17,7 +17,8 @@ public protocol FileSystem: Sendable {
   /// Opens `path` (open(2)).
   func open(_ path: FilePath, for purpose: OpenPurpose) throws(FileSystemError) -> OpenFile
 
-  /// Closes a file and drops its lock (close(2)); errors mean nothing after fsync(2).
+  /// Closes a file and drops its lock (close(2)); errors are ignored, because fsync(2) has reported
+  /// those that matter.
   func close(_ file: OpenFile)
 
   /// The status of an open file (fstat(2)).
@@ -111,7 +112,7 @@ extension FileSystem {
     let file = try open(path, for: .reading)
     defer { close(file) }
     let status = try status(of: file)
-    // A pipe in its place would look like an empty file.
+    // A pipe at this path would look like an empty file.
     guard status.kind == .regular else {
       throw FileSystemError(call: "read", path: path, errno: .noSuchAddressOrDevice)
     }
@@ -166,8 +167,8 @@ extension FileSystem {
 
 /// A file or directory that a ``FileSystem`` has open.
 ///
-/// The number is the file system's own: a file descriptor for ``LocalFileSystem``. The value does
-/// not own the file; the code that has opened it closes it.
+/// The meaning of the number depends on the file system: it is a file descriptor for
+/// ``LocalFileSystem``. The value does not own the file; the code that has opened it closes it.
 public struct OpenFile: Hashable, Sendable {
   /// The file system's number for the open file.
   public let number: CInt
@@ -190,11 +191,11 @@ public enum OpenPurpose: Hashable, Sendable {
   case reading
   /// Listing, locking or synchronizing an existing directory.
   case directory
-  /// Working inside an existing directory; no part of its path can be a symbolic link.
+  /// Working inside an existing directory; no part of its path may be a symbolic link.
   case folder
   /// Writing a new file (mode 0600); `EEXIST` if the name is taken.
   case creating
-  /// Writing a new file with other permission bits, without those in the process's mask.
+  /// Writing a new file with these permission bits; the umask of the process is applied.
   case making(permissions: UInt32)
   /// Writing a file (mode 0600) from the start; an existing file is emptied first.
   case rewriting

@@ -30,7 +30,7 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
         "\(quoted(path)) does not answer, since its file system \(reason); on Proxmox VE type: systemctl "
         + "restart pve-cluster"
     }
-    // Finding out the real path is the first step with every file.
+    // `realpath` is the first call for every file, so a missing file is reported here.
     if call == "realpath" {
       return errno == .noSuchFileOrDirectory
         ? "no such file: \(quoted(path))" : "cannot find \(quoted(path)): \(errno.explained)"
@@ -41,7 +41,7 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
 
   /// True if the program that provides the file system hangs or has ended, as pmxcfs can.
   ///
-  /// The files are still there, and come back with it.
+  /// The files are still there, and can be used again when that program is back.
   package var isOfDeadFileSystem: Bool { errno == .timedOut || errno == .socketNotConnected }
 
   /// The command that shows more about a full or read-only disk, as the end of a clause.

@@ -39,7 +39,8 @@ public struct LocalFileSystem: FileSystem {
     return OpenFile(number: number, path: path)
   }
 
-  /// Makes a call with the directory in which a path starts, and the rest of the path.
+  /// Calls `body` with the descriptor of a directory and the path relative to it, as openat(2)
+  /// needs them.
   func locate<Value>(_ path: FilePath, _ body: (CInt, UnsafePointer<CChar>) -> Value) -> Value {
     if let folder {
       if path == folder.path { return body(folder.number, ".") }
@@ -51,8 +52,8 @@ public struct LocalFileSystem: FileSystem {
   }
 
   public func close(_ file: OpenFile) {
-    // A program that is just being started has a copy of the open file for a moment. The lock would
-    // last as long as this copy, so it is given back first.
+    // A child process that is just being started has a copy of the open file for a moment. The lock
+    // would last as long as this copy, so the lock is released before the file is closed.
     _ = flock(file.number, LOCK_UN)
     _ = Glibc.close(file.number)
   }
@@ -151,8 +152,8 @@ extension LocalFileSystem {
         }
       }
     } catch {
-      // Some file systems can't do this. There the destination is checked first, which is less
-      // safe.
+      // Some file systems can't rename without replacing. There the destination is checked first,
+      // which is less safe.
       guard error.errno == .invalidArgument else { throw error }
       guard (try? status(at: destination)) == nil else {
         throw FileSystemError(

@@ -1,6 +1,7 @@
 import SystemPackage
 
-/// The safe way to replace a file: the new content is written beside it, and then takes its place.
+/// The safe way to replace a file: the new content is written to a temporary file beside it, which
+/// is then renamed.
 ///
 /// All files that the program writes for users are written like this, so nobody ever sees half a
 /// file.
@@ -32,11 +33,12 @@ struct Replacement {
   ) throws(FileSystemError) -> Prepared {
     removeAbandoned()
     let file = try retry.run(fileSystem.open(temporary, for: purpose))
-    // Without locks other programs can't find out that a file is abandoned either.
+    // A failure does no harm: if locks don't work, other programs never take the file for
+    // abandoned.
     _ = try? fileSystem.tryLock(file, shared: false)
     do {
-      // A call that reports "busy" has written nothing, and one that has written a part does not
-      // report it.
+      // Repeating a write is safe: a call that reports "busy" has written nothing, and a call that
+      // has written a part does not report "busy".
       var rest = bytes[...]
       while !rest.isEmpty { rest = try retry.run(fileSystem.writeSome(rest, to: file)) }
       var lost: [LostAttribute] = []
@@ -112,8 +114,8 @@ struct AttributeKeeper {
     try fileSystem.setPermissions(of: file, to: permissions)
     if try !keepList(isRestricted: group != status.group) {
       lost.append(.accessControlList)
-      // For a file with a list these bits are the most that any entry allows, too much for the
-      // group alone.
+      // With an ACL the group bits are the most that any entry allows. Without the ACL they would
+      // give the group too much.
       try fileSystem.setPermissions(of: file, to: Self.restrictingGroup(permissions))
     }
     if let label = live.attributes[.securityLabel], try !keepLabel(label) {
@@ -140,12 +142,13 @@ struct AttributeKeeper {
     return list
   }
 
-  /// Sets the owner and the group as far as the user is allowed to; returns those of the file now.
+  /// Sets the owner and the group as far as the user is allowed to; returns the ids that the file
+  /// has afterwards.
   private func keepOwner() throws(FileSystemError) -> (user: UInt32, group: UInt32) {
     if try isAllowed(fileSystem.setOwner(of: file, user: status.user, group: status.group)) {
       return (status.user, status.group)
     }
-    // Users who can't give files away can still give them to one of their own groups.
+    // A user who may not change the owner can still set a group that the user belongs to.
     let own = try fileSystem.status(of: file)
     let isOfGroup = try isAllowed(
       fileSystem.setOwner(of: file, user: own.user, group: status.group))
@@ -154,7 +157,7 @@ struct AttributeKeeper {
 
   private func keepList(isRestricted: Bool) throws(FileSystemError) -> Bool {
     guard let list = live.attributes[.accessControlList] else {
-      // The new file may have got a list from its directory, which can have a default.
+      // The new file may have inherited the default ACL of its directory.
       try fileSystem.remove(.accessControlList, from: file)
       return true
     }
@@ -192,7 +195,8 @@ struct AttributeKeeper {
 }
 
 extension FileSystemError {
-  /// True if the user is not allowed to make the call, or the user's namespace does not have an id.
+  /// True if the user is not allowed to make the call, or if an id does not exist in the user's
+  /// namespace.
   fileprivate var isRefusal: Bool {
     errno == .notPermitted || errno == .permissionDenied && call == "fsetxattr"
       || errno == .invalidArgument
@@ -201,10 +205,11 @@ extension FileSystemError {
 
 /// An attribute of the old file that the user was not allowed to give to the new one.
 public enum LostAttribute: Hashable, Sendable, CustomStringConvertible {
-  /// The owner, and the id of the user who owns the file now.
+  /// The owner: the ids of the old owner and of the new one.
   case owner(UInt32, now: UInt32)
-  /// The group, and the id of the file's group now; it has no more permissions than all other
-  /// users.
+  /// The group: the ids of the old group and of the new one.
+  ///
+  /// The new group has no more permissions than all other users.
   case group(UInt32, now: UInt32)
   /// The access control list; the group has no more permissions than all other users now.
   case accessControlList

@@ -45,7 +45,7 @@ public struct UTCTime: Hashable, Sendable, Comparable, CustomStringConvertible {
     let days = Self.days(year: date / 10000, month: date / 100 % 100, day: date % 100)
     let seconds = clock / 10000 * 3600 + clock / 100 % 100 * 60 + clock % 100
     self.init(secondsSince1970: Int64(days * 86400 + seconds))
-    // A date or time that does not exist is written in another way than it was read.
+    // This refuses a date or time that does not exist, because it prints as a different text.
     guard description == text || compact == text else { return nil }
   }
 

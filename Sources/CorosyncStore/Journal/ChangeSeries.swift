@@ -3,8 +3,8 @@ public import SystemPackage
 
 /// Several changes of a file that belong together, on record until the last one is made.
 ///
-/// The file is good after each change, so an interrupted series can be continued or undone. The
-/// file itself shows the progress, not the record.
+/// The file is valid and usable after each change, so an interrupted series can be continued or
+/// undone. The record does not say which changes were made; the content of the file shows that.
 public struct ChangeSeries: Hashable, Sendable {
   /// The version of the text format that this code reads and writes.
   public static let formatVersion = 2
@@ -80,7 +80,7 @@ extension ChangeSeries {
 
   /// Parses the record at `path`.
   ///
-  /// `contents` are the contents of a record of format 1, which has them in separate files.
+  /// A record of format 1 keeps its contents in separate files; pass them as `contents`.
   init(
     text bytes: [UInt8], at path: FilePath, contents: [[UInt8]]? = nil
   ) throws(StoreError) {
@@ -123,8 +123,8 @@ extension ChangeSeries.Plan {
 
 /// A series of changes that this program is working on.
 ///
-/// Other programs can see this until ``release()`` is called, the last reference to the series is
-/// gone, or the process ends, even by a crash.
+/// Other programs can see that the series is held until ``release()`` is called, the last reference
+/// to the series is gone, or the process ends, even by a crash.
 public final class HeldSeries: Sendable {
   /// The series as it was last recorded.
   public let series: ChangeSeries
@@ -164,8 +164,8 @@ extension Journal {
 
   /// The folder that contains a series.
   ///
-  /// This can be the state directory even if nodes share their series, because earlier programs
-  /// kept it there.
+  /// This can be the state directory even if nodes share their series, because earlier releases of
+  /// this program kept all series there.
   private func seriesFolder(of id: EntryID) -> RecordFolder {
     let own = seriesFolder(at: directory.series)
     return shared == nil || own.isGone(id) ? seriesFolder : own
@@ -218,15 +218,15 @@ extension Journal {
     try readSeries().open.filter { $0.file == file }
   }
 
-  /// The series that can't be read, whatever their file is.
+  /// The series that can't be read, for all configuration files.
   public func damagedSeries() throws(StoreError) -> [DamagedEntry] {
     try readSeries().damaged
   }
 
   /// Moves a series that can't be read out of the way, so that it does not block later changes.
   ///
-  /// The file is good after each step of a series, so only the plan for the remaining steps is
-  /// lost. The damaged record is kept.
+  /// The configuration file is valid and usable after each step of a series, so only the plan for
+  /// the remaining steps is lost. The damaged record is kept.
   ///
   /// - Returns: The path where it is kept; nil if a living program is working on it.
   public func setAside(
@@ -284,7 +284,7 @@ extension Journal {
     return hold.map { HeldSeries(series, hold: $0, fileSystem: fileSystem) }
   }
 
-  /// True if a living program is working on a series, which can be this one.
+  /// True if a living program, including this one, is working on the series.
   public func isHeldByLivingProcess(_ series: ChangeSeries) throws(StoreError) -> Bool {
     try !seriesFolder(of: series.id).waitUntilReleased(series.id, within: .zero)
   }

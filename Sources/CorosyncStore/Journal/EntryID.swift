@@ -14,7 +14,8 @@ public struct EntryID: Hashable, Sendable, Comparable, CustomStringConvertible {
   /// The id in names of directories and in messages: `20261121T041530Z-000007`.
   public var description: String { text }
 
-  /// Stored, because a guard needs the path of its entry several times in a second.
+  /// The text of the id, which is stored because a guard needs the path of its entry several times
+  /// in a second.
   private let text: String
 
   /// Makes an id from a time and a number.
@@ -34,7 +35,7 @@ public struct EntryID: Hashable, Sendable, Comparable, CustomStringConvertible {
     guard description == text else { return nil }
   }
 
-  /// The highest valid number; its limit makes sure that there is always room to count up.
+  /// The highest valid number; it is so far below `Int.max` that counting up can't overflow.
   static let lastNumber = 999_999_999_999
 
   public static func < (lhs: EntryID, rhs: EntryID) -> Bool {
@@ -55,7 +56,7 @@ extension EntryID {
     return component
   }
 
-  /// Finds the entry that a temporary file beside the live file `name` belongs to; nil for other
+  /// Reads the id from the name of a temporary file beside the live file `name`; nil for other
   /// files.
   init?(temporaryName component: FilePath.Component, beside name: FilePath.Component) {
     let bytes = component.bytes

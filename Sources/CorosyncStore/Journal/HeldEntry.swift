@@ -3,8 +3,8 @@ import SystemPackage
 
 /// A journal entry that this program is working on.
 ///
-/// Other programs can see this until ``release()`` is called, the last reference to the entry is
-/// gone, or the process ends, even by a crash.
+/// Other programs can see that the entry is held until ``release()`` is called, the last reference
+/// to the entry is gone, or the process ends, even by a crash.
 public final class HeldEntry: Sendable {
   private struct State {
     var entry: JournalEntry
@@ -83,13 +83,13 @@ public typealias PersonsWord = UserDecision
 
 /// A user's decision about a change that waits for confirmation.
 public enum UserDecision: Codable, Hashable, Sendable {
-  /// The change is to stay, but not every node knows that yet.
+  /// Step 1 of a confirmation: the user wants to keep the change, but it can still be undone.
   case confirmed
-  /// The change stays, but not every node knows that yet.
+  /// Step 2: the change is final, but not every node knows that yet.
   case stands
-  /// The change stays, and every node knows it.
+  /// Step 3: every node knows that the change is final.
   case told
-  /// The change is to be undone at once.
+  /// The user wants the change undone at once.
   case back
   /// The user has this many more seconds to decide, from now on.
   case wait(seconds: Int)

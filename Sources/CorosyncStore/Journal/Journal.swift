@@ -56,9 +56,9 @@ public struct Journal: Sendable {
       checksum: entry.checksums[content])
   }
 
-  /// The recorded content that is equal to `bytes`; nil if there is none.
+  /// Finds out which content of the entry is equal to `bytes`; nil if none is.
   ///
-  /// A content of which only the checksum is left can be found too.
+  /// This works even if the file of a content is lost and only its checksum is left.
   func content(
     of entry: JournalEntry, equalTo bytes: [UInt8]
   ) throws(StoreError) -> RecordedContent? {
@@ -124,17 +124,17 @@ public struct DamagedEntry: Sendable {
 enum EntryFile {
   static let entry = "entry"
 
-  /// The user's decision about a change that waits for confirmation.
+  /// The file with the user's decision about a change that waits for confirmation.
   static let word = "word"
 
-  /// The next text of the entry, before it replaces the file ``entry``.
+  /// The temporary file with the next text of the entry, which then replaces the file ``entry``.
   static let next = "entry.new"
 }
 
 // MARK: Making and removing entries
 
 extension Journal {
-  /// Records a change, with everything that undoing it needs, before the live file is touched.
+  /// Records a change, with everything that is needed to undo it, before the live file is touched.
   ///
   /// Everything is on disk when this returns.
   ///
@@ -147,8 +147,8 @@ extension Journal {
   ///   - id: The id of a change of all nodes, which is the same on every node; nil for the next
   ///     free id.
   ///   - lock: The write lock, which protects the numbers of entries.
-  /// - Returns: The entry at stage ``Stage/prepared``, or at ``Stage/staged`` if there is a way
-  ///   back.
+  /// - Returns: The entry at stage ``Stage/prepared``, or at ``Stage/staged`` if `wayBack` is
+  ///   given.
   /// - Throws: ``StoreError/call(_:)``, with nothing recorded, or ``StoreError/lockReleased``.
   public func begin(
     _ change: Change, of file: FilePath, from old: [UInt8], to new: [UInt8],
@@ -173,7 +173,7 @@ extension Journal {
 
   /// True if there are entries that are only partly made or removed.
   ///
-  /// A living program can be working on them, or they are left for
+  /// Either a living program is working on them, or a program has died and left them for
   /// ``removePartialEntries(under:)``.
   public func hasPartialEntries() throws(StoreError) -> Bool {
     try !folder.ids().partial.isEmpty
@@ -214,7 +214,8 @@ extension Journal {
   /// - Parameters:
   ///   - id: The id of the entry.
   ///   - limit: The time to wait for a program that is working on the entry.
-  /// - Returns: The entry as that program left it; nil if it is still working on the entry.
+  /// - Returns: The entry as that program left it; nil if the program is still working on the
+  ///   entry.
   /// - Throws: ``StoreError/entryDamaged(_:_:)``, or ``StoreError/call(_:)``.
   public func hold(
     _ id: EntryID, waiting limit: Duration = .zero
@@ -228,7 +229,7 @@ extension Journal {
     }
   }
 
-  /// True if a living program is working on the entry, which can be this one.
+  /// True if a living program, including this one, is working on the entry.
   public func isHeldByLivingProcess(_ id: EntryID) throws(StoreError) -> Bool {
     try !waitUntilReleased(id, within: .zero)
   }

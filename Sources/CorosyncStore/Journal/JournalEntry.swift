@@ -31,7 +31,7 @@ public struct JournalEntry: Hashable, Sendable {
   /// Nil if no confirmation is needed.
   public var deadline: UTCTime?
 
-  /// The ``Checksum`` of each content; empty in records of earlier programs.
+  /// The ``Checksum`` of each content; empty in records from earlier releases of this program.
   var checksums: [RecordedContent: String] = [:]
 
   /// True if the outcome of the change is still unknown.
@@ -39,7 +39,8 @@ public struct JournalEntry: Hashable, Sendable {
 
   /// True if a cluster had to load the new content, or may have had to.
   ///
-  /// The first records do not tell this; they are the ones without checksums.
+  /// Records from the earliest releases do not say if it had to, so this is true for all of them.
+  /// They are recognized by their missing checksums.
   package var concernsCluster: Bool { change.members != nil || checksums.isEmpty }
 
   /// True if all nodes make the change together, each with its own file.
@@ -82,8 +83,8 @@ extension JournalEntry {
     guard version == String(Self.formatVersion) else { throw .unknownFormat(version) }
     let id = try text.required("id") { EntryID($0) }
     let file = try text.requiredPath("file")
-    // This is made from the id and the file, so that a record can't name another file to be
-    // removed.
+    // The temporary name is computed and not read from the record. Otherwise a record could name
+    // any file, and that file would be removed as a leftover.
     guard let temporary = try? id.temporaryName(for: file) else { throw .badValue(key: "file") }
     self.init(
       id: id, file: file,
@@ -123,13 +124,13 @@ public struct Change: Hashable, Sendable {
   /// The command that makes the change, as it is typed in a shell.
   public var command: String
 
-  /// The version of the old content (`config_version`); nil if it has none.
+  /// The `config_version` of the old content; nil if it has none.
   public var oldVersion: String?
 
-  /// The version of the new content; nil if it has none.
+  /// The `config_version` of the new content; nil if it has none.
   public var newVersion: String?
 
-  /// The version that the old content gets if the change is undone.
+  /// The `config_version` that the old content gets if the change is undone.
   ///
   /// Nil for a change of this node alone, because the content that undoes it is made when it is
   /// needed.
@@ -140,7 +141,7 @@ public struct Change: Hashable, Sendable {
   /// The numeric id of the user who makes the change.
   public var user: UInt32
 
-  /// The login name of this user, which is the one before `sudo`.
+  /// The login name of this user, from before `sudo` if that was used.
   public var login: String?
 
   /// The entry whose change is undone by this one; nil for other changes.
@@ -148,7 +149,7 @@ public struct Change: Hashable, Sendable {
 
   /// The ids of the cluster's members when the change was made, in ascending order.
   ///
-  /// Nil if no daemon had to load it.
+  /// Nil if no daemon had to load the change.
   public var members: [UInt32]?
 
   /// Makes the description of a change.
@@ -177,14 +178,18 @@ public enum Stage: String, Hashable, Sendable, CaseIterable {
   /// Other nodes may not have the contents.
   case staged
 
-  /// Everything that undoing needs is on disk; the live file has the old or the new content.
+  /// Everything that is needed to undo the change is on disk; the live file has the old or the new
+  /// content.
   case prepared
   /// The new content is in place.
   case written
   /// The daemon was asked to load the new content.
   case reloaded
 
-  /// Another member runs the new content, from the same file or from its own with the same version.
+  /// Another member was seen to run the new `config_version`.
+  ///
+  /// That member has loaded either a file that it shares with this node, or its own file with the
+  /// same `config_version`.
   case followed
 
   /// A user has confirmed a change of all nodes; some nodes may not know that yet.
@@ -217,7 +222,7 @@ public enum RecordedContent: String, Hashable, Sendable, CaseIterable {
   case old = "old.conf"
   /// The content after the change.
   case new = "new.conf"
-  /// The content that undoes a change of all nodes: the old one, with a version above the new
-  /// one's.
+  /// The content that undoes a change of all nodes: the old content, with a higher `config_version`
+  /// than the new content.
   case wayBack = "back.conf"
 }

@@ -118,9 +118,9 @@ public enum EntryDamage: Error, Hashable, Sendable, CustomStringConvertible {
   case altered(file: String)
   /// A line of the text is not a complete `key: value`, or a key is repeated.
   case brokenLine
-  /// A key is missing or has an invalid value.
+  /// A `key: value` line of the record is missing or has an invalid value.
   case badValue(key: String)
-  /// The text has the format of a later program.
+  /// The text has a format that only a later release of this program reads.
   case unknownFormat(String)
   /// The text has the id of another entry.
   case wrongID(EntryID)

@@ -2,9 +2,9 @@ import SystemPackage
 
 /// A folder with records, each of which is a directory or a file.
 ///
-/// A record gets its name when all of its files are on disk, so a record with a name is complete.
-/// While it is made or removed, its name starts with a dot. Its lock shows if a living program is
-/// working on it.
+/// While a record is made or removed, its name starts with a dot. It gets its final name when all
+/// of its files are on disk, so a record with a final name is complete. A lock on the record shows
+/// that a living program is working on it.
 struct RecordFolder: Sendable {
   let path: FilePath
 
@@ -53,7 +53,7 @@ extension RecordFolder {
   func nextID() throws(StoreError) -> EntryID {
     let ids = try ids()
     removePartial(ids.partial)
-    // The last number can't be counted up.
+    // The highest valid number is ignored, because no valid number follows it.
     let numbers = (ids.complete + ids.partial).map(\.number).filter { $0 < EntryID.lastNumber }
     return EntryID(time: clock.now(), number: (numbers.max() ?? 0) + 1)
   }
@@ -101,7 +101,7 @@ extension RecordFolder {
       })
   }
 
-  /// Fills a partial record, and then gives it its name.
+  /// Fills a partial record, and then gives it its final name.
   private func make(
     _ id: EntryID, opening purpose: OpenPurpose,
     _ fill: (OpenFile) throws(FileSystemError) -> Void
@@ -124,7 +124,8 @@ extension RecordFolder {
       return OpenFile(number: record.number, path: path(of: id))
     } catch {
       if let hold { fileSystem.close(hold) }
-      // If it can't be removed either, the next change finds it by its name and removes it.
+      // If the record can't be removed either, the next change finds it by the dot in its name and
+      // removes it.
       if isNamed { try? fileSystem.rename(path(of: id), to: partial) }
       try? removeDirectory(partial)
       throw error
@@ -132,7 +133,7 @@ extension RecordFolder {
   }
 
   func remove(_ id: EntryID) throws(FileSystemError) {
-    // The name goes first, because a record with a name is complete.
+    // The record is renamed first, because a record with a final name counts as complete.
     let partial = partialPath(of: id)
     try fileSystem.rename(path(of: id), to: partial)
     try removeDirectory(partial)
@@ -172,7 +173,8 @@ extension RecordFolder {
     let record = try open(id)
     var isHeld = false
     defer { if !isHeld { fileSystem.close(record) } }
-    // A program that only checks the lock has it for a moment too, so this waits at least a little.
+    // A program that only checks the lock also holds it for a moment, so this always waits a
+    // little.
     isHeld = try poll(record, within: max(limit, .milliseconds(200)), shared: false)
     return isHeld ? record : nil
   }

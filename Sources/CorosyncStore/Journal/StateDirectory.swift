@@ -83,7 +83,8 @@ public struct StateDirectory: Sendable {
     while let directory = missing.last, try !makeDirectory(directory) {
       missing.append(directory.removingLastComponent())
     }
-    // A parent that is missing now is an error: a symbolic link that leads nowhere, or a removal.
+    // A parent that is still missing is an error: it is a symbolic link that leads nowhere, or it
+    // was removed meanwhile.
     for directory in missing.dropLast().reversed() where try !makeDirectory(directory) {
       throw FileSystemError(call: "mkdir", path: directory, errno: .noSuchFileOrDirectory)
     }
@@ -110,7 +111,8 @@ public struct StateDirectory: Sendable {
   /// If this takes more than a second, `whenLocked` is called once with the holder, or with nil if it
   /// is unknown.
   ///
-  /// The file names the holder. It is never removed, because waiting programs have it open.
+  /// The lock file says who holds the lock. The file is never removed, because waiting programs
+  /// have it open.
   func takeLock(
     for process: ProcessFacts, waiting limit: Duration, clock: any StoreClock,
     whenLocked: (ProcessFacts?) -> Void = { _ in }
@@ -133,8 +135,9 @@ public struct StateDirectory: Sendable {
     guard isTaken != nil else { throw .locked(lock, waited: limit, by: holder()) }
     var text = KeyedText()
     process.append(to: &text)
-    // This is one write that ends with an empty line, so the rest of a longer record behind it is
-    // ignored. The name of the holder only helps users: a full disk must not prevent repairs.
+    // This is one write that ends with an empty line, so readers ignore what is left of a longer,
+    // older text after it. A failure is ignored: the name of the holder only helps users, and a
+    // full disk must not prevent repairs.
     try? fileSystem.writeAll(text.bytes + [UInt8(ascii: "\n")], to: file)
     return file
   }
@@ -176,8 +179,8 @@ public final class WriteLock: Sendable {
 
   /// Gives the lock back; does nothing if this was done before.
   ///
-  /// - Returns: The reason why the lock of the whole cluster could not be removed; nil if it was.
-  ///   That lock then blocks other programs until it is 120 s old.
+  /// - Returns: The reason why the lock of the whole cluster could not be removed; nil if it was
+  ///   removed. A lock that is left blocks other programs until it is 120 s old.
   @discardableResult
   public func release() -> StoreError? {
     guard let held = held.withLock({ $0.take() }) else { return nil }

@@ -32,7 +32,7 @@ extension JSONObject {
       "result": result, "file": file, "reasons": reasons,
       "entry": outcome?.entry?.description, "warnings": outcome?.warnings ?? [],
       "oldVersion": oldVersion, "newVersion": edit.candidate.totem.configVersion?.value,
-      // The version of the current content.
+      // The `config_version` of the content that the file has now.
       "version": outcome.map(\.version) ?? oldVersion,
       "changes": plan.steps.map { JSONObject($0) },
       "plan": JSONObject(plan, steps: PlanText(plan, from: edit.live, to: edit.candidate).steps),
@@ -64,7 +64,7 @@ extension JSONObject {
       last?.state?.members.map { MemberJSON($0, in: contents[outcome.position]) } ?? []
     self = [
       "result": outcome.word, "file": file, "purpose": outcome.series.purpose,
-      // The number of steps that are in the file.
+      // The number of steps that are already made in the file.
       "position": outcome.position, "steps": steps,
       "reasons": SeriesText(outcome: outcome, path: file).reasons,
       "warnings": outcome.warnings + outcome.steps.flatMap(\.warnings),
@@ -101,7 +101,8 @@ struct MemberJSON: Encodable {
 // MARK: Effects on a running cluster
 
 extension JSONObject {
-  /// Describes a plan; `steps` make the change if a single reload can't.
+  /// Describes a plan; `steps` are the titles of the steps that are needed if one reload can't make
+  /// the change.
   init(_ plan: Plan, steps: [String]) {
     let quorum: JSONObject = [
       "before": JSONObject(plan.quorum.before, members: plan.memberVotes?.before),

@@ -19,7 +19,7 @@ struct ChangeReporter: EditObserver {
   /// Notes for the user about a change that passes all checks, shown before it is made.
   var beforehand: [String] = []
 
-  /// True if the change could wait for a confirmation, but was not told to.
+  /// True if `--confirm-within` is possible for the change, but was not given.
   var mayWait = false
 
   /// The signals that can interrupt the change; nil if none are handled.
@@ -137,7 +137,7 @@ struct ChangeReporter: EditObserver {
 struct SSHConnection {
   private let address: IPAddress
 
-  /// Nil if there is none, or if `sudo` removed its variable.
+  /// Nil if there is no ssh connection, or if `sudo` removed the variable `SSH_CONNECTION`.
   init?() {
     let words = (variable("SSH_CONNECTION") ?? "").split(separator: " ")
     guard words.count == 4, let address = IPAddress(words[2]) else { return nil }

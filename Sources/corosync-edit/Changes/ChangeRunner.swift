@@ -18,7 +18,8 @@ struct ChangeRunner {
   /// More advice if the change would end quorum; nil for none.
   var adviceWithoutQuorum: String?
 
-  /// True if the caller handles a file that others have changed meanwhile.
+  /// True to throw the error to the caller, and not show it, if others have changed the file
+  /// meanwhile.
   var throwsStaleCandidates = false
 
   /// True if nodes may have different files before the change.
@@ -26,7 +27,7 @@ struct ChangeRunner {
 
   /// The signals that can interrupt the change; nil if none are handled yet.
   ///
-  /// A program can start to handle them only once.
+  /// The handling of signals can be set up only once in a process.
   var signals: StopSignals?
 
   private var console: Console { output.console }
@@ -49,7 +50,8 @@ struct ChangeRunner {
     editOptions.confirmWithin = options.confirmWithin
     editOptions.leavesOthers = options.nodes.here
     editOptions.unifiesFiles = unifiesFiles
-    // A node may have a file on its disk that it does not run yet. That is replaced too.
+    // A node may have a file that its daemon has not loaded yet. Such a file is replaced too, so
+    // the check of `config_version` is overridden.
     if unifiesFiles { editOptions.forced.insert(Preflight.Check.version.rawValue) }
     return workspace.editor(
       editOptions, console: console, isConfirmed: options.yes, usesCluster: !options.noReload,
@@ -58,8 +60,8 @@ struct ChangeRunner {
 
   /// Runs the change and prints the outcome; throws the exit code unless it succeeded.
   ///
-  /// Findings name the lines of the file at `source`; nil stands for the live file. If a single
-  /// reload can't make a change of the running cluster, it is made in steps, but only with
+  /// Findings name the lines of the file at `source`, or of the live file if `source` is nil. If a
+  /// single reload can't make a change of the running cluster, it is made in steps, but only with
   /// `inSteps` or the option `--in-steps`.
   func run(
     _ content: EditRequest.Content, from source: String? = nil, inSteps: Bool = false
@@ -134,7 +136,7 @@ struct ChangeRunner {
     let ending = OutcomeText(
       outcome: outcome, path: workspace.path,
       reasonForNoCluster: options.noReload ? nil : workspace.reasonForNoCluster)
-    // Every other outcome was listed before the change was made.
+    // For every other outcome the differences were shown before the change was made.
     if outcome.result == .dryRun { console.output(text.difference + text.plan) }
     console.output(ending.proof)
     console.note(text.remarks + outcome.warnings.map { "warning: \($0)" })
@@ -165,7 +167,7 @@ struct ChangeRunner {
       {
         console.complain(advice)
       }
-      // No steps lead to content with faults.
+      // Steps are not offered if the new content has faults, because steps can't avoid these.
       let isOffered = !inSteps && edit.objections.findings.isEmpty
       let steps = isOffered ? PlanText(edit.plan, from: edit.live, to: edit.candidate).steps : []
       if !steps.isEmpty { console.complain(SeriesText.offer(steps, option: "--in-steps")) }
@@ -179,7 +181,7 @@ struct ChangeRunner {
       console.complain("error: \(Self.notConfirmed)")
       return
     case .declined:
-      // A no is an answer and not an error.
+      // The user answered "no", which is not shown as an error.
       console.complain("\(error)")
       return
     case .edit(.notWellFormed):
@@ -216,7 +218,7 @@ extension Console {
   }
 }
 
-/// An edit that is computed from the content that the file has when it is changed.
+/// An edit that is computed later, from the content that the file has at the time of the change.
 struct DeferredEdit: EditOperation {
   let description: String
   private let edits: @Sendable (DocumentIndex) throws(EditError) -> [SourceEdit]

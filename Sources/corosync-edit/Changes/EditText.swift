@@ -8,7 +8,7 @@ struct EditText {
   /// The file whose lines are named: the changed one, or the one that the user wrote.
   let path: String
 
-  /// True if the user wrote that file, which may then lack the line with the version.
+  /// True if the user wrote that file, which may then lack the line with `config_version`.
   var isOwnText = false
 
   private var findingText: FindingText {
@@ -21,7 +21,7 @@ struct EditText {
     LineDifference(from: edit.snapshot.bytes, to: edit.bytes).lines
   }
 
-  /// The differences, each with its effect and the time when that begins.
+  /// The differences, each with its effect and when it takes effect.
   var plan: [String] { PlanText(edit.plan, from: edit.live, to: edit.candidate).changes }
 
   /// The objections to the change, each with advice.
@@ -132,7 +132,7 @@ struct OutcomeText {
     }
     return state.members.compactMap { member in
       let node = outcome.edit.candidate.node(member.id)
-      // A node that was removed is away, as it has to be.
+      // A removed node is expected to be away, so it is not listed.
       guard member.isJoined || node != nil else { return nil }
       let name = (node ?? outcome.edit.live.node(member.id)).map { escaped($0.label) }
       return "  \(name ?? "nodeid \(member.id)"): \(member.isJoined ? "joined" : "away"), "

@@ -5,7 +5,10 @@ struct FindingText {
   let path: String
   let document: Document
 
-  /// A line of the document that the file at ``path`` does not have.
+  /// The number of a line that was added to the document, and that the file at ``path`` lacks.
+  ///
+  /// Later lines are printed with the numbers that they have in that file. Nil if no line was
+  /// added.
   var addedLine: Int?
 
   func lines(_ finding: Diagnostic) -> [String] {

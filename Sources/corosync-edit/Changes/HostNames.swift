@@ -1,7 +1,7 @@
 import CorosyncConf
 import CorosyncSafeEdit
 
-/// Host names in arguments, as this machine knows them.
+/// Looks up the host names in arguments on this machine.
 enum HostNames {
   /// The addresses of a host; empty for an unknown name, and if this program can't look names up.
   static func addresses(of host: String) -> [IPAddress] {

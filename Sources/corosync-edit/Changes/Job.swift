@@ -43,7 +43,7 @@ struct Job {
     }
   }
 
-  /// Prints the result: the lines as text, or an object with the word `result` as JSON.
+  /// Prints the result: `lines` as text, or a JSON object that contains `result`.
   func finish(_ result: String, _ lines: [String]) throws {
     let json: JSONObject = ["result": result, "file": path, "reasons": [String]()]
     try output.print(json, lines)

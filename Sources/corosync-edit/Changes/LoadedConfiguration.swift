@@ -44,8 +44,8 @@ struct LoadedConfiguration {
     return findings.sortedByPosition().flatMap { text.lines($0) }
   }
 
-  /// Reports checks that could not be made, and ends with status 1 if the daemon would refuse the
-  /// file.
+  /// Reports the checks that could not be made, and ends the command with status 1 if the daemon
+  /// would refuse the file.
   ///
   /// With `asJSON` the refusal is printed as JSON too, for commands that then have no other result.
   func report(to console: Console, asJSON: Bool = false) throws {
@@ -71,7 +71,7 @@ struct LoadedConfiguration {
 extension Document {
   /// Throws ``Failure`` with the cause if corosync can't see the sections of the text.
   ///
-  /// The text then has none, or was saved or copied in another form than corosync reads.
+  /// Either the text has no sections, or it was saved or copied in a form that corosync can't read.
   func requireSections(in path: String) throws {
     let findings = SyntaxRule.findings(in: self)
     guard
@@ -127,7 +127,9 @@ struct LiveState {
     #endif
   }
 
-  /// Notes that the links are those of another version than the one that is drawn.
+  /// Prints a note if corosync runs another `config_version` than the file has.
+  ///
+  /// The link states then belong to the running configuration, not to the file that is drawn.
   func warnOfOtherVersion(than configuration: Configuration, _ console: Console) {
     let version = configuration.totem.configVersion?.value
     guard version != state.loadedVersion else { return }

@@ -73,7 +73,7 @@ struct SeriesRunner {
       "each step is loaded, and seen on every node with every link connected, before the next")
   }
 
-  /// The contents with the versions that they will get after a position, each higher than the last.
+  /// Returns the contents, in which each one after `position` has the next higher `config_version`.
   private func numbered(_ contents: [[UInt8]], from position: Int) -> [[UInt8]] {
     let documents = contents.map { Document($0, release: workspace.release) }
     guard let version = Configuration(documents[position]).totem.configVersion?.value,
@@ -94,7 +94,8 @@ struct SeriesText {
       + numbered(titles)
   }
 
-  /// The steps that make a change which is refused as a whole; `option` is the option for them.
+  /// The lines that offer to make a refused change in steps; `option` is the option that asks for
+  /// steps.
   static func offer(_ titles: [String], option: String? = nil) -> [String] {
     let way = option.map { "add \($0) to make this change" } ?? "possible"
     return ["\(way) in \(counted(titles.count, "step")), each proved before the next:"]
@@ -202,7 +203,8 @@ extension SafeEditError {
     }
   }
 
-  /// The checks of the cluster that the user can override, if there are no other objections.
+  /// The names of the failed cluster checks; empty unless `--force` can override all objections and
+  /// they all come from these checks.
   fileprivate var forcible: [String] {
     guard case .refused(let edit) = self, edit.objections.findings.isEmpty,
       edit.objections.hazards.isEmpty, edit.objections.preflight.allSatisfy(\.isForcible)

@@ -10,7 +10,7 @@ import Synchronization
 /// signal undoes the change, and a second one ends the program and leaves everything as it is.
 final class StopSignals: Sendable {
   private struct State {
-    /// The message when the program ends at once; `status` is its exit status then.
+    /// The message if a signal ends the program at once; `status` is the exit status in that case.
     var finalLines: [String]
     var status: ExitStatus
 
@@ -28,8 +28,8 @@ final class StopSignals: Sendable {
 
   /// Handles the signals from now on, for as long as the program runs.
   ///
-  /// If one ends the program before it has written anything, the program prints `finalLines` and
-  /// exits with `status`.
+  /// If a signal arrives before anything is written, the program prints `finalLines` and exits with
+  /// `status`.
   init(
     _ workspace: Workspace, _ console: Console, finalLines: [String], status: ExitStatus = .refused
   ) {
@@ -80,7 +80,10 @@ final class StopSignals: Sendable {
     }
   }
 
-  /// Makes an older thread that gets the signal block it, and send it again.
+  /// Installs a handler for threads that were started before the signal was blocked.
+  ///
+  /// The handler blocks the signal on its thread and sends it to the process again, so that it
+  /// reaches the thread that waits for it.
   private static func blockWhereItArrives(_ number: Int32) {
     var action = sigaction()
     action.sa_flags = SA_SIGINFO | SA_RESTART
@@ -93,7 +96,7 @@ final class StopSignals: Sendable {
     sigaction(number, &action, nil)
   }
 
-  /// Both signals, without those that the parent process has ignored.
+  /// SIGINT and SIGTERM, without those that the parent process has set to be ignored.
   private static func signals() -> sigset_t {
     var signals = sigset_t()
     sigemptyset(&signals)

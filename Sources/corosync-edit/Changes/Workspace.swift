@@ -4,7 +4,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 import SystemPackage
 
-/// The file of a command, with its store and its cluster.
+/// The configuration file that a command works on, with its store and the cluster that runs it.
 struct Workspace {
   /// The time limit for a question to the daemon.
   static let askLimit = LiveConfiguration.askLimit
@@ -46,9 +46,10 @@ struct Workspace {
       .refused, "no change \(id) is on record here; \"corosync-edit history\" lists them")
   }
 
-  /// The editor of the file, for the release in use.
+  /// Returns the editor that changes the file, with the rules of the corosync release in use.
   ///
-  /// With `isKnown` it neither shows changes nor asks about them.
+  /// `isKnown` means that the user has already seen the change: the editor neither shows it nor
+  /// asks.
   func editor(
     _ options: EditOptions, console: Console, isConfirmed: Bool = false, isKnown: Bool = false,
     usesCluster: Bool = true, asksAtEachStep: Bool = false, beforehand: [String] = [],
@@ -74,7 +75,8 @@ struct Inspection {
 
   /// Finds the file, and warns of changes that were left unfinished.
   ///
-  /// Otherwise a user could restart corosync with a file that was never proved.
+  /// Without the warning a user could restart corosync with a file that the cluster was never seen
+  /// to run.
   init(_ files: FileOptions, _ console: Console) throws {
     workspace = try Workspace(files)
     self.console = console
@@ -83,7 +85,8 @@ struct Inspection {
     try warnOfOpenSeries()
   }
 
-  /// The editor; it reaches other nodes if `nodes` says how.
+  /// Returns an editor for dry runs; it connects to other nodes only if `nodes` is given and allows
+  /// that.
   func editor(reaching nodes: NodeOptions? = nil) -> SafeEditor {
     var options = EditOptions()
     options.isDryRun = true
@@ -113,7 +116,7 @@ struct Inspection {
       switch error {
       case .unfinishedSeries, .seriesElsewhere:
         console.complain(["warning: \(error.seriesProgress)"] + error.advice)
-      case .seriesBusy: break  // It says itself what it does.
+      case .seriesBusy: break  // No warning: the program that runs the series reports on it.
       default: throw error
       }
     }
@@ -143,7 +146,7 @@ struct ClusterView {
   /// The addresses of this machine's active interfaces; nil without ``state``.
   let ownAddresses: [IPAddress]?
 
-  /// The sorted links whose address for this node is on no interface.
+  /// The links on which this node has an address that no interface of this machine has, sorted.
   var linksWithoutAddress: [LinkNumber] {
     guard let ownAddresses, let own = configuration.node(state?.localNode) else { return [] }
     return own.addresses.mapValues(\.value).filter { _, address in
@@ -153,7 +156,7 @@ struct ClusterView {
 }
 
 extension Configuration {
-  /// The node with this id; nil if there is none, or without an id.
+  /// The node with this id; nil if there is none, or if `id` is nil.
   func node(_ id: NodeID?) -> Node? {
     id.flatMap { id in nodes.first { $0.id?.value == id } }
   }

@@ -8,7 +8,7 @@ import SystemPackage
 
 /// The part of a change of all nodes that runs on each node.
 ///
-/// This program starts it over ssh; users don't.
+/// This program starts the command over ssh; users don't type it.
 struct AgentCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "agent", abstract: "Make a change on this node at the request of another node.",
@@ -68,8 +68,8 @@ struct GuardCommand: ParsableCommand {
 enum MemberCommand {
   static let option = "--cluster"
 
-  /// Replaces this program with ssh, which runs the command there; returns if it is for this
-  /// machine.
+  /// Replaces this program with ssh, which runs the command on the member; returns if `--cluster`
+  /// is not given.
   ///
   /// - Parameter arguments: The arguments of this program, without its name.
   /// - Throws: `ValidationError` if the host is not valid, ``Failure`` if ssh can't be started.
@@ -98,7 +98,7 @@ enum MemberCommand {
     return (index < rest.count ? rest.remove(at: index) : nil, rest)
   }
 
-  /// The script for the member's shell, in which all arguments are only hexadecimal digits.
+  /// The script for the member's shell, in which the arguments are encoded as hexadecimal digits.
   private static func script(for arguments: [String]) -> String {
     let digits = RelayCommand.encoded(arguments)
     return SSHCommand.asRoot(

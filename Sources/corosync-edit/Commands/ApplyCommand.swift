@@ -65,7 +65,8 @@ struct ApplyCommand: ChangingCommand {
     let source = candidate == "-" ? "standard input" : candidate
     do {
       if merge {
-        // The lines are those of the candidate only if nobody else has changed the file.
+        // The merged content has the line numbers of the candidate only if nobody else has changed
+        // the live file.
         let isFresh = base == (try? workspace.store.read().bytes)
         try runner.run(
           .operations([try merging(bytes, base, workspace)]), from: isFresh ? source : nil)
@@ -114,7 +115,7 @@ struct ApplyCommand: ChangingCommand {
 
   /// Advice for a candidate that was made from other content than the file has now.
   ///
-  /// `hasBase` is true if the user gave the content from which it was made.
+  /// `hasBase` is true if the user gave the content from which the candidate was made.
   private func advice(
     _ candidate: [UInt8], hasBase: Bool, madeFrom base: [UInt8]?, _ workspace: Workspace
   ) -> [String] {
@@ -136,7 +137,8 @@ struct ApplyCommand: ChangingCommand {
 
   /// The change that replaced the content from which the candidate was made.
   ///
-  /// Without that content it is found by the version; nil if none or several changes fit.
+  /// If `base` is nil, the change is found by the `config_version` of the candidate, and exactly
+  /// one change must fit. Nil if no change is found.
   private func changeAfter(
     _ base: [UInt8]?, _ candidate: [UInt8], _ workspace: Workspace
   ) -> EntryID? {

@@ -3,10 +3,12 @@ import CorosyncSafeEdit
 import CorosyncStore
 import SystemPackage
 
-/// The start of a new cluster on the machines of its file, from one of them or from another
-/// machine.
+/// Starts a new cluster on the machines that its file lists.
+///
+/// This program can run on one of these machines or on any other.
 struct ClusterStart {
-  /// A new key, or the key that an interrupted run has given to the machines.
+  /// The key for encryption: a new one, or the one that an interrupted run has given to the
+  /// machines.
   let key: [UInt8]
 
   private let configuration: Configuration

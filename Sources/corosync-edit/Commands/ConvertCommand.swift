@@ -120,7 +120,7 @@ struct ConvertCommand: ResultCommand {
         + "for a restart of all nodes, \"--output\" writes a copy")
   }
 
-  /// The file with its edits and a higher version; unchanged if there are no edits.
+  /// The file with its edits and a higher `config_version`; unchanged if there are no edits.
   private func converted(
     _ old: DocumentIndex, _ operation: ConvertToKnet, _ conversion: Conversion
   ) throws(EditError) -> Document {
@@ -130,7 +130,7 @@ struct ConvertCommand: ResultCommand {
     return try SetConfigVersion.after([version].compactMap(\.self)).apply(to: document)
   }
 
-  /// Shows everything that is missing, one line each.
+  /// Shows why the file can't be converted, with one line for each thing that is missing.
   private func refuse(_ error: EditError, _ document: Document, _ path: String) throws {
     if case .notConvertible(let missing) = error {
       try output.printFailure(path, missing)
@@ -175,7 +175,7 @@ private struct ConversionReport {
   /// True if the cluster already runs with knet, so that it need not stop for the transport.
   let wasForKnet: Bool
 
-  /// True if the new file is only shown, and so without its secrets.
+  /// True if the new file is only shown and not written; its secrets are then hidden.
   let isDryRun: Bool
 
   var json: JSONObject {

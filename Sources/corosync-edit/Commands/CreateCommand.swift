@@ -103,7 +103,7 @@ struct CreateCommand: PrintingCommand {
       if let reasons = cluster?.run(within: proof.limit), !reasons.isEmpty {
         try job.fail("rolled back: all machines are as before", reasons, .rolledBack)
       }
-      // A running cluster needs its files, whatever can't be printed.
+      // A running cluster needs its files, so they are kept even if the result can't be printed.
       if cluster != nil { made = [] }
       if shown.format == .json {
         try console.output(json: json(new))
@@ -124,7 +124,8 @@ struct CreateCommand: PrintingCommand {
 
   private var job: Job { Job(of: output ?? Daemon.defaultFile, shown) }
 
-  /// Checks the machines of the new cluster, and returns it after the user has agreed to start it.
+  /// Checks the machines of the new cluster, and returns the prepared start after the user has
+  /// agreed.
   private func cluster(_ configuration: Configuration) throws -> ClusterStart {
     outliveTerminal()
     if profile == .proxmox || Daemon.file().hasPrefix("/etc/pve/") {
@@ -191,7 +192,8 @@ struct CreateCommand: PrintingCommand {
     }
   }
 
-  /// Refuses the file for every finding, because a new file has no reason to have any.
+  /// Refuses the file for any finding that `--force` does not override, because a new file should
+  /// have none.
   private func refuse(_ findings: [Diagnostic]) throws {
     for finding in findings {
       console.complain("\(finding.severity.rawValue): \(finding.message) [\(finding.rule)]")

@@ -47,7 +47,7 @@ struct DiffCommand: ResultCommand, LookingCommand {
 /// The differences in the meaning of two files, as text and as JSON.
 struct DiffReport {
   enum Outcome: String {
-    /// All bytes are equal; for a map, all of its keys.
+    /// All bytes are equal, or, if one side is the running daemon, all compared keys are.
     case same
     /// Only comments, layout or order differ.
     case layout
@@ -73,13 +73,15 @@ struct DiffReport {
     if !isSame && (means || Self.isUnreadable(new)) {
       outcome = .meaning
     } else {
-      // A map has no layout.
+      // The map of the running daemon has no layout that could differ.
       outcome = isSame || compared != nil ? .same : .layout
     }
   }
 
-  /// The subject of the plan, with this machine's key file and host names if one side is its
-  /// daemon's.
+  /// The input for the plan.
+  ///
+  /// It includes this machine's key file and host names if one side is the map or the file of the
+  /// daemon that runs here.
   private static func subject(from old: DiffSide, to new: DiffSide) -> HazardSubject {
     let cluster = old.cluster ?? new.cluster
     guard let cluster else {
@@ -138,7 +140,7 @@ struct DiffReport {
       + (plan.refusals.isEmpty ? [] : ["a reload of the new file is refused"])
   }
 
-  /// A note for changes that would be live if they were not refused together with others.
+  /// A note that a refused reload also drops the changes that would take effect on their own.
   private var nothingTaken: [String] {
     plan.isRefused && plan.items.count > 1
       ? ["the reload is refused as a whole: none of these changes takes effect"] : []
@@ -153,7 +155,7 @@ struct DiffReport {
 
 extension DiffReport {
   var json: JSONObject {
-    // Findings because of which a running daemon can't load the new file, or corosync can't start
+    // The findings that keep a running daemon from loading the new file, or corosync from starting
     // with it.
     let findings = (plan.refusals + plan.startFaults).map {
       JSONObject($0, in: new.configuration.document, file: new.name)
@@ -173,7 +175,8 @@ struct DiffSide {
   let name: String
   let configuration: Configuration
 
-  /// The state of the cluster; nil unless the side is the daemon's map or its own file.
+  /// The state of the cluster; nil unless the side is the daemon's map or the file that the daemon
+  /// uses.
   let cluster: ClusterState?
   let isRunning: Bool
 
@@ -207,7 +210,7 @@ struct DiffSide {
     cluster = Self.state(ifDaemonUses: name)
   }
 
-  /// The name that stands for the daemon's map.
+  /// The argument that selects the daemon's map instead of a file.
   static let running = "running"
 
   private static func isFolder(_ path: String) -> Bool {
@@ -238,7 +241,8 @@ struct DiffSide {
 
   /// The state of the running daemon, if it uses the file.
   ///
-  /// Nil if it can't be asked, because a comparison of files needs no daemon.
+  /// A daemon that can't be asked gives nil and no error, because a comparison of files needs no
+  /// daemon.
   private static func state(ifDaemonUses path: String) -> ClusterState? {
     (try? LiveState(of: path, Daemon.find()))?.state
   }

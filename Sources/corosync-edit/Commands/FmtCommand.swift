@@ -85,7 +85,8 @@ struct FmtCommand: PrintingCommand {
 
   /// The reason why the file may not be written directly; nil if it may.
   ///
-  /// A file that corosync uses has to be loaded and proved after each change.
+  /// A file that corosync uses has to be loaded after each change, and the cluster has to be seen
+  /// to run it.
   private func reasonNotToWrite(_ file: ConfigurationFile) throws(StoreError) -> String? {
     let path = escaped(file.path.string)
     let advice =

@@ -46,7 +46,7 @@ struct ValueReport {
     let document = Document(try InputFile.read(file), release: release)
     let values = DocumentIndex(document).values(at: path)
     lazy var secrets = Secrets(in: document)
-    // Because of a line that corosync can't read, a secret may be the name of a section.
+    // Paths can contain secrets too: a broken line may turn a secret into the name of a section.
     func name(of found: DocumentIndex.FoundValue) -> String {
       showsSecrets ? "\(found.path)" : secrets.hidden(in: "\(found.path)")
     }
@@ -62,7 +62,8 @@ struct ValueReport {
     }
     try document.requireSections(in: file)
     guard !values.isEmpty else {
-      // The name may be there with a character that only looks right.
+      // The file may have the name with a wrong character that looks like the right one, so the
+      // first syntax finding is shown as a possible cause.
       let cause = SyntaxRule.findings(in: document).first.map {
         "; \(FindingText(path: file, document: document).place($0.range)): \($0.message)"
       }
@@ -88,8 +89,8 @@ struct ValueReport {
 extension ValueReport {
   /// The report of `get PATH` and `get PATH --file FILE`; nil for all other arguments.
   ///
-  /// Scripts ask often, and parsing the arguments in the usual way takes three times as long as the
-  /// answer.
+  /// This is a shortcut past ArgumentParser: scripts call `get` often, and the usual parsing takes
+  /// three times as long as the answer.
   init?(arguments: [String]) {
     guard arguments.first == "get", arguments.count == 2 || arguments.count == 4,
       !arguments[1].hasPrefix("-"), let path = try? ConfigurationPath(parsing: arguments[1])

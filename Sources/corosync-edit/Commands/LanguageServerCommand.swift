@@ -38,7 +38,7 @@ struct LanguageServerCommand: ParsableCommand {
     var server = LanguageServer(layout: layout.layout) { files.standard(for: $0) }
     var piece = [UInt8](repeating: 0, count: 1 << 16)
     while !server.hasEnded {
-      // New input may have changed the text meanwhile, so it is read before the next check.
+      // Waiting input may change the text, so all input is read before the next check.
       if server.hasWork, !hasInput {
         StandardOutput.write(server.judge())
         continue
@@ -62,13 +62,13 @@ struct LanguageServerCommand: ParsableCommand {
 
 /// Chooses the checks for files that an editor opens.
 struct EditorFiles {
-  /// The release that was given as an option; nil for none.
+  /// The corosync release that was given as an option; nil for none.
   let given: Release?
 
-  /// The release if no settings give another one.
+  /// The corosync release to use if no settings file names another one.
   let release: Release
 
-  /// The checks for the file at a path; a path of nil stands for a text without a file.
+  /// The checks for the file at a path; the path is nil for a text without a file.
   func standard(for path: String?) -> FileStandard {
     let path = path.map { FilePath($0) }
     return path.flatMap { replacement($0) } ?? .lint(linter(path))

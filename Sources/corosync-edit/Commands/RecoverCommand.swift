@@ -59,17 +59,18 @@ struct RecoverCommand: ResultCommand {
     let copies = KeptCopy.all(in: workspace, files)
     if output.format == .text {
       for recovery in recoveries { show(recovery) }
-      // A rollback needs the same advice as its change.
+      // Only the first advice is printed, because a rollback and the change that it undoes need the
+      // same advice.
       console.complain(recoveries.first?.result.advice ?? [])
       if recoveries.isEmpty, series == nil { console.output("nothing was left unfinished") }
       console.output(copies.flatMap(\.lines))
     }
-    // If steps are undone, the last one may already have been rolled back.
+    // With `--back`, a last step that was rolled back counts as a success.
     let wanted: [ExitStatus] = back ? [.done, .rolledBack] : [.done]
     let worst =
       recoveries.map(\.result.exitStatus).filter { !wanted.contains($0) }.map(\.rawValue).max() ?? 0
     let runner = SeriesRunner(workspace: workspace, editor: editor, output: output)
-    // A step that could not be proved is not tried again automatically.
+    // A step that could not be verified is not tried again automatically.
     let outcome = try worst == 0 ? series.map { try runner.resume($0, direction) } : nil
     if output.format == .json {
       let json: JSONObject = [
@@ -160,7 +161,8 @@ extension Recovery.Result {
     }
   }
 
-  /// Advice for nodes that share a file, if the others may have loaded the new content unseen.
+  /// Advice for nodes that share a file, if the other nodes may have loaded the new content without
+  /// this node seeing it.
   private static func adviceAfterStop(_ version: UInt64) -> [String] {
     [
       "if corosync then stops with \"Received config version (\(version))\", the other nodes run the "

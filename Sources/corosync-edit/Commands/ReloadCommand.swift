@@ -15,7 +15,7 @@ struct ReloadCommand: ResultCommand {
       this program made.
       """)
 
-  // The other commands of a cluster have it; this one asks nothing.
+  // `--yes` is accepted because the other commands for a cluster have it; `reload` asks nothing.
   @Flag(name: .shortAndLong, help: .hidden)
   var yes = false
 
@@ -68,14 +68,16 @@ struct ReloadCommand: ResultCommand {
     _ workspace: Workspace, _ signals: StopSignals
   ) throws -> ReloadOutcome? {
     var options = EditOptions()
-    // A reload is meant for the case that another version runs.
+    // This check is always overridden: `reload` exists for a cluster that runs another
+    // `config_version` than the file has.
     options.forced = Set(overridden.force).union([Preflight.Check.version.rawValue])
     options.proofLimit = proof.limit
     options.reach = nodes.reach(for: output.console)
     do {
       let editor = workspace.editor(options, console: output.console, signals: signals)
       if options.reach == nil {
-        // With `--here` the files may differ, but a node with another key would be cut off.
+        // With `--here` the configuration files may differ, but a node with another key file would
+        // be cut off.
         output.console.note(
           try editor.requireSameKeys(by: NodeReach()).map {
             "note: the key file of \(escaped($0.label)) was not compared: \(escaped($0.reason))"

@@ -63,7 +63,8 @@ struct ReportCommand: PrintingCommand, LookingCommand {
 
   /// The findings in a file.
   ///
-  /// Both files get the same fingerprints, so that common findings are recognized.
+  /// The fingerprints do not include the path, so a finding that is in both the current file and
+  /// the candidate is recognized as the same.
   private func findings(_ configuration: Configuration, at path: String) -> FileReport {
     var options = LintOptions()
     options.release = configuration.document.release

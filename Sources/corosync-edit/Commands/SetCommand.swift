@@ -31,7 +31,7 @@ struct SetCommand: ChangingCommand {
     }
   }
 
-  /// Suggests the command that was meant if nothing reads a key that this one would write.
+  /// Suggests a corrected command if the typed one would write a key that no program reads.
   private func tellMeantPaths(_ operations: [SetKey], _ workspace: Workspace) {
     guard let live = try? workspace.configuration(),
       let document = try? operations.reduce(live.document, { try $1.apply(to: $0) })
@@ -46,7 +46,7 @@ struct SetCommand: ChangingCommand {
       guard let index = words.firstIndex(where: { $0 == path || $0.hasPrefix("\(path)=") }) else {
         return
       }
-      // A command that sets one key twice is nothing that anybody meant.
+      // Don't suggest a command that would set the same key twice.
       if operations.contains(where: { $0.path.description == meant }) { return }
       words[index] = meant + words[index].dropFirst(path.count)
     }
@@ -141,9 +141,10 @@ extension DocumentIndex {
 }
 
 extension ConfigurationPath {
-  /// The path with the names of another one.
+  /// The corrected path, in which `meant` replaces the mistyped name or the whole path.
   ///
-  /// A single key stays in its section. Nil if the user has to choose one of several sections.
+  /// If `meant` is only the name of a key, the section of this path is kept. Nil if the user has to
+  /// choose one of several sections.
   fileprivate func replaced(by meant: String, in configuration: Configuration) -> String? {
     if !meant.contains(".") { return (parent.map { "\($0)." } ?? "") + meant }
     guard let path = try? ConfigurationPath(parsing: meant) else { return nil }

@@ -40,7 +40,7 @@ enum ShowReport {
     let tree = ConfigurationTree(configuration.projection, showsSecrets: showsSecrets)
     guard case .section(let members) = tree else { return tree }
     let totem = ConfigurationTree.Member("totem", configuration.effectiveTotem)
-    // corosync does not know a section with this name.
+    // A section "effective" in the file is left out; corosync does not know such a section.
     let own = members.filter { $0.name != "effective" }
     return .section(own + [ConfigurationTree.Member("effective", .section([totem]))])
   }
@@ -55,7 +55,8 @@ enum ShowReport {
     return members.flatMap { lines($0, depth: 0) }
   }
 
-  /// The depth is at most 127, because names in the map have no more parts.
+  /// The lines of a member; the recursion is at most 127 deep, because no name in the map has more
+  /// parts.
   private static func lines(_ member: ConfigurationTree.Member, depth: Int) -> [String] {
     let blanks = String(repeating: "  ", count: depth)
     let name = escaped(member.name)

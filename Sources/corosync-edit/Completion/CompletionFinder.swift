@@ -9,8 +9,8 @@ import FoundationEssentials
 enum CompletionRequest {
   /// The first argument of such a question: `---complete LINE [PART]`.
   ///
-  /// LINE ends at the cursor. PART is the part of the last word that the shell replaces; such a
-  /// shell gets no explanations.
+  /// LINE ends at the cursor. PART is the part of the last word that the shell replaces; a shell
+  /// that sends PART gets the completions without explanations.
   static let word = "---complete"
 
   /// Prints the completions; returns false if the arguments are not such a question.
@@ -25,7 +25,7 @@ enum CompletionRequest {
     case .files: lines = ["\tfiles"]
     case .folders: lines = ["\tfolders"]
     case .choices(let choices):
-      // Text with control characters can't be typed either.
+      // Choices with control characters are left out, because nobody can type them.
       lines = choices.filter { $0.text.hasPrefix(typed) && escaped($0.text) == $0.text }.map {
         if part != nil { return String($0.text.dropFirst(kept)) }
         return $0.summary.isEmpty ? $0.text : "\($0.text)\t\(escaped($0.summary))"
@@ -69,7 +69,7 @@ enum CompletionRequest {
 
 /// The possible completions at one place of a command line.
 enum CompletionAnswer {
-  /// The shell itself completes the names of files and folders best.
+  /// Names of files or folders, which the shell completes by itself.
   case files, folders
   case choices([CompletionChoice])
 }

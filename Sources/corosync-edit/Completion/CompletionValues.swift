@@ -7,7 +7,7 @@ import SystemPackage
 
 /// The possible values of arguments, from the file that the command line names.
 ///
-/// The name of the value in the help tells its kind: `<node>` is a node.
+/// The value's name in the help decides what is offered: `<node>` is completed with nodes.
 struct CompletionValues {
   /// The positional arguments before the one that is completed.
   let before: [String]
@@ -73,7 +73,7 @@ extension CompletionValues {
 
   /// Reads files; ends the program after 5 seconds if their file system does not respond.
   ///
-  /// Otherwise it could block the command line of the user.
+  /// Without the limit a hanging file system would block the user's command line.
   private static func read<Content>(_ content: () throws -> Content) rethrows -> Content {
     alarm(5)
     defer { alarm(0) }

@@ -35,7 +35,7 @@ struct Console {
 
   var isInteractive: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1 }
 
-  /// True if results go to a terminal, which they must not control.
+  /// True if results go to a terminal; control characters in them must then be escaped.
   var isTerminal: Bool { isatty(STDOUT_FILENO) == 1 }
 
   /// The width of the terminal in columns; nil if results go elsewhere.
@@ -54,8 +54,8 @@ struct Console {
 
   /// The lines of a report, whose long lists are shortened if it does not fit the terminal.
   ///
-  /// `lines` makes the report with at most `limit` elements of one kind in each list. Nil stands
-  /// for all of them, which files and other programs get.
+  /// `lines` makes the report with at most `limit` elements of one kind in each list. A limit of
+  /// nil means all elements; it is always used if the output is no terminal.
   func fitted(_ lines: (_ limit: Int?) -> [String]) -> [String] {
     let all = lines(nil)
     guard let size = Self.size(of: STDOUT_FILENO) else { return all }
@@ -69,7 +69,8 @@ struct Console {
     return lines(limit)
   }
 
-  /// A result in lines as wide as the terminal; unchanged if it goes elsewhere.
+  /// Breaks a line of a result to the width of the terminal; unchanged if the output is no
+  /// terminal.
   func wrapped(_ line: String) -> [String] { Self.wrapped(line, for: STDOUT_FILENO) }
 
   private static func wrapped(_ line: String, for file: Int32) -> [String] {
@@ -195,7 +196,7 @@ enum ColorChoice: String, ExpressibleByArgument, CaseIterable {
   }
 }
 
-/// The text for a terminal, with the codes of characters that would control it.
+/// Returns the text with escape codes in place of characters that would control a terminal.
 ///
 /// Line ends and tabs stay, and so does text that is already escaped.
 func printable(_ text: String) -> String {

@@ -13,9 +13,12 @@ enum InputFile {
     return bytes
   }
 
-  /// The content of one of many files, whose secrets the rules themselves hide.
+  /// The content of a file for `lint`.
+  ///
+  /// The console is not told about the file's secrets: there can be many files, and the rules hide
+  /// secrets themselves.
   static func readToLint(_ path: String) throws -> [UInt8] {
-    // The input may be typed at the terminal now.
+    // The user may type the input at the terminal, so the "working" notice must not appear.
     if path == "-" { WorkingNotice.end() }
     return try explainingErrors(path) {
       path == "-" ? try FileContent.read(.standardInput) : try FileContent.readInTime(path)

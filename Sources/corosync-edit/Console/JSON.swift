@@ -12,7 +12,7 @@ enum JSON {
     return escapingUnprintable(Array(try encoder.encode(value))) + Array("\n".utf8)
   }
 
-  /// A JSON text in which each string is replaced, in its escaped form.
+  /// Applies `change` to each string of a JSON text; `change` gets the string with its escapes.
   static func mappingTexts(of bytes: [UInt8], _ change: (String) -> String) -> [UInt8] {
     var result: [UInt8] = []
     result.reserveCapacity(bytes.count)

@@ -15,8 +15,8 @@ struct LineDifference {
 
   /// The highest number of possibly different lines that are compared one by one.
   ///
-  /// Beyond it all of them are shown as replaced, because the search for the shortest difference
-  /// takes quadratic time.
+  /// If there are more, all of these lines are shown as replaced, because the search for the
+  /// shortest difference takes quadratic time.
   private static let searchLimit = 2000
   private let rows: [Row]
   private let secrets: (old: Secrets, new: Secrets)

@@ -9,7 +9,7 @@ func shellCommand(_ words: some Sequence<String>) -> String {
 }
 
 extension EditRequest {
-  /// Creates a change as the command that the user typed asks for it.
+  /// Creates a request that records the typed command and the user who typed it.
   init(_ content: Content) {
     self.init(content, command: Person.command, user: Person.user, login: Person.login)
   }

@@ -28,8 +28,8 @@ enum Signals {
     raise(SIGPIPE)
   }
 
-  /// Lets the program continue without a reader or a terminal, so that a change is proved or
-  /// undone.
+  /// Lets the program continue without a reader or a terminal, so that a change can still be
+  /// verified or undone.
   ///
   /// The connection often breaks just when the network of a cluster is changed.
   static func outliveTerminal() {

@@ -12,7 +12,8 @@ enum StandardOutput {
   static func write(_ bytes: [UInt8]) {
     WorkingNotice.end()
     failure.withLock { failure in
-      // After a gap the rest would be mistaken for the whole output.
+      // Nothing is written after an error, because output with a gap could be mistaken for
+      // complete.
       if failure != nil { return }
       do {
         try FileDescriptor.standardOutput.writeAll(bytes)
@@ -31,7 +32,7 @@ enum StandardOutput {
     return fstat(STDOUT_FILENO, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
   }
 
-  /// Throws the exit code for files if some output could not be written.
+  /// Throws exit status 2 (`files`) if some output could not be written.
   static func check() throws {
     if failure.withLock({ $0 }) != nil { throw ExitStatus.files.code }
   }
@@ -47,11 +48,11 @@ enum StandardOutput {
     }
   }
 
-  /// Occupies the numbers of standard files that the caller has closed, so that no later file gets
-  /// them.
+  /// Opens `/dev/null` for each standard descriptor that the caller has closed, so that no later
+  /// file gets its number.
   ///
-  /// Otherwise a result could end up in the journal. Using the closed files still fails, because
-  /// their replacements are open for the other direction.
+  /// Otherwise a result could end up in the journal. Using these descriptors still fails, because
+  /// the input is opened only for writing, and the outputs only for reading.
   static func reserveNumbers() {
     for number in [STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO]
     where fcntl(number, F_GETFD) == -1 {
@@ -73,7 +74,7 @@ enum WorkingNotice {
 
   private static let state = Mutex(State.over)
 
-  /// Begins that second, if there is a terminal.
+  /// Starts the timer for the notice, if progress is shown on a terminal.
   static func begin(_ console: Console) {
     guard console.showsProgress else { return }
     state.withLock { $0 = .silent }
@@ -86,7 +87,7 @@ enum WorkingNotice {
     }
   }
 
-  /// Ends the wait before anything is printed, and removes the notice.
+  /// Cancels the timer and removes the notice; call this before anything is printed.
   static func end() {
     state.withLock { state in
       if state == .told { write("\r\u{1B}[K") }

@@ -14,7 +14,7 @@ struct WrappedLine {
       return
     }
     let start = line.prefix { $0 == " " }
-    // If a name stands before the text, as in `note:      text`, the next lines begin below the
+    // If a label comes before the text, as in `note:      text`, the next lines begin below the
     // text.
     let column = line.prefix(width / 2).matches(of: /[^ ] {2,}(?=[^ ])/).last
     let indentation = String(
@@ -39,7 +39,7 @@ struct WrappedLine {
   private static func parts(of line: Substring) -> [String] {
     var parts: [String] = []
     var isCommand = false
-    // Behind "type:" and "type on NODE:" all is a command.
+    // Everything after "type:" or "type on NODE:" is a command.
     var isTyped = false
     var before: [Substring] = []
     for word in line.split(separator: " ", omittingEmptySubsequences: false) {

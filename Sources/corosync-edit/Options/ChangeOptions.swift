@@ -72,7 +72,8 @@ extension ChangeOptions {
     workspace.cluster != nil && !noReload && output == nil
   }
 
-  /// The way to reach machines outside of the cluster whose files change with it.
+  /// The way to reach machines that are not members, but whose files are changed together with the
+  /// cluster's.
   ///
   /// Nil if nodes share one file, or if nothing is changed.
   func reachOutside(_ workspace: Workspace, _ console: Console) -> NodeReach? {

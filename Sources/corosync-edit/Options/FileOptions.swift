@@ -89,8 +89,9 @@ struct ReleaseOptions: ParsableArguments {
       valueName: "release"))
   var corosync: Release?
 
-  /// The release whose rules apply; if none was given, the installed corosync is read at each
-  /// call.
+  /// The corosync release whose rules apply.
+  ///
+  /// If none was given, the installed release is looked up at each call.
   var release: Release { corosync ?? .ofThisMachine }
 }
 

@@ -11,7 +11,7 @@ extension ConfigurationPath {
     return Catalogue.nearestKeys(to: last.name, inSection: section).map { "\(parent).\($0)" }
   }
 
-  /// The path of a node, if this one has its name in place of `node[name=...]`.
+  /// The corrected path if this one has a node's name in place of `node[name=...]`; nil otherwise.
   private var pathOfNode: String? {
     let names = components.map(\.name)
     guard names.count > 1, names[0] == "nodelist", !["node", "nodes"].contains(names[1]),
@@ -21,7 +21,7 @@ extension ConfigurationPath {
       separator: ".")
   }
 
-  /// A hint at what may have been meant, to stand behind a message; else empty.
+  /// A hint at what may have been meant, for the end of a message; empty if there is no hint.
   var didYouMean: String {
     if Catalogue.key(last.name, inSection: parent?.names ?? "") != nil {
       return "; to see what applies without it: corosync-edit explain \(escaped(self.names))"

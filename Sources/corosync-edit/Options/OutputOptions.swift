@@ -27,7 +27,7 @@ struct OutputOptions: ParsableArguments {
 
   /// Prints the reasons as JSON if something could not be checked.
   ///
-  /// In the text format they are shown in other ways.
+  /// In the text format this does nothing, and the caller shows the reasons.
   func printFailure(_ file: String, _ reasons: [String]) throws {
     if format == .json { try console.output(json: JSONObject(failed: file, reasons)) }
   }

@@ -1,11 +1,12 @@
 import ArgumentParser
 import CorosyncConf
 
-/// The message about a word that stands in the place of a command and is none.
+/// The message for an argument that should be the name of a command, but is not.
 struct UnknownCommand: CustomStringConvertible {
   let description: String
 
-  /// Creates the message; nil if the arguments begin with a command or an option.
+  /// Creates the message; nil if the arguments have no unknown command name before the first
+  /// option.
   init?(_ arguments: [String]) {
     var group: any ParsableCommand.Type = CorosyncEditCommand.self
     var path = ""
@@ -27,10 +28,10 @@ struct UnknownCommand: CustomStringConvertible {
     return nil
   }
 
-  /// Returns the commands that a wrong word may stand for, the best one first.
+  /// Returns the commands that the user may have meant by an unknown name, the best one first.
   ///
-  /// In a small group these are all commands if none is similar. At the top level a word such as
-  /// `add` stands for the commands with that name in the groups.
+  /// In a group such as `node`, all of its commands are returned if none is similar. At the top
+  /// level, a name such as `add` gives the commands with that name in the groups.
   private static func meant(
     by word: String, in group: any ParsableCommand.Type, _ path: String
   ) -> [String] {

@@ -3,7 +3,8 @@ import CorosyncRuntime
 import CorosyncSafeEdit
 import Glibc
 
-/// Checks on this node before the running cluster gets a device, or other settings for it.
+/// Checks on this node before a quorum device is added to the running cluster, or its settings are
+/// changed.
 struct DeviceChecks {
   /// The names of the checks, for `--force`.
   enum Name: String, CaseIterable {
@@ -96,7 +97,9 @@ struct DeviceChecks {
     ]
   }
 
-  /// An option that votequorum keeps from its start, even if the file no longer has it.
+  /// Returns an objection if corosync runs with an option that excludes a device.
+  ///
+  /// votequorum keeps such an option from its start, even if the file no longer has it.
   private func runningOption() throws -> [Objection] {
     guard case .status(let status) = try workspace.runningQuorum() else { return [] }
     let options: [(QuorumStatus.Flags, String)] = [

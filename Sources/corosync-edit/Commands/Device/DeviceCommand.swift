@@ -140,7 +140,7 @@ struct DeviceRemoveCommand: ChangingCommand {
     let steps = DeviceSteps(workspace)
     let services =
       withService && !change.dryRun ? try DeviceServices(workspace, change, output) : nil
-    // After an interruption the services may be all that is left.
+    // An interrupted run may have removed the device from the file, but not stopped the services.
     let isGone = try withService && workspace.configuration().quorum.device == nil
     try ChangeRunner(workspace, change, output)
       .run(.operations(isGone ? [] : [RemoveDevice(restoringTwoNode: twoNode)]))

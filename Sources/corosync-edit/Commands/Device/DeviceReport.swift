@@ -30,7 +30,8 @@ struct DeviceReport {
     let tieBreaker: String
     let tls: String
 
-    /// The votes as written, or else as the daemon computes them; nil if it refuses to.
+    /// The votes as written, or else as the daemon computes them; nil if the daemon refuses to
+    /// compute them.
     let votes: UInt32?
     let timeout: UInt32
     let syncTimeout: UInt32
@@ -102,7 +103,7 @@ extension DeviceReport.Device {
     }
   }
 
-  /// The spelling in corosync-qdevice(8) of a word that has several.
+  /// Converts a value such as `yes` or `0` to its spelling in corosync-qdevice(8): `on` or `off`.
   private static func plain(_ word: String) -> String {
     switch word.lowercased() {
     case "yes", "1": "on"

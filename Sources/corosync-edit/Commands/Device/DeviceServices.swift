@@ -7,7 +7,7 @@ struct DeviceServices {
   private let missing: [UnreachableNode]
   private let console: Console
 
-  /// Reaches all nodes while the device still votes.
+  /// Connects to all nodes while the device still votes.
   init(_ workspace: Workspace, _ change: ChangeOptions, _ output: OutputOptions) throws {
     guard let state = try workspace.clusterState(),
       let reach = change.nodes.reach(for: output.console)

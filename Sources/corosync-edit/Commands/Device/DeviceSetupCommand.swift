@@ -134,7 +134,7 @@ struct DeviceSetup {
       settings, isNew: configuration.quorum.device == nil, getsCertificates: true, change)
     let signals = StopSignals(workspace, console, finalLines: ["nothing was changed"])
     let request = EditRequest(.operations(operations))
-    // What speaks against the file is said before any machine is asked for anything.
+    // Objections to the new file are shown before any other machine is contacted.
     let preview = try outcome(of: request, isDryRun: true, signals)
     var machines = try machines(local: state.localNode)
     let port = settings.port ?? configuration.quorum.device?.net.port.flatMap { UInt16($0.value) }
@@ -148,7 +148,8 @@ struct DeviceSetup {
 
     var undoing = UndoneSteps()
     var hasRestarted = false
-    // What ran before reads its old certificates when these are back.
+    // Undoing runs in reverse order, so this comes last: services that ran before are restarted
+    // after their old certificates are back.
     undoing.add { [machines] in hasRestarted ? machines.restartFormer().map(\.description) : [] }
     do {
       signals.willWrite()
@@ -185,14 +186,14 @@ struct DeviceSetup {
     list(machines.nodes.map { escaped($0.label) })
   }
 
-  /// Reaches all machines; throws if one can't be reached.
+  /// Connects to all machines; throws if one can't be reached.
   private func machines(local: NodeID) throws -> DeviceMachines {
     guard let reach = change.nodes.reach(for: console) else {
       throw Failure(.refused, "a quorum device needs all nodes, and COROSYNC_EDIT_HERE is set")
     }
     let editor = workspace.editor(EditOptions(), console: console)
     var (nodes, missing) = editor.machines(of: configuration.nodes, from: local, by: reach)
-    // This node makes what the others get.
+    // This node comes first, because it makes the certificates that the others get.
     nodes = nodes.filter(\.isHere) + nodes.filter { !$0.isHere }
     do throws(UnreachableNode) {
       let host = try reach.plainHost(host, state: workspace.store.journal.directory.path)
@@ -292,7 +293,7 @@ struct DeviceSetup {
     return ["the device is still in the file; \"corosync-edit qdevice remove\" takes it out"]
   }
 
-  /// Takes all steps back, and says what failed; returns the error to throw.
+  /// Undoes all steps, and prints what failed; returns the error to throw.
   private func takeBack(_ undoing: UndoneSteps, because error: any Error) throws -> any Error {
     let reasons: [String]
     var status = ExitStatus.rolledBack

@@ -3,11 +3,11 @@ import CorosyncRuntime
 import CorosyncSafeEdit
 import Subprocess
 
-/// The tool of corosync-qdevice, which asks the program that runs on this node.
+/// Runs corosync-qdevice-tool, which asks the corosync-qdevice of this node for its status.
 enum DeviceTool {
   private static let name = "corosync-qdevice-tool"
 
-  /// A limit for the tool, which itself waits forever if corosync-qdevice does not answer.
+  /// The time limit for the tool, which would wait forever if corosync-qdevice does not answer.
   private static let limit = Duration.seconds(5)
 
   private struct Run: Sendable {

@@ -59,9 +59,9 @@ struct EditCommand: ChangingCommand {
     }
   }
 
-  /// Names the copies of other edits, and asks before a new one is begun.
+  /// Lists the copies from other edits, and asks before a new edit begins.
   ///
-  /// Without the question an editor would hide the message at once.
+  /// Without the question the user's editor would cover the list at once.
   private func mentionKeptCopies(_ copies: [KeptCopy]) throws {
     console.complain(copies.flatMap(\.lines))
     guard !copies.isEmpty, console.isInteractive else { return }
@@ -72,8 +72,8 @@ struct EditCommand: ChangingCommand {
 
   /// The content that the user saved; nil if nothing was changed.
   ///
-  /// This returns only when the content is based on the current file, and has no objections that
-  /// editing can remove.
+  /// The user edits again until the content is based on the current file (unless `--force base` is
+  /// given) and no objections are left that editing can remove.
   private func edited(
     _ copy: inout WorkingCopy, isSaved: Bool, _ runner: ChangeRunner, _ editor: Editor
   ) throws -> [UInt8]? {
@@ -107,7 +107,8 @@ struct EditCommand: ChangingCommand {
     return EditText(edit: edit, path: copy.path.string, isOwnText: true).objections
   }
 
-  /// Returns to edit again; throws to stop and keep the copy.
+  /// Asks the user what to do; returns if the user wants to edit again, and throws to stop and keep
+  /// the copy.
   private func askWhatToDo(_ copy: WorkingCopy, from base: [UInt8], to bytes: [UInt8]) throws {
     guard console.isInteractive else {
       throw Failure(.refused, "the copy has errors; correct them there, then put it in place")
@@ -157,7 +158,7 @@ extension EditCommand {
     throw Failure(.refused, "nothing was written")
   }
 
-  /// Both changes in one content; nil if they can't be merged.
+  /// Merges the user's changes with those in the live file; nil if they can't be merged.
   ///
   /// The user decides about conflicts.
   private func merged(

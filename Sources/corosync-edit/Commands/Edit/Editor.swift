@@ -18,7 +18,7 @@ struct Editor {
         "no editor was found (\(Self.usual.joined(separator: ", "))); install one, or put "
           + "VISUAL=PROGRAM before the command")
     }
-    // Other programs may need no terminal.
+    // Only the usual editors are known to need a terminal.
     let program = command.split(separator: " ").first.map(String.init) ?? ""
     if Self.usual.contains(program), isatty(STDIN_FILENO) == 0 || isatty(STDOUT_FILENO) == 0 {
       throw Failure(
@@ -34,13 +34,13 @@ struct Editor {
 
   /// Opens a file and waits until the editor ends; throws ``Failure`` if it fails.
   ///
-  /// Ctrl-C and Ctrl-\ go to the editor and its commands as usual. This program and the shell
-  /// between them go on.
+  /// Ctrl-C and Ctrl-\ go to the editor and its commands as usual. This program, and the shell that
+  /// starts the editor, keep running.
   func open(_ path: FilePath) throws {
     let status: TerminationStatus
     do {
       // A shell runs the command, because the variable may hold options. The trap keeps the shell
-      // running; unlike an ignored signal, the editor does not inherit it.
+      // running. The editor does not inherit a trap, but it would inherit an ignored signal.
       status = try Signals.ignoring([SIGINT, SIGQUIT]) {
         try blocking { [command] in
           try await Subprocess.run(

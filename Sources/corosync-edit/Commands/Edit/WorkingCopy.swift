@@ -4,7 +4,7 @@ import CorosyncStore
 import Glibc
 import SystemPackage
 
-/// The copy of a file that the user edits, with the content from which it was made beside it.
+/// The copy of a file that the user edits; the original content is kept in a file beside it.
 struct WorkingCopy {
   let path: FilePath
   let original: [UInt8]
@@ -45,7 +45,7 @@ struct WorkingCopy {
 
   func read() throws -> [UInt8] { try InputFile.read(path.string) }
 
-  /// Removes the copy, which is in place or no longer needed.
+  /// Removes the copy, after its content was written to the live file or is no longer needed.
   func remove() { KeptCopy.remove(folder) }
 
   /// Removes the copy if nothing was typed in it; otherwise says where it is.
@@ -99,7 +99,7 @@ struct KeptCopy: Encodable {
 }
 
 extension KeptCopy {
-  /// The name of the file beside a copy that contains the path of the live file.
+  /// The name of a file beside each copy; that file contains the path of the live file.
   static let originName = ".live"
 
   /// The folder of all copies, each of which has its own folder.
@@ -107,7 +107,7 @@ extension KeptCopy {
     workspace.store.journal.directory.path.appending("candidates")
   }
 
-  /// The open copies of the workspace's file and those with typed text, the oldest first.
+  /// The copies of the workspace's file that are being edited or have typed text, oldest first.
   static func all(in workspace: Workspace, _ files: FileOptions) -> [KeptCopy] {
     let parent = folder(in: workspace)
     let names = (try? LocalFileSystem().names(in: parent)) ?? []
@@ -122,7 +122,7 @@ extension KeptCopy {
     }
   }
 
-  /// Describes the copy at a path; its commands get the options in `files`.
+  /// Describes the copy at a path; the suggested `apply` command gets the options in `files`.
   init(_ copy: FilePath, _ files: FileOptions) {
     let folder = copy.removingLastComponent()
     let name = copy.lastComponent?.string ?? ""

@@ -39,8 +39,8 @@ struct AddressOptions: ParsableArguments {
 
   /// The addresses, and notes for the user about them.
   ///
-  /// Host names are looked up here, unless they are to be kept. Nodes that can be reached are asked
-  /// for their address in the network.
+  /// Host names are looked up here, unless `--keep-names` is given. Nodes that can be reached are
+  /// asked for their address in the network.
   func source(
     _ workspace: Workspace, _ nodes: NodeOptions, _ console: Console
   ) throws -> (addresses: LinkAddresses, notes: [String]) {
@@ -69,7 +69,8 @@ struct AddressOptions: ParsableArguments {
 
   /// The addresses of machines in a network, by node id.
   ///
-  /// Machines without exactly one address there are left out; the change reports them.
+  /// A machine is left out unless it has exactly one address in the network; the checks of the
+  /// change report such machines later.
   private static func addresses(
     in network: IPNetwork, _ workspace: Workspace, _ reach: NodeReach, _ console: Console
   ) throws -> [NodeID: String] {
@@ -86,8 +87,7 @@ struct AddressOptions: ParsableArguments {
     }
   }
 
-  /// Reads a network, which has to be given with its own address: `10.20.20.0/24`, not
-  /// `10.20.20.5/24`.
+  /// Parses a network, whose host part must be zero: `10.20.20.0/24`, not `10.20.20.5/24`.
   private static func network(of text: String) throws -> IPNetwork {
     guard let network = IPNetwork(text) else {
       throw ValidationError("\"\(text)\" is not a network such as 10.20.20.0/24 or fd00:20::/64")

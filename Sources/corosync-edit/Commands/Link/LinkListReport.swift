@@ -14,8 +14,8 @@ struct LinkListReport {
     /// True for this node; nil without a running cluster.
     let isLocal: Bool?
 
-    /// True if this node reaches the other one over the link; nil for itself, and if it is not
-    /// known.
+    /// True if this node reaches the other one over the link; nil if the peer is this node, or if
+    /// the state is not known.
     let isConnected: Bool?
 
     /// True if this node currently uses the link to send to the other one.

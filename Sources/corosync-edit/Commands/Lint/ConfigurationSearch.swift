@@ -7,8 +7,8 @@ import SystemPackage
 struct ConfigurationSearch {
   /// The paths of the files without repetitions, with the standard input first.
   ///
-  /// If several paths lead to one file, this has the one without symbolic links, or else the first
-  /// one.
+  /// If several paths lead to one file, the list has the path without symbolic links, or else the
+  /// first path.
   private(set) var files: [String] = []
 
   /// The paths that could not be searched, and the reasons.
@@ -20,7 +20,8 @@ struct ConfigurationSearch {
 
   private let fileSystem = BoundedFileSystem()
 
-  /// Finds the files at the paths; a file that is named itself may have any name.
+  /// Finds the files at the paths; a file that is given directly, not through its folder, may have
+  /// any name.
   init(_ paths: [String], settings: SettingsFinder) {
     var found: Set<String> = []
     for path in paths {
@@ -61,7 +62,7 @@ struct ConfigurationSearch {
     return paths.filter { chosen.contains($0) }
   }
 
-  /// The order of two paths.
+  /// True if `left` is sorted before `right`.
   ///
   /// Slashes come before all other bytes, so that the files of a folder stay together.
   private static func isBefore(_ left: String, _ right: String) -> Bool {

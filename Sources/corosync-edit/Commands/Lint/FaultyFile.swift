@@ -2,14 +2,14 @@ import CorosyncConf
 import Glibc
 import Synchronization
 
-/// Lets a run continue without a file at which this program itself crashes.
+/// Lets `lint` skip a file that makes this program crash, and continue with the others.
 ///
-/// A trap can't be caught. Just before it ends the process, the same command is started in its
-/// place, with an option that names the file. Nothing has been printed until then.
+/// A trap can't be caught. So a signal handler replaces the crashing process with the same command,
+/// plus an option that names the file. No findings have been printed at that point.
 enum FaultyFile {
   static let option = "failed"
 
-  /// The key under which each thread keeps the file that it works on.
+  /// The pthread key under which each thread keeps the name of the file that it works on.
   private static let key: pthread_key_t = {
     var key = pthread_key_t()
     pthread_key_create(&key) { free($0) }
@@ -22,8 +22,7 @@ enum FaultyFile {
   /// The position among the arguments that is reserved for the option.
   private static let place = 2
 
-  /// Prepares the restart of a command with these arguments, of which the program's name is the
-  /// first.
+  /// Prepares the restart of a command with these arguments; the first one is the program's name.
   static func prepare(_ words: [String]) {
     guard words.count > 1, arguments.load(ordering: .acquiring) == 0 else { return }
     let all = words[..<place] + [""] + words[place...]

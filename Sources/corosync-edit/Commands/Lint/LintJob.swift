@@ -16,7 +16,7 @@ struct LintJob {
   var baseline: String?
   var updateBaseline = false
 
-  /// The files at which this program has crashed in this run.
+  /// The files that made this program crash earlier in this run.
   var failed: [String] = []
   var format = LintOutputOptions.Format.text
   let console: Console
@@ -27,8 +27,8 @@ struct LintJob {
 
   /// The job of the command `lint FILE...`; nil for arguments with an option.
   ///
-  /// Hooks run it for each commit, and parsing the arguments in the usual way takes several times
-  /// as long as the check of a file.
+  /// This is a shortcut past ArgumentParser: git hooks run `lint` for each commit, and the usual
+  /// parsing takes several times as long as the check of a file.
   init?(plain arguments: [String]) {
     let paths = arguments.dropFirst()
     guard arguments.first == "lint", !paths.isEmpty, !paths.contains(where: { $0.hasPrefix("-") })
@@ -37,7 +37,8 @@ struct LintJob {
   }
 
   func run() throws {
-    // The content of the standard input would be lost at a restart.
+    // There is no restart after a crash if the standard input is read, because its content would be
+    // lost.
     if !paths.contains("-") { FaultyFile.prepare(CommandLine.arguments) }
     let settings = SettingsFinder()
     let search = ConfigurationSearch(paths, settings: settings)

@@ -63,7 +63,8 @@ struct LintReporter {
   private func printText(_ findings: some Sequence<LintFinding>) {
     let renderer = TextRenderer(usesColors: console.colorsOutput)
     for finding in findings {
-      // The renderer already escapes the content of files; the console would escape its colors too.
+      // The lines are written as bytes: the renderer already escapes the content of files, and the
+      // console would also escape the color codes.
       let lines = renderer.lines(finding).flatMap { console.wrapped($0) }.map { $0 + "\n" }
       console.output(bytes: Array(lines.joined().utf8))
     }

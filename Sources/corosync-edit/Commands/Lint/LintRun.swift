@@ -48,7 +48,7 @@ struct LintRun {
   let repair: Repair
   let ownFiles: OwnFiles?
 
-  /// The files at which this program has crashed in this run.
+  /// The files that made this program crash earlier in this run.
   let failed: [String]
   let console: Console
 
@@ -147,7 +147,9 @@ struct LintRun {
   }
 }
 
-/// The files on which the cluster runs, and which only the safe commands may change.
+/// The files that the running cluster uses, which `lint --fix` must not change.
+///
+/// Only commands that also load and verify a change may write them.
 struct OwnFiles {
   private let daemonFile: FilePath?
 

@@ -38,7 +38,7 @@ final class SettingsFinder: Sendable {
     }
   }
 
-  /// The entries by folder, as it was named and as an absolute path.
+  /// The cached entries by folder; each is stored under the given path and under the absolute path.
   private let known = Mutex<[String: Entry]>([:])
 
   func entry(for folder: String) -> Entry {
@@ -65,7 +65,7 @@ final class SettingsFinder: Sendable {
     return result
   }
 
-  /// The path of the folder around a file or folder; empty for the top, and for a name alone.
+  /// The path of the parent folder; empty for `/`, and for a name without a slash.
   static func folder(of path: String) -> String {
     guard let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")), path != "/" else { return "" }
     return slash == path.startIndex ? "/" : String(path[..<slash])

@@ -107,9 +107,10 @@ struct NodeAddCommand: ChangingCommand {
     if isGiven == false { throw ExitStatus.refused.code }
   }
 
-  /// Waits until the nodes have finished an interrupted change, or taken it back with the node.
+  /// Waits until the nodes have finished or undone an interrupted change.
   ///
-  /// The change that added this node waits for its machine, and stays open.
+  /// The exception is an open change that added the new node: it waits for the node's machine to
+  /// join, so it stays open and this returns.
   private func awaitOpenChange(
     _ workspace: Workspace, _ editor: SafeEditor, at addresses: [LinkNumber: String]
   ) throws {
@@ -124,7 +125,7 @@ struct NodeAddCommand: ChangingCommand {
     }
   }
 
-  /// True if a recorded change added this node.
+  /// True if the recorded change `id` added the new node.
   private func hasAdded(
     _ id: String, at addresses: [LinkNumber: String], _ workspace: Workspace
   ) -> Bool {
@@ -141,8 +142,10 @@ struct NodeAddCommand: ChangingCommand {
     Set(try workspace.clusterState()?.members.map(\.id) ?? [])
   }
 
-  /// Refuses a node of the running cluster, unless it is only to be started after an interrupted
-  /// run.
+  /// Refuses a name that the running cluster's file already has.
+  ///
+  /// With `--start` the name is accepted if an interrupted run has added the node, and only the
+  /// start of its machine remains.
   private func refuseKnown(
     at addresses: [LinkNumber: String], in workspace: Workspace
   ) throws {
@@ -162,7 +165,8 @@ struct NodeAddCommand: ChangingCommand {
         + "replace \(shellQuoted(name))")
   }
 
-  /// Refuses the address of another node, whose machine would be taken for the new one.
+  /// Refuses the address of another node, because that node's machine would be mistaken for the new
+  /// one.
   private func refuseTaken(_ addresses: [LinkNumber: String], in live: Configuration) throws {
     for node in live.nodes where node.name?.value != name {
       let taken = node.addresses.values.map(\.value)

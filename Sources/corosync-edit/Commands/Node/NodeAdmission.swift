@@ -66,7 +66,7 @@ struct NodeAdmission {
       do {
         outcome = try write(operations, runner, editor)
       } catch {
-        // The node whose place this one takes was removed before.
+        // An earlier change has removed the node that the new one replaces; undo that too.
         if origin != nil, !takeBack(0, nil, isGuarded: false, editor, origin) {
           console.complain("error: \(label) is not in the file now; run the same command again")
         }
@@ -74,8 +74,8 @@ struct NodeAdmission {
       }
     } else {
       try job.ask("Start \(label)?", after: runner.beforehand, isConfirmed: change.yes)
-      // Where an interrupted run has added the node, the members still wait for it: now from the
-      // beginning.
+      // If an interrupted run has added the node, the members still wait for it. This restarts
+      // their time limit.
       isGuarded = try editor.say(.wait(seconds: Self.patience)) != nil
     }
     let bytes = try outcome?.edit.bytes ?? workspace.store.read().bytes
@@ -132,7 +132,7 @@ struct NodeAdmission {
       try runner.show(error, workspace.path)
       throw error.exitStatus.code
     }
-    // Without --yes, they were printed before the question.
+    // Without --yes, the remarks were printed before the question.
     if change.yes { console.note(EditText(edit: outcome.edit, path: workspace.path).remarks) }
     console.note(outcome.warnings.map { "warning: \($0)" })
     let (_, reasons) = outcome.result.nameAndReasons
@@ -143,7 +143,8 @@ struct NodeAdmission {
     return outcome
   }
 
-  /// Removes the node from the file again; returns false if not all members were seen to do so.
+  /// Removes the node from the file again; returns false if not all members were seen to run the
+  /// file without it.
   private func takeBack(
     _ version: UInt64, _ entry: EntryID?, isGuarded: Bool, _ editor: SafeEditor,
     _ origin: EntryID?
@@ -162,7 +163,8 @@ struct NodeAdmission {
     return result == .verified || result == .unchanged
   }
 
-  /// Waits until all members run a higher version than that of the node's change.
+  /// Waits until all members run a `config_version` above that of the change that added the node;
+  /// returns false if the time is up.
   private func isBack(from version: UInt64) -> Bool {
     SystemClock().poll(every: .milliseconds(300), within: change.proof.limit) {
       guard let state = try? workspace.clusterState() else { return nil }
@@ -209,7 +211,8 @@ extension NodeAdmission {
     }
   }
 
-  /// True if an interrupted command has started the machine of a node, and not told it to stay.
+  /// True if an interrupted command has started the machine of a node, but has not made it a
+  /// permanent member.
   static func isUnfinished(
     _ node: Node, _ workspace: Workspace, _ change: ChangeOptions, _ console: Console
   ) -> Bool {

@@ -72,7 +72,7 @@ struct NodeRemoveCommand: ChangingCommand {
     steps.printAfterRemoving(labels, withoutFiles: machines?.putFilesAside() ?? [])
   }
 
-  /// Switches two_node on if two nodes remain, so that each can continue without the other.
+  /// Switches two_node on if two nodes remain, so that each node can continue without the other.
   private static let quorumOfTwo = DeferredEdit("switch two_node on") { index throws(EditError) in
     guard QuorumSettings(Configuration(index.document)).needsTwoNode else { return [] }
     return try SetKey("quorum.two_node", to: "1").edits(in: index)
@@ -126,7 +126,8 @@ struct NodeRenameCommand: ChangingCommand {
     var runner = ChangeRunner(workspace, change, output)
     runner.beforehand = ProxmoxNodes(workspace)?.beforeRenaming(old, to: name) ?? []
     try runner.run(.operations([renaming]))
-    // The steps would remove the old name, which here still belongs to the node.
+    // If the name is unchanged, no steps are printed: they would tell the user to remove a name
+    // that the node still has.
     if old == name { return }
     let hostName =
       id == machine?.node ? machine?.hostName : steps.hostName(of: id, by: change.nodes)

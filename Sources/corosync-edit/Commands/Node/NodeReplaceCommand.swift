@@ -73,8 +73,8 @@ struct NodeReplaceCommand: ChangingCommand {
     NodeSteps(workspace, change, output).printAfterJoining(name)
   }
 
-  /// Returns the node from the file, or from the previous file if an interrupted run has removed
-  /// it.
+  /// Returns the node from the file, or from the journal if an interrupted run has removed the
+  /// node.
   private func formerNode(_ live: Configuration, _ workspace: Workspace) throws -> Node {
     if let id = try? live.nodeID(of: node), let found = live.node(id) { return found }
     let journal = workspace.store.journal

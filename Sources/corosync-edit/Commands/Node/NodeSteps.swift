@@ -9,7 +9,7 @@ struct NodeSteps {
   private let workspace: Workspace
   private let console: Console
 
-  /// The heading of the steps; nil if there are none, because another file was written.
+  /// The heading of the steps; nil with `--output`, for which no steps are printed.
   private let occasion: String?
 
   init(_ workspace: Workspace, _ change: ChangeOptions, _ output: OutputOptions) {
@@ -72,8 +72,9 @@ struct NodeSteps {
 
   /// Prints the steps after a node was added.
   ///
-  /// `machine` is the report of its machine, and nil if that was not asked. `hasFile` and `getsKey`
-  /// are true if the machine already has these files, or gets them with the change.
+  /// `machine` is the report of the node's machine; nil if the machine was not asked. `hasFile` is
+  /// true if the machine has got the configuration file, and `getsKey` if it gets the key file with
+  /// the change.
   func printAfterAdding(
     _ node: AddNode, _ machine: MachineReport?, hasFile: Bool, getsKey: Bool
   ) {
@@ -95,7 +96,8 @@ struct NodeSteps {
     print(steps + ["start it: systemctl enable --now corosync"], at: " on \(escaped(node.name))")
   }
 
-  /// The first step on the machine; nil if it was asked and needs none.
+  /// The first step on the machine; nil if the machine was asked and already has the right host
+  /// name.
   private func preparation(of node: AddNode, _ machine: MachineReport?) -> String? {
     let command = "hostnamectl set-hostname \(shellQuoted(node.name))"
     guard let machine else { return "install corosync, and set the host name: \(command)" }
@@ -103,7 +105,7 @@ struct NodeSteps {
       ? nil : "set the host name, which is \(escaped(machine.hostName)): \(command)"
   }
 
-  /// True if the machine already had the key of the cluster.
+  /// True if the machine already had the key file of the cluster, or if the cluster needs none.
   private func hasKey(_ machine: MachineReport?, _ configuration: Configuration) -> Bool {
     guard let own = configuration.keyPath.map({ MachineReport.KeyFile($0) }) else { return true }
     return own.checksum != nil && machine?.keyFile?.path == own.path
@@ -165,7 +167,7 @@ struct NodeSteps {
     print(steps, at: ", for \(label)")
   }
 
-  /// The command that makes Pacemaker forget a node, which it knows by its name or its id.
+  /// The command that makes Pacemaker forget a node, given by its name or its id.
   private static func removal(of label: String) -> String {
     "crm_node --remove \(label.trimmingPrefix("nodeid ")) --force"
   }
@@ -220,10 +222,12 @@ struct LocalMachine: Sendable {
     hostName = CorosyncStore.hostName()
   }
 
-  /// Refuses a name for this node with which the daemon here would not find it.
+  /// Refuses a new name for this node if the local daemon could then no longer find its node in the
+  /// nodelist.
   ///
-  /// The daemon looks for its host name, and for the address on link 0 without looking names up.
-  /// Source: totemconfig.c find_local_node.
+  /// The daemon searches the nodelist for the machine's host name, and for one of the machine's
+  /// addresses on link 0; it does not resolve names for this. Source: totemconfig.c
+  /// find_local_node.
   func requireFound(_ id: NodeID, as name: String, _ address: String?) throws(EditError) {
     guard id == node, !fits(name), address != hostName else { return }
     if let address, let found = IPAddress(address), addresses.contains(found) { return }

@@ -2,7 +2,8 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
-/// Copies the file, and the key file if that is requested, to the machine of a new node.
+/// Copies the configuration file, and the key file if that is requested, to the machine of a new
+/// node.
 struct NewcomerFiles {
   /// The report of the machine before it was given any file.
   var report: MachineReport { newcomer.report }
@@ -55,13 +56,14 @@ struct NewcomerFiles {
   }
 }
 
-/// Puts the files of removed nodes aside, if each node has its own.
+/// Puts the files of removed nodes aside, if each node has its own configuration file.
 struct RemovedMachines {
   private let machines: [(label: String, machine: ReachedMachine)]
   private let editor: SafeEditor
   private let console: Console
 
-  /// Reaches the machines before anything is written, because only the file says where they are.
+  /// Connects to the machines before anything is written, because only the old file has their
+  /// addresses.
   ///
   /// Nil if nodes have no files of their own, or if nothing is changed. A note names the machines
   /// that can't be reached.

@@ -2,9 +2,10 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
-/// The effects of Proxmox VE on changes of nodes, besides `corosync.conf`.
+/// The refusals and notes for changes of nodes on Proxmox VE, where a node is more than its lines
+/// in `corosync.conf`.
 struct ProxmoxNodes {
-  /// The nodes that a new machine can join, the best one first.
+  /// The nodes through which a new machine can join, in the order of the file.
   private let peers: [Node]
 
   /// Nil for a file that Proxmox VE does not manage.

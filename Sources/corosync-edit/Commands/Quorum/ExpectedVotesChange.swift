@@ -46,9 +46,10 @@ struct ExpectedVotesChange {
         + "now")
   }
 
-  /// Waits until this node expects the votes, and then for a moment until it also needs as many.
+  /// Waits until this node has the new expected votes, and the quorum that follows from them.
   ///
-  /// That follows later, together with all other nodes.
+  /// The quorum changes a moment later, on all nodes together. If the time is up before that, the
+  /// result is the last status with the new expected votes, or nil if there was none.
   private func waitUntilSeen() throws(RuntimeError) -> QuorumStatus? {
     let deadline = ContinuousClock.now + Self.limit
     var seen: QuorumStatus?
@@ -73,7 +74,7 @@ struct ExpectedVotesCheck {
   /// The number of needed votes afterwards, as votequorum stores it in 8 bits.
   let shownQuorum: UInt32
 
-  /// The consequences of the change in any case, one clause each.
+  /// The consequences that the change has even if there are no objections, one clause each.
   let risks: [String]
 
   init(
@@ -110,7 +111,7 @@ struct ExpectedVotesCheck {
     risks = Self.risks(votes, needed: needed, away: away.map { names.name($0) }, status)
   }
 
-  /// The verdict of the absent nodes among themselves if they can be quorate; nil if they can't.
+  /// The verdict for a partition of only the absent nodes; nil if that partition can't be quorate.
   private static func competingPartition(
     of members: Set<NodeID>, away: [NodeID], _ settings: QuorumSettings
   ) -> QuorumVerdict? {

@@ -39,8 +39,8 @@ struct QuorumShowCommand: ResultCommand, LookingCommand {
 extension Configuration {
   /// Refuses a file with more nodes than corosync accepts.
   ///
-  /// Each node is simulated separately, and the time for that grows with the third power of their
-  /// number.
+  /// Each node is simulated separately, and the time for that grows with the third power of the
+  /// number of nodes.
   func checkNodeCount(at path: String) throws {
     guard nodes.count <= Node.highestCount else {
       throw Failure(

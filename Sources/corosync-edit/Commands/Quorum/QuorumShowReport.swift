@@ -120,7 +120,7 @@ extension QuorumSettings {
   var deviceJSON: JSONObject? {
     device.map { device in
       [
-        // Left out if they are neither written nor can be computed.
+        // Left out if the file gives no votes and they can't be computed.
         "votes": votesOfDevice,
         // Left out if no corosync-qdevice casts the votes, because nothing else has a tie breaker.
         "algorithm": device.algorithm?.rawValue,

@@ -173,7 +173,8 @@ extension JSONObject {
     ]
   }
 
-  /// Describes nodes that fail at once, with one example of their kind.
+  /// Describes a failure of several nodes at once; the listed nodes are one example of all
+  /// equivalent failures.
   private init(_ failure: QuorumSurvey.Failure, _ names: QuorumNames) {
     self = [
       "nodes": failure.nodes.map { names.name($0) }, "count": failure.nodes.count,

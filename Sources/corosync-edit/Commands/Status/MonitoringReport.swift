@@ -40,7 +40,7 @@ extension NagiosReport {
   /// The exit code for UNKNOWN.
   static let unknown: Int32 = 3
 
-  /// True if the arguments ask for this report; they may be wrong otherwise.
+  /// True if the arguments ask for this report; this works even if other arguments are invalid.
   static func isWanted(by arguments: [String]) -> Bool {
     arguments.contains("--format=nagios")
       || zip(arguments, arguments.dropFirst()).contains { $0 == ("--format", "nagios") }
@@ -77,7 +77,7 @@ struct PrometheusReport {
       add(
         "device_votes", "Whether the quorum device votes for this node.", device == .cast ? 1 : 0)
     }
-    // corosync reports a removed node until its next start.
+    // corosync still reports a removed node until corosync is restarted; such nodes are left out.
     let known = Set(proof.configuration.nodes.compactMap(\.id?.value.rawValue))
     let members = running.members.filter { $0.joined || known.contains($0.nodeid) }
     add(
@@ -118,7 +118,7 @@ struct PrometheusReport {
     }
   }
 
-  /// A text for double quotes, without characters that control a terminal.
+  /// Escapes a text for use in double quotes, including characters that control a terminal.
   private static func escape(_ text: String) -> String {
     escaped(text).replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
   }

@@ -8,7 +8,8 @@ struct RemovedNodes {
 
   init() {}
 
-  /// Searches what corosync runs, then the former contents of the file, the newest first.
+  /// Searches for the names in the running configuration, then in the former contents of the file,
+  /// the newest first.
   init(missingIn view: ClusterView, _ workspace: Workspace) {
     let listed = Set(view.configuration.nodes.compactMap(\.id?.value))
     var missing = Set(view.state?.members.map(\.id) ?? []).subtracting(listed)

@@ -45,7 +45,8 @@ struct StatusCommand: ResultCommand, LookingCommand {
     return [String(decoding: try JSON.bytes(of: report.json).dropLast(), as: UTF8.self)]
   }
 
-  /// The reason why this machine's corosync does not run; nil if it does, or uses another file.
+  /// The reason why this machine's corosync does not run; nil if it runs, or if it uses another
+  /// file.
   private func joinCheck(_ inspection: Inspection) throws -> JoinCheck? {
     if inspection.workspace.cluster != nil { return nil }
     guard let found = try inspection.editor(reaching: nodes).joinCheck() else { return nil }

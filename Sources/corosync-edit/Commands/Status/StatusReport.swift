@@ -82,16 +82,17 @@ extension StatusReport {
     /// The links that corosync reports, and those to nodes that are away.
     let links: [Link]
 
-    /// The links whose address for this node is on no interface here.
+    /// The links on which this node has an address that no interface of this machine has.
     private let linksWithoutAddress: [LinkNumber]
 
-    /// The command that tells why nodes are away or links are down; nil if none is.
+    /// The command that tells why nodes are away or links are down; nil if no node is away and no
+    /// link is down.
     private let doctorCommand: String?
 
     /// The vote of the file's quorum device for this node; nil if there is no device.
     let device: ClusterState.DeviceVote?
 
-    /// The numbers of the nodes in the file.
+    /// The ids of the nodes in the file.
     private let listed: Set<UInt32>
     private let removed: RemovedNodes
 
@@ -219,13 +220,16 @@ extension StatusReport {
   struct ReportedNode: Encodable {
     let name: String
 
-    /// True if its file equals that of this node; nil, like all other facts, if it can't be asked.
+    /// True if the reported node has the same file as the local node.
+    ///
+    /// This and the other facts are nil if the node can't be asked.
     var hasSameFile: Bool?
     var configVersion: UInt64?
     var quorate: Bool?
     var members: [UInt32]?
 
-    /// The differences between its file and what runs, or the reason why it can't be asked.
+    /// The differences between the node's file and its running configuration, or the reason why the
+    /// node can't be asked.
     let messages: [String]
 
     init(_ node: OtherNode, besides file: [UInt8]) {

@@ -124,7 +124,7 @@ struct VerifyResult {
   /// The reasons why nodes are away, by their ids; empty if only this node is checked.
   let away: [NodeID: Result<JoinCheck, UnreachableNode>]
 
-  /// The faults of this machine's own addresses, if anything else fails.
+  /// The faults of this machine's own addresses, which are looked for only if another check fails.
   let ownFaults: [String]
   let file: [UInt8]
 
