@@ -1,4 +1,6 @@
-/// The effect of a reload on a difference between two files, the most dangerous one first.
+/// The effect that one changed key has at a reload.
+///
+/// The cases are sorted, the most dangerous first.
 public enum ChangeEffect: String, Sendable, Hashable, CaseIterable, Comparable {
   /// The daemons refuse the whole reload, after they have deleted keys from their maps.
   case refused
@@ -68,7 +70,7 @@ struct EffectJudge {
     switch key.effect(in: release) {
     case .live:
       if isUnseenLimit(change, key) { return .restartShownAsNew }
-      // The device is new, so that corosync-qdevice reads the key when it starts.
+      // The device is new, so corosync-qdevice reads the key only when it starts.
       if key.section == "quorum.device.heuristics", old.quorum.device == nil, hasOtherDevice {
         return .qdeviceRestart
       }
@@ -76,7 +78,7 @@ struct EffectJudge {
     case .refused: return .refused
     case .refusedOnExistingLink: return addressEffect(change)
     case .dangerous:
-      // The id comes or goes together with its node.
+      // A `nodeid` that is added or removed together with its node does no harm.
       let isNode = key.section == "nodelist.node"
       return isNode && (change.old == nil || change.new == nil) ? .live : .harmful
     case .restartWithNotice:
@@ -92,8 +94,8 @@ struct EffectJudge {
 
   /// Returns true if the key is a new limit for the host.
   ///
-  /// The daemon's monitor notices limits that change or go, but not new ones. Source: the daemon's
-  /// `mon_key_changed_cb`.
+  /// The daemon's monitor notices limits that are changed or removed, but not new ones. Source: the
+  /// daemon's `mon_key_changed_cb`.
   private func isUnseenLimit(_ change: Change, _ key: CatalogueKey) -> Bool {
     change.old == nil && key.name == "max" && key.section.hasPrefix("resources.system.")
   }
@@ -104,7 +106,7 @@ struct EffectJudge {
       && ["system.", "resources.", "pload.", "cfg."].contains { change.key.hasPrefix($0) }
   }
 
-  /// Returns true if the key of a log file was removed though the daemon goes on writing to it.
+  /// Returns true if a key `logfile` was removed, but the daemon still writes to that log file.
   ///
   /// Source: the daemon's `corosync_main_config_set`.
   private func keepsLogFile(_ change: Change) -> Bool {
@@ -127,7 +129,7 @@ struct EffectJudge {
 
   private func isDefault(_ change: Change, _ key: CatalogueKey) -> Bool {
     guard case .literal(let text) = key.defaultValue(in: release) else { return false }
-    // Without a device, its defaults are not in effect either.
+    // If only one of the files has a device, the device's defaults are not in effect in the other.
     if key.section.hasPrefix("quorum.device"), hasOtherDevice { return false }
     switch (change.old, change.new) {
     case (nil, let value?), (let value?, nil): return value.text == text
@@ -141,7 +143,9 @@ struct EffectJudge {
 // MARK: Addresses and links
 
 extension EffectJudge {
-  /// Returns the effect of an address: it can't change if both files have the node and the link.
+  /// Returns the effect of a changed `ringX_addr`.
+  ///
+  /// A reload refuses another address if both files have the node and the link.
   private func addressEffect(_ change: Change) -> ChangeEffect {
     guard let old = change.old?.text, let new = change.new?.text else { return .live }
     let parts = change.key.description.split(separator: ".")

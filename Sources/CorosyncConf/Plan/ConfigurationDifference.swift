@@ -18,7 +18,7 @@ public struct ConfigurationDifference: Sendable {
     public let new: CmapValue?
   }
 
-  /// The changed keys by name; empty if the files mean the same.
+  /// The changed keys, sorted by name; empty if the files mean the same.
   public let changes: [Change]
 
   /// The changes, grouped by node and link.
@@ -70,7 +70,7 @@ extension ConfigurationDifference {
     /// The kind of the difference.
     public let kind: Kind
 
-    /// The changed keys by name; at least one.
+    /// The changed keys, sorted by name; at least one.
     public let changes: [Change]
   }
 
@@ -105,7 +105,8 @@ struct ItemSorter {
   private let before: NodeNames
   private let after: NodeNames
 
-  /// The group of each node that is added, removed or renumbered, by its selectors.
+  /// The group of each node that is added, removed or renumbered, by its selector, such as
+  /// `nodeid=2`.
   private var nodes: [String: Group] = [:]
   private var kinds: [Group: Kind] = [:]
 
@@ -214,8 +215,8 @@ struct NodeNames {
     for node in configuration.nodes {
       let best =
         node.id.map { "nodeid=\($0.value)" } ?? node.name.map { "name=\(escaped($0.value))" }
-      // A second node with the same id is named by its position, since its presence is a
-      // difference.
+      // A second node with the same id is named by its position, so that it does not hide the first
+      // one in the comparison.
       let selector = best.flatMap { nodes[$0] == nil ? $0 : nil } ?? "\(node.position)"
       selectors[String(node.position)] = selector
       nodes[selector] = node
@@ -251,7 +252,7 @@ extension Configuration {
   }
 }
 
-/// The nodes of the old file, in which those of the new file are recognised.
+/// Finds the node of the old file that is the same machine as a node of the new file.
 ///
 /// A node is recognised by its name. If one of the two nodes has no name, an address on the same
 /// link decides.

@@ -24,7 +24,8 @@ public struct Hazard: Sendable, Hashable {
   /// The advice on what to do instead, in one clause.
   public let advice: String
 
-  /// The bytes of the new file that are the cause; nil if the cause is that something was removed.
+  /// The range of bytes in the new file that causes the hazard; nil if the cause is that something
+  /// was removed.
   public let range: Range<Int>?
 
   /// Creates a hazard; `advice` says what to do instead.
@@ -49,7 +50,7 @@ public protocol HazardRule: Sendable {
 
   /// Returns the hazards of a change, in any order.
   ///
-  /// For configurations that are twice as long, this takes about twice the time.
+  /// Takes time in proportion to the length of the configurations.
   static func hazards(of subject: HazardSubject) -> [Hazard]
 }
 

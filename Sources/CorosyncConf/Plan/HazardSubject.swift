@@ -1,6 +1,6 @@
 /// The input of a hazard rule: a configuration, the one that replaces it, and the running cluster.
 public struct HazardSubject: Sendable {
-  /// The configuration in place.
+  /// The configuration before the change.
   public let old: Configuration
   /// The configuration that replaces the old one.
   public let new: Configuration
@@ -26,7 +26,7 @@ public struct HazardSubject: Sendable {
     self.options = options
   }
 
-  /// The nodes that only the old file has, in its order.
+  /// The nodes that only the old file has, in the order of that file.
   ///
   /// Nodes that get another id are not among them, and there are none if the whole node list is
   /// removed: other rules find these changes.
@@ -61,9 +61,9 @@ extension HazardSubject {
 
   /// Returns true if the address of a node on a link changes for the daemons.
   ///
-  /// They look names up again and compare the result with the address in use. So a name whose
-  /// address has changed counts as a change, and a name in place of its own address doesn't. A name
-  /// that can't be looked up equals only itself. Source: the daemon's
+  /// The daemons look host names up again and compare the result with the address in use. So a name
+  /// whose address has changed counts as a change, but replacing an address by a name for the same
+  /// address doesn't. A name that can't be looked up equals only itself. Source: the daemon's
   /// `check_things_have_not_changed`.
   func isAddress(
     _ after: String, otherThan before: String, of node: NodeID?, on link: LinkNumber
@@ -78,7 +78,7 @@ extension HazardSubject {
 
   /// Returns true if a link gets another `knet_transport`.
   ///
-  /// A word that is no transport changes nothing: the daemon stops reading the settings there,
+  /// An unknown value changes nothing: at that key the daemon stops reading the settings of links,
   /// without an error.
   func changesTransport(of link: LinkNumber) -> Bool {
     let after = new.transportName(of: link)
@@ -140,7 +140,7 @@ public struct HostFacts: Sendable, Hashable {
   /// The faults that keep the daemon from reading the files of `uidgid.d`, a clause for each.
   public let uidgidFaults: [String]
 
-  /// The host as a node of the cluster; nil if it is none, or if that is unknown.
+  /// The host as a node of the cluster; nil if the host is no node, or if its node is unknown.
   public let machine: Machine?
 
   /// A machine that is a node of the running cluster.
@@ -166,7 +166,7 @@ public struct HostFacts: Sendable, Hashable {
   }
 }
 
-/// The connected links to remaining members that a change removes, as the local node sees them.
+/// The connections that a change removes between the local node and the members that stay.
 struct LinkLoss {
   /// The members that stay and are connected now.
   let peers: Set<NodeID>
@@ -174,10 +174,10 @@ struct LinkLoss {
   /// The peers that lose all their connected links.
   let cutOff: Set<NodeID>
 
-  /// The connected links that are removed, of any peer.
+  /// The removed links that are connected to at least one peer.
   let links: Set<LinkNumber>
 
-  /// The connected links that stay, of any peer.
+  /// The remaining links that are connected to at least one peer.
   let remaining: Set<LinkNumber>
 
   init(_ subject: HazardSubject) {

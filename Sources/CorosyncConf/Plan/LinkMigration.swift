@@ -1,8 +1,8 @@
 /// The steps from one set of links to another, during which some link always stays connected.
 ///
-/// A link whose addresses, port or transport change is removed and added again. The daemon accepts
-/// that while another link carries the cluster: one that stays, one that is removed only at the
-/// end, a new one, or else a spare one for the time of the change.
+/// A link whose addresses, port or transport change is removed and added again. Meanwhile another
+/// link must carry the cluster's traffic: a link that stays, one that is removed only at the end, a
+/// new one, or else a temporary spare link.
 struct LinkMigration {
   private let old: Configuration
   private let new: Configuration
@@ -19,11 +19,10 @@ struct LinkMigration {
   /// The links that only the new configuration has.
   private let coming: [LinkNumber]
 
-  /// The link that exists only during the change; nil if another one carries the cluster.
+  /// The link that exists only during the change; nil if another link carries the traffic.
   private let spare: LinkNumber?
 
-  /// A second temporary link that has old addresses and goes with the last step; nil if none is
-  /// needed.
+  /// A temporary link with old addresses, which the last step removes; nil if none is needed.
   private var fallback: (link: LinkNumber, addresses: [NodeID: String])?
 
   init(_ subject: HazardSubject, keepsOldNetwork: Bool) throws(MigrationError) {
@@ -77,8 +76,9 @@ extension LinkMigration {
     return list.steps
   }
 
-  /// Adds the link that carries the cluster while others are replaced or removed, if there is a new
-  /// one.
+  /// Adds the steps that create the temporary links and the new links, if there are any.
+  ///
+  /// These links carry the traffic while others are replaced or removed.
   private func add(_ list: inout StepList) throws(MigrationError) {
     if !temporary.isEmpty {
       try list.add("add \(text(of: temporary)) for the time of the change", temporaryAdditions)
@@ -92,8 +92,8 @@ extension LinkMigration {
     guard !replaced.isEmpty else { return }
     let links = text(of: replaced)
     try list.add("remove \(links)", replaced.map { RemoveLink($0) })
-    // From here on the steps are made from the new content, so that all of its bytes are taken
-    // over.
+    // From here on the steps are made from the new content, so that its comments and layout are
+    // taken over too.
     var later: [any EditOperation] = leaving.map { addition(of: $0, from: old) }
     later += temporaryAdditions
     list.document = try withoutNewNodes()
@@ -116,13 +116,16 @@ extension LinkMigration {
 
   /// Returns a document with the old `config_version`.
   ///
-  /// The new version comes with the last step, and whoever writes a step raises it.
+  /// Only the last step has the new `config_version`. The caller raises the number whenever it
+  /// writes a step.
   private func unversioned(_ document: Document) throws(MigrationError) -> Document {
     guard let version = old.totem.configVersion?.value else { return document }
     return try StepList.apply([SetConfigVersion(version)], to: document)
   }
 
-  /// Returns the new content without the new nodes, which have no address on the other links.
+  /// Returns the new content without the new nodes.
+  ///
+  /// They have no address on the temporary links, or on the links that are removed at the end.
   private func withoutNewNodes() throws(MigrationError) -> Document {
     let coming = new.nodesByID.keys.sorted().filter { !nodes.contains($0) }
     return try StepList.apply(coming.map { RemoveNode($0) }, to: unversioned(new.document))
@@ -139,8 +142,9 @@ extension LinkMigration {
   /// The links that exist only during the change.
   private var temporary: [LinkNumber] { [spare, fallback?.link].compactMap(\.self) }
 
-  /// The additions of the temporary links; the spare one has the new addresses of the lowest link
-  /// that is replaced.
+  /// The operations that add the temporary links.
+  ///
+  /// The spare link gets the new addresses of the lowest link that is replaced.
   private var temporaryAdditions: [any EditOperation] {
     let carrier = spare.map {
       (link: $0, addresses: addresses(of: replaced.first ?? .lowest, in: new))

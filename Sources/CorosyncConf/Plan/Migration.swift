@@ -1,23 +1,23 @@
-/// A series of changes that a running cluster accepts, in place of one that it does not accept at
-/// once.
+/// A change split into steps, because a running cluster does not accept it in one reload.
 ///
 /// After each step the file is valid and every node is still a member, if the links of the file are
-/// connected before the next step. A cluster that stops in the middle can go on, or go back by the
-/// same steps.
+/// connected before the next step. An interrupted migration can be continued, or undone by the same
+/// steps.
 public struct Migration: Sendable, Hashable {
   /// One change of the file.
   public struct Step: Sendable, Hashable {
-    /// The step in the imperative: `remove link 0`.
+    /// The title of the step, in the imperative: `remove link 0`.
     public let title: String
 
-    /// The bytes of the file after the step; whoever writes them raises `config_version`.
+    /// The bytes of the file after the step; the caller that writes them must raise
+    /// `config_version`.
     public let bytes: [UInt8]
   }
 
   /// The steps, at least one; the last one leads to the new content.
   public let steps: [Step]
 
-  /// Finds the steps from one configuration to another, by the files alone.
+  /// Finds the steps from one configuration to another, using only the two files.
   ///
   /// There is a single step if the change has no hazard that steps avoid. Throws ``MigrationError``
   /// if the change is impossible without stopping corosync.
@@ -29,16 +29,17 @@ public struct Migration: Sendable, Hashable {
 
   /// Finds the steps of a change of a running cluster.
   ///
-  /// Uses the addresses in use and those behind host names, as far as the subject knows them.
-  /// Throws ``MigrationError`` if the change is impossible without stopping corosync.
+  /// Compares the addresses that the daemons use and those that host names resolve to, as far as
+  /// the subject knows them. Throws ``MigrationError`` if the change is impossible without stopping
+  /// corosync.
   public init(_ subject: HazardSubject, rules: HazardRuleSet = .standard) throws(MigrationError) {
     try self.init(subject, rules: rules, keepsOldNetwork: false)
   }
 
-  /// Finds the steps; with `keepsOldNetwork` a link with old addresses exists until the last one.
+  /// Finds the steps; with `keepsOldNetwork` a link with old addresses exists until the last step.
   ///
-  /// Each node can undo the last step alone, and the others only together. So nodes that lose the
-  /// new network need that link to find each other again.
+  /// A node can undo the last step by itself, but earlier steps only together with the other nodes.
+  /// So nodes that lose the new network need the link with old addresses to find each other again.
   package init(
     _ subject: HazardSubject, rules: HazardRuleSet, keepsOldNetwork: Bool
   ) throws(MigrationError) {

@@ -4,7 +4,7 @@ public final class Plan: Sendable {
   public struct Step: Sendable, Hashable {
     /// The key with its old and new value.
     public let change: ConfigurationDifference.Change
-    /// The effect of the change, which says when it comes.
+    /// The effect of the change, which includes when the new value is used.
     public let effect: ChangeEffect
   }
 
@@ -16,7 +16,7 @@ public final class Plan: Sendable {
     /// The most dangerous effect of its keys.
     public let effect: ChangeEffect
 
-    /// The changed keys by name; at least one.
+    /// The changed keys, sorted by name; at least one.
     public let steps: [Step]
   }
 
@@ -25,7 +25,7 @@ public final class Plan: Sendable {
   /// The `config_version` of the new file; nil if it has none.
   public let newVersion: UInt64?
 
-  /// The changed keys by name, without `config_version`.
+  /// One step for each changed key except `config_version`, sorted by the key's name.
   public let steps: [Step]
 
   /// The changes grouped by node and link, the most dangerous first.
@@ -37,20 +37,20 @@ public final class Plan: Sendable {
   /// The faults of the new file for which a running daemon refuses to load it.
   public let refusals: [Diagnostic]
 
-  /// The faults of the new file with which corosync does not start, though a running daemon loads
-  /// it.
+  /// The faults of the new file that keep corosync from starting, though a running daemon loads the
+  /// file.
   public let startFaults: [Diagnostic]
 
-  /// The change in steps, if steps avoid some of its hazards; a failure says why there is no way.
+  /// The change split into several reloads that avoid hazards, or the reason why it can't be split.
   ///
   /// Nil if no steps are needed, or if the new file has faults for which daemons refuse to load it
-  /// or to start. Faults at a start that the old file has too are ignored.
+  /// or to start. A fault that only prevents a start is ignored if the old file has it too.
   public let migration: Result<Migration, MigrationError>?
 
   /// The restart of corosync that the change needs to take effect; nil if it needs none.
   public let restart: Restart?
 
-  /// The nodes on which corosync-qdevice must be restarted, in the order of the file.
+  /// The nodes on which corosync-qdevice must be started or restarted, in the order of the file.
   public let deviceRestart: [Node]
 
   /// The votes that are needed, and the failures that the cluster survives, before and after.
@@ -156,13 +156,13 @@ public struct Restart: Sendable {
   /// The way to restart the nodes.
   public let manner: Manner
 
-  /// The nodes to restart in this order: that of the file, with the local node last.
+  /// The nodes in the order in which to restart them: as in the file, but the local node last.
   ///
   /// Absent nodes are left out if the running cluster is known.
   public let nodes: [Node]
 
-  /// The nodes in ``nodes`` whose restart leaves the others without quorum; all of them if all are
-  /// stopped.
+  /// The nodes in ``nodes`` whose restart leaves the others without quorum; all nodes if they must
+  /// be stopped together.
   public let losingQuorum: [Node]
 
   init?(
@@ -219,7 +219,7 @@ public struct Restart: Sendable {
       // The multicast address is made from the name.
       return old.totem.transport == .udp || new.totem.transport == .udp
     case "totem.ip_version":
-      // The key only matters if names have to be looked up.
+      // The key only matters if host names have to be looked up.
       return new.nodes.contains { $0.addresses.values.contains { IPAddress($0.value) == nil } }
     default:
       return key.hasPrefix("totem.interface.")

@@ -25,7 +25,7 @@ public struct PlanText: Sendable {
 
   /// The changes, the most dangerous first, then the restarts that they need, and the votes.
   ///
-  /// Empty if only the version changes.
+  /// Empty if only `config_version` changes.
   public var changes: [String] {
     (items + derived + [restart, deviceRestart].compactMap(\.self) + quorum)
       .flatMap { $0.wrapped(width) }
@@ -34,7 +34,7 @@ public struct PlanText: Sendable {
   /// The effect on the votes, in lines; empty if there is none.
   package var votes: [String] { quorum.flatMap { $0.wrapped(width) } }
 
-  /// The changes alone, the most dangerous first.
+  /// The changes without restarts and votes, the most dangerous first.
   package var differences: [String] { items.flatMap { $0.wrapped(width) } }
 
   /// The hazards of the change, the worst first.
@@ -162,7 +162,7 @@ extension PlanText {
     return value.description
   }
 
-  /// The new values that the daemon computes from the changed ones.
+  /// A line about the token timeout in effect, which the daemon computes; empty if it stays.
   private var derived: [String] {
     let (before, after) = (old.timers, new.timers)
     guard before.token != after.token else { return [] }
@@ -217,7 +217,7 @@ extension PlanText {
 extension PlanText {
   /// The titles of the steps for a change that a reload doesn't accept as a whole.
   ///
-  /// Empty if the change needs no steps, or if there is no way in steps.
+  /// Empty if the change needs no steps, or if it can't be split into steps.
   public var steps: [String] {
     guard case .success(let migration)? = plan.migration, migration.steps.count > 1
     else { return [] }

@@ -10,9 +10,10 @@ struct QuorumChange {
     new = QuorumSettings(subject.new)
   }
 
-  /// The danger of the new settings; nil if the old ones have a danger of the same kind.
+  /// The danger of the new settings; nil if there is none, or if the old ones have the same kind of
+  /// danger.
   var newDanger: QuorumDanger? {
-    // Rules report settings that corosync can't read or refuses at its start.
+    // The rules that check files report settings that corosync can't read or refuses at its start.
     guard old != new, subject.new.document.isWellFormed,
       new.isVoting || subject.new.quorum.provider == nil, let danger = new.danger
     else { return nil }
@@ -22,13 +23,13 @@ struct QuorumChange {
     }
   }
 
-  /// The value that most likely causes the danger.
+  /// The range of the value that most likely causes the danger.
   var place: Range<Int>? {
     let key = Remedy.all.first { $0.helps(new) }?.key
     return key.flatMap { subject.new.projection[$0]?.origin.range }
   }
 
-  /// The single change that removes the danger, or general advice if there is none.
+  /// Advice to make one change that removes the danger; general advice if no single change does.
   var advice: String {
     Remedy.all.first { $0.helps(new) }?.advice
       ?? "leave the options of quorum and the votes as they are"
@@ -49,7 +50,7 @@ struct QuorumChange {
   private struct Remedy {
     let advice: String
 
-    /// The key that is the cause; nil if it is not in the section `quorum`.
+    /// The key of the new file that causes the danger; nil if no single key does.
     let key: CmapKey?
     let change: (inout QuorumSettings) -> Void
 

@@ -1,4 +1,4 @@
-/// The faults that a file has for daemons that run with another one.
+/// The faults of a new file as daemons see them that still run with the old file.
 ///
 /// A running daemon reads the new file with the transport and the IP version that it was started
 /// with, whatever the file says, and uses a node list that a start would ignore. Source: the
@@ -10,8 +10,9 @@ struct ReloadView {
   /// The faults for which only a starting daemon refuses the file.
   let startFaults: [Diagnostic]
 
-  /// The faults that the file only has for a running daemon, because of values that it keeps; their
-  /// positions are meaningless.
+  /// The faults that only a running daemon finds, because it keeps some old values.
+  ///
+  /// Their positions are meaningless.
   let additions: [Diagnostic]
 
   init(of new: Configuration, over old: Configuration, options: RuleOptions) {
@@ -33,7 +34,7 @@ struct ReloadView {
     additions = seenFaults.filter { !identities.contains(FindingIdentity($0)) }
   }
 
-  /// Returns the faults at a start that the old file does not have.
+  /// Returns the faults that prevent a start, without those that the old file has too.
   func newStartFaults(over old: Configuration, options: RuleOptions) -> [Diagnostic] {
     if startFaults.isEmpty { return [] }
     let former = Self.errors(in: RuleSubject(old, options: options))
@@ -54,7 +55,8 @@ struct ReloadView {
 
   /// Returns the new file with the values that a running daemon keeps.
   ///
-  /// Nil if a starting daemon reads it the same way, or if the file can't be read at all.
+  /// Nil if a starting daemon reads the file in the same way as a running one, or if the file can't
+  /// be read at all.
   private static func seen(_ new: Configuration, over old: Configuration) -> Configuration? {
     var document = new.document
     let kept = [

@@ -5,7 +5,7 @@ enum AddressInvalidRule: Rule {
     finds: "A ringX_addr that is not an address of the wanted family and can't be the name of a "
       + "host.",
     why: "The daemon refuses the file, at start and at a reload. The message names bindnetaddr if "
-      + "it is the own node's address.",
+      + "the address belongs to the daemon's own node.",
     example: Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.300" },
     fix: "Write the node's IPv4 or IPv6 address.",
     source: "totemconfig.c put_nodelist_members_to_config; totemip.c totemip_parse")
@@ -28,7 +28,7 @@ enum AddressInvalidRule: Rule {
     }
   }
 
-  /// Returns another way to mend the fault if the address only contradicts `ip_version`.
+  /// Returns advice to append to the message if the address only contradicts `ip_version`.
   private static func otherWay(_ text: AddressText, _ subject: RuleSubject) -> String {
     guard case .address = text, subject.transport != .udp,
       let version = subject.totem.ipVersion?.value

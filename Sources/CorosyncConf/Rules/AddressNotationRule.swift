@@ -6,7 +6,8 @@ enum AddressNotationRule: Rule {
     why: "The system's look-up takes a leading zero for an octal number (010 is 8) and 10.1 for "
       + "10.0.0.1. Other tools take the text for a host name or refuse it.",
     example: Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.03" },
-    fix: "Write four decimal numbers without leading zeros: those that the cluster uses now.",
+    fix: "Write four decimal numbers without leading zeros, for the address that the cluster uses "
+      + "now.",
     source: "inet_aton(3), getaddrinfo(3)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -19,7 +20,7 @@ enum AddressNotationRule: Rule {
         at: address.range,
         "\"\(escaped(address.value))\" is read as \(plain); write that"
           + (meant.map { ", or \($0) where that was meant" } ?? ""),
-        // A number may be missing in 10.0.3, so that repair is not safe.
+        // In an address such as 10.0.3 a number may be missing, so its repair is not safe.
         fixIts: subject.replacing(address.range, with: plain, isSafe: decimal == plain))
     }
   }

@@ -2,11 +2,12 @@ enum AddressUnusableRule: Rule {
   static let ids: [RuleID] = ["address-unusable"]
   static let explanation = RuleExplanation(
     finds: "A ringX_addr that is a loopback, multicast, broadcast, unspecified or link-local "
-      + "address, or whose last number is that of a network (0) or a broadcast (255). With "
-      + "--resolve also a host name that leads to a loopback address; localhost always.",
+      + "address, or whose last number is that of a network (0) or a broadcast (255). Also the "
+      + "name localhost and, with --resolve, any host name that resolves to a loopback address.",
     why: "The daemon takes the file, and the other nodes do not reach this one. For link-local "
-      + "IPv6 addresses corosync drops the interface and uses the one with the index 2. With "
-      + "several links a broadcast address can keep the daemon from ever coming up.",
+      + "IPv6 addresses corosync ignores the network interface that is named, and uses the one "
+      + "with index 2. With several links a broadcast address can keep the daemon from ever coming "
+      + "up.",
     example: Example.with { $0.nodes[2][2] = "ring0_addr: 127.0.0.1" },
     fix: "Write the address by which the other nodes reach this one.",
     source: "totemip.c; RFC 1122, RFC 4291")
@@ -30,7 +31,7 @@ enum AddressUnusableRule: Rule {
 }
 
 extension AddressText {
-  /// The loopback address, for names that mean it everywhere; nil for others.
+  /// The loopback address, if the text is a name such as `localhost`; nil for other texts.
   fileprivate var localAddress: IPAddress? {
     guard case .name(let name) = self else { return nil }
     let host = name.lowercased()
@@ -39,8 +40,8 @@ extension AddressText {
 }
 
 extension IPAddress {
-  /// The kind of an address that no host can use, with its article; nil for one that a host can
-  /// use.
+  /// The words for an address that no host can use, such as "a broadcast"; nil for a usable
+  /// address.
   fileprivate var unusableKind: String? {
     if let specialKind { return specialKind }
     switch self {

@@ -3,8 +3,9 @@ enum ClusterNameUnusableRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A cluster_name that is empty, has more than 32 bytes, or other characters than "
       + "letters, digits, \"-\" and \"_\".",
-    why: "corosync takes it. The lock manager DLM and GFS2 file systems carry the name and take no "
-      + "other, and a quorum device needs one. It can't be changed while the cluster runs.",
+    why: "corosync accepts it. But the lock manager DLM and GFS2 file systems use the name and "
+      + "refuse such names, and a quorum device needs a name. The name can't be changed while the "
+      + "cluster runs.",
     example: Example.with { $0.setTotem("cluster_name", "my cluster") },
     fix: "Choose another name before the cluster is in use.",
     source: "mkfs.gfs2(8); dlm lockspace.c DLM_LOCKSPACE_LEN; corosync-qdevice(8)")

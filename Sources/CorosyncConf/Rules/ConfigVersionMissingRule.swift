@@ -1,15 +1,18 @@
 enum ConfigVersionMissingRule: Rule {
   static let ids: [RuleID] = ["config-version-missing"]
   static let explanation = RuleExplanation(
-    finds: "With --for proxmox, or in a file that replaces another one, no config_version, or 0.",
+    finds: "A config_version that is missing or 0, with --for proxmox or in a file that replaces "
+      + "another one.",
     why: "Nodes with different contents of the file then join each other unnoticed, and Proxmox VE "
-      + "does not distribute such a file at all. No member can be seen to have taken a change.",
+      + "does not distribute such a file at all. You can't see whether a member has loaded a "
+      + "change.",
     example: Example.with { $0.setTotem("config_version", nil) },
     fix: "Add a config_version, and raise it with every change.",
     source: "corosync.conf(5); cmap.c cmap_sync_activate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    // Tools for plain clusters write none. If one got lost, another rule reports it.
+    // Tools other than Proxmox VE write no `config_version`. If the old file had one and the new
+    // file lost it, another rule reports that.
     let isProxmox = subject.options.profile == .proxmox
     guard isProxmox || subject.base != nil, subject.base?.totem.configVersion?.value ?? 0 == 0
     else { return [] }

@@ -2,12 +2,13 @@ enum ConfigVersionNotRaisedRule: Rule {
   static let ids: [RuleID] = ["config-version-not-raised"]
   static let severity = Diagnostic.Severity.error
   static let explanation = RuleExplanation(
-    finds: "A change of a file whose config_version was not raised with it, or has got lost: none "
+    finds: "A changed file whose config_version was not raised, or was removed; a missing one "
       + "counts as 0.",
-    why: "With a lower version Proxmox VE keeps the old file and says nothing; with an equal one "
-      + "no node announces that it took the change, and nodes with the old content join unnoticed.",
+    why: "With a lower config_version Proxmox VE keeps the old file and says nothing; with an "
+      + "equal one no node announces that it loaded the change, and nodes with the old content "
+      + "join unnoticed.",
     example: Example().text,
-    fix: "Write a version higher than the old one.",
+    fix: "Write a config_version higher than the old one.",
     source: "corosync.conf(5); pmxcfs")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

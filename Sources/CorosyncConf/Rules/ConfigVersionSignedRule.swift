@@ -3,8 +3,8 @@ enum ConfigVersionSignedRule: Rule {
   static let repair = RuleRepair.keepsMap
   static let explanation = RuleExplanation(
     finds: "A config_version with a sign.",
-    why: "The daemon counts a negative number from 2^64 down: -1 is the highest version that "
-      + "there can be, which no change can raise. Proxmox VE's file system finds no number "
+    why: "The daemon counts a negative number from 2^64 down: -1 is the highest possible "
+      + "config_version, so no later change can raise it. Proxmox VE's file system finds no number "
       + "after a sign, and does not distribute the file.",
     example: Example.with { $0.setTotem("config_version", "+1") },
     fix: "Write a number without a sign.",

@@ -33,7 +33,7 @@ enum CopiedTextRule: Rule {
       fix: "Save the file with line feeds.",
       example: Example().text.replacing("\n", with: "\r")),
     "text-before-lines": explanation.about(
-      "The same text before each line, as a mail, a list or \"cat -n\" puts it there.",
+      "The same text before each line, as added by a mail, a list or \"cat -n\".",
       fix: "Remove it from all lines.",
       example: Example().text.split(separator: "\n").map { "> \($0)\n" }.joined()),
   ]

@@ -2,8 +2,8 @@ enum DeviceHostInClusterRule: Rule {
   static let ids: [RuleID] = ["device-host-in-cluster"]
   static let explanation = RuleExplanation(
     finds: "A quorum.device.net.host that is a name or an address of a node of the cluster.",
-    why: "With that machine the cluster loses the votes of a node and those of the device at once, "
-      + "so that the device makes it weaker than it is without.",
+    why: "If that machine fails, the cluster loses the votes of a node and those of the device at "
+      + "once. So the cluster is weaker with the device than without it.",
     example: Example.with {
       $0.device = ["model: net"]
       $0.net = ["host: 10.0.0.1", "algorithm: lms"]

@@ -2,8 +2,8 @@ enum DeviceModelRule: Rule {
   static let ids: [RuleID] = ["device-model"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A section quorum.device without model, or with another one than net.",
-    why: "Without a model the section is ignored and its votes are missing. With another word "
+    finds: "A section quorum.device without model, or with a model other than net.",
+    why: "Without a model the section is ignored and its votes are missing. With another model "
       + "votequorum counts votes that nobody casts, and corosync-qdevice does not start.",
     example: Example.with { $0.device = ["model: disk", "votes: 2"] },
     fix: "Write model: net, or remove the section.",

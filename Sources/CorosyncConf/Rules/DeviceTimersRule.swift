@@ -2,7 +2,8 @@ enum DeviceTimersRule: Rule {
   static let ids: [RuleID] = ["device-timers"]
   static let explanation = RuleExplanation(
     finds: "A timeout of the heuristics that is not below that of the device, a connect_timeout "
-      + "above sync_timeout, and a timeout whose heartbeat corosync-qdevice replaces.",
+      + "above sync_timeout, and a timeout that gives a heartbeat outside of the limits of "
+      + "corosync-qdevice.",
     why: "The device does not answer in time while commands run or a connection is made, and its "
       + "votes are lost. The heartbeat is 0.8 times the timeout and kept within 1000 and "
       + "120000 ms.",
@@ -10,7 +11,8 @@ enum DeviceTimersRule: Rule {
       $0.addDevice("lms", "timeout: 10000")
       $0.heuristics = ["mode: on", "timeout: 10000", "exec_ping: /bin/true"]
     },
-    fix: "Leave the defaults, which fit, or lower the inner timeout.",
+    fix: "Keep the defaults, which fit together, or lower the timeout of the heuristics or of the "
+      + "connection.",
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -26,7 +28,7 @@ enum DeviceTimersRule: Rule {
         "quorum.device.heuristics.sync_timeout", "heuristics.sync_timeout", sync,
         "sync_timeout (\(sync) ms)"
       ),
-      // This timeout may equal the other one.
+      // `connect_timeout` may equal `sync_timeout`.
       (
         "quorum.device.net.connect_timeout", "connect_timeout", sync + 1,
         "sync_timeout (\(sync) ms)"

@@ -4,8 +4,8 @@ enum DeviceVotesWithLMSRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A quorum device with algorithm lms and votes that are not one less than the votes of "
       + "the nodes.",
-    why: "With lms the last node goes on with the device alone, which needs as many votes as all "
-      + "other nodes together; without the key the daemon works that out.",
+    why: "With lms the last node and the device together must have quorum. So the device needs as "
+      + "many votes as all other nodes together; without the key the daemon computes that number.",
     example: Example.with { $0.addDevice("lms", "votes: 1") },
     fix: "Remove the key.",
     source: "corosync-qdevice(8)")

@@ -2,10 +2,10 @@ enum DiffersFromGuideRule: Rule {
   static let ids: [RuleID] = ["differs-from-guide"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "With --for azure, aws, gcp or sap, a token, written or by default, or another timer in "
-      + "the file that is not what the guide for this platform asks for.",
+    finds: "With --for azure, aws, gcp or sap, a value that differs from the guide for this "
+      + "platform: the token, even if it is the default, or another timer in the file.",
     why: "Clouds stop a machine for seconds when they move or maintain it. With a lower token the "
-      + "others take it for dead, and fence it.",
+      + "other nodes believe that the machine is dead, and fence it.",
     example: Example.totem("token: 5000"),
     fix: "Write the value that the message names.",
     source: Profile.allCases.compactMap { $0.guide?.source }.joined(separator: "; "))
@@ -20,7 +20,7 @@ enum DiffersFromGuideRule: Rule {
     return [token(guide, subject)].compactMap(\.self) + others
   }
 
-  /// Returns the finding about the token, which also applies to corosync's default.
+  /// Returns the finding about `token`; if the file has none, corosync's default is checked.
   private static func token(_ guide: PlatformGuide, _ subject: RuleSubject) -> Diagnostic? {
     let wanted = guide.token.upperBound
     if let token = subject.number("totem.token") {

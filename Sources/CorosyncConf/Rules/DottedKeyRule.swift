@@ -3,8 +3,8 @@ enum DottedKeyRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A key written with the names of its sections, as in totem.token: 5000, or as the "
       + "daemon's map has it, as in totem.interface.0.mcastport: 5410.",
-    why: "The daemon stores the value as text, without the checks and the type of the section, and "
-      + "its reader does not find a number.",
+    why: "The daemon stores the value as text, without the checks and the type that the key has in "
+      + "its section. So the code that reads the key finds no number.",
     example: Example.tail("totem.token: 5000"),
     fix: "Write the key in its section.",
     source: "coroparse.c main_config_parser_cb")
@@ -22,8 +22,9 @@ enum DottedKeyRule: Rule {
     }
   }
 
-  /// Returns the key that a path means, as written in the file or in the daemon's map; nil if there
-  /// is none.
+  /// Returns the name and section of the key that a path with dots means; nil if there is none.
+  ///
+  /// The path may be written as in the file or as in the daemon's map.
   private static func meaning(of path: String) -> (name: String, section: String)? {
     guard let dot = path.lastIndex(of: ".") else { return nil }
     let name = String(path[path.index(after: dot)...])

@@ -3,8 +3,8 @@ enum DuplicateAddressRule: Rule {
   static let severity = Diagnostic.Severity.error
   static let explanation = RuleExplanation(
     finds: "Addresses that two nodes have, however they are written.",
-    why: "Two nodes with one address take turns in being reachable, and one of them is cut off; "
-      + "the daemon does not look.",
+    why: "Of two nodes with one address only one is reachable at a time, and the other is cut off; "
+      + "the daemon does not check this.",
     example: Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.1" },
     fix: "Write each node's own address.",
     source: "the daemon has no check of it")

@@ -2,12 +2,12 @@ enum DuplicateKeyRule: Rule {
   static let ids: [RuleID] = ["duplicate-key"]
   static let repair = RuleRepair.keepsMap
   static let explanation = RuleExplanation(
-    finds: "A key that appears twice in a section with different values, or in two sections of "
-      + "one name that the daemon takes together.",
-    why: "One value counts: the last one, in a section logger_subsys the first one. Other tools "
-      + "take the other one: crmsh the first.",
+    finds: "A key that appears twice in a section with different values, or in two sections of one "
+      + "name that the daemon merges.",
+    why: "Only one value counts: the last one, but in a section logger_subsys the first one. Other "
+      + "tools may use the other value: crmsh uses the first.",
     example: Example.totem("token: 3000", "token: 5000"),
-    fix: "Remove the line that does not count, or the other one if that is wrong.",
+    fix: "Remove the line that does not count, or the other line if its value is the wrong one.",
     source: "coroparse.c main_config_parser_cb, logger_subsys_items")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -35,7 +35,7 @@ enum DuplicateKeyRule: Rule {
 
   /// The identity of a key: only one of the lines that share it counts.
   private struct Place: Hashable {
-    /// The section; nil for sections that the daemon merges.
+    /// The index of the section; nil for sections that the daemon merges.
     let section: Int?
 
     /// The log subsystem that the section is about; nil for sections of other kinds.
@@ -73,8 +73,8 @@ enum DuplicateKeyRule: Rule {
 
   /// Returns the finding about a line that does not count.
   ///
-  /// There is no repair if the other line is refused: this one is then surely the one that was
-  /// meant.
+  /// There is no repair if the daemon refuses the line that counts: the lost line is then surely
+  /// the one that was meant.
   private static func finding(
     _ pair: (lost: FileKey, counted: FileKey), isGood: Bool, _ subject: RuleSubject
   ) -> Diagnostic {

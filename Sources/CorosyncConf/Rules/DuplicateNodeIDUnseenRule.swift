@@ -2,8 +2,8 @@ enum DuplicateNodeIDUnseenRule: Rule {
   static let ids: [RuleID] = ["duplicate-node-id-unseen"]
   static let severity = Diagnostic.Severity.error
   static let explanation = RuleExplanation(
-    finds: "Nodes that have the nodeid of another node, in a list of eleven or more, if the "
-      + "daemon does not see it.",
+    finds: "Nodes that have the nodeid of another node, in a list of eleven or more, if the daemon "
+      + "does not notice the repetition.",
     why: "The daemon compares the nodes in the order of their numbers as text and stops too early. "
       + "It starts, and knows only one of the two nodes.",
     example: Example.with {

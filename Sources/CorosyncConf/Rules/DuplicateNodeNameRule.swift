@@ -2,8 +2,9 @@ enum DuplicateNodeNameRule: Rule {
   static let ids: [RuleID] = ["duplicate-node-name"]
   static let explanation = RuleExplanation(
     finds: "Nodes that have the name of another node, or differ from it in capitals only.",
-    why: "A daemon finds its own node by the name: both hosts may take the first one for theirs. "
-      + "Proxmox VE keeps only one of the two. For Pacemaker and DNS capitals make no other name.",
+    why: "A daemon finds its own node by the name: both hosts may believe that they are the first "
+      + "of the two nodes. Proxmox VE keeps only one of the two. Pacemaker and DNS ignore the case "
+      + "of letters.",
     example: Example.with { $0.nodes[2][0] = "name: dos" },
     fix: "Write each machine's own host name.",
     source: "totemconfig.c find_local_node; PVE::Corosync; pacemaker membership.c")

@@ -2,8 +2,8 @@ enum EncryptionImplicitRule: Rule {
   static let ids: [RuleID] = ["encryption-implicit"]
   static let explanation = RuleExplanation(
     finds: "For the next release, a file of several nodes without crypto_cipher and secauth.",
-    why: "That release then encrypts, and those before it don't: a node that is upgraded while "
-      + "others are not stays alone.",
+    why: "With such a file the next release encrypts, and earlier ones don't: a node that is "
+      + "upgraded while others are not stays alone.",
     example: Example.with { $0.removeCrypto() },
     fix: "Before the upgrade make a key with corosync-keygen, copy it to all nodes, and write "
       + "crypto_cipher: aes256 and crypto_hash: sha256.",

@@ -3,11 +3,11 @@ enum FencedWhileFormingRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "With --for proxmox, token and consensus timeouts that add up to 45 s or more.",
-    why: "So long the nodes are without quorum when one of them fails, and Proxmox VE restarts a "
-      + "node with highly available guests that is without quorum for 60 s: one lost node can take all "
-      + "others with it. By default that begins at about 30 nodes.",
+    why: "When a node fails, the others are without quorum for that time. Proxmox VE restarts a "
+      + "node with highly available guests after 60 s without quorum, so one lost node can restart "
+      + "all others. The default timeouts reach 45 s at about 30 nodes.",
     example: Example.totem("token_coefficient: 18000"),
-    fix: "Write token_coefficient: 125, as Proxmox VE does from 9.2 on, or lower timeouts.",
+    fix: "Write token_coefficient: 125, as Proxmox VE does from 9.2 on, or write lower timeouts.",
     source: "corosync.conf(5); pvecm(1); watchdog-mux")
 
   /// The lowest sum of both timeouts that is reported, in milliseconds.

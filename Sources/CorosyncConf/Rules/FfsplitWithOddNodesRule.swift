@@ -2,8 +2,8 @@ enum FfsplitWithOddNodesRule: Rule {
   static let ids: [RuleID] = ["ffsplit-with-odd-nodes"]
   static let explanation = RuleExplanation(
     finds: "A quorum device with algorithm ffsplit and an odd number of nodes.",
-    why: "The number of votes becomes even, and the loss of the device costs what it was to save: "
-      + "corosync-qdevice(8) advises against it.",
+    why: "The number of votes becomes even, and if the device fails, the cluster loses the safety "
+      + "that the device was meant to add: corosync-qdevice(8) advises against it.",
     example: Example.with { $0.addDevice("ffsplit", "votes: 1") },
     fix: "Use algorithm lms, or no device.",
     source: "corosync-qdevice(8)")

@@ -2,8 +2,8 @@ enum HeuristicsWithoutCommandRule: Rule {
   static let ids: [RuleID] = ["heuristics-without-command"]
   static let explanation = RuleExplanation(
     finds: "Heuristics that are on without a command or with more than 32, commands that "
-      + "corosync-qdevice ignores since their name has a dot, and commands that it takes apart "
-      + "otherwise than a shell does: it knows no ' and no PATH.",
+      + "corosync-qdevice ignores since their name has a dot, and commands that it reads "
+      + "differently than a shell: it does not support ' or PATH.",
     why: "The device votes without looking at the results of the commands, or always as if they "
       + "had failed.",
     example: Example.with {

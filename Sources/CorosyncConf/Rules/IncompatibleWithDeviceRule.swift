@@ -12,7 +12,7 @@ enum IncompatibleWithDeviceRule: Rule {
       $0.quorum.append("two_node: 1")
       $0.addDevice("ffsplit", "votes: 1")
     },
-    fix: "Remove the option: the device does what it is for.",
+    fix: "Remove the option: the device serves the same purpose.",
     source: "votequorum.c votequorum_readconfig")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -1,11 +1,11 @@
 enum KeyFileExposedRule: Rule {
   static let ids: [RuleID] = ["key-file-exposed"]
   static let explanation = RuleExplanation(
-    finds: "A key file that others than its owner can read. Judged of the file that this machine's "
-      + "corosync reads.",
-    why: "Who has the key can read and forge the traffic of the cluster.",
+    finds: "A key file that others than its owner can read. Checked only for the corosync.conf "
+      + "that this machine's corosync reads.",
+    why: "Anybody who has the key can read and forge the traffic of the cluster.",
     example: Example().text,
-    fix: "Give the file mode 0400.", source: "corosync-keygen(8)")
+    fix: "Give the key file mode 0400.", source: "corosync-keygen(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard let file = subject.keyFile, file.fault == nil, let mode = file.permissions,

@@ -3,9 +3,10 @@ enum KeyFileMissingRule: Rule {
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
     finds:
-      "A key file that is missing, can't be read, or is too short. Judged of the file that this "
-      + "machine's corosync reads.",
-    why: "Corosync reads the key at its start and at every reload, and refuses both without it.",
+      "A key file that is missing, can't be read, or is too short. Checked only for the "
+      + "corosync.conf that this machine's corosync reads.",
+    why: "Corosync reads the key file at its start and at every reload. Without it, corosync does "
+      + "not start and refuses a reload.",
     example: Example.totem("keyfile: /etc/corosync/cluster.key"),
     fix: "Copy the key file of another node, with mode 0400.",
     source: "totemconfig.c totem_config_keyread")
@@ -18,13 +19,13 @@ enum KeyFileMissingRule: Rule {
 }
 
 extension RuleSubject {
-  /// The key file that the machine's daemon reads at its start; nil if there is none or nobody
-  /// looked.
+  /// The key file that the machine's daemon reads at its start; nil if none is needed or it was not
+  /// examined.
   var keyFile: HostFacts.KeyFile? {
     configuration.keyPath.flatMap { options.machine?.keyFile($0) }
   }
 
-  /// The place where the file names the key file; section `totem` if it does not.
+  /// The range of the value of `keyfile`; that of the name `totem` if the key is not set.
   var placeOfKeyFile: Range<Int> {
     totem.crypto.keyFile?.range ?? place(ofSection: "totem")
   }

@@ -1,7 +1,7 @@
 enum KeyNewerThanReleaseRule: Rule {
   static let ids: [RuleID] = ["key-newer-than-release"]
   static let explanation = RuleExplanation(
-    finds: "A key that only later releases than the one asked for read.",
+    finds: "A key that is newer than the release that the file is checked for.",
     why: "The older daemon stores the key as text and never looks at it.",
     example: Example.totem("ip_dscp: ef"),
     fix: "Remove the key, or update corosync.",

@@ -2,12 +2,13 @@ enum KeyWithoutCryptoRule: Rule {
   static let ids: [RuleID] = ["key-without-crypto"]
   static let explanation = RuleExplanation(
     finds: "A keyfile, key or crypto_model if traffic is neither encrypted nor authenticated.",
-    why: "The key is not even read: the traffic is open, though the file looks as if it were not.",
+    why: "The encryption key is not even read: the traffic is unprotected, though the file makes "
+      + "it look protected.",
     example: Example.with {
       $0.removeCrypto()
       $0.totem.append("keyfile: /etc/corosync/authkey")
     },
-    fix: "Write crypto_cipher: aes256 and crypto_hash: sha256, or remove the key.",
+    fix: "Write crypto_cipher: aes256 and crypto_hash: sha256, or remove the setting.",
     source: "totemconfig.c totem_config_keyread")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -4,8 +4,8 @@ enum LastManStandingRule: Rule {
   static let explanation = RuleExplanation(
     finds: "last_man_standing without wait_for_all, or with a node that has more than one vote.",
     why: "votequorum(5) calls wait_for_all essential: without it a part of the cluster that was "
-      + "switched off can start beside the rest. With more than one vote the option is "
-      + "switched off.",
+      + "switched off can start beside the rest. If a node has more than one vote, "
+      + "last_man_standing is switched off.",
     example: Example.quorum("last_man_standing: 1"),
     fix: "Add wait_for_all: 1, and give every node one vote.",
     source: "votequorum(5)")

@@ -4,15 +4,15 @@ enum LayoutRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "Lines that corosync does not read as they were meant.",
-    why: "corosync reads one statement a line, and every character of it counts. If the value may "
-      + "be any text it takes the wrong one; else it refuses the file.",
+    why: "corosync reads one statement a line, and every character of it counts. If the key "
+      + "accepts any text, corosync uses a wrong value; otherwise it refuses the file.",
     example: Example.tail("logging {", "  to_syslog: yes;", "}"),
     fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" a line.",
     source: "coroparse.c parse_section, remove_whitespace")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] { findings(in: subject.document) }
 
-  /// Returns the findings of the first step that has any.
+  /// Returns the findings of the first step of correction that finds a fault.
   static func findings(in document: Document) -> [Diagnostic] {
     let layout = MeantLayout.Step.allCases.lazy.compactMap { MeantLayout(document, $0) }.first
     return findings(layout?.slips ?? [], .error)
@@ -20,8 +20,9 @@ enum LayoutRule: Rule {
 
   /// Returns the findings about faults of the layout.
   ///
-  /// They are warnings if corosync accepts the lines, since their values may be relied on. If the
-  /// same fault is on many lines, or copying caused it, there is one finding, at the first of them.
+  /// They are warnings if corosync accepts the lines, since the cluster may rely on the values as
+  /// corosync reads them. If the same fault is on many lines, or copying caused it, there is one
+  /// finding, at the first of these lines.
   static func findings(
     _ slips: [MeantLayout.Slip], _ severity: Diagnostic.Severity
   ) -> [Diagnostic] {
@@ -109,8 +110,8 @@ extension LayoutRule {
       "A semicolon at the end of a line.", fix: "Remove the semicolon.",
       example: explanation.example),
     "inline-comment": explanation.about(
-      "A # after a value, or in place of one, with a blank before it. Proxmox VE cuts it off, and "
-        + "so reads another value than corosync.",
+      "A # after a value, or in place of one, with a blank before it. Proxmox VE cuts the value "
+        + "off there, and so reads another value than corosync.",
       fix: "Write the comment on a line of its own.",
       example: Example.totem("token: 5000 # 5 seconds")),
     "quoted-value": explanation.about(

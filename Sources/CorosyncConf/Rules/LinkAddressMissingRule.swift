@@ -2,9 +2,9 @@ enum LinkAddressMissingRule: Rule {
   static let ids: [RuleID] = ["link-address-missing"]
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
-    finds: "A link that fewer nodes have an address for than another link.",
-    why: "The daemon refuses different numbers, at start and at a reload: every node needs an "
-      + "address for every link.",
+    finds: "A link on which fewer nodes have an address than on another link.",
+    why: "The daemon refuses the file, at start and at a reload: every node needs an address for "
+      + "every link.",
     example: Example.with {
       $0.nodes = [Example.node(1, links: 0...1), Example.node(2), Example.node(3, links: 0...1)]
     },

@@ -27,7 +27,9 @@ enum LinkWithoutInterfaceRule: Rule {
     }
   }
 
-  /// Returns the link number as Proxmox VE reads it, which has no default.
+  /// Returns the link number of a section as Proxmox VE reads it; nil if none is written.
+  ///
+  /// Unlike corosync, Proxmox VE has no default.
   private static func number(ofInterface section: Int, in index: DocumentIndex) -> String? {
     (index.value("linknumber", inSection: section) ?? index.value("ringnumber", inSection: section))
       .map { String(decoding: $0, as: UTF8.self) }

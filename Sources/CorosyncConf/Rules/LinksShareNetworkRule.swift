@@ -1,8 +1,8 @@
 enum LinksShareNetworkRule: Rule {
   static let ids: [RuleID] = ["links-share-network"]
   static let explanation = RuleExplanation(
-    finds: "Two links whose addresses lie between each other in one network: in one IPv4 network "
-      + "of 256 addresses or one IPv6 network of 64 bits.",
+    finds: "Two links whose ranges of addresses overlap in one network: in one IPv4 network of 256 "
+      + "addresses or one IPv6 network of 64 bits.",
     why: "Both links go through the same network and fail together; the host may also send both "
       + "through one interface.",
     example: Example.with {

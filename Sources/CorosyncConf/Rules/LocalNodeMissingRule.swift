@@ -3,8 +3,8 @@ enum LocalNodeMissingRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds:
-      "A node list in which the host does not occur whose corosync starts with the file. Judged "
-      + "of the file that this machine's corosync reads.",
+      "A node list without the host whose corosync starts with the file. Checked only for the "
+      + "corosync.conf that this machine's corosync reads.",
     why: "The daemon looks for its host name and its addresses in name and ring0_addr of the "
       + "nodes, and does not start if it finds none.",
     example: Example().text,

@@ -2,8 +2,8 @@ enum LocalNodeWithoutLinkRule: Rule {
   static let ids: [RuleID] = ["local-node-without-link"]
   static let stage = RuleStage.start
   static let explanation = RuleExplanation(
-    finds: "A link with a section interface that this machine's node has no address for and other "
-      + "nodes have, if it is known which node that is.",
+    finds: "A link with a section interface on which other nodes have an address, but this "
+      + "machine's node has none. Checked only if this machine's node is known.",
     why: "The section gives the link a port, so corosync -t passes. The daemon starts without an "
       + "address to send from, never forms a cluster, and answers no program.",
     example: Example.with {

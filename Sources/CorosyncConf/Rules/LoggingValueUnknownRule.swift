@@ -8,7 +8,8 @@ enum LoggingValueUnknownRule: Rule {
     why: "The daemon does not start. A running one that reloads the file stops reading its log "
       + "settings at this place, without a message.",
     example: Example.tail("logging {", "  fileline: yes", "}"),
-    fix: "Write one of the words: some keys take on and off only, others yes and no as well.",
+    fix: "Write a value that the key accepts: some keys take only \"on\" and \"off\", others also "
+      + "\"yes\" and \"no\".",
     source: "logconfig.c corosync_main_config_set")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -63,7 +64,7 @@ enum LoggingValueUnknownRule: Rule {
 struct LogSubsystem {
   let name: String
 
-  /// The value of `subsys`.
+  /// The range of the value of `subsys`.
   let range: Range<Int>
 
   /// True if the daemon finds the settings; it does not if the name is empty or has a dot.

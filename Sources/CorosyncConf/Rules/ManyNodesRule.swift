@@ -2,9 +2,9 @@ enum ManyNodesRule: Rule {
   static let ids: [RuleID] = ["many-nodes"]
   static let explanation = RuleExplanation(
     finds: "More than 32 nodes.",
-    why: "The token goes through all nodes one after another, so its way grows with their number "
-      + "and with the latency between them. Distributions support up to 32 nodes; with low latency "
-      + "(less than 2 ms) and a longer token timeout 50 have been used.",
+    why: "The token goes through all nodes one after another, so a round takes longer with more "
+      + "nodes and with more latency between them. Distributions support up to 32 nodes. Clusters "
+      + "of 50 nodes have been run with low latency (less than 2 ms) and a longer token timeout.",
     example: Example.with { $0.nodes = (1...33).map { Example.node($0) } },
     fix: "Keep the latency below 2 ms, or divide the cluster.",
     source: "corosync.conf(5) token_coefficient; manuals of distributions")

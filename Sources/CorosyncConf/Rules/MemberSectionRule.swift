@@ -3,8 +3,9 @@ enum MemberSectionRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "A section member in a section interface.",
-    why: "It was the list of nodes before there was one. The daemon ignores it beside a node list, "
-      + "with a warning at its start, and from corosync 3 on does not start without a node list.",
+    why: "Such sections listed the nodes before nodelist existed. The daemon ignores them if there "
+      + "is a node list, with a warning at its start, and from corosync 3 on does not start "
+      + "without a node list.",
     example: Example.with { $0.interfaces = [["member {", "  memberaddr: 10.0.0.1", "}"]] },
     fix: "Remove the section; write the nodes into nodelist.",
     source: "totemconfig.c get_interface_params")

@@ -2,7 +2,7 @@ enum MisplacedKeyRule: Rule {
   static let ids: [RuleID] = ["misplaced-key"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A key that corosync reads in another section than the one it is in.",
+    finds: "A key in the wrong section: corosync reads it only in another one.",
     why: "The daemon stores the key as text under the wrong name and never looks at it, so the "
       + "setting has no effect.",
     example: Example.totem("two_node: 0"),
@@ -21,16 +21,16 @@ enum MisplacedKeyRule: Rule {
     }
   }
 
-  /// Returns the sections that a key belongs to; nil if it belongs to none, or if its name is
-  /// common.
+  /// Returns the sections that a key belongs to; nil if it belongs to none, or if more than two
+  /// sections have a key with its name.
   static func homes(of key: FileKey) -> [String]? {
     if key.home.isFree { return nil }
     let known = key.path.isEmpty ? outermost[key.name] : sections[key.name]
     guard let homes = known ?? (isAddress(key.name) ? ["nodelist.node"] : nil),
       !homes.contains(key.path)
     else { return nil }
-    // The end of a longer name in this section was meant as that key, not as one of a distant
-    // section.
+    // If the name is the end of a longer key name in this section, that longer key was probably
+    // meant, and not a key of a distant section.
     let isNear = homes.contains { $0.hasPrefix(key.path + ".") || key.path.hasPrefix($0 + ".") }
     return isNear || key.longerNames.isEmpty ? homes : nil
   }
@@ -39,10 +39,11 @@ enum MisplacedKeyRule: Rule {
     Catalogue.key(name, inSection: "nodelist.node")?.name == "ringX_addr"
   }
 
-  /// The sections of each key's name, without names that more than two sections have.
+  /// The sections that have a key, by the key's name; without names that more than two sections
+  /// have.
   private static let sections = all.filter { $0.value.count <= 2 }
 
-  /// The outermost sections of each key's name, for keys at the top level.
+  /// The outermost sections that have a key, by the key's name; used for keys at the top level.
   static let outermost: [String: [String]] = all.mapValues { homes in
     let depth = { (home: String) in home.count { $0 == "." } }
     let least = homes.map(depth).min()

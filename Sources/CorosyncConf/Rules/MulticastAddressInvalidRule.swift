@@ -6,8 +6,8 @@ enum MulticastAddressInvalidRule: Rule {
       + "nodes' addresses.",
     why: "The daemon does not start.",
     example: Example.udp("udp") { $0.interfaces = [["mcastaddr: 192.168.1.1"]] },
-    fix: "Write an address such as 239.255.1.1, or remove the key: corosync makes an address of "
-      + "cluster_name.",
+    fix: "Write an address such as 239.255.1.1, or remove the key: corosync derives an address "
+      + "from cluster_name.",
     source: "totemconfig.c totem_config_validate; totemip.c totemip_is_mcast")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -3,8 +3,8 @@ enum MulticastAddressMissingRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "Transport udp without mcastaddr, cluster_name and broadcast.",
-    why: "The daemon makes the multicast address of the cluster's name, and does not start if it "
-      + "has neither.",
+    why: "The daemon derives the multicast address from the cluster's name, and does not start if "
+      + "it has neither an address nor a name.",
     example: Example.udp("udp") { $0.setTotem("cluster_name", nil) },
     fix: "Write a cluster_name.",
     source: "totemconfig.c totem_config_validate, get_cluster_mcast_addr")

@@ -3,8 +3,9 @@ enum NodeIDMissingRule: Rule {
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
     finds: "Nodes without a nodeid, or with one that knet can't use.",
-    why: "With knet the daemon refuses the file: from 3.1.5 on for every node, before for its own. "
-      + "Other transports make the number of the IPv4 address, and it changes with the address.",
+    why: "With knet the daemon refuses the file: from 3.1.5 on it checks every node, before that "
+      + "only its own. With other transports the nodeid is derived from the IPv4 address, and "
+      + "changes with the address.",
     example: Example.with { $0.nodes[2].remove(at: 1) },
     fix: "Give the node a number from 1 to 65535 that no other node has or had.",
     source: "totemconfig.c put_nodelist_members_to_config")
@@ -55,7 +56,7 @@ enum NodeIDMissingRule: Rule {
     subject.release >= Release(3, 1, 5) && subject.usesNodeList
   }
 
-  /// Returns true if a daemon checks the node's id; every daemon checks that of its own node.
+  /// Returns true if a daemon checks the node's id; every daemon checks the id of its own node.
   private static func isChecked(_ node: Node, _ subject: RuleSubject) -> Bool {
     let links = subject.links
     guard let local = links.local else { return true }

@@ -3,8 +3,8 @@ enum NodeIDNeedsIPv4Rule: Rule {
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
     finds: "Nodes without nodeid and without an IPv4 address, with udp or udpu.",
-    why: "Without nodeid the daemon makes the number of the IPv4 address; if there is none it "
-      + "refuses the file, at start and at a reload.",
+    why: "Without nodeid the daemon derives the id from the IPv4 address; without such an address "
+      + "it refuses the file, at start and at a reload.",
     example: Example.udp("udpu") {
       $0.nodes = (1...3).map { Example.node($0).dropLast() + ["ring0_addr: fd00::\($0)"] }
       $0.nodes[2].remove(at: 1)
@@ -26,7 +26,7 @@ enum NodeIDNeedsIPv4Rule: Rule {
 
   private static func isWithoutNumber(_ node: Node, _ subject: RuleSubject) -> Bool {
     guard let address = node.linkAddresses.first, address.link == 0 else {
-      // The node's own daemon goes on with freed memory, and those of other nodes with 0.
+      // The node's own daemon goes on and uses freed memory; the other daemons use the id 0.
       return subject.links.local === node
     }
     let text = address.meaning

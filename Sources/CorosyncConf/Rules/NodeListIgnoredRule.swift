@@ -3,9 +3,9 @@ enum NodeListIgnoredRule: Rule {
   static let stage = RuleStage.start
   static let explanation = RuleExplanation(
     finds: "A first node with neither a name nor an address for link 0.",
-    why: "The daemon looks for these two to tell whether there is a node list, and without them "
-      + "goes on without node ids. corosync -t passes on the other nodes, and their daemons abort "
-      + "at the start.",
+    why: "The daemon looks for these two keys to tell whether there is a node list, and without "
+      + "them goes on without node ids. corosync -t passes on the other nodes, and their daemons "
+      + "abort at the start.",
     example: Example.with {
       $0.nodes = (1...3).map { Example.node($0, links: 1...1) }
       $0.nodes[0].removeFirst()

@@ -4,8 +4,8 @@ enum NodeNameMissingRule: Rule {
   static let explanation = RuleExplanation(
     finds: "Nodes without a name in a cluster with more than one link, and gaps in the numbers of "
       + "nodes, which count as nodes without a name.",
-    why: "The daemon refuses such a file, at start and at a reload. It looks at as many nodes as "
-      + "the lowest link has addresses.",
+    why: "The daemon refuses such a file, at start and at a reload. It checks only the first "
+      + "nodes: as many as there are addresses on the lowest link.",
     example: Example.with {
       $0.nodes = (1...3).map { Example.node($0, links: 0...1) }
       $0.nodes[2].removeFirst()

@@ -2,9 +2,10 @@ enum NodeUnfindableRule: Rule {
   static let ids: [RuleID] = ["node-unfindable"]
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
-    finds: "A node with neither a name nor an address for link 0, after others.",
-    why: "A daemon looks for itself by these two, so that of this node does not start; the others "
-      + "take the file. corosync-qdevice leaves the node out of the list that it sends.",
+    finds: "A node, other than the first, with neither a name nor an address for link 0.",
+    why: "A daemon finds its own node by these two keys, so the daemon of this node does not "
+      + "start; the others accept the file. corosync-qdevice leaves the node out of the list that "
+      + "it sends.",
     example: Example.with { $0.nodes[2] = ["nodeid: 3"] },
     fix: "Write the machine's host name (uname -n) as the node's name.",
     source: "totemconfig.c find_local_node, totem_config_validate")

@@ -1,8 +1,8 @@
 enum NodeUnnamedRule: Rule {
   static let ids: [RuleID] = ["node-unnamed"]
   static let explanation = RuleExplanation(
-    finds: "A node without a name, or with an empty one, while other nodes have one, and any such "
-      + "node for Proxmox VE and pcs.",
+    finds: "A node with no name or an empty name, while other nodes have names. For Proxmox VE and "
+      + "pcs it is reported even if no node has a name.",
     why: "Tools take the address for the name then, or skip the node. A second link can't be added "
       + "before all nodes have names.",
     example: Example.with { $0.nodes[2].removeFirst() },

@@ -24,8 +24,8 @@ enum NodeWithoutLinkRule: Rule {
     }
   }
 
-  /// Returns the finding about a link for which the daemon of a node has no port; nil if it has
-  /// one.
+  /// Returns the finding about a link on which the daemon of a node has no port; nil if the daemon
+  /// has a port.
   private static func problem(
     _ link: UInt32, on node: Node, _ subject: RuleSubject
   ) -> Diagnostic? {

@@ -26,7 +26,8 @@ enum NozzleUnusableRule: Rule {
       "\"\(key)\" is missing, without which there is no nozzle device; add it")
   }
 
-  /// Returns the finding about a text that is neither an IPv4 address nor the name of one.
+  /// Returns the finding about a text that is neither an IPv4 address nor a host name with such an
+  /// address.
   ///
   /// Nil for an empty text, which another rule reports.
   private static func usable(_ address: Sourced<String>, _ subject: RuleSubject) -> Diagnostic? {

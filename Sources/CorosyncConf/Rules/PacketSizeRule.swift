@@ -1,11 +1,11 @@
 enum PacketSizeRule: Rule {
   static let ids: [RuleID] = ["netmtu-too-low", "netmtu-too-high", "window-too-large"]
   static let explanation = RuleExplanation(
-    finds: "A netmtu below 576 bytes or above 65536, with udp and udpu 65535, and with these two a "
-      + "window_size or max_messages above 256000 / netmtu.",
+    finds: "A netmtu below 576 bytes or above 65536 (65535 with udp and udpu). With udp and udpu "
+      + "also a window_size or max_messages above 256000 / netmtu.",
     why: "The daemon subtracts its headers from netmtu without a check. Packets above 65536 bytes "
       + "are not sent, so that large messages get lost and hold up all others; as its buffers have "
-      + "no room for them, the daemon can die of them too. With too large a window the receive "
+      + "no room for them, they can also crash the daemon. With too large a window the receive "
       + "buffers overflow, and messages are sent again and again.",
     example: Example.totem("netmtu: 100"),
     fix: "Remove the key.",
@@ -16,7 +16,8 @@ enum PacketSizeRule: Rule {
     switch id {
     case "netmtu-too-high":
       explanation.about(
-        "A netmtu above 65536, with udp and udpu 65535.", example: Example.totem("netmtu: 70000"))
+        "A netmtu above 65536, or above 65535 with udp and udpu.",
+        example: Example.totem("netmtu: 70000"))
     case "window-too-large":
       explanation.about(
         "A window_size or max_messages above 256000 / netmtu, with udp and udpu.",

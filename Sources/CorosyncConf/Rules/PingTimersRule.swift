@@ -1,14 +1,14 @@
 enum PingTimersRule: Rule {
   static let ids: [RuleID] = ["ping-timers"]
   static let explanation = RuleExplanation(
-    finds: "A link whose ping timeout is not longer than its interval, or of which only one of the "
-      + "two is written.",
+    finds: "A link whose ping timeout is not longer than its interval, or for which only one of "
+      + "the two is written.",
     why: "A link whose pings time out before the next one is sent never comes up, or goes up and "
-      + "down. What is not written is made of token, and changes with it.",
+      + "down. A value that is not written is derived from token, and changes with token.",
     example: Example.with {
       $0.interfaces = [["knet_ping_interval: 1000", "knet_ping_timeout: 1000"]]
     },
-    fix: "Write both, the timeout at least twice the interval, or neither.",
+    fix: "Write neither, or write both with a timeout of at least twice the interval.",
     source: "corosync.conf(5); totemconfig.c calc_knet_ping_timers")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -1,8 +1,8 @@
 enum ReadDifferentlyRule: Rule {
   static let ids: [RuleID] = ["read-differently"]
   static let explanation = RuleExplanation(
-    finds: "With --for proxmox, pcs or crmsh, what that tool reads differently than "
-      + "corosync, or can't read at all.",
+    finds: "With --for proxmox, pcs or crmsh, text that this tool reads differently than corosync, "
+      + "or can't read at all.",
     why: "The tool writes the file anew from what it has read, so that a change made with it "
       + "changes more than was asked for; or it refuses to work.",
     example: Example.totem("token:5000"),
@@ -78,8 +78,8 @@ struct ForeignReader {
     }
   }
 
-  /// Returns the first bytes that keep the tool from reading the file at all; nil if it can read
-  /// it.
+  /// Returns the range of the first line that keeps the tool from reading the file at all; nil if
+  /// the tool can read the file.
   func unreadable(in document: Document) -> Range<Int>? {
     guard profile != .proxmox, String(validating: document.bytes, as: UTF8.self) == nil else {
       return nil

@@ -3,9 +3,10 @@ enum ReservedKeyRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "A key that the daemon writes itself, or that only clients of its map can set.",
-    why: "The daemon writes over it, or it has the wrong type there and is not read.",
+    why: "The daemon overwrites the value, or does not read it because a value from the file has "
+      + "the wrong type.",
     example: Example.tail("cfg {", "  shutdown_timeout: 5000", "}"),
-    fix: "Remove the key; set it with corosync-cmapctl if that is meant.",
+    fix: "Remove the key; set it with corosync-cmapctl if you need it.",
     source: "cmap_keys(7)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

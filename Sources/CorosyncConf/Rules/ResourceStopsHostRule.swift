@@ -6,7 +6,7 @@ enum ResourceStopsHostRule: Rule {
     example: Example.tail(
       "resources {", "  system {", "    memory_used {", "      max: 90", "      recovery: reboot",
       "    }", "  }", "}"),
-    fix: "Use recovery: watchdog or none if that is not meant.",
+    fix: "Use recovery: watchdog or none if you don't want the host to restart or stop.",
     source: "wd.c wd_resource_failed")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

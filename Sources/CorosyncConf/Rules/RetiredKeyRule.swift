@@ -4,7 +4,7 @@ enum RetiredKeyRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A key that the release has dropped, that has a better successor, or that never worked: "
       + "leftovers of corosync 1.x and 2.x.",
-    why: "Most of them have no effect: what they were to do does not happen. Some work with a "
+    why: "Most of these keys have no effect any more, or never had one. Some still work, with a "
       + "warning in the log.",
     example: Example.totem("rrp_mode: passive"),
     fix: "Use the key that the message names, or remove the key.",
@@ -38,13 +38,15 @@ enum RetiredKeyRule: Rule {
     _ known: CatalogueKey, _ key: FileKey, _ subject: RuleSubject
   ) -> Bool {
     let value = subject.document.text(key.valueRange)
-    // Other rules are about these.
+    // Other rules report these keys.
     if ["expected_votes_tracking", "memberaddr"].contains(known.name) { return false }
     return !(known.retirement?.kind == .removed && ["none", "0", "off"].contains(value))
   }
 
-  /// Returns the repair: a key that nothing reads is removed, and one that works gets its
-  /// successor's name.
+  /// Returns a repair that renames the key to its successor, or else removes the key.
+  ///
+  /// A key is renamed if the successor accepts the value in the same sense and is not set already.
+  /// A `ringnumber` that can't be renamed gets no repair unless the section has a `linknumber`.
   private static func fixIts(
     _ retirement: CatalogueKey.Retirement, _ known: CatalogueKey, _ key: FileKey,
     _ places: KeyPlaces, _ subject: RuleSubject
@@ -67,15 +69,15 @@ enum RetiredKeyRule: Rule {
     return subject.removingLines([key.line])
   }
 
-  /// Returns true if a key that nothing reads had a value that its successor understands in the
-  /// same way.
+  /// Returns true if a key that nothing reads can be renamed to its successor, with the same value.
   private static func saysTheSame(
     _ known: CatalogueKey, _ key: FileKey, _ subject: RuleSubject
   ) -> Bool {
     switch known.name {
     case "retransmits_before_loss", "fail_to_recv_const": return true
     case "ringnumber":
-      // Settings of a link that no node has are refused, once there are nodes.
+      // If any node has an address, the daemon refuses settings for a link on which no node has
+      // one.
       let number = UInt8(subject.document.text(key.valueRange))
       return subject.nodes.allSatisfy(\.linkAddresses.isEmpty)
         || number.map { number in

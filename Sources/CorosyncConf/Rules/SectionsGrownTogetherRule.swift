@@ -4,7 +4,7 @@ enum SectionsGrownTogetherRule: Rule {
   static let explanation = RuleExplanation(
     finds: "Two nodes in one section node, two links in one section interface or two subsystems in "
       + "one section logger_subsys: the lines between them got lost.",
-    why: "Of each key one value counts: corosync sees one node, made of both.",
+    why: "Only one value of each key counts, so corosync sees a single node with values from both.",
     example: Example.with { $0.nodes = [Example.node(1), Example.node(2) + Example.node(3)] },
     fix: "Write \"}\" and the line that opens a section between them.",
     source: "coroparse.c main_config_parser_cb")
@@ -87,8 +87,8 @@ struct SectionsGrownTogether {
     }
     let areSeveral = zip(parts, parts.dropFirst()).allSatisfy { first, second in
       let shared = Set(first.map(\.name)).intersection(second.map(\.name))
-      // A single repeated key was probably to be replaced, unless each node has nothing but an
-      // address.
+      // A single repeated key was probably meant to replace the first one, unless each node has
+      // nothing but an address.
       let isWhole = first.count == 1 && second.count == 1 && first[0].name.hasSuffix("_addr")
       return (shared.count > 1 || isWhole)
         && shared.contains { kind.marks.contains($0) && differ($0, [first, second]) }
@@ -106,7 +106,7 @@ struct SectionsGrownTogether {
       && marks[0].allSatisfy { differ($0, parts) }
   }
 
-  /// Returns the keys in lists, a new one at each key that the current list already has.
+  /// Splits the keys into lists; a new list begins at each key whose name the current list has.
   private static func parts(_ keys: [FileKey]) -> [[FileKey]] {
     var parts: [[FileKey]] = []
     var names: Set<String> = []

@@ -3,8 +3,8 @@ enum SettingUnusedRule: Rule {
   static let explanation = RuleExplanation(
     finds: "to_logfile without logfile, last_man_standing_window without last_man_standing, "
       + "knet_compression_level and knet_compression_threshold without knet_compression_model, and "
-      + "max_network_delay without heartbeat_failures_allowed; with transport udp mcastaddr and ttl "
-      + "beside broadcast: yes.",
+      + "max_network_delay without heartbeat_failures_allowed; with transport udp, also mcastaddr "
+      + "and ttl together with broadcast: yes.",
     why: "The daemon takes the setting and does nothing with it: no log file is written, nothing "
       + "is compressed.",
     example: Example.quorum("last_man_standing_window: 20000"),

@@ -4,8 +4,8 @@ enum StateDirEmptyRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "An empty system.state_dir.",
-    why: "The daemon can't enter it and does not start. Other paths can only be checked on the "
-      + "host.",
+    why: "The daemon can't change to that directory and does not start. Other paths can only be "
+      + "checked on the host.",
     example: Example.tail("system {", "  state_dir:", "}"),
     fix: "Remove the key, or write the path of a directory that exists on every node.",
     source: "main.c main; util.c get_state_dir")

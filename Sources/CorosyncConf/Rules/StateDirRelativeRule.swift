@@ -3,9 +3,10 @@ enum StateDirRelativeRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "A system.state_dir that does not begin with a slash.",
-    why: "The daemon enters it, and then looks for it once more from there: it does not start.",
+    why: "The daemon changes to that directory, and then looks for the same relative path from "
+      + "there. This fails, so it does not start.",
     example: Example.tail("system {", "  state_dir: state", "}"),
-    fix: "Write the whole path of a directory that exists on every node.",
+    fix: "Write the absolute path of a directory that exists on every node.",
     source: "main.c main; util.c get_state_dir")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -6,7 +6,7 @@ package enum SyntaxRule: Rule {
   package static let explanation = RuleExplanation(
     finds: "Lines that the daemon's reader refuses.",
     why: "The daemon stops at the first such line: it does not start, and a reload is refused and "
-      + "leaves the flag config.totemconfig_reload_in_progress set until the next good one.",
+      + "leaves the flag config.totemconfig_reload_in_progress set until a reload succeeds.",
     example: Example.tail("to be done"),
     fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" a line.",
     source: "coroparse.c parse_section")
@@ -28,8 +28,8 @@ package enum SyntaxRule: Rule {
 
   /// Returns the findings about a single file, which may be one of `uidgid.d`.
   ///
-  /// There is only one if the file is no configuration yet, or in a form that the daemon can't
-  /// read.
+  /// There is only one finding if the file is a template or an unfinished merge, or is in a form
+  /// that the daemon can't read.
   package static func findings(in document: Document) -> [Diagnostic] {
     if let copied = CopiedText(document) { return [copied.finding] }
     if document.isWellFormed { return unreadNames(in: document) }
@@ -75,7 +75,7 @@ package enum SyntaxRule: Rule {
     return LayoutRule.findings(slips ?? [], .error)
   }
 
-  /// Returns true if a finding is about the whole text, so that nothing else can be said of it.
+  /// Returns true if a finding is about the whole text, so that no other finding is useful.
   ///
   /// Such a text is no configuration yet, or in a form that the daemon can't read.
   package static func isAboutWholeText(_ finding: Diagnostic) -> Bool {
@@ -87,13 +87,13 @@ package enum SyntaxRule: Rule {
     Draft.Kind(rawValue: rule.rawValue) != nil || CopiedText.Kind(rawValue: rule.rawValue) != nil
   }
 
-  /// Returns true if a finding says that corosync sees other sections than a reader does, or none.
+  /// Returns true if a finding says that corosync sees other sections than a person does, or none.
   package static func hidesSections(_ finding: Diagnostic) -> Bool {
     CopiedText.Kind(rawValue: finding.rule.rawValue) != nil
       || finding.rule.rawValue == MeantLayout.Slip.Kind.byteOrderMark.rawValue
   }
 
-  /// Signs that mark a draft: in lines that corosync can read, every mark has one of them.
+  /// Characters for a quick test: a draft that corosync can read has at least one of them.
   private static let signs = Array("<>|@%$".utf8)
 
   private static let others = RuleSet(RuleSet.daemonOnly.rules.filter { !($0 is SyntaxRule.Type) })
@@ -173,7 +173,7 @@ extension SyntaxRule {
   private static let explanations: [RuleID: RuleExplanation] = [
     "template": explanation.about(
       "A template for a configuration, such as one of ERB, Jinja, Mako, Go or Terraform.",
-      fix: "Lint the file that is made of it.",
+      fix: "Lint the file that is generated from the template.",
       example: Example.with { $0.setTotem("cluster_name", "{{ cluster_name }}") }),
     "unfinished-merge": explanation.about(
       "Lines that git and others leave where two versions of a file were not brought together.",

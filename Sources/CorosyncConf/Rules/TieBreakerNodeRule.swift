@@ -3,12 +3,12 @@ enum TieBreakerNodeRule: Rule {
   static let explanation = RuleExplanation(
     finds:
       "An auto_tie_breaker_node that is neither lowest, highest nor a list of numbers of nodes "
-      + "with blanks between them, that names a node which is not there, or that is set "
-      + "without auto_tie_breaker; and a tie_breaker of the quorum device that no node has "
-      + "for its nodeid.",
+      + "with blanks between them, that names a node which is not there, or that is set without "
+      + "auto_tie_breaker; and a tie_breaker of the quorum device that is not the nodeid of any "
+      + "node.",
     why: "The daemon switches the tie breaker off, or reads the numbers up to the first comma "
-      + "only; with a number that no node has no tie is ever won, and corosync-qnetd gives its "
-      + "vote to whichever half.",
+      + "only; if no node has the number, no half ever wins a tie, and corosync-qnetd gives its "
+      + "vote to an arbitrary half.",
     example: Example.with {
       $0.nodes.append(Example.node(4))
       $0.quorum += ["auto_tie_breaker: 1", "auto_tie_breaker_node: 1,2"]

@@ -3,13 +3,13 @@ enum TimerTooHighRule: Rule {
   static let severity = Diagnostic.Severity.error
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A token_retransmit that, like hold, is not below the token timeout; a send_join that "
-      + "is not below it; a merge or join of a minute or more. All but the first are warnings.",
+    finds: "A token_retransmit and a hold that are both not below the token timeout (an error). "
+      + "Also a send_join that is not below the token timeout, and a merge or join of a minute or "
+      + "more (warnings).",
     why: "On an idle ring nothing renews the token in time, so that the cluster forms anew again "
-      + "and again. Before each join message a node waits for up to send_join and does "
-      + "nothing else, answering programs included: nodes come together after minutes or "
-      + "never. Nodes that start or return find each other after merge, or after join if a "
-      + "message was lost.",
+      + "and again. Before each join message a node waits for up to send_join and does nothing "
+      + "else, not even answer programs: nodes form a cluster after minutes or never. Nodes that "
+      + "start or return find each other after merge, or after join if a message was lost.",
     example: Example.totem("token_retransmit: 5000"),
     fix: "Remove the key.",
     source: "totemsrp.c memb_join_message_send, start_merge_detect_timeout, "
@@ -22,7 +22,7 @@ enum TimerTooHighRule: Rule {
     ].compactMap(\.self)
   }
 
-  /// The shortest wait for other nodes that was certainly not meant.
+  /// A `merge` or `join` of this length or more is certainly a mistake.
   private static let longWait = Milliseconds(rawValue: 60_000)
 
   private static func retransmission(_ subject: RuleSubject, _ timers: Timers) -> Diagnostic? {
@@ -38,7 +38,8 @@ enum TimerTooHighRule: Rule {
 
   /// Returns the longest wait before a join message.
   ///
-  /// The daemon takes a random number of 31 bits modulo the microseconds, in 32 bits.
+  /// The daemon converts `send_join` to microseconds in 32 bits, which can overflow. It waits for a
+  /// random number of 31 bits modulo that value.
   static func longestDelay(sendJoin: Milliseconds) -> Milliseconds {
     Milliseconds(rawValue: min(sendJoin.rawValue &* 1000, UInt32(Int32.max)) / 1000)
   }

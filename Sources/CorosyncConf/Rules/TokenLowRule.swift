@@ -11,7 +11,7 @@ enum TokenLowRule: Rule {
     let timers = subject.timers
     guard let token = subject.totem.token, timers.token.rawValue < 1000,
       TimerTooLowRule.check(subject).isEmpty,
-      // If the token also makes the ping timeout too low, only that is reported.
+      // If the token also makes the ping timeout too low, only the ping timeout is reported.
       !PingTimeoutLowRule.check(subject).contains(where: { $0.range == token.range })
     else { return [] }
     return oneFinding(

@@ -1,11 +1,12 @@
 enum TokenTooHighRule: Rule {
   static let ids: [RuleID] = ["token-too-high"]
   static let explanation = RuleExplanation(
-    finds: "A token timeout above 1789569600 ms, 20 days, or of which token_warning percent are "
-      + "above 42949672 ms: by default one above 57266230 ms, 15 hours.",
+    finds: "A token timeout above 1789569600 ms (20 days), or one whose warning time, "
+      + "token_warning percent of it, is above 42949672 ms. With the default token_warning that is "
+      + "a token above 57266230 ms (15 hours).",
     why: "The default of consensus, 1.2 times the token, leaves the range of the daemon's numbers "
-      + "and becomes 2147483648 for every larger token. So does the warning, which then comes "
-      + "at any time, and without a pause if nothing is left of it.",
+      + "and becomes 2147483648 for every larger token. The warning time overflows too: the "
+      + "warning then comes at an arbitrary time, and without a pause if the result is 0.",
     example: Example.totem("token: 1800000000"),
     fix: "Write a time after which a node should count as lost, in milliseconds.",
     source: "totemconfig.c totem_volatile_config_read; totemsrp.c reset_token_warning")

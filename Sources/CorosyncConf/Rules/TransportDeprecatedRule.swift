@@ -5,7 +5,7 @@ enum TransportDeprecatedRule: Rule {
     why: "They are documented as deprecated; the builds that follow 3.1.10 leave them out unless "
       + "asked for, and libknet 2 has no SCTP.",
     example: Example.udp("udpu") { _ in },
-    fix: "Use transport knet with udp below it.",
+    fix: "Use transport knet, with knet_transport udp.",
     source: "corosync.conf(5) of 3.1.9; totemconfig.c get_interface_params")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -2,8 +2,8 @@ enum TwoNodeWithTieBreakerRule: Rule {
   static let ids: [RuleID] = ["two-node-with-tie-breaker"]
   static let explanation = RuleExplanation(
     finds: "two_node together with auto_tie_breaker.",
-    why: "The daemon switches two_node off, with a critical message in the log; the wait_for_all "
-      + "that came with it stays on.",
+    why: "The daemon switches two_node off, with a critical message in the log; wait_for_all, "
+      + "which two_node switched on, stays on.",
     example: Example.with {
       $0.nodes.removeLast()
       $0.quorum += ["two_node: 1", "auto_tie_breaker: 1"]

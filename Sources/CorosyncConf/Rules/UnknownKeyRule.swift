@@ -30,8 +30,9 @@ enum UnknownKeyRule: Rule {
     }
   }
 
-  /// The key that was probably meant, to find lines that were meant as the same one: only one would
-  /// count.
+  /// The key that a misspelt line probably meant.
+  ///
+  /// If several lines meant the same key, none is renamed, since only one of them would count.
   private struct Meant: Hashable {
     let name: String?
     let section: Int
@@ -71,8 +72,7 @@ extension RuleSubject {
 }
 
 extension FileKey {
-  /// Keys that corosync does not read, but tools that manage clusters do: pcs identifies a cluster
-  /// by this one.
+  /// Keys that only tools for managing clusters read: pcs identifies a cluster by `cluster_uuid`.
   private static let ofTools: Set<String> = ["totem.cluster_uuid"]
 
   /// True if the key is unknown, but its section is known.
@@ -94,9 +94,10 @@ extension FileKey {
     return close.isEmpty ? longerNames : close
   }
 
-  /// The names of the section's keys that end with this one, or with this one and an `s`.
+  /// The names of the section's keys that end with this key's name, with or without an added `s`.
   ///
-  /// `priority` is the end of `knet_link_priority`, and `vote` nearly that of `quorum_votes`.
+  /// `priority` is the end of `knet_link_priority`, and `vote` with an `s` is the end of
+  /// `quorum_votes`.
   var longerNames: [String] {
     guard name.utf8.count > 3, let section = home.known else { return [] }
     return section.keys.filter {

@@ -34,11 +34,10 @@ enum UnknownSectionRule: Rule {
     }
   }
 
-  /// Returns the unknown sections with keys that would be there twice under the name that was
-  /// meant.
+  /// Returns the paths of the unknown sections that can't be renamed without repeating a key.
   private static func takenPaths(_ subject: RuleSubject) -> Set<String> {
-    // For each section, the outermost unknown one of itself and those around it; nil if all are
-    // known.
+    // For each section, the path of the outermost unknown section around it, or its own path if
+    // only the section itself is unknown; nil if all are known.
     var unknown: [String?] = []
     for (home, section) in zip(subject.sections, subject.document.sections) {
       let outer = section.parent.flatMap { unknown[$0] }
@@ -56,7 +55,7 @@ enum UnknownSectionRule: Rule {
   }
 
   static func proposals(for path: String) -> [String] {
-    // The section around it is not what was meant.
+    // Don't propose a section that encloses the unknown one.
     let near = Catalogue.nearestSections(to: path).filter { !path.hasPrefix("\($0).") }
     if !near.isEmpty { return near }
     // The right name in the wrong place.

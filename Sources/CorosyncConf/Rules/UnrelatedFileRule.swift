@@ -1,4 +1,4 @@
-/// Finds files that say nothing to corosync: empty ones, and those of other programs.
+/// Finds files without any setting for corosync: empty ones, and those of other programs.
 enum UnrelatedFileRule: Rule {
   private static let empty: RuleID = "file-empty"
   private static let foreign: RuleID = "file-of-other-program"
@@ -7,7 +7,7 @@ enum UnrelatedFileRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "A file of another program: it has none of corosync's sections.",
-    why: "corosync does not start with it, and everything else that could be said of it would only "
+    why: "corosync does not start with it, and other findings about such a file would only "
       + "mislead.",
     example: "services:\n  web:\n    image: nginx\n",
     fix: "Give the path of corosync's file, which is /etc/corosync/corosync.conf on most machines.",
@@ -34,14 +34,14 @@ enum UnrelatedFileRule: Rule {
   static func explanation(of id: RuleID) -> RuleExplanation {
     guard id == empty else { return explanation }
     return explanation.about(
-      "A file without a line that counts.",
+      "A file that is empty or has only comments.",
       fix: "Make a file with \"corosync-edit create\", or restore the one that was lost.",
       example: "")
   }
 }
 
 extension RuleID {
-  /// True if a finding of this name is about the whole text, so that no other one can be made.
+  /// True if a finding of this name is about the whole text, so that no other finding is reported.
   package var isAboutWholeText: Bool {
     SyntaxRule.isAboutWholeText(self) || UnrelatedFileRule.ids.contains(self)
   }

@@ -3,10 +3,10 @@ enum ValueEndsDaemonRule: Rule {
   static let stage = RuleStage.start
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A netmtu of 1 to 90 bytes or above 2097242, a window_size that with max_messages is "
+    finds: "A netmtu of 1 to 90 bytes or above 2097242, a sum of window_size and max_messages "
       + "above 16384, or a send_join that is a multiple of 536870912.",
-    why: "corosync -t passes. The daemon divides by what is left, or its queues get a size that "
-      + "they can't have, and it dies at its start by SIGABRT or SIGFPE, or with exit status 15.",
+    why: "corosync -t passes. The daemon then divides by zero, or computes an impossible size for "
+      + "its queues, and dies at its start by SIGABRT or SIGFPE, or with exit status 15.",
     example: Example.totem("window_size: 20000"),
     fix: "Remove the key.",
     source: "totemsrp.c totemsrp_initialize, fcc_rtr_limit, memb_join_message_send")
@@ -17,15 +17,16 @@ enum ValueEndsDaemonRule: Rule {
 
   /// Returns true if the daemon can't make its queue for packets of this size.
   ///
-  /// Its own header takes 90 bytes, and four times 1 MiB have to hold two packets.
+  /// The daemon's header takes 90 bytes of each packet, and its queue of 4 MiB must hold two
+  /// packets.
   static func isFatal(netMTU size: UInt32) -> Bool { size != 0 && (size <= 90 || size > 2_097_242) }
 
   /// The largest packet size that ends the daemon with the provider corosync_ykd.
   ///
-  /// Its messages are then sent in pieces that are too small for their header.
+  /// The provider's messages are then sent in pieces that are too small for their header.
   private static let largestFatalToYKD: UInt32 = 101
 
-  /// Returns true if the room for repeated messages, 16384, is too small.
+  /// Returns true if the window needs more than the daemon's room for 16384 retransmitted messages.
   ///
   /// The daemon adds and subtracts with 32 bits.
   static func isFatal(window: UInt32, messages: UInt32) -> Bool {

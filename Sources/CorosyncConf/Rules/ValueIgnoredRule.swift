@@ -30,7 +30,7 @@ enum ValueIgnoredRule: Rule {
     }
   }
 
-  /// Returns true if another rule, or the default for 0, covers the value.
+  /// Returns true if another rule reports the value, or if the value is 0 and means the default.
   private static func isJudged(_ key: CatalogueKey, _ value: String, _ subject: RuleSubject) -> Bool
   {
     if let number = UInt64(value), number == 0, key.zeroMeansDefault { return true }
@@ -65,7 +65,8 @@ enum ValueIgnoredRule: Rule {
     }
   }
 
-  /// Returns a repair for a switch in another spelling, whose meaning is certain.
+  /// Returns a repair for an on/off value in a spelling that the key doesn't accept, such as
+  /// `true`.
   private static func fixIts(
     _ value: String, _ values: ValueSet, _ key: FileKey, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
@@ -88,7 +89,7 @@ extension CatalogueKey.Outcome {
 }
 
 extension CatalogueKey {
-  /// Returns true if corosync ignores the value in any release.
+  /// Returns true if corosync ignores the value in at least one release.
   func ignores(_ value: String) -> Bool {
     constraints.contains { $0.otherwise.isIgnored && $0.values.contains(value) == false }
   }

@@ -5,8 +5,9 @@ package enum ValueRule: Rule {
     finds:
       "Values, keys and sections that the daemon's parser refuses though the line is well formed.",
     why: "The daemon stops at the first such line: it does not start, and a reload is refused. "
-      + "Some make it abort instead (a config_version that is not a number, up to 3.1.9), a "
-      + "running one as well when it reloads: that takes down every node that has the file.",
+      + "Some values make the daemon abort instead (up to 3.1.9, a config_version that is not a "
+      + "number). A running daemon aborts too when it reloads, which takes down every node that "
+      + "has the file.",
     example: Example.totem("token: abc"),
     fix: "Write a value that the key takes; \"explain KEY\" lists them.",
     source: "coroparse.c main_config_parser_cb, uidgid_config_parser_cb")
@@ -32,10 +33,11 @@ package enum ValueRule: Rule {
     }
   }
 
-  /// Returns the section that makes the daemon crash at the closing brace of the one around it, or
-  /// at a key.
+  /// Returns the index of the section that makes the daemon crash; nil for other problems.
   ///
-  /// `inner` has the first section within each section.
+  /// The crash itself comes later: at the closing brace of the enclosing section, or at a key.
+  ///
+  /// `inner` maps the index of each section to that of its first subsection.
   private static func intruder(
     _ problem: ValueProblem, _ inner: [Int: Int], _ subject: RuleSubject
   ) -> Int? {
@@ -123,7 +125,7 @@ extension ValueRule {
       fix: "Write a number that the key takes; \"explain KEY\" has the range.",
       example: Example.totem("token: abc")),
     "value-aborts-daemon": explanation.about(
-      "A config_version that is not a number, or a poll_period within resources, up to 3.1.9.",
+      "A config_version, or a poll_period within resources, that is not a number, up to 3.1.9.",
       fix: "Write a number from 1 up.",
       example: Example.with { $0.setTotem("config_version", "one") }),
     "unknown-word": explanation.about(
@@ -131,18 +133,18 @@ extension ValueRule {
       fix: "Write one of the words that the message lists.",
       example: Example.totem("ip_version: ipv5")),
     "unknown-user": explanation.about(
-      "A uid that is not a user of the machine, if users are looked up, that is empty, longer "
-        + "than 440 bytes, or the number 4294967295.",
+      "A uid that is empty, longer than 440 bytes, the number 4294967295 or, if users are looked "
+        + "up, not a user of the machine.",
       fix: "Write the name of a user that every node has, or a number.",
       example: Example.tail("uidgid {", "  uid:", "}")),
     "unknown-group": explanation.about(
-      "A gid that is not a group of the machine, if groups are looked up, that is empty, or the "
-        + "number 4294967295.",
+      "A gid that is empty, the number 4294967295 or, if groups are looked up, not a group of the "
+        + "machine.",
       fix: "Write the name of a group that every node has, or a number.",
       example: Example.tail("uidgid {", "  gid:", "}")),
     "unstorable-name": explanation.about(
-      "A name of a key that the daemon can't store: with those of the sections around it a name has "
-        + "3 to 255 bytes of letters, digits, and \"._-/:\".",
+      "A name of a key that the daemon can't store: together with the names of the sections around "
+        + "it, a name must have 3 to 255 bytes of letters, digits, and \"._-/:\".",
       fix: "Write another name.", example: Example.with { $0.nodes[2].append("b\u{FC}ro: 2") }),
     "key-not-allowed": explanation.about(
       "A key other than uid and gid in uidgid, or other than memberaddr in member.",
@@ -156,7 +158,7 @@ extension ValueRule {
       example: Example.tail("logging {", "  logger_subsys {", "    debug: on", "  }", "}")),
     "section-crashes-daemon": explanation.about(
       "A section within interface, logger_subsys or logging_daemon, or a member outside of "
-        + "interface, with which the daemon uses memory that it has freed, up to 3.1.9.",
+        + "interface. Up to 3.1.9 the daemon then uses memory that it has freed.",
       fix: "Remove the section.",
       example: Example.tail(
         "logging {", "  logger_subsys {", "    subsys: QB", "    more {", "    }", "  }", "}")),

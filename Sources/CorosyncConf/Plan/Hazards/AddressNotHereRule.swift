@@ -1,8 +1,10 @@
-/// A new address for this machine's node that the machine does not have, or one for another node
-/// that this machine has.
+/// A new address that is given to the wrong machine.
 ///
-/// The daemons accept it, but the link is never connected. If it was the only one, the node is
-/// alone. Source: libknet binds a link to its own address.
+/// Either this machine's node gets an address that the machine does not have, or another node gets
+/// an address of this machine.
+///
+/// The daemons accept it, but the link is never connected. If it is the only link, the node is
+/// alone. Source: libknet binds a link to the local node's address.
 enum AddressNotHereRule: HazardRule {
   static let ids: [Hazard.ID] = ["address-not-here"]
 

@@ -1,7 +1,7 @@
 /// A change that keeps none of the present links.
 ///
-/// The daemons accept it, and tear down the working links before the new ones have proved to work.
-/// Source: the daemon's message "A working interface needs to be available to corosync at all
+/// The daemons accept it, and tear down the working links before it is known that the new ones
+/// work. Source: the daemon's message "A working interface needs to be available to corosync at all
 /// times"; no code enforces it.
 enum AllLinksReplacedRule: HazardRule {
   static let ids: [Hazard.ID] = ["all-links-replaced"]

@@ -1,7 +1,7 @@
-/// A change of the encryption, the authentication or the key.
+/// A change of the encryption, the authentication or the encryption key.
 ///
-/// The daemons apply it at the reload, but a node that is away, refuses it or lacks the key is cut
-/// off. Source: the daemon's `totemknet_crypto_set` and its reconfiguration phases.
+/// The daemons apply it at the reload, but a node that is away, refuses the reload or lacks the key
+/// is cut off. Source: the daemon's `totemknet_crypto_set` and its reconfiguration phases.
 enum CryptoChangedRule: HazardRule {
   static let ids: [Hazard.ID] = ["crypto-changed"]
 

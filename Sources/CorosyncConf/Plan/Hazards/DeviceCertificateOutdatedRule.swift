@@ -1,8 +1,8 @@
 /// A new name for a cluster that has a quorum device.
 ///
 /// The certificate of corosync-qdevice is made for the cluster's name, and corosync-qnetd refuses
-/// it for another one. Source: corosync-qdevice's qnetd-client-msg-received.c;
-/// corosync-qdevice-net-certutil(8).
+/// the certificate if the cluster has another name. Source: corosync-qdevice's
+/// qnetd-client-msg-received.c; corosync-qdevice-net-certutil(8).
 enum DeviceCertificateOutdatedRule: HazardRule {
   static let ids: [Hazard.ID] = ["device-certificate-outdated"]
 

@@ -76,8 +76,8 @@ enum DeviceEndedRule: HazardRule {
       algorithm = new.net.algorithm.flatMap { $0.value == "ffsplit" ? nil : $0 }
     }
 
-    /// The cause of the device's new votes: the written votes, or else the setting that they follow
-    /// from.
+    /// The range of the value that causes the device's new votes: `votes`, or else the setting from
+    /// which they are computed.
     var placeOfDevice: Range<Int> { device.votes?.range ?? algorithm?.range ?? device.model.range }
 
     func hazard(_ whose: String, _ votes: UInt32, at range: Range<Int>?) -> Hazard {

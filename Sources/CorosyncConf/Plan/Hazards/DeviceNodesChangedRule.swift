@@ -2,7 +2,7 @@
 ///
 /// One reload is enough, and the device can stay in the file: corosync-qdevice reads the new node
 /// list and sends it to corosync-qnetd. The daemon computes the device's votes again if the file
-/// does not have them. A new node needs certificates and a corosync-qdevice of its own. Source:
+/// does not have them. A new node needs certificates, and corosync-qdevice must run on it. Source:
 /// corosync-qdevice's qdevice-cmap.c; votequorum.c `votequorum_readconfig`.
 enum DeviceNodesChangedRule: HazardRule {
   static let ids: [Hazard.ID] = ["device-nodes-changed"]

@@ -1,8 +1,8 @@
 /// Encryption and authentication switched on or off.
 ///
-/// The daemons apply it at the reload. Until all of them have done so, packets are sent in the
-/// clear or are not understood. Source: the daemon's `totemknet_crypto_set` and its reconfiguration
-/// phases.
+/// The daemons apply it at the reload. Until all of them have reloaded, packets are sent
+/// unencrypted or are not understood. Source: the daemon's `totemknet_crypto_set` and its
+/// reconfiguration phases.
 enum EncryptionSwitchedRule: HazardRule {
   static let ids: [Hazard.ID] = ["encryption-switched-on", "encryption-switched-off"]
 

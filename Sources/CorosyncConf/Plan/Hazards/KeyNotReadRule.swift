@@ -1,5 +1,4 @@
-/// A new key that nothing reads although it is clear what was meant: one in a wrong section, at the
-/// top level, or with a wrong letter.
+/// A new key that nothing reads because it is misspelt, in a wrong section or at the top level.
 ///
 /// The daemon stores it as text and goes on with the old setting. Other unknown keys may belong to
 /// a newer release and are accepted.
@@ -15,7 +14,7 @@ enum KeyNotReadRule: HazardRule {
   }
 }
 
-/// A key that nothing reads although it is clear what was meant.
+/// A key that nothing reads, with the keys that its author probably meant.
 package struct UnreadKey: Sendable {
   /// The path of the key, with the names of its sections and without selectors.
   package let names: String
@@ -29,10 +28,10 @@ package struct UnreadKey: Sendable {
   let place: String
   let name: String
 
-  /// The bytes of the name.
+  /// The range of the name in the file.
   let range: Range<Int>
 
-  /// Returns the keys that a file has and the one before has not.
+  /// Returns the unread keys that `new` has and `old` does not.
   ///
   /// Takes time in proportion to the files.
   package static func added(to new: Configuration, since old: Configuration) -> [UnreadKey] {
@@ -58,8 +57,9 @@ package struct UnreadKey: Sendable {
       .flatMap { name, homes in homes.map { "\($0).\(name)" } }.sorted()
   }
 
-  /// Returns the keys that were meant by one in a section that nothing reads, from sections with
-  /// nearly the same name.
+  /// Returns the keys that were probably meant by a key in an unknown section.
+  ///
+  /// They are looked for in known sections with the same or nearly the same name.
   private static func meant(inUnknownSection key: FileKey) -> [String] {
     if key.isReserved { return [] }
     func last(_ path: String) -> String { String(path.split(separator: ".").last ?? "") }
@@ -71,7 +71,7 @@ package struct UnreadKey: Sendable {
 }
 
 extension Configuration {
-  /// The keys that are not in the catalogue, except perhaps by an entry for any name.
+  /// The keys that have no entry in the catalogue, or only match an entry for any name (`*`).
   fileprivate var keysWithoutEntry: [FileKey] {
     document.lines.enumerated().compactMap { index, line in
       guard line.kind == .pair else { return nil }

@@ -1,4 +1,4 @@
-/// A new address for a node on a link that it keeps.
+/// A new address for a node on a link that the node has before and after.
 ///
 /// The daemons refuse the reload, on every node. They look names up again and compare the result
 /// with the address in use. Source: the daemon's `check_things_have_not_changed`.

@@ -1,9 +1,10 @@
 /// A new `mcastport` for a link that exists before and after.
 ///
-/// The daemons accept it. With knet, connected links keep their port and later ones use the new
-/// one, so that a node that joins later can't reach the others. With udpu, all nodes lose the token
-/// and form the cluster again on the new port. With udp, nothing happens before the next start.
-/// Source: the daemon's `totemknet_member_add`, `totemudpu_iface_check`; a lab of 3.1.7.
+/// The daemons accept it. With knet, connected links keep their port and links that connect later
+/// use the new port, so that a node that joins later can't reach the others. With udpu, all nodes
+/// lose the token and form the cluster again on the new port. With udp, nothing happens before the
+/// next start. Source: the daemon's `totemknet_member_add`, `totemudpu_iface_check`; a lab of
+/// 3.1.7.
 enum LinkPortChangedRule: HazardRule {
   static let ids: [Hazard.ID] = ["link-port-changed"]
 

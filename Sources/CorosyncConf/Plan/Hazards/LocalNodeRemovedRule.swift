@@ -2,7 +2,7 @@
 ///
 /// The daemons accept it. The daemon of this node goes on with its old values while the others
 /// block it, and does not start again after it is stopped. Source: the daemon's `find_local_node`,
-/// which has no error of its own at a reload.
+/// which reports no error at a reload.
 enum LocalNodeRemovedRule: HazardRule {
   static let ids: [Hazard.ID] = ["local-node-removed"]
 

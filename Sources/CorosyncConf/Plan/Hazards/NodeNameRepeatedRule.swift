@@ -1,8 +1,9 @@
 /// A name that two nodes get.
 ///
-/// The daemons accept it. At its next start, the daemon on a machine with this name takes the first
-/// such node for itself: it uses the nodeid and address of the other machine, and forms a cluster
-/// of its own. Names are compared byte by byte. Source: the daemon's `find_local_node`.
+/// The daemons accept it. At its next start, the daemon on a machine with this name believes that
+/// it is the first node with the name: it uses the nodeid and address of the other machine, and
+/// forms a cluster of its own. Names are compared byte by byte. Source: the daemon's
+/// `find_local_node`.
 enum NodeNameRepeatedRule: HazardRule {
   static let ids: [Hazard.ID] = ["node-name-repeated"]
 

@@ -1,4 +1,5 @@
-/// A node that gets another name and has no address on link 0 by which its daemon could find it.
+/// A node that gets another name and has no address on link 0 by which its daemon could recognise
+/// it.
 ///
 /// The daemons accept it. The node's own daemon no longer finds its place in the node list: it
 /// takes its address from another node, and does not start again. Source: the daemon's

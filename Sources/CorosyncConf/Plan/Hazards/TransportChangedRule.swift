@@ -1,7 +1,7 @@
 /// A new `totem.transport`.
 ///
-/// The daemons keep the running one and log that. The first node that is restarted is then alone.
-/// Source: the daemon's `remove_ro_entries`.
+/// The daemons keep the running transport, and say so in their log. The first node that is
+/// restarted is then alone. Source: the daemon's `remove_ro_entries`.
 enum TransportChangedRule: HazardRule {
   static let ids: [Hazard.ID] = ["transport-changed"]
 

@@ -4,10 +4,10 @@ public enum CrossFileRules {
     "cluster-name-shared": "Two clusters have one name. With transport udp they get one multicast "
       + "address; corosync-qnetd takes them for one cluster; people mix them up.",
     "address-shared": "A node of one cluster has the address of a node of another one. With the "
-      + "same ports each cluster gets packets of the other. A private address counts only where two "
-      + "clusters have it, each beside others of its own.",
+      + "same ports each cluster gets packets of the other. A private address is reported only if "
+      + "exactly two clusters have it, and each has an address that the other lacks.",
     "multicast-shared": "Two clusters with transport udp use one multicast address with one port, "
-      + "or with ports next to each other: udp also sends from the port below its own.",
+      + "or with ports next to each other: udp also sends from the port below the configured one.",
     "copies-differ": "Two files of one cluster have the same config_version and different "
       + "contents. Daemons that read one or the other join each other unnoticed; other timers or "
       + "keys are undefined behaviour.",
@@ -50,7 +50,7 @@ public enum CrossFileRules {
 
     /// Returns true if each cluster has an address that the other one lacks.
     ///
-    /// Otherwise both may follow the same plan, in networks that don't see each other.
+    /// Otherwise both may use the same addressing scheme in separate networks.
     func isApart(from other: Cluster) -> Bool {
       !traits.identities.isSubset(of: other.traits.identities)
         && !other.traits.identities.isSubset(of: traits.identities)
@@ -207,12 +207,13 @@ public final class ClusterTraits: Sendable {
   /// addresses.
   let addresses: [Address]
 
-  /// All addresses, for clusters of one name.
+  /// All addresses, to tell whether two files with one cluster name are copies.
   var identities: Set<AddressText> { madeIdentities { Identities(all: Set(meanings)) }.all }
   private let meanings: [AddressText]
   private let madeIdentities = OnDemand<Identities>()
 
-  /// Like ``LaterValue``, it saves a search of all conformances at the start of each run.
+  /// Wraps the set so that Swift need not search all conformances at each start, as ``LaterValue``
+  /// explains.
   private struct Identities { let all: Set<AddressText> }
 
   /// The multicast group of the cluster; nil unless the transport is udp.

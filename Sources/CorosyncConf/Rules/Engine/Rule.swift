@@ -2,7 +2,7 @@
 public protocol Rule: Sendable {
   /// The names of the rule's findings, such as `duplicate-node-id`; at least one.
   ///
-  /// Rules that explain refusals of the daemon's parser have several.
+  /// Some rules have several, such as those that explain refusals of the daemon's parser.
   static var ids: [RuleID] { get }
 
   /// The stage at which the fault first shows; `advice` by default.
@@ -24,7 +24,7 @@ public protocol Rule: Sendable {
 
   /// Returns the findings, in any order; empty if nothing is wrong.
   ///
-  /// For a configuration that is twice as long, this takes about twice the time.
+  /// Takes time in proportion to the length of the configuration.
   static func check(_ subject: RuleSubject) -> [Diagnostic]
 }
 
@@ -45,7 +45,7 @@ extension Rule {
     Diagnostic(id, severity ?? self.severity, at: range, message, notes: notes, fixIts: fixIts)
   }
 
-  /// Creates a list with a single finding, for checks that have no other.
+  /// Creates a list with a single finding, for checks that find at most one fault.
   static func oneFinding(
     _ severity: Diagnostic.Severity? = nil, at range: Range<Int>, _ message: String,
     notes: [Diagnostic.Note] = [], fixIts: [Diagnostic.FixIt] = []

@@ -8,8 +8,8 @@ public struct RuleOptions: Sendable {
 
   /// The name (`uname -n`) of the host whose daemon will read the file; nil for any of the nodes.
   ///
-  /// With a name, the node list is checked as that host's daemon does it. Without one, the daemons
-  /// of all nodes have to accept the file.
+  /// With a name, the node list is checked as that host's daemon would check it. Without one, the
+  /// daemons of all nodes have to accept the file.
   public var localNode: String?
 
   /// The addresses of that host, by which its daemon finds its node if no name matches.
@@ -20,7 +20,7 @@ public struct RuleOptions: Sendable {
   /// Unlike ``localNode`` it does not change how the nodes of the list are checked.
   public var machine: Machine?
 
-  /// Creates options; checks that need a missing one are skipped.
+  /// Creates options; a check is skipped if it needs an option that is not given.
   public init(
     profile: Profile? = nil, resolver: Resolver? = nil, localNode: String? = nil,
     localAddresses: [IPAddress] = [], machine: Machine? = nil
@@ -58,8 +58,8 @@ public struct RuleOptions: Sendable {
       self.keyFile = keyFile
     }
 
-    /// Returns the node that the machine's daemon takes for its own; nil if it finds none and does
-    /// not start.
+    /// Returns the node that the machine's daemon recognises as itself; nil if it finds none and so
+    /// does not start.
     public func node(in configuration: Configuration) -> Node? {
       LocalNode.find(
         in: configuration.nodes.inMapOrder,
@@ -104,7 +104,7 @@ public struct PlatformGuide: Sendable {
   /// For AWS they are 29000 on Red Hat's system and 30000 on SUSE's.
   public let token: ClosedRange<UInt32>
 
-  /// Keys that the guides for SUSE's system ask for too; those for Red Hat's leave them out.
+  /// Other keys and values that the guides for SUSE's system ask for; Red Hat's leave them out.
   public let others: KeyValuePairs<String, UInt32>
 }
 

@@ -39,15 +39,16 @@ public struct RuleSet: Sendable {
 
   /// Returns the findings of all rules about a subject, by position; no message shows a secret.
   ///
-  /// Findings that only follow from another one are left out, and so are repairs that have to wait
-  /// for another one or for a decision. If corosync reads some lines differently than they were
-  /// meant, the rest is checked as it was meant.
+  /// Findings that only follow from another finding are left out. So are repairs that have to wait
+  /// for another repair or for a decision. If corosync reads some lines differently than they were
+  /// meant, the rest of the file is checked as if those lines were corrected.
   public func check(_ subject: RuleSubject) -> [Diagnostic] {
     let findings =
       rules.contains { $0 is LayoutRule.Type }
       ? findings(about: subject, MeantLayout.Step.allCases[...]) : findings(about: subject)
     if findings.isEmpty { return [] }
-    // If an edit removed the line in which a secret began, the rest of the secret may stand alone.
+    // If an edit removed the line in which a secret began, the new file may still have the rest of
+    // it. So the secrets of the old file are hidden too.
     return [subject.configuration, subject.base].compactMap(\.self).reduce(findings) {
       Secrets(in: $1.document).hidden(in: $0)
     }
@@ -69,10 +70,9 @@ public struct RuleSet: Sendable {
 }
 
 extension RuleSet {
-  /// Returns the findings about the file as it was meant, and about the lines that some steps
-  /// correct.
+  /// Returns the findings about the lines that `steps` correct, and about the corrected file.
   ///
-  /// If corosync accepts the lines as they are, the others are those about the file as it is.
+  /// If the corrections remove no refusal of corosync, the uncorrected file is checked instead.
   private func findings(
     about subject: RuleSubject, _ steps: ArraySlice<MeantLayout.Step>
   ) -> [Diagnostic] {
@@ -90,7 +90,7 @@ extension RuleSet {
       let rest = asRead.filter { $0.severity == .error || !lines.contains(line($0.range)) }
       return (rest + warnings(layout.slips)).sortedByPosition().withRepairsThatFit(document)
     }
-    // Only slips in values can be accepted as they are: names and braces change other lines too.
+    // Only a slip in a value can count as accepted: one in a name or brace affects other lines too.
     let lines = Set(solved.map { line($0.range) })
     let isTaken = { (slip: MeantLayout.Slip) in
       let place = line(slip.range)
@@ -104,7 +104,7 @@ extension RuleSet {
     let areAllTaken = taken.count == layout.slips.count
     let errors = LayoutRule.findings(
       layout.slips.filter { areAllTaken || !isTaken($0) || refused.contains($0.kind) }, .error)
-    // Faults that remain on a corrected line are reported after the correction.
+    // Further faults of layout on a corrected line are reported only once the file is corrected.
     let places = Set(layout.slips.map { line($0.range) })
     let others = asMeant.filter {
       !LayoutRule.ids.contains($0.rule) || !places.contains(line($0.range))
@@ -169,7 +169,7 @@ extension RuleSet {
   /// The rules about votes, quorum and its device.
   public static let quorumOnly = RuleSet(quorum)
 
-  /// The names of advice that depends on the number of nodes, votes and links.
+  /// The ids of the advice rules whose findings depend on the number of nodes, votes and links.
   static let countingRules = Set(
     (quorum + [ManyNodesRule.self, LinkWithoutInterfaceRule.self]).filter { $0.stage == .advice }
       .flatMap { $0.ids })
@@ -237,7 +237,7 @@ extension RuleSet {
     HashWeakRule.self, EncryptionOffRule.self, EncryptionImplicitRule.self, KeyInFileRule.self,
     KeyFileMissingRule.self, KeyFileExposedRule.self,
     UnlistedHostsAllowedRule.self, LoadTestStartRule.self, ResourceStopsHostRule.self,
-    // Versions of the file.
+    // The key `config_version`.
     ConfigVersionMissingRule.self, ConfigVersionSignedRule.self, ConfigVersionNotRaisedRule.self,
     ConfigVersionShadowedRule.self,
   ]

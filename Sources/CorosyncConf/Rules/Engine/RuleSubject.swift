@@ -11,7 +11,7 @@ public struct RuleSubject: Sendable {
 
   private let isReload: Bool
 
-  /// The transport; nil for a word that is no transport.
+  /// The transport; for an unknown value nil, or knet in releases before 3.1.0.
   let transport: Transport?
 
   private let madeKeys = OnDemand<[FileKey]>()
@@ -19,8 +19,9 @@ public struct RuleSubject: Sendable {
   /// The marks that at least one key has.
   let marks: KeyMarks
 
-  /// True if a name is repeated in a section, or in sections that the daemon merges; rarely also
-  /// without a repetition.
+  /// True if a name is repeated in a section, or in sections that the daemon merges.
+  ///
+  /// Only hashes are compared, so in rare cases it is true without a repetition.
   let hasRepeatedKeys: Bool
 
   /// The nodes' addresses and the sections `interface` as the daemon reads them.
@@ -42,7 +43,7 @@ public struct RuleSubject: Sendable {
 
   /// Creates a subject as a running daemon sees it, for rules of the stage `reload`.
   ///
-  /// A running daemon uses the node list whatever its first node is.
+  /// A running daemon uses the node list even if the first node has no name and no `ring0_addr`.
   package init(reloading configuration: Configuration, options: RuleOptions) {
     self.init(configuration, base: nil, options: options, isReload: true)
   }
@@ -64,7 +65,9 @@ public struct RuleSubject: Sendable {
     votequorum = QuorumSettings(configuration)
   }
 
-  /// Returns this subject with another text of the file, in which names of users are not looked up.
+  /// Returns a copy of this subject for another text of the file.
+  ///
+  /// Names of users in that text are not looked up.
   func about(_ document: Document) -> RuleSubject {
     let isChanged = base?.document.bytes != configuration.document.bytes
     return RuleSubject(
@@ -139,8 +142,7 @@ extension RuleSubject {
     return Sourced(number, range: entry.origin.range)
   }
 
-  /// Returns the values that a key accepts in this release, if `value` is none of them; nil for a
-  /// good value.
+  /// Returns the values that a key accepts in this release, or nil if `value` is one of them.
   func allowedValues(insteadOf value: String, of name: String, in section: String) -> ValueSet? {
     let values = Catalogue.key(name, inSection: section)?.meantValues(in: release)
     return values?.contains(value) == false ? values : nil
@@ -170,7 +172,7 @@ extension Configuration {
   /// Returns the place for a finding about something that is missing in a section.
   ///
   /// The place is the name of the first section with that path, or the start of the file if there
-  /// is none.
+  /// is no such section.
   func place(ofSection path: String) -> Range<Int> {
     index.sections(path).first.map { document.sections[$0].name } ?? 0..<0
   }
@@ -180,10 +182,12 @@ extension Configuration {
 
 /// Repairs for findings.
 ///
-/// They may remove something that was meant, unless `isSafe` is true.
+/// A repair may remove something that the file's author wanted, unless `isSafe` is true.
 extension RuleSubject {
-  /// Returns a repair that sets a key to a value; empty if that is impossible, or if a misspelt
-  /// line was meant to do so.
+  /// Returns a repair that sets a key to a value.
+  ///
+  /// Empty if the key can't be set, or if the section has a misspelt key that was meant as this
+  /// one.
   func setting(_ path: String, to value: String, _ title: String) -> [Diagnostic.FixIt] {
     guard let path = try? ConfigurationPath(parsing: path), !hasMisspelling(of: path),
       let edits = try? SetKey(path, to: value).edits(in: index), !edits.isEmpty
@@ -208,9 +212,9 @@ extension RuleSubject {
     return [Diagnostic.FixIt(title, isSafe: false, changesMap: true, edits: edits)]
   }
 
-  /// Returns a repair that removes a key of a link from all of its sections.
+  /// Returns a repair that removes a key of a link from all sections `interface` of that link.
   ///
-  /// If only the line that counts went, another one would take effect.
+  /// If only the line that counts were removed, another line with the key would take effect.
   func removingKey(
     _ name: String, of link: LinkNumber, at place: Range<Int>
   ) -> [Diagnostic.FixIt] {

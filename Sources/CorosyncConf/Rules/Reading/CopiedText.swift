@@ -1,7 +1,7 @@
 /// A text in a form that corosync can't read.
 ///
 /// Such a text was saved in another encoding or with other line ends, or copied with something
-/// before each line. All of its other faults only follow from that.
+/// before each line. All other faults of the text are only consequences of this form.
 struct CopiedText {
   enum Kind: String, CaseIterable {
     case format = "file-format"
@@ -28,7 +28,7 @@ struct CopiedText {
 
   /// Finds the first cause; nil for a text in the right form.
   ///
-  /// Takes time in proportion to the text, but hardly any if corosync can read it.
+  /// Takes time in proportion to the text, but hardly any time if corosync can read the text.
   init?(_ document: Document) {
     let found =
       Self.otherFormat(document) ?? Self.encoding(document) ?? Self.lineEnds(document)
@@ -126,14 +126,15 @@ extension CopiedText {
         "the file is coded as Base64, as mails carry attachments; decode it: base64 -d")
     }
     let equalsSign = UInt8(ascii: "=")
-    // Line breaks alone are no sign of a mail: a mail's source has the code of a character as well.
+    // Soft line breaks (`=` at the end) are not enough: a mail also has codes such as `=20`.
     guard let edits = decodingQuotedPrintable(document.bytes),
       edits.contains(where: { !$0.replacement.isEmpty })
     else { return nil }
     let wrappedLines = lines.filter { $0.last == equalsSign }
     let codedLines = lines.filter { $0.contains(equalsSign) }
     let secrets = Secrets(in: document)
-    // A key ends with an equals sign too, and must never be joined with the next line.
+    // An encryption key can end with an equals sign too, and must never be joined with the next
+    // line.
     let mayJoinKey = wrappedLines.contains { secrets.start(inLine: $0.indices) != nil }
     if mayJoinKey, codedLines.count * 2 <= lines.count { return nil }
     if mayJoinKey || wrappedLines.isEmpty, !document.becomesReadable(with: edits) { return nil }
@@ -240,8 +241,10 @@ extension CopiedText {
     return nil
   }
 
-  /// Finds carriage returns alone, as old Macs write them, behind each line feed, or several before
-  /// it.
+  /// Finds wrong line ends with carriage returns.
+  ///
+  /// There are three kinds: a carriage return without a line feed, as old Macs write it; one behind
+  /// each line feed; and several before a line feed.
   private static func carriageReturns(_ document: Document) -> CopiedText? {
     let bytes = document.bytes
     guard var index = bytes.firstIndex(of: .carriageReturn, in: 0..<bytes.count),
@@ -424,7 +427,8 @@ private struct LinePrefix {
     self.parts = parts
   }
 
-  /// Returns the start of the line's own text; nil if the line does not begin with the prefix.
+  /// Returns the offset of the text behind the prefix; nil if the line does not begin with the
+  /// prefix.
   func end(in line: ArraySlice<UInt8>) -> Int? {
     var rest = line.drop(while: \.isBlank)
     if rest.isEmpty { return nil }

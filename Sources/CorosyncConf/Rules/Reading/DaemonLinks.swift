@@ -11,9 +11,9 @@ struct DaemonLinks: Sendable {
   /// The addresses with link numbers that are too high.
   private(set) var strays: [NodeAddress] = []
 
-  /// The links with settings that the daemon reads, each with the place of the first one.
+  /// The links with settings that the daemon reads, each with the range of its first setting.
   ///
-  /// The keys are `Int` for the reason that ``LaterValue`` names.
+  /// The dictionary's keys are `Int` for the reason that ``LaterValue`` names.
   private(set) var settings: [Int: Range<Int>] = [:]
 
   /// True if a link has a setting that is a text.
@@ -99,8 +99,9 @@ extension DaemonLinks {
 
   func hasSettings(_ link: UInt32) -> Bool { settings[Int(link)] != nil }
 
-  /// Returns true if the daemon reads the settings of a link with transport udp, which it only does
-  /// if it binds to the link.
+  /// Returns true if the daemon reads the settings of a link with transport udp.
+  ///
+  /// The daemon reads them only if it binds to the link.
   func readsUDP(_ link: UInt32) -> Bool {
     if hasSettings(link) { return true }
     return ignoresBindAddress && readers.contains { $0.address(on: link) != nil }
@@ -110,7 +111,7 @@ extension DaemonLinks {
   /// otherwise all.
   var readers: [Node] { local.map { [$0] } ?? nodes }
 
-  /// Returns the links that have a section `interface`, or at least a key with dots.
+  /// Returns the links that have a section `interface`, or a key such as `totem.interface.0.ttl`.
   func described(_ subject: RuleSubject) -> Set<UInt32> {
     Set(subject.interfaces.keys.map { UInt32($0.rawValue) }).union(settings.keys.map { UInt32($0) })
   }
@@ -143,7 +144,9 @@ extension [Node] {
       .map(\.node)
   }
 
-  /// Returns the number, filled up with zeros to 19 digits, and the number of its own digits.
+  /// Returns a value by which numbers sort as text.
+  ///
+  /// It is the number with zeros appended up to 19 digits, and the count of its original digits.
   private static func order(_ number: Int) -> (UInt64, Int) {
     var (scaled, digits) = (UInt64(clamping: number), 19)
     while scaled > 0, scaled < 1_000_000_000_000_000_000 {

@@ -10,13 +10,14 @@ extension Document {
 
   /// True if the text has nothing of corosync, whether corosync could read it or not.
   ///
-  /// False if its sections may only be hidden, because it was saved or copied in another form.
+  /// False if the text may have sections of corosync that are only hidden, because it was saved or
+  /// copied in another form.
   package var isOfOtherProgram: Bool {
     hasOnlyOtherLines && misopenedSection == nil && !hidesSections
   }
 
   /// True if the text was saved or copied in a form in which corosync sees other sections than a
-  /// reader does.
+  /// person does.
   package var hidesSections: Bool {
     SyntaxRule.findings(in: self).contains(where: SyntaxRule.hidesSections) || hasGarbledSections
   }
@@ -43,10 +44,10 @@ extension Document {
     sections.dropFirst().contains { Self.known[self[$0.name]] != nil }
   }
 
-  /// The first line that names one of the main sections without opening it, as `totem` alone does;
-  /// nil if there is none.
+  /// The index of the first line that names a main section without opening it; nil if there is
+  /// none.
   ///
-  /// A change would add such a section, although it is already there.
+  /// An example is `totem` without a brace. An edit would add that section a second time.
   package var misopenedSection: Int? {
     lines.firstIndex { line in
       guard line.kind == .invalid else { return false }
@@ -61,7 +62,7 @@ extension Document {
   private static let mainSections = ["totem", "nodelist", "quorum", "logging"]
 
   private var hasOnlyOtherLines: Bool {
-    // Nearly every file has one of the names, for which no other is looked at.
+    // Nearly every file has a known section, which saves the search for similar names.
     if hasKnownSection { return false }
     let names = Set(sections.dropFirst().lazy.map { self[$0.name] })
     let isOwn = names.contains { name in
@@ -72,7 +73,7 @@ extension Document {
     return !isOwn && lines.contains { $0.kind != .blank && $0.kind != .comment }
   }
 
-  /// The last parts of all section names, since a section may have lost those around it.
+  /// The last parts of all section names, since a section may be outside of its usual parent.
   static let sectionNames = Set(
     Catalogue.sections.compactMap { $0.name.split(separator: ".").last.map(String.init) })
 

@@ -9,7 +9,7 @@ struct Draft {
 
   let kind: Kind
 
-  /// The first mark of the draft.
+  /// The range of the first template tag, placeholder or merge marker.
   let range: Range<Int>
 
   /// Finds the first mark of a merge or a template outside of comments; nil if there is none.
@@ -34,8 +34,8 @@ struct Draft {
     self.range = range
   }
 
-  /// Returns true if a line separates two versions of a merged file: the same sign seven times, and
-  /// mostly the name of the version.
+  /// Returns true if a line separates two versions of a merged file: the same character seven
+  /// times, usually followed by a label.
   private static func isMergeMarker(_ line: ArraySlice<UInt8>) -> Bool {
     guard let sign = line.first, line.prefix(7).count == 7,
       line.prefix(7).allSatisfy({ $0 == sign })

@@ -9,10 +9,11 @@ struct FileKey: Sendable {
 
   let name: String
 
-  /// The catalogue's entry for the key, which may be the one for any name; nil for an unknown key.
+  /// The catalogue's entry for the key, which may be the entry for any name (`*`); nil for an
+  /// unknown key.
   let known: CatalogueKey?
 
-  /// The bytes of the name and of the value.
+  /// The ranges of the name and of the value in the file.
   let nameRange: Range<Int>
   let valueRange: Range<Int>
 
@@ -44,7 +45,7 @@ struct KeyMarks: OptionSet, Sendable {
   static let quoted = KeyMarks(rawValue: 64)
   static let cut = KeyMarks(rawValue: 128)
 
-  /// Keys that not all releases from ``oldRelease`` on have.
+  /// Keys that were added in a release after ``oldRelease``.
   static let recent = KeyMarks(rawValue: 2048)
   static let oldRelease = Release(3, 1, 0)
 
@@ -124,8 +125,9 @@ extension FileKey {
 }
 
 extension Document {
-  /// Returns the bytes of a key that is lost because its line opens a section, as in `token: 1000
-  /// {`; nil if the line looks like the start of a section.
+  /// Returns the range of a key that is lost because its line opens a section.
+  ///
+  /// An example is `token: 1000 {`. Nil if the line looks like the usual start of a section.
   func lostKey(openedBy section: Section) -> Range<Int>? {
     let colon = self[section.name].firstIndex(of: .colon)
     return colon.flatMap { $0 > section.name.lowerBound ? section.name : nil }
@@ -134,7 +136,7 @@ extension Document {
 
 /// The keys in each section, for repairs that rename a key or section.
 ///
-/// Such a repair must not make a second line for a key, of which only one would count.
+/// Such a repair must not make a second line for a key, since only one of the two would count.
 struct KeyPlaces {
   /// A name in a section, or in sections that the daemon merges.
   private struct Place: Hashable {
@@ -142,7 +144,7 @@ struct KeyPlaces {
     let name: String
   }
 
-  /// The first of the sections that the daemon merges, for each of them.
+  /// Maps the index of each merged section to the index of the first section it is merged with.
   private let firsts: [Int: Int]
   private let places: Set<Place>
 
@@ -165,7 +167,7 @@ struct KeyPlaces {
     merged = Set(subject.keys.filter(\.home.isMerged).map(\.fullPath))
   }
 
-  /// Returns the section of a key; the first one if the daemon merges it with others.
+  /// Returns the index of a key's section; of sections that the daemon merges, the first one.
   func section(of key: FileKey) -> Int { firsts[key.section] ?? key.section }
 
   /// Returns true if the section of `key` has a key with this name.
@@ -178,7 +180,7 @@ struct KeyPlaces {
 }
 
 extension CatalogueKey {
-  /// Returns true if the daemon refuses the file for this value alone.
+  /// Returns true if the daemon refuses any file in which the key has this value.
   func isRefused(_ value: String, by subject: RuleSubject) -> Bool {
     let release = subject.release
     if parsedValues(in: release).contains(value) == false { return true }

@@ -1,4 +1,4 @@
-/// Characters that look like blanks, like nothing or like corosync's own, but are letters to it.
+/// Finds characters that are invisible or look like blanks or ASCII, but are letters to corosync.
 ///
 /// They come from web pages, mails, word processors, and keyboards for other scripts.
 struct ForeignCharacters {
@@ -18,19 +18,19 @@ struct ForeignCharacters {
   /// The start of the value: behind the colon, or behind a character that was meant as one.
   private var valueStart: Int
 
-  /// True if the value is a command or has a path, in which most characters are right.
+  /// True if the value is a command or has a path, so that most characters are allowed in it.
   private var hasFreeValue = false
 
-  /// True behind the first equals sign of the line; only this one can be meant as the colon.
+  /// True once the line's first equals sign was read; only the first can be meant as the colon.
   private var isBehindEqualsSign = false
 
-  /// The end of the last code of several characters, whose characters have no other meaning.
+  /// The offset behind the last code of several characters; reading skips the rest of that code.
   private var codeEnd = 0
 
   /// Returns the replacements for each line that is no comment, and for the byte order mark of the
   /// file.
   static func slips(in document: Document) -> [MeantLayout.Slip] {
-    // A local copy, because each use of a static one checks if it was made.
+    // A local copy, because each use of a static property checks if it is initialised.
     let suspicious = suspicious
     let hasEqualsSign = document.bytes.firstIndex(of: equalsSign, in: document.bytes.indices) != nil
     guard hasEqualsSign || document.bytes.contains(where: { suspicious[Int($0)] }) else {
@@ -154,7 +154,8 @@ extension ForeignCharacters {
 
   private static let equalsSign = UInt8(ascii: "=")
 
-  /// The text of a line that can have the name of a key: all of it, if corosync can't read it.
+  /// Returns the range of a line that can hold a key's name; the whole line if corosync can't read
+  /// it.
   private static func beforeValue(_ line: Line) -> Range<Int> {
     switch line.kind {
     case .invalid: line.content
@@ -163,10 +164,10 @@ extension ForeignCharacters {
     }
   }
 
-  /// Returns true if only the name of a key is before an equals sign.
+  /// Returns true if the text before an equals sign is just the name of a key.
   ///
-  /// With an IPv6 address behind it, the line has a colon, and corosync reads `ring0_addr = fd00`
-  /// as the name.
+  /// With an IPv6 address behind the sign, the line has a colon, and corosync reads
+  /// `ring0_addr = fd00` as the name.
   private func standsForColon(at place: Int) -> Bool {
     guard Self.beforeValue(line).contains(place) else { return false }
     let name = document[line.range.lowerBound..<place].split(whereSeparator: \.isBlank)
@@ -223,13 +224,14 @@ extension ForeignCharacters {
   /// Returns the ASCII character that was meant by one that looks like it; nil for any other
   /// character.
   ///
-  /// Names consist of ASCII characters. Values can be any text: in them, only full-width characters,
-  /// ligatures and dashes are corrected, and not even those in paths and commands.
+  /// Names consist of ASCII characters. Values can be any text: in them, only full-width
+  /// characters, ligatures, dashes and the Chinese full stop are corrected. In paths and commands
+  /// nothing is corrected.
   private func meant(by character: Unicode.Scalar, at place: Int) -> String? {
     if character.isASCII { return nil }
     let isInValue = place >= valueStart
     if isInValue, hasFreeValue { return nil }
-    // Full-width quotation marks stand around values, which another step corrects.
+    // Full-width quotation marks around values are corrected by another step.
     if (0xFF01...0xFF5E).contains(character.value), ![0xFF02, 0xFF07].contains(character.value) {
       return Unicode.Scalar(character.value - 0xFEE0).map { String($0) }
     }

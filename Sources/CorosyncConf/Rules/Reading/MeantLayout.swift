@@ -1,4 +1,4 @@
-/// A file with corrected lines, if corosync does not read them as they were meant.
+/// A copy of a file in which the lines that corosync would misread are corrected.
 ///
 /// Other findings about the original file often only follow from these lines.
 struct MeantLayout {
@@ -87,7 +87,7 @@ extension MeantLayout.Step {
 extension MeantLayout {
   /// Returns findings about ``document`` at their places in the original file.
   ///
-  /// They have no repairs, which would only fit a file with correct lines.
+  /// Their repairs are removed, since the edits would only fit the corrected file.
   func inPlace(_ findings: [Diagnostic]) -> [Diagnostic] {
     Secrets(in: document).hidden(in: findings).map {
       var finding = $0.withoutFixIts

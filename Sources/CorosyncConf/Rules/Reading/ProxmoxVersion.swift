@@ -1,7 +1,7 @@
-/// The version of a file as Proxmox VE's file system reads it.
+/// The `config_version` of a file as Proxmox VE's file system reads it.
 ///
-/// The version is the first `config_version`, blanks, colon, blanks and digits anywhere in the
-/// bytes.
+/// Proxmox VE takes the first text of the form `config_version: DIGITS` anywhere in the file, even
+/// in a comment. Any white space, or none, may be around the colon.
 public struct ProxmoxVersion: Sendable, Hashable {
   /// The number; the highest possible one if there are too many digits.
   public let value: UInt64
@@ -11,7 +11,7 @@ public struct ProxmoxVersion: Sendable, Hashable {
 
   private static let name = Array("config_version".utf8)
 
-  /// Finds the version in one pass over the bytes; nil if there is none.
+  /// Finds the number in one pass over the bytes; nil if there is none.
   public init?(firstIn bytes: [UInt8]) {
     var start = 0
     while let found = bytes.firstIndex(of: Self.name[0], in: start..<bytes.count) {

@@ -88,7 +88,7 @@ struct RepeatedNodeIDs: Sendable {
     let message: String
     let note: Diagnostic.Note
 
-    /// True if the daemon compares the two nodes.
+    /// True if the daemon notices the repetition; it does not compare all pairs of nodes.
     let isSeen: Bool
   }
 
@@ -125,7 +125,7 @@ struct RepeatedNodeIDs: Sendable {
     var known: [UInt32: Candidate] = [:]
     for index in order {
       guard let candidate = candidates[index] else { continue }
-      // The daemon stops at the first node whose position is not lower.
+      // The daemon stops at the first node whose position is not lower than the candidate's.
       let compared = highest.prefixCount { $0 < candidate.node.position }
       let seen = first[candidate.id].map { $0 < compared } ?? false
       guard let other = known[candidate.id] else {

@@ -2,16 +2,16 @@
 ///
 /// corosync needs `name {`, `key: value` and `}` on a line each; other formats don't.
 struct StatementLines {
-  /// The highest length of a line that is split; a whole file can be on one line.
+  /// Longer lines are not split; the limit is high because a whole file can be on one line.
   private static let lineLimit = 1 << 14
 
   private let document: Document
 
-  /// The indentation of a line for each section around it.
+  /// The blanks for one level of indentation.
   private let step: [UInt8]
   private var slips: [MeantLayout.Slip] = []
 
-  /// The brace that opens the section whose name is on a line above.
+  /// The offset of the brace that opens a section whose name is on a line above.
   private var joinedBrace: Int?
 
   static func slips(in document: Document) -> [MeantLayout.Slip] {
@@ -66,8 +66,8 @@ struct StatementLines {
     return last == .semicolon || document.bytes.firstIndex(of: .colon, in: line.value) != nil
   }
 
-  /// Returns the position of a brace that is the first visible byte below a line; nil if there is
-  /// none.
+  /// Returns the position of the `{` with which the next non-blank line starts; nil if it starts
+  /// otherwise.
   private func braceBelow(_ index: Int) -> Int? {
     let next = document.lines[(index + 1)...].first { $0.kind != .blank }
     guard let next, let first = document[next.content].firstIndex(where: { !$0.isBlank }),
@@ -175,7 +175,7 @@ struct StatementScanner {
   /// Reads a value up to the next key, a closing brace or a semicolon behind a word.
   private mutating func readValue(of name: Range<Int>, behind colon: Int) -> Bool {
     let text = String(decoding: bytes[name], as: UTF8.self)
-    // Commands and secrets may contain any of these.
+    // Commands and secrets may contain keys, braces and semicolons as text.
     if text.hasPrefix("exec_") || Secrets.hides(text) {
       add(.pair, from: name.lowerBound, to: end)
       return true

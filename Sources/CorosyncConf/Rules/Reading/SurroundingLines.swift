@@ -1,7 +1,7 @@
 /// Finds lines that were copied with a file and don't belong to it, such as a shell's prompt or the
 /// marks of code in Markdown.
 enum SurroundingLines {
-  /// Returns a finding for each such line outside of all sections.
+  /// Returns a slip for each such line outside of all sections.
   static func slips(in document: Document) -> [MeantLayout.Slip] {
     let lines = document.lines
     if let numbers = lineNumbers(in: document) { return numbers }
@@ -47,8 +47,8 @@ enum SurroundingLines {
     return numbers.map { slip(removing: $0, at: $0.content, "a line number of a web page") }
   }
 
-  /// Finds a mark that forums and ticket systems put around code; it may share its line with the
-  /// file.
+  /// Finds a mark that forums and ticket systems put around code; it may be on one line with text
+  /// of the file.
   private static func forumMark(in text: ArraySlice<UInt8>, of line: Line) -> MeantLayout.Slip? {
     let mark: ArraySlice<UInt8>
     if let start = forumMarks.first(where: { text.starts(with: $0.utf8) }) {
@@ -90,7 +90,7 @@ enum SurroundingLines {
       && words[1].suffix(2).elementsEqual("L,".utf8)
   }
 
-  /// Returns the kind of a line that surrounds copied text; nil for any other line.
+  /// Returns words for the kind of a line around copied text; nil for any other line.
   private static func name(ofMark line: ArraySlice<UInt8>) -> String? {
     if endOfHereDocument(line) != nil { return "a command of a shell" }
     for (name, starts) in kinds where starts.contains(where: { line.starts(with: $0.utf8) }) {
@@ -116,8 +116,8 @@ enum SurroundingLines {
     return before.contains(UInt8(ascii: "@")) || before.last == UInt8(ascii: "]")
   }
 
-  /// Returns the word that ends the text behind a line such as `cat >corosync.conf <<EOF`; nil for
-  /// other lines.
+  /// Returns the end marker, `EOF`, of a line such as `cat >corosync.conf <<EOF`; nil for other
+  /// lines.
   private static func endOfHereDocument(_ line: ArraySlice<UInt8>) -> [UInt8]? {
     guard let start = line.indices.first(where: { line[$0...].starts(with: "<<".utf8) }) else {
       return nil

@@ -51,8 +51,8 @@ struct WideEncoding {
 
   /// Returns the edits that convert the file to UTF-8; `text` is its decoded content.
   ///
-  /// The replacements of edits are shown to people, so a secret only loses the zeros between its
-  /// bytes.
+  /// The replacement text of an edit is shown to people, so it must not contain a secret. Within a
+  /// secret, the edits only remove the zero bytes.
   func edits(to text: String) -> [SourceEdit] {
     let bytes = Array(text.utf8)
     let secrets = Secrets(in: bytes)
