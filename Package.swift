@@ -38,15 +38,13 @@ let package = Package(
       exclude: ["Golden"]),
     .testTarget(name: "CorosyncPlanTests", dependencies: ["CorosyncConf", "TestSupport"]),
     .testTarget(name: "SectionCoverageTests", dependencies: ["CorosyncConf"]),
-    .testTarget(name: "FormattingTests", dependencies: ["CorosyncConf", "TestSupport"]),
 
     // MARK: What people are told of it
 
     .target(name: "CorosyncReport", dependencies: ["CorosyncConf"]),
+    // Properties that hold for every file, tried on real files and on random ones.
     .testTarget(
-      name: "CorpusTests", dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport"]),
-    .testTarget(
-      name: "FuzzTests", dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport"]),
+      name: "PropertyTests", dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport"]),
     .testTarget(
       name: "CorosyncDrawingTests",
       dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport"], exclude: ["Golden"]),
@@ -139,7 +137,6 @@ let package = Package(
         .product(name: "SystemPackage", package: "swift-system"),
       ],
       exclude: ["Schemas", "Golden", "check"]),
-    .testTarget(name: "ReadingCommandTests", dependencies: ["TestSupport", "corosync-edit"]),
     .testTarget(
       name: "DocumentationTests",
       dependencies: [

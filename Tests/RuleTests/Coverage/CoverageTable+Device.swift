@@ -10,79 +10,80 @@ extension CoverageTable {
 
   static let device: [CoverageRow] = [
     CoverageRow(
-      "qdevice.no-model", "device-model", Example.with { $0.device = ["votes: 1"] },
+      "qdevice.no-model", of: "device-model", Example.with { $0.device = ["votes: 1"] },
       Example.with { $0.device = ["model: net"] }),
     CoverageRow(
-      "qdevice.model", "device-model", Example.with { $0.device = ["model: disk"] },
+      "qdevice.model", of: "device-model", Example.with { $0.device = ["model: disk"] },
       Example.with { $0.device = ["model: net"] }),
     CoverageRow(
-      "heuristics.timeout", "device-value-refused", heuristics("timeout: 999"),
+      "heuristics.timeout", of: "device-value-refused", heuristics("timeout: 999"),
       heuristics("timeout: 1000")),
     CoverageRow(
-      "heuristics.sync_timeout", "device-value-refused", heuristics("sync_timeout: 120001"),
+      "heuristics.sync_timeout", of: "device-value-refused", heuristics("sync_timeout: 120001"),
       heuristics("sync_timeout: 120000")),
     CoverageRow(
-      "heuristics.interval", "device-value-refused", heuristics("interval: 3600001"),
+      "heuristics.interval", of: "device-value-refused", heuristics("interval: 3600001"),
       heuristics("interval: 3600000")),
     CoverageRow(
-      "heuristics.mode", "device-value-refused", heuristics("mode: always"),
+      "heuristics.mode", of: "device-value-refused", heuristics("mode: always"),
       heuristics("mode: SYNC")),
     CoverageRow(
-      "heuristics.exec-name", "heuristics-without-command",
+      "heuristics.exec-name", of: "heuristics-without-command",
       heuristics("mode: on", "exec_a: /bin/true", "exec_a.b: /bin/true"),
       heuristics("mode: on", "exec_a: /bin/true")),
     CoverageRow(
-      "heuristics.exec-store", "heuristics-without-command",
+      "heuristics.exec-store", of: "heuristics-without-command",
       heuristics("mode: on", "exec_a: /bin/true", "exec_b: /bin/sh -c 'x y'"),
       heuristics("mode: on", "exec_a: /bin/true", #"exec_b: /bin/sh -c "x y""#)),
     CoverageRow(
-      "heuristics.none", "heuristics-without-command", heuristics("mode: on"),
+      "heuristics.none", of: "heuristics-without-command", heuristics("mode: on"),
       heuristics("mode: off")),
-    CoverageRow("heuristics.too-many", "heuristics-without-command", commands(33), commands(32)),
     CoverageRow(
-      "qnet.tls", "device-value-refused", Example.device("tls: maybe"),
+      "heuristics.too-many", of: "heuristics-without-command", commands(33), commands(32)),
+    CoverageRow(
+      "qnet.tls", of: "device-value-refused", Example.device("tls: maybe"),
       Example.device("tls: REQUIRED")),
     CoverageRow(
-      "qnet.host", "device-incomplete",
+      "qnet.host", of: "device-incomplete",
       Example.with {
         $0.device = ["model: net"]
         $0.net = ["algorithm: lms"]
       }, Example.device("port: 5403")),
     CoverageRow(
-      "qnet.port", "device-value-refused", Example.device("port: 65536"),
+      "qnet.port", of: "device-value-refused", Example.device("port: 65536"),
       Example.device("port: 65535")),
     CoverageRow(
-      "qnet.cluster_name", "device-incomplete",
+      "qnet.cluster_name", of: "device-incomplete",
       Example.with {
         $0.setTotem("cluster_name", nil)
         $0.device = ["model: net"]
         $0.net = ["host: q.example.org"]
       }, Example.device("port: 5403")),
     CoverageRow(
-      "qnet.heartbeat", "device-timers",
+      "qnet.heartbeat", of: "device-timers",
       Example.with { $0.device = ["model: net", "timeout: 1249"] },
       Example.with { $0.device = ["model: net", "timeout: 1250"] }),
     CoverageRow(
-      "qnet.algorithm", "device-value-refused",
+      "qnet.algorithm", of: "device-value-refused",
       Example.with { $0.addDevice("split", "votes: 1") }, Example.device("port: 5403")),
     CoverageRow(
-      "qnet.algorithm-test", "device-value-refused",
+      "qnet.algorithm-test", of: "device-value-refused",
       Example.with { $0.addDevice("test", "votes: 1") }, Example.device("port: 5403")),
     CoverageRow(
-      "qnet.tie_breaker", "device-value-refused", Example.device("tie_breaker: first"),
+      "qnet.tie_breaker", of: "device-value-refused", Example.device("tie_breaker: first"),
       Example.device("tie_breaker: 4294967295")),
     CoverageRow(
-      "qnet.connect_timeout", "device-value-refused", Example.device("connect_timeout: 999"),
+      "qnet.connect_timeout", of: "device-value-refused", Example.device("connect_timeout: 999"),
       Example.device("connect_timeout: 1000")),
     CoverageRow(
-      "qnet.force_ip_version", "device-value-refused", Example.device("force_ip_version: 5"),
+      "qnet.force_ip_version", of: "device-value-refused", Example.device("force_ip_version: 5"),
       Example.device("force_ip_version: 6")),
     CoverageRow(
-      "qnet.keep_active", "device-value-refused",
+      "qnet.keep_active", of: "device-value-refused",
       Example.device("keep_active_partition_tie_breaker: maybe"),
       Example.device("keep_active_partition_tie_breaker: off")),
     CoverageRow(
-      "qnet.ffsplit-votes", "device-votes-and-algorithm",
+      "qnet.ffsplit-votes", of: "device-votes-and-algorithm",
       Example.with {
         $0.device = ["model: net"]
         $0.net = ["host: q"]
@@ -92,7 +93,7 @@ extension CoverageTable {
         $0.net = ["host: q"]
       }),
     CoverageRow(
-      "qnet.ffsplit-node-votes", "device-votes-and-algorithm",
+      "qnet.ffsplit-node-votes", of: "device-votes-and-algorithm",
       Example.with {
         $0.nodes[0].append("quorum_votes: 2")
         $0.device = ["model: net", "votes: 1"]
@@ -102,7 +103,7 @@ extension CoverageTable {
         $0.device = ["model: net", "votes: 1"]
       }),
     CoverageRow(
-      "qdevice.node-id", "device-incomplete",
+      "qdevice.node-id", of: "device-incomplete",
       Example.with {
         $0.nodes[2] = ["name: tres", "ring1_addr: 10.1.0.3"]
         $0.device = ["model: net"]
@@ -114,19 +115,19 @@ extension CoverageTable {
         $0.net = ["host: q.example.org"]
       }),
     CoverageRow(
-      "qdevice.node-invisible", "node-unfindable",
+      "qdevice.node-invisible", of: "node-unfindable",
       Example.with {
         $0.nodes[2] = ["nodeid: 3"]
         $0.device = ["model: net"]
       }, Example.with { $0.device = ["model: net"] }),
     CoverageRow(
-      "qdevice.no-nodes", "node-list-missing",
+      "qdevice.no-nodes", of: "node-list-missing",
       Example.with {
         $0.nodes = []
         $0.device = ["model: net"]
       }, Example.with { $0.device = ["model: net"] }),
     CoverageRow(
-      "qnetd.2nodelms", "device-votes-and-algorithm", Example.device("algorithm: 2nodelms"),
+      "qnetd.2nodelms", of: "device-votes-and-algorithm", Example.device("algorithm: 2nodelms"),
       Example.with {
         $0.nodes.removeLast()
         $0.addDevice("2nodelms")

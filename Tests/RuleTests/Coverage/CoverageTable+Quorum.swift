@@ -4,13 +4,13 @@ import TestSupport
 extension CoverageTable {
   static let quorum: [CoverageRow] = [
     CoverageRow(
-      "quorum.provider", "quorum-provider-unknown",
+      "quorum.provider", of: "quorum-provider-unknown",
       Example.with { $0.quorum = ["provider: votequorum"] },
       Example.with { $0.quorum = ["provider: corosync_ykd"] }),
     CoverageRow(
-      "quorum.no-votes-source", "node-list-missing", Example.with { $0.nodes = [] }, goodFile),
+      "quorum.no-votes-source", of: "node-list-missing", Example.with { $0.nodes = [] }, goodFile),
     CoverageRow(
-      "quorum.two_node-device", "incompatible-with-device",
+      "quorum.two_node-device", of: "incompatible-with-device",
       Example.with {
         $0.nodes.removeLast()
         $0.quorum.append("two_node: 1")
@@ -22,15 +22,15 @@ extension CoverageTable {
         $0.addDevice("lms")
       }),
     CoverageRow(
-      "quorum.atb-node-meaningless", "tie-breaker-node",
+      "quorum.atb-node-meaningless", of: "tie-breaker-node",
       Example.quorum("auto_tie_breaker_node: lowest"),
       Example.quorum("auto_tie_breaker: 1", "auto_tie_breaker_node: lowest")),
     CoverageRow(
-      "quorum.atb-node", "tie-breaker-node",
+      "quorum.atb-node", of: "tie-breaker-node",
       Example.quorum("auto_tie_breaker: 1", "auto_tie_breaker_node: first"),
       Example.quorum("auto_tie_breaker: 1", "auto_tie_breaker_node: highest")),
     CoverageRow(
-      "quorum.two_node-atb", "two-node-with-tie-breaker",
+      "quorum.two_node-atb", of: "two-node-with-tie-breaker",
       Example.with {
         $0.nodes.removeLast()
         $0.quorum += ["two_node: 1", "auto_tie_breaker: 1"]
@@ -40,10 +40,10 @@ extension CoverageTable {
         $0.quorum += ["two_node: 0", "auto_tie_breaker: 1"]
       }),
     CoverageRow(
-      "quorum.atb-odd", "tie-breaker-odd-votes", Example.quorum("auto_tie_breaker: 1"),
+      "quorum.atb-odd", of: "tie-breaker-odd-votes", Example.quorum("auto_tie_breaker: 1"),
       Example.quorum("auto_tie_breaker: 1", "wait_for_all: 1")),
     CoverageRow(
-      "quorum.atb-odd", "tie-breaker-odd-votes",
+      "quorum.atb-odd", of: "tie-breaker-odd-votes",
       Example.with {
         $0.quorum.append("auto_tie_breaker: 1")
         $0.device = ["model: net"]
@@ -53,17 +53,17 @@ extension CoverageTable {
         $0.device = ["model: net"]
       }),
     CoverageRow(
-      "quorum.atb-lms-odd", "tie-breaker-with-last-man-standing",
+      "quorum.atb-lms-odd", of: "tie-breaker-with-last-man-standing",
       Example.quorum("auto_tie_breaker: 1", "last_man_standing: 1"),
       Example.quorum("auto_tie_breaker: 1", "last_man_standing: 1", "wait_for_all: 1")),
     CoverageRow(
-      "quorum.device-lms", "incompatible-with-device",
+      "quorum.device-lms", of: "incompatible-with-device",
       Example.with {
         $0.quorum.append("last_man_standing: 1")
         $0.device = ["model: net"]
       }, Example.quorum("last_man_standing: 1")),
     CoverageRow(
-      "quorum.device-atb", "incompatible-with-device",
+      "quorum.device-atb", of: "incompatible-with-device",
       Example.with {
         $0.quorum += ["auto_tie_breaker: 1", "wait_for_all: 1"]
         $0.device = ["model: net"]
@@ -73,7 +73,7 @@ extension CoverageTable {
         $0.device = ["model: net"]
       }),
     CoverageRow(
-      "quorum.device-downscale", "incompatible-with-device",
+      "quorum.device-downscale", of: "incompatible-with-device",
       Example.with {
         $0.quorum.append("allow_downscale: 1")
         $0.device = ["model: net"]
@@ -83,7 +83,7 @@ extension CoverageTable {
         $0.device = ["model: net"]
       }),
     CoverageRow(
-      "quorum.device-votes-expected", "device-votes-missing",
+      "quorum.device-votes-expected", of: "device-votes-missing",
       Example.with {
         $0.quorum.append("expected_votes: 5")
         $0.device = ["model: net"]
@@ -93,7 +93,7 @@ extension CoverageTable {
         $0.device = ["model: net", "votes: 2"]
       }),
     CoverageRow(
-      "quorum.device-votes-uneven", "device-votes-missing",
+      "quorum.device-votes-uneven", of: "device-votes-missing",
       Example.with {
         $0.nodes[0].append("quorum_votes: 2")
         $0.device = ["model: net"]
@@ -103,7 +103,7 @@ extension CoverageTable {
         $0.device = ["model: net", "votes: 1"]
       }),
     CoverageRow(
-      "quorum.device-votes-high", "device-votes-too-high",
+      "quorum.device-votes-high", of: "device-votes-too-high",
       Example.with {
         $0.quorum.append("expected_votes: 4")
         $0.device = ["model: net", "votes: 3"]
@@ -113,7 +113,7 @@ extension CoverageTable {
         $0.device = ["model: net", "votes: 3"]
       }),
     CoverageRow(
-      "quorum.lms-votes", "last-man-standing",
+      "quorum.lms-votes", of: "last-man-standing",
       Example.with {
         $0.nodes[0].append("quorum_votes: 2")
         $0.quorum += ["last_man_standing: 1", "wait_for_all: 1"]
@@ -123,16 +123,16 @@ extension CoverageTable {
         $0.quorum += ["last_man_standing: 1", "wait_for_all: 1"]
       }),
     CoverageRow(
-      "quorum.ev-tracking", "vote-tracking", Example.quorum("expected_votes_tracking: 1"),
+      "quorum.ev-tracking", of: "vote-tracking", Example.quorum("expected_votes_tracking: 1"),
       Example.quorum("expected_votes_tracking: 0")),
     CoverageRow(
-      "quorum.ev-tracking-write", "vote-tracking", Example.quorum("allow_downscale: 1"),
+      "quorum.ev-tracking-write", of: "vote-tracking", Example.quorum("allow_downscale: 1"),
       Example.quorum("allow_downscale: 0")),
     CoverageRow(
-      "issue.quorum-too-high", "quorum-too-high", Example.quorum("expected_votes: 510"),
+      of: "quorum-too-high", Example.quorum("expected_votes: 510"),
       Example.quorum("expected_votes: 509")),
     CoverageRow(
-      "cluster.config_version", "config-version-missing",
+      "cluster.config_version", of: "config-version-missing",
       Example.with { $0.setTotem("config_version", "0") },
       Example.with { $0.setTotem("config_version", "1") }, options: RuleOptions(profile: .proxmox)),
   ]

@@ -28,22 +28,6 @@ enum CoverageTable {
     UncoveredCheck("qnetd.duplicate-id", "about other clusters; see the rules for several files"),
     UncoveredCheck("qnetd.heartbeat", "about the settings of corosync-qnetd"),
     UncoveredCheck("qnetd.tls", "about the settings of corosync-qnetd"),
-    UncoveredCheck("lint.nodeid-reuse", "compares two configurations: a hazard of the plan"),
-    UncoveredCheck("lint.name-not-hostname", "about the host; see local-node-missing"),
-    UncoveredCheck("lint.udp-port-gap", "rule multicast-shared for several files"),
-    UncoveredCheck("lint.cluster_name-shared", "rule cluster-name-shared for several files"),
-    UncoveredCheck("lint.token-differs", "rule copies-differ for several files"),
-    UncoveredCheck("lint.two_node-no-fencing", "fencing is not configured in this file"),
-    UncoveredCheck("lint.wfa-runtime", "compares two configurations: told by the plan"),
-    UncoveredCheck("lint.key-differs", "about files on the hosts"),
-    UncoveredCheck("lint.key-long", "about a file on the host"),
-    UncoveredCheck("lint.uidgid-editor-files", "about a folder on the host"),
-    UncoveredCheck("lint.version-partial", "about the running cluster"),
-    UncoveredCheck("lint.remove-running", "about the running cluster"),
-    UncoveredCheck("lint.reload-trust", "about the running cluster"),
-    UncoveredCheck("lint.mixed-versions", "about the running cluster"),
-    UncoveredCheck("lint.logfile-dir", "about the hosts"),
-    UncoveredCheck("lint.watchdog", "about the hardware"),
   ]
 
   /// A lookup of host names in which `tres` has a loopback address.
@@ -97,41 +81,43 @@ enum CoverageTable {
 extension CoverageTable {
   static let reading: [CoverageRow] = [
     CoverageRow(
-      "lex.line-too-long", "line-too-long", Example.tail("# " + String(repeating: "c", count: 509)),
+      "lex.line-too-long", of: "line-too-long",
+      Example.tail("# " + String(repeating: "c", count: 509)),
       Example.tail("# " + String(repeating: "c", count: 508))),
     CoverageRow(
-      "lex.section-name-missing", "section-name-missing", Example.tail("{", "}"),
+      "lex.section-name-missing", of: "section-name-missing", Example.tail("{", "}"),
       Example.tail("x {", "}")),
     CoverageRow(
-      "lex.extra-after-open", "text-after-opening-brace", Example.tail("logging { a b", "}"),
+      "lex.extra-after-open", of: "text-after-opening-brace", Example.tail("logging { a b", "}"),
       Example.tail("logging {", "}")),
     CoverageRow(
-      "lex.section-path-too-long", "section-path-too-long",
+      "lex.section-path-too-long", of: "section-path-too-long",
       Example.tail(String(repeating: "s", count: 254) + " {", "}"),
       Example.tail(String(repeating: "s", count: 253) + " {", "}")),
     CoverageRow(
-      "lex.key-empty", "key-name-missing", Example.tail("logging {", ":v", "}"),
+      "lex.key-empty", of: "key-name-missing", Example.tail("logging {", ":v", "}"),
       Example.tail("logging {", ": v", "}"), release: Release(3, 1, 10)),
     CoverageRow(
-      "lex.key-path-too-long", "key-path-too-long",
+      "lex.key-path-too-long", of: "key-path-too-long",
       Example.tail(String(repeating: "k", count: 254) + ": v"),
       Example.tail(String(repeating: "k", count: 253) + ": v")),
     CoverageRow(
-      "lex.extra-around-close", "text-around-closing-brace", Example.tail("logging {", "} a b"),
+      "lex.extra-around-close", of: "text-around-closing-brace", Example.tail("logging {", "} a b"),
       Example.tail("logging {", "}")),
     CoverageRow(
-      "lex.unexpected-close", "unexpected-closing-brace", Example.tail("}"), Example.tail("# }")),
+      "lex.unexpected-close", of: "unexpected-closing-brace", Example.tail("}"), Example.tail("# }")
+    ),
     CoverageRow(
-      "lex.not-a-statement", "not-a-statement", Example.tail("word"), Example.tail("word:")),
+      "lex.not-a-statement", of: "not-a-statement", Example.tail("word"), Example.tail("word:")),
     CoverageRow(
-      "lex.missing-close", "section-not-closed", Example.tail("logging {"),
+      "lex.missing-close", of: "section-not-closed", Example.tail("logging {"),
       Example.tail("logging {", "}")),
     CoverageRow(
-      "lex.crash-nested-logger", "section-crashes-daemon",
+      "lex.crash-nested-logger", of: "section-crashes-daemon",
       Example.tail("logging {", "logger_subsys {", "subsys: A", "x {", "}", "}", "}"),
       Example.tail("logging {", "logger_subsys {", "subsys: A", "}", "}")),
     CoverageRow(
-      "lex.crash-nested-interface", "section-crashes-daemon",
+      "lex.crash-nested-interface", of: "section-crashes-daemon",
       Example.with { $0.interfaces = [["knet_transport: udp", "x {", "}"]] },
       Example.with { $0.interfaces = [["x {", "}"]] }),
   ]
@@ -140,97 +126,100 @@ extension CoverageTable {
 extension CoverageTable {
   static let values: [CoverageRow] = [
     CoverageRow(
-      "value.int-range", "value-out-of-range", Example.totem("send_join: 4294967296"),
+      "value.int-range", of: "value-out-of-range", Example.totem("send_join: 4294967296"),
       Example.totem("send_join: 4294967295")),
     CoverageRow(
-      "value.unsigned", "value-out-of-range", Example.with { $0.setTotem("config_version", "x") },
+      "value.unsigned", of: "value-out-of-range",
+      Example.with { $0.setTotem("config_version", "x") },
       Example.with { $0.setTotem("config_version", "2") }, release: Release(3, 1, 10)),
     CoverageRow(
-      "value.unsigned-abort", "value-aborts-daemon",
+      "value.unsigned-abort", of: "value-aborts-daemon",
       Example.with { $0.setTotem("config_version", "x") },
       Example.with { $0.setTotem("config_version", "2") }),
     CoverageRow(
-      "value.dscp", "value-out-of-range", Example.totem("ip_dscp: 64"),
+      "value.dscp", of: "value-out-of-range", Example.totem("ip_dscp: 64"),
       Example.totem("ip_dscp: 63"), release: Release(3, 1, 10)),
-    CoverageRow("value.store", "unstorable-name", Example.tail("ab: c"), Example.tail("abc: c")),
     CoverageRow(
-      "value.message-too-long", "value-out-of-range",
+      "value.store", of: "unstorable-name", Example.tail("ab: c"), Example.tail("abc: c")),
+    CoverageRow(
+      "value.message-too-long", of: "value-out-of-range",
       Example.totem("token: " + String(repeating: "9", count: 300)), Example.totem("token: 9999")),
     CoverageRow(
-      "totem.ip_version", "unknown-word", Example.totem("ip_version: ipv5"),
+      "totem.ip_version", of: "unknown-word", Example.totem("ip_version: ipv5"),
       Example.totem("ip_version: ipv4-6")),
     CoverageRow(
-      "totem.crypto_model", "unknown-word", Example.totem("crypto_model: gnutls"),
+      "totem.crypto_model", of: "unknown-word", Example.totem("crypto_model: gnutls"),
       Example.totem("crypto_model: nss")),
     CoverageRow(
-      "totem.crypto_cipher", "unknown-word",
+      "totem.crypto_cipher", of: "unknown-word",
       Example.with { $0.setTotem("crypto_cipher", "aes512") },
       Example.with { $0.setTotem("crypto_cipher", "aes192") }),
     CoverageRow(
-      "totem.crypto_hash", "unknown-word", Example.with { $0.setTotem("crypto_hash", "sha2") },
+      "totem.crypto_hash", of: "unknown-word", Example.with { $0.setTotem("crypto_hash", "sha2") },
       Example.with { $0.setTotem("crypto_hash", "sha384") }),
     CoverageRow(
-      "totem.knet_compression_model", "unknown-word", Example.totem("knet_compression_model: none"),
+      "totem.knet_compression_model", of: "unknown-word",
+      Example.totem("knet_compression_model: none"),
       Example.totem("knet_compression_model: zlib")),
     CoverageRow(
-      "system.qb_ipc_type", "unknown-word", Example.tail("system {", "qb_ipc_type: pipe", "}"),
+      "system.qb_ipc_type", of: "unknown-word", Example.tail("system {", "qb_ipc_type: pipe", "}"),
       Example.tail("system {", "qb_ipc_type: shm", "}")),
     CoverageRow(
-      "system.sched_rr", "unknown-word", Example.tail("system {", "sched_rr: on", "}"),
+      "system.sched_rr", of: "unknown-word", Example.tail("system {", "sched_rr: on", "}"),
       Example.tail("system {", "sched_rr: yes", "}")),
     CoverageRow(
-      "system.move_to_root_cgroup", "unknown-word",
+      "system.move_to_root_cgroup", of: "unknown-word",
       Example.tail("system {", "move_to_root_cgroup: auto", "}"),
       Example.tail("system {", "move_to_root_cgroup: yes", "}"), release: Release(3, 1, 4)),
     CoverageRow(
-      "system.allow_knet_handle_fallback", "unknown-word",
+      "system.allow_knet_handle_fallback", of: "unknown-word",
       Example.tail("system {", "allow_knet_handle_fallback: 1", "}"),
       Example.tail("system {", "allow_knet_handle_fallback: yes", "}")),
     CoverageRow(
-      "uidgid.user", "unknown-user", Example.tail("uidgid {", "uid: nosuch", "}"),
+      "uidgid.user", of: "unknown-user", Example.tail("uidgid {", "uid: nosuch", "}"),
       Example.tail("uidgid {", "uid: root", "}")),
     CoverageRow(
-      "uidgid.group", "unknown-group", Example.tail("uidgid {", "gid: nosuch", "}"),
+      "uidgid.group", of: "unknown-group", Example.tail("uidgid {", "gid: nosuch", "}"),
       Example.tail("uidgid {", "gid: 4294967294", "}")),
     CoverageRow(
-      "uidgid.long-name", "unknown-user",
+      "uidgid.long-name", of: "unknown-user",
       Example.tail("uidgid {", "uid: " + String(repeating: "u", count: 441), "}"),
       Example.tail("uidgid {", "uid: root", "}")),
     CoverageRow(
-      "uidgid.long-name", "unknown-user",
+      "uidgid.long-name", of: "unknown-user",
       Example.tail("uidgid {", "uid: " + String(repeating: "u", count: 441), "}"),
       Example.tail("uidgid {", "uid: " + String(repeating: "u", count: 440), "}"),
       looksUpUsers: false),
     CoverageRow(
-      "uidgid.user", "unknown-user", Example.tail("uidgid {", "uid:", "}"),
+      "uidgid.user", of: "unknown-user", Example.tail("uidgid {", "uid:", "}"),
       Example.tail("uidgid {", "uid: nosuch", "}"), looksUpUsers: false),
     CoverageRow(
-      "uidgid.group", "unknown-group", Example.tail("uidgid {", "gid:", "}"),
+      "uidgid.group", of: "unknown-group", Example.tail("uidgid {", "gid:", "}"),
       Example.tail("uidgid {", "gid: nosuch", "}"), looksUpUsers: false),
     CoverageRow(
-      "uidgid.item", "key-not-allowed", Example.tail("uidgid {", "user: root", "}"),
+      "uidgid.item", of: "key-not-allowed", Example.tail("uidgid {", "user: root", "}"),
       Example.tail("uidgid {", "uid: root", "}")),
     CoverageRow(
-      "uidgid.subsection", "section-not-allowed", Example.tail("uidgid {", "x {", "}", "}"),
+      "uidgid.subsection", of: "section-not-allowed", Example.tail("uidgid {", "x {", "}", "}"),
       Example.tail("uidgid {", "}"), release: Release(3, 1, 10)),
     CoverageRow(
-      "member.item", "key-not-allowed",
+      "member.item", of: "key-not-allowed",
       Example.with { $0.interfaces = [["member {", "other: 1", "}"]] },
       Example.with { $0.interfaces = [["member {", "memberaddr: 10.0.0.1", "}"]] }),
     CoverageRow(
-      "member.subsection", "section-not-allowed",
+      "member.subsection", of: "section-not-allowed",
       Example.with { $0.interfaces = [["member {", "x {", "}", "}"]] },
       Example.with { $0.interfaces = [["member {", "}"]] }, release: Release(3, 1, 10)),
     CoverageRow(
-      "logger.no-subsys", "identifying-key-missing",
+      "logger.no-subsys", of: "identifying-key-missing",
       Example.tail("logging {", "logger_subsys {", "debug: on", "}", "}"),
       Example.tail("logging {", "logger_subsys {", "debug: on", "subsys: A", "}", "}")),
     CoverageRow(
-      "logger.no-name", "identifying-key-missing",
+      "logger.no-name", of: "identifying-key-missing",
       Example.tail("logging {", "logging_daemon {", "debug: on", "}", "}"),
       Example.tail("logging {", "logging_daemon {", "name: q", "}", "}")),
     CoverageRow(
-      "interface.timer-over-31-bit", "value-ignored",
+      "interface.timer-over-31-bit", of: "value-ignored",
       Example.with { $0.interfaces = [["knet_ping_precision: 2147483648"]] },
       Example.with { $0.interfaces = [["knet_ping_precision: 2147483647"]] }),
   ]

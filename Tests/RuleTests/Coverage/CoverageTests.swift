@@ -5,30 +5,25 @@ struct CoverageTests {
   private static let rows =
     CoverageTable.reading + CoverageTable.values + CoverageTable.logging + CoverageTable.totem
     + CoverageTable.validation + CoverageTable.start + CoverageTable.quorum + CoverageTable.device
-    + CoverageTable.mistakes + CoverageTable.issue
+    + CoverageTable.mistakes + CoverageTable.moreMistakes
 
   @Test(arguments: rows) func theRuleFindsTheFaultAndStopsAtItsBoundary(_ row: CoverageRow) {
     let found = row.rules(of: row.trigger)
     #expect(
-      found.contains(row.rule), "\(row.check): \(found.map(\.rawValue).sorted())\n\(row.trigger)")
+      found.contains(row.rule),
+      "\(row.testDescription): \(found.map(\.rawValue).sorted())\n\(row.trigger)")
     let rest = row.rules(of: row.boundary)
-    #expect(!rest.contains(row.rule), "\(row.check):\n\(row.boundary)")
+    #expect(!rest.contains(row.rule), "\(row.testDescription):\n\(row.boundary)")
   }
 
   @Test func eachCheckHasARowOrAReason() {
-    let covered = Set(Self.rows.map(\.check))
+    let covered = Set(Self.rows.compactMap(\.check))
     let uncovered = Set(CoverageTable.uncovered.map(\.check))
     let missing = CheckNames.all.filter { !covered.contains($0) && !uncovered.contains($0) }
     #expect(missing == [])
     #expect(covered.intersection(uncovered) == [])
-    let unknown = covered.union(uncovered).filter {
-      !CheckNames.all.contains($0) && !$0.hasPrefix("issue.")
-    }
-    #expect(unknown == [])
+    #expect(covered.union(uncovered).subtracting(CheckNames.all) == [])
     #expect(Set(CheckNames.all).count == CheckNames.all.count)
-    print(
-      "\(CheckNames.all.count) checks: \(covered.filter { !$0.hasPrefix("issue.") }.count) with a rule, "
-        + "\(uncovered.count) not in one file; \(Self.rows.count) rows")
   }
 
   @Test func eachRuleHasARow() {
@@ -38,9 +33,10 @@ struct CoverageTests {
   }
 }
 
-/// One check, the rule that covers it, a file that triggers it, and a similar one that does not.
+/// A rule, a file that triggers it, and a similar one that does not.
 struct CoverageRow: Sendable, CustomTestStringConvertible {
-  let check: String
+  /// The check of a daemon that the rule covers; nil for a mistake that passes every check.
+  let check: String?
   let rule: RuleID
   let trigger: String
   let boundary: String
@@ -55,7 +51,7 @@ struct CoverageRow: Sendable, CustomTestStringConvertible {
   var looksUpUsers = true
 
   init(
-    _ check: String, _ rule: RuleID, _ trigger: String, _ boundary: String,
+    _ check: String? = nil, of rule: RuleID, _ trigger: String, _ boundary: String,
     release: Release = .debian12, options: RuleOptions = RuleOptions(), base: String? = nil,
     latin1: Bool = false, looksUpUsers: Bool = true
   ) {
@@ -70,7 +66,7 @@ struct CoverageRow: Sendable, CustomTestStringConvertible {
     self.looksUpUsers = looksUpUsers
   }
 
-  var testDescription: String { check }
+  var testDescription: String { check ?? rule.rawValue }
 
   /// The users and groups of a host that has only root.
   private static let users = UserLookup(
@@ -99,9 +95,7 @@ struct UncoveredCheck: Sendable {
   }
 }
 
-/// The names of all known checks.
-///
-/// They are those of the daemon and of corosync-qdevice, and mistakes that pass every check.
+/// The names of all checks that corosync and corosync-qdevice make.
 enum CheckNames {
   /// The checks at the daemon's start that `corosync -t` does not make.
   static let start = all.drop { $0 != "system.priority" }.prefix { $0 != "cluster.config_version" }
@@ -145,24 +139,6 @@ enum CheckNames {
     qnet.heartbeat qnet.algorithm qnet.algorithm-test qnet.tie_breaker qnet.connect_timeout
     qnet.force_ip_version qnet.keep_active qnet.ffsplit-votes qnet.ffsplit-node-votes
     qdevice.node-id qdevice.node-invisible qdevice.no-nodes qdevice.nss qnetd.differs
-    qnetd.duplicate-id qnetd.heartbeat qnetd.2nodelms qnetd.tls lint.inline-comment lint.quotes
-    lint.unknown-key lint.unknown-section lint.case lint.brace-swallows-key lint.second-nodelist
-    lint.duplicate-key lint.first-node-no-ring0 lint.dotted-top-key lint.bad-boolean
-    lint.trailing-a0 lint.dead-key lint.duplicate-name lint.duplicate-address
-    lint.duplicate-nodeid-large lint.nodeid-reuse lint.name-not-hostname lint.hostname-address
-    lint.link-local lint.ring0-missing lint.mixed-links lint.same-subnet lint.port-clash
-    lint.udp-port-gap lint.cluster_name-shared lint.consensus-low lint.consensus-fixed
-    lint.token-differs lint.token-low lint.token-knet lint.ping-pair lint.ping-order
-    lint.token_overflow lint.netmtu-tiny lint.netmtu-huge lint.timer-high lint.window
-    lint.qdevice-timeouts lint.no-provider
-    lint.expected-low lint.expected-high lint.expected-without-device lint.two_node-n
-    lint.two_node-missing lint.two_node-wfa0 lint.two_node-no-fencing lint.atb-comma
-    lint.atb-unknown-id lint.lms-no-wfa lint.votes-zero lint.device-no-model lint.device-disk
-    lint.device-lms-votes lint.ffsplit-odd lint.ev-tracking lint.wfa-runtime lint.no-crypto
-    lint.hash-only lint.weak-hash lint.key-in-file lint.key-differs lint.key-long
-    lint.block_unlisted_ips lint.uidgid-editor-files lint.pload lint.resources-recovery
-    lint.version-not-raised lint.version-partial lint.version-zero lint.remove-running
-    lint.reload-trust lint.mixed-versions lint.logfile-dir lint.transport-legacy
-    lint.compression-none lint.libknet-names lint.watchdog
+    qnetd.duplicate-id qnetd.heartbeat qnetd.2nodelms qnetd.tls
     """.split(whereSeparator: \.isWhitespace).map(String.init)
 }

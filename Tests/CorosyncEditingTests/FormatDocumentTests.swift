@@ -71,7 +71,7 @@ import Testing
       let document = Document(generator.next(), release: .debian12)
       let format = FormatDocument(Layout(indentation: indentation))
       let result = try format.apply(to: document)
-      #expect(Meaning(result) == Meaning(document), "seed 3, file \(number)")
+      #expect(DaemonReading(result) == DaemonReading(document), "seed 3, file \(number)")
       #expect(try format.edits(in: DocumentIndex(result)).isEmpty, "seed 3, file \(number)")
       #expect(Self.hasCleanLines(result), "seed 3, file \(number)")
     }
@@ -87,7 +87,7 @@ import Testing
       guard document.isWellFormed, !document.hidesSections else { continue }
       readable += 1
       let result = try FormatDocument().apply(to: document)
-      #expect(Meaning(result) == Meaning(document), "seeds 4 and 5, file \(number)")
+      #expect(DaemonReading(result) == DaemonReading(document), "seeds 4 and 5, file \(number)")
       #expect(
         try FormatDocument().edits(in: DocumentIndex(result)).isEmpty,
         "seeds 4 and 5, file \(number)")
@@ -107,7 +107,7 @@ import Testing
 }
 
 /// The content of a file for the daemon and for readers, without its layout.
-private struct Meaning: Equatable {
+private struct DaemonReading: Equatable {
   private let entries: [String]
 
   /// The comments, each with the number of statements before it.
