@@ -148,6 +148,7 @@ import Testing
     ["totem.kay=\(marker)"], ["totem.token=5000", "totem.key=\(marker)"], ["key=\(marker)"],
     ["totem.key: \(marker)", "x"], ["totem.key:", marker], ["totem.key", "\(marker){"],
     ["totem.key", "\(marker)\n"], ["totem.key", "--", "-\(marker)"],
+    ["totem.key", "-\(marker)"], ["totem.key", "--\(marker)"],
   ])
   func areNotRepeatedFromTheCommandLine(words: [String]) throws {
     let bench = try Bench()

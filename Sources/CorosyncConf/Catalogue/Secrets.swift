@@ -297,13 +297,20 @@ extension Secrets {
     }
   }
 
+  /// True for words such as `-y`, `--` and `--format=json`; a secret can begin with a dash, too.
+  private static func looksLikeOption(_ word: String) -> Bool {
+    let name = word.utf8.prefix { $0 != UInt8(ascii: "=") }
+    let isPlain = name.allSatisfy { "-abcdefghijklmnopqrstuvwxyz".utf8.contains($0) }
+    return isPlain && (word.hasPrefix("--") || word.utf8.count <= 3)
+  }
+
   /// The offset at which the secret in each word starts; nil if the word has none.
   private static func starts(inCommand words: [String]) -> [Int?] {
     let isSet = words.contains("set")
     var isValue = false
     var hasOptions = true
     return words.map { word in
-      if hasOptions, word.hasPrefix("-") {
+      if hasOptions, word.hasPrefix("-"), !isValue || looksLikeOption(word) {
         hasOptions = word != "--"
         return nil
       }
