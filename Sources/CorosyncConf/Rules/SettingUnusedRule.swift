@@ -25,7 +25,7 @@ enum SettingUnusedRule: Rule {
   }
 
   private static func logFile(_ subject: RuleSubject) -> [Diagnostic] {
-    guard let written = subject.text("logging.to_logfile"), written.value == "yes",
+    guard let written = subject.text("logging.to_logfile"), ["yes", "on"].contains(written.value),
       subject.text("logging.logfile") == nil,
       subject.configuration.logging.subsystems.allSatisfy({ $0.settings.logFile == nil })
     else { return [] }

@@ -20,6 +20,9 @@ extension CoverageTable {
       of: "setting-unused", Example.tail("logging {", "to_logfile: yes", "}"),
       Example.tail("logging {", "to_logfile: no", "}")),
     CoverageRow(
+      of: "setting-unused", Example.tail("logging {", "to_logfile: on", "}"),
+      Example.tail("logging {", "to_logfile: off", "}")),
+    CoverageRow(
       of: "setting-unused", Example.totem("knet_compression_threshold: 500"),
       Example.totem("knet_compression_model: zlib", "knet_compression_threshold: 500")),
     CoverageRow(
