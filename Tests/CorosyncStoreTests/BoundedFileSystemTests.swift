@@ -28,6 +28,15 @@ import Testing
       ($0 as? FileSystemError)?.errno == .timedOut
     }
   }
+
+  @Test func makingAFileGetsTheTimeOfAChange() throws {
+    let slow = MemoryFileSystem()
+    slow.putDirectory("/etc/pve")
+    slow.setHook { _, _, _ in usleep(100_000) }
+    let files = BoundedFileSystem(slow, looking: .milliseconds(1), changing: .seconds(600))
+    _ = try files.open("/etc/pve/new", for: .creating)
+    #expect(slow.list("/etc/pve") == ["new"])
+  }
 }
 
 /// Blocks threads until it is opened.

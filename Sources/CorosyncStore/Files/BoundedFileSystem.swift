@@ -6,8 +6,7 @@ public import SystemPackage
 /// on its own thread. When the time is up, the call throws `Errno.timedOut` and its thread is left
 /// behind.
 public struct BoundedFileSystem: FileSystem {
-  /// The limit for calls that read, and for opening, closing and locking, even if that creates a
-  /// file.
+  /// The limit for calls that read, and for closing and locking.
   private let lookLimit: Duration
 
   /// The longer limit for all other calls, because the cluster has to agree on each change first.
@@ -53,7 +52,8 @@ public struct BoundedFileSystem: FileSystem {
 
 extension BoundedFileSystem {
   public func open(_ path: FilePath, for purpose: OpenPurpose) throws(FileSystemError) -> OpenFile {
-    try call("open", path) { (files) throws(FileSystemError) in
+    let changes = ![.reading, .directory, .folder].contains(purpose)
+    return try call("open", path, changes: changes) { (files) throws(FileSystemError) in
       try files.open(path, for: purpose)
     }
   }
