@@ -102,16 +102,16 @@ struct NodeReplaceCommand: ChangingCommand {
     change.yes = true
     let runner = ChangeRunner(workspace, change, output)
     let request = EditRequest(.operations([RemoveNode(id)]))
+    let outcome: EditOutcome
     do throws(SafeEditError) {
-      let outcome = try runner.editor.run(request)
-      let (_, reasons) = outcome.result.nameAndReasons
-      if reasons.isEmpty { return outcome.entry }
-      let summary = OutcomeText(outcome: outcome, path: workspace.path).summary
-      try? Job(workspace, output).fail(summary, reasons, outcome.result.exitStatus)
+      outcome = try runner.editor.run(request)
     } catch {
       try? runner.show(error, workspace.path)
       throw error.exitStatus.code
     }
-    throw ExitStatus.uncertain.code
+    let (_, reasons) = outcome.result.nameAndReasons
+    if reasons.isEmpty { return outcome.entry }
+    let summary = OutcomeText(outcome: outcome, path: workspace.path).summary
+    try Job(workspace, output).fail(summary, reasons, outcome.result.exitStatus)
   }
 }
