@@ -3,7 +3,7 @@ import Testing
 
 extension ClusterTests {
   /// The JSON fields and exit codes of the commands that need a running cluster.
-  @Suite(.lab("--ssh")) struct ClusterPromiseTests {
+  @Suite(.lab("--ssh", "--qnetd")) struct ClusterPromiseTests {
     @Test func `nothing that the last release had is gone`() throws {
       let lab = try LabCluster.ofSuite
       try lab.install()
