@@ -33,8 +33,13 @@ extension ClusterTests {
       let counts = try joinCounts(of: ClusterTests.nodes[...])
       let added = try lab.edit("link", "add", "1", "--network", "10.10.1.0/24", "--yes")
       #expect(added.status == 0, "\(added)")
+      // With a shared file the command sees only the links of uno; the others can come a ping later.
+      let seenByDos = try poll(within: .seconds(60)) {
+        let lines = try links(on: "dos")
+        return lines.contains { $0.contains("NOT connected") } ? nil : lines
+      }
       #expect(
-        try links(on: "dos") == [
+        seenByDos == [
           "link mode passive, one link at a time; order of failover: 0, 1",
           "link 0: priority 1, port 5405, udp",
           "  uno   10.10.0.1  connected, carries the traffic", "  dos   10.10.0.2  this node",
