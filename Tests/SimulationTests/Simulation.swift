@@ -101,7 +101,9 @@ extension Simulation {
       }
       change("token: 5000", "totem.token", "5000", on: node, confirmWithin: seconds)
       if let other {
-        let delay = world.state.withLock { $0.random.number(0...(.seconds(15))) }
+        let delay = world.state.withLock { state in
+          state.random.number(0...state.random.pick([.milliseconds(100), .seconds(15)]))
+        }
         change("join: 70", "totem.join", "70", on: other, after: delay)
       }
       // Guards wait without end for a corosync that does not run, and that takes most of the calls.
