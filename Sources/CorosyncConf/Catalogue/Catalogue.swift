@@ -63,7 +63,7 @@ public enum Catalogue {
     return (parts.dropLast().joined(separator: "."), String(parts[parts.count - 1]))
   }
 
-  /// The entry `*` of the nearest section in ``anyDepth`` around a path.
+  /// Returns the entry `*` of the nearest parent of `path` that ``anyDepth`` lists.
   private static func key(anyIn path: String) -> CatalogueKey? {
     var parts = path.split(separator: ".")
     while !parts.isEmpty {

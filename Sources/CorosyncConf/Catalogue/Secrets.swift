@@ -18,7 +18,7 @@ public struct Secrets: Sendable {
   /// The parts of lines that are secrets, in order.
   private let ranges: [Range<Int>]
 
-  /// All parts of the secrets that are ``pieceLength`` bytes long, as numbers.
+  /// Overlapping pieces of the secrets; each has ``pieceLength`` bytes, packed into one number.
   private var pieces: Set<UInt64>
 
   /// Finds the secrets in the content of a configuration file.

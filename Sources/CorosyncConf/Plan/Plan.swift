@@ -13,7 +13,7 @@ public final class Plan: Sendable {
     /// The kind of the difference.
     public let kind: ConfigurationDifference.Kind
 
-    /// The most dangerous effect of its keys.
+    /// The most dangerous effect of its keys, or of adding, removing or renumbering it.
     public let effect: ChangeEffect
 
     /// The changed keys, sorted by name; at least one.
@@ -43,7 +43,7 @@ public final class Plan: Sendable {
 
   /// The change split into several reloads that avoid hazards, or the reason why it can't be split.
   ///
-  /// Nil if no steps are needed, or if the new file has faults for which daemons refuse to load it
+  /// Nil if one reload is enough, or if the new file has faults for which daemons refuse to load it
   /// or to start. A fault that only prevents a start is ignored if the old file has it too.
   public let migration: Result<Migration, MigrationError>?
 
@@ -113,7 +113,7 @@ public final class Plan: Sendable {
     }
   }
 
-  /// Returns the change in steps; facts about the host are left out, since steps don't change them.
+  /// Splits the change into several reloads; facts about the host are the same for all, and ignored.
   private static func migration(
     _ subject: HazardSubject, _ rules: HazardRuleSet
   ) -> Result<Migration, MigrationError> {
@@ -158,7 +158,7 @@ public struct Restart: Sendable {
 
   /// The nodes in the order in which to restart them: as in the file, but the local node last.
   ///
-  /// Absent nodes are left out if the running cluster is known.
+  /// New nodes are left out, and so are absent ones if the running cluster is known.
   public let nodes: [Node]
 
   /// The nodes in ``nodes`` whose restart leaves the others without quorum; all nodes if they must

@@ -149,7 +149,7 @@ func section(_ id: String, _ title: String, _ content: HTML, look: String = "") 
   """
 }
 
-/// Returns a remark in small letters, to follow another text; may be empty.
+/// Returns a space and the text in a `<small>` element; empty if the text is empty.
 func remark(_ text: String) -> HTML { text.isEmpty ? "" : " <small>\(text)</small>" }
 
 /// A piece of a page: literals are markup, and every text that is interpolated is escaped.

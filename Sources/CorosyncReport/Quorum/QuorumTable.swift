@@ -113,7 +113,7 @@ package struct QuorumTable {
     return "nothing less than all nodes"
   }
 
-  /// Returns the words for failures of the same size, all with or all without the device.
+  /// Describes failures of the same number of nodes; the device fails in all of them or in none.
   private func text(ofLosses losses: [QuorumSurvey.Failure]) -> String {
     guard let first = losses.first else { return "" }
     let size = first.counts.reduce(0, +)

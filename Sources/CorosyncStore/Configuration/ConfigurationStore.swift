@@ -20,10 +20,9 @@ public struct ConfigurationStore: Sendable {
   /// This is ``StoreError/nodeCopy(_:of:)`` or ``StoreError/pveClusterStopped(_:)``.
   public private(set) var objection: StoreError?
 
-  /// The shared file on Proxmox VE, if this file is a node's copy that is changed for the next
-  /// start of its daemon.
+  /// The path of the shared file on Proxmox VE, if this store changes a node's own copy of it.
   ///
-  /// Nil for other files.
+  /// The daemon reads that copy at its next start. Nil for other files.
   public private(set) var sharedFile: FilePath?
 
   /// Called if waiting for a lock takes more than a second.
@@ -51,7 +50,8 @@ public struct ConfigurationStore: Sendable {
   ///   - process: The description of this program for the lock and the journal entries.
   ///   - backend: The kind of file system; nil to find it out from the mount table.
   ///   - clock: The clock for waiting and for the names of journal entries.
-  /// - Throws: ``StoreError/call(_:)``, with `ENOENT` if the file does not exist.
+  /// - Throws: ``StoreError/call(_:)``, with `ENOENT` if the file does not exist, or
+  ///   ``StoreError/pveClusterStopped(_:)``.
   public init(
     path: FilePath, state: StateDirectory, process: ProcessFacts,
     backend: ConfigurationBackend? = nil, clock: any StoreClock = SystemClock()
@@ -123,7 +123,7 @@ public struct ConfigurationStore: Sendable {
   /// - Parameters:
   ///   - limit: The time to wait for each of the two locks. On pmxcfs the wait is at least as long
   ///     as a dead program can keep its lock.
-  ///   - isOfJournal: True to change only the records of this machine, which needs no quorum.
+  ///   - isOfJournal: True if only the journal is changed; then no quorum is needed.
   /// - Returns: The lock, which is held until it is released.
   /// - Throws: ``StoreError/locked(_:waited:by:)``, ``StoreError/clusterLocked(_:waited:by:)``,
   ///   ``StoreError/unsafeStateDirectory(_:_:)``, ``StoreError/write(_:)`` without quorum, or

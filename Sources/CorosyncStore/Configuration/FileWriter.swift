@@ -164,6 +164,6 @@ struct AbortedWrite: Error {
   /// True if the file is unchanged and there is no temporary file left.
   var isClean: Bool
 
-  /// The stage for the journal, if ``isClean`` is true.
+  /// The stage to record in the journal; it is recorded only if ``isClean`` is true.
   var stage: Stage
 }

@@ -101,7 +101,7 @@ extension CompletionValues {
     }
   }
 
-  /// The completions for a path and its value, in the forms of `set`.
+  /// The completions for the command `set`: `PATH=VALUE` or `PATH VALUE`.
   private func assignments(_ typed: String) -> [CompletionChoice] {
     if let (path, _) = SetCommand.split(typed) { return values(of: path, "\(path)=") }
     if before.count == 1, SetCommand.split(before[0]) == nil { return values(of: before[0]) }

@@ -9,10 +9,11 @@ struct Draft {
 
   let kind: Kind
 
-  /// The range of the first template tag, placeholder or merge marker.
+  /// The range of the template tag, placeholder or merge marker.
   let range: Range<Int>
 
-  /// Finds the first mark of a merge or a template outside of comments; nil if there is none.
+  /// Finds the first merge marker, or else the first template tag outside of comments; nil if there
+  /// is neither.
   ///
   /// A file made from a template can still have marks in comments that were copied with it.
   init?(_ document: Document) {
@@ -48,8 +49,7 @@ struct Draft {
     }
   }
 
-  /// The marks around text that a template replaces: ERB, EPP and Mako; Jinja, Go and Handlebars;
-  /// Terraform, Mako and shells; Ruby.
+  /// The opening and closing marks of template tags, as in ERB, Jinja, Terraform and Ruby.
   private static let tags = [
     ("<%", "%>"), ("{{", "}}"), ("{%", "%}"), ("{#", "#}"), ("${", "}"), ("%{", "}"), ("#{", "}"),
   ].map { (open: Array($0.0.utf8), close: Array($0.1.utf8)) }

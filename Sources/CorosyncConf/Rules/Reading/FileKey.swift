@@ -114,9 +114,9 @@ enum Reserved {
 extension FileKey {
   var fullPath: String { path.isEmpty ? name : "\(path).\(name)" }
 
-  /// True if the key is in a part of the map that does not belong in files.
+  /// True if the key's path is reserved for the daemon, such as `runtime.*`.
   ///
-  /// `uid` and `gid` in a section `uidgid` have the names of such parts, but do belong in files.
+  /// `uidgid.uid` and `uidgid.gid` are allowed in files, although the daemon uses these paths too.
   var isReserved: Bool {
     if home.isReserved { return true }
     guard home.canReserve else { return false }

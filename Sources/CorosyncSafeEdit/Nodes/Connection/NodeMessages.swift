@@ -219,8 +219,7 @@ struct NodeLoadResult: Codable, Sendable {
   /// The reasons why the cluster does not run the content; empty if it does.
   var reasons: [String]
 
-  /// True if links use the ping timers of the previous token timeout, which another reload
-  /// corrects.
+  /// True if one more reload is needed, because the pings still follow the old token timeout.
   var needsReload: Bool
   var doubts: [String]
 }

@@ -67,8 +67,8 @@ struct DeviceSetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "set", abstract: "Change settings of the quorum device.",
     discussion: """
-      A new algorithm also changes the votes of the device. A change from ffsplit is refused \
-      unless the device keeps 1 vote, because a running corosync-qdevice would exit. In that case, \
+      A new algorithm also changes the votes of the device. You can change from ffsplit only if \
+      the device still has 1 vote afterwards, since corosync-qdevice would exit. With more votes, \
       remove the device and add it with the new algorithm. Most settings take effect only when \
       corosync-qdevice is restarted; the output says how to do that.
 
