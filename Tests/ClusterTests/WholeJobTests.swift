@@ -79,6 +79,8 @@ extension PlainClusterTests {
       #expect(after.count == 1 && after != before)
       #expect(try !lab.commonFile().contains("keyfile"))
       #expect(try hasNoKey([renewed]))
+      let restored = try edit("restore", "last", "--yes", status: 1)
+      #expect(restored.errors.contains("the old key is gone"), "\(restored)")
       let off = ["set", "totem.crypto_cipher=none", "totem.crypto_hash=none"]
       let unasked = ["--yes", "--force", "encryption-switched-off"]
       #expect(try lab.edit(off + unasked).status == 0)
@@ -95,6 +97,23 @@ extension PlainClusterTests {
         #expect(try lab.joinCounts(on: node) == ["1", "1", "1"])
       }
       _ = try edit("verify")
+    }
+
+    @Test func anInterruptedChangeOfTheEncryptionLeavesNoTimers() throws {
+      try slowDown("tres")
+      defer { _ = try? lab.run(["rm", "-r", "/etc/corosync/uidgid.d"], on: "tres") }
+      let before = unversioned(try lab.commonFile())
+      let joined = try lab.joinCounts(on: "uno")
+      let words = try LabCluster.program + ["set", "totem.crypto_cipher=aes128", "--yes"]
+      let stopped = try lab.start(words, on: "uno")
+      try stopped.waitForMessage("reloading")
+      kill(stopped.id, SIGINT)
+      let result = try stopped.wait()
+      // On a busy machine the signal can come after the change is verified.
+      if result.status == 0 { _ = try edit("restore", "last", "--yes") }
+      #expect(result.status == 0 || result.status == 4, "\(result)")
+      #expect(unversioned(try lab.commonFile()) == before, "\(result)")
+      #expect(try lab.joinCounts(on: "uno") == joined, "\(result)")
     }
 
     /// Resets a node's machine to its state after the installation of corosync, which runs with its

@@ -54,6 +54,30 @@ import Testing
     #expect(after.text == (try change.apply(to: former.document)).text)
   }
 
+  @Test func theSameCommandRemovesTheTimersThatAKilledOneLeft() throws {
+    var bench = try Bench()
+    bench.options.forced = ["crypto-changed"]
+    let change = SetKey("totem.crypto_cipher", to: "aes128")
+    let timers = SlowNodeProtection(insteadOf: Self.configuration("")).beginning
+    let first = EditRequest(.operations([change] + timers), command: "a test", user: 0)
+    #expect(try bench.editor().runOnce(first).result == .verified)
+    #expect(try bench.run(.operations([change])).result == .verified)
+    let wanted = Bench.content(token: 3000, version: 9).replacing("aes256", with: "aes128")
+    #expect(try bench.text() == wanted)
+    #expect(try bench.run(.operations([change])).result == .unchanged)
+  }
+
+  @Test func timersThatTheUserSetsWithTheEncryptionStay() throws {
+    var bench = try Bench()
+    bench.options.forced = ["crypto-changed"]
+    let timers = SlowNodeProtection(insteadOf: Self.configuration("")).beginning
+    let change = EditRequest.Content.operations(
+      [SetKey("totem.crypto_cipher", to: "aes128")] + timers)
+    #expect(try bench.run(change).result == .verified)
+    #expect(try bench.run(change).result == .unchanged)
+    #expect(try bench.text().contains("token_retransmit: 100"))
+  }
+
   @Test func theWarningHasTheCommandsThatEndTheTimers() throws {
     let former = Self.configuration("  miss_count_const: 9\n")
     let warning = SlowNodeProtection(insteadOf: former).warning(about: try Self.protected(former))

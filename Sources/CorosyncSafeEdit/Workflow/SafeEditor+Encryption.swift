@@ -8,38 +8,90 @@ extension SafeEditor {
   /// A change of the encryption is followed by a second change, which removes the timers of
   /// ``SlowNodeProtection``.
   func runKeepingSlowNodes(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
+    guard let (protection, protected) = try protecting(request) else {
+      return try runOnce(request, isConfirmed: false)
+    }
+    let first = try runOnce(protected, isConfirmed: false)
+    guard first.result == .unchanged else { return ending(protection, after: first, request) }
+    // An earlier run of this command was interrupted between its two changes.
+    let ending = protection.ending(in: first.edit.live)
+    return ending.isEmpty
+      ? first : try runOnce(request.with(.operations(ending)), isConfirmed: false)
+  }
+
+  /// Returns the timers that a change needs, and the request that includes them; nil if it needs
+  /// none.
+  private func protecting(
+    _ request: EditRequest
+  ) throws(SafeEditError) -> (SlowNodeProtection, EditRequest)? {
+    // A change that waits for confirmation ends with the user's decision, so no second change could
+    // follow.
+    guard cluster != nil, !options.isDryRun, options.confirmWithin == nil else { return nil }
+    let live = configuration(try rethrowing(store.read()).bytes)
+    if case .operations(let operations) = request.content,
+      let (command, before) = interruptedEncryptionChange(leaving: live),
+      command == request.command,
+      let wanted = try? before.document.applying(operations)
+    {
+      return (SlowNodeProtection(insteadOf: Configuration(wanted)), request)
+    }
     // Most changes don't touch the encryption, and the first test shows that without asking the
     // cluster.
-    guard try concernsEncryption(request), let edit = try? prepare(request), changesEncryption(edit)
-    else { return try runOnce(request, isConfirmed: false) }
+    guard concernsEncryption(request, live), let edit = try? prepare(request),
+      changesEncryption(edit)
+    else { return nil }
     let protection = SlowNodeProtection(insteadOf: edit.candidate)
-    guard !protection.beginning.isEmpty,
-      let extended = extended(request, edit, by: protection.beginning)
-    else { return try runOnce(request, isConfirmed: false) }
-    let first = try runOnce(extended, isConfirmed: false)
-    guard first.result == .verified else { return first }
-    let warning = protection.warning(about: first.edit.candidate)
+    if protection.beginning.isEmpty { return nil }
+    return extended(request, edit, by: protection.beginning).map { (protection, $0) }
+  }
+
+  /// Returns the change of the encryption that left its short timers in the file, with the content
+  /// before it; nil if the file has no such timers, or if this node has no record of them.
+  func interruptedEncryptionChange(
+    leaving live: Configuration
+  ) -> (command: String, before: Configuration)? {
+    guard live.hasShortTimers else { return nil }
+    let journal = store.journal
+    for entry in (try? journal.list().entries) ?? [] where entry.file == store.file.realPath {
+      guard let old = (try? journal.oldBytes(of: entry.id)).map(configuration),
+        let new = (try? journal.newBytes(of: entry.id)).map(configuration)
+      else { return nil }
+      if old.hasShortTimers { continue }
+      return SlowNodeProtection.isAdded(from: old, to: new) ? (entry.change.command, old) : nil
+    }
+    return nil
+  }
+
+  /// Removes the short timers after a change of the encryption was verified or rolled back.
+  ///
+  /// - Returns: The outcome of both changes together; a failure of the second one is a warning.
+  func ending(
+    _ protection: SlowNodeProtection, after first: EditOutcome, _ request: EditRequest
+  ) -> EditOutcome {
+    if case .uncertain = first.result { return first }
+    guard let live = (try? store.read()).map({ configuration($0.bytes) }),
+      case let operations = protection.ending(in: live), !operations.isEmpty
+    else { return first }
+    let warning = protection.warning(about: live)
     do throws(SafeEditError) {
-      let live = configuration(try rethrowing(store.read()).bytes)
-      let last = try runOnce(request.with(.operations(protection.ending(in: live))))
+      let last = try observed(by: CleanupObserver(base: observer))
+        .runOnce(request.with(.operations(operations)))
       if last.result != .verified { return first.adding([warning]) }
-      let whole = check(
-        last.edit.candidate, over: first.edit.live, first.edit.snapshot, first.edit.state,
-        addedLine: nil)
+      var edit = first.edit
+      if first.result == .verified {
+        edit = check(
+          last.edit.candidate, over: edit.live, edit.snapshot, edit.state, addedLine: nil)
+      }
       return EditOutcome(
-        result: .verified, edit: whole, entry: first.entry, version: last.version,
+        result: first.result, edit: edit, entry: first.entry, version: last.version,
         nodes: last.nodes, state: last.state, warnings: first.warnings + last.warnings)
     } catch {
-      return first.adding(["\(error)", warning])
+      return first.adding(["the short timers could not be removed: \(error)", warning])
     }
   }
 
   /// True if a change of a running cluster's file gives an encryption setting another value.
-  private func concernsEncryption(_ request: EditRequest) throws(SafeEditError) -> Bool {
-    // A change that waits for confirmation ends with the user's decision, so no second change could
-    // follow.
-    guard cluster != nil, !options.isDryRun, options.confirmWithin == nil else { return false }
-    let old = configuration(try rethrowing(store.read()).bytes)
+  private func concernsEncryption(_ request: EditRequest, _ old: Configuration) -> Bool {
     let new: [UInt8]?
     switch request.content {
     case .operations(let operations):
@@ -69,6 +121,26 @@ extension SafeEditor {
         request.with(.candidate($0.bytes, base: edit.snapshot.bytes))
       }
     case .copy: return nil
+    }
+  }
+}
+
+/// The observer of the change that removes the short timers.
+///
+/// For the user this is part of the change before it, so it has no id of its own and can't be
+/// interrupted.
+private struct CleanupObserver: EditObserver {
+  let base: any EditObserver
+
+  func confirm(_ edit: PreparedEdit) -> Bool { true }
+  func confirm(_ migration: PreparedMigration) -> Bool { false }
+  func goOn(with step: SeriesStep) -> Bool { false }
+  func willWrite() { base.willWrite() }
+
+  func report(_ event: EditEvent) {
+    switch event {
+    case .reached, .written: break
+    default: base.report(event)
     }
   }
 }

@@ -26,7 +26,7 @@ public struct SafeEditor: Sendable {
 
   /// The options of all changes.
   public private(set) var options: EditOptions
-  let observer: any EditObserver
+  private(set) var observer: any EditObserver
 
   /// Creates an editor; reads nothing yet.
   ///
@@ -74,6 +74,13 @@ public struct SafeEditor: Sendable {
       step.isUndone ? [Preflight.Check.links.rawValue, Self.deadLinks] : [])
     editor.series = series
     if !awaitsWord { editor.options.confirmWithin = nil }
+    return editor
+  }
+
+  /// Returns a copy of this editor that reports to another observer.
+  func observed(by observer: any EditObserver) -> SafeEditor {
+    var editor = self
+    editor.observer = observer
     return editor
   }
 

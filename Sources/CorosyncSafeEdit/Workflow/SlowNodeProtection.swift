@@ -102,14 +102,33 @@ struct SlowNodeProtection {
   }
 }
 
+extension SlowNodeProtection {
+  /// True if a change adds these timers because it changes the encryption.
+  static func isAdded(from old: Configuration, to new: Configuration) -> Bool {
+    old.encryptsDifferently(than: new) && new.hasShortTimers && !old.hasShortTimers
+  }
+}
+
+extension Configuration {
+  /// True if the file has the timers of ``SlowNodeProtection``.
+  var hasShortTimers: Bool {
+    projection["totem.miss_count_const"]?.value.text == "1"
+      && SlowNodeProtection(insteadOf: self).beginning.isEmpty
+  }
+}
+
+extension PreparedEdit {
+  /// True if the new content has short timers that a second change will remove.
+  package var addsShortTimers: Bool { SlowNodeProtection.isAdded(from: live, to: candidate) }
+}
+
 extension Journal {
-  /// True if `entry` only removes the short timers that `former`, a change of the encryption, has
-  /// set.
+  /// True if a change only removes the short timers of `former`, the change before it.
   ///
   /// For the user both are one change.
   package func ends(_ entry: JournalEntry, _ former: JournalEntry) -> Bool {
     guard entry.change.command == former.change.command, let old = try? oldBytes(of: entry.id),
-      let new = try? newBytes(of: entry.id), old == (try? newBytes(of: former.id))
+      let new = try? newBytes(of: entry.id)
     else { return false }
     return SlowNodeProtection(insteadOf: Configuration(Document(new)))
       .isOnlyDifference(in: Configuration(Document(old)))

@@ -60,6 +60,11 @@ struct ChangeReporter: EditObserver {
 
   private func ask(_ edit: PreparedEdit, _ question: String) -> Bool {
     console.note(beforehand)
+    if edit.addsShortTimers {
+      console.note(
+        "note: short timers keep slow nodes in the cluster while the encryption changes; they are "
+          + "removed afterwards")
+    }
     let text = EditText(edit: edit, path: path)
     if isConfirmed {
       if !console.isForPrograms, !isKnown { console.output(text.difference + text.plan) }

@@ -32,6 +32,14 @@ struct RestoreCommand: ChangingCommand {
     guard entry.file == workspace.store.file.realPath else {
       throw Failure(.refused, "change \(id) belongs to \"\(entry.file)\", not to this file")
     }
+    if let old = try? workspace.store.journal.oldBytes(of: id),
+      Configuration(Document(old)).namesNewKeyFile
+    {
+      throw Failure(
+        .refused,
+        "change \(id) renewed the key, and the old key is gone; to take back another change, find "
+          + "its id with: corosync-edit history")
+    }
     if case .last = choice {
       output.console.note("taking back change \(id): \(escaped(entry.change.command))")
     }
@@ -148,15 +156,21 @@ enum EntryChoice: Sendable {
   }
 
   func id(in workspace: Workspace) throws -> EntryID {
-    if case .id(let id) = self { return id }
     let journal = workspace.store.journal
-    let changes = try journal.list().entries.lazy.filter { entry in
-      entry.file == workspace.store.file.realPath && entry.change.undoes == nil && entry.stands
+    let changes = try journal.list().entries.filter { entry in
+      entry.file == workspace.store.file.realPath && entry.change.undoes == nil
     }
-    guard let last = changes.first else {
+    /// Returns the change whose short timers the one at `index` only removes; nil for other changes.
+    func ended(by index: Int) -> JournalEntry? {
+      changes.dropFirst(index + 1).first.flatMap { journal.ends(changes[index], $0) ? $0 : nil }
+    }
+    if case .id(let id) = self {
+      return changes.firstIndex { $0.id == id }.flatMap(ended)?.id ?? id
+    }
+    guard let last = changes.indices.first(where: { changes[$0].stands && ended(by: $0) == nil })
+    else {
       throw Failure(.refused, "there is no change of \(workspace.path) to take back")
     }
-    if let former = changes.dropFirst().first, journal.ends(last, former) { return former.id }
-    return last.id
+    return changes[last].id
   }
 }

@@ -13,8 +13,12 @@ extension NodeAgent {
     let editor = editor(staging.forced, proof: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
     let new = editor.configuration(Array(staging.bytes))
+    // A rollback changes the encryption again, and so needs the short timers, too.
+    let timers =
+      SlowNodeProtection.isAdded(from: old, to: new)
+      ? SlowNodeProtection(insteadOf: old).beginning : []
     var wayBack = Configuration(
-      try SetConfigVersion(staging.wayBackVersion).apply(to: old.document))
+      try SetConfigVersion(staging.wayBackVersion).apply(to: old.document.applying(timers)))
     // If corosync can't parse the old content, setting `config_version` may not change it. The
     // guard must still tell the rollback content from the old content, so a line end is added.
     if wayBack.document.bytes == snapshot.bytes {

@@ -100,7 +100,7 @@ package struct KeyRenewal {
     let open = former.flatMap { NewKeyFile(path: $0) }
     isResumed = open != nil && wasEncrypted
     newKey = open ?? NewKeyFile(for: former ?? Configuration.usualKeyPath)
-    let before = isResumed ? editor.configuration(beforeKeyFile: newKey.path) : nil
+    let before = editor.interruptedEncryptionChange(leaving: live)?.before
     protection = SlowNodeProtection(insteadOf: before ?? live)
   }
 
@@ -148,7 +148,7 @@ package struct KeyRenewal {
       if outcome.result == .verified { return nil }
       // Nodes whose configuration names the new key file don't remove it.
       _ = ask(.drop(newKey.path))
-      return outcome
+      return editor.ending(protection, after: outcome, request)
     } catch {
       _ = ask(.drop(newKey.path))
       throw error
@@ -209,19 +209,9 @@ package struct KeyRenewal {
   }
 }
 
-extension SafeEditor {
-  /// Returns the content before the change that named a key file; nil if this node has no record of
-  /// it.
-  fileprivate func configuration(beforeKeyFile path: String) -> Configuration? {
-    let journal = store.journal
-    for entry in (try? journal.list().entries) ?? [] {
-      guard let new = try? journal.newBytes(of: entry.id), configuration(new).keyPath == path,
-        let old = (try? journal.oldBytes(of: entry.id)).map(configuration), old.keyPath != path
-      else { continue }
-      return old
-    }
-    return nil
-  }
+extension Configuration {
+  /// True if the file names the temporary key file of a renewal, which is removed at its end.
+  package var namesNewKeyFile: Bool { keyPath.flatMap { NewKeyFile(path: $0) } != nil }
 }
 
 extension NodeFinding {
