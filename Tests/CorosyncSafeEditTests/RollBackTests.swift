@@ -223,6 +223,16 @@ import Testing
     #expect(bench.cluster.reloads.isEmpty)
   }
 
+  @Test func isTakenBackInTheClusterIfAnotherProgramHasReloaded() throws {
+    bench.witness.whenTold { [witness = bench.witness, cluster = bench.cluster] event in
+      guard case .written = event else { return }
+      _ = try? cluster.reload(within: .seconds(5))
+      witness.interrupt()
+    }
+    try expectOldContent(try bench.setToken(), version: 9)
+    #expect(bench.cluster.versions == [9, 9, 9])
+  }
+
   @Test func isNotWrittenWhereItIsGivenUpBefore() throws {
     bench.witness.interrupt()
     #expect { try bench.setToken() } throws: { error in

@@ -82,10 +82,13 @@ extension SafeEditor {
     _ way: WayBack, _ held: HeldEntry, on cluster: any ClusterRuntime, above kept: [UInt64],
     _ warnings: inout [String]
   ) -> Return {
-    let root = held.entry
-    if nodesThatLoaded(way.new, root, in: nil) == .nobody {
-      return write(way.old, way, undoing: root, .never, &warnings)
+    if nodesThatLoaded(way.new, held.entry, in: nil) == .nobody {
+      guard mayRun(way.new, on: cluster) else {
+        return write(way.old, way, undoing: held.entry, .never, &warnings)
+      }
+      advance(held, to: .reloaded, &warnings)
     }
+    let root = held.entry
     let now = try? cluster.state(within: .seconds(2))
     let loadedBy = nodesThatLoaded(way.new, root, in: now)
     let content = content(of: way, after: loadedBy, in: now, above: kept)
@@ -95,6 +98,19 @@ extension SafeEditor {
     else { return first }
     let again = WayBack(old: way.old, new: content, before: way.before)
     return replaceWayBack(undo, again, undoing: root, .now(cluster), &warnings)
+  }
+
+  /// True if the daemon runs a content although this program has not reloaded it, or is too busy to
+  /// tell.
+  ///
+  /// Another program can reload at any time.
+  private func mayRun(_ new: Configuration, on cluster: any ClusterRuntime) -> Bool {
+    do {
+      return try cluster.state(within: .seconds(2)).loadedVersion == new.configVersion
+    } catch {
+      if case .deadlinePassed = error { return true }
+      return false
+    }
   }
 
   /// Returns which daemons have loaded the new content, as the change's record and each member's
