@@ -78,6 +78,11 @@ import Testing
     #expect(try bench.text().contains("token_retransmit: 100"))
   }
 
+  @Test func aBrokenFileGetsNoTimers() {
+    let broken = Configuration(Document(Bench.old.replacing("totem {", with: "totem\n{")))
+    #expect(SlowNodeProtection(insteadOf: broken).beginning.isEmpty)
+  }
+
   @Test func theWarningHasTheCommandsThatEndTheTimers() throws {
     let former = Self.configuration("  miss_count_const: 9\n")
     let warning = SlowNodeProtection(insteadOf: former).warning(about: try Self.protected(former))

@@ -46,9 +46,10 @@ struct SlowNodeProtection {
         SetKey(section.appending("knet_ping_timeout"), to: "\(timeout.rawValue)"),
       ]
     }
-    // A setting can't be changed if the file has two sections for it; the change then goes without
-    // that setting.
-    return settings.filter { (try? $0.edits(in: former.index))?.isEmpty == false }
+    // A key can't be set in a broken file, or in one with two sections for it; the change must work
+    // without the key.
+    let document = former.document
+    return settings.filter { ((try? $0.apply(to: document)) ?? document).bytes != document.bytes }
   }
 
   /// Returns the operations that bring back the former timers afterwards.
