@@ -21,19 +21,26 @@ package struct Checksum: Hashable {
         Self.mix(end[block..<block + 64], &state)
       }
     }
-    text = state.map { word in
-      let digits = String(word, radix: 16)
-      return String(repeating: "0", count: 8 - digits.count) + digits
-    }.joined()
+    text = String(unsafeUninitializedCapacity: 64) { text in
+      for place in 0..<64 {
+        let digit = UInt8(state[place / 8] >> (28 - 4 * (place % 8)) & 15)
+        text[place] = digit + (digit < 10 ? UInt8(ascii: "0") : UInt8(ascii: "a") - 10)
+      }
+      return 64
+    }
   }
 
-  private static func mix(_ block: Slice<UnsafeBufferPointer<UInt8>>, _ state: inout [UInt32]) {
+  private typealias State = InlineArray<8, UInt32>
+
+  private static func mix(_ block: Slice<UnsafeBufferPointer<UInt8>>, _ state: inout State) {
     func turned(_ word: UInt32, _ first: UInt32, _ second: UInt32) -> UInt32 {
       (word >> first | word << (32 - first)) ^ (word >> second | word << (32 - second))
     }
-    var words = [UInt32](repeating: 0, count: 64)
-    for (offset, byte) in block.enumerated() {
-      words[offset / 4] = words[offset / 4] << 8 | UInt32(byte)
+    let bytes = UnsafeRawBufferPointer(UnsafeBufferPointer(rebasing: block))
+    var words = InlineArray<64, UInt32>(repeating: 0)
+    for index in 0..<16 {
+      words[index] = UInt32(
+        bigEndian: bytes.loadUnaligned(fromByteOffset: 4 * index, as: UInt32.self))
     }
     for index in 16..<64 {
       let (near, far) = (words[index - 2], words[index - 15])
@@ -43,22 +50,23 @@ package struct Checksum: Hashable {
     }
     var (a, b, c, d) = (state[0], state[1], state[2], state[3])
     var (e, f, g, h) = (state[4], state[5], state[6], state[7])
-    for (word, constant) in zip(words, constants) {
+    for index in 0..<64 {
       let sixth = turned(e, 6, 11) ^ (e >> 25 | e << 7)
       let second = turned(a, 2, 13) ^ (a >> 22 | a << 10)
-      let sum = h &+ sixth &+ (e & f ^ ~e & g) &+ constant &+ word
+      let sum = h &+ sixth &+ (e & f ^ ~e & g) &+ constants[index] &+ words[index]
       (h, g, f, e) = (g, f, e, d &+ sum)
       (d, c, b, a) = (c, b, a, sum &+ second &+ (a & b ^ a & c ^ b & c))
     }
-    for (index, word) in [a, b, c, d, e, f, g, h].enumerated() { state[index] &+= word }
+    let mixed: State = [a, b, c, d, e, f, g, h]
+    for index in 0..<8 { state[index] &+= mixed[index] }
   }
 
-  private static let start: [UInt32] = [
+  private static let start: State = [
     0x6A09_E667, 0xBB67_AE85, 0x3C6E_F372, 0xA54F_F53A,
     0x510E_527F, 0x9B05_688C, 0x1F83_D9AB, 0x5BE0_CD19,
   ]
 
-  private static let constants: [UInt32] = [
+  private static let constants: InlineArray<64, UInt32> = [
     0x428A_2F98, 0x7137_4491, 0xB5C0_FBCF, 0xE9B5_DBA5,
     0x3956_C25B, 0x59F1_11F1, 0x923F_82A4, 0xAB1C_5ED5,
     0xD807_AA98, 0x1283_5B01, 0x2431_85BE, 0x550C_7DC3,

@@ -74,7 +74,7 @@ extension FilePath.Component {
 }
 
 private func bytesUpToNUL(_ start: UnsafePointer<CChar>) -> [UInt8] {
-  var bytes: [UInt8] = []
-  while start[bytes.count] != 0 { bytes.append(UInt8(bitPattern: start[bytes.count])) }
-  return bytes
+  var count = 0
+  while start[count] != 0 { count += 1 }
+  return Array(UnsafeRawBufferPointer(start: start, count: count))
 }

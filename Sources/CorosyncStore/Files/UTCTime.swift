@@ -25,16 +25,24 @@ public struct UTCTime: Hashable, Sendable, Comparable, CustomStringConvertible {
   private static let last: Int64 = 253_402_300_799
 
   /// The time in the form of RFC 3339: `2026-11-21T04:15:30Z`.
-  public var description: String {
-    let (year, month, day) = civilDate
-    let second = Int(secondsSince1970 % 86400)
-    let date = "\(padded(year, to: 4))-\(padded(month, to: 2))-\(padded(day, to: 2))"
-    let clock = [second / 3600, second / 60 % 60, second % 60].map { padded($0, to: 2) }
-    return "\(date)T\(clock.joined(separator: ":"))Z"
-  }
+  public var description: String { text(in: "0000-00-00T00:00:00Z") }
 
   /// The time without separators, for names: `20261121T041530Z`.
-  public var compact: String { description.filter { $0 != "-" && $0 != ":" } }
+  public var compact: String { text(in: "00000000T000000Z") }
+
+  /// Returns a pattern with the 14 digits of the time in place of its zeros.
+  private func text(in pattern: String) -> String {
+    let (year, month, day) = civilDate
+    let second = Int(secondsSince1970 % 86400)
+    let clock = second / 3600 * 10000 + second / 60 % 60 * 100 + second % 60
+    var digits = (year * 10000 + month * 100 + day) * 1_000_000 + clock
+    var bytes = Array(pattern.utf8)
+    for place in bytes.indices.reversed() where bytes[place] == UInt8(ascii: "0") {
+      bytes[place] += UInt8(digits % 10)
+      digits /= 10
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
 
   /// Parses a text that ``description`` or ``compact`` wrote; nil for any other text.
   public init?(_ text: some StringProtocol) {
@@ -46,7 +54,7 @@ public struct UTCTime: Hashable, Sendable, Comparable, CustomStringConvertible {
     let seconds = clock / 10000 * 3600 + clock / 100 % 100 * 60 + clock % 100
     self.init(secondsSince1970: Int64(days * 86400 + seconds))
     // This refuses a date or time that does not exist, because it prints as a different text.
-    guard description == text || compact == text else { return nil }
+    guard compact.utf8.elementsEqual(text.utf8) || description == text else { return nil }
   }
 
   /// The Gregorian date; years are counted from March, so that a leap day comes last.

@@ -27,12 +27,13 @@ public struct EntryID: Hashable, Sendable, Comparable, CustomStringConvertible {
 
   /// Parses a text that ``description`` wrote; nil for any other text.
   public init?(_ text: some StringProtocol) {
-    let parts = text.split(separator: "-", omittingEmptySubsequences: false)
-    guard parts.count == 2, parts[0].utf8.count == 16, let time = UTCTime(parts[0]),
-      let number = Int(parts[1]), (1...Self.lastNumber).contains(number)
+    let bytes = Array(text.utf8)
+    guard let time = UTCTime(String(decoding: bytes.prefix(16), as: UTF8.self)),
+      let number = Int(String(decoding: bytes.dropFirst(17), as: UTF8.self)),
+      (1...Self.lastNumber).contains(number)
     else { return nil }
     self.init(time: time, number: number)
-    guard description == text else { return nil }
+    guard description.utf8.elementsEqual(bytes) else { return nil }
   }
 
   /// The highest valid number; it is so far below `Int.max` that counting up can't overflow.

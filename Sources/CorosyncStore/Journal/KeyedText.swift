@@ -26,7 +26,10 @@ struct KeyedText {
   /// Adds a line, unless the value is nil.
   mutating func append(_ key: String, _ value: (some Sequence<UInt8>)?) {
     guard let value else { return }
-    bytes += Array(key.utf8) + Array(": ".utf8) + EscapedText.encode(value) + [0x0A]
+    bytes += key.utf8
+    bytes += ": ".utf8
+    bytes += EscapedText.encode(value)
+    bytes.append(0x0A)
   }
 
   /// The value as text, with U+FFFD for bytes that are not UTF-8; nil if the key is missing.
@@ -58,6 +61,8 @@ extension KeyedText {
 /// A backslash is doubled; bytes outside of 0x20 to 0x7E become `\n`, `\t`, `\r` or `\xHH`.
 enum EscapedText {
   static func encode(_ bytes: some Sequence<UInt8>) -> [UInt8] {
+    let bytes = Array(bytes)
+    if bytes.allSatisfy(standsForItself) { return bytes }
     var line: [UInt8] = []
     for byte in bytes {
       switch byte {
@@ -73,7 +78,8 @@ enum EscapedText {
   }
 
   /// The bytes that `line` stands for; nil if ``encode(_:)`` can't have written it.
-  static func decode(_ line: some Sequence<UInt8>) -> [UInt8]? {
+  static func decode(_ line: some Collection<UInt8>) -> [UInt8]? {
+    if line.allSatisfy(standsForItself) { return Array(line) }
     var bytes: [UInt8] = []
     var rest = line.makeIterator()
     while let byte = rest.next() {
@@ -86,6 +92,10 @@ enum EscapedText {
       }
     }
     return bytes
+  }
+
+  private static func standsForItself(_ byte: UInt8) -> Bool {
+    (0x20...0x7E).contains(byte) && byte != UInt8(ascii: "\\")
   }
 
   private static func decodeEscape(_ rest: inout some IteratorProtocol<UInt8>) -> UInt8? {
