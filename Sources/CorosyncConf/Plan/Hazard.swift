@@ -82,7 +82,7 @@ public struct HazardRuleSet: Sendable {
     SplitBrainRule.self, AllLinksReplacedRule.self, LastLinkRemovedRule.self,
     LastLinkOfNodeRemovedRule.self, WorkingLinkRemovedRule.self, LinkPortChangedRule.self,
     TransportChangedRule.self, EncryptionSwitchedRule.self, CryptoChangedRule.self,
-    LoadTestRule.self, KeyNotReadRule.self,
+    LoadTestRule.self, KeyNotReadRule.self, VotesJumpRule.self,
   ])
 
   /// Returns these rules without those that have any of the ids.
