@@ -117,9 +117,9 @@ inline program() {
  * GuardRule in the code, and a test holds the two together. */
 #define LIVE(i)  (late[i] && guard[i] && up[i])
 #ifdef CONFIRM
-#define keeps(i) (rec[i] == STANDS || (rec[i] == CONFIRMED && all(i,1)))
+#define keeps(i) (rec[i] == STANDS || (rec[i] == CONFIRMED && file[i] == 1 && all(i,1)))
 #else
-#define keeps(i) (rec[i] == STANDS || all(i,1))
+#define keeps(i) (rec[i] == STANDS || (file[i] == 1 && all(i,1)))
 #endif
 #define BACK(i)  (LIVE(i) && file[i] != 2 && (runs(i,2) || (runs(i,1) && !keeps(i))))
 #define RAISE(i) (LIVE(i) && rec[i] == PLACED && file[i] != 2 && !runs(i,1))

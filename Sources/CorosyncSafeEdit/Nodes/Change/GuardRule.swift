@@ -74,7 +74,7 @@ package struct GuardRule: Sendable, Hashable {
   }
 
   private var isKept: Bool {
-    record == .stands || allRun(.new) && (!needsWord || record == .confirmed)
+    record == .stands || file == .new && allRun(.new) && (!needsWord || record == .confirmed)
   }
 
   private func runs(_ content: RecordedContent) -> Bool { members.contains(content) }
