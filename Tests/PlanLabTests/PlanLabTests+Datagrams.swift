@@ -4,17 +4,20 @@ import Testing
 extension PlanLabTests {
   /// Changes in a cluster with transport udpu.
   @Suite(.lab("--shared") { $0.transport("udpu") }) struct UdpuTests {
-    @Test(arguments: ChangeKind.udpu)
+    @Test(arguments: TestRun.sample(ChangeKind.udpu, every: 6))
     func thePlanSaysWhatTheDaemonsDo(_ kind: ChangeKind) throws {
-      try expectThePlansWord(kind, in: LabCluster.ofSuite).undo(kind)
+      try expectEffect(kind, in: LabCluster.ofSuite).undo(kind)
     }
   }
 
   /// Changes in a cluster with transport udp.
-  @Suite(.lab("--shared") { $0.transport("udp") }) struct UdpTests {
+  @Suite(
+    .enabled(if: TestRun.isThorough, "takes a minute; COROSYNC_LABS=all runs it"),
+    .lab("--shared") { $0.transport("udp") }) struct UdpTests
+  {
     @Test(arguments: ChangeKind.udp)
     func thePlanSaysWhatTheDaemonsDo(_ kind: ChangeKind) throws {
-      try expectThePlansWord(kind, in: LabCluster.ofSuite).undo(kind)
+      try expectEffect(kind, in: LabCluster.ofSuite).undo(kind)
     }
   }
 

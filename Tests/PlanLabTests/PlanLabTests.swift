@@ -6,6 +6,9 @@ import Testing
 /// Every kind of change is put in place by hand in a lab whose nodes share the file, and loaded
 /// with corosync-cfgtool. Only the daemon shows the result: its map and statistics, its log,
 /// votequorum, and its sockets.
+///
+/// These tests check the effects that ``ChangeKind`` expects, and no change of the program alters
+/// them. So `make test` tries a sample, while ``PlannedEffectTests`` checks the plan of every kind.
 @Suite(
   .serialized, .ownThread,
   .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))

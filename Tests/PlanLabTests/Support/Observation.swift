@@ -6,8 +6,8 @@ import Testing
 struct Observation {
   private let lab: LabCluster
   private let live: String
-  let before: LabFile
-  let after: LabFile
+  private let before: LabFile
+  private let after: LabFile
 
   /// The file before any change.
   private let original: LabFile
