@@ -1,5 +1,10 @@
+// The checked longjmp of glibc refuses to jump to another stack.
+#undef _FORTIFY_SOURCE
+
 #include "CFiber.h"
 
+#include <setjmp.h>
+#include <stdbool.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <ucontext.h>
@@ -7,28 +12,55 @@
 // The gap below the stack turns an overflow into a crash.
 enum { gap_size = 64 << 10, stack_size = 1 << 20 };
 
+// A context starts the fiber. Later switches are jumps, because they need no system call.
+struct fiber {
+  ucontext_t start;
+  jmp_buf place;
+  bool has_run;
+  struct fiber *next_unused;
+};
+
+// The freed fibers with a stack, which cost less than new ones.
+static _Thread_local struct fiber *unused;
+
+static void *make_stack(void) {
+  void *stack = mmap(NULL, stack_size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (stack == MAP_FAILED || mprotect(stack, gap_size, PROT_NONE) != 0) abort();
+  return stack;
+}
+
 Fiber fiber_make(void (*body)(void *), void *argument) {
-  ucontext_t *context = calloc(1, sizeof *context);
-  if (!context || getcontext(context) != 0) abort();
-  context->uc_stack.ss_sp = NULL;
-  if (body) {
-    void *stack = mmap(NULL, stack_size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    if (stack == MAP_FAILED || mprotect(stack, gap_size, PROT_NONE) != 0) abort();
-    context->uc_stack = (stack_t){.ss_sp = stack, .ss_size = stack_size};
-    // glibc passes whole pointers, although POSIX promises only int.
-    makecontext(context, (void (*)(void))body, 1, argument);
+  struct fiber *fiber = body ? unused : NULL;
+  if (fiber) {
+    unused = fiber->next_unused;
+  } else {
+    fiber = calloc(1, sizeof *fiber);
+    if (!fiber || getcontext(&fiber->start) != 0) abort();
+    fiber->start.uc_stack = (stack_t){.ss_sp = body ? make_stack() : NULL, .ss_size = stack_size};
   }
-  return (Fiber){(uintptr_t)context};
+  fiber->has_run = false;
+  // glibc passes whole pointers, although POSIX promises only int.
+  if (body) makecontext(&fiber->start, (void (*)(void))body, 1, argument);
+  return (Fiber){(uintptr_t)fiber};
 }
 
 void fiber_switch(Fiber current, Fiber next) {
-  if (swapcontext((ucontext_t *)current.address, (ucontext_t *)next.address) != 0) abort();
+  struct fiber *from = (struct fiber *)current.address, *to = (struct fiber *)next.address;
+  from->has_run = true;
+  if (_setjmp(from->place) != 0) return;
+  if (to->has_run) _longjmp(to->place, 1);
+  setcontext(&to->start);
+  abort();
 }
 
-void fiber_free(Fiber fiber) {
-  ucontext_t *context = (ucontext_t *)fiber.address;
-  if (context->uc_stack.ss_sp) munmap(context->uc_stack.ss_sp, stack_size);
-  free(context);
+void fiber_free(Fiber handle) {
+  struct fiber *fiber = (struct fiber *)handle.address;
+  if (fiber->start.uc_stack.ss_sp) {
+    fiber->next_unused = unused;
+    unused = fiber;
+  } else {
+    free(fiber);
+  }
 }
 
 // The hooks of Swift's runtime; a runtime without them is only slower.

@@ -57,7 +57,7 @@ import Testing
     let files = MemoryFileSystem()
     files.putDirectory("/state", permissions: permissions)
     files.state.withLock { state in
-      for inode in state.disk.nodes.keys { state.disk.nodes[inode]?.user = owner }
+      for inode in state.disk.nodes.indices { state.disk.nodes[inode]?.user = owner }
     }
     let state = StateDirectory(path: "/state", user: 1000, fileSystem: files)
     if isGood {

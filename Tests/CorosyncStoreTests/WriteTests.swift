@@ -116,7 +116,7 @@ import Testing
   @Test func otherHardLinksAreRefusedUnlessAllowed() throws {
     bench.files.state.withLock { state in
       guard let place = try? state.disk.place(of: Bench.live) else { return }
-      state.disk.setName("copy", in: place.directory, to: place.inode)
+      state.disk.setName(Array("copy".utf8), in: place.directory, to: place.inode)
     }
     #expect {
       try bench.write()

@@ -4,7 +4,7 @@ package import SystemPackage
 /// The files of the in-memory file system and who has which open.
 package struct MemoryDisk {
   package struct Open {
-    package var inode: UInt64
+    package var inode: Int
     package var offset = 0
     package var isWritable: Bool
     package var lock: Lock?
@@ -15,89 +15,75 @@ package struct MemoryDisk {
     case exclusive
   }
 
-  package var nodes: [UInt64: MemoryNode] = [
-    1: MemoryNode(.directory([:]), permissions: 0o755, modified: 0)
+  /// The files by their inodes; the root directory has the inode 1.
+  package var nodes: [MemoryNode?] = [
+    nil, MemoryNode(.directory([]), permissions: 0o755, modified: 0),
   ]
   package var open: [CInt: Open] = [:]
   package var time: Int64 = 0
-  private var lastNumber: UInt64 = 1
 
-  package mutating func nextNumber() -> UInt64 {
-    lastNumber += 1
-    return lastNumber
+  package mutating func nextNumber() -> Int {
+    nodes.append(nil)
+    return nodes.count - 1
   }
 
   /// Where a path leads: its directory's inode, its last name, and its own inode if it exists.
   package struct Place {
-    package var directory: UInt64
-    package var name: String
-    package var inode: UInt64?
+    package var directory: Int
+    package var name: [UInt8]
+    package var inode: Int?
   }
 
   /// Follows symbolic links in directories, but not in the last component.
   package func place(of path: FilePath) throws(Errno) -> Place {
-    var names = Self.names(in: path)
-    guard let last = names.popLast() else {
-      return Place(directory: 1, name: "", inode: 1)
-    }
-    var directory: UInt64 = 1
-    var content = nodes[directory]?.content
-    for name in names {
-      guard case .directory(let children) = content else { throw .notDirectory }
-      guard let child = children[name] else { throw .noSuchFileOrDirectory }
-      (directory, content) = (child, nodes[child]?.content)
-      if case .link(let target) = content {
-        directory = try inode(of: target)
-        content = nodes[directory]?.content
+    // `FilePath.components` would take most of the time of the simulation.
+    var bytes: [UInt8] = []
+    path.withPlatformString { bytes = Array(UnsafeRawBufferPointer(start: $0, count: path.length)) }
+    var (directory, start) = (1, bytes.first == UInt8(ascii: "/") ? 1 : 0)
+    guard start < bytes.count else { return Place(directory: 1, name: [], inode: 1) }
+    while true {
+      var end = start
+      while end < bytes.count, bytes[end] != UInt8(ascii: "/") { end += 1 }
+      guard case .directory(let names) = nodes[directory]?.content else { throw .notDirectory }
+      let child = names.first { $0.has(bytes, start..<end) }?.inode
+      if end == bytes.count {
+        bytes.removeFirst(start)
+        return Place(directory: directory, name: bytes, inode: child)
       }
-    }
-    guard case .directory(let children) = content else { throw .notDirectory }
-    return Place(directory: directory, name: last, inode: children[last])
-  }
-
-  /// The components of a path; `FilePath.components` would take most of the time of the tests.
-  private static func names(in path: FilePath) -> [String] {
-    path.withPlatformString { text in
-      let bytes = UnsafeRawBufferPointer(start: text, count: path.length)
-      var names: [String] = []
-      names.reserveCapacity(8)
-      var start = 0
-      for end in 0...bytes.count where end == bytes.count || bytes[end] == UInt8(ascii: "/") {
-        if end > start { names.append(String(decoding: bytes[start..<end], as: UTF8.self)) }
-        start = end + 1
-      }
-      return names
+      guard let child else { throw .noSuchFileOrDirectory }
+      (directory, start) = (child, end + 1)
+      if case .link(let target) = nodes[child]?.content { directory = try inode(of: target) }
     }
   }
 
-  package func inode(of path: FilePath) throws(Errno) -> UInt64 {
+  package func inode(of path: FilePath) throws(Errno) -> Int {
     guard let inode = try place(of: path).inode else { throw .noSuchFileOrDirectory }
     return inode
   }
 
-  package mutating func setName(_ name: String, in directory: UInt64, to inode: UInt64?) {
+  package mutating func setName(_ name: [UInt8], in directory: Int, to inode: Int?) {
     guard var names = nodes[directory]?.names else { return }
-    names[name] = inode
+    if let old = names.firstIndex(where: { $0.bytes == name }) {
+      nodes[names.remove(at: old).inode]?.linkCount -= 1
+    }
+    if let inode {
+      names.append(MemoryNode.Name(bytes: name, inode: inode))
+      nodes[inode]?.linkCount += 1
+    }
     nodes[directory]?.content = .directory(names)
   }
 
-  package mutating func touch(_ inode: UInt64) {
+  package mutating func touch(_ inode: Int) {
     time += 1
     nodes[inode]?.modified = time
   }
 
-  package func linkCount(of inode: UInt64) -> UInt64 {
-    nodes.values.reduce(0) { count, node in
-      count + UInt64(node.names?.values.count { $0 == inode } ?? 0)
-    }
-  }
-
-  package func status(of inode: UInt64) throws(Errno) -> FileStatus {
+  package func status(of inode: Int) throws(Errno) -> FileStatus {
     guard let node = nodes[inode] else { throw .badFileDescriptor }
     return FileStatus(
-      kind: node.kind, inode: inode, device: 1, size: Int64(node.bytes.count),
+      kind: node.kind, inode: UInt64(inode), device: 1, size: Int64(node.bytes.count),
       modified: .seconds(node.modified), permissions: node.permissions,
-      user: node.user, group: node.group, linkCount: linkCount(of: inode))
+      user: node.user, group: node.group, linkCount: node.linkCount)
   }
 
   /// Simulates a power failure: content that was not synchronized is lost.
@@ -106,11 +92,13 @@ package struct MemoryDisk {
   ///   with files that were not synchronized empty or as they were synchronized last.
   package mutating func losePower(keepingNames: Bool) {
     open = [:]
-    for inode in nodes.keys {
+    for inode in nodes.indices {
       guard let node = nodes[inode] else { continue }
+      nodes[inode]?.linkCount = 0
       if case .directory = node.content, keepingNames { continue }
       nodes[inode]?.content = node.durable
     }
+    for name in nodes.flatMap({ $0?.names ?? [] }) { nodes[name.inode]?.linkCount += 1 }
   }
 }
 
@@ -118,8 +106,21 @@ package struct MemoryDisk {
 package struct MemoryNode {
   package enum Content {
     case file([UInt8])
-    case directory([String: UInt64])
+    case directory([Name])
     case link(FilePath)
+  }
+
+  /// A name in a directory.
+  package struct Name {
+    let bytes: [UInt8]
+    let inode: Int
+
+    var text: String { String(decoding: bytes, as: UTF8.self) }
+
+    /// True if this is the name in a part of a path.
+    fileprivate func has(_ path: [UInt8], _ part: Range<Int>) -> Bool {
+      bytes.count == part.count && part.allSatisfy { path[$0] == bytes[$0 - part.lowerBound] }
+    }
   }
 
   package var content: Content
@@ -129,6 +130,7 @@ package struct MemoryNode {
   package var group: UInt32 = 0
   package var attributes: [ExtendedAttribute: [UInt8]] = [:]
   package var modified: Int64
+  fileprivate var linkCount: UInt64 = 0
 
   package init(_ content: Content, permissions: UInt32, modified: Int64) {
     self.content = content
@@ -136,7 +138,7 @@ package struct MemoryNode {
     self.modified = modified
     switch content {
     case .file: durable = .file([])
-    case .directory: durable = .directory([:])
+    case .directory: durable = .directory([])
     case .link: durable = content
     }
   }
@@ -145,7 +147,7 @@ package struct MemoryNode {
     if case .file(let bytes) = content { bytes } else { [] }
   }
 
-  package var names: [String: UInt64]? {
+  package var names: [Name]? {
     if case .directory(let names) = content { names } else { nil }
   }
 

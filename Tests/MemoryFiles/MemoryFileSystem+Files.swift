@@ -109,9 +109,9 @@ extension MemoryFileSystem {
   package func tryLock(_ file: OpenFile, shared: Bool) throws(FileSystemError) -> Bool {
     try perform("flock", file.path) { state throws(Errno) in
       let inode = try state.disk.opened(file).inode
-      let others = state.disk.open.filter { $0.key != file.number && $0.value.inode == inode }
-      let isFree = others.values.allSatisfy { other in
-        other.lock == nil || (shared && other.lock == .shared)
+      let isFree = state.disk.open.allSatisfy { number, other in
+        number == file.number || other.inode != inode || other.lock == nil
+          || (shared && other.lock == .shared)
       }
       if isFree { state.disk.open[file.number]?.lock = shared ? .shared : .exclusive }
       return isFree
@@ -128,7 +128,7 @@ extension MemoryDisk {
   /// The inode of the file that open(2) would open or make.
   fileprivate mutating func inode(
     of path: FilePath, for purpose: OpenPurpose
-  ) throws(Errno) -> UInt64 {
+  ) throws(Errno) -> Int {
     var place = try place(of: path)
     if purpose == .directory || purpose == .folder {
       place = try self.place(of: resolve(path))

@@ -38,21 +38,25 @@ package final class MemoryFileSystem: FileSystem {
 
   package let state = Mutex(State())
 
-  /// An empty disk.
-  package init() {}
+  private let recordsCalls: Bool
+
+  /// Makes an empty disk; if it does not record its calls, it has no use for a plan or a hook.
+  package init(recordsCalls: Bool = true) { self.recordsCalls = recordsCalls }
 
   /// Makes a call: counts it, lets it fail as planned, and turns an `Errno` into an error.
-  package func perform<Value: Sendable>(
+  func perform<Value: Sendable>(
     _ name: String, _ path: FilePath, to destination: FilePath? = nil,
     _ body: (inout State) throws(Errno) -> Value
   ) throws(FileSystemError) -> Value {
     try state.withLock { state throws(FileSystemError) in
-      let call = Call(name: name, path: path)
-      let number = state.calls.count
-      state.calls.append(call)
-      state.hook?(call, number, &state.disk)
       do throws(Errno) {
-        if let errno = state.plan.errno(for: call, number: number) { throw errno }
+        if recordsCalls {
+          let call = Call(name: name, path: path)
+          let number = state.calls.count
+          state.calls.append(call)
+          state.hook?(call, number, &state.disk)
+          if let errno = state.plan.errno(for: call, number: number) { throw errno }
+        }
         return try body(&state)
       } catch {
         throw FileSystemError(call: name, path: path, destination: destination, errno: error)
@@ -110,7 +114,7 @@ extension MemoryFileSystem {
   }
 
   package func putDirectory(_ path: FilePath, permissions: UInt32 = 0o755) {
-    state.withLock { $0.disk.put(path, .directory([:]), permissions: permissions) }
+    state.withLock { $0.disk.put(path, .directory([]), permissions: permissions) }
   }
 
   package func putLink(_ path: FilePath, to target: FilePath) {
@@ -129,7 +133,7 @@ extension MemoryFileSystem {
   package func list(_ path: FilePath) -> [String] {
     state.withLock { state in
       guard let inode = try? state.disk.inode(of: path) else { return [] }
-      return (state.disk.nodes[inode]?.names ?? [:]).keys.sorted()
+      return (state.disk.nodes[inode]?.names ?? []).map(\.text).sorted()
     }
   }
 }
@@ -138,13 +142,14 @@ extension MemoryDisk {
   package mutating func put(_ path: FilePath, _ content: MemoryNode.Content, permissions: UInt32) {
     let parent = path.removingLastComponent()
     if (try? place(of: path)) == nil {
-      put(parent, .directory([:]), permissions: 0o755)
+      put(parent, .directory([]), permissions: 0o755)
     }
     guard let place = try? place(of: path) else { return }
     let inode = place.inode ?? nextNumber()
     time += 1
     var node = MemoryNode(content, permissions: permissions, modified: time)
     node.durable = content
+    setName(place.name, in: place.directory, to: nil)
     nodes[inode] = node
     setName(place.name, in: place.directory, to: inode)
     if let names = nodes[place.directory]?.names {
@@ -166,6 +171,9 @@ extension MemoryFileSystem {
       let old = try state.disk.place(of: path)
       let new = try state.disk.place(of: destination)
       guard let inode = old.inode else { throw .noSuchFileOrDirectory }
+      if let other = new.inode, state.disk.nodes[other]?.names?.isEmpty == false {
+        throw .directoryNotEmpty
+      }
       state.disk.setName(old.name, in: old.directory, to: nil)
       state.disk.setName(new.name, in: new.directory, to: inode)
     }
@@ -192,7 +200,7 @@ extension MemoryFileSystem {
       let place = try state.disk.place(of: path)
       guard place.inode == nil else { throw .fileExists }
       let inode = state.disk.nextNumber()
-      let node = MemoryNode(.directory([:]), permissions: permissions, modified: state.disk.time)
+      let node = MemoryNode(.directory([]), permissions: permissions, modified: state.disk.time)
       state.disk.nodes[inode] = node
       state.disk.setName(place.name, in: place.directory, to: inode)
     }
@@ -212,7 +220,7 @@ extension MemoryFileSystem {
     try perform("opendir", directory) { state throws(Errno) in
       let inode = try state.disk.inode(of: directory)
       guard let names = state.disk.nodes[inode]?.names else { throw .notDirectory }
-      return names.keys.sorted().compactMap { FilePath.Component($0) }
+      return names.map(\.text).sorted().compactMap { FilePath.Component($0) }
     }
   }
 

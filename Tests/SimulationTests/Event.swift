@@ -12,6 +12,8 @@ enum Event {
   /// The end of a fault.
   case mend(Fault, node: Int)
   case resume(program: Int)
+  /// The fault of a schedule, while a request to this agent is held back.
+  case strike(FaultSchedule.Fault, agent: Int)
 }
 
 /// Something that goes wrong; it strikes a node, which is often that of the program that makes the call.
@@ -49,7 +51,9 @@ extension World.State {
     let length = random.pick([Time.milliseconds(300), .seconds(3), .seconds(20), .seconds(90)])
     switch fault {
     case .killedProgram:
-      if let program = program(on: node, caller) { kill(program) }
+      guard let program = program(on: node, caller) else { return }
+      nodes[programs[program].node].kills += 1
+      kill(program)
       return
     case .stoppedProgram:
       guard let program = program(on: node, caller) else { return }
@@ -133,6 +137,7 @@ extension World.State {
     case .load(let node, let source): load(node, from: source)
     case .giveUp(let pipe): giveUp(pipe)
     case .mend(let fault, let node): mend(fault, node: node)
+    case .strike(let fault, let agent): strike(fault, agent: agent)
     case .resume(let program): programs[program].isStopped = false
     }
   }
@@ -160,6 +165,7 @@ extension World.State {
   }
 
   private mutating func release(_ program: Int) {
+    noteChange()
     let files = programs[program].files
     nodes[programs[program].node].files.state.withLock { state in
       for file in files { state.disk.open[file] = nil }
@@ -172,9 +178,10 @@ extension World.State {
     }
   }
 
-  private mutating func losePower(_ node: Int) {
+  mutating func losePower(_ node: Int) {
     guard nodes[node].isUp else { return }
     nodes[node].isUp = false
+    nodes[node].kills += 1
     nodes[node].corosync.isRunning = false
     for pipe in pipes.indices where pipes[pipe].nodes.contains(node) {
       holdPipe(pipe)
@@ -196,7 +203,7 @@ extension World.State {
     if nodes[node].hasService { startService(on: node) }
   }
 
-  private mutating func setSSH(_ node: Int, works: Bool) {
+  mutating func setSSH(_ node: Int, works: Bool) {
     if nodes[node].hasSSH != works { tell("ssh \(works ? "works" : "fails") on \(node + 1)") }
     nodes[node].hasSSH = works
     for pipe in pipes.indices where pipes[pipe].isRemote && pipes[pipe].nodes.contains(node) {

@@ -46,6 +46,22 @@ import Testing
     }.get()
   }
 
+  /// Somebody has reloaded just before the program restored the old files and died.
+  @Test func nodesThatRunTheNewContentWithTheOldFileGoBack() throws {
+    try world.run("the test") { _ in
+      Result {
+        for node in 0..<3 { try record(on: node, at: .written) }
+        startNodes()
+        world.state.withLock { state in
+          for node in 0..<3 { state.nodes[node].corosync.loaded = Loaded(Self.content(8)) }
+          state.gather()
+        }
+        pass(seconds: 300)
+        #expect(versions == [9, 9, 9])
+      }
+    }.get()
+  }
+
   @Test func aDecisionOnAReadOnlyDiskDoesNotKeepTheGuardBusy() throws {
     try world.run("the test") { number in
       Result {

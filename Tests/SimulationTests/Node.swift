@@ -4,6 +4,8 @@ import MemoryFiles
 import SystemPackage
 import TestSupport
 
+@testable import CorosyncSafeEdit
+
 /// A simulated machine that is a node of the cluster.
 struct Node {
   static let file: FilePath = "/etc/corosync/corosync.conf"
@@ -11,7 +13,7 @@ struct Node {
 
   /// From 0; the nodeid is one more.
   let number: Int
-  let files = MemoryFileSystem()
+  let files = MemoryFileSystem(recordsCalls: false)
   var isUp = true
   var corosync = Corosync()
 
@@ -33,6 +35,9 @@ struct Node {
   /// True if `corosync-edit guard` is started with the machine.
   var hasService = true
 
+  /// The number of faults that have killed programs on it.
+  var kills = 0
+
   /// The error of its clock in seconds.
   var clockError = 0
 
@@ -43,6 +48,16 @@ struct Node {
   }
 
   var content: [UInt8] { files.bytes(at: Self.file) ?? [] }
+
+  /// The journal as it is on the disk, read without time and faults.
+  var journal: Journal {
+    get throws {
+      try ConfigurationStore(
+        path: Self.file, state: StateDirectory(path: Self.state, user: 0, fileSystem: files),
+        process: ProcessFacts(id: 1, command: "check"), backend: .directory
+      ).journal
+    }
+  }
 }
 
 /// The corosync of a node, which behaves as the real one was seen to.
@@ -90,6 +105,10 @@ final class Loaded: Sendable {
   let bytes: [UInt8]
   let version: UInt64
   let map: [CmapKey: CmapValue]
+  let lines: Set<String>
+
+  /// The votes of each node.
+  let votes: [UInt32]
 
   /// The timers of the pings of link 0.
   let pings: [CmapKey: CmapValue]
@@ -99,6 +118,9 @@ final class Loaded: Sendable {
     guard let version = configuration.totem.configVersion?.value else { return nil }
     self.bytes = bytes
     self.version = version
+    let text = String(decoding: bytes, as: UTF8.self)
+    lines = Set(text.split(separator: "\n").map { String($0.drop(while: \.isWhitespace)) })
+    votes = QuorumSettings(configuration).members.map(\.votes)
     map = Dictionary(
       configuration.projection.entries.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
     let prefix = "runtime.config.totem.interface.0.knet_ping_"
@@ -116,11 +138,52 @@ final class Loaded: Sendable {
 
 extension World.State {
   /// A content as a daemon has it; nil if it refuses the content.
-  mutating func load(_ bytes: [UInt8]) -> Loaded? {
-    if let known = contents[bytes] { return known }
-    let loaded = Loaded(bytes)
-    contents[bytes] = loaded
-    return loaded
+  func load(_ bytes: [UInt8]) -> Loaded? {
+    results.value(for: bytes) { Loaded(bytes) }
+  }
+
+  /// The cluster as the corosync of a node sees it.
+  func clusterState(seenBy node: Int) -> ClusterState {
+    let corosync = nodes[node].corosync
+    func id(_ node: Int) -> NodeID { NodeID(rawValue: UInt32(node + 1)) }
+    return ClusterState(
+      localNode: id(node), loadedVersion: corosync.version,
+      members: nodes.indices.compactMap { other in
+        guard let count = corosync.joins[other] else { return nil }
+        return ClusterState.Member(
+          id: id(other), isJoined: corosync.members.contains(other),
+          configVersion: corosync.versions[other], joinCount: count)
+      },
+      links: nodes.indices.filter { $0 != node && corosync.members.contains($0) }.map { other in
+        ClusterState.Link(
+          peer: id(other), number: 0,
+          isConnected: areConnected(node, other) && nodes[other].corosync.isRunning)
+      },
+      quorum: quorum(seenBy: node))
+  }
+
+  /// The votes as a node counts them: each member has those of the file that it runs.
+  private func quorum(seenBy node: Int) -> ClusterState.QuorumState {
+    var (votes, expected) = (UInt32(0), UInt32(0))
+    for member in nodes[node].corosync.members {
+      guard let loaded = nodes[member].corosync.loaded else { continue }
+      votes += loaded.votes[member]
+      expected = max(expected, loaded.votes.reduce(0, +))
+    }
+    return ClusterState.QuorumState(
+      isQuorate: votes > expected / 2, totalVotes: votes, expectedVotes: expected,
+      quorum: expected / 2 + 1)
+  }
+
+  /// Records it if two parts that don't see each other have quorum.
+  private mutating func checkMajorities() {
+    guard nodes.contains(where: { $0.corosync.members.count < nodes.count }) else { return }
+    let parts = nodes.filter { $0.corosync.isRunning && quorum(seenBy: $0.number).isQuorate }
+      .map(\.corosync.members)
+    guard parts.contains(where: { part in parts.contains { $0.isDisjoint(with: part) } })
+    else { return }
+    tell("two parts have quorum")
+    hadTwoMajorities = true
   }
 
   /// True if two nodes could speak to each other now.
@@ -166,6 +229,7 @@ extension World.State {
 
   /// Forms a membership of each group of nodes that reach each other.
   mutating func gather() {
+    defer { checkMajorities() }
     var isDone: Set<Int> = []
     for node in nodes.indices where nodes[node].corosync.isRunning && !isDone.contains(node) {
       let group = reachable(from: node)
@@ -198,7 +262,7 @@ extension World.State {
   /// Makes the members of a node read their files.
   mutating func reload(from node: Int) {
     for member in nodes[node].corosync.members.sorted() where areConnected(node, member) {
-      let delay = random.chance(3) ? random.number(0...(.seconds(4))) : random.number(500...20_000)
+      let delay = delay(500...20_000, orUpTo: .seconds(4))
       schedule(.load(member, from: node), after: member == node ? random.number(500...5000) : delay)
     }
   }
@@ -209,7 +273,7 @@ extension World.State {
     let bytes = nodes[node].content
     let current = nodes[node].corosync.loaded
     let new = load(bytes)
-    let isNew = new !== current
+    let isNew = new?.bytes != current?.bytes
     if isNew, nodes[node].corosync.refuses {
       nodes[node].corosync.refuses = false
       nodes[node].corosync.refused = bytes
@@ -222,6 +286,7 @@ extension World.State {
     nodes[node].corosync.pings = current
     nodes[node].corosync.loaded = new
     if isNew { nodes[node].contentsRun.append(new) }
+    checkMajorities()
     tell("corosync loads version \(new.version) on \(node + 1)")
     for member in nodes.indices where nodes[member].corosync.members.contains(node) {
       if areConnected(member, node) { nodes[member].corosync.versions[node] = new.version }

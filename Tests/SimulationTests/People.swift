@@ -136,7 +136,7 @@ extension Simulation {
 
 extension World.State {
   fileprivate func nodeThatNeverRan(_ line: String) -> Int? {
-    nodes.firstIndex { node in !node.contentsRun.contains { $0.bytes.contains(line.utf8) } }
+    nodes.firstIndex { node in !node.contentsRun.contains { $0.lines.contains(line) } }
   }
 
   /// Picks a decision about a change that waits this long, with its node and its time.
@@ -156,7 +156,13 @@ extension World.State {
 private struct Person: EditObserver {
   let world: World
 
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
+  func confirm(_ edit: PreparedEdit) -> Bool {
+    if edit.plan.hazards.contains(where: { $0.id == "votes-jump" }) {
+      world.state.withLock { $0.isWarnedOfTwoMajorities = true }
+    }
+    return true
+  }
+
   func confirm(_ migration: PreparedMigration) -> Bool { true }
   func goOn(with step: SeriesStep) -> Bool { true }
   func report(_ event: EditEvent) {

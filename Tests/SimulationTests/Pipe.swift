@@ -38,7 +38,7 @@ struct Pipe {
   func arrival(at side: Side) -> Time? {
     let flow = flows[side.rawValue]
     if let abortion = flow.abortion { return abortion }
-    return isHeld ? nil : [flow.parts.first?.time, flow.end].compactMap(\.self).min()
+    return isHeld ? nil : flow.parts.first.map { min($0.time, flow.end ?? .max) } ?? flow.end
   }
 }
 
@@ -54,10 +54,13 @@ extension World.State {
   /// Sends bytes; returns false if the other side is known to be gone.
   mutating func write(_ bytes: [UInt8], to pipe: Int, from side: Pipe.Side) -> Bool {
     let reader = side.other.rawValue
+    noteChange()
     guard pipes[pipe].flows[side.rawValue].abortion == nil,
       pipes[pipe].isHeld || pipes[pipe].flows[reader].end == nil
     else { return false }
-    let latency = random.chance(2) ? random.number(0...(.seconds(3))) : random.number(50...3000)
+    let latency =
+      holdsBack(bytes, for: pipes[pipe].programs[reader])
+      ?? delay(50...3000, orUpTo: .seconds(3))
     let earliest = pipes[pipe].flows[reader].parts.last?.time ?? 0
     pipes[pipe].flows[reader].parts.append((max(now + latency, earliest), bytes))
     return true
@@ -69,7 +72,7 @@ extension World.State {
     guard !pipes[pipe].isHeld, flow.abortion == nil else { return [] }
     let count = flow.parts.prefix { $0.time <= now }.count
     pipes[pipe].flows[side.rawValue].parts.removeFirst(count)
-    return flow.parts.prefix(count).flatMap(\.bytes)
+    return count == 1 ? flow.parts[0].bytes : flow.parts.prefix(count).flatMap(\.bytes)
   }
 
   /// One side closes its end: the other one reads what was sent, and then the end.

@@ -10,15 +10,16 @@ struct SimulatedFiles: FileSystem {
 
   /// Makes a call, unless the program is dead or the disk does not work.
   private func call<Value>(
-    _ name: String, _ path: FilePath, changes: Bool = false,
+    _ name: String, _ path: FilePath, changes: Bool = false, waits: Bool = false,
     _ body: (MemoryFileSystem) throws(FileSystemError) -> Value
   ) throws(FileSystemError) -> Value {
     guard program.world.step(program.number, name) else {
       throw FileSystemError(call: name, path: path, errno: MemoryFileSystem.Plan.dead)
     }
-    if changes || name == "fsync" { waitForDisk() }
+    if changes || waits { waitForDisk() }
     let (disk, fault, isDead) = program.world.state.withLock { state in
-      (
+      if changes && state.nodes[program.node].diskFault == nil { state.noteChange() }
+      return (
         state.nodes[program.node].files, state.nodes[program.node].diskFault,
         state.programs[program.number].isDead
       )
@@ -45,13 +46,15 @@ struct SimulatedFiles: FileSystem {
     let file = try call("open", path, changes: changes) { (disk) throws(FileSystemError) in
       try disk.open(path, for: purpose)
     }
-    _ = program.world.state.withLock { $0.programs[program.number].files.insert(file.number) }
+    program.world.state.withLock { $0.programs[program.number].files.append(file.number) }
     return file
   }
 
   func close(_ file: OpenFile) {
     try? call("close", file.path) { (disk) throws(FileSystemError) in disk.close(file) }
-    _ = program.world.state.withLock { $0.programs[program.number].files.remove(file.number) }
+    program.world.state.withLock { state in
+      state.programs[program.number].files.removeAll { $0 == file.number }
+    }
   }
 
   func status(of file: OpenFile) throws(FileSystemError) -> FileStatus {
@@ -77,7 +80,9 @@ struct SimulatedFiles: FileSystem {
   }
 
   func synchronize(_ file: OpenFile) throws(FileSystemError) {
-    try call("fsync", file.path) { (disk) throws(FileSystemError) in try disk.synchronize(file) }
+    try call("fsync", file.path, waits: true) { (disk) throws(FileSystemError) in
+      try disk.synchronize(file)
+    }
   }
 
   func setOwner(of file: OpenFile, user: UInt32, group: UInt32) throws(FileSystemError) {
@@ -120,6 +125,7 @@ struct SimulatedFiles: FileSystem {
     try call("unlink", path, changes: isReadOnly) { (disk) throws(FileSystemError) in
       try disk.removeFile(path)
     }
+    program.world.state.withLock { $0.noteChange() }
   }
 
   func makeDirectory(_ path: FilePath, permissions: UInt32) throws(FileSystemError) {

@@ -2,7 +2,6 @@ import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
 import MemoryFiles
-import Subprocess
 import Synchronization
 import SystemPackage
 import TestSupport
@@ -58,13 +57,13 @@ extension SimulatedProgram: StoreClock {
     }
   }
 
-  /// Short waits take longer, as on a busy machine: else most of the simulation would be polling.
+  /// Short waits take longer, as on a busy machine.
   func sleep(for duration: Duration) {
     let time = Time(duration)
     let end = world.state.withLock { state in
-      state.now + time + (time < .milliseconds(300) ? state.random.number(0...8 * time) : 0)
+      state.now + time + (time < .milliseconds(300) ? state.random.number(0...4 * time) : 0)
     }
-    world.wait(number, for: .time(end))
+    world.wait(number, for: .time(end), isPolling: true)
   }
 }
 
@@ -73,10 +72,11 @@ extension SimulatedProgram: StoreClock {
 extension SimulatedProgram: Machine {
   var clock: any StoreClock { self }
   var addresses: [IPAddress] { [] }
+  var results: KnownResults { world.results }
 
-  func startAgent(
-    of node: NodeID?, _ executable: Executable, _ arguments: [String]
-  ) throws -> NodeProcess {
+  func hostKeys(of node: String) -> [String] { [] }
+
+  func startAgent(of node: NodeID?, by command: () -> AgentCommand) throws -> NodeProcess {
     let target = Int((node?.rawValue ?? 1) - 1)
     guard world.step(number, "start an agent") else { throw Errno.noSuchProcess }
     let pipe = world.state.withLock { state in
@@ -94,11 +94,11 @@ extension SimulatedProgram: Machine {
       return pipe
     }
     return NodeProcess(
-      NodeChannel(SimulatedStream(program: self, pipe: pipe, side: .asking), clock: self))
+      NodeChannel(SimulatedStream(program: self, pipe: pipe, side: .asking), on: self))
   }
 
   private func answer(_ stream: SimulatedStream) {
-    let channel = NodeChannel(stream, clock: self)
+    let channel = NodeChannel(stream, on: self)
     do {
       let live = try live(command: NodeAgent.command, needsCluster: true)
       try NodeAgent.run(for: live, channel, { _ in nil })
@@ -108,7 +108,14 @@ extension SimulatedProgram: Machine {
   }
 
   func startGuard(of id: EntryID, state: FilePath) -> any ChangeWatcher {
-    SimulatedWatcher(program: self, id: id)
+    world.state.withLock { state in
+      // Only after another change has had a guard can two changes be open.
+      guard state.watchers.contains(where: { $0.id != id }), !state.programs[number].isDead,
+        let open = try? state.nodes[node].journal.list().openEntries, open.count > 1
+      else { return }
+      state.hadTwoOpenChanges = true
+    }
+    return SimulatedWatcher(program: self, id: id)
   }
 
   func stoppedHolder(of id: EntryID, in journal: Journal) -> Int32? {
@@ -182,19 +189,31 @@ extension World.State {
     let id = watchers[index].id
     start("guard", on: node, after: delay) { [world] number in
       guard let world else { return }
-      world.state.withLock { $0.watchers[index].isRunning = true }
+      let isStarted = world.state.withLock { state in
+        state.noteChange()
+        // The pause before a restart is made by the program that started the guard.
+        state.watchers[index].isRunning =
+          state.watchers[index].failures == 0 || state.isRestarted(index)
+        return state.watchers[index].isRunning
+      }
+      guard isStarted else { return }
       let hasEndedWell = SimulatedProgram(world: world, number: number, node: node).guardChange(id)
       world.state.withLock { state in
         let watcher = state.watchers[index]
         state.watchers[index].isRunning = false
-        let parent = state.programs[watcher.parent]
-        guard !hasEndedWell || state.programs[number].isDead, watcher.isWanted, !parent.isDead,
-          !parent.hasEnded, watcher.failures < GuardProcess.attempts
+        guard !hasEndedWell || state.programs[number].isDead, state.isRestarted(index),
+          watcher.failures < GuardProcess.attempts
         else { return }
         state.watchers[index].failures += 1
         state.startGuard(index, on: node, after: .milliseconds(25 << watcher.failures))
       }
     }
+  }
+
+  /// True if the program that started a guard still lives and wants it.
+  private func isRestarted(_ index: Int) -> Bool {
+    let parent = programs[watchers[index].parent]
+    return watchers[index].isWanted && !parent.isDead && !parent.hasEnded
   }
 
   /// Starts the guard that systemd starts at boot.
@@ -221,7 +240,8 @@ struct SimulatedStream: ByteStream {
     guard program.world.step(program.number, "poll") else { throw NodeChannel.Lost() }
     if limit > .zero {
       let until = program.world.now + Time(limit)
-      program.world.wait(program.number, for: .input(pipe: pipe, side: side, until: until))
+      program.world.wait(
+        program.number, for: .input(pipe: pipe, side: side, until: until), isPolling: true)
     }
     return program.world.state.withLock { state in
       (state.pipes[pipe].arrival(at: side) ?? .max) <= state.now
@@ -252,50 +272,33 @@ extension SimulatedProgram: ClusterRuntime {
   /// The daemon as it is now; throws if it does not answer in time.
   private func corosync(
     _ call: DaemonCall, within limit: Duration, wasSent: Bool = false
-  ) throws(RuntimeError) -> (corosync: Corosync, state: World.State) {
+  ) throws(RuntimeError) -> Corosync {
     guard world.step(number, call.rawValue) else { throw .callFailed(CallSite(call), .library) }
     let (busy, deadline) = world.state.withLock { state in
       (state.nodes[node].corosync.busyUntil, state.now + Time(limit))
     }
     if busy > world.now { world.wait(number, for: .time(Swift.min(busy, deadline))) }
     if busy > deadline { throw .deadlinePassed(site: CallSite(call), wasSent: wasSent) }
-    let state = world.state.withLock { $0 }
-    guard state.nodes[node].corosync.isRunning, !state.programs[number].isDead else {
-      throw .callFailed(CallSite(call), .library)
+    let (corosync, isDead) = world.state.withLock { state in
+      (state.nodes[node].corosync, state.programs[number].isDead)
     }
-    return (state.nodes[node].corosync, state)
+    guard corosync.isRunning, !isDead else { throw .callFailed(CallSite(call), .library) }
+    return corosync
   }
 
   func state(within limit: Duration) throws(RuntimeError) -> ClusterState {
-    let (corosync, state) = try corosync(.cmapInitialize, within: limit)
-    func id(_ node: Int) -> NodeID { NodeID(rawValue: UInt32(node + 1)) }
-    let votes = UInt32(corosync.members.count)
-    let expected = UInt32(state.nodes.count)
-    return ClusterState(
-      localNode: id(node), loadedVersion: corosync.version,
-      members: corosync.joins.map { other, count in
-        ClusterState.Member(
-          id: id(other), isJoined: corosync.members.contains(other),
-          configVersion: corosync.versions[other], joinCount: count)
-      },
-      links: corosync.members.subtracting([node]).map { other in
-        ClusterState.Link(
-          peer: id(other), number: 0,
-          isConnected: state.areConnected(node, other) && state.nodes[other].corosync.isRunning)
-      },
-      quorum: ClusterState.QuorumState(
-        isQuorate: votes > expected / 2, totalVotes: votes, expectedVotes: expected,
-        quorum: expected / 2 + 1))
+    _ = try corosync(.cmapInitialize, within: limit)
+    return world.state.withLock { $0.clusterState(seenBy: node) }
   }
 
   func configuration(within limit: Duration) throws(RuntimeError) -> [CmapKey: CmapValue] {
-    try corosync(.cmapIterate, within: limit).corosync.loaded?.map ?? [:]
+    try corosync(.cmapIterate, within: limit).loaded?.map ?? [:]
   }
 
   func reloadErrorMessage(within limit: Duration) throws(RuntimeError) -> String? { nil }
 
   func value(of key: CmapKey, within limit: Duration) throws(RuntimeError) -> CmapValue? {
-    let corosync = try corosync(.cmapGet, within: limit).corosync
+    let corosync = try corosync(.cmapGet, within: limit)
     return corosync.pings?.pings[key] ?? corosync.loaded?.map[key]
   }
 
@@ -316,7 +319,7 @@ extension SimulatedProgram: ClusterRuntime {
       return state.nodes[node].corosync.reloads
     }
     while true {
-      let corosync = try corosync(.cfgReload, within: limit, wasSent: true).corosync
+      let corosync = try corosync(.cfgReload, within: limit, wasSent: true)
       if corosync.reloads > count { return corosync.wasRefused ? .refused : .accepted }
       guard uptime() < deadline else {
         throw .deadlinePassed(site: CallSite(.cfgReload), wasSent: true)

@@ -26,7 +26,7 @@ final class Simulation: Sendable {
   }
 
   /// The approximate number of calls on each node in a change without a fault.
-  private static let callsPerNode = 330
+  private static let callsPerNode = 300
 
   let world: World
   let answers = Mutex<[Answer]>([])
@@ -35,15 +35,21 @@ final class Simulation: Sendable {
   let untruths = Mutex<[String]>([])
 
   /// Makes a run; the same seed always leads to the same one.
-  static func run(seed: UInt64, tellsStory: Bool = false) -> Result {
+  static func run(
+    seed: UInt64, tellsStory: Bool = false, results: KnownResults = KnownResults()
+  ) -> Result {
     var random = SplitMix64(seed: seed)
     let nodes = random.pick([1, 2, 2, 3, 3, 3, 4, 5])
     let world = World(
-      seed: seed, nodes: nodes, content: Array(content(nodes: nodes).utf8), tellsStory: tellsStory)
+      seed: seed, nodes: nodes, content: Array(content(nodes: nodes).utf8), tellsStory: tellsStory,
+      results: results)
+    // One run in twenty has programs that wake up on time.
+    let oversleep = random.chance(5) ? 0 : random.pick([Time.seconds(2), .seconds(5), .seconds(8)])
+    world.state.withLock { $0.oversleep = oversleep }
     return Simulation(world: world).run(faults: random.pick([0, 1, 1, 1, 1, 2, 2, 3]))
   }
 
-  private init(world: World) { self.world = world }
+  init(world: World) { self.world = world }
 
   static func content(nodes: Int) -> String {
     let list = (1...nodes).map { node in
@@ -86,26 +92,7 @@ extension Simulation {
         for node in state.nodes.indices { state.startCorosync(node) }
       }
       world.wait(director, for: .time(.seconds(10)))
-      let (node, other, seconds) = world.state.withLock { state in
-        // Only a change of several nodes can wait for a confirmation.
-        let isConfirmed = state.nodes.count > 1 && state.random.chance(25)
-        let seconds = isConfirmed ? state.random.pick([3, 10, 60]) : nil
-        let calls = (seconds == nil ? 1 : 2) * Self.callsPerNode * state.nodes.count
-        state.plan(count, within: calls)
-        result.faults = state.faults.map(\.fault)
-        let nodes = state.nodes.count - 1
-        return (
-          state.random.number(0...nodes),
-          state.random.chance(10) ? state.random.number(0...nodes) : nil, seconds
-        )
-      }
-      change("token: 5000", "totem.token", "5000", on: node, confirmWithin: seconds)
-      if let other {
-        let delay = world.state.withLock { state in
-          state.random.number(0...state.random.pick([.milliseconds(100), .seconds(15)]))
-        }
-        change("join: 70", "totem.join", "70", on: other, after: delay)
-      }
+      result.faults = startChanges(faults: count)
       // Guards wait without end for a corosync that does not run, and that takes most of the calls.
       let patience = world.state.withLock { $0.random.chance(10) ? 900 : 150 }
       wait(director, most: .seconds(patience))
@@ -114,7 +101,11 @@ extension Simulation {
       world.state.withLock { $0.endFaults() }
       wait(director, most: .seconds(patience / 3))
       bringBack(director)
+      // A single node has no guard, and two kills can hit a program and its guard.
       if world.state.withLock({ $0.nodes.count == 1 }) { recover(director) }
+      for node in world.state.withLock({ $0.nodes.filter { $0.kills > 1 }.map(\.number) }) {
+        recover(director, on: node)
+      }
       // An idle agent whose node was forgotten ends after an hour.
       wait(director, most: .seconds(4000))
       world.wait(director, for: .time(world.now + .seconds(20)))
@@ -147,13 +138,39 @@ extension Simulation {
     return result
   }
 
-  private func wait(_ director: Int, most limit: Time) {
+  /// Starts the commands of one or two users, and plans the faults; returns these.
+  private func startChanges(faults count: Int) -> [Fault] {
+    var random = SplitMix64(seed: world.state.withLock { $0.random.next() })
+    let nodes = world.state.withLock { $0.nodes.count }
+    // Only a change of several nodes can wait for a confirmation.
+    let seconds = nodes > 1 && random.chance(25) ? random.pick([3, 10, 60]) : nil
+    let node = random.number(0...(nodes - 1))
+    if random.chance(15) {
+      let votes = random.pick([2, 2, 3, 5])
+      let key = "nodelist.node[nodeid=\(random.number(1...nodes))].quorum_votes"
+      change("quorum_votes: \(votes)", key, "\(votes)", on: node, confirmWithin: seconds)
+    } else {
+      change("token: 5000", "totem.token", "5000", on: node, confirmWithin: seconds)
+    }
+    if random.chance(15) {
+      let delay = random.number(
+        0...random.pick([.milliseconds(1), .milliseconds(100), .seconds(15)]))
+      change("join: 70", "totem.join", "70", on: random.number(0...(nodes - 1)), after: delay)
+    }
+    return world.state.withLock { state in
+      for node in state.nodes.indices { state.nodes[node].clockError = random.number(0...1) }
+      state.plan(count, within: (seconds == nil ? 2 : 3) * Self.callsPerNode * nodes / 2)
+      return state.faults.map(\.fault)
+    }
+  }
+
+  func wait(_ director: Int, most limit: Time) {
     world.wait(director, for: .quiet(until: world.now + limit))
   }
 
   /// Starts corosync where it does not run, as a person would, and gives the file of the others to a node
   /// that they have sent away.
-  private func bringBack(_ director: Int) {
+  func bringBack(_ director: Int) {
     for isSecond in [false, true] {
       let stopped = stoppedNodes
       if stopped.isEmpty { return }
@@ -172,9 +189,12 @@ extension Simulation {
   }
 
   /// Does the work of `corosync-edit sync --from NODE` on a node whose corosync does not run.
+  ///
+  /// The file comes from the node that runs the highest `config_version`.
   private func copyFile(to node: Int) {
     let bytes = world.state.withLock { state in
-      state.nodes.first(where: \.corosync.isRunning)?.content
+      state.nodes.filter(\.corosync.isRunning).max { $0.corosync.version < $1.corosync.version }?
+        .content
     }
     guard let bytes else { return }
     world.start("sync", on: node) { [world] number in
@@ -190,10 +210,10 @@ extension Simulation {
     }
   }
 
-  /// Runs `corosync-edit recover`, because a single node has no guard.
-  private func recover(_ director: Int) {
-    world.start("recover", on: 0) { [world] number in
-      let program = SimulatedProgram(world: world, number: number, node: 0)
+  /// Runs `corosync-edit recover`.
+  func recover(_ director: Int, on node: Int = 0) {
+    world.start("recover", on: node) { [world] number in
+      let program = SimulatedProgram(world: world, number: number, node: node)
       do {
         _ = try program.live(command: "corosync-edit recover")
           .editor(EditOptions(reachingFrom: program), observer: SilentObserver()).recover()
@@ -205,7 +225,7 @@ extension Simulation {
   }
 
   /// Kills the programs that still run.
-  private func end(_ director: Int) {
+  func end(_ director: Int) {
     world.state.withLock { state in
       for program in state.programs.indices where program != director { state.kill(program) }
     }
@@ -216,14 +236,19 @@ extension Simulation {
 extension World.State {
   mutating func plan(_ count: Int, within length: Int) {
     steps = 0
-    faults = (0..<count).map { _ in
-      Fault.Planned(step: random.number(1...length), fault: random.pick(Fault.allCases))
+    var step = 0
+    faults = (0..<count).map { number in
+      // Many ends are bad only if a second fault comes before the first one is dealt with.
+      let isNear = number > 0 && random.chance(50)
+      step = isNear ? step + random.number(1...100) : random.number(1...length)
+      return Fault.Planned(step: step, fault: random.pick(Fault.allCases))
     }.sorted { $0.step < $1.step }
   }
 
   /// From now on all works, and somebody has started corosync where it had ended.
   mutating func endFaults() {
     tell("all faults end")
+    noteChange()
     faults = []
     isInterrupted = false
     for program in programs.indices { programs[program].isStopped = false }
@@ -235,69 +260,5 @@ extension World.State {
       nodes[node].diskDelay = 0
       for fault in [Fault.powerLoss, .split, .restartedDaemon] { mend(fault, node: node) }
     }
-  }
-}
-
-// MARK: What must hold
-
-extension Simulation {
-  private func failures() -> [String] {
-    let state = world.state.withLock { $0 }
-    var failures = untruths.withLock { $0 }
-    let versions = state.nodes.map { Loaded($0.content)?.version ?? 0 }
-    let first = state.nodes[0].content
-    if !state.nodes.allSatisfy({ $0.content == first }) {
-      failures.append("the nodes have different files, of the versions \(versions)")
-    }
-    for (node, version) in zip(state.nodes, versions) {
-      let name = "node \(node.number + 1)"
-      if !node.corosync.isRunning {
-        failures.append("\(name): corosync does not run")
-      } else if node.corosync.version != version {
-        failures.append("\(name): runs \(node.corosync.version), and its file has \(version)")
-      } else if node.corosync.members.count != state.nodes.count {
-        failures.append("\(name): sees \(node.corosync.members.count) members")
-      }
-      failures += leftovers(on: node).map { "\(name): \($0)" }
-    }
-    for program in state.programs.dropFirst() where !program.hasEnded {
-      failures.append("\(program.name) still runs")
-    }
-    let text = String(decoding: first, as: UTF8.self)
-    let answers = answers.withLock { $0 }
-    for answer in answers {
-      let stands = text.contains(answer.line)
-      let isDecided = answers.contains {
-        $0.line == answer.line && [.verified, .uncertain].contains($0.kind)
-      }
-      switch answer.kind {
-      case .verified where !stands, .rolledBack where stands, .notWritten where stands,
-        .waiting where stands && !isDecided:
-        failures.append(
-          "a person was told \"\(answer.kind.rawValue)\" of \"\(answer.line)\", and the file "
-            + (stands ? "has it" : "does not have it"))
-      default: break
-      }
-    }
-    return failures
-  }
-
-  private func leftovers(on node: Node) -> [String] {
-    var found = node.files.list(Node.file.removingLastComponent())
-      .filter { $0 != "corosync.conf" }.map { "\($0) is left" }
-    do {
-      let directory = StateDirectory(path: Node.state, user: 0, fileSystem: node.files)
-      let journal = try ConfigurationStore(
-        path: Node.file, state: directory, process: ProcessFacts(id: 1, command: "check"),
-        backend: .directory
-      ).journal
-      let listing = try journal.list()
-      found += listing.openEntries.map { "change \($0.id) is open at \($0.stage)" }
-      found += listing.damaged.map { "\($0.error)" }
-      if try journal.hasPartialEntries() { found.append("a half record is left") }
-    } catch {
-      found.append("\(error)")
-    }
-    return found
   }
 }

@@ -1,19 +1,20 @@
 import Glibc
+import TestSupport
 import Testing
+
+@testable import CorosyncSafeEdit
 
 /// Changes of all nodes in simulated clusters; `README.md` says how it works.
 @Suite struct SimulationTests {
   /// The only run that is wanted; nil for many.
   private static let chosen = number("COROSYNC_EDIT_SEED")
 
-  /// The number of runs that `make simulate` asks for; nil for the usual ones.
+  /// The number of runs that `make check` or `make simulate` asks for; nil for a few.
   private static let wanted = number("COROSYNC_EDIT_SIMULATE")
 
-  /// The first seeds, which run in parallel: always the same two, but `make simulate` takes a new
-  /// second one each time.
+  /// The first seeds of two series, which run in parallel: a fixed one and a new one.
   private static let starts: [UInt64] =
-    chosen.map { [$0] }
-    ?? [1_000_000_000, wanted == nil ? 1_500_000_000 : .random(in: 2_000_000_000...9_000_000_000)]
+    chosen.map { [$0] } ?? [1_000_000_000, .random(in: 2_000_000_000...9_000_000_000)]
 
   /// The number of failed runs after which the others are not made.
   private static let failureLimit = 20
@@ -22,19 +23,23 @@ import Testing
     getenv(name).flatMap { UInt64(String(cString: $0)) }
   }
 
+  /// The known results must not change a run either.
   @Test func aSeedAlwaysGivesTheSameRun() {
-    for seed in Self.starts {
-      #expect(Simulation.run(seed: seed).mark == Simulation.run(seed: seed).mark)
+    let results = KnownResults()
+    for seed in Self.starts.flatMap({ $0..<($0 + 10) }) {
+      let mark = Simulation.run(seed: seed, results: .none).mark
+      #expect(Simulation.run(seed: seed, results: results).mark == mark, "seed \(seed)")
     }
   }
 
   @Test(arguments: starts)
   func allNodesEndWithOneFileWhateverFails(from start: UInt64) {
-    let count = Self.chosen == nil ? max(1, (Self.wanted ?? 1000) / 2) : 1
+    let count = Self.chosen == nil ? max(1, (Self.wanted ?? 4000) / 2) : 1
     var (runs, failed) = (0, 0)
     var faults: [Fault: Int] = [:]
+    let results = KnownResults()
     for seed in start..<(start + count) where failed < Self.failureLimit {
-      let result = Simulation.run(seed: seed, tellsStory: Self.chosen != nil)
+      let result = Simulation.run(seed: seed, tellsStory: Self.chosen != nil, results: results)
       runs += 1
       for fault in result.faults { faults[fault, default: 0] += 1 }
       for line in result.story { print(line) }
@@ -50,5 +55,14 @@ import Testing
     guard Self.wanted != nil, Self.chosen == nil else { return }
     let rows = Fault.allCases.map { "  \(faults[$0] ?? 0) times: \($0.rawValue)" }
     print((["\(runs) runs from seed \(start), \(failed) failed"] + rows).joined(separator: "\n"))
+  }
+
+  /// `ScheduleTests` expects the same ends of a real cluster.
+  @Test(arguments: FaultSchedule.all)
+  func aScheduleEndsAsInARealCluster(_ schedule: FaultSchedule) {
+    let results = KnownResults()
+    let runs = (1...10).map { Simulation.run(schedule, seed: $0, results: results) }
+    #expect(Set(runs.map(\.end)) == [schedule.end])
+    #expect(runs.flatMap(\.failures) == [])
   }
 }

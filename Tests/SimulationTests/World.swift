@@ -3,6 +3,8 @@ import MemoryFiles
 import Synchronization
 import TestSupport
 
+@testable import CorosyncSafeEdit
+
 /// A moment or a span of simulated time, in microseconds.
 typealias Time = Int
 
@@ -39,11 +41,28 @@ final class World: Sendable {
     var faults: [Fault.Planned] = []
     var watchers: [Watcher] = []
 
-    /// The contents that a daemon has read.
-    var contents: [[UInt8]: Loaded] = [:]
+    let results: KnownResults
+
+    /// The longest time by which a program that polls in vain sleeps too long.
+    var oversleep: Time = 0
 
     /// True after the user has typed Ctrl-C.
     var isInterrupted = false
+
+    /// True if two parts of the cluster have had quorum at the same time.
+    var hadTwoMajorities = false
+
+    /// True if a user was warned that this can happen.
+    var isWarnedOfTwoMajorities = false
+
+    /// True if a node has had two open changes at the same time.
+    var hadTwoOpenChanges = false
+
+    /// The schedule whose fault has not struck yet; nil if there is none.
+    var awaited: FaultSchedule?
+
+    /// True if no message and no reload is late by seconds, as in a calm lab.
+    var isPunctual = false
 
     /// This world while it is in use, for programs that start by themselves.
     var world: World?
@@ -71,6 +90,12 @@ final class World: Sendable {
     case input(pipe: Int, side: Pipe.Side, until: Time)
     /// The end of all other programs, or this moment.
     case quiet(until: Time)
+
+    var end: Time {
+      switch self {
+      case .time(let end), .input(_, _, let end), .quiet(let end): end
+      }
+    }
   }
 
   struct Program {
@@ -83,15 +108,29 @@ final class World: Sendable {
     /// True if it was stopped, and does nothing until it is continued.
     var isStopped = false
     var hasEnded = false
-    var files: Set<CInt> = []
+    var files: [CInt] = []
     var calls = 0
+
+    /// The number of its waits since anything has changed that it can see.
+    var waitsInVain = 0
+
+    /// The moment at which its wait began, and the time that the wait takes longer than it should.
+    var waitStart: Time = 0
+    var extraWait: Time = 0
   }
 
   let state: Mutex<State>
 
-  init(seed: UInt64, nodes: Int, content: [UInt8], tellsStory: Bool) {
+  let results: KnownResults
+
+  init(
+    seed: UInt64, nodes: Int, content: [UInt8], tellsStory: Bool,
+    results: KnownResults = KnownResults()
+  ) {
     fiber_stop_backtraces()
-    var state = State(random: SplitMix64(seed: seed), story: tellsStory ? Story() : nil)
+    var state = State(
+      random: SplitMix64(seed: seed), results: results, story: tellsStory ? Story() : nil)
+    self.results = results
     state.switches = state.random.pick([0, 1, 5, 20, 60])
     state.nodes = (0..<nodes).map { Node(number: $0, content: content) }
     self.state = Mutex(state)
@@ -126,9 +165,11 @@ extension World {
   }
 
   /// Hands the turn over, and returns when the program has it again.
-  func wait(_ program: Int, for wait: Wait) {
+  func wait(_ program: Int, for wait: Wait, isPolling: Bool = false) {
     let (own, next) = state.withLock { state -> (Fiber, Fiber?) in
       state.programs[program].wait = wait
+      state.programs[program].waitStart = state.now
+      state.programs[program].extraWait = isPolling ? state.extraWait(of: program) : 0
       let own = state.programs[program].fiber
       guard !state.programs[program].isDead else { return (own, nil) }
       let next = state.next()
@@ -191,6 +232,7 @@ extension World.State {
     while let fault = faults.first, fault.step <= steps {
       faults.removeFirst()
       begin(fault.fault, caller: program)
+      noteChange()
     }
     return !programs[program].isDead
   }
@@ -201,6 +243,7 @@ extension World.State {
       while let (time, event) = events.first, time <= now {
         events.removeFirst()
         happen(event)
+        noteChange()
       }
       var (ready, count, earliest) = (0, 0, events.first?.time ?? .max)
       for program in living {
@@ -223,12 +266,41 @@ extension World.State {
   private func time(of program: Int) -> Time {
     if programs[program].isDead { return now }
     if programs[program].isStopped { return .max }
+    let extra = programs[program].extraWait
     switch programs[program].wait {
-    case .time(let time): return time
+    case .time(let time): return time + extra
     case .input(let pipe, let side, let until):
-      return min(until, pipes[pipe].arrival(at: side) ?? .max)
+      return min(until + extra, pipes[pipe].arrival(at: side) ?? .max)
     case .quiet(let until): return living.count == 1 ? now : until
     }
+  }
+
+  /// Lets each program that sleeps too long wake up when its next poll would have been.
+  mutating func noteChange() {
+    for program in living {
+      programs[program].waitsInVain = 0
+      guard programs[program].extraWait > 0 else { continue }
+      let interval = max(1, programs[program].wait.end - programs[program].waitStart)
+      let missed = (now - programs[program].waitStart) / interval
+      programs[program].extraWait = min(programs[program].extraWait, missed * interval)
+    }
+  }
+
+  /// Returns the time that a program sleeps too long; it doubles while the program polls in vain.
+  ///
+  /// Most calls would be such polls otherwise. The program misses nothing but the time.
+  fileprivate mutating func extraWait(of program: Int) -> Time {
+    let count = programs[program].waitsInVain
+    programs[program].waitsInVain += 1
+    // A guard counts its checks of a stopped program, and does not measure their time.
+    guard count > 0, !living.contains(where: { programs[$0].isStopped }) else { return 0 }
+    let longest = min(oversleep, .milliseconds(250) << min(count, 10))
+    return random.number(longest / 2...longest)
+  }
+
+  /// Returns a time in the usual range, or rarely one up to the longest.
+  mutating func delay(_ usual: ClosedRange<Time>, orUpTo longest: Time) -> Time {
+    random.number(!isPunctual && random.chance(2) ? 0...longest : usual)
   }
 
   mutating func schedule(_ event: Event, after delay: Time) {

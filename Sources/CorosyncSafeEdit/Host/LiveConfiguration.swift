@@ -83,6 +83,7 @@ package struct LiveConfiguration: Sendable {
   /// this machine.
   package func editor(_ options: EditOptions, observer: any EditObserver) -> SafeEditor {
     var options = options
+    options.results = machine.results
     options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
       (try? cluster?.state(within: Self.askLimit))?.localNode
     }

@@ -13,12 +13,16 @@ protocol Machine: Sendable {
   /// The addresses of the machine's network interfaces.
   var addresses: [IPAddress] { get }
 
-  /// Starts the agent of a node by running `executable` on this machine.
+  /// The results that programs on this machine need not compute.
+  var results: KnownResults { get }
+
+  /// Returns the ssh options with which this machine knows the host key of a node.
+  func hostKeys(of node: String) -> [String]
+
+  /// Starts the agent of a node by running a command on this machine.
   ///
-  /// For another node, `executable` is ssh.
-  func startAgent(
-    of node: NodeID?, _ executable: Executable, _ arguments: [String]
-  ) throws -> NodeProcess
+  /// For another node, the command is ssh.
+  func startAgent(of node: NodeID?, by command: () -> AgentCommand) throws -> NodeProcess
 
   /// Starts a program that completes a change if this program dies.
   func startGuard(of id: EntryID, state: FilePath) -> any ChangeWatcher
@@ -42,6 +46,8 @@ protocol Machine: Sendable {
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String]
 }
 
+typealias AgentCommand = (executable: Executable, arguments: [String])
+
 /// A separate program that takes over a change if this program dies.
 protocol ChangeWatcher: Sendable {
   /// Returns true if the program runs now or starts within the limit.
@@ -55,11 +61,13 @@ protocol ChangeWatcher: Sendable {
 struct ThisMachine: Machine {
   var clock: any StoreClock { SystemClock() }
   var addresses: [IPAddress] { NetworkInterfaces.addresses() }
+  var results: KnownResults { .none }
 
-  func startAgent(
-    of node: NodeID?, _ executable: Executable, _ arguments: [String]
-  ) throws -> NodeProcess {
-    try NodeProcess(executable, arguments)
+  func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
+
+  func startAgent(of node: NodeID?, by command: () -> AgentCommand) throws -> NodeProcess {
+    let (executable, arguments) = command()
+    return try NodeProcess(executable, arguments)
   }
 
   func startGuard(of id: EntryID, state: FilePath) -> any ChangeWatcher {

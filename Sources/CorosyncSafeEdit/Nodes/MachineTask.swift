@@ -3,7 +3,7 @@ import FoundationEssentials
 import SystemPackage
 
 /// A request that any machine can carry out, even if it is not a node.
-enum MachineTask: Codable, Sendable {
+enum MachineTask: Codable, Hashable, Sendable {
   /// Return the state of a service.
   case look(ServiceControl)
   /// Start or stop a service, or enable it for the start of the machine.

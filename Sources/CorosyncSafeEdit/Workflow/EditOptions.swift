@@ -64,6 +64,9 @@ public struct EditOptions: Sendable {
   /// The rules for hazards, which check the effect on a running cluster.
   public var hazardRules: HazardRuleSet = .standard
 
+  /// The results that need not be computed again.
+  var results = KnownResults.none
+
   /// Creates the default options, which override no checks.
   public init() {}
 

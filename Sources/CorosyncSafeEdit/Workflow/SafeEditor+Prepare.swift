@@ -18,7 +18,7 @@ extension SafeEditor {
     let live = configuration(snapshot.bytes)
     switch request.content {
     case .operations where live.document.isOfOtherProgram: throw .edit(.foreignFile)
-    case .candidate(let bytes, _) where Document(bytes, release: options.release).isOfOtherProgram:
+    case .candidate(let bytes, _) where configuration(bytes).document.isOfOtherProgram:
       throw .edit(.foreignFile)
     case .copy where !options.forced.contains("key-not-read"),
       .restore where !options.forced.contains("key-not-read"):
@@ -30,7 +30,7 @@ extension SafeEditor {
     let raw = try content(of: request, from: live, snapshot)
     let candidate =
       raw.bytes == snapshot.bytes
-      ? live : Configuration(try raised(raw, over: live, state, by: request, above: usedVersion))
+      ? live : configuration(try raised(raw, over: live, state, by: request, above: usedVersion))
     if candidate.document.bytes != snapshot.bytes { try refuseIgnored(candidate) }
     if case .operations(let operations) = request.content {
       for case let set as SetKey in operations {
@@ -112,7 +112,7 @@ extension SafeEditor {
         throw .edit(error)
       }
     case .candidate(let bytes, let base):
-      let document = Document(bytes, release: options.release)
+      let document = configuration(bytes).document
       try refuseStale(document, base: base, live, snapshot)
       return document
     case .copy(let bytes): return Document(bytes, release: options.release)
@@ -192,7 +192,7 @@ extension SafeEditor {
     above usedVersion: UInt64
   ) throws(SafeEditError) -> Document {
     if case .copy = request.content { return document }
-    let own = Configuration(document).configVersion
+    let own = configuration(document).configVersion
     var inUse = [live.configVersion, state?.loadedVersion, usedVersion].compactMap(\.self)
     inUse += state?.joined.compactMap(\.configVersion) ?? []
     inUse += try versionsOfProxmox(in: [live])
@@ -220,12 +220,15 @@ extension SafeEditor {
     _ state: ClusterState?, addedLine: Int?, running: Configuration? = nil,
     accepting: Set<Preflight.Check> = [], isWritten: Bool = true
   ) -> PreparedEdit {
-    let (new, old) = findings(in: candidate, over: live)
+    let contents = [live, candidate, running].map { $0?.document.bytes }
+    let (new, old) = options.results.value(for: contents) { findings(in: candidate, over: live) }
     // Without a running daemon the file is for the next start on this machine.
     let facts = host?.facts(for: candidate) ?? options.host.map { HostFacts(machine: $0.machine()) }
     let subject = HazardSubject(
       from: running ?? live, to: candidate, cluster: state, host: facts, options: ruleOptions)
-    let plan = Plan(subject, rules: options.hazardRules)
+    let plan = options.results.value(for: Situation(contents: contents, state: state)) {
+      Plan(subject, rules: options.hazardRules)
+    }
     let needsQuorum = isWritten && store.backend.distributes
     let preflight =
       state.map {
@@ -242,6 +245,12 @@ extension SafeEditor {
     return PreparedEdit(
       snapshot: snapshot, live: live, candidate: candidate, addedLine: addedLine, newFindings: new,
       oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections)
+  }
+
+  /// The inputs of a plan that differ between the changes of one cluster.
+  private struct Situation: Hashable {
+    let contents: [[UInt8]?]
+    let state: ClusterState?
   }
 
   /// Returns `finding` with other advice if this node's copy of the file on Proxmox VE has a

@@ -9,12 +9,6 @@ import Glibc
 /// steps are: read the file, make the new content, check it and the cluster, lock and record the
 /// change, replace the file, reload, and wait until all nodes run the new content.
 public struct SafeEditor: Sendable {
-  static let cannotWait = EditError.refused(
-    "a change can wait for confirmation only if several nodes each have their own file",
-    instead:
-      "make it without --confirm-within; if it moves the network that you are connected over, log in "
-      + "over another one first")
-
   /// The number of times that a change is made again because others changed the file meanwhile.
   static let tries = 20
 
@@ -84,6 +78,13 @@ public struct SafeEditor: Sendable {
     return editor
   }
 
+  /// Returns a copy of this editor whose changes also replace these copies of the shared file.
+  func replacing(_ copies: [NodeCopyFault]) -> SafeEditor {
+    var editor = self
+    editor.highestCopyVersion = copies.map(\.version).max() ?? 0
+    return editor
+  }
+
   /// Returns a copy of this editor that overrides more checks.
   func forcing(_ names: Set<String>) -> SafeEditor {
     var editor = self
@@ -114,124 +115,14 @@ public struct SafeEditor: Sendable {
     return try runKeepingSlowNodes(request)
   }
 
-  /// Makes a single change or a step of a series.
-  func runOnce(
-    _ request: EditRequest, isConfirmed: Bool = true
-  ) throws(SafeEditError) -> EditOutcome {
-    let (copies, remarks) = try newerCopies()
-    var editor = self
-    editor.highestCopyVersion = copies.map(\.version).max() ?? 0
-    let outcome = try editor.runUntilWritten(request, isConfirmed: isConfirmed)
-    // The change replaces these copies, too. A copy that equals the shared file is not saved,
-    // because it only came from another change.
-    let replaced = copies.filter { $0.copy != outcome.edit.snapshot.bytes }
-    return outcome.adding((outcome.entry == nil ? [] : replaced.compactMap(keep)) + remarks)
-  }
-
-  private func runUntilWritten(
-    _ request: EditRequest, isConfirmed: Bool
-  ) throws(SafeEditError) -> EditOutcome {
-    var remarks: [String] = []
-    for attempt in 1...Self.tries {
-      let edit = try prepareAfterOpenChanges(request)
-      if edit.isUnchanged, !options.unifiesFiles || store.backend.distributes {
-        return try finishUnchanged(edit, request, isConfirmed: isConfirmed)
-      }
-      guard edit.objections.isEmpty else { throw .refused(edit) }
-      try refuseToCutOff(edit)
-      if options.isDryRun { return outcome(.dryRun, edit, state: edit.state) }
-      let nodes = nodesToChange(edit)
-      if !nodes.isEmpty, let reach = options.reach, let local = edit.state?.localNode {
-        return try runOnAllNodes(
-          request, on: nodes, by: reach, from: local, first: edit, isConfirmed: isConfirmed)
-      }
-      guard options.confirmWithin == nil else { throw .edit(Self.cannotWait) }
-      if attempt == 1 { remarks = try checkOtherMachines(edit) }
-      if attempt == 1 || asksAgain(request) {
-        guard isConfirmed || observer.confirm(edit) else { throw .declined(edit) }
-      }
-      if let reason = observer.interruption { throw .interrupted(reason) }
-      if let written = try write(edit, request) {
-        let outcome = prove(written, edit)
-        log(outcome, of: request)
-        return outcome.adding(remarks)
-      }
-      observer.report(.startingOver)
-    }
-    throw .outrun(tries: Self.tries)
-  }
-
-  /// Throws if only this node would make a change that all nodes must make at the same time.
-  private func refuseToCutOff(_ edit: PreparedEdit) throws(SafeEditError) {
-    let ids: Set<Hazard.ID> = Hazard.ID.harmlessTogether.union(["encryption-switched-off"])
-    guard options.leavesOthers, (edit.state?.joined.count ?? 0) > 1,
-      edit.plan.hazards.contains(where: { ids.contains($0.id) })
-    else { return }
-    throw .edit(
-      .refused(
-        "encryption can't be changed on one node alone: it would be cut off from the others",
-        instead: "change it on all nodes at once, without --here"))
-  }
-
-  /// True if the user has to confirm the change again after another program changed the file.
-  ///
-  /// Operations need no second confirmation, because they have the same effect on any content.
-  private func asksAgain(_ request: EditRequest) -> Bool {
-    if case .operations = request.content { false } else { true }
-  }
-
-  /// Replaces the file; returns nil if someone else changed it first and the change has to be made
-  /// again.
-  private func write(
-    _ edit: PreparedEdit, _ request: EditRequest
-  ) throws(SafeEditError) -> Written? {
-    let isGood = try isKnownToWork(edit)
-    do throws(StoreError) {
-      let lock = try store.lock(waiting: options.lockLimit)
-      defer { lock.release() }
-      guard try openEntries().isEmpty else { return nil }
-      try keepNodeCopy()
-      observer.willWrite()
-      return try store.write(
-        edit.bytes, over: edit.snapshot, as: change(edit, request), under: lock,
-        allowingHardLinks: options.forced.contains("hard-links"), keepingBackup: !isGood)
-    } catch {
-      guard case .changedMeanwhile(let now) = error else { throw .store(error) }
-      if case .candidate(_, let base) = request.content {
-        throw .staleCandidate(
-          base: base ?? edit.snapshot.bytes, live: now,
-          reason: "the file was changed by someone else while this change was made")
-      }
-      return nil
-    }
-  }
-
-  /// True if the current file should become the backup beside it, for the user to restore after a
-  /// bad change.
-  ///
-  /// The backup should hold the content that the cluster ran before the command, not the result of
-  /// a step.
-  private func isKnownToWork(_ edit: PreparedEdit) throws(SafeEditError) -> Bool {
-    guard store.backend.distributes else { return true }
-    let version = edit.live.configVersion
-    guard edit.state?.joined.allSatisfy({ $0.configVersion == version }) ?? true else {
-      return false
-    }
-    return try openSeries().first.map { (series) throws(SafeEditError) in
-      try position(in: series) == 0
-    } ?? true
-  }
-
-  private func change(_ edit: PreparedEdit, _ request: EditRequest) -> Change {
-    Change(
-      command: request.command, oldVersion: edit.live.versionText,
-      newVersion: edit.candidate.versionText, user: request.user, login: request.login,
-      members: edit.state?.joined.map(\.id.rawValue).sorted())
-  }
-
   /// Parses a content for the release of the daemons.
   func configuration(_ bytes: [UInt8]) -> Configuration {
-    Configuration(Document(bytes, release: options.release))
+    options.results.value(for: bytes) { Configuration(Document(bytes, release: options.release)) }
+  }
+
+  /// Returns the configuration of a document for the release of the daemons.
+  func configuration(_ document: Document) -> Configuration {
+    options.results.value(for: document.bytes) { Configuration(document) }
   }
 
   func outcome(

@@ -1,4 +1,4 @@
-// Stacks between which one thread can switch. Swift can't call swapcontext(3) itself.
+// Stacks between which one thread can switch. Swift can't call setjmp(3) itself.
 #pragma once
 #include <stdint.h>
 

@@ -13,17 +13,10 @@ extension NodeAgent {
     let editor = editor(staging.forced, proof: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
     let new = editor.configuration(Array(staging.bytes))
-    // A rollback changes the encryption again, and so needs the short timers, too.
-    let timers =
-      SlowNodeProtection.isAdded(from: old, to: new)
-      ? SlowNodeProtection(insteadOf: old).beginning : []
-    var wayBack = Configuration(
-      try SetConfigVersion(staging.wayBackVersion).apply(to: old.document.applying(timers)))
-    // If corosync can't parse the old content, setting `config_version` may not change it. The
-    // guard must still tell the rollback content from the old content, so a line end is added.
-    if wayBack.document.bytes == snapshot.bytes {
-      wayBack = editor.configuration(snapshot.bytes + [UInt8(ascii: "\n")])
-    }
+    let version = staging.wayBackVersion
+    let wayBack = try editor.options.results.value(
+      for: [snapshot.bytes, new.document.bytes, Array(String(version).utf8)]
+    ) { Configuration(try Self.wayBack(from: new, to: old, version: version)) }
     let before = try cluster.state(within: LiveConfiguration.askLimit)
     let change = Change(
       command: staging.command, oldVersion: old.versionText, newVersion: new.versionText,
@@ -49,11 +42,39 @@ extension NodeAgent {
     }
   }
 
+  /// Returns the content that undoes a change.
+  private static func wayBack(
+    from new: Configuration, to old: Configuration, version: UInt64
+  ) throws(EditError) -> Document {
+    // A rollback changes the encryption again, and so needs the short timers, too.
+    let timers =
+      SlowNodeProtection.isAdded(from: old, to: new)
+      ? SlowNodeProtection(insteadOf: old).beginning : []
+    let document = try SetConfigVersion(version).apply(to: old.document.applying(timers))
+    // If corosync can't parse the old content, setting `config_version` may not change it. The
+    // guard must still tell the rollback content from the old content, so a line end is added.
+    guard document.bytes == old.document.bytes else { return document }
+    return Document(document.bytes + [UInt8(ascii: "\n")], release: document.release)
+  }
+
   func place(_ content: RecordedContent) throws -> [String] {
     let staged = try change()
     let lock = try live.store.lock(waiting: staged.editor.options.lockLimit)
     defer { lock.release() }
     return try live.store.place(content, of: staged.held, under: lock).map(\.description)
+  }
+
+  /// Restores the exact old content; throws if this node's daemon has loaded the new one.
+  func withdraw(_ staged: Staged) throws -> [String] {
+    guard staged.held.entry.stage != .staged else { return [] }
+    let doubts = try place(.old)
+    // Anybody can reload at any time, and the other nodes don't see it if this one is cut off.
+    let running = try cluster.state(within: LiveConfiguration.askLimit).loadedVersion
+    guard running != staged.new.configVersion else {
+      throw NodeRefusal("it has loaded the new content")
+    }
+    try staged.held.advance(to: .staged, note: "nothing was loaded")
+    return doubts
   }
 
   func prove(_ staged: Staged) throws -> NodeLoadResult {

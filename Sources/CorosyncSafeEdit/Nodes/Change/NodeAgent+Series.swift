@@ -3,7 +3,7 @@ import CorosyncStore
 import FoundationEssentials
 
 /// A series of changes as a node sends it to the others, which all record it until it ends.
-struct NodeSeries: Codable, Sendable {
+struct NodeSeries: Codable, Hashable, Sendable {
   let id: String
 
   /// The content of the record.
@@ -13,7 +13,7 @@ struct NodeSeries: Codable, Sendable {
 }
 
 /// An unfinished series of changes, as one node reports it.
-struct NodeOpenSeries: Codable, Sendable {
+struct NodeOpenSeries: Codable, Hashable, Sendable {
   let id: String
   let purpose: String
 

@@ -96,8 +96,19 @@ package final class NodeAgent {
         break
       }
     }
-    staged?.watcher.dismiss()
-    staged?.held.release()
+    if let staged { handOver(staged) }
+  }
+
+  /// Leaves the change to the guard, which is restarted until it has taken over.
+  ///
+  /// From then on the guard has a second guard of its own.
+  private func handOver(_ staged: Staged) {
+    staged.held.release()
+    _ = clock.poll(every: .milliseconds(200), within: .seconds(5)) { () -> Bool? in
+      let entry = try? live.store.journal.entry(staged.held.entry.id)
+      return entry?.isOpen == true && entry?.process.command == Self.command ? nil : true
+    }
+    staged.watcher.dismiss()
   }
 
   /// Returns the next request; nil if the program that makes the change is gone or has been silent
@@ -159,16 +170,10 @@ package final class NodeAgent {
         throw NodeRefusal("the daemon of this node refused the reload; its log says why")
       }
     case .prove: return .proof(try prove(try change()))
-    case .goBack(let isPlaced):
-      let held = try change().held
-      if isPlaced {
-        try? held.advance(to: .prepared, note: "going back")
-        return .done(doubts: try place(.wayBack))
-      }
-      guard held.entry.stage != .staged else { break }
-      let doubts = try place(.old)
-      try held.advance(to: .staged, note: "nothing was loaded")
-      return .done(doubts: doubts)
+    case .goBack(isPlaced: true):
+      try? change().held.advance(to: .prepared, note: "going back")
+      return .done(doubts: try place(.wayBack))
+    case .goBack(isPlaced: false): return .done(doubts: try withdraw(try change()))
     case .stand: try stand(try change())
     case .awaitWord(let seconds):
       try change().held.set(deadline: clock.now().adding(seconds: seconds))
@@ -197,18 +202,21 @@ package final class NodeAgent {
 extension NodeAgent {
   private func look() throws -> NodeView {
     let editor = editor([], proof: .seconds(30))
-    let open = try editor.openEntries().first(where: \.isOfAllNodes)
+    let path = live.store.file.realPath
+    var entries = try live.store.journal.list().entries
+    let unfinished = entries.filter { $0.isOpen && $0.file == path }
+    let open = unfinished.first(where: \.isOfAllNodes)
     if let open {
       try watch(over: open.id)
-    } else {
+    } else if !unfinished.isEmpty {
       try editor.finishOpenChanges()
+      entries = try live.store.journal.list().entries
     }
     let snapshot = try live.store.read()
     self.snapshot = snapshot
-    let entries = try live.store.journal.list().entries
     // The rollback content of a verified change was never written, so its `config_version` is still
     // free.
-    let versions = entries.filter { $0.file == live.store.file.realPath && $0.stage != .verified }
+    let versions = entries.filter { $0.file == path && $0.stage != .verified }
       .compactMap { $0.change.wayBackVersion.flatMap { UInt64($0) } }
     return NodeView(
       file: Data(snapshot.bytes), addresses: live.machine.addresses.map { "\($0)" },

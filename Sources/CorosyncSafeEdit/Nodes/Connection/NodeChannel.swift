@@ -39,10 +39,11 @@ final class NodeChannel: Sendable {
 
   let clock: any StoreClock
   private let stream: any ByteStream
+  private let results: KnownResults
   private let state = Mutex(State())
 
-  init(_ stream: any ByteStream, clock: any StoreClock = SystemClock()) {
-    (self.stream, self.clock) = (stream, clock)
+  init(_ stream: any ByteStream, on machine: any Machine = ThisMachine()) {
+    (self.stream, clock, results) = (stream, machine.clock, machine.results)
   }
 
   convenience init(reading input: FileDescriptor, writing output: FileDescriptor) {
@@ -76,10 +77,16 @@ final class NodeChannel: Sendable {
     return try body(stream)
   }
 
-  func send(_ message: some Encodable) throws {
+  func send(_ message: some Encodable) throws { try send(Self.line(of: message)) }
+
+  func send(_ message: some Encodable & Hashable & Sendable) throws {
+    try send(results.value(for: message) { try Self.line(of: message) })
+  }
+
+  private static func line(of message: some Encodable) throws -> [UInt8] {
     let encoder = JSONEncoder()
     encoder.outputFormatting = .withoutEscapingSlashes
-    try send(Array(try encoder.encode(message)) + [UInt8(ascii: "\n")])
+    return Array(try encoder.encode(message)) + [UInt8(ascii: "\n")]
   }
 
   func send(_ bytes: [UInt8]) throws(Lost) {
@@ -99,15 +106,20 @@ final class NodeChannel: Sendable {
   /// Returns the next message; nil if none arrives within the limit.
   ///
   /// Other lines, such as the greeting of a login shell, are skipped.
-  func message<Message: Decodable>(
+  func message<Message: Decodable & Sendable>(
     _ type: Message.Type, within limit: Duration
   ) throws(Lost) -> Message? {
     let deadline = clock.uptime() + limit
     for _ in 0..<100 {
       guard let line = try line(within: clock.remaining(until: deadline)) else { return nil }
-      if let message = try? JSONDecoder().decode(type, from: Data(line)) { return message }
+      if let message = decode(type, from: line) { return message }
     }
     throw Lost()
+  }
+
+  /// Returns the message in a line; nil if the line has no message of this type.
+  func decode<Message: Decodable & Sendable>(_ type: Message.Type, from line: [UInt8]) -> Message? {
+    results.value(for: line) { try? JSONDecoder().decode(type, from: Data(line)) }
   }
 
   /// Waits for input; returns true if there is some or if the connection has ended, false after the

@@ -60,13 +60,13 @@ final class NodeConnection: Sendable {
   var node: NodeID { expected ?? NodeID(rawValue: 0) }
 
   private init(
-    _ destination: NodeDestination, _ target: SSHTarget?, _ executable: Executable,
-    _ arguments: [String], by reach: NodeReach
+    _ destination: NodeDestination, _ target: SSHTarget?, by reach: NodeReach,
+    command: () -> AgentCommand
   ) throws(Failure) {
     (label, expected, self.target) = (destination.label, destination.id, target)
     let process: NodeProcess
     do {
-      process = try reach.machine.startAgent(of: destination.id, executable, arguments)
+      process = try reach.machine.startAgent(of: destination.id, by: command)
     } catch {
       throw Failure(reason: "\(error)")
     }
@@ -157,7 +157,9 @@ extension NodeConnection {
     fileprivate init?(
       of channel: NodeChannel, _ role: AgentRole, within limit: Duration
     ) throws(NodeChannel.Lost) {
-      func read<Message: Decodable>(_ type: Message.Type) throws(NodeChannel.Lost) -> Message? {
+      func read<Message: Decodable & Sendable>(_ type: Message.Type) throws(NodeChannel.Lost)
+        -> Message?
+      {
         try SSHCommand.greeting(type, of: channel, within: limit)
       }
       let greeting: Greeting? =
@@ -175,8 +177,9 @@ extension NodeConnection {
   static func local(
     _ destination: NodeDestination, state: FilePath, by reach: NodeReach
   ) throws(Failure) -> NodeConnection {
-    let arguments = [command, "\(NodeProtocol.version)", "--state-dir", state.string]
-    return try NodeConnection(destination, nil, .path(ProgramFile.path), arguments, by: reach)
+    try NodeConnection(destination, nil, by: reach) {
+      (.path(ProgramFile.path), [command, "\(NodeProtocol.version)", "--state-dir", state.string])
+    }
   }
 
   /// Starts the program on another machine with ssh.
@@ -184,13 +187,12 @@ extension NodeConnection {
     _ destination: NodeDestination, _ target: SSHTarget, options: [String] = [],
     by reach: NodeReach
   ) throws(Failure) -> NodeConnection {
-    let start = "\(command) \(NodeProtocol.version)\(destination.role.rawValue)"
-    // If an option appears twice, ssh uses the first one.
-    return try NodeConnection(
-      destination, target, .name("ssh"),
-      options + destination.options + SSHCommand.options + target.arguments
-        + [SSHCommand.script(start)],
-      by: reach)
+    try NodeConnection(destination, target, by: reach) {
+      let start = "\(command) \(NodeProtocol.version)\(destination.role.rawValue)"
+      // If an option appears twice, ssh uses the first one.
+      let options = options + destination.options + SSHCommand.options
+      return (.name("ssh"), options + target.arguments + [SSHCommand.script(start)])
+    }
   }
 
   /// True if ``greeted()`` returns at once.

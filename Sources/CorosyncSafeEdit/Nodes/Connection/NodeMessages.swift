@@ -14,7 +14,7 @@ enum NodeProtocol {
 }
 
 /// A request to a node.
-enum NodeTask: Codable, Sendable {
+enum NodeTask: Codable, Hashable, Sendable {
   /// Send the node's file, with its record of changes.
   case look
   /// Send the key file that the node's configuration uses.
@@ -54,18 +54,18 @@ enum NodeTask: Codable, Sendable {
   case machine(MachineTask)
 }
 
-struct NodeRequest: Codable, Sendable {
+struct NodeRequest: Codable, Hashable, Sendable {
   let number: Int
   let task: NodeTask
 }
 
-struct NodeReply: Codable, Sendable {
+struct NodeReply: Codable, Hashable, Sendable {
   let number: Int
   let answer: NodeAnswer
 }
 
 /// The answer of a node to a request.
-enum NodeAnswer: Codable, Sendable {
+enum NodeAnswer: Codable, Hashable, Sendable {
   case view(NodeView)
   /// The objections to a content, with the checksum of the key file that it would use.
   case objections([NodeObjection], keyFile: String?)
@@ -90,7 +90,7 @@ enum NodeAnswer: Codable, Sendable {
 }
 
 /// The first message of the program on a node.
-struct NodeGreeting: Codable, Sendable {
+struct NodeGreeting: Codable, Hashable, Sendable {
   let version: Int
 
   /// The nodeid in the running cluster; nil if no corosync runs on the machine.
@@ -101,7 +101,7 @@ struct NodeGreeting: Codable, Sendable {
 }
 
 /// The file of a node, with its record of changes.
-struct NodeView: Codable, Sendable {
+struct NodeView: Codable, Hashable, Sendable {
   let file: Data
 
   let addresses: [String]
@@ -124,7 +124,7 @@ struct NodeView: Codable, Sendable {
 }
 
 /// An unfinished change of all nodes, as one node reports it.
-struct NodeOpenChange: Codable, Sendable {
+struct NodeOpenChange: Codable, Hashable, Sendable {
   let entry: String
 
   /// The number of seconds in which the user can still confirm the change; nil if the change waits
@@ -144,7 +144,7 @@ struct NodeOpenChange: Codable, Sendable {
 }
 
 /// The state of the running cluster as one node reports it.
-public struct NodeSight: Codable, Sendable, Hashable {
+public struct NodeSight: Codable, Hashable, Sendable {
   /// The `config_version` that the node's corosync has loaded; nil if its configuration has none.
   public let version: UInt64?
 
@@ -167,7 +167,7 @@ public struct NodeSight: Codable, Sendable, Hashable {
 }
 
 /// The files that a machine needs to join a cluster.
-struct NodeFiles: Codable, Sendable {
+struct NodeFiles: Codable, Hashable, Sendable {
   let configuration: Data
 
   /// The content of the key file; nil if it is copied in another way or not used.
@@ -177,13 +177,13 @@ struct NodeFiles: Codable, Sendable {
   let command: String
 }
 
-struct NodeCandidate: Codable, Sendable {
+struct NodeCandidate: Codable, Hashable, Sendable {
   let bytes: Data
   let forced: [String]
 }
 
 /// The contents of a change, which every node records before any file is changed.
-struct NodeStaging: Codable, Sendable {
+struct NodeStaging: Codable, Hashable, Sendable {
   let entry: String
   let bytes: Data
   let wayBackVersion: UInt64
@@ -208,14 +208,14 @@ struct NodeStaging: Codable, Sendable {
 }
 
 /// An objection of a node to a change.
-struct NodeObjection: Codable, Sendable, Hashable {
+struct NodeObjection: Codable, Hashable, Sendable {
   let id: String
   let message: String
   let advice: String
   let isForcible: Bool
 }
 
-struct NodeLoadResult: Codable, Sendable {
+struct NodeLoadResult: Codable, Hashable, Sendable {
   /// The reasons why the cluster does not run the content; empty if it does.
   var reasons: [String]
 

@@ -111,7 +111,7 @@ public struct NodeReach: Sendable {
     return NodeDestination(
       label: label, id: id,
       targets: given.isEmpty ? SSHTarget.all(name: name, addresses: addresses) : given,
-      options: name.map { SSHCommand.hostKeys(of: $0) } ?? [])
+      options: name.map { machine.hostKeys(of: $0) } ?? [])
   }
 
   /// Returns the reports of machines, whatever cluster they are in.
@@ -137,6 +137,7 @@ extension EditOptions {
     self.init()
     reach = NodeReach()
     reach?.machine = machine
+    results = machine.results
   }
 }
 

@@ -107,7 +107,7 @@ package enum SSHCommand {
   ///
   /// Sends this program to the machine if the machine asks for it. `limit` is the time for the
   /// first line.
-  static func greeting<Greeting: Decodable>(
+  static func greeting<Greeting: Decodable & Sendable>(
     _ type: Greeting.Type, of channel: NodeChannel, within limit: Duration
   ) throws(NodeChannel.Lost) -> Greeting? {
     for number in 0..<100 {
@@ -124,7 +124,7 @@ package enum SSHCommand {
         try channel.send(Array("\(copy.head)\n".utf8))
         try channel.send(copy.bytes)
       default:
-        if let greeting = try? JSONDecoder().decode(type, from: Data(line)) { return greeting }
+        if let greeting = channel.decode(type, from: line) { return greeting }
       }
     }
     throw NodeChannel.Lost()

@@ -5,7 +5,7 @@ import Glibc
 import SystemPackage
 
 /// A step of a machine that joins a cluster.
-enum EntryTask: Codable, Sendable {
+enum EntryTask: Codable, Hashable, Sendable {
   /// Stop a cluster in which the machine is alone, and write the files of the new one.
   case take(NodeFiles)
   /// Start corosync with these files.

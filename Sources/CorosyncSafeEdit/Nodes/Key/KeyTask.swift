@@ -5,7 +5,7 @@ import Glibc
 import SystemPackage
 
 /// A step of one machine that receives a new key; the key itself is never printed.
-enum KeyTask: Codable, Sendable {
+enum KeyTask: Codable, Hashable, Sendable {
   /// Write a key to a new file, which no daemon reads yet.
   case keep(Data, path: String)
   /// Copy the key from the file that the daemon reads now to its final place.

@@ -3,49 +3,6 @@ import CorosyncRuntime
 import CorosyncStore
 
 extension SafeEditor {
-  /// Makes the cluster run a file that was just written, or restores the old content.
-  func prove(_ written: Written, _ edit: PreparedEdit) -> EditOutcome {
-    let held = written.entry
-    defer { held.release() }
-    observer.report(.written(held.entry.id))
-    var warnings = written.doubts.map(\.description)
-    var state: ClusterState?
-    var later: Configuration?
-    if let cluster {
-      let proof =
-        observer.interruption.map { LoadResult(reasons: [$0]) }
-        ?? bringIntoEffect(
-          edit.candidate, over: edit.live, before: edit.state, isJustWritten: true, on: cluster,
-          held, &warnings)
-      guard proof.state != nil, proof.reasons.isEmpty else {
-        return rollBack(held, edit, on: cluster, after: proof, warnings)
-      }
-      state = proof.state
-      later = proof.later
-      if let version = later?.configVersion {
-        warnings.append(
-          "someone else changed the file since, and kept this change: it has config_version \(version)"
-        )
-      }
-    }
-    advance(held, to: cluster == nil ? .completed : .verified, &warnings)
-    prune(&warnings)
-    return outcome(
-      cluster == nil ? .written : .verified, edit, entry: held.entry.id,
-      version: (later ?? edit.candidate).configVersion, state: state, warnings: warnings)
-  }
-
-  /// Removes the oldest entries of the journal.
-  private func prune(_ warnings: inout [String]) {
-    do {
-      let lock = try store.lock(waiting: options.lockLimit, isOfJournal: true)
-      defer { lock.release() }
-      try store.journal.prune(keeping: options.historyLength, under: lock)
-    } catch {
-      warnings.append("old changes could not be removed from the journal: \(error)")
-    }
-  }
-
   /// The result of making the cluster load a content.
   struct LoadResult {
     /// The reasons why the cluster does not run the content; empty if it does.
@@ -210,7 +167,9 @@ extension SafeEditor {
   ) throws(RuntimeError) -> LoadResult {
     let version = configuration.configVersion ?? 0
     observer.report(.proving(version: version))
-    let expected = ExpectedMap(reloading: configuration, over: former)
+    let expected = options.results.value(for: [former, configuration].map(\.document.bytes)) {
+      ExpectedMap(reloading: configuration, over: former)
+    }
     var failures: [Verification.Failure] = []
     var last: ClusterState?
     var end: String?

@@ -2,9 +2,7 @@ package import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 
-/// Changes of clusters whose nodes have their own files.
-///
-/// In the end all nodes run the new file, or all run the old one.
+/// The files and unfinished changes of nodes that have their own files.
 extension SafeEditor {
   /// True if changes are made on all members, each of which has its own file.
   func changesAllNodes(_ state: ClusterState?) -> Bool {
@@ -18,66 +16,6 @@ extension SafeEditor {
     let staying = Set(edit.candidate.nodes.compactMap(\.id?.value)).union([state.localNode])
     let nodes = edit.live.nodes(in: staying.intersection(state.joinedIDs))
     return nodes.count > 1 ? nodes : []
-  }
-
-  /// Makes a change on all nodes at the same time.
-  ///
-  /// `first` is the change as this node prepared it; it has passed all checks that need no other
-  /// node.
-  func runOnAllNodes(
-    _ request: EditRequest, on nodes: [Node], by reach: NodeReach, from local: NodeID,
-    first: PreparedEdit, isConfirmed: Bool
-  ) throws(SafeEditError) -> EditOutcome {
-    let (group, missing) = reach.connect(
-      to: nodes, from: local, state: store.journal.directory.path)
-    guard missing.isEmpty else { throw .unreachable(missing, first) }
-    var isConfirmed = isConfirmed
-    for attempt in 1...Self.tries {
-      if let reason = observer.interruption { throw .interrupted(reason) }
-      let views = try viewsAfterOpenChanges(of: group)
-      try refuseDuringSeries(of: zip(group, views))
-      let usedVersion = views.map(\.highestVersion).max() ?? 0
-      var edit = try prepare(request, above: usedVersion)
-      if edit.isUnchanged {
-        guard views.contains(where: { Array($0.file) != edit.bytes }) else {
-          return outcome(.unchanged, edit, state: edit.state)
-        }
-        edit = try prepare(
-          raisingVersion(of: edit, above: usedVersion, request), above: usedVersion)
-      }
-      guard edit.objections.isEmpty else { throw .refused(edit) }
-      if attempt == 1 {
-        observer.report(
-          .reached(
-            group.map(\.label), version: edit.live.configVersion,
-            haveOneFile: Set(views.map(\.file)).count == 1))
-      }
-      try check(edit, on: group)
-      guard isConfirmed || observer.confirm(edit, on: group.map(\.label)) else {
-        throw .declined(edit)
-      }
-      if case .operations = request.content { isConfirmed = true }
-      if let reason = observer.interruption { throw .interrupted(reason) }
-      let change = ChangeOfAllNodes(editor: self, group: group, edit: edit, request: request)
-      if let outcome = try change.run(number: views.map(\.nextNumber).max() ?? 1) {
-        if outcome.result == .verified { reach.keep(group) }
-        return outcome
-      }
-      observer.report(.startingOver)
-    }
-    throw .outrun(tries: Self.tries)
-  }
-
-  /// Returns a change of only `config_version`, for nodes whose files differ from this one's.
-  private func raisingVersion(
-    of edit: PreparedEdit, above usedVersion: UInt64, _ request: EditRequest
-  ) throws(SafeEditError) -> EditRequest {
-    let inUse =
-      [usedVersion, edit.live.configVersion ?? 0]
-      + (edit.state?.joined.compactMap(\.configVersion) ?? [])
-    let operation = try rethrowing(SetConfigVersion.after(inUse), as: SafeEditError.edit)
-    return EditRequest(
-      .operations([operation]), command: request.command, user: request.user, login: request.login)
   }
 
   /// Waits until the nodes have completed an interrupted change of all nodes, or undone it.
@@ -167,28 +105,6 @@ extension SafeEditor {
   static let otherKey =
     "its key file differs from that of this node, so it would be cut off at the next "
     + "reload; make them the same first"
-
-  /// Makes every node check the change, and throws their objections.
-  private func check(_ edit: PreparedEdit, on group: [NodeConnection]) throws(SafeEditError) {
-    // These hazards don't apply if all nodes change at the same time and use the same key file.
-    let forced = options.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
-    let candidate = NodeCandidate(bytes: Data(edit.bytes), forced: forced.sorted())
-    var findings: [NodeFinding] = []
-    var keyFile: String??
-    for (node, answer) in group.ask(.check(candidate), within: .seconds(30)) {
-      guard case .objections(let objections, let key) = answer else {
-        throw .nodeRefused(node.label, reason: answer.refusal ?? "it can't check the change now")
-      }
-      guard key == keyFile ?? key else { throw .nodeRefused(node.label, reason: Self.otherKey) }
-      keyFile = key
-      findings += objections.map {
-        NodeFinding(
-          node: node.label, id: $0.id, message: $0.message, advice: $0.advice,
-          isForcible: $0.isForcible)
-      }
-    }
-    if !findings.isEmpty { throw .objected(findings) }
-  }
 }
 
 extension SafeEditError {

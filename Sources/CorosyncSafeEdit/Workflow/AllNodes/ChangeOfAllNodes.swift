@@ -2,89 +2,67 @@ import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 
-/// A change that is made on all nodes.
-struct ChangeOfAllNodes {
-  let editor: SafeEditor
-  let group: [NodeConnection]
-  let edit: PreparedEdit
-  let request: EditRequest
+/// A change that every node has recorded, and was told to write.
+///
+/// In the end all nodes run the new file, or all run the old one.
+struct ChangeOfAllNodes: WrittenChange {
+  /// The time limit for requests that don't wait for the cluster.
+  static let stepLimit = Duration.seconds(20)
+
+  let id: EntryID
+  private(set) var writeFailures: [String] = []
+
+  private let editor: SafeEditor
+  private let group: [NodeConnection]
+  private let edit: PreparedEdit
+
+  /// The `config_version` of the new content; that of the rollback content is one higher.
+  private let version: UInt64
+  private var doubts: [String] = []
+
+  /// True once a node was asked to load the new content.
+  private var mayBeLoaded = false
 
   private var options: EditOptions { editor.options }
-
-  /// The time limit for requests that don't wait for the cluster.
-  private static let stepLimit = Duration.seconds(20)
-
   private var proofLimit: Duration { options.proofLimit + .seconds(10) }
 
-  /// Makes the change; returns nil if another program changed the file first, so nothing was
-  /// written.
-  func run(number: Int) throws(SafeEditError) -> EditOutcome? {
-    let id = EntryID(time: editor.clock.now(), number: number)
-    guard let version = edit.candidate.configVersion, version < UInt64(Int64.max) else {
-      throw .edit(.versionAtMaximum(UInt64.max))
-    }
-    editor.observer.willWrite()
-    guard try stage(id, wayBackVersion: version + 1) else { return nil }
-    var doubts: [String] = []
-    func back(_ reasons: [String]) -> EditOutcome { goBack(id, reasons, version: version + 1) }
+  /// Tells all nodes to write the new content of a change that they have recorded.
+  init(
+    writing id: EntryID, _ edit: PreparedEdit, version: UInt64, on group: [NodeConnection],
+    in editor: SafeEditor
+  ) {
+    (self.id, self.edit, self.version, self.group, self.editor) = (id, edit, version, group, editor)
+    writeFailures = failures(of: .place)
+  }
 
-    var reasons = failures(group.ask(.place, within: Self.stepLimit), &doubts)
-    if reasons.isEmpty { reasons = [editor.observer.interruption].compactMap(\.self) }
-    guard reasons.isEmpty else {
-      return goBack(id, reasons, version: version + 1, isLoaded: false)
-    }
-    editor.observer.report(.written(id))
-    let proof = loadAndProve(version, &doubts)
-    guard proof.reasons.isEmpty else { return back(proof.reasons) }
+  mutating func loadAndProve() -> [String] {
+    if let reason = editor.observer.interruption { return [reason] }
+    mayBeLoaded = true
+    return loadAndProve(version, isStoppable: true)
+  }
+
+  mutating func keep() -> EditOutcome {
     if let seconds = options.confirmWithin {
-      reasons = failures(group.ask(.awaitWord(seconds: seconds), within: Self.stepLimit), &doubts)
-      guard reasons.isEmpty else { return back(reasons) }
-      return outcome(.unconfirmed(seconds: seconds), id, version, doubts)
+      let reasons = failures(of: .awaitWord(seconds: seconds))
+      return reasons.isEmpty
+        ? outcome(.unconfirmed(seconds: seconds), version) : rollBack(for: reasons)
     }
-    reasons = failures(group.ask(.stand, within: Self.stepLimit), &doubts)
+    let reasons = failures(of: .stand)
     // Some nodes may already have recorded the change as final, so the guards must complete it.
-    guard reasons.isEmpty else { return uncertain(reasons, id, version, doubts) }
+    guard reasons.isEmpty else { return uncertain(reasons, version) }
     _ = group.ask(.close, within: Self.stepLimit)
-    return outcome(.verified, id, version, doubts)
+    options.reach?.keep(group)
+    return outcome(.verified, version)
   }
 
-  /// Records the change on every node; returns false if another program has a change on one of
-  /// them.
-  ///
-  /// The node with the lowest id comes first, so one of two simultaneous changes gets all nodes.
-  private func stage(_ id: EntryID, wayBackVersion: UInt64) throws(SafeEditError) -> Bool {
-    let staging = NodeStaging(
-      entry: id.description, bytes: Data(edit.bytes), wayBackVersion: wayBackVersion,
-      command: request.command, user: request.user, login: request.login,
-      forced: options.forced.sorted(), proofSeconds: Int(options.proofLimit.components.seconds),
-      starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
-      needsWord: options.confirmWithin != nil, series: editor.series.map { NodeSeries($0) })
-    let ordered = group.sorted { $0.node < $1.node }
-    for part in [ordered.prefix(1), ordered.dropFirst()] {
-      for (node, answer) in Array(part).ask(.stage(staging), within: Self.stepLimit) {
-        if case .done = answer { continue }
-        abandon()
-        if let reason = answer.refusal { throw .nodeRefused(node.label, reason: reason) }
-        return false
-      }
-    }
-    // If this program was stopped meanwhile, a node may have given the change up.
-    let isComplete = group.ask(.look, within: Self.stepLimit).allSatisfy { _, answer in
-      if case .view(let view) = answer { view.open?.entry == id.description } else { false }
-    }
-    if !isComplete { abandon() }
-    return isComplete
-  }
-
-  /// Closes the records of a change that no node has begun.
-  private func abandon() {
-    _ = group.ask(.goBack(isPlaced: false), within: Self.stepLimit)
-    _ = group.ask(.close, within: Self.stepLimit)
+  /// Sends a request to all nodes; returns the reasons of those that did not carry it out.
+  private mutating func failures(of task: NodeTask) -> [String] {
+    failures(group.ask(task, within: Self.stepLimit))
   }
 
   /// Returns the reasons of nodes that did not carry out a request; empty if all did.
-  private func failures(
-    _ answers: [(node: NodeConnection, answer: NodeAnswer)], _ doubts: inout [String]
+  private mutating func failures(
+    _ answers: [(node: NodeConnection, answer: NodeAnswer)]
   ) -> [String] {
     var reasons: [String] = []
     for (node, answer) in answers {
@@ -100,20 +78,19 @@ struct ChangeOfAllNodes {
   /// Makes all nodes load their files and check that the cluster runs them.
   ///
   /// The nodes load them twice if links still use the ping timers of the previous token timeout.
-  private func loadAndProve(
-    _ version: UInt64, isStoppable: Bool = true, _ doubts: inout [String]
-  ) -> NodeLoadResult {
-    var proof = loadOnce(version, as: .reloading, isStoppable: isStoppable, &doubts)
+  private mutating func loadAndProve(_ version: UInt64, isStoppable: Bool) -> [String] {
+    var proof = loadOnce(version, as: .reloading, isStoppable: isStoppable)
     if proof.reasons.isEmpty, proof.needsReload {
-      proof = loadOnce(version, as: .reloadingForPings, isStoppable: isStoppable, &doubts)
+      proof = loadOnce(version, as: .reloadingForPings, isStoppable: isStoppable)
     }
     doubts += proof.doubts
-    return proof
+    return proof.reasons
   }
 
-  private func loadOnce(
-    _ version: UInt64, as event: EditEvent, isStoppable: Bool, _ doubts: inout [String]
+  private mutating func loadOnce(
+    _ version: UInt64, as event: EditEvent, isStoppable: Bool
   ) -> NodeLoadResult {
+    let editor = editor
     var interruption: String? { isStoppable ? editor.observer.interruption : nil }
     var result = NodeLoadResult(reasons: [], needsReload: false, doubts: [])
     if let interruption {
@@ -124,7 +101,7 @@ struct ChangeOfAllNodes {
     // This node tells all others to load their files. In a rollback, the next node is asked if this
     // one fails.
     for connection in group.prefix(isStoppable ? 1 : group.count) {
-      let reasons = failures([connection].ask(.reload, within: proofLimit), &doubts)
+      let reasons = failures([connection].ask(.reload, within: proofLimit))
       // The reasons of all nodes are kept, so that a lost node does not hide the failure of a node
       // that answers.
       result.reasons = reasons.isEmpty ? [] : result.reasons + reasons
@@ -147,7 +124,7 @@ struct ChangeOfAllNodes {
     }
     for (node, answer) in answers {
       guard case .proof(let proof) = answer else {
-        result.reasons += failures([(node, answer)], &doubts)
+        result.reasons += failures([(node, answer)])
         continue
       }
       result.reasons += proof.reasons.map { "\(node.label): \($0)" }
@@ -161,41 +138,40 @@ struct ChangeOfAllNodes {
   /// restores it.
   ///
   /// If no node was asked to load the new content, the exact old content is restored. If this
-  /// fails, or a node may have loaded the new content, the old content gets `version` as its new,
-  /// higher `config_version`.
-  private func goBack(
-    _ id: EntryID, _ reasons: [String], version: UInt64, isLoaded: Bool = true
-  ) -> EditOutcome {
+  /// fails, or a node may have loaded the new content, the old content gets a higher
+  /// `config_version` than the new one.
+  mutating func rollBack(for reasons: [String]) -> EditOutcome {
     editor.observer.report(.rollingBack(reasons))
-    if !isLoaded, isWithdrawn() {
+    doubts = []
+    if !mayBeLoaded, isWithdrawn() {
       _ = group.ask(.close, within: Self.stepLimit)
-      return outcome(.rolledBack(reasons: reasons), id, edit.live.configVersion, [])
+      return outcome(.rolledBack(reasons: reasons), edit.live.configVersion)
     }
-    var doubts: [String] = []
+    let version = version + 1
     let answers = group.ask(.goBack(isPlaced: true), within: Self.stepLimit)
-    let lost = failures(answers, &doubts)
-    var proof = loadAndProve(version, isStoppable: false, &doubts)
+    let lost = failures(answers)
+    var unproved = loadAndProve(version, isStoppable: false)
     let ready = answers.filter { if case .done = $0.answer { true } else { false } }.map(\.node)
-    if !proof.reasons.isEmpty, ready.count > 1 {
+    if !unproved.isEmpty, ready.count > 1 {
       // The first node's reload reaches only members. So every other node is asked to reload too: a
       // node that was cut off joins again once it has loaded its own file.
       for node in ready.dropFirst() { _ = [node].ask(.reload, within: Self.stepLimit) }
-      proof = loadAndProve(version, isStoppable: false, &doubts)
+      unproved = loadAndProve(version, isStoppable: false)
     }
-    let living = proof.reasons.filter { !lost.contains($0) }
+    let living = unproved.filter { !lost.contains($0) }
     // If no node answers any more, none was seen to run the old content, and the guards may have
     // kept the new content.
     guard living.isEmpty, lost.count < group.count else {
-      return uncertain(reasons + living, id, version, doubts)
+      return uncertain(reasons + living, version)
     }
     _ = group.ask(.close, within: Self.stepLimit)
-    return outcome(.rolledBack(reasons: reasons), id, version, doubts + lost)
+    doubts += lost
+    return outcome(.rolledBack(reasons: reasons), version)
   }
 
   /// Restores the exact old content; returns false unless all nodes have it and run it.
-  private func isWithdrawn() -> Bool {
-    var doubts: [String] = []
-    let reasons = failures(group.ask(.goBack(isPlaced: false), within: Self.stepLimit), &doubts)
+  private mutating func isWithdrawn() -> Bool {
+    let reasons = failures(of: .goBack(isPlaced: false))
     guard reasons.isEmpty, let state = try? editor.cluster?.state(within: .seconds(5)) else {
       return false
     }
@@ -213,9 +189,7 @@ struct ChangeOfAllNodes {
 
   /// Returns an uncertain outcome, which the guards will still decide, with the current state of
   /// each node.
-  private func uncertain(
-    _ reasons: [String], _ id: EntryID, _ version: UInt64, _ doubts: [String]
-  ) -> EditOutcome {
+  private func uncertain(_ reasons: [String], _ version: UInt64) -> EditOutcome {
     let state = try? editor.cluster?.state(within: .seconds(5))
     let states = views().map { node, view, isLost in
       guard let view else {
@@ -232,7 +206,7 @@ struct ChangeOfAllNodes {
     let advice =
       "the nodes finish or undo the change by themselves within a minute, as soon as no process hangs; "
       + "\"corosync-edit verify\" tells how it ended"
-    return outcome(.uncertain(reasons: reasons + states + [advice]), id, version, doubts)
+    return outcome(.uncertain(reasons: reasons + states + [advice]), version)
   }
 
   /// Returns advice on how to end a process on another node, as a clause.
@@ -261,9 +235,7 @@ struct ChangeOfAllNodes {
     }
   }
 
-  private func outcome(
-    _ result: EditOutcome.Result, _ id: EntryID, _ version: UInt64?, _ doubts: [String]
-  ) -> EditOutcome {
+  private func outcome(_ result: EditOutcome.Result, _ version: UInt64?) -> EditOutcome {
     var outcome = editor.outcome(
       result, edit, entry: id, version: version,
       state: try? editor.cluster?.state(within: .seconds(5)), warnings: doubts)
