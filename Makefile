@@ -50,17 +50,22 @@ fish_path = $(DESTDIR)$(FISH_COMPLETIONS)/corosync-edit.fish
 build:
 	$(SWIFT) build
 
-test: packages
-	@SWIFT="$(SWIFT)" Tests/run $(or $(SWIFT_TEST_FLAGS),--in-turns)
+# The tests with clusters run after all others, which would take the processor from the daemons.
+with_clusters := ^(ClusterTests|DeviceTests|LabTests|PlanLabTests)\.
 
+test: packages
+	@SWIFT="$(SWIFT)" Tests/run $(or $(SWIFT_TEST_FLAGS),--last '$(with_clusters)')
+
+# The simulation runs last and alone, because it needs both processors.
 check: packages
-	@SWIFT="$(SWIFT)" COROSYNC_EDIT_CHECK=1 Tests/run $(SWIFT_TEST_FLAGS)
+	@SWIFT="$(SWIFT)" COROSYNC_EDIT_CHECK=1 COROSYNC_EDIT_SIMULATE=20000 \
+	  Tests/run $(or $(SWIFT_TEST_FLAGS),--last '^SimulationTests\.')
 
 RUNS ?= 100000
 
 simulate: packages
 	@SWIFT="$(SWIFT)" COROSYNC_EDIT_CHECK=1 COROSYNC_EDIT_SIMULATE="$(RUNS)" \
-	  Tests/run --filter SimulationTests
+	  Tests/run --filter '^SimulationTests\.'
 
 bench: packages
 	@Tests/Benchmarks/table

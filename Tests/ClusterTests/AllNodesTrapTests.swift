@@ -2,7 +2,7 @@ import Glibc
 import TestSupport
 import Testing
 
-extension MovingClusterTests {
+extension JobTests {
   /// Mistakes that are easy to make while each command changes the file of only one node.
   @Suite(.lab("--ssh")) struct AllNodesTrapTests {
     let lab: LabCluster

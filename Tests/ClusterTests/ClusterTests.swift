@@ -1,7 +1,10 @@
 import TestSupport
 import Testing
 
-/// Tests of the program in real clusters, one after the other.
+// The suites of this file run in parallel, because their tests mostly wait. The tests within a suite
+// run one after the other. Add a test to the suite that ends first, if it fits there.
+
+/// Tests of the program in real clusters.
 @Suite(
   .serialized, .ownThread,
   .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))
@@ -9,13 +12,23 @@ struct ClusterTests {
   static let nodes = ["uno", "dos", "tres"]
 }
 
-/// Clusters that move to other networks, and clusters in which nodes die or have mistakes.
-///
-/// They take as long as the others, so they run in parallel to them.
+/// Clusters that move to other networks, and clusters that lose nodes.
 @Suite(
   .serialized, .ownThread,
   .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))
 struct MovingClusterTests {}
+
+/// Changes of all nodes, each of which has its own file.
+@Suite(
+  .serialized, .ownThread,
+  .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))
+struct PlainClusterTests {}
+
+/// Whole jobs of an operator, such as adding a machine or finding a mistake on one node.
+@Suite(
+  .serialized, .ownThread,
+  .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))
+struct JobTests {}
 
 extension CommandProcess {
   /// Waits until the program has written a text to its standard error; fails after 60 seconds.

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-extension PlainClusterTests {
+extension JobTests {
   /// The first problem that `doctor` reports, on the machine itself and on another node.
   ///
   /// Each run tries every third problem, and `COROSYNC_LABS=all` tries all of them.

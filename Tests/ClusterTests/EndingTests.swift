@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-extension PlainClusterTests {
+extension JobTests {
   /// Changes that can't be completed; each test has its own lab.
   @Suite struct EndingTests {
     private static let hasSCTP =

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-extension PlainClusterTests {
+extension JobTests {
   /// Five nodes, each with its own file, and a quorum device.
   ///
   /// Ordinary changes take one command.

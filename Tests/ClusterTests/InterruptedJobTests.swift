@@ -2,7 +2,7 @@ import Glibc
 import TestSupport
 import Testing
 
-extension PlainClusterTests {
+extension JobTests {
   /// Whole jobs that are interrupted at each step that they announce.
   ///
   /// The members of the cluster must stay together, and the same command must then complete the job.

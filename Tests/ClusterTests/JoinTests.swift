@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-extension PlainClusterTests {
+extension JobTests {
   /// Checks of machines before they join a cluster.
   @Suite(.lab("--ssh", "--links", "2")) struct JoinTests {
     /// The configuration that Debian's package starts with, without the lines about logs.

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-extension PlainClusterTests {
+extension JobTests {
   /// The Ansible example, run on two clusters.
   struct PlaybookTests {
     private static let playbook = Repository.path("Examples/ansible/corosync.yml")

@@ -3,7 +3,7 @@ import Glibc
 import TestSupport
 import Testing
 
-extension ClusterTests {
+extension MovingClusterTests {
   /// Quorum in real clusters.
   @Suite struct QuorumTests {
     /// The state of a running daemon in the JSON of `quorum show` and `quorum expected`.

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-extension PlainClusterTests {
+extension JobTests {
   /// Commands that do a whole job on several machines: the file, the key and the services.
   @Suite(.lab("--ssh")) struct WholeJobTests {
     private static let keyFile = "/etc/corosync/authkey"

@@ -92,7 +92,7 @@ import Testing
 }
 
 /// Completion with the Tab key.
-struct CompletionTests {
+@Suite(.slow) struct CompletionTests {
   let bench: Bench
 
   init() throws { bench = try Bench() }
@@ -167,7 +167,7 @@ struct CompletionTests {
     #expect(try choices("set -f \(file) totem.toke").first == "totem.token")
   }
 
-  @Test func `a file that hangs ends the question`() throws {
+  @Test(.slow) func `a file that hangs ends the question`() throws {
     let pipe = bench.folder["pipe"]
     #expect(mkfifo(pipe, 0o600) == 0)
     let answer = try bench.runBare("---complete", "corosync-edit get -f \(pipe) totem.")

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// Files whose bytes would do harm if they reached a terminal.
-@Suite struct HostileTests {
+@Suite(.slow) struct HostileTests {
   /// Escape sequences, a bell, bytes that are not UTF-8, a control character of two bytes, and a
   /// character that reverses the direction of the text.
   private static let evil: [UInt8] =

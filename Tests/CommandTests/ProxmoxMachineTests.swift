@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Commands on a node of Proxmox VE whose corosync does not run.
-@Suite(.enabled(if: ProxmoxMachine.isPossible, "needs root and a mount namespace"))
+@Suite(.ownThread, .enabled(if: ProxmoxMachine.isPossible, "needs root and a mount namespace"))
 struct ProxmoxMachineTests {
   private static let shared = "/etc/pve/corosync.conf"
 
@@ -59,7 +59,7 @@ struct ProxmoxMachineTests {
   }
 
   /// Each command waits some seconds for an answer, all at the same time.
-  @Test(.enabled(if: ProxmoxMachine.canHang, "needs /dev/fuse and python3"))
+  @Test(.slow, .enabled(if: ProxmoxMachine.canHang, "needs /dev/fuse and python3"))
   func aFileSystemThatHangsIsNamed() throws {
     let machine = try ProxmoxMachine()
     let commands = ["get totem.token --file", "lint", "fmt", "show", "convert"]

@@ -6,7 +6,7 @@ import Testing
 @testable import CorosyncSafeEdit
 
 /// Starts and restarts of the program that guards a change.
-struct GuardProcessTests {
+@Suite(.slow) struct GuardProcessTests {
   private let folder: CommandFolder
 
   init() throws { folder = try CommandFolder() }

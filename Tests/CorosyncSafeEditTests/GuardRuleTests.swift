@@ -12,7 +12,7 @@ struct GuardRuleTests {
   private static let hasSpin = hasCompiler && access("/usr/bin/spin", X_OK) == 0
 
   @Test(
-    .enabled(if: hasSpin, "spin or a C compiler is not installed"),
+    .slow, .enabled(if: hasSpin, "spin or a C compiler is not installed"),
     arguments: [[], ["-DCONFIRM"], ["-DSLOW=0", "-DFAULTS=0"]])
   func theModelHasNoBadEnd(_ options: [String]) throws {
     let result = try CommandProcess.run(

@@ -8,7 +8,7 @@ enum DebianTools {
 }
 
 /// The packages of "make deb" and "make release", made from programs that need no build.
-@Suite(.enabled(if: DebianTools.areHere, "\(DebianTools.need)"))
+@Suite(.slow, .enabled(if: DebianTools.areHere, "\(DebianTools.need)"))
 struct PackageTests {
   private let folder: CommandFolder
 

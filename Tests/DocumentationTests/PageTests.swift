@@ -14,7 +14,7 @@ struct PageTests {
   }
 
   /// Blocks `sh cluster` need a node of a running cluster, and `console cluster` were typed on one.
-  @Test(arguments: Page.all)
+  @Test(.slow, arguments: Page.all)
   func `commands for a cluster are understood`(_ page: Page) throws {
     let typed = page.blocks("console cluster").flatMap(\.lines).filter { $0.hasPrefix("# ") }
       .map { $0.dropFirst(2) }

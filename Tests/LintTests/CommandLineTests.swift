@@ -148,7 +148,7 @@ struct CommandLineTests {
     #expect(result.output.contains("::cannot read \"a\\x1B[31m\\nb\""))
   }
 
-  @Test func everyFileOfAGreatFolderIsReportedInOrder() throws {
+  @Test(.slow) func everyFileOfAGreatFolderIsReportedInOrder() throws {
     let bench = try LintBench()
     var names: [String] = []
     for number in 0..<2000 {

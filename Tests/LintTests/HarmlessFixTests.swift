@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// `--fix` loses nothing that a user wrote, whatever is wrong with the file.
-struct HarmlessFixTests {
+@Suite(.slow) struct HarmlessFixTests {
   /// Typical files: two nodes with a device, and three nodes with two links and old leftovers.
   private static let files: [[UInt8]] = [
     goodFile,

@@ -7,7 +7,8 @@ import Testing
 
 /// Any bytes go through all code that reads them, without a trap or a broken promise.
 ///
-/// This takes 20 seconds with one seed; COROSYNC_FUZZ_SECONDS and COROSYNC_SEED change that.
+/// This takes 20 seconds with one seed, and 4 in "make check"; COROSYNC_FUZZ_SECONDS and
+/// COROSYNC_SEED change that.
 @Suite struct FuzzTests {
   private static func number(_ name: String, else value: UInt64) -> UInt64 {
     getenv(name).flatMap { UInt64(String(cString: $0)) } ?? value
@@ -15,7 +16,8 @@ import Testing
 
   @Test func anyBytesAreReadByEverything() throws {
     let seed = Self.number("COROSYNC_SEED", else: 1)
-    let limit = Duration.seconds(Int64(Self.number("COROSYNC_FUZZ_SECONDS", else: 20)))
+    let usual: UInt64 = TestRun.isQuick ? 4 : 20
+    let limit = Duration.seconds(Int64(Self.number("COROSYNC_FUZZ_SECONDS", else: usual)))
     var generator = ByteGenerator(seed: seed)
     var previous: [Release: Configuration] = [:]
     var count = 0

@@ -2,10 +2,11 @@ import Glibc
 
 /// The options of the test run.
 public enum TestRun {
+  /// True if `COROSYNC_EDIT_CHECK` asks for a quick run, as "make check" does.
+  public static let isQuick = getenv("COROSYNC_EDIT_CHECK") != nil
+
   /// True if tests can start daemons and trace programs.
-  ///
-  /// `COROSYNC_EDIT_CHECK` turns this off, as "make check" does.
-  public static let hasDaemons = getenv("COROSYNC_EDIT_CHECK") == nil
+  public static let hasDaemons = !isQuick
 
   /// True if `COROSYNC_LABS=all` also asks for tests that take many minutes or need a calm machine.
   public static let isThorough = getenv("COROSYNC_LABS").map { String(cString: $0) } == "all"

@@ -100,7 +100,7 @@ private struct OperationTrials {
 /// All operations on generated files.
 ///
 /// Other bytes stay, the map changes as expected, and the inverse undoes the change.
-struct OperationPropertyTests {
+@Suite(.slow) struct OperationPropertyTests {
   private static let files = 400
 
   @Test(arguments: OperationRow.all)
