@@ -79,6 +79,7 @@ extension Simulation {
         EditRequest(.operations([SetKey(path, to: value)]), command: "set \(key)", user: 0))
       let kind: Answer.Kind =
         switch outcome.result {
+        case .verified where outcome.warnings.contains(OneFile.staysOpen): .uncertain
         case .verified, .unchanged, .written: .verified
         case .rolledBack: .rolledBack
         case .uncertain: .uncertain

@@ -6,6 +6,11 @@ import CorosyncStore
 /// It is the file of a single node or of one that is changed alone (`--here`), the file that all
 /// nodes share on Proxmox VE, or a file that no daemon uses.
 struct OneFile: ChangedFiles {
+  /// The warning for a change that the cluster runs, but whose record could not be closed.
+  static let staysOpen =
+    "the next change checks this one again, and undoes it if that fails; "
+    + "run \"corosync-edit recover\" when the disk works"
+
   let editor: SafeEditor
   let request: EditRequest
 
@@ -104,6 +109,7 @@ private struct ChangeOfOneFile: WrittenChange {
       )
     }
     editor.advance(held, to: editor.cluster == nil ? .completed : .verified, &warnings)
+    if editor.cluster != nil, held.entry.isOpen { warnings.append(OneFile.staysOpen) }
     do {
       let lock = try editor.store.lock(waiting: editor.options.lockLimit, isOfJournal: true)
       defer { lock.release() }
