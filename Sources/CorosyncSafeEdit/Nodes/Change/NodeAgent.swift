@@ -202,21 +202,18 @@ package final class NodeAgent {
 extension NodeAgent {
   private func look() throws -> NodeView {
     let editor = editor([], proof: .seconds(30))
-    let path = live.store.file.realPath
-    var entries = try live.store.journal.list().entries
-    let unfinished = entries.filter { $0.isOpen && $0.file == path }
-    let open = unfinished.first(where: \.isOfAllNodes)
+    let open = try editor.openEntries().first(where: \.isOfAllNodes)
     if let open {
       try watch(over: open.id)
-    } else if !unfinished.isEmpty {
+    } else {
       try editor.finishOpenChanges()
-      entries = try live.store.journal.list().entries
     }
     let snapshot = try live.store.read()
     self.snapshot = snapshot
+    let entries = try live.store.journal.list().entries
     // The rollback content of a verified change was never written, so its `config_version` is still
     // free.
-    let versions = entries.filter { $0.file == path && $0.stage != .verified }
+    let versions = entries.filter { $0.file == live.store.file.realPath && $0.stage != .verified }
       .compactMap { $0.change.wayBackVersion.flatMap { UInt64($0) } }
     return NodeView(
       file: Data(snapshot.bytes), addresses: live.machine.addresses.map { "\($0)" },

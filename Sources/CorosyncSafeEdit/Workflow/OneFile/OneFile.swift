@@ -103,6 +103,8 @@ private struct ChangeOfOneFile: WrittenChange {
   }
 
   mutating func keep() -> EditOutcome {
+    // Without a state of the cluster nothing was proved.
+    if editor.cluster != nil, proof.state == nil { return rollBack(for: []) }
     if let version = proof.later?.configVersion {
       warnings.append(
         "someone else changed the file since, and kept this change: it has config_version \(version)"
