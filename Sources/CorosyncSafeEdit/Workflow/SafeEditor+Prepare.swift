@@ -18,7 +18,7 @@ extension SafeEditor {
     let live = configuration(snapshot.bytes)
     switch request.content {
     case .operations where live.document.isOfOtherProgram: throw .edit(.foreignFile)
-    case .candidate(let bytes, _) where configuration(bytes).document.isOfOtherProgram:
+    case .candidate(let bytes, _) where document(bytes).isOfOtherProgram:
       throw .edit(.foreignFile)
     case .copy where !options.forced.contains("key-not-read"),
       .restore where !options.forced.contains("key-not-read"):
@@ -112,12 +112,12 @@ extension SafeEditor {
         throw .edit(error)
       }
     case .candidate(let bytes, let base):
-      let document = configuration(bytes).document
+      let document = document(bytes)
       try refuseStale(document, base: base, live, snapshot)
       return document
-    case .copy(let bytes): return Document(bytes, release: options.release)
+    case .copy(let bytes): return document(bytes)
     case .restore(let id):
-      return Document(try rethrowing(store.journal.oldBytes(of: id)), release: options.release)
+      return document(try rethrowing(store.journal.oldBytes(of: id)))
     }
   }
 

@@ -116,8 +116,13 @@ public struct SafeEditor: Sendable {
   }
 
   /// Parses a content for the release of the daemons.
+  func document(_ bytes: [UInt8]) -> Document {
+    options.results.value(for: bytes) { Document(bytes, release: options.release) }
+  }
+
+  /// Returns the configuration in a content.
   func configuration(_ bytes: [UInt8]) -> Configuration {
-    options.results.value(for: bytes) { Configuration(Document(bytes, release: options.release)) }
+    options.results.value(for: bytes) { Configuration(document(bytes)) }
   }
 
   /// Returns the configuration of a document for the release of the daemons.
