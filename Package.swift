@@ -106,7 +106,6 @@ let package = Package(
       dependencies: [
         "CFiber", "CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore",
         "MemoryFiles", "TestSupport",
-        .product(name: "Subprocess", package: "swift-subprocess"),
         .product(name: "SystemPackage", package: "swift-system"),
       ],
       exclude: ["README.md"]),

@@ -12,9 +12,12 @@ import Testing
   /// The number of runs that `make check` or `make simulate` asks for; nil for a few.
   private static let wanted = number("COROSYNC_EDIT_SIMULATE")
 
-  /// The first seeds of two series, which run in parallel: a fixed one and a new one.
+  /// The first seeds of two series, which run in parallel: always the same two, but `make check` and
+  /// `make simulate` take a new second one each time.
   private static let starts: [UInt64] =
-    chosen.map { [$0] } ?? [1_000_000_000, .random(in: 2_000_000_000...9_000_000_000)]
+    chosen.map { [$0] } ?? [
+      1_000_000_000, wanted == nil ? 1_500_000_000 : .random(in: 2_000_000_000...9_000_000_000),
+    ]
 
   /// The number of failed runs after which the others are not made.
   private static let failureLimit = 20
