@@ -56,13 +56,13 @@ struct DoctorTests {
 
   struct Case: CustomTestStringConvertible {
     let kind: Cause.Kind
-    var commands: [String] = []
+    var commands: [ShellCommand] = []
     let change: @Sendable (inout MachineHealth) -> Void
 
     var testDescription: String { kind.rawValue }
   }
 
-  private static let start = "systemctl start corosync"
+  private static let start: ShellCommand = "systemctl start corosync"
 
   /// Changes the facts as if corosync did not run, or as if it ran and gave no answer.
   private static func stop(_ machine: inout MachineHealth, isSilent: Bool = false) {
@@ -155,10 +155,10 @@ struct DoctorTests {
 
   /// Else the device's vote would be missing after the next start of the machine.
   @Test(arguments: [
-    ("cast", Cause.Kind.notAtBoot, "systemctl enable corosync-qdevice"),
+    ("cast", Cause.Kind.notAtBoot, "systemctl enable corosync-qdevice" as ShellCommand),
     ("missing", .deviceStopped, "systemctl enable --now corosync-qdevice"),
   ])
-  func aDisabledDeviceIsEnabled(vote: String, kind: Cause.Kind, command: String) {
+  func aDisabledDeviceIsEnabled(vote: String, kind: Cause.Kind, command: ShellCommand) {
     let device = "device {\nmodel: net\nnet {\nhost: 10.0.0.9\nalgorithm: lms\n}\n}\n"
     let file = Bench.old.replacing("quorum {\n", with: "quorum {\n\(device)")
     var machine = Self.health(3, file: Data(file.utf8))

@@ -33,13 +33,13 @@ struct JoinCheckTests {
     let machine: MachineReport
     var version: UInt64 = 7
     let problem: String
-    let commands: [String]
+    let commands: [ShellCommand]
 
     var testDescription: String { problem }
   }
 
-  private static let start = "systemctl start corosync"
-  private static let sync = "corosync-edit sync --from uno"
+  private static let start: ShellCommand = "systemctl start corosync"
+  private static let sync: ShellCommand = "corosync-edit sync --from uno"
 
   static let cases = [
     Case(machine: tres(), problem: "corosync is not started", commands: [start]),

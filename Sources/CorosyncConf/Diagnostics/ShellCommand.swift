@@ -91,3 +91,10 @@ extension ShellCommand: Encodable {
     try container.encode(description)
   }
 }
+
+extension DefaultStringInterpolation {
+  /// Puts a command into a message: `"to see why: \(command: "corosync-edit doctor \(name)")"`.
+  package mutating func appendInterpolation(command: ShellCommand) {
+    appendInterpolation(command.description)
+  }
+}

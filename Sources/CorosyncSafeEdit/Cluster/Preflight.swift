@@ -113,7 +113,7 @@ public enum Preflight {
       message: "not every link is connected: \(list(names))",
       risk: "a change of the remaining links can cut nodes off",
       advice: "find out why: "
-        + configuration.nodes(in: Set(down.map(\.peer))).doctorCommand)
+        + "\(configuration.nodes(in: Set(down.map(\.peer))).doctorCommand)")
   }
 }
 
@@ -138,7 +138,7 @@ extension Configuration {
 
   /// Returns the command that tells why nodes are away, or links of the file are down; nil if
   /// neither is the case.
-  package func doctorCommand(for state: ClusterState) -> String? {
+  package func doctorCommand(for state: ClusterState) -> ShellCommand? {
     let away = nodes(awayFrom: state).compactMap(\.id?.value)
     let cutOff = state.links.filter { !$0.isConnected && links.contains($0.number) }.map(\.peer)
     let nodes = nodes(in: Set(away + cutOff))
@@ -150,9 +150,9 @@ extension [Node] {
   /// The command that tells why these nodes are away, or why links to them are down.
   ///
   /// For one node the command names that node; for several it checks all nodes.
-  package var doctorCommand: String {
+  package var doctorCommand: ShellCommand {
     let name = count == 1 ? first?.nameOrID : nil
-    return "corosync-edit doctor" + (name.map { " \(shellQuoted($0))" } ?? "")
+    return name.map { "corosync-edit doctor \($0)" } ?? "corosync-edit doctor"
   }
 }
 

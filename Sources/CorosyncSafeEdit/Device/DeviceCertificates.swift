@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The certificates that corosync-qdevice and corosync-qnetd use to identify each other.
 ///
 /// The tools of these two programs make them. All nodes have the same certificate, which has the
@@ -35,7 +37,7 @@ package struct DeviceCertificates: Sendable {
     (self.nodes, self.host, self.cluster) = (nodes, host, cluster)
   }
 
-  private var name: String { shellQuoted(cluster) }
+  private var name: ShellCommand { "\(cluster)" }
 
   /// True if all nodes have the same certificate for this cluster, signed by the host.
   package func areThere() -> Bool {

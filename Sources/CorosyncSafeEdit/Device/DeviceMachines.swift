@@ -40,7 +40,7 @@ extension DeviceMachines {
     let answers = nodes.results(
       of: """
         \(Self.installing)command -v corosync-qdevice-net-certutil >/dev/null || missing corosync-qdevice
-        timeout 5 bash -c 'exec 3<>/dev/tcp/$0/$1' \(shellQuoted(server)) \(port) 2>/dev/null ||
+        timeout 5 bash -c 'exec 3<>/dev/tcp/$0/$1' \(command: "\(server)") \(port) 2>/dev/null ||
         echo closed
         """)
     let ofNodes = zip(nodes, answers).flatMap { node, answer in

@@ -1,3 +1,5 @@
+package import CorosyncConf
+
 /// A problem that prevents a machine's corosync from starting or joining, or will do so later.
 package struct Cause: Sendable, Hashable {
   /// The known problems, the most important first.
@@ -91,7 +93,7 @@ package struct Cause: Sendable, Hashable {
   package let message: String
 
   /// The commands that solve the problem, in this order; empty if none does.
-  package var commands: [String] = []
+  package var commands: [ShellCommand] = []
 
   /// The solution if no command helps, as one clause.
   package var advice: String?

@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The problems of a machine, with the subjects of the checks.
 package struct Diagnosis: Sendable {
   /// The checks, in the order in which reports list their subjects.

@@ -74,11 +74,10 @@ struct Examination {
   var manager: ServiceManager { health?.manager ?? .systemd }
 
   /// Returns the command that copies the member's files; empty if there is no member.
-  func bringFiles(withKey: Bool) -> [String] {
+  func bringFiles(withKey: Bool) -> [ShellCommand] {
     guard let member else { return [] }
-    return [
-      "corosync-edit sync --from \(shellQuoted(member.label))" + (withKey ? " --with-key" : "")
-    ]
+    let sync: ShellCommand = "corosync-edit sync --from \(member.label)"
+    return [sync.appending(withKey ? ["--with-key"] : [])]
   }
 
   /// Returns the IP address for a value in the file; a host name is resolved as on that machine.

@@ -1,12 +1,6 @@
 import CorosyncStore
 import Glibc
 
-/// Returns a word quoted for a shell, if it needs quotes.
-package func shellQuoted(_ word: String) -> String {
-  if word.wholeMatch(of: /[a-zA-Z0-9\/._-]+/) != nil { return word }
-  return "'" + word.replacing("'", with: "'\\''") + "'"
-}
-
 /// True if a program with this name is in the `PATH`.
 package func isInstalled(_ program: String) -> Bool { path(ofProgram: program) != nil }
 

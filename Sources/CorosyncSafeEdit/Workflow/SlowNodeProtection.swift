@@ -63,11 +63,11 @@ struct SlowNodeProtection {
     let (restored, removed) = leftovers(in: live)
     let commands = [
       ("set", restored.map { "\($0.path)=\($0.value)" }), ("unset", removed.map { "\($0)" }),
-    ].filter { !$1.isEmpty }.map { command, words in
-      "corosync-edit \(command) \(words.map(shellQuoted).joined(separator: " "))"
+    ].filter { !$1.isEmpty }.map { command, words -> ShellCommand in
+      "corosync-edit \(command) \(words)"
     }
     return "the file still has the short timers of this change, which do no harm; to end them: "
-      + commands.joined(separator: " && ")
+      + "\(ShellCommand(inOrder: commands))"
   }
 
   /// Returns what removes these timers: the former values to restore, and the added settings and

@@ -188,7 +188,7 @@ struct ChangeRunner {
       let document = try workspace.configuration().document
       let text = FindingText(path: workspace.path, document: document)
       console.complain(SyntaxRule.findings(in: document).flatMap(text.lines))
-      advice = ["to see what can be repaired: corosync-edit lint \(shellQuoted(workspace.path))"]
+      advice = ["to see what can be repaired: \(command: "corosync-edit lint \(workspace.path)")"]
     default: console.complain(error.details)
     }
     console.complain("error: \(error)")

@@ -188,8 +188,8 @@ extension SafeEditError {
     case .store(.otherHardLinks): ["  to override: --force hard-links"]
     case .edit(.conflicts(let conflicts)):
       conflicts.map { conflict in
-        let path = shellQuoted(conflict.path.description)
-        return "  to take your value: --mine \(path); to keep the one in the file: --theirs \(path)"
+        "  to take your value: \(command: "--mine \(conflict.path)"); to keep the one in the file: "
+          + "\(command: "--theirs \(conflict.path)")"
       }
     case .unreachable(_, let edit): Self.byHand(edit)
     case .differentFiles:

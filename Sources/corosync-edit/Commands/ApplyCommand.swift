@@ -130,7 +130,7 @@ struct ApplyCommand: ChangingCommand {
       words += ["--base", change.description]
     }
     return [
-      "to keep both changes: \(shellCommand(words))",
+      "to keep both changes: \(command: "corosync-edit \(Array(words))")",
       "to drop what others changed: --force base",
     ]
   }

@@ -131,8 +131,8 @@ struct CreateCommand: PrintingCommand {
     if profile == .proxmox || Daemon.file().hasPrefix("/etc/pve/") {
       throw Failure(
         .refused,
-        "on Proxmox VE a cluster is made by its own command; on the first machine: pvecm create "
-          + "\(shellQuoted(name)); then on each other one: pvecm add ADDRESS")
+        "on Proxmox VE a cluster is made by its own command; on the first machine: "
+          + "\(command: "pvecm create \(name)"); then on each other one: pvecm add ADDRESS")
     }
     do {
       let cluster = try ClusterStart(

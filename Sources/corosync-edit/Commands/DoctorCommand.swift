@@ -90,9 +90,9 @@ extension DoctorReport.Finding {
   /// The cause and what to do about it.
   fileprivate var line: String {
     let place = cause.place ?? node
-    let command = cause.commands.joined(separator: " && ")
+    let command = ShellCommand(inOrder: cause.commands)
     let step =
-      command.isEmpty
+      cause.commands.isEmpty
       ? cause.advice.map { "; \($0)" } ?? ""
       : "; type\(place.map { " on \(escaped($0))" } ?? ""): \(command)"
     return "\(severity): \(node.map { "\(escaped($0)): " } ?? "")\(cause.message)\(step)"

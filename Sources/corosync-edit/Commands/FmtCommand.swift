@@ -90,8 +90,8 @@ struct FmtCommand: PrintingCommand {
   private func reasonNotToWrite(_ file: ConfigurationFile) throws(StoreError) -> String? {
     let path = escaped(file.path.string)
     let advice =
-      "lay out a copy with \"corosync-edit fmt - <\(path) >NEW\" and put it in place with "
-      + "\"corosync-edit apply NEW --file \(path)\""
+      "lay out a copy with \"\(command: "corosync-edit fmt - <\(file.path) >NEW")\" and put it in place with "
+      + "\"\(command: "corosync-edit apply NEW --file \(file.path)")\""
     if try ConfigurationBackend(holding: file.realPath, in: LocalFileSystem()).distributes {
       return "\"\(path)\" is distributed to every node, which needs a new config_version; \(advice)"
     }

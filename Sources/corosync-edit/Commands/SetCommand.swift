@@ -50,7 +50,9 @@ struct SetCommand: ChangingCommand {
       if operations.contains(where: { $0.path.description == meant }) { return }
       words[index] = meant + words[index].dropFirst(path.count)
     }
-    if !unread.isEmpty { console.complain("you probably meant: \(shellCommand(words))") }
+    if !unread.isEmpty {
+      console.complain("you probably meant: \(command: "corosync-edit \(words)")")
+    }
   }
 
   private func assignments() throws -> [SetKey] {

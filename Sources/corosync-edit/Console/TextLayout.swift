@@ -31,8 +31,8 @@ struct WrappedLine {
 
   /// The programs whose commands appear in advice.
   private static let programs: Set<String> = [
-    "apt", "corosync-edit", "corosync-qdevice-net-certutil", "crm_node", "hostnamectl", "pvecm",
-    "rm", "systemctl",
+    "apt", "corosync-edit", "corosync-qdevice-net-certutil", "crm_node", "hostnamectl", "mv", "pcs",
+    "pvecm", "rm", "sudo", "systemctl", "touch", "vi",
   ]
 
   /// The words of a line, with each command as one part.
@@ -49,7 +49,11 @@ struct WrappedLine {
         parts.append(String(word))
         isCommand = isTyped || programs.contains(String(word.drop { $0 == "\"" || $0 == "(" }))
       }
-      if !isTyped, let end = word.last, "\";,)".contains(end) { isCommand = false }
+      // A blank or a semicolon between quotes belongs to a word of the command.
+      let quotes = parts.last?.replacing(#"\'"#, with: "").count { $0 == "'" } ?? 0
+      if !isTyped, quotes.isMultiple(of: 2), let end = word.last, "\";,)".contains(end) {
+        isCommand = false
+      }
       isTyped =
         isTyped || word == "type:" || (word.hasSuffix(":") && before.suffix(2) == ["type", "on"])
       before.append(word)

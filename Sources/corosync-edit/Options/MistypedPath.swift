@@ -24,7 +24,7 @@ extension ConfigurationPath {
   /// A hint at what may have been meant, for the end of a message; empty if there is no hint.
   var didYouMean: String {
     if Catalogue.key(last.name, inSection: parent?.names ?? "") != nil {
-      return "; to see what applies without it: corosync-edit explain \(escaped(self.names))"
+      return "; to see what applies without it: \(command: "corosync-edit explain \(names)")"
     }
     if let pathOfNode { return "; did you mean \"\(pathOfNode)\"?" }
     let names = nearestKeys.prefix(3).map { "\"\($0)\"" }

@@ -86,7 +86,8 @@ public struct AddLink: EditOperation {
       guard let id = node.id?.value, let address = addresses[id] else {
         throw .refused(
           "node \(node.label) would have no address on link \(link)",
-          instead: "give one for every node, such as --addr \(node.label)=ADDRESS")
+          instead:
+            "give one for every node, such as \(command: "--addr \(node.label + "=ADDRESS")")")
       }
       table.set(address, row: row, link: link)
     }

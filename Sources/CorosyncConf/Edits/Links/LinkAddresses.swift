@@ -67,7 +67,7 @@ public struct LinkAddresses: Sendable, Hashable {
       if let kind = network.specialKind(of: new) {
         throw .refused(
           "with the host part of \(old) node \(node.label) would get \(new), \(kind) address",
-          instead: "give its address with --addr \(node.label)=ADDRESS")
+          instead: "give its address with \(command: "--addr \(node.label + "=ADDRESS")")")
       }
       addresses[id] = "\(new)"
     }

@@ -98,8 +98,8 @@ struct NodeTable {
       if node.name?.value.isEmpty ?? true {
         throw .refused(
           "node \(node.label) has no name, and \(reason)",
-          instead: "give every node its machine's host name first: corosync-edit set "
-            + "'\(path(of: node)).name' HOST")
+          instead: "give every node its machine's host name first: "
+            + "\(command: "corosync-edit set \("\(path(of: node)).name") HOST")")
       }
     }
   }

@@ -24,12 +24,12 @@ enum DeviceCertificateOutdatedRule: HazardRule {
   private static func renewal(
     for name: String, _ device: QuorumDevice, _ subject: HazardSubject
   ) -> String {
-    let host = device.net.host.map { escaped($0.value) } ?? "HOST"
+    let host = device.net.host?.value ?? "HOST"
     if subject.options.profile == .proxmox {
-      return "run: pvecm qdevice remove; pvecm qdevice setup \(host)"
+      return "run: \(command: "pvecm qdevice remove; pvecm qdevice setup \(host)")"
     }
-    let nodes = subject.new.nodes.map { escaped($0.label) }.joined(separator: " ")
+    let nodes = subject.new.nodes.map(\.label)
     return "on every node: rm -r /etc/corosync/qdevice/net/nssdb; then on one: "
-      + "corosync-qdevice-net-certutil -Q -n \(escaped(name)) \(host) \(nodes)"
+      + "\(command: "corosync-qdevice-net-certutil -Q -n \(name) \(host) \(nodes)")"
   }
 }

@@ -94,7 +94,7 @@ enum DeviceEndedRule: HazardRule {
           + "then \"corosync-edit qdevice add HOST --algorithm lms\""
       }
       return "run \"corosync-edit qdevice remove\", then "
-        + "\"corosync-edit qdevice add HOST --algorithm \(escaped(algorithm.value))\""
+        + "\"\(command: "corosync-edit qdevice add HOST --algorithm \(algorithm.value)")\""
     }
   }
 }

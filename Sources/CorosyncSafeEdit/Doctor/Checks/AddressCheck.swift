@@ -40,7 +40,7 @@ enum AddressCheck: MachineCheck {
       }
       return Cause(
         kind: .interfaceDown, message: "\(name) is switched off",
-        commands: ["ip link set \(shellQuoted(interface.name)) up"], needsRestart: needsRestart)
+        commands: ["ip link set \(interface.name) up"], needsRestart: needsRestart)
     }
   }
 
@@ -48,7 +48,7 @@ enum AddressCheck: MachineCheck {
   ///
   /// The prefix length and the interface name are taken from another machine in the same network,
   /// because nodes usually have the same interface names.
-  private static func addition(of address: IPAddress, to machine: Examination) -> [String] {
+  private static func addition(of address: IPAddress, to machine: Examination) -> [ShellCommand] {
     for other in machine.others.lazy.compactMap({ $0.health?.interfaces }).joined() {
       for own in other.addresses {
         guard own.address?.family == address.family, !other.isLoopback, let network = own.network,
@@ -59,9 +59,9 @@ enum AddressCheck: MachineCheck {
           let interface = candidates.first(where: { $0.name == other.name })
             ?? (candidates.count == 1 ? candidates.first : nil)
         else { continue }
-        let name = shellQuoted(interface.name)
-        return ["ip addr add \(address)/\(own.prefixLength) dev \(name)"]
-          + (interface.isUp ? [] : ["ip link set \(name) up"])
+        let name = interface.name
+        let addition: ShellCommand = "ip addr add \(address)/\(own.prefixLength) dev \(name)"
+        return interface.isUp ? [addition] : [addition, "ip link set \(name) up"]
       }
     }
     return []

@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The check of the clock, which certificates and tickets depend on.
 enum ClockCheck: MachineCheck {
   static let subject = "clock"

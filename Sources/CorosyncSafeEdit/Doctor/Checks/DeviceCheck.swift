@@ -22,7 +22,7 @@ enum DeviceCheck: MachineCheck {
     if vote == "missing" {
       let encryption = device.net.tls?.value.lowercased()
       if !health.hasDeviceCertificates, !["off", "no", "0"].contains(encryption) {
-        let setup = "corosync-edit qdevice setup \(shellQuoted(device.net.host?.value ?? "HOST"))"
+        let setup: ShellCommand = "corosync-edit qdevice setup \(device.net.host?.value ?? "HOST")"
         return [
           Cause(
             kind: .deviceStopped,

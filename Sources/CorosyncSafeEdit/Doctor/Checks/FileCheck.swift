@@ -8,7 +8,7 @@ enum FileCheck: MachineCheck {
     guard machine.machine.hasCorosync else { return nil }
     guard let file = machine.configuration else {
       // `sync` can only replace a file, so an empty one is made first.
-      let making = "touch \(shellQuoted(machine.machine.path))"
+      let making: ShellCommand = "touch \(machine.machine.path)"
       let fetching = machine.bringFiles()
       return [
         Cause(
@@ -58,7 +58,7 @@ enum FileCheck: MachineCheck {
         kind: .fileRefused,
         message: "line \(line) of \(escaped(machine.machine.path)): \(finding.message)",
         commands: finding.fixIts.contains(where: \.isSafe)
-          ? ["corosync-edit lint --fix \(shellQuoted(machine.machine.path))"] : machine.ownEdit)
+          ? ["corosync-edit lint --fix \(machine.machine.path)"] : machine.ownEdit)
     }
   }
 
@@ -68,7 +68,7 @@ enum FileCheck: MachineCheck {
   private static func unlistedMachine(_ file: Configuration, _ machine: Examination) -> Cause {
     let taken = machine.others.compactMap { $0.report.facts().node(in: file)?.position }
     let free = file.nodes.filter { !taken.contains($0.position) }.compactMap { $0.name?.value }
-    let name = free.count == 1 && file.nodes.count > 1 ? shellQuoted(free[0]) : nil
+    let name = free.count == 1 && file.nodes.count > 1 ? free[0] : nil
     return Cause(
       kind: .nodeUnknown,
       message:
@@ -97,7 +97,7 @@ enum FileCheck: MachineCheck {
     if machine.isMember, machine.machine.cluster?.version == running {
       return Cause(
         kind: .fileNotLoaded, message: "\(machine.own) file differs from that of \(label)",
-        commands: ["corosync-edit sync --from \(shellQuoted(member.label))"])
+        commands: ["corosync-edit sync --from \(member.label)"])
     }
     return Cause(
       kind: isOther ? .fileDiffers : .fileOutdated,
@@ -129,16 +129,14 @@ enum FileCheck: MachineCheck {
       })
     else { return nil }
     let name = node.name?.value ?? machine.machine.hostName
-    let addresses = node.addresses.map { link, address in
-      " --addr " + (link.rawValue == 0 ? "" : "\(link)=") + shellQuoted(address.value)
-    }
+    let options =
+      node.addresses.sorted { $0.key < $1.key }.flatMap { link, address in
+        ["--addr", (link.rawValue == 0 ? "" : "\(link)=") + address.value]
+      } + (machine.configuration?.keyPath == nil ? [] : ["--with-key"])
     return Cause(
       kind: .nodeRemoved,
       message: "the cluster of \(escaped(member.label)) has no node \"\(escaped(name))\" any more",
-      commands: [
-        "corosync-edit node add \(shellQuoted(name))\(addresses.joined())"
-          + (machine.configuration?.keyPath == nil ? "" : " --with-key")
-      ], place: member.label)
+      commands: ["corosync-edit node add \(name) \(options)"], place: member.label)
   }
 
   private static func text(_ version: UInt64?) -> String { version.map { "\($0)" } ?? "none" }
@@ -147,12 +145,12 @@ enum FileCheck: MachineCheck {
 extension Examination {
   /// Returns the commands that copy the member's file, and its key file if that is missing or
   /// different.
-  fileprivate func bringFiles() -> [String] {
+  fileprivate func bringFiles() -> [ShellCommand] {
     guard let key = KeyCheck.fault(self), key.place == nil else {
       return bringFiles(withKey: false)
     }
     return key.commands
   }
 
-  fileprivate var ownEdit: [String] { ["corosync-edit edit --here"] }
+  fileprivate var ownEdit: [ShellCommand] { ["corosync-edit edit --here"] }
 }

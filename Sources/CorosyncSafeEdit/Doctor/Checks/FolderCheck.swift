@@ -11,15 +11,15 @@ enum FolderCheck: MachineCheck {
       case .missing:
         Cause(
           kind: .folderMissing, message: "\(path) is missing, which corosync writes to",
-          commands: ["mkdir -p \(shellQuoted(fault.path))"])
+          commands: ["mkdir -p \(fault.path)"])
       case .readOnly:
         Cause(
           kind: .folderReadOnly, message: "\(path) is read-only, and corosync writes to it",
-          commands: ["mount -o remount,rw $(findmnt -no TARGET -T \(shellQuoted(fault.path)))"])
+          commands: [#"mount -o remount,rw "$(findmnt -no TARGET -T \#(fault.path))""#])
       case .full:
         Cause(
           kind: .diskFull, message: "the disk of \(path) is full, and corosync writes to it",
-          advice: "make room; \"df -h \(path)\" shows the disk")
+          advice: "make room; \"\(command: "df -h \(fault.path)")\" shows the disk")
       }
     }
   }

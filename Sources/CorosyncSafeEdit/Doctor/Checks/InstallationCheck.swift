@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The check that corosync is installed.
 enum InstallationCheck: MachineCheck {
   static let subject = "package"

@@ -14,7 +14,7 @@ enum KeyCheck: MachineCheck {
     return [
       Cause(
         kind: .keyExposed, message: "others than root can read the key file \(escaped(key.path))",
-        commands: ["chmod 0400 \(shellQuoted(key.path))"])
+        commands: ["chmod 0400 \(key.path)"])
     ]
   }
 
@@ -25,7 +25,7 @@ enum KeyCheck: MachineCheck {
     let path = escaped(wanted.path)
     let fetching = machine.bringFiles(withKey: true)
     let advice = "copy it from another node, mode 0400; for a new cluster: corosync-keygen"
-    let aside = ["mv \(shellQuoted(wanted.path)) \(shellQuoted(wanted.path + ".old"))"]
+    let aside: [ShellCommand] = ["mv \(wanted.path) \(wanted.path + ".old")"]
     guard let key = machine.machine.keyFile, let checksum = key.checksum else {
       let fault = machine.machine.keyFile?.fault.map { "can't be read: \(escaped($0))" }
       return Cause(

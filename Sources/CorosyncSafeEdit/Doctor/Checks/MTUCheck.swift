@@ -29,7 +29,7 @@ enum MTUCheck: MachineCheck {
         message:
           "\(escaped(name)) has MTU \(own.interface.mtu), and other nodes have \(usual.key) on "
           + "link \(link)",
-        commands: ["ip link set \(shellQuoted(name)) mtu \(usual.key)"])
+        commands: ["ip link set \(name) mtu \(usual.key)"])
     }
   }
 }

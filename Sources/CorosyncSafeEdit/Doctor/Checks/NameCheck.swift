@@ -20,7 +20,7 @@ enum NameCheck: MachineCheck {
       guard let address = known[name]?.first.flatMap({ IPAddress($0) }) else {
         return Cause(
           kind: .nameUnknown, message: "no address is known for the host name \(quoted)",
-          commands: elsewhere.map { ["echo \($0) \(shellQuoted(name)) >>/etc/hosts"] } ?? [],
+          commands: elsewhere.map { ["echo \($0) \(name) >>/etc/hosts"] } ?? [],
           advice: "give it one in /etc/hosts", needsRestart: true)
       }
       guard isOwn, address.isLoopback, machine.others.count + file.nodes.count > 1 else {
@@ -32,7 +32,7 @@ enum NameCheck: MachineCheck {
         kind: .nameIsLoopback,
         message: "the host name \(quoted) stands for \(address), which no other node can reach",
         commands: isUsual
-          ? elsewhere.map { ["sed -i 's/^127.0.1.1[[:space:]]/\($0) /' /etc/hosts"] } ?? [] : [],
+          ? elsewhere.map { ["sed -i \("s/^127.0.1.1[[:space:]]/\($0) /") /etc/hosts"] } ?? [] : [],
         advice: "give it the machine's own address in /etc/hosts", needsRestart: true)
     }
   }

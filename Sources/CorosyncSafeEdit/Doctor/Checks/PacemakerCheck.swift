@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The check of Pacemaker, which ends with corosync and does not always start again with it.
 enum PacemakerCheck: MachineCheck {
   static let subject = "Pacemaker"

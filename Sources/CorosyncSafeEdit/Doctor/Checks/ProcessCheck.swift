@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The check for a corosync that runs but does not answer.
 enum ProcessCheck: MachineCheck {
   static let subject = "process"

@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The check of Proxmox VE's cluster file system, and of the file that it gives to this node.
 enum ProxmoxCheck: MachineCheck {
   static let subject = "/etc/pve"
@@ -5,7 +7,8 @@ enum ProxmoxCheck: MachineCheck {
   static func causes(_ machine: Examination) -> [Cause]? {
     guard let health = machine.health, let proxmox = health.proxmox else { return nil }
     let isService = health.manager == .systemd
-    let start = isService ? "systemctl start pve-cluster" : health.manager.start("pmxcfs")
+    let start: ShellCommand =
+      isService ? "systemctl start pve-cluster" : health.manager.start("pmxcfs")
     if proxmox.isDead ?? false {
       return [
         Cause(

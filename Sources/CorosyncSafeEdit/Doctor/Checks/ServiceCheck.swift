@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The check of corosync's service, if systemd runs.
 enum ServiceCheck: MachineCheck {
   static let subject = "service"

@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The program that manages a machine's firewall.
 enum Firewall: String, Codable, Sendable {
   case firewalld
@@ -10,7 +12,7 @@ enum Firewall: String, Codable, Sendable {
   }
 
   /// Returns the commands that open a UDP port.
-  func opening(_ port: Int) -> [String] {
+  func opening(_ port: Int) -> [ShellCommand] {
     switch self {
     case .firewalld:
       ["firewall-cmd --permanent --add-port=\(port)/udp", "firewall-cmd --reload"]

@@ -1,3 +1,4 @@
+import CorosyncConf
 import Glibc
 
 /// The system that starts and stops services on a machine, with its commands.
@@ -17,28 +18,28 @@ package enum ServiceManager: String, Codable, Sendable, Hashable {
   }
 
   /// Returns the command that starts a service and waits until it runs.
-  func start(_ service: String) -> String { command("start", service) ?? service }
+  func start(_ service: String) -> ShellCommand { command("start", service) ?? "\(service)" }
 
   /// Returns the command that stops a service and waits for its end.
   ///
   /// Nil if there is no service manager and `process`, the process id of the service, is nil.
-  func stop(_ service: String, _ process: Int32?) -> String? {
+  func stop(_ service: String, _ process: Int32?) -> ShellCommand? {
     command("stop", service) ?? process.map { Self.ending($0) }
   }
 
   /// Returns the command that restarts a service; nil as for ``stop(_:_:)``.
-  func restart(_ service: String, _ process: Int32?) -> String? {
+  func restart(_ service: String, _ process: Int32?) -> ShellCommand? {
     command("restart", service) ?? stop(service, process).map { "\($0) && \(start(service))" }
   }
 
   /// Returns the command that ends one process and waits for its end.
   ///
   /// Killing by program name would also end processes of that name in containers.
-  static func ending(_ process: Int32) -> String {
+  static func ending(_ process: Int32) -> ShellCommand {
     "kill \(process) && while kill -0 \(process) 2>/dev/null; do sleep 1; done"
   }
 
-  private func command(_ verb: String, _ service: String) -> String? {
+  private func command(_ verb: String, _ service: String) -> ShellCommand? {
     switch self {
     case .systemd: "systemctl \(verb) \(service)"
     case .openRC: "rc-service \(service) \(verb)"

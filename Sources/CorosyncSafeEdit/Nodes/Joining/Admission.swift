@@ -24,7 +24,7 @@ package struct Admission {
       guard machine.report.bytes == bytes, let key = machine.report.keyFile else { return false }
       return key.permissions & 0o077 == 0 && !used.contains(key.checksum)
     }
-    for (machine, result) in zip(begun, begun.results(of: "cat \(shellQuoted(path))")) {
+    for (machine, result) in zip(begun, begun.results(of: "\(command: "cat \(path)")")) {
       guard let key = try? result.get() else { continue }
       if Checksum(key).text == machine.report.keyFile?.checksum { return key }
     }

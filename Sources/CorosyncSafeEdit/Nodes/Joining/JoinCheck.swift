@@ -10,7 +10,7 @@ package struct JoinCheck: Sendable {
   package private(set) var problems: [String] = []
 
   /// The commands to run on the machine, in this order; empty if no command helps.
-  package private(set) var commands: [String] = []
+  package private(set) var commands: [ShellCommand] = []
 
   /// Looks for the problems of a machine.
   ///

@@ -49,11 +49,14 @@ package struct NewcomerCheck {
     if let fault = report.diskFault {
       add("disk-unusable", "it can't store the file: \(escaped(fault))", "solve that first")
     }
-    if let key, let other = report.keyFile, other.path == key.path, other.checksum != key.checksum {
-      let path = shellQuoted(key.path)
+    // A file can name a key file that is not there.
+    if let key, let other = report.keyFile, other.path == key.path, let checksum = other.checksum,
+      checksum != key.checksum
+    {
+      let move: ShellCommand = "mv \(key.path) \(key.path + ".old")"
       add(
         "other-key", "it has another key file",
-        "move that away: \(machine.line("mv \(path) \(path).old"))")
+        "move that away: \(machine.line(move.description))")
     }
     addAddresses(addresses)
   }
@@ -91,8 +94,9 @@ package struct NewcomerCheck {
       node.id.map { members.contains($0.value.rawValue) } ?? false && node.id != own?.id
     }
     let removal = other.map { other in
-      "; then on \(escaped(other.label)): corosync-edit node remove "
-        + "\(shellQuoted(own?.name?.value ?? "\(report.cluster?.node ?? 0)")) --with-files"
+      let name = own?.name?.value ?? "\(report.cluster?.node ?? 0)"
+      return "; then on \(escaped(other.label)): "
+        + "\(command: "corosync-edit node remove \(name) --with-files")"
     }
     add(
       "other-cluster", "it runs \(report.clusterText)",

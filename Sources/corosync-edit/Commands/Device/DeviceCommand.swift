@@ -181,8 +181,8 @@ struct DeviceSteps {
   /// Takes the names from the current file; there are none if it can't be read.
   init(_ workspace: Workspace) {
     let configuration = try? workspace.configuration()
-    nodes = configuration?.nodes.map { escaped($0.label) } ?? []
-    cluster = escaped(configuration?.totem.clusterName?.value ?? "CLUSTER")
+    nodes = configuration?.nodes.map(\.label) ?? []
+    cluster = configuration?.totem.clusterName?.value ?? "CLUSTER"
     host = configuration?.quorum.device?.net.host.map { escaped($0.value) }
     isProxmox = workspace.store.backend.distributes
   }
@@ -195,8 +195,8 @@ struct DeviceSteps {
     return ["first, on every node: \(packages)"]
       + (usesCertificates
         ? [
-          "first, on one node: corosync-qdevice-net-certutil -Q -n \(cluster) \(escaped(host)) "
-            + nodes.joined(separator: " ")
+          "first, on one node: "
+            + "\(command: "corosync-qdevice-net-certutil -Q -n \(cluster) \(host) \(nodes)")"
         ] : [])
   }
 
@@ -212,7 +212,7 @@ struct DeviceSteps {
       "\(Self.start(isDone)): systemctl disable --now corosync-qdevice",
       twoNode ? "two_node comes into effect on a node when corosync-qdevice has ended there" : nil,
       "not needed any more: \(DeviceChecks.database) on every node"
-        + (host.map { ", and the certificate of \(cluster) on \($0)" } ?? ""),
+        + (host.map { ", and the certificate of \(escaped(cluster)) on \($0)" } ?? ""),
     ].compactMap(\.self)
   }
 

@@ -127,7 +127,7 @@ struct DeviceSetup {
       throw Failure(
         .refused,
         "\(escaped(node.label)) is away, and the device needs all nodes; to find out why: "
-          + [node].doctorCommand)
+          + "\([node].doctorCommand)")
     }
     let operations = try operations()
     _ = try DeviceChecks(workspace: workspace, output: output).require(

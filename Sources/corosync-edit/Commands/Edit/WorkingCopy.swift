@@ -79,8 +79,8 @@ struct KeptCopy: Encodable {
 
   /// The files in which an editor keeps unsaved text; may be empty.
   let unsaved: [String]
-  let apply: String
-  let remove: String
+  let apply: ShellCommand
+  let remove: ShellCommand
 
   var lines: [String] {
     if isOpen { return ["someone is editing the file: \(escaped(path))"] }
@@ -92,7 +92,7 @@ struct KeptCopy: Encodable {
     unsaved.map { file in
       // vim uses this name for unsaved text.
       let recovery =
-        file.hasSuffix(".swp") ? "; to get it back: vi -r \(shellQuoted(path))" : ""
+        file.hasSuffix(".swp") ? "; to get it back: \(command: "vi -r \(path)")" : ""
       return "what was not saved is in \(escaped(file))\(recovery)"
     } + ["to put it in place: \(apply)", "to remove it: \(remove)"]
   }
@@ -137,8 +137,8 @@ extension KeptCopy {
     var words = ["apply", "--merge"]
     if let file = files.file { words += ["--file", file] }
     if let directory = files.stateDir { words += ["--state-dir", directory] }
-    apply = shellCommand(words + [copy.string])
-    remove = "rm -r \(shellQuoted(folder.string))"
+    apply = "corosync-edit \(words) \(copy)"
+    remove = "rm -r \(folder)"
   }
 
   /// True if the copy has typed text.

@@ -103,19 +103,19 @@ struct KeyRenewCommand: ResultCommand {
     for away: [Node], in configuration: Configuration, _ editor: SafeEditor
   ) -> [String] {
     let checks = editor.joinChecks(of: away.compactMap(\.id?.value), in: configuration)
-    let key = shellQuoted(configuration.keyPath ?? "")
+    let key = configuration.keyPath ?? ""
     let peer = configuration.nodes.first { node in !away.contains { $0.id == node.id } }
     return away.flatMap { node -> [String] in
       let label = escaped(node.label)
       if let id = node.id?.value, case .success(let check) = checks[id] {
-        let commands = check.commands.joined(separator: " && ")
+        let commands = ShellCommand(inOrder: check.commands)
         return ["\(label) is away: \(check.problems.joined(separator: "; "))"]
-          + (commands.isEmpty ? [] : ["  on \(label): \(commands)"])
+          + (check.commands.isEmpty ? [] : ["  on \(label): \(commands)"])
       }
       return [
         "\(label) can't be reached, and has the old key; before corosync starts there:",
-        "  on \(label): mv \(key) \(key).old && corosync-edit sync --with-key --from "
-          + shellQuoted(peer?.label ?? "NODE"),
+        "  on \(label): \(command: "mv \(key) \(key + ".old")") && "
+          + "\(command: "corosync-edit sync --with-key --from \(peer?.label ?? "NODE")")",
       ]
     }
   }

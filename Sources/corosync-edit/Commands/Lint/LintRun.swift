@@ -160,9 +160,10 @@ struct OwnFiles {
   /// The reason why a file must not be changed here, with advice; nil if it may be.
   func objection(to file: ConfigurationFile) -> String? {
     guard file.realPath == daemonFile || file.realPath.starts(with: "/etc/pve") else { return nil }
-    let path = escaped(file.path.string)
-    return "\"\(path)\" is the file of the running cluster, and was not changed; repair a copy: "
-      + "corosync-edit lint --fix - <\(path) >NEW; then: corosync-edit apply NEW"
+    let path = file.path.string
+    return
+      "\"\(escaped(path))\" is the file of the running cluster, and was not changed; repair a copy: "
+      + "\(command: "corosync-edit lint --fix - <\(path) >NEW"); then: corosync-edit apply NEW"
   }
 }
 

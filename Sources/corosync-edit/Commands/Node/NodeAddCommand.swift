@@ -161,8 +161,8 @@ struct NodeAddCommand: ChangingCommand {
     }
     throw Failure(
       .refused,
-      "\(escaped(name)) is already a node of this cluster; for a reinstalled or new machine: corosync-edit node "
-        + "replace \(shellQuoted(name))")
+      "\(escaped(name)) is already a node of this cluster; for a reinstalled or new machine: "
+        + "\(command: "corosync-edit node replace \(name)")")
   }
 
   /// Refuses the address of another node, because that node's machine would be mistaken for the new

@@ -110,8 +110,9 @@ struct NodeAdmission {
       try job.fail(
         isBack
           ? "rolled back: \(label) has not joined, and \(rest)"
-          : "\(label) has not joined, and the file still has it: corosync-edit node remove "
-            + shellQuoted(name), failures, isBack ? .rolledBack : .uncertain)
+          : "\(label) has not joined, and the file still has it: "
+            + "\(command: "corosync-edit node remove \(name)")", failures,
+        isBack ? .rolledBack : .uncertain)
     }
     console.note(
       admission.bringKeyOfPacemaker().map { "warning: it lacks the key of Pacemaker: \($0)" })

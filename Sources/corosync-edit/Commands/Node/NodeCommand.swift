@@ -86,10 +86,10 @@ struct NodeRemoveCommand: ChangingCommand {
     let away = try workspace.configuration().nodes(awayFrom: state)
     let others = away.map(\.label).filter { !labels.contains($0) }
     guard !others.isEmpty else { return nil }
-    let names = (labels + others).map { shellQuoted($0.replacing("nodeid ", with: "")) }
+    let names = (labels + others).map { $0.replacing("nodeid ", with: "") }
     return
-      "if all nodes that are away are gone for good, remove them together: corosync-edit node remove "
-      + names.joined(separator: " ")
+      "if all nodes that are away are gone for good, remove them together: "
+      + "\(command: "corosync-edit node remove \(names)")"
   }
 }
 

@@ -90,7 +90,8 @@ struct NodeSteps {
       steps.append("copy \(list(missing)) from this node")
       if workspace.cluster != nil {
         steps.append(
-          "  or there, with ssh: corosync-edit sync --from \(peer(configuration)) --with-key")
+          "  or there, with ssh: "
+            + "\(command: "corosync-edit sync --from \(peer(configuration)) --with-key")")
       }
     }
     print(steps + ["start it: systemctl enable --now corosync"], at: " on \(escaped(node.name))")
@@ -99,7 +100,7 @@ struct NodeSteps {
   /// The first step on the machine; nil if the machine was asked and already has the right host
   /// name.
   private func preparation(of node: AddNode, _ machine: MachineReport?) -> String? {
-    let command = "hostnamectl set-hostname \(shellQuoted(node.name))"
+    let command: ShellCommand = "hostnamectl set-hostname \(node.name)"
     guard let machine else { return "install corosync, and set the host name: \(command)" }
     return isName(node.name, of: machine.hostName)
       ? nil : "set the host name, which is \(escaped(machine.hostName)): \(command)"
@@ -123,7 +124,7 @@ struct NodeSteps {
   }
 
   private func peer(_ configuration: Configuration) -> String {
-    configuration.nodes.first.map { escaped($0.addresses[.lowest]?.value ?? $0.label) } ?? "NODE"
+    configuration.nodes.first.map { $0.addresses[.lowest]?.value ?? $0.label } ?? "NODE"
   }
 
   /// Prints the steps in other programs after a node has joined.
@@ -131,12 +132,13 @@ struct NodeSteps {
     let runsPacemaker = (try? ServiceControl("pacemaker").state())?.isRunning ?? false
     let runsPcsd = (try? ServiceControl("pcsd").state())?.isRunning ?? false
     let device = configuration.quorum.device?.net.host.map {
-      "give it the quorum device, on this node: corosync-edit qdevice setup \(shellQuoted($0.value))"
+      "give it the quorum device, on this node: \(command: "corosync-edit qdevice setup \($0.value)")"
     }
     let steps =
       [device].compactMap(\.self)
       + (runsPacemaker ? ["start Pacemaker there: systemctl enable --now pacemaker"] : [])
-      + (runsPcsd ? ["make it known to pcs, on this node: pcs host auth \(shellQuoted(name))"] : [])
+      + (runsPcsd
+        ? ["make it known to pcs, on this node: \(command: "pcs host auth \(name)")"] : [])
     if !steps.isEmpty { print(steps, at: " for \(escaped(name))") }
   }
 
@@ -147,7 +149,7 @@ struct NodeSteps {
   /// `withoutFiles` has the labels of the nodes whose files were put aside.
   func printAfterRemoving(_ labels: [String], withoutFiles: Set<String>) {
     for label in labels {
-      printAfterRemoving(escaped(label), hasFiles: !withoutFiles.contains(label))
+      printAfterRemoving(label, hasFiles: !withoutFiles.contains(label))
     }
   }
 
@@ -157,18 +159,18 @@ struct NodeSteps {
       ? [
         "never let it come back into this network with its old configuration: reinstall it, or "
           + "stop pve-cluster and corosync there and remove its files",
-        "when its guests are moved: remove /etc/pve/nodes/\(label)",
+        "when its guests are moved: remove /etc/pve/nodes/\(escaped(label))",
       ]
       : [
         "keep corosync from starting there again: systemctl disable corosync"
           + (hasFiles ? ", and remove its \(escaped(workspace.path)) and key" : ""),
         "with Pacemaker: \(Self.removal(of: label)), on a node that stays",
       ]
-    print(steps, at: ", for \(label)")
+    print(steps, at: ", for \(escaped(label))")
   }
 
   /// The command that makes Pacemaker forget a node, given by its name or its id.
-  private static func removal(of label: String) -> String {
+  private static func removal(of label: String) -> ShellCommand {
     "crm_node --remove \(label.trimmingPrefix("nodeid ")) --force"
   }
 
@@ -192,13 +194,14 @@ struct NodeSteps {
     let isNamed = found.map { isName(name, of: $0) } ?? false
     let hostName =
       isNamed
-      ? "" : "set the host name of the machine: hostnamectl set-hostname \(shellQuoted(name))"
+      ? "" : "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")"
+    let removal = Self.removal(of: old)
     let (old, name) = (escaped(old), escaped(name))
     let others =
       isProxmox
       ? "move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)"
       : "with Pacemaker: it knows the node as \(old) until it is started again there; then "
-        + Self.removal(of: old)
+        + "\(removal)"
     print([hostName, others].filter { !$0.isEmpty }, at: " for \(name)")
   }
 }

@@ -29,16 +29,14 @@ struct ProxmoxNodes {
   /// If the node were already in the file, `pvecm` would always have to be forced.
   func refusalToAdd(_ node: AddNode) -> Failure {
     let peer = peers.first.map { $0.addresses[.lowest]?.value ?? $0.label } ?? "NODE"
-    let options =
-      (node.id.map { " --nodeid \($0)" } ?? "") + (node.votes.map { " --votes \($0)" } ?? "")
-      + node.addresses.sorted { $0.key < $1.key }.map {
-        " --link\($0.key) \(shellQuoted($0.value))"
-      }
-      .joined()
+    var words = ["pvecm", "add", peer]
+    if let id = node.id { words += ["--nodeid", "\(id)"] }
+    if let votes = node.votes { words += ["--votes", "\(votes)"] }
+    words += node.addresses.sorted { $0.key < $1.key }.flatMap { ["--link\($0.key)", $0.value] }
     return Failure(
       .refused,
       "on Proxmox VE a machine joins by itself; nothing was written; run on \(escaped(node.name)): "
-        + "pvecm add \(shellQuoted(peer))\(options)")
+        + "\(ShellCommand(words: words))")
   }
 
   /// Returns the reason why no node is replaced here, with the commands that do it.
@@ -47,8 +45,9 @@ struct ProxmoxNodes {
     let address = peer.map { $0.addresses[.lowest]?.value ?? $0.label } ?? "NODE"
     return Failure(
       .refused,
-      "on Proxmox VE a machine joins by itself; nothing was written; run here: pvecm delnode "
-        + "\(shellQuoted(label)); then on the new machine: pvecm add \(shellQuoted(address))")
+      "on Proxmox VE a machine joins by itself; nothing was written; run here: "
+        + "\(command: "pvecm delnode \(label)"); then on the new machine: "
+        + "\(command: "pvecm add \(address)")")
   }
 
   /// Notes for the user before nodes are removed.
@@ -56,8 +55,8 @@ struct ProxmoxNodes {
     labels.map { label in
       let name = escaped(label)
       return
-        "note: Proxmox's own command for this is \"pvecm delnode \(name)\"; the guests of \(name) stay "
-        + "in /etc/pve/nodes/\(name): move those that you need first"
+        "note: Proxmox's own command for this is \"\(command: "pvecm delnode \(label)")\"; the guests "
+        + "of \(name) stay in /etc/pve/nodes/\(name): move those that you need first"
     }
   }
 

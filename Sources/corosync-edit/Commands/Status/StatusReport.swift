@@ -87,7 +87,7 @@ extension StatusReport {
 
     /// The command that tells why nodes are away or links are down; nil if no node is away and no
     /// link is down.
-    private let doctorCommand: String?
+    private let doctorCommand: ShellCommand?
 
     /// The vote of the file's quorum device for this node; nil if there is no device.
     let device: ClusterState.DeviceVote?

@@ -192,12 +192,12 @@ struct JoinText {
   init(_ check: JoinCheck, on node: String?) {
     let place = node.map { "on \(escaped($0))" } ?? "here"
     steps =
-      (check.commands.isEmpty ? [] : ["  \(place): " + check.commands.joined(separator: " && ")])
+      (check.commands.isEmpty ? [] : ["  \(place): \(ShellCommand(inOrder: check.commands))"])
       + (node == nil ? [Self.more()] : [])
   }
 
   /// Returns the line with the command that makes more checks.
-  static func more(_ command: String? = nil) -> String {
+  static func more(_ command: ShellCommand? = nil) -> String {
     "  to find out more: \(command ?? "corosync-edit doctor")"
   }
 

@@ -3,11 +3,6 @@ import CorosyncSafeEdit
 import CorosyncStore
 import Glibc
 
-/// A command of this program with the arguments `words`, ready to be pasted into a shell.
-func shellCommand(_ words: some Sequence<String>) -> String {
-  (["corosync-edit"] + words.map(shellQuoted)).joined(separator: " ")
-}
-
 extension EditRequest {
   /// Creates a request that records the typed command and the user who typed it.
   init(_ content: Content) {
