@@ -16,7 +16,8 @@ import Testing
     let program = try folder.write(
       "guard", "#!/bin/sh\necho started >>'\(folder["starts"])'\n\(script)\n", mode: 0o755)
     let id = try #require(EntryID("20260101T000000Z-000001"))
-    return GuardProcess(for: id, state: FilePath(folder.path), executable: FilePath(program))
+    return GuardProcess(for: id, state: FilePath(folder.path), executable: FilePath(program)) { _ in
+    }
   }
 
   private var starts: Int {

@@ -21,10 +21,15 @@ final class GuardProcess: ChangeWatcher {
 
   private let state = Mutex(State())
 
+  /// Frees the process with this id from the login session.
+  private let release: @Sendable (Int32) async -> Void
+
   /// Starts the program; `executable` is `corosync-edit`, except in tests.
   init(
-    for id: EntryID, state folder: FilePath, executable: FilePath = ProgramFile.path
+    for id: EntryID, state folder: FilePath, executable: FilePath = ProgramFile.path,
+    release: @escaping @Sendable (Int32) async -> Void = LoginSession.release
   ) {
+    self.release = release
     let arguments = Arguments([Self.command, id.description, "--state-dir", folder.string])
     Task.detached { [self] in
       var failures = 0
@@ -44,12 +49,15 @@ final class GuardProcess: ChangeWatcher {
   /// Runs the program until it ends; returns true if the change does not need it any more.
   private func run(_ executable: FilePath, _ arguments: Arguments) async -> Bool {
     var options = PlatformOptions()
-    // The guard keeps running after this program, its connection and its terminal have ended.
+    // The guard keeps running after this program, its terminal and its login have ended.
     options.createSession = true
     let outcome = try? await Subprocess.run(
       .path(executable), arguments: arguments, platformOptions: options, input: .none,
       output: .discarded, error: .discarded
-    ) { [self] _ in state.withLock { $0.isRunning = true } }
+    ) { [self] execution in
+      await release(execution.processIdentifier.value)
+      state.withLock { $0.isRunning = true }
+    }
     return outcome?.terminationStatus.isSuccess ?? false
   }
 
