@@ -257,6 +257,7 @@ extension JobTests {
       _ = try lab.edit("node", "remove", "tres", "--yes")
       try bench.show(
         Fault(cause: "node-removed", words: "has no node \"tres\" any more", make: "true"))
+      _ = try lab.edit("node", "add", "tres", "--addr", "10.10.0.3", "--with-key", "--yes")
       try bench.shell("systemctl start corosync")
       try bench.expectHealth("a node that was added again")
     }

@@ -74,8 +74,12 @@ extension JobTests {
       #expect(other.status == 1 && other.errors.contains("another key file"), "\(other)")
       try follow("move that away: ", in: other.errors)
       #expect(try lab.commonFile(of: ["uno", "dos"]) == before)
+      // The machine's file still names the key file that was moved away.
+      try CommandFile.write(Array(before.utf8), to: lab.configuration(of: "tres"))
+      try lab.leavePacemakerConfiguration(of: "debian", on: "tres")
       let added = try lab.edit(adding)
       #expect(added.status == 0, "\(added)")
+      #expect(try lab.pacemakerFolders(on: "tres") == ["cib.removed"], "\(added)")
       for word in ["former file", "install corosync", "host name", "copy "] {
         #expect(!added.errors.contains(word), "\(added)")
       }

@@ -124,6 +124,7 @@ extension JobTests {
       }
       _ = try lab.run(["rm", "-rf", Self.keyFile, "/var/lib/corosync-edit"], on: node)
       try CommandFile.write(Array(JoinTests.example.utf8), to: lab.configuration(of: node))
+      try lab.leavePacemakerConfiguration(of: "debian", on: node)
       _ = try lab.run(["systemctl", "disable", "corosync"], on: node)
       try lab.startDaemon(node)
     }
@@ -159,7 +160,11 @@ extension JobTests {
       #expect(unversioned(try lab.commonFile(of: ["uno", "dos"])) == before, "\(failed)")
       #expect(try CommandFile.text(lab.configuration(of: "tres")) == JoinTests.example)
       #expect(try lab.value("totem.cluster_name", on: "tres") == "debian")
+      #expect(try lab.pacemakerFolders(on: "tres") == ["cib"])
+      let asked = try lab.edit(Array(adding.dropLast()))
+      #expect(asked.errors.contains("/var/lib/pacemaker/cib is put aside"), "\(asked)")
       let added = try lab.edit(adding)
+      #expect(try lab.pacemakerFolders(on: "tres") == ["cib.removed"])
       #expect(added.status == 0 && added.errors.contains("cluster \"debian\""), "\(added)")
       #expect((added.output + added.errors).ranges(of: "name: tres").count == 1, "\(added)")
       try expectMembers(3)
@@ -175,6 +180,7 @@ extension JobTests {
       let replaced = try edit("node", "replace", "tres", "--addr", "10.10.0.33", "--yes")
       try expectMembers(3)
       #expect(try lab.commonFile().contains("ring0_addr: 10.10.0.33"), "\(replaced)")
+      #expect(try lab.pacemakerFolders(on: "tres") == ["cib.removed"])
       #expect(try joinCounts() == joined)
     }
 
@@ -186,6 +192,7 @@ extension JobTests {
       #expect(made.output.contains("done: cluster \"demo\" runs on dos and tres"), "\(made)")
       for node in ["dos", "tres"] {
         #expect(try lab.value("totem.cluster_name", on: node) == "demo")
+        #expect(try lab.pacemakerFolders(on: node) == ["cib.removed"])
         #expect(
           try lab.run(["corosync-quorumtool"], on: node).output.contains("Nodes:            2"))
       }

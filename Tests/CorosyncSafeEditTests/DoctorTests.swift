@@ -137,6 +137,24 @@ struct DoctorTests {
         "Couldn't write ringid file: no space", "Corosync Cluster Engine exiting with status 21",
       ]
     },
+    Case(kind: .corosyncNotAsked) {
+      stop(&$0, isSilent: true)
+      $0.machine.cannotAsk = true
+    },
+    Case(kind: .changeUnfinished, commands: ["corosync-edit recover"]) {
+      $0.machine = health(3, running: 6).machine
+      $0.openChange = .init(id: "1", isWorkedOn: false)
+    },
+    Case(kind: .changeUnfinished) {
+      $0.machine = health(3, running: 6).machine
+      $0.openChange = .init(id: "1", isWorkedOn: true)
+    },
+    // Proxmox's guide separates a node like this.
+    Case(kind: .nodeSeparated) {
+      $0 = health(3, file: nil)
+      stop(&$0)
+      $0.proxmox = ProxmoxHealth(isMounted: true, localProcess: nil, file: nil)
+    },
     Case(kind: .corosyncNotStarted, commands: [start]) { stop(&$0) },
     Case(kind: .startLimit, commands: ["systemctl reset-failed corosync", start]) {
       stop(&$0)
@@ -185,6 +203,34 @@ struct DoctorTests {
     let causes = Diagnosis(Examination(machine, others: members, isHere: true)).causes
     #expect(causes.map(\.kind) == (index == 1 ? [.keyDiffers] : []), "\(causes)")
     #expect(causes.flatMap(\.commands) == (index == 1 ? ["corosync-edit key renew"] : []))
+  }
+
+  /// Diagnoses tres beside uno, a member with the usual file.
+  private static func causes(besideUno machine: MachineReport) -> [Cause] {
+    let uno = Examination.Other(label: "uno", report: health(1).machine)
+    return Diagnosis(Examination(machine, others: [uno], isHere: true)).causes
+  }
+
+  @Test func aWorkingMemberIsNeverToldToStop() {
+    func member(_ version: UInt64) -> MachineReport {
+      let file = Data(Bench.content(token: 3000, version: version).utf8)
+      return Self.health(3, file: file, running: version).machine
+    }
+    let behind = Self.causes(besideUno: member(6))
+    #expect(behind.flatMap(\.commands) == ["corosync-edit sync --from uno"], "\(behind)")
+    // The later content is the right one, and the cause is reported for uno.
+    #expect(Self.causes(besideUno: member(8)) == [])
+  }
+
+  @Test(arguments: ["demo", "other"])
+  func aMachineWithAnotherClusterKeepsItsFile(name: String) {
+    let file = Bench.old.replacing("demo", with: name).replacing("uno", with: "eins")
+      .replacing("dos", with: "zwei").replacing(/10\.0\.0\.([12])/) { "10.9.0.\($0.1)" }
+    var machine = Self.health(3, key: "b", file: Data(file.utf8))
+    Self.stop(&machine)
+    let causes = Self.causes(besideUno: machine.machine)
+    #expect(causes.map(\.kind) == [.nodeSeparated] && causes[0].commands == [], "\(causes)")
+    #expect(causes.first?.advice?.hasSuffix("corosync-edit node remove tres") == true)
   }
 
   /// Both problems prevent the start of corosync, so the start follows the commands for the second

@@ -151,6 +151,9 @@ public struct HostFacts: Sendable, Hashable {
     /// The addresses of the machine's interfaces; empty if they are unknown.
     public let addresses: [IPAddress]
 
+    /// The names under which the machine's Pacemaker knows nodes; nil if it does not run.
+    package var namesInPacemaker: [NodeID: String]?
+
     /// Creates a machine from its node id and the addresses of its interfaces.
     public init(node: NodeID, addresses: [IPAddress]) {
       self.node = node

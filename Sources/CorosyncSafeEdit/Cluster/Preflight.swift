@@ -158,7 +158,7 @@ extension [Node] {
 
 extension Node {
   /// The name of the node, or its id if it has no name that can be typed; nil if it has neither.
-  fileprivate var nameOrID: String? {
+  var nameOrID: String? {
     guard let name = name?.value, escaped(name) == name, !name.hasPrefix("-") else {
       return id.map { "\($0.value)" }
     }

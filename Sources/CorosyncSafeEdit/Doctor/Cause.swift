@@ -8,6 +8,7 @@ package struct Cause: Sendable, Hashable {
   package enum Kind: String, Sendable, Hashable, CaseIterable {
     // The machine and the program.
     case machineAway = "machine-away"
+    case corosyncNotAsked = "corosync-not-asked"
     case corosyncMissing = "corosync-missing"
     case serviceMasked = "service-masked"
     case serviceSkipped = "service-skipped"
@@ -17,6 +18,8 @@ package struct Cause: Sendable, Hashable {
     case diskFull = "disk-full"
 
     // The files that corosync reads when it starts.
+    case changeUnfinished = "change-unfinished"
+    case nodeSeparated = "node-separated"
     case nodeRemoved = "node-removed"
     case exampleRuns = "example-runs"
     case fileMissing = "file-missing"
@@ -28,6 +31,7 @@ package struct Cause: Sendable, Hashable {
     case nameIsLoopback = "name-is-loopback"
     case nodeUnknown = "node-unknown"
     case fileRefused = "file-refused"
+    case pacemakerOfOtherCluster = "pacemaker-of-other-cluster"
 
     // The network interfaces of the machine.
     case addressMissing = "address-missing"
@@ -75,10 +79,19 @@ package struct Cause: Sendable, Hashable {
     /// reason.
     var isOfLink: Bool { self == .portFiltered || self == .networkCut }
 
+    /// True if the problem is a difference between the files of nodes, as during every change.
+    var isDifferenceOfFiles: Bool {
+      [
+        .fileOutdated, .fileDiffers, .fileNotLoaded, .versionNotLoaded, .copyOutdated, .keyDiffers,
+        .nodeRemoved,
+      ].contains(self)
+    }
+
     /// True if several machines can see the same problem.
     var isShared: Bool {
       [
         .portFiltered, .networkCut, .deviceHostAway, .waitsForAll, .notQuorate, .versionNotLoaded,
+        .changeUnfinished,
       ].contains(self)
     }
 
@@ -104,7 +117,8 @@ package struct Cause: Sendable, Hashable {
   /// The other end of a link that is down; nil for other problems.
   var peer: String?
 
-  /// True if corosync must be stopped before the commands and started after them.
+  /// True if corosync must be stopped before the commands and started after them, unless it is a
+  /// working member.
   var needsRestart = false
 
   /// True if the commands of the previous cause solve this problem too.

@@ -4,7 +4,8 @@ import CorosyncConf
 package struct Diagnosis: Sendable {
   /// The checks, in the order in which reports list their subjects.
   static let checks: [any MachineCheck.Type] = [
-    InstallationCheck.self, ServiceCheck.self, ProcessCheck.self, FolderCheck.self, FileCheck.self,
+    InstallationCheck.self, ServiceCheck.self, ProcessCheck.self, FolderCheck.self,
+    ChangeCheck.self, FileCheck.self,
     KeyCheck.self, NameCheck.self, AddressCheck.self, PortCheck.self, LinkCheck.self, LogCheck.self,
     ProxmoxCheck.self, DeviceCheck.self, QuorumCheck.self, PacemakerCheck.self, ClockCheck.self,
     MTUCheck.self, ReleaseCheck.self,
@@ -23,10 +24,22 @@ package struct Diagnosis: Sendable {
   init(_ causes: [Cause]) { self.causes = causes }
 
   init(_ machine: Examination) {
+    // After these, all other checks would only give wrong advice.
+    if let cause = ProcessCheck.missingAnswer(machine) ?? SeparationCheck.cause(machine) {
+      causes = [cause]
+      return
+    }
     for check in Self.checks {
       guard let found = check.causes(machine) else { continue }
       if found.isEmpty { sound.append(check.subject) } else { wrong.insert(check.subject) }
       causes += found
+    }
+    if causes.contains(where: \.kind.isDifferenceOfFiles),
+      let progress = ChangeCheck.progress(machine)
+    {
+      causes.removeAll(where: \.kind.isDifferenceOfFiles)
+      if !causes.contains(where: { $0.kind == .changeUnfinished }) { causes.append(progress) }
+      sound.removeAll { $0 == ChangeCheck.subject }
     }
     causes = causes.enumerated().sorted {
       ($0.element.kind.rank, $0.offset) < ($1.element.kind.rank, $1.offset)
@@ -62,6 +75,8 @@ package struct Diagnosis: Sendable {
       causes[$0].kind.isBlocking && !causes[$0].isMendedAbove
     }
     if machine.machine.isRunning {
+      // Stopping corosync also stops everything that runs on top of it.
+      if machine.isWorkingMember { return }
       let restarting = blocking.filter { causes[$0].needsRestart }
       guard let first = restarting.first, let last = restarting.last else { return }
       guard let stop = service.stop("corosync", machine.health?.process) else { return }

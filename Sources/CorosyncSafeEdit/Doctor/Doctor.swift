@@ -167,7 +167,7 @@ package struct Doctor: Sendable {
     private func addresses(of examined: ExaminedMachine) -> [IPAddress] {
       let texts = examined.node?.addresses.values.map(\.value) ?? []
       return texts.compactMap { text in
-        IPAddress(text) ?? here.names[text]?.first.flatMap { IPAddress($0) }
+        IPAddress(text) ?? here.names?[text]?.first.flatMap { IPAddress($0) }
       }
     }
 

@@ -28,8 +28,14 @@ struct Examination {
   /// A member of the largest cluster, whose files count as correct; nil if there is none.
   let member: Other?
 
+  /// True if the machine is the one on which this program runs.
+  let isHere: Bool
+
   /// The word before "file" in messages: "this machine's" or "its".
-  let own: String
+  var own: String { isHere ? "this machine's" : "its" }
+
+  /// True if the machine's files count as more correct than those of ``member``.
+  let outweighsMember: Bool
 
   /// The configuration in the machine's file; nil if there is none.
   let configuration: Configuration?
@@ -45,19 +51,19 @@ struct Examination {
     others: [Other], isHere: Bool, advice: @escaping NodeAgent.MessageAdvice = { _ in nil }
   ) {
     (self.machine, self.health, self.asked, self.others) = (machine, health, asked, others)
-    self.advice = advice
-    own = isHere ? "this machine's" : "its"
+    (self.advice, self.isHere) = (advice, isHere)
     let running = others.filter { $0.report.cluster != nil && $0.report.file != nil }
     // If one member has another file or key file than the rest, the files of the rest count as
-    // correct.
+    // correct; in a tie, the later content does.
     let reports = running.map(\.report) + (machine.cluster == nil ? [] : [machine])
-    func weight(_ report: MachineReport) -> (Int, Int) {
+    func weight(_ report: MachineReport) -> (Int, Int, UInt64) {
       let alike = reports.count {
         $0.file == report.file && $0.keyFile?.checksum == report.keyFile?.checksum
       }
-      return (report.cluster?.members.count ?? 0, alike)
+      return (report.cluster?.members.count ?? 0, alike, report.cluster?.version ?? 0)
     }
     member = running.max { weight($0.report) < weight($1.report) }
+    outweighsMember = member.map { weight(machine) > weight($0.report) } ?? false
     let configuration = machine.configuration
     self.configuration = configuration
     let facts = machine.facts(names: health?.names)
@@ -82,13 +88,19 @@ struct Examination {
 
   /// Returns the IP address for a value in the file; a host name is resolved as on that machine.
   func address(_ text: String) -> IPAddress? {
-    IPAddress(text) ?? health?.names[text]?.first.flatMap { IPAddress($0) }
+    IPAddress(text) ?? health?.names?[text]?.first.flatMap { IPAddress($0) }
   }
 
   /// True if the running corosync has loaded another `config_version` than the machine's file has.
   var hasOtherVersion: Bool {
     guard let cluster = machine.cluster, let configuration else { return false }
     return cluster.version != configuration.configVersion
+  }
+
+  /// True if the machine is a member that may run services: with other nodes, or with quorum.
+  var isWorkingMember: Bool {
+    guard isMember, !machine.runsExample, let cluster = machine.cluster else { return false }
+    return cluster.members.count > 1 || cluster.isQuorate == true
   }
 
   /// True if the machine is in the largest known part of the cluster.

@@ -61,7 +61,11 @@ extension HostReader {
       uidgidFiles: { UidgidFolder(beside: file).files(for: $0) },
       keyFile: { content(ofKeyFile: $0) },
       machine: {
-        node().map { HostFacts.Machine(node: $0, addresses: NetworkInterfaces.addresses()) }
+        var machine = node().map {
+          HostFacts.Machine(node: $0, addresses: NetworkInterfaces.addresses())
+        }
+        machine?.namesInPacemaker = Pacemaker.here()?.runningNames
+        return machine
       })
   }
 

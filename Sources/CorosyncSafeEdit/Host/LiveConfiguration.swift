@@ -9,6 +9,13 @@ package struct LiveConfiguration: Sendable {
   /// The time limit of each question to the daemon.
   package static let askLimit = Duration.seconds(10)
 
+  /// False in a build without the trait `Runtime`.
+  #if Runtime
+  static let canAskDaemons = true
+  #else
+  static let canAskDaemons = false
+  #endif
+
   package let store: ConfigurationStore
 
   /// The running daemon; nil if it does not use this file.
@@ -16,6 +23,9 @@ package struct LiveConfiguration: Sendable {
 
   /// The reason why ``cluster`` is nil, as one clause; nil if there is a cluster.
   package let reasonForNoCluster: String?
+
+  /// True if a daemon uses the file, or may use it, and this program can't ask it.
+  private var hasUnaskedDaemon = false
 
   /// The machine that runs the programs of a change.
   let machine: any Machine
@@ -53,6 +63,7 @@ package struct LiveConfiguration: Sendable {
     #else
     cluster = nil
     #endif
+    hasUnaskedDaemon = cluster == nil && Daemon.mayUse(store, daemon)
   }
 
   /// Creates the configuration of a file that the corosync of `machine` uses; `cluster` is nil if
@@ -84,6 +95,7 @@ package struct LiveConfiguration: Sendable {
   package func editor(_ options: EditOptions, observer: any EditObserver) -> SafeEditor {
     var options = options
     options.results = machine.results
+    options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
     options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
       (try? cluster?.state(within: Self.askLimit))?.localNode
     }
@@ -139,6 +151,13 @@ package struct Daemon: Sendable {
   package func uses(_ store: ConfigurationStore) -> Bool {
     if store.backend.distributes { return store.file.realPath.lastComponent == "corosync.conf" }
     return uses(store.file)
+  }
+
+  /// True if the daemon uses the file, or if one runs whose file this user can't find out.
+  static func mayUse(_ store: ConfigurationStore, _ daemon: Daemon?) -> Bool {
+    if let daemon { return daemon.uses(store) }
+    return [defaultFile, Pmxcfs().root.appending("corosync.conf").string]
+      .contains(store.file.realPath.string) && DaemonProcess.isHidden()
   }
 
   /// True if the daemon reads this file itself.

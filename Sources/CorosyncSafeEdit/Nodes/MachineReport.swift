@@ -74,6 +74,12 @@ package struct MachineReport: Codable, Sendable, Hashable {
   /// program there is too old to say so.
   package var isJoining: Bool?
 
+  /// The state of Pacemaker; nil if it neither runs nor has a configuration.
+  package var pacemaker: Pacemaker?
+
+  /// True if the program there was built without the parts that ask corosync; nil means false.
+  var cannotAsk: Bool?
+
   /// Returns the current report of this machine.
   ///
   /// Pass false for `askingDaemon` if corosync is known to give no answer.
@@ -91,7 +97,8 @@ package struct MachineReport: Codable, Sendable, Hashable {
       hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
-      needsSudo: variable("SUDO_USER") != nil, isJoining: EntryClaim.isOpen)
+      needsSudo: variable("SUDO_USER") != nil, isJoining: EntryClaim.isOpen,
+      pacemaker: .here(), cannotAsk: !LiveConfiguration.canAskDaemons)
   }
 
   private static func runningCluster() -> Cluster? {
@@ -165,12 +172,18 @@ extension MachineReport {
   }
 
   /// True if corosync runs with the example file of its package, which no other machine can join.
-  var runsExample: Bool {
-    guard cluster?.members.count == 1, let nodes = configuration?.nodes, nodes.count < 2 else {
-      return false
-    }
-    return nodes.allSatisfy { node in
-      node.addresses.values.allSatisfy { IPAddress($0.value)?.isLoopback ?? false }
-    }
+  var runsExample: Bool { cluster?.members.count == 1 && configuration?.isExample == true }
+
+  /// True if corosync runs, and the program there can't ask it.
+  var isUnasked: Bool { isRunning && cannotAsk == true }
+}
+
+extension Configuration {
+  /// True if the file has at most one node, on the loopback interface, as that of a package has.
+  var isExample: Bool {
+    nodes.count < 2
+      && nodes.allSatisfy { node in
+        node.addresses.values.allSatisfy { IPAddress($0.value)?.isLoopback ?? false }
+      }
   }
 }

@@ -64,6 +64,9 @@ public struct EditOptions: Sendable {
   /// The rules for hazards, which check the effect on a running cluster.
   public var hazardRules: HazardRuleSet = .standard
 
+  /// The reason why the daemon that uses the file can't be asked; nil if it can, or if there is none.
+  var unaskedDaemon: String?
+
   /// The results that need not be computed again.
   var results = KnownResults.none
 

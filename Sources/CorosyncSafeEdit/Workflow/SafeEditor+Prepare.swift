@@ -66,6 +66,7 @@ extension SafeEditor {
   func prepareAfterOpenChanges(_ request: EditRequest) throws(SafeEditError) -> PreparedEdit {
     if !options.isDryRun {
       if let objection = store.objection { throw .store(objection) }
+      if options.isLoaded || !options.leavesOthers { try refuseIfDaemonCannotBeAsked() }
       try finishOpenChanges()
     }
     let edit = try prepare(request)
@@ -76,6 +77,19 @@ extension SafeEditor {
     }
     if edit.objections.preflight.contains(where: { $0.check == .links }) { waitForLinks() }
     return try prepare(request)
+  }
+
+  /// Throws if a running daemon uses the file, and this program can't ask it.
+  ///
+  /// A change would reach only this node, and the others would stop at their next start.
+  package func refuseIfDaemonCannotBeAsked() throws(SafeEditError) {
+    guard let reason = options.unaskedDaemon else { return }
+    throw .edit(
+      .refused(
+        "a running corosync uses this file, and can't be asked: \(reason)",
+        instead:
+          "run the program of the package or of \"make install\" as root; to change only this "
+          + "node's file, give --here --no-reload"))
   }
 
   /// Gives links time to connect again, which can take a moment after another change.

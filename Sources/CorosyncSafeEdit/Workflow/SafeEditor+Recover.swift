@@ -66,6 +66,7 @@ extension SafeEditor {
   private func recover(
     _ entry: JournalEntry, isKeeping: Bool = false
   ) throws(SafeEditError) -> Recovery {
+    if entry.concernsCluster { try refuseIfDaemonCannotBeAsked() }
     if entry.isOfAllNodes, !isKeeping, try recoverOnAllNodes() {
       return Recovery(entry: entry, result: try rethrowing(store.journal.entry(entry.id)).result)
     }

@@ -63,9 +63,10 @@ struct ClusterStart {
       }
       let isBegun = report.bytes == configuration.document.bytes && report.keyFile?.checksum != nil
       return isBegun ? "\(label) has this file already, and keeps its key" : nil
-    } + [
-      "\(names) get the file and the key, and corosync is started there, now and at boot"
-    ]
+    }
+      + machines.filter { $0.report.pacemaker != nil && !$0.report.runs(configuration) }
+      .map { Pacemaker.announcement(for: $0.label) }
+      + ["\(names) get the file and the key, and corosync is started there, now and at boot"]
   }
 
   /// Starts corosync on all machines; if this fails, restores their previous state and returns the

@@ -33,6 +33,7 @@ struct SyncCommand: ChangingCommand {
       throw ValidationError("sync reads the file of another node, so --here makes no sense")
     }
     let editor = workspace.editor(EditOptions(), console: console)
+    if !change.dryRun { try editor.refuseIfDaemonCannotBeAsked() }
     let isForStart = workspace.cluster == nil && !change.dryRun
     let copy = withKey ? nil : try editor.nodeCopy(of: from, by: reach)
     let (bytes, key) =
@@ -49,8 +50,17 @@ struct SyncCommand: ChangingCommand {
     if isForStart { try editor.leaveToOthers() }
     var runner = ChangeRunner(workspace, change, output)
     runner.unifiesFiles = true
+    let isJoining = try change.output == nil && editor.joinsWithPacemaker(by: bytes)
+    if isJoining { runner.beforehand = [Pacemaker.announcement(for: "this machine")] }
     try runner.run(
       workspace.cluster == nil
         ? .copy(bytes) : .candidate(bytes, base: try workspace.store.read().bytes))
+    guard isJoining, isForStart else { return }
+    do {
+      try Pacemaker.putConfigurationAside()
+    } catch {
+      throw Failure(
+        .files, "\(Pacemaker.folder) is still there; move it before corosync starts: \(error)")
+    }
   }
 }

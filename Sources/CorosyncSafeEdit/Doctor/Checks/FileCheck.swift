@@ -14,7 +14,9 @@ enum FileCheck: MachineCheck {
         Cause(
           kind: .fileMissing, message: "\(escaped(machine.machine.path)) is missing",
           commands: fetching.isEmpty ? [] : [making] + fetching,
-          advice: "to fetch it: \(making) && corosync-edit sync --from NODE")
+          advice:
+            "if the machine is a node that has lost it: \(making) && corosync-edit sync --from NODE"
+        )
       ]
     }
     if let cause = difference(file, machine) { return [cause] }
@@ -80,7 +82,9 @@ enum FileCheck: MachineCheck {
 
   /// Returns the difference from the members' file; nil if there is none.
   private static func difference(_ file: Configuration, _ machine: Examination) -> Cause? {
-    guard let member = machine.member, let other = member.report.file, other != machine.machine.file
+    guard let member = machine.member, let other = member.report.file,
+      other != machine.machine.file,
+      !(machine.isWorkingMember && machine.outweighsMember)
     else { return nil }
     let label = escaped(member.label)
     if machine.machine.runsExample {
@@ -104,7 +108,8 @@ enum FileCheck: MachineCheck {
       message: isOther
         ? "\(machine.own) file differs from that of \(label), but has the same config_version"
         : "\(label) runs config_version \(text(running)), \(machine.own) file has \(text(version))",
-      commands: machine.bringFiles(), needsRestart: true)
+      commands: machine.isWorkingMember ? machine.bringFiles(withKey: false) : machine.bringFiles(),
+      needsRestart: true)
   }
 
   /// Returns the cause if corosync runs with another `config_version` than its file has; nil if
@@ -136,7 +141,8 @@ enum FileCheck: MachineCheck {
     return Cause(
       kind: .nodeRemoved,
       message: "the cluster of \(escaped(member.label)) has no node \"\(escaped(name))\" any more",
-      commands: ["corosync-edit node add \(name) \(options)"], place: member.label)
+      advice: "if it is to be a node again, run on \(escaped(member.label)): "
+        + "\(command: "corosync-edit node add \(name) \(options)")")
   }
 
   private static func text(_ version: UInt64?) -> String { version.map { "\($0)" } ?? "none" }

@@ -23,33 +23,29 @@ enum KeyCheck: MachineCheck {
     let other = machine.member?.report.keyFile
     guard let wanted = other ?? machine.machine.keyFile, machine.usesKey else { return nil }
     let path = escaped(wanted.path)
-    let fetching = machine.bringFiles(withKey: true)
+    // A member's daemon already uses the same key as the others, and only its key file is wrong. A
+    // renewal gives all nodes the same key file again.
+    let place = machine.isMember ? machine.member?.label : nil
+    let fetching = place == nil ? machine.bringFiles(withKey: true) : ["corosync-edit key renew"]
     let advice = "copy it from another node, mode 0400; for a new cluster: corosync-keygen"
-    let aside: [ShellCommand] = ["mv \(wanted.path) \(wanted.path + ".old")"]
+    let aside: [ShellCommand] = place == nil ? ["mv \(wanted.path) \(wanted.path + ".old")"] : []
     guard let key = machine.machine.keyFile, let checksum = key.checksum else {
       let fault = machine.machine.keyFile?.fault.map { "can't be read: \(escaped($0))" }
       return Cause(
         kind: .keyMissing, message: "the key file \(path) \(fault ?? "is missing")",
-        commands: fetching, advice: advice, needsRestart: true)
+        commands: fetching, advice: advice, place: place, needsRestart: true)
     }
     if let member = machine.member, let other = other?.checksum, other != checksum {
-      // A member's daemon already uses the same key as the others, and only its key file differs. A
-      // renewal gives all nodes the same key file again.
-      if machine.isMember {
-        return Cause(
-          kind: .keyDiffers,
-          message: "the key file \(path) differs from that of \(escaped(member.label))",
-          commands: ["corosync-edit key renew"], place: member.label)
-      }
       return Cause(
         kind: .keyDiffers,
         message: "the key file \(path) differs from that of \(escaped(member.label))",
-        commands: aside + fetching, needsRestart: true)
+        commands: aside + fetching, place: place, needsRestart: true)
     }
     guard let fault = key.facts.fault else { return nil }
     return Cause(
       kind: .keyMissing, message: "the key file \(path) \(fault)",
-      commands: fetching.isEmpty ? [] : aside + fetching, advice: advice, needsRestart: true)
+      commands: fetching.isEmpty ? [] : aside + fetching, advice: advice, place: place,
+      needsRestart: true)
   }
 }
 

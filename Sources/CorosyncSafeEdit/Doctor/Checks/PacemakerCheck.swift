@@ -5,6 +5,7 @@ enum PacemakerCheck: MachineCheck {
   static let subject = "Pacemaker"
 
   static func causes(_ machine: Examination) -> [Cause]? {
+    if let cause = otherCluster(machine) { return [cause] }
     guard machine.machine.cluster != nil, let service = machine.health?.services?["pacemaker"],
       service.load == "loaded", service.file == "enabled" || service.active != "inactive"
     else { return nil }
@@ -14,5 +15,20 @@ enum PacemakerCheck: MachineCheck {
         kind: .pacemakerStopped, message: "corosync runs, and Pacemaker does not",
         commands: ["systemctl start pacemaker"])
     ]
+  }
+
+  /// Returns the cause if Pacemaker would start with another cluster's configuration; nil if not.
+  ///
+  /// The advice is given only while a member runs Pacemaker, which then has the right one.
+  private static func otherCluster(_ machine: Examination) -> Cause? {
+    guard let own = machine.machine.pacemaker, !own.isRunning, let name = own.clusterName,
+      let other = machine.member?.report.pacemaker, other.isRunning,
+      other.clusterName ?? name != name
+    else { return nil }
+    return Cause(
+      kind: .pacemakerOfOtherCluster,
+      message: "\(machine.own) Pacemaker has the configuration of cluster \"\(escaped(name))\", "
+        + "which could replace that of the members",
+      commands: [Pacemaker.commandToPutAside])
   }
 }

@@ -4,6 +4,17 @@ import CorosyncConf
 enum ProcessCheck: MachineCheck {
   static let subject = "process"
 
+  /// Returns the cause if the checks need the answer of a corosync that this program can't ask.
+  static func missingAnswer(_ machine: Examination) -> Cause? {
+    let other = machine.member == nil ? machine.others.first(where: \.report.isUnasked) : nil
+    guard machine.machine.isUnasked || other != nil else { return nil }
+    let place = machine.machine.isUnasked ? nil : other.map { " on \(escaped($0.label))" }
+    return Cause(
+      kind: .corosyncNotAsked,
+      message: "corosync runs\(place ?? ""), and this build of the program can't ask it",
+      advice: "use the program of the package or of \"make install\"")
+  }
+
   static func causes(_ machine: Examination) -> [Cause]? {
     guard machine.machine.isRunning else { return nil }
     if let health = machine.health, health.isStopped, let process = health.process {

@@ -43,6 +43,14 @@ package struct MachineHealth: Codable, Sendable {
     let kind: Kind
   }
 
+  /// A change of the file that is not finished.
+  struct OpenChange: Codable, Sendable, Hashable {
+    let id: String
+
+    /// True if a running program will finish or undo the change.
+    let isWorkedOn: Bool
+  }
+
   package var machine: MachineReport
 
   /// The time of the machine's clock, in seconds since 1970.
@@ -62,8 +70,9 @@ package struct MachineHealth: Codable, Sendable {
   var services: [String: ServiceState]?
   var interfaces: [NetworkInterface]
 
-  /// The addresses of the host names in the file, and of the machine's own name.
-  var names: [String: [String]]
+  /// The addresses of the host names in the file, and of the machine's own name; nil if the
+  /// program can't look up names.
+  var names: [String: [String]]?
 
   /// The reason why `corosync -t` refuses the file; nil if it accepts it.
   var refusal: String?
@@ -95,6 +104,10 @@ package struct MachineHealth: Codable, Sendable {
   /// The errors that programs have logged since their last start, by the names of their services.
   var logged: [String: [String]]
   var proxmox: ProxmoxHealth?
+  var openChange: OpenChange?
+
+  /// True if the machine's file was put aside when its node was removed; nil means false.
+  var hasRemovedFile: Bool?
 }
 
 extension MachineHealth {
@@ -118,27 +131,52 @@ extension MachineHealth {
     let machine = MachineReport.here(askingDaemon: !isStopped)
     let file = machine.configuration
     let services = ServiceState.all()
-    let names = names(in: file, besides: machine.hostName)
+    let knownNames = names(in: file, besides: machine.hostName)
+    let names = knownNames ?? [:]
     let sight = machine.cluster == nil ? nil : Sight.ofDaemon()
-    let ports = file.map { file in file.links.map { file.port(of: $0) } } ?? []
+    let proxmox = ProxmoxHealth.here()
     let device = file?.quorum.device
     return MachineHealth(
       machine: machine, time: now(), release: Release.installed()?.description, manager: .here,
       installer: ["apt", "dnf", "zypper"].first { isInstalled($0) }, firewall: .here,
       services: services,
-      interfaces: NetworkInterface.all(), names: names,
+      interfaces: NetworkInterface.all(), names: knownNames,
       refusal: machine.hasCorosync ? file.flatMap { refusal(of: $0) } : nil,
       accessFault: file.flatMap { file in
         HostReader.system(beside: machine.path) { nil }.facts(for: file).uidgidFaults.first
       },
       process: process, isStopped: isStopped, folderFaults: folderFaults(file),
-      portHolders: PortHolder.others(
-        at: ports, on: machine.addresses.compactMap { IPAddress($0) }), sight: sight,
+      portHolders: file.map { portHolders($0, machine, knownNames) } ?? [], sight: sight,
       answering: file.map { answering($0, machine.cluster, sight, names) } ?? [],
       hasDeviceCertificates: access(DeviceCertificates.folder, F_OK) == 0,
       deviceHost: sight?.quorum?.device == "withheld"
         ? device.map { answer(of: $0, names) } : nil,
-      logged: logged(file, services), proxmox: .here())
+      logged: logged(file, services), proxmox: proxmox,
+      openChange: proxmox?.isDead == true ? nil : openChange(),
+      hasRemovedFile: access("\(machine.path).removed", F_OK) == 0)
+  }
+
+  private static func openChange() -> OpenChange? {
+    guard let store = try? LiveConfiguration(path: nil, command: "corosync-edit doctor").store,
+      let entry = try? store.journal.list().openEntries.first(where: {
+        $0.file == store.file.realPath
+      })
+    else { return nil }
+    let isHeld = try? store.journal.isHeldByLivingProcess(entry.id)
+    return OpenChange(id: entry.id.description, isWorkedOn: isHeld == true)
+  }
+
+  /// Returns the programs that use a port of a link at this node's address on that link.
+  private static func portHolders(
+    _ file: Configuration, _ machine: MachineReport, _ names: [String: [String]]?
+  ) -> [PortHolder] {
+    let own = machine.facts(names: names).node(in: file)
+    let usable = machine.addresses.compactMap { IPAddress($0) }.filter { !$0.isLoopback }
+    return file.links.flatMap { link in
+      let text = own?.addresses[link]?.value
+      let address = text.flatMap { IPAddress(names?[$0]?.first ?? $0) }
+      return PortHolder.others(at: [file.port(of: link)], on: address.map { [$0] } ?? usable)
+    }
   }
 
   static func now() -> Double {
@@ -147,7 +185,7 @@ extension MachineHealth {
     return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
   }
 
-  private static func names(in file: Configuration?, besides own: String) -> [String: [String]] {
+  private static func names(in file: Configuration?, besides own: String) -> [String: [String]]? {
     #if Runtime
     let written = file?.nodes.flatMap { $0.addresses.values.map(\.value) } ?? []
     let host = file?.quorum.device?.net.host?.value
@@ -158,7 +196,7 @@ extension MachineHealth {
         (name, resolver.addresses(of: name).map(\.description))
       })
     #else
-    return [:]
+    return nil
     #endif
   }
 

@@ -22,7 +22,9 @@ package struct PortHolder: Codable, Sendable, Hashable {
     }
     // The sockets of corosync are quick to find; a search of all processes takes long.
     let own = DaemonProcess.running().map { Self.sockets(of: $0.processID) } ?? []
-    let foreign = sockets.filter { !own.contains($0.inode) }
+    // If corosync has a port, the other sockets there have not kept it out.
+    let bound = Set(sockets.filter { own.contains($0.inode) }.map(\.port))
+    let foreign = sockets.filter { !bound.contains($0.port) }
     if foreign.isEmpty { return [] }
     let holders = processes(with: Set(foreign.map(\.inode)))
     return foreign.compactMap { socket in

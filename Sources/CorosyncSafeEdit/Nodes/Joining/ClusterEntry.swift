@@ -59,13 +59,17 @@ struct ClusterEntry {
     ServiceControl($0)
   }
 
-  /// The services that systemd stops along with corosync, and does not start again.
+  /// The running services that need corosync.
   private let dependents: [ServiceControl]
+
+  /// The path to which Pacemaker's configuration was moved; nil if the machine had none.
+  private var pacemakerConfiguration: String?
 
   /// True once the machine was told to remain a member.
   private var isPermanent = false
 
-  /// Stops a cluster in which the machine is alone, and writes the new files.
+  /// Stops a cluster in which the machine is alone, puts Pacemaker's configuration aside, and
+  /// writes the new files.
   ///
   /// Restores the previous state if this fails.
   init(_ new: NodeFiles, state: FilePath?) throws {
@@ -88,8 +92,12 @@ struct ClusterEntry {
     }
     claim = try EntryClaim()
     if wasMember { return }
+    // This process restores the machine if the command is gone, and its ssh session with it.
+    try? blocking { await LoginSession.release(getpid()) }
     do {
+      for service in dependents { try service.perform(.stop) }
       if report.isRunning { try Self.service.perform(.stop) }
+      pacemakerConfiguration = try Pacemaker.putConfigurationAside()
       _ = try OutsideMachine.take(new, state: state)
     } catch {
       try? goBack()
@@ -134,6 +142,9 @@ struct ClusterEntry {
     }
     attempt { if !wasMember, Daemon.find() != nil { try Self.service.perform(.stop) } }
     for file in files { attempt { try file.putBack() } }
+    if let path = pacemakerConfiguration {
+      attempt { try Pacemaker.restoreConfiguration(from: path) }
+    }
     if isPermanent, !before.isEnabled { attempt { try Self.service.perform(.disable) } }
     if before.isRunning { attempt { try Self.service.perform(.start) } }
     for service in dependents { attempt { try service.perform(.start) } }

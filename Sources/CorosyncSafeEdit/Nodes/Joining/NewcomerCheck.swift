@@ -42,6 +42,12 @@ package struct NewcomerCheck {
       )
       return
     }
+    if report.cannotAsk == true, isStarted || report.isRunning {
+      add(
+        "corosync-not-asked", "the program there was built without the parts that talk to corosync",
+        "use the program of the package or of \"make install\"")
+      return
+    }
     let isMember = cluster.map { report.runs($0, as: name) } ?? false
     let isLeftOver = report.isAlone(withKey: key?.checksum) && report.isNode(name)
     let canStop = isStarted && (report.isAloneInCluster || isLeftOver)

@@ -70,7 +70,9 @@ package struct OutsideMachine {
     to task: NodeTask, _ entry: inout ClusterEntry?
   ) throws -> NodeAnswer {
     switch task {
-    case .join(let files): return .done(doubts: try Self.take(files, state: state))
+    case .join(let files):
+      try Pacemaker.putConfigurationAside()
+      return .done(doubts: try Self.take(files, state: state))
     case .leave: return .done(doubts: try Self.putFilesAside())
     case .verify: return .sight(try sight())
     case .machine(.entry(let step)): try EntryClaim.exclusively { try perform(step, &entry) }
@@ -108,17 +110,9 @@ package struct OutsideMachine {
     }
     let key = Configuration(Document(try FileContent.read(file.string))).keyPath
     return try [key, file.string].compactMap(\.self).compactMap { path in
-      let files = LocalFileSystem()
-      for name in ["\(path).removed"] + (2...99).map({ "\(path).removed-\($0)" }) {
-        do throws(FileSystemError) {
-          try files.place(FilePath(path), at: FilePath(name))
-          return name
-        } catch {
-          if error.errno == .noSuchFileOrDirectory { return nil }
-          guard error.errno == .fileExists else { throw error }
-        }
+      try putAside(path) { name throws(FileSystemError) in
+        try LocalFileSystem().place(FilePath(path), at: name)
       }
-      throw NodeRefusal("\(escaped(path)).removed and similar names already exist")
     }
   }
 
@@ -191,6 +185,17 @@ extension SafeEditor {
     }
     let files = NodeFiles(configuration: Data(bytes), key: key, command: command)
     _ = try newcomer.done(.join(files))
+  }
+
+  /// True if a content would take this machine to another cluster, with a configuration of
+  /// Pacemaker that is not from there.
+  package func joinsWithPacemaker(by bytes: [UInt8]) throws(SafeEditError) -> Bool {
+    let startFile = try? ConfigurationFile(path: FilePath(Daemon.defaultFile)).realPath
+    guard cluster == nil, store.file.realPath == startFile, Pacemaker.here() != nil else {
+      return false
+    }
+    return !configuration(try rethrowing(store.read()).bytes)
+      .isOfSameCluster(as: configuration(bytes))
   }
 
   /// Renames the configuration and key file of a removed node; returns the new paths.

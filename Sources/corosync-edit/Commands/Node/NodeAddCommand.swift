@@ -100,6 +100,9 @@ struct NodeAddCommand: ChangingCommand {
       try runner.show(error, workspace.path)
       throw error.exitStatus.code
     }
+    if files?.report.pacemaker != nil {
+      runner.beforehand.append(Pacemaker.announcement(for: name))
+    }
     try runner.run(.operations([addition]))
     let isGiven = change.dryRun ? nil : files?.give()
     steps.printAfterAdding(

@@ -34,7 +34,8 @@ struct NodeAdmission {
     let own =
       machine.report.isRunning && !isMember
       ? ["\(label) runs \(machine.report.clusterText), which is stopped first"] : []
-    return own + [
+    let hasConfiguration = machine.report.pacemaker != nil && !isMember
+    return own + (hasConfiguration ? [Pacemaker.announcement(for: name)] : []) + [
       "\(label) gets the file and the key, and its corosync is started, now and at boot"
     ]
   }

@@ -100,6 +100,9 @@ struct NodeRenameCommand: ChangingCommand {
       corosync finds its own node in the list by the host name of the machine, or by its address \
       on link 0. If you rename this node, the name is refused if corosync would no longer find the \
       node. This is not checked for other nodes.
+
+      The change is refused while Pacemaker runs on a node. The refusal has the steps with which \
+      its resources keep running.
       """)
 
   @Argument(help: "The node's name or nodeid.")

@@ -94,6 +94,11 @@ struct NodeSteps {
             + "\(command: "corosync-edit sync --from \(peer(configuration)) --with-key")")
       }
     }
+    if !hasFile, Pacemaker.here() != nil {
+      steps.append(
+        "if Pacemaker ever ran there, its configuration could replace the cluster's; put it aside: "
+          + "systemctl stop pacemaker && \(Pacemaker.commandToPutAside)")
+    }
     print(steps + ["start it: systemctl enable --now corosync"], at: " on \(escaped(node.name))")
   }
 
@@ -195,14 +200,15 @@ struct NodeSteps {
     let hostName =
       isNamed
       ? "" : "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")"
-    let removal = Self.removal(of: old)
     let (old, name) = (escaped(old), escaped(name))
     let others =
       isProxmox
       ? "move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)"
-      : "with Pacemaker: it knows the node as \(old) until it is started again there; then "
-        + "\(removal)"
-    print([hostName, others].filter { !$0.isEmpty }, at: " for \(name)")
+      : Pacemaker.here() == nil
+        ? ""
+        : "with Pacemaker: start it on all nodes, and change what names \(old) in its configuration"
+    let steps = [hostName, others].filter { !$0.isEmpty }
+    if !steps.isEmpty { print(steps, at: " for \(name)") }
   }
 }
 

@@ -1,0 +1,49 @@
+import TestSupport
+import Testing
+
+extension PlainClusterTests {
+  /// Situations in which the obvious advice would harm a cluster that works.
+  @Suite(.lab("--ssh")) struct HarmlessDoctorTests {
+    let lab: LabCluster
+
+    init() throws {
+      lab = try LabCluster.ofSuite
+      try lab.install()
+    }
+
+    @Test func aPortAtAnotherAddressIsNoFault() throws {
+      try lab.holding("socket.AF_INET", #"("127.0.0.1", 5405)"#, on: "uno") {
+        let result = try lab.edit("doctor")
+        #expect(result.status == 0, "\(result)")
+      }
+    }
+
+    @Test func aChangeThatARestartHasInterruptedIsRecovered() throws {
+      let before = unversioned(try lab.commonFile())
+      let set = try lab.edit("set", "totem.token", "4000", "--yes", "--confirm-within", "5m")
+      try #require(set.status == 0, "\(set)")
+      try lab.crash("dos")
+      try lab.startDaemon("dos")
+      try lab.waitForMembership()
+      // Without ssh the other nodes can't start the guard of dos again.
+      _ = try lab.edit("rollback", "--timeout", "2")
+      try lab.ssh("start", "dos")
+      for node in ["uno", "dos"] {
+        let result = try lab.edit("doctor", on: node)
+        #expect(result.lines.first?.contains("was left unfinished") == true, "\(result)")
+        #expect(result.lines.first?.hasSuffix("corosync-edit recover") == true, "\(result)")
+        #expect(!result.output.contains("sync --from"), "\(result)")
+      }
+      let recovered = try lab.edit("recover", on: "dos")
+      #expect(unversioned(try lab.commonFile()) == before, "\(recovered)")
+    }
+
+    @Test func aRemovedNodeIsNotToldToFetchTheFile() throws {
+      try lab.stopDaemon("tres")
+      try lab.waitForMembership()
+      #expect(try lab.edit("node", "remove", "tres", "--with-files", "--yes").status == 0)
+      let result = try lab.edit("doctor", on: "tres")
+      #expect(result.lines.count == 1 && result.output.contains("is in no cluster"), "\(result)")
+    }
+  }
+}
