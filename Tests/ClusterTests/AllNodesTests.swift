@@ -56,7 +56,7 @@ extension PlainClusterTests {
       #expect(try CommandProcess.run(["rm", link]).status == 0)
       _ = try change("set", "totem.token", "4900")
       #expect(try lab.commonFile().contains("token: 4900"))
-      let show = ["sh", "-c", "stat -c '%i %Y %a' /var/lib/corosync-edit/program/*"]
+      let show = ["sh", "-c", "stat -c '%i %Y %a' /var/lib/corosync-edit/program/*[0-9a-f]"]
       let copy = try lab.run(show, on: "dos")
       #expect(copy.lines.count == 1 && copy.output.hasSuffix(" 700\n"), "\(copy)")
       // The second command sends nothing.

@@ -7,6 +7,7 @@ struct SurroundingsTests {
   /// A stand-in for ssh that asks for a lot of data and reads none of it.
   private static let ssh = """
     #!/bin/sh
+    echo corosync-edit:start
     echo program
     read -r line
     echo send

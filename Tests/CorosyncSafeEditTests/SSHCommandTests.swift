@@ -1,3 +1,4 @@
+import CorosyncConf
 import CorosyncStore
 import Glibc
 import TestSupport
@@ -13,14 +14,16 @@ struct SSHCommandTests {
     "#!/bin/sh\n[ \"$(umask)\" = 0077 ] || echo \"runs $@\"\n".utf8)
 
   /// Runs the script, and sends the program in the form that a filter restores.
+  ///
+  /// Programs in the folder `bin` are found first.
   private func run(
     _ shell: String, in folders: [String], sending program: [UInt8] = program,
-    filter: String = "cat"
+    filter: String = "cat", checksumOf expected: [UInt8] = program, bin: String = "/usr/bin"
   ) throws -> CommandResult {
-    let head = "\(Checksum(Self.program).text)\n\(program.count) \(filter)\n"
+    let head = "\(Checksum(expected).text)\n\(program.count) \(filter)\n"
     return try CommandProcess.run(
-      [shell, "-c", SSHCommand.script("agent 1", in: folders)],
-      environment: ["PATH": "/usr/bin:/bin"], input: Array(head.utf8) + program)
+      [shell, "-c", SSHCommand.script("agent 1", version: "1.2 (commit ab)", in: folders)],
+      environment: ["PATH": "\(bin):/usr/bin:/bin"], input: Array(head.utf8) + program)
   }
 
   /// The steps of a start that needs a copy, without the name of a program that compresses it.
@@ -34,16 +37,20 @@ struct SSHCommandTests {
     if access(shell, X_OK) != 0 { return }
     let folder = try CommandFolder()
     let result = try run(shell, in: [folder["program"]])
-    #expect(steps(result) == ["ready", "program", "send", "there", "runs agent 1"], "\(result)")
+    #expect(
+      steps(result) == [SSHCommand.startMark, "program", "send", "there", "runs agent 1"],
+      "\(result)")
   }
 
   @Test func theCopyIsKeptAndUsedAgain() throws {
     let folder = try CommandFolder()
     _ = try run("/bin/sh", in: [folder["program"]])
     let again = try run("/bin/sh", in: [folder["program"]])
-    #expect(steps(again) == ["ready", "program", "there", "runs agent 1"], "\(again)")
+    #expect(steps(again) == [SSHCommand.startMark, "program", "there", "runs agent 1"], "\(again)")
     #expect(try CommandProcess.run(["stat", "-c", "%a", folder["program"]]).lines == ["700"])
-    #expect(try CommandFile.names(in: folder["program"]) == [Checksum(Self.program).text])
+    let names = try CommandFile.names(in: folder["program"])
+    #expect(Set(names) == [Checksum(Self.program).text, "corosync-edit"])
+    #expect(try CommandProcess.run([folder["program/corosync-edit"], "a"]).lines == ["runs a"])
   }
 
   /// A disk can damage the copy, and nobody may run anything else with the rights of root.
@@ -56,15 +63,18 @@ struct SSHCommandTests {
       _ = try CommandProcess.run(["chmod", "700", folder["program/\(name)"]])
     }
     let result = try run("/bin/sh", in: [folder["program"]])
-    #expect(steps(result) == ["ready", "program", "send", "there", "runs agent 1"], "\(result)")
-    #expect(try CommandFile.names(in: folder["program"]) == [name])
+    #expect(
+      steps(result) == [SSHCommand.startMark, "program", "send", "there", "runs agent 1"],
+      "\(result)")
+    #expect(try Set(CommandFile.names(in: folder["program"])) == [name, "corosync-edit"])
   }
 
   @Test func aCopyThatWasCutOffIsRemoved() throws {
     let folder = try CommandFolder()
     let result = try run(
       "/bin/sh", in: [folder["program"]], sending: Array(Self.program.dropLast()))
-    #expect(result.status == 1 && steps(result) == ["ready", "program", "send"], "\(result)")
+    #expect(
+      result.status == 1 && steps(result) == [SSHCommand.startMark, "program", "send"], "\(result)")
     #expect(try CommandFile.names(in: folder["program"]).isEmpty)
   }
 
@@ -84,7 +94,7 @@ struct SSHCommandTests {
     let refused = try run("/bin/sh", in: ["/proc/none"])
     #expect(refused.status == 1 && refused.errors.contains("install corosync-edit"), "\(refused)")
     let failure = SSHCommand.failure(NodeProcess.End(refused.errors, isOfSSH: false))
-    #expect(!failure.needsPassword && !failure.isOfAddress)
+    #expect(failure.kind == .machine)
   }
 
   @Test func halfACopyOfAProgramThatDiedIsRemoved() throws {
@@ -95,15 +105,27 @@ struct SSHCommandTests {
     let result = try run("/bin/sh", in: [folder["program"]])
     #expect(result.lines.last == "runs agent 1", "\(result)")
     let left = try CommandFile.names(in: folder["program"])
-    #expect(Set(left) == [living, Checksum(Self.program).text])
+    #expect(Set(left) == [living, Checksum(Self.program).text, "corosync-edit"])
   }
 
-  /// With sudo, ssh uses the key of root.
-  @Test func whatIsToBeTypedUsesTheSameKeys() throws {
-    let target = try #require(SSHTarget("ann@dos:2222"))
-    let own = variable("SUDO_USER") == nil ? "" : "sudo "
-    #expect(target.line("true") == "\(own)ssh -p 2222 ann@dos true")
-    #expect(target.line("true", needsSudo: true) == "\(own)ssh -p 2222 ann@dos sudo true")
-    #expect(target.line(nil) == "\(own)ssh-copy-id -p 2222 ann@dos")
+  @Test func aMachineWithAnotherProcessorGetsNoCopy() throws {
+    let folder = try CommandFolder()
+    try folder.write("uname", "#!/bin/sh\necho s390x\n", mode: 0o755)
+    let result = try run("/bin/sh", in: [folder["program"]], bin: folder.path)
+    #expect(result.lines == [SSHCommand.startMark], "\(result)")
+    #expect(
+      result.errors == "its processor is s390x, and this program is for \(ProgramCopy.processor); "
+        + "install corosync-edit 1.2 (commit ab) there\n")
+  }
+
+  @Test func aCopyThatNeedsANewerGlibcIsRemoved() throws {
+    let folder = try CommandFolder()
+    let missing = "/lib/libc.so.6: version GLIBC_2.34 not found"
+    let program = Array("#!/bin/sh\necho \"$0: \(missing) (required by $0)\" >&2\nexit 1\n".utf8)
+    let result = try run("/bin/sh", in: [folder["program"]], sending: program, checksumOf: program)
+    #expect(
+      result.errors == "this program does not start there: \(missing); "
+        + "install corosync-edit 1.2 (commit ab) there, built on that system\n")
+    #expect(try CommandFile.names(in: folder["program"]).isEmpty)
   }
 }

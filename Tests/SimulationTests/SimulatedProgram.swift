@@ -73,6 +73,7 @@ extension SimulatedProgram: Machine {
   var clock: any StoreClock { self }
   var addresses: [IPAddress] { [] }
   var results: KnownResults { world.results }
+  var loginFolder: FilePath? { nil }
 
   func hostKeys(of node: String) -> [String] { [] }
 

@@ -74,16 +74,17 @@ extension DeviceMachines {
   ///
   /// `line` turns a command for that machine into the command to type on this one.
   private static func missing(
-    on label: String, _ answer: Result<[UInt8], MachineFailure>, _ line: (String) -> String
+    on label: String, _ answer: Result<[UInt8], MachineFailure>,
+    _ line: (ShellCommand) -> ShellCommand
   ) -> [Objection] {
     if case .failure(let failure) = answer {
       return [Objection(message: "\(failure)")]
     }
     return lines(answer).filter { $0.hasPrefix("missing ") }.map { text in
-      let command = String(text.dropFirst("missing ".count))
-      let package = command.split(separator: " ").last.map(String.init) ?? command
+      let words = text.split(separator: " ").dropFirst().map(String.init)
       return Objection(
-        message: "\(escaped(label)) lacks the package \(escaped(package))", advice: line(command))
+        message: "\(escaped(label)) lacks the package \(escaped(words.last ?? ""))",
+        advice: line(ShellCommand(words: words)).description)
     }
   }
 
@@ -104,11 +105,11 @@ extension DeviceMachines {
       lines.contains("uncertified")
         ? Objection(
           message: "corosync-qnetd has no certificates on \(label)",
-          advice: host.line("corosync-qnetd-certutil -i")) : nil,
+          advice: host.line("corosync-qnetd-certutil -i").description) : nil,
       lines.contains("stopped")
         ? Objection(
           message: "corosync-qnetd does not run on \(label)",
-          advice: host.line("systemctl enable --now corosync-qnetd")) : nil,
+          advice: host.line("systemctl enable --now corosync-qnetd").description) : nil,
     ].compactMap(\.self)
   }
 }

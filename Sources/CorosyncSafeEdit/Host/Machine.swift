@@ -19,6 +19,9 @@ protocol Machine: Sendable {
   /// Returns the ssh options with which this machine knows the host key of a node.
   func hostKeys(of node: String) -> [String]
 
+  /// The folder of the ssh logins that the user has made on the terminal; nil if there is none.
+  var loginFolder: FilePath? { get }
+
   /// Starts the agent of a node by running a command on this machine.
   ///
   /// For another node, the command is ssh.
@@ -62,6 +65,7 @@ struct ThisMachine: Machine {
   var clock: any StoreClock { SystemClock() }
   var addresses: [IPAddress] { NetworkInterfaces.addresses() }
   var results: KnownResults { .none }
+  var loginFolder: FilePath? { TerminalLogin.folder }
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
 

@@ -80,6 +80,9 @@ package struct MachineReport: Codable, Sendable, Hashable {
   /// True if the program there was built without the parts that ask corosync; nil means false.
   var cannotAsk: Bool?
 
+  /// The path of the copy of this program that made the report; nil if the program is installed.
+  var program: String?
+
   /// Returns the current report of this machine.
   ///
   /// Pass false for `askingDaemon` if corosync is known to give no answer.
@@ -97,8 +100,9 @@ package struct MachineReport: Codable, Sendable, Hashable {
       hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
-      needsSudo: variable("SUDO_USER") != nil, isJoining: EntryClaim.isOpen,
-      pacemaker: .here(), cannotAsk: !LiveConfiguration.canAskDaemons)
+      needsSudo: MachineShell.here.needsSudo, isJoining: EntryClaim.isOpen,
+      pacemaker: .here(), cannotAsk: !LiveConfiguration.canAskDaemons,
+      program: MachineShell.here.program)
   }
 
   private static func runningCluster() -> Cluster? {

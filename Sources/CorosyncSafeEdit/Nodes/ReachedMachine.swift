@@ -35,8 +35,8 @@ package struct ReachedMachine: Sendable {
   package var isHere: Bool { target == nil }
 
   /// Returns the command line with which the user runs a command on the machine from here.
-  func line(_ command: String) -> String {
-    target?.line(command, needsSudo: report.needsSudo) ?? command
+  package func line(_ command: ShellCommand) -> ShellCommand {
+    target?.line(report.line(command)) ?? report.line(command)
   }
 
   /// Sends a request that returns no data; returns the warnings of the machine.
@@ -177,7 +177,9 @@ extension SafeEditor {
     try reach.reachMachine(destination, state: store.journal.directory.path)
   }
 
-  /// Connects to the machines of nodes at the same time, whatever cluster they are in.
+  /// Connects to the machines of nodes at the same time, members or not.
+  ///
+  /// A machine counts only if it is recognized as its node: see ``NodeIdentity``.
   ///
   /// - Parameters:
   ///   - nodes: The nodes; the one with the id `local` is this machine.
@@ -187,19 +189,8 @@ extension SafeEditor {
   package func machines(
     of nodes: [Node], from local: NodeID?, by reach: NodeReach
   ) -> (machines: [ReachedMachine], missing: [UnreachableNode]) {
-    let found = reach.machines(of: nodes, from: local, state: store.journal.directory.path)
-    let own = found.machines.first(where: \.isHere)?.report.cluster
-    // A name can lead to a machine of another cluster, which must get no data of this cluster.
-    let strangers = found.machines.filter { machine in
-      guard let other = machine.report.cluster else { return false }
-      let id = nodes.first { $0.label == machine.label }?.id?.value.rawValue
-      return (id != nil && other.node != id) || (own != nil && other.name != own?.name)
-    }.map(\.label)
-    let missing = strangers.map {
-      UnreachableNode(
-        label: $0, reason: "the machine that answers is in another cluster", advice: nil)
-    }
-    return (found.machines.filter { !strangers.contains($0.label) }, found.missing + missing)
+    reach.machines(
+      of: nodes, from: local, state: store.journal.directory.path, expecting: identities())
   }
 }
 
@@ -214,13 +205,23 @@ extension NodeReach {
     }
   }
 
-  /// Connects to machines as ``SafeEditor/machines(of:from:by:)`` does; `state` is the folder of
-  /// the lock and the journal.
+  /// Connects to machines that will become nodes, whatever cluster they are in.
+  ///
+  /// `state` is the folder of the lock and the journal.
   package func machines(
     of nodes: [Node], from local: NodeID?, state: FilePath
   ) -> (machines: [ReachedMachine], missing: [UnreachableNode]) {
+    machines(of: nodes, from: local, state: state) { _ in nil }
+  }
+
+  fileprivate func machines(
+    of nodes: [Node], from local: NodeID?, state: FilePath,
+    expecting identity: (Node) -> NodeIdentity?
+  ) -> (machines: [ReachedMachine], missing: [UnreachableNode]) {
     func isHere(_ node: Node) -> Bool { local != nil && node.id?.value == local }
-    let others = nodes.filter { !isHere($0) }.map { destination(of: $0).asked(as: .machine) }
+    let others = nodes.filter { !isHere($0) }.map {
+      destination(of: $0, expecting: identity($0)).asked(as: .machine)
+    }
     var reached = connect(to: others, from: nil, state: state)[...]
     var machines: [ReachedMachine] = []
     var missing: [UnreachableNode] = []

@@ -68,7 +68,8 @@ public enum SafeEditError: Error, Sendable, CustomStringConvertible {
     case .refused, .objected: "the change is refused; nothing was written"
     case .staleCandidate(_, _, let reason): "\(reason); nothing was written"
     case .unreachable(let nodes, _):
-      "\(list(nodes.map { escaped($0.label) })) can't be reached; nothing was written"
+      "\(list(nodes.map { escaped($0.label) })) can't be "
+        + "\(nodes.contains(where: \.isReached) ? "used" : "reached"); nothing was written"
     case .differentFiles(let files):
       "\(list(files.map { escaped($0.label) })) \(files.count == 1 ? "has" : "have") another file than "
         + "this node; nothing was written"

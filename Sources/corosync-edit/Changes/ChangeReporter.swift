@@ -109,7 +109,7 @@ struct ChangeReporter: EditObserver {
     case .recovering(let entry):
       console.note("change \(entry.id) was left unfinished; it is finished or undone first")
       signals?.mayEnd(
-        saying: ["to finish or undo what was left: corosync-edit recover"], .uncertain)
+        saying: ["to finish or undo what was left: \(here: "corosync-edit recover")"], .uncertain)
     case .settling(let id):
       console.note("change \(id) was left unfinished; the nodes finish or undo it first")
     case .discarded(let id):
@@ -130,7 +130,8 @@ struct ChangeReporter: EditObserver {
     case .waitingFor(let node): console.note("still waiting for \(escaped(node))")
     case .waitingForWord(let seconds):
       console.note(
-        "all steps are undone in \(seconds) s unless you run \"corosync-edit confirm\" on a node")
+        "all steps are undone in \(seconds) s unless you run \"\(here: "corosync-edit confirm")\" on this node"
+      )
     case .rollingBack(let reasons):
       for reason in reasons { console.complain("error: \(reason)") }
       console.note("putting the old content back")

@@ -148,7 +148,8 @@ struct ChangeRunner {
     if case .uncertain(let reasons) = outcome.result {
       console.complain(reasons.map { "error: \($0)" })
       console.complain(
-        "to see every node: corosync-edit status --all; to try again: corosync-edit recover")
+        "to see every node: \(here: "corosync-edit status --all"); to try again: \(here: "corosync-edit recover")"
+      )
     }
   }
 

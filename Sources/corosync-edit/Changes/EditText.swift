@@ -82,7 +82,7 @@ struct OutcomeText {
       "done: \(members) run config_version \(version)"
     case .unconfirmed(let seconds):
       "\(nodes) run config_version \(version); it is taken back in \(seconds) s unless you run "
-        + "\"corosync-edit confirm\" on one of them"
+        + "\"\(here: "corosync-edit confirm")\" on this node"
     case .rolledBack where !outcome.nodes.isEmpty:
       "rolled back: \(nodes) have the content from before, config_version \(version)"
     case .rolledBack:
@@ -111,12 +111,19 @@ struct OutcomeText {
     let candidate = outcome.edit.candidate
     guard let own = candidate.node(outcome.state?.localNode) else { return [] }
     return zip(awayNodes, answers).compactMap { node, answer in
-      let bytes = (try? answer.get()).map(\.bytes)
-      if bytes == candidate.document.bytes { return nil }
-      return
-        "\(escaped(node.label)) \(bytes == nil ? "can't be asked, and may have" : "has") the former "
-        + "file, with which its corosync can't join; run there: corosync-edit sync --from "
-        + "\(escaped(own.label)) && systemctl start corosync"
+      let label = escaped(node.label)
+      let doctor = "\(here: "corosync-edit doctor \(node.label)")"
+      guard let report = try? answer.get() else {
+        return "\(label) can't be asked, and may have the former file, with which its corosync "
+          + "can't join; when it is back, this says what to type: \(doctor)"
+      }
+      if report.bytes == candidate.document.bytes { return nil }
+      let names = [candidate, outcome.edit.live].map(\.totem.clusterName?.value)
+      if let file = report.configuration, !names.contains(file.totem.clusterName?.value) {
+        return "the machine that answers as \(label) has the file of another cluster"
+      }
+      return "\(label) has the former file, with which its corosync can't join; run there: "
+        + "\(report.line("corosync-edit sync --from \(own.label) && systemctl start corosync"))"
     }
   }
 
@@ -191,11 +198,15 @@ extension SafeEditError {
         "  to take your value: \(command: "--mine \(conflict.path)"); to keep the one in the file: "
           + "\(command: "--theirs \(conflict.path)")"
       }
-    case .unreachable(_, let edit): Self.byHand(edit)
+    case .unreachable(let nodes, let edit):
+      // The new key file of a renewal is removed when the renewal fails.
+      nodes.contains(where: \.isReached) || edit.candidate.namesNewKeyFile ? [] : Self.byHand(edit)
     case .differentFiles:
-      ["to copy one node's file to all nodes: corosync-edit sync --from NODE"]
+      ["to copy one node's file to all nodes: \(here: "corosync-edit sync --from NODE")"]
     case .awaitsWord:
-      ["to keep it: corosync-edit confirm; to take it back: corosync-edit rollback"]
+      [
+        "to keep it: \(here: "corosync-edit confirm"); to take it back: \(here: "corosync-edit rollback")"
+      ]
     default: []
     }
   }
@@ -209,11 +220,13 @@ extension SafeEditError {
       return [
         "without ssh: write the new content with --output FILE, and copy FILE to every node",
         "  on every node: corosync-edit apply --here --no-reload FILE",
-        "  then on one of them: corosync-edit reload",
+        "  on a node without corosync-edit: cp FILE \(Daemon.defaultFile)",
+        "  then here: \(here: "corosync-edit reload")",
       ]
     }
     return [
-      "without ssh: paste this on every node, then run \"corosync-edit reload\" on one of them"
+      "without ssh: paste this on every node as root, then run here: \(here: "corosync-edit reload")",
+      "  on a node without corosync-edit, the first line is: cat >\(Daemon.defaultFile) <<'END'",
     ]
       + ["corosync-edit apply --here --no-reload --yes - <<'END'\n\(text)END"]
   }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncSafeEdit
 import CorosyncStore
 import Dispatch
 import Glibc
@@ -42,7 +43,7 @@ final class StopSignals: Sendable {
       let version = live?.totem.configVersion.map { String($0.value) } ?? "unknown"
       return
         "ended at once: \(path) has config_version \(version), and it is not known if the cluster "
-        + "runs it; to find out: corosync-edit recover"
+        + "runs it; to find out: \(here: "corosync-edit recover")"
     }
     watch()
   }

@@ -26,7 +26,22 @@ struct AgentCommand: ParsableCommand {
   @Option(help: "The directory of the lock and the journal.")
   var stateDir: String?
 
+  @Option(help: "Answer only if this is the version of the program.")
+  var ifVersion: String?
+
+  /// The version of this program; nil if it can't talk to corosync, and so can't work on a node.
+  private static var usableVersion: String? {
+    #if Runtime
+    CorosyncEditCommand.configuration.version
+    #else
+    nil
+    #endif
+  }
+
   func validate() throws {
+    guard ifVersion == nil || ifVersion == Self.usableVersion else {
+      throw ValidationError("this program has another version")
+    }
     guard version == NodeAgent.version else {
       throw ValidationError("this program speaks version \(NodeAgent.version), not \(version)")
     }

@@ -49,7 +49,8 @@ struct RecoverCommand: ResultCommand {
     let workspace = try Workspace(files)
     let signals = StopSignals(
       workspace, output.console,
-      finalLines: ["to finish or undo what is left: corosync-edit recover"], status: .uncertain)
+      finalLines: ["to finish or undo what is left: \(here: "corosync-edit recover")"],
+      status: .uncertain)
     let editor = workspace.editor(options, console: output.console, signals: signals)
     for damaged in (try? workspace.store.journal.list().damaged) ?? [] {
       console.complain("warning: \(damaged.error); it is left as it is")
@@ -148,15 +149,17 @@ extension Recovery.Result {
   var advice: [String] {
     switch self {
     case .notWritten, .verified, .completed, .rolledBack, .overtaken, .inProgress: []
-    case .kept: ["\"corosync-edit verify\" tells what the cluster runs"]
+    case .kept: ["\"\(here: "corosync-edit verify")\" tells what the cluster runs"]
     case .failed:
       [
-        "to try again: corosync-edit recover; to leave the file as it is: corosync-edit recover --keep"
+        "to try again: \(here: "corosync-edit recover"); to leave the file as it is: \(here: "corosync-edit recover --keep")"
       ]
     case .waitingForOthers:
-      ["take the file of a node that runs: corosync-edit sync --from NODE; then start corosync"]
+      [
+        "take the file of a node that runs: \(here: "corosync-edit sync --from NODE"); then start corosync"
+      ]
     case .waiting(_, let version):
-      ["start corosync on this node, then run \"corosync-edit recover\""]
+      ["start corosync on this node, then run \"\(here: "corosync-edit recover")\""]
         + (version.map { Self.adviceAfterStop($0) } ?? [])
     }
   }
@@ -167,8 +170,9 @@ extension Recovery.Result {
     [
       "if corosync then stops with \"Received config version (\(version))\", the other nodes run the "
         + "new content:",
-      "  corosync-edit recover --keep", "  corosync-edit set totem.config_version=\(version + 1)",
-      "  start corosync", "  corosync-edit reload",
+      "  \(here: "corosync-edit recover --keep")",
+      "  corosync-edit set totem.config_version=\(version + 1)",
+      "  start corosync", "  \(here: "corosync-edit reload")",
     ]
   }
 }

@@ -34,7 +34,7 @@ struct ReloadCommand: ResultCommand {
     let workspace = try Workspace(files)
     let signals = StopSignals(
       workspace, output.console,
-      finalLines: ["\"corosync-edit verify\" tells if the cluster runs the file"],
+      finalLines: ["\"\(here: "corosync-edit verify")\" tells if the cluster runs the file"],
       status: .uncertain)
     guard let outcome = try reload(workspace, signals) else {
       throw Failure(.daemon, "nothing to reload: \(workspace.reasonForNoCluster ?? "no cluster")")
@@ -57,7 +57,7 @@ struct ReloadCommand: ResultCommand {
       console.complain(reasons.map { "error: \($0)" })
       if !workspace.store.backend.distributes {
         console.complain(
-          "if a node has another file: corosync-edit sync --from NODE copies one node's file to all nodes"
+          "if a node has another file: \(here: "corosync-edit sync --from NODE") copies one node's file to all nodes"
         )
       }
       throw ExitStatus.uncertain.code
@@ -79,7 +79,7 @@ struct ReloadCommand: ResultCommand {
         // With `--here` the configuration files may differ, but a node with another key file would
         // be cut off.
         output.console.note(
-          try editor.requireSameKeys(by: NodeReach()).map {
+          try editor.requireSameKeys(by: nodes.ssh.reach(for: output.console)).map {
             "note: the key file of \(escaped($0.label)) was not compared: \(escaped($0.reason))"
           })
       }

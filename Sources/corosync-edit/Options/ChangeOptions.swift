@@ -151,7 +151,7 @@ struct SSHOptions: ParsableArguments {
       valueName: "node=[user@]host[:port]"))
   var targets: [String] = []
 
-  func validate() throws { _ = try pairs() }
+  func validate() throws { MachineShell.repeatInAdvice(try pairs()) }
 
   func reach(for console: Console) -> NodeReach {
     var reach = NodeReach()

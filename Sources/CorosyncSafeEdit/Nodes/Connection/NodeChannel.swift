@@ -35,6 +35,7 @@ final class NodeChannel: Sendable {
     /// The number of calls that use the stream now.
     var uses = 0
     var isClosed = false
+    var hasReceived = false
   }
 
   let clock: any StoreClock
@@ -49,6 +50,9 @@ final class NodeChannel: Sendable {
   convenience init(reading input: FileDescriptor, writing output: FileDescriptor) {
     self.init(Descriptors(input: input, output: output))
   }
+
+  /// True once the other side has sent anything.
+  var hasReceived: Bool { state.withLock { $0.hasReceived } }
 
   /// Closes the connection; further calls do nothing.
   func close() {
@@ -148,6 +152,7 @@ final class NodeChannel: Sendable {
     try state.withLock { state throws(Lost) in
       guard state.bytes.count + part.count <= NodeProtocol.lineLimit else { throw Lost() }
       state.bytes += part
+      state.hasReceived = true
     }
   }
 }

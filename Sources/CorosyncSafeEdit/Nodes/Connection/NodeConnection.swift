@@ -21,13 +21,13 @@ final class NodeConnection: Sendable {
   /// The subcommand that starts the program on a node.
   static let command = "agent"
 
-  /// The time that ssh and the login on a machine can take.
-  private static let loginLimit = Duration.seconds(10)
-
   let label: String
 
   /// The node that must answer; nil for a machine that may not be a node.
   private let expected: NodeID?
+
+  /// The node that the report of the machine must fit; nil if any machine may answer.
+  private let identity: NodeIdentity?
   private let process: NodeProcess
 
   /// The ssh target that was used; nil for this machine.
@@ -39,6 +39,12 @@ final class NodeConnection: Sendable {
   /// The report that the machine sent; nil if it was asked as a node.
   var machine: MachineReport? {
     if case .success(.machine(let report)) = greeting.value { report } else { nil }
+  }
+
+  /// The way to type a command on the machine.
+  var shell: MachineShell {
+    guard case .success(.node(let node)) = greeting.value else { return machine?.shell ?? .plain }
+    return node.shell ?? .plain
   }
 
   /// The state of the last request; `isLost` is true once the other side is known to be gone.
@@ -64,6 +70,7 @@ final class NodeConnection: Sendable {
     command: () -> AgentCommand
   ) throws(Failure) {
     (label, expected, self.target) = (destination.label, destination.id, target)
+    identity = destination.identity
     let process: NodeProcess
     do {
       process = try reach.machine.startAgent(of: destination.id, by: command)
@@ -71,10 +78,9 @@ final class NodeConnection: Sendable {
       throw Failure(reason: "\(error)")
     }
     self.process = process
-    let limit = target == nil || !process.isReal ? Duration.seconds(30) : Self.loginLimit
     greeting = AwaitedResult(onThread: process.isReal) { [channel = process.channel] in
       Result { () throws(NodeChannel.Lost) in
-        try Greeting(of: channel, destination.role, within: limit)
+        try Greeting(of: channel, destination.role)
       }
     }
   }
@@ -134,16 +140,33 @@ final class NodeConnection: Sendable {
 
 extension NodeConnection {
   struct Failure: Error {
+    /// The causes of a failure; the first that occurs at any address of a machine is reported.
+    enum Kind: CaseIterable {
+      /// ssh does not trust the key of the host.
+      case hostKey
+      /// sshd refused the login; a password may help.
+      case login
+      /// ssh has logged in, but the program can't work there.
+      case machine
+      /// Another machine answers at the address.
+      case stranger
+      /// sshd accepted the connection, but did not finish the login in time.
+      case slow
+      /// Nothing answers at the address.
+      case address
+    }
+
     let reason: String
-
-    /// True if another address of the node may work.
-    var isOfAddress = false
-
-    /// True if a password would help.
-    var needsPassword = false
+    var kind = Kind.machine
 
     /// The address that failed; nil if none was tried.
     var target: SSHTarget?
+
+    /// True if another address of the node may work.
+    var isOfAddress: Bool { kind != .login && kind != .machine }
+
+    /// True if the user can help on a terminal: with a password, or by accepting a new host key.
+    var needsPerson: Bool { kind == .login || kind == .hostKey }
   }
 
   /// The first message of the program on a machine.
@@ -154,13 +177,11 @@ extension NodeConnection {
 
     /// Reads the message, and sends the executable if the machine asks for it; nil if no message
     /// arrives in time.
-    fileprivate init?(
-      of channel: NodeChannel, _ role: AgentRole, within limit: Duration
-    ) throws(NodeChannel.Lost) {
+    fileprivate init?(of channel: NodeChannel, _ role: AgentRole) throws(NodeChannel.Lost) {
       func read<Message: Decodable & Sendable>(_ type: Message.Type) throws(NodeChannel.Lost)
         -> Message?
       {
-        try SSHCommand.greeting(type, of: channel, within: limit)
+        try SSHCommand.greeting(type, of: channel)
       }
       let greeting: Greeting? =
         switch role {
@@ -184,14 +205,11 @@ extension NodeConnection {
 
   /// Starts the program on another machine with ssh.
   static func remote(
-    _ destination: NodeDestination, _ target: SSHTarget, options: [String] = [],
-    by reach: NodeReach
+    _ destination: NodeDestination, _ route: SSHRoute, by reach: NodeReach
   ) throws(Failure) -> NodeConnection {
-    try NodeConnection(destination, target, by: reach) {
+    try NodeConnection(destination, route.target, by: reach) {
       let start = "\(command) \(NodeProtocol.version)\(destination.role.rawValue)"
-      // If an option appears twice, ssh uses the first one.
-      let options = options + destination.options + SSHCommand.options
-      return (.name("ssh"), options + target.arguments + [SSHCommand.script(start)])
+      return (.name("ssh"), route.arguments + [SSHCommand.script(start)])
     }
   }
 
@@ -218,18 +236,21 @@ extension NodeConnection {
     do {
       greeting = try self.greeting.value.get()
     } catch {
-      guard let end = process.end() else { throw Failure(reason: "no answer", isOfAddress: true) }
+      guard let end = process.end() else { throw Failure(reason: "no answer", kind: .address) }
       throw SSHCommand.failure(end)
     }
-    guard let greeting else { throw Failure(reason: "no answer in time", isOfAddress: true) }
+    guard let greeting else { throw Failure(reason: "no answer in time", kind: .address) }
+    if case .machine(let report) = greeting, let mismatch = identity?.mismatch(with: report) {
+      throw Failure(reason: mismatch, kind: .stranger)
+    }
     guard case .node(let node) = greeting, let expected else { return }
     if let problem = node.problem { throw Failure(reason: problem) }
     guard let id = node.node.map({ NodeID(rawValue: $0) }) else {
-      throw Failure(reason: "the machine is not a node of a running cluster", isOfAddress: true)
+      throw Failure(reason: "the machine is not a node of a running cluster", kind: .stranger)
     }
     guard id == expected else {
       throw Failure(
-        reason: "the machine that answers is nodeid \(id), not \(expected)", isOfAddress: true)
+        reason: "the machine that answers is nodeid \(id), not \(expected)", kind: .stranger)
     }
   }
 }

@@ -98,6 +98,9 @@ struct NodeGreeting: Codable, Hashable, Sendable {
 
   /// The reason why the program can't work on the node; nil if it can.
   let problem: String?
+
+  /// The way to type a command on the node; nil if the program there is too old to say so.
+  var shell: MachineShell? = .here
 }
 
 /// The file of a node, with its record of changes.

@@ -1,22 +1,8 @@
 import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
-import Glibc
-import Subprocess
 import Synchronization
 import SystemPackage
-
-/// A node that a change needs and that can't be reached.
-public struct UnreachableNode: Error, Hashable {
-  /// The name of the node, or its nodeid if it has no name.
-  public let label: String
-
-  /// The reason, as one clause without a full stop.
-  public let reason: String
-
-  /// The command with which the user can make the node reachable; nil if none is known.
-  public let advice: String?
-}
 
 /// A machine to connect to, with the ssh targets to try.
 struct NodeDestination: Sendable {
@@ -30,6 +16,9 @@ struct NodeDestination: Sendable {
   var options: [String] = []
 
   var role = AgentRole.node
+
+  /// The node that the machine must be if it is asked as a machine; nil if any may answer.
+  var identity: NodeIdentity?
 
   func asked(as role: AgentRole) -> NodeDestination {
     var destination = self
@@ -102,6 +91,13 @@ public struct NodeReach: Sendable {
       addresses: node.addresses.sorted { $0.key < $1.key }.map(\.value.value))
   }
 
+  /// Returns the destination of a node at which only a machine with this identity may answer.
+  func destination(of node: Node, expecting identity: NodeIdentity?) -> NodeDestination {
+    var destination = destination(of: node)
+    destination.identity = identity
+    return destination
+  }
+
   /// Returns the ssh targets of a machine: those that the user gave, else its name and its
   /// addresses.
   func destination(
@@ -148,55 +144,43 @@ extension NodeReach {
 
   /// The started connections to the addresses of one machine; the first that answers is used.
   struct Attempts {
-    let destination: NodeDestination
-    let connections: [Connecting]
+    fileprivate var plan: LoginPlan
+    fileprivate var running: [Connecting] = []
+    fileprivate var result: Connecting?
 
-    fileprivate var areDecided: Bool { connections.contains(where: \.isDecided) }
+    var destination: NodeDestination { plan.destination }
   }
+
+  /// The time after which the other addresses of a machine are tried while the first is silent.
+  ///
+  /// ssh's own time limits don't include the lookup of a name.
+  private static let headStart = Duration.seconds(10)
 
   /// Starts the program on machines; `local` is this node, nil if it is none of them.
   ///
-  /// Each machine is first tried at its first address, then at all others. If ssh needs a password,
-  /// the user is asked for it on the terminal after these attempts.
+  /// If ssh needs a password, the user is asked for it on the terminal.
   ///
   /// - Returns: The connections or failures, in the order of the machines.
   func connect(
     to destinations: [NodeDestination], from local: NodeID?, state: FilePath
   ) -> [Connecting] {
-    inParts(destinations) { destinations in
-      var results = firstAnswers(
-        of: destinations.map { destination in
-          local != nil && destination.id == local
-            ? attempt(here: destination, state: state)
-            : attempts(
-              at: destination, destination.targets.prefix(1),
-              seconds: destination.targets.count > 1 ? 5 : 9)
-        })
-      let silent = results.indices.filter { index in
-        guard case .failure(let failure) = results[index] else { return false }
-        return failure.isOfAddress && destinations[index].targets.count > 1
-      }
-      let others = firstAnswers(
-        of: silent.map { index in
-          attempts(at: destinations[index], destinations[index].targets.dropFirst())
-        })
-      for (index, result) in zip(silent, others) { results[index] = result }
-      return zip(destinations, results).map { helped($0, $1, state) }
+    inParts(destinations) { destination in
+      local != nil && destination.id == local
+        ? attempt(here: destination, state: state)
+        : attempts(by: plan(for: destination, .needed))
     }
   }
 
-  /// Starts the program on machines, each of which is tried at all its addresses at once.
+  /// Starts the program on machines without which the command can go on.
   func answers(of destinations: [NodeDestination]) -> [Connecting] {
-    inParts(destinations) { destinations in
-      firstAnswers(of: destinations.map { attempts(at: $0) })
-    }
+    inParts(destinations) { attempts(at: $0) }
   }
 
   private func inParts(
-    _ destinations: [NodeDestination], _ body: ([NodeDestination]) -> [Connecting]
+    _ destinations: [NodeDestination], _ begin: (NodeDestination) -> Attempts
   ) -> [Connecting] {
     stride(from: 0, to: destinations.count, by: Self.atOnce).flatMap { start in
-      body(Array(destinations.dropFirst(start).prefix(Self.atOnce)))
+      firstAnswers(of: destinations.dropFirst(start).prefix(Self.atOnce).map(begin))
     }
   }
 
@@ -204,63 +188,71 @@ extension NodeReach {
     let connection = Result { () throws(NodeConnection.Failure) in
       try NodeConnection.local(destination, state: state, by: self)
     }
-    return Attempts(destination: destination, connections: [connection])
+    return Attempts(plan: LoginPlan(withoutLoginOn: destination), running: [connection])
   }
 
-  /// Begins connections to addresses of a machine; ssh gives each one up after `seconds`.
-  ///
-  /// Without `targets`, all addresses are tried.
-  func attempts(
-    at destination: NodeDestination, _ targets: ArraySlice<SSHTarget>? = nil, seconds: Int = 4
-  ) -> Attempts {
-    let options = ["-o", "ConnectTimeout=\(seconds)"]
-    let connections = (targets ?? destination.targets[...]).map { target in
+  /// Begins connections to a machine without which the command can go on.
+  func attempts(at destination: NodeDestination) -> Attempts {
+    attempts(by: plan(for: destination, .optionalAtOnce))
+  }
+
+  func plan(for destination: NodeDestination, _ need: LoginPlan.Need) -> LoginPlan {
+    LoginPlan(destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
+  }
+
+  private func attempts(by plan: LoginPlan) -> Attempts {
+    var attempts = Attempts(plan: plan)
+    start(attempts.plan.next(), &attempts)
+    return attempts
+  }
+
+  private func start(_ routes: [SSHRoute], _ attempts: inout Attempts) {
+    let destination = attempts.destination
+    attempts.running += routes.map { route in
       Result { () throws(NodeConnection.Failure) in
-        try NodeConnection.remote(destination, target, options: options, by: self)
+        try NodeConnection.remote(destination, route, by: self)
       }
     }
-    return Attempts(destination: destination, connections: connections)
+    if attempts.running.isEmpty { attempts.result = .failure(attempts.plan.failure) }
   }
 
   /// Waits until each machine has answered at one of its addresses, or has failed at all of them.
   func firstAnswers(of machines: [Attempts]) -> [Connecting] {
     let clock = machine.clock
-    var notice = WaitNotice(from: clock.uptime())
-    return machines.map { attempts in
-      var left = Array(attempts.connections.indices)
-      var failures: [Int: NodeConnection.Failure] = [:]
-      while !left.isEmpty {
-        guard let place = left.firstIndex(where: { attempts.connections[$0].isDecided }) else {
-          notice.tell(
-            at: clock.uptime(), machines.filter { !$0.areDecided }.map(\.destination.label))
-          clock.sleep(for: .milliseconds(5))
-          continue
-        }
-        let index = left.remove(at: place)
-        do throws(NodeConnection.Failure) {
-          return .success(try attempts.connections[index].get().greeted())
-        } catch {
-          failures[index] = error
+    let begin = clock.uptime()
+    var notice = WaitNotice(from: begin)
+    var machines = machines
+    var open: [Int] { machines.indices.filter { machines[$0].result == nil } }
+    while !open.isEmpty {
+      for index in open { machines[index].collect() }
+      let isLate = clock.uptime() - begin > Self.headStart
+      for index in open {
+        if machines[index].running.isEmpty {
+          start(machines[index].plan.next(), &machines[index])
+        } else if isLate, machines[index].running.allSatisfy(\.isSilent) {
+          start(machines[index].plan.otherAddresses(), &machines[index])
         }
       }
-      let inOrder = failures.sorted { $0.key < $1.key }.map(\.value)
-      return .failure(
-        inOrder.first(where: \.needsPerson) ?? inOrder.last
-          ?? NodeConnection.Failure(reason: "the file has no host name or address for it"))
+      let waiting = open.filter { !machines[$0].running.contains(where: \.isDecided) }
+      if !waiting.isEmpty, waiting == open {
+        notice.tell(at: clock.uptime(), waiting.map { machines[$0].destination.label })
+        clock.sleep(for: .milliseconds(5))
+      }
     }
+    return machines.compactMap(\.result)
   }
+}
 
-  /// Lets the user type a password on the terminal, or accept a host key, if that helps.
-  private func helped(
-    _ destination: NodeDestination, _ result: Connecting, _ state: FilePath
-  ) -> Connecting {
-    guard case .failure(let failure) = result, failure.needsPerson, isInteractive,
-      let target = failure.target
-    else { return result }
-    let master = SSHMaster(target: target, state: state)
-    guard master.isOpen || master.open() else { return result }
-    return Result { () throws(NodeConnection.Failure) in
-      try NodeConnection.remote(destination, target, options: master.options, by: self).greeted()
+extension NodeReach.Attempts {
+  /// Takes the first connection that has answered, and notes those that have failed.
+  fileprivate mutating func collect() {
+    while let index = running.firstIndex(where: \.isDecided) {
+      do throws(NodeConnection.Failure) {
+        result = .success(try running.remove(at: index).get().greeted())
+        running = []
+      } catch {
+        plan.add(error)
+      }
     }
   }
 }
@@ -268,6 +260,9 @@ extension NodeReach {
 extension NodeReach.Connecting {
   /// True if the machine has answered at this address, or can't be reached there.
   fileprivate var isDecided: Bool { (try? get())?.hasAnswered ?? true }
+
+  /// True if nothing has arrived from this address yet.
+  fileprivate var isSilent: Bool { (try? get())?.channel.hasReceived != true }
 }
 
 /// The open connections that wait for their next use.
@@ -283,70 +278,6 @@ private final class KeptConnections: Sendable {
       defer { kept = [] }
       return kept
     }.filter(\.isAlive)
-  }
-}
-
-extension NodeConnection.Failure {
-  /// True if the user can help on a terminal: with a password, or by accepting a new host key.
-  var needsPerson: Bool { needsPassword || isAboutHostKey }
-
-  fileprivate var isAboutHostKey: Bool { reason.contains("host key") }
-}
-
-extension UnreachableNode {
-  init(_ destination: NodeDestination, _ failure: NodeConnection.Failure) {
-    label = destination.label
-    reason = failure.reason
-    let target = destination.targets.first
-    advice =
-      if failure.needsPassword {
-        // The user could not be asked for the password.
-        target?.line(nil)
-      } else {
-        failure.isAboutHostKey ? target?.line("true") : nil
-      }
-  }
-}
-
-/// An ssh connection that stays open after the user has typed a password, for later connections to
-/// share.
-struct SSHMaster {
-  let target: SSHTarget
-
-  /// The folder of the lock and the journal.
-  let state: FilePath
-
-  private var path: String { state.appending("ssh-%C").string }
-
-  /// The ssh options that share the connection.
-  var options: [String] { ["-o", "ControlPath=\(path)"] }
-
-  /// True if the connection is still open from an earlier use.
-  var isOpen: Bool {
-    let words = SSHCommand.check + options + target.arguments
-    let result = try? blocking {
-      try await Subprocess.run(
-        .name("ssh"), arguments: Arguments(words), input: .none, output: .discarded,
-        error: .discarded)
-    }
-    return result?.terminationStatus.isSuccess ?? false
-  }
-
-  /// Opens the connection on the terminal; returns false if that fails.
-  ///
-  /// The connection closes a minute after its last use.
-  func open() -> Bool {
-    // ssh does not create the folder for its socket.
-    try? StateDirectory(path: state, user: geteuid()).prepare()
-    let words = SSHCommand.master + options + target.arguments
-    let result = try? blocking {
-      try await Subprocess.run(
-        .name("ssh"), arguments: Arguments(words),
-        input: .fileDescriptor(.standardInput, closeAfterSpawningProcess: false),
-        output: .fileDescriptor(.standardError, closeAfterSpawningProcess: false),
-        error: .fileDescriptor(.standardError, closeAfterSpawningProcess: false))
-    }
-    return result?.terminationStatus.isSuccess ?? false
   }
 }
 

@@ -62,7 +62,7 @@ package struct NewcomerCheck {
       let move: ShellCommand = "mv \(key.path) \(key.path + ".old")"
       add(
         "other-key", "it has another key file",
-        "move that away: \(machine.line(move.description))")
+        "move that away: \(machine.line(move))")
     }
     addAddresses(addresses)
   }
@@ -71,7 +71,7 @@ package struct NewcomerCheck {
   package static func finding(_ machine: UnreachableNode) -> NodeFinding {
     NodeFinding(
       node: machine.label, id: "unreachable",
-      message: "it can't be reached with ssh, and would get no file: \(escaped(machine.reason))",
+      message: "it \(machine.problem), and would get no file: \(escaped(machine.reason))",
       advice: (machine.advice.map { "\($0); " } ?? "")
         + "or leave --with-key out, and copy the files",
       isForcible: false)

@@ -165,7 +165,7 @@ extension SafeEditor {
   package func machine(
     of node: Node, by reach: NodeReach
   ) throws(UnreachableNode) -> ReachedMachine {
-    try machine(reach.destination(of: node), by: reach)
+    try machine(reach.destination(of: node, expecting: identities()(node)), by: reach)
   }
 
   /// Sends this node's file to a machine that will become a node, and the key file if `withKey` is

@@ -28,7 +28,7 @@ package struct KeyRenewal {
   package var members: [String] { machines.map(\.label) }
 
   /// The nodes that are not members, and so don't take part.
-  package let away: [Node]
+  package let away: [AbsentNode]
 
   /// True if this continues an interrupted renewal whose key is already in use.
   package let isResumed: Bool
@@ -38,9 +38,6 @@ package struct KeyRenewal {
 
   private let editor: SafeEditor
   private let machines: [ReachedMachine]
-
-  /// The machines of ``away`` that can be reached.
-  private let others: [ReachedMachine]
 
   /// The path of the key file in the configuration; nil if it names none.
   private let former: String?
@@ -68,7 +65,7 @@ package struct KeyRenewal {
       throw .edit(
         .refused(
           "the cluster is not quorate, and other nodes may use another key",
-          instead: "find out why: corosync-edit doctor"))
+          instead: "find out why: \(here: "corosync-edit doctor")"))
     }
     try editor.awaitOpenChange(in: state)
     let live = editor.configuration(try rethrowing(editor.store.read()).bytes)
@@ -76,8 +73,8 @@ package struct KeyRenewal {
       throw .edit(
         .refused(
           "on Proxmox VE a node that gets the file late is cut off while the key changes",
-          instead: "when all nodes are members and answer quickly: corosync-edit key renew --force "
-            + Self.consent))
+          instead: "when all nodes are members and answer quickly: "
+            + "\(here: "corosync-edit key renew --force \(Self.consent)")"))
     }
     guard live.totem.transport == .knet else {
       throw .edit(
@@ -88,18 +85,19 @@ package struct KeyRenewal {
     guard let reach = editor.options.reach ?? (nodes.count == 1 ? NodeReach() : nil) else {
       throw .edit(.refused("all nodes need the same key", instead: "leave --here out"))
     }
-    away = live.nodes(awayFrom: state)
     let (members, missing) = editor.machines(of: nodes, from: state.localNode, by: reach)
     if !missing.isEmpty { throw .objected(missing.map { NodeFinding(unreachable: $0) }) }
     machines = members
-    let absent = away
-    others =
-      editor.options.reach.map { editor.machines(of: absent, from: nil, by: $0).machines } ?? []
     former = live.totem.crypto.keyFile?.value
     wasEncrypted = live.totem.crypto.isOn
     let open = former.flatMap { NewKeyFile(path: $0) }
     isResumed = open != nil && wasEncrypted
     newKey = open ?? NewKeyFile(for: former ?? Configuration.usualKeyPath)
+    // During a renewal, nodes that are away still have the key at its final path.
+    let keys = [live.keyPath, newKey.place].compactMap {
+      $0.flatMap { MachineReport.KeyFile($0).checksum }
+    }
+    away = editor.absentNodes(live.nodes(awayFrom: state), from: live, keys: Set(keys))
     let before = editor.interruptedEncryptionChange(leaving: live)?.before
     protection = SlowNodeProtection(insteadOf: before ?? live)
   }
@@ -193,34 +191,16 @@ package struct KeyRenewal {
 
   /// Copies the key file and the configuration to the nodes that are not members, for their next
   /// start.
-  ///
-  /// Machines that run corosync, or have the key of another cluster, are left alone.
   private func copyToOtherNodes(_ bytes: [UInt8], _ request: EditRequest) {
-    let old = machines.first(where: \.isHere)?.report.keyFile?.checksum
     guard let key = try? FileContent.read(newKey.place) else { return }
     let files = NodeFiles(configuration: Data(bytes), key: nil, command: request.command)
-    let ready = others.filter { machine in
-      let checksum = machine.report.keyFile?.checksum
-      return !machine.report.isRunning && (checksum == nil || checksum == old)
-    }
     let put = KeyTask.put(Data(key), path: newKey.place)
-    let taken = ready.ask { _ in .machine(.key(put)) }.filter { $0.answer.refusal == nil }
-    _ = taken.map(\.machine).ask { _ in .join(files) }
+    let taken = away.compactMap(\.recipient).ask { _ in .machine(.key(put)) }
+    _ = taken.filter { $0.answer.refusal == nil }.map(\.machine).ask { _ in .join(files) }
   }
 }
 
 extension Configuration {
   /// True if the file names the temporary key file of a renewal, which is removed at its end.
   package var namesNewKeyFile: Bool { keyPath.flatMap { NewKeyFile(path: $0) } != nil }
-}
-
-extension NodeFinding {
-  /// Creates the finding that a machine can't be reached, although the change needs it.
-  package init(unreachable machine: UnreachableNode) {
-    self.init(
-      node: machine.label, id: "unreachable",
-      message: "it can't be reached with ssh: \(escaped(machine.reason))",
-      advice: machine.advice ?? "give its address for ssh: --ssh \(machine.label)=HOST",
-      isForcible: false)
-  }
 }

@@ -205,7 +205,7 @@ struct ChangeOfAllNodes: WrittenChange {
     }
     let advice =
       "the nodes finish or undo the change by themselves within a minute, as soon as no process hangs; "
-      + "\"corosync-edit verify\" tells how it ended"
+      + "\"\(here: "corosync-edit verify")\" tells how it ended"
     return outcome(.uncertain(reasons: reasons + states + [advice]), version)
   }
 

@@ -88,6 +88,7 @@ extension SafeEditor {
     // The nodes are still making their files equal.
     if views.contains(where: { $0.view.open != nil }) { return views.map(\.view) }
     let others = views.dropFirst().filter { $0.view.file != own.file }
+    if !others.isEmpty { try refuseStrangers(among: others) }
     if !others.isEmpty, !options.unifiesFiles {
       throw .differentFiles(
         others.map {
@@ -100,6 +101,23 @@ extension SafeEditor {
       throw .nodeRefused(other.node.label, reason: Self.otherKey)
     }
     return views.map(\.view)
+  }
+
+  /// Throws if a machine with another file is not the node that it answers for.
+  ///
+  /// It would otherwise get this cluster's file, which may contain the key.
+  private func refuseStrangers(
+    among views: [(node: NodeConnection, view: NodeView)]
+  ) throws(SafeEditError) {
+    let live = configuration(try rethrowing(store.read()).bytes)
+    let identity = identities()
+    for (connection, view) in views {
+      guard let node = live.nodes(in: [connection.node]).first,
+        let reason = identity(node).mismatch(with: view)
+      else { continue }
+      let stranger = UnreachableNode(label: connection.label, reason: reason, advice: nil)
+      throw .objected([NodeFinding(unreachable: stranger)])
+    }
   }
 
   static let otherKey =

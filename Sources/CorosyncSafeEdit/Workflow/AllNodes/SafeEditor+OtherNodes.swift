@@ -105,7 +105,9 @@ extension SafeEditor {
     }
     return try rethrowing(
       reach.connect(to: destination, state: store.journal.directory.path),
-      as: { (failure: NodeConnection.Failure) in .nodeRefused(name, reason: failure.reason) })
+      as: { (failure: NodeConnection.Failure) in
+        .nodeRefused(name, reason: UnreachableNode(destination, failure).reasonWithAdvice)
+      })
   }
 }
 
@@ -135,7 +137,7 @@ extension SafeEditor {
     }
     // To undo the change one node is enough, because all others follow it.
     if word != .back || group.isEmpty, let node = missing.first {
-      throw .nodeRefused(node.label, reason: "\(node.reason); \(Self.stillWaits)")
+      throw .nodeRefused(node.label, reason: "\(node.reasonWithAdvice); \(Self.stillWaits)")
     }
     // All nodes must know each step before the next one, so that none considers the change final
     // too early.
@@ -157,8 +159,10 @@ extension SafeEditor {
 
   static let stillWaits = "the change is taken back when its time is over, unless you confirm it"
   static let isUndone = "all nodes take the change back"
-  static let isSettled =
-    "the nodes finish or undo the change by themselves; \"corosync-edit verify\" tells how it ended"
+  static var isSettled: String {
+    "the nodes finish or undo the change by themselves; "
+      + "\"\(here: "corosync-edit verify")\" tells how it ended"
+  }
 }
 
 extension [NodeConnection] {

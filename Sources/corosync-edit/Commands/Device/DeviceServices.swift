@@ -33,7 +33,7 @@ struct DeviceServices {
     }
     console.complain(
       failures.map { "error: \($0)" }
-        + missing.map { "error: \(escaped($0.label)) can't be reached: \(escaped($0.reason))" })
+        + missing.map { "error: \(escaped($0.label)) \($0.problem): \(escaped($0.reason))" })
     if failures.isEmpty, missing.isEmpty { return }
     console.complain("the same command tries these again")
     throw ExitStatus.refused.code

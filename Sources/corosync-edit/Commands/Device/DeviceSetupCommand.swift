@@ -98,7 +98,7 @@ struct DeviceSetup {
       throw Failure(
         .refused,
         "the cluster has a quorum device already, with \(other); remove it first: "
-          + "corosync-edit qdevice remove --with-service")
+          + "\(here: "corosync-edit qdevice remove --with-service")")
     }
     var asked = settings
     asked.host = nil
@@ -196,7 +196,7 @@ struct DeviceSetup {
     // This node comes first, because it makes the certificates that the others get.
     nodes = nodes.filter(\.isHere) + nodes.filter { !$0.isHere }
     do throws(UnreachableNode) {
-      let host = try reach.plainHost(host, state: workspace.store.journal.directory.path)
+      let host = try PlainHost(host, by: reach)
       if missing.isEmpty { return DeviceMachines(nodes: nodes, host: host) }
     } catch {
       missing.append(error)
@@ -204,7 +204,7 @@ struct DeviceSetup {
     throw try refusal(
       missing.map { node in
         Objection(
-          message: "\(escaped(node.label)) can't be reached with ssh: \(escaped(node.reason))",
+          message: "\(escaped(node.label)) \(node.problem): \(escaped(node.reason))",
           advice: node.advice)
       })
   }
@@ -290,7 +290,9 @@ struct DeviceSetup {
     let request = EditRequest(.restore(entry))
     let result = try? outcome(of: request, isDryRun: false, nil).result
     if result == .verified || result == .unchanged { return [] }
-    return ["the device is still in the file; \"corosync-edit qdevice remove\" takes it out"]
+    return [
+      "the device is still in the file; \"\(here: "corosync-edit qdevice remove")\" takes it out"
+    ]
   }
 
   /// Undoes all steps, and prints what failed; returns the error to throw.

@@ -21,7 +21,8 @@ struct KeyRenewCommand: ResultCommand {
       No node leaves the cluster: all nodes accept both keys until every node uses the new one. If \
       a node does not accept the new key, all nodes go back to the old one. If the cluster has no \
       encryption, this command switches it on. A node that has lost its key file gets the new one. \
-      The key is never printed, and its file can be read by root only.
+      A node that is away gets the key if ssh reaches it, and its file and addresses show that \
+      it is that node. The key is never printed, and its file can be read by root only.
 
       If the command is interrupted, type it again to continue.
       """)
@@ -68,17 +69,18 @@ struct KeyRenewCommand: ResultCommand {
       let version = outcome.version.map { "\($0)" } ?? "none"
       try job.finish(
         "done", ["done: \(members) \(verb(renewal)) the new key, config_version \(version)"])
-      console.note(advice(for: renewal.away, in: outcome.edit.candidate, editor))
+      let own = outcome.edit.candidate.node(outcome.state?.localNode)?.label ?? hostName()
+      console.note(renewal.away.flatMap { advice(for: $0, besides: own, editor) })
     case .failed(let outcome):
       let text = OutcomeText(outcome: outcome, path: workspace.path)
       let (_, reasons) = outcome.result.nameAndReasons
       try job.fail(text.summary, reasons, outcome.result.exitStatus)
     case .unfinished(let reasons):
+      let force = workspace.store.backend.distributes ? ["--force", KeyRenewal.consent] : []
+      let renew: ShellCommand = "corosync-edit key renew"
       try job.fail(
         "\(members) \(verb(renewal)) the new key, but the key file is not in place yet; to go on: "
-          + "corosync-edit key renew"
-          + (workspace.store.backend.distributes ? " --force \(KeyRenewal.consent)" : ""), reasons,
-        .uncertain)
+          + "\(here: renew.appending(force))", reasons, .uncertain)
     }
   }
 
@@ -93,30 +95,27 @@ struct KeyRenewCommand: ResultCommand {
     return [first]
       + (renewal.wasEncrypted
         ? [] : ["traffic is not encrypted now: aes256 and sha256 are switched on"])
-      + renewal.away.map {
-        "\(escaped($0.label)) is away, and can join again only with the new key"
+      + renewal.away.map { absent in
+        let label = escaped(absent.node.label)
+        guard let obstacle = absent.obstacle else {
+          return "\(label) is away; it gets the new key and the file for its next start"
+        }
+        return "\(label) is away, and does not get the key that it needs to join again: "
+          + escaped(obstacle)
       }
   }
 
-  /// Returns the remaining steps for nodes that are not members.
-  private func advice(
-    for away: [Node], in configuration: Configuration, _ editor: SafeEditor
-  ) -> [String] {
-    let checks = editor.joinChecks(of: away.compactMap(\.id?.value), in: configuration)
-    let key = configuration.keyPath ?? ""
-    let peer = configuration.nodes.first { node in !away.contains { $0.id == node.id } }
-    return away.flatMap { node -> [String] in
-      let label = escaped(node.label)
-      if let id = node.id?.value, case .success(let check) = checks[id] {
-        let commands = ShellCommand(inOrder: check.commands)
-        return ["\(label) is away: \(check.problems.joined(separator: "; "))"]
-          + (check.commands.isEmpty ? [] : ["  on \(label): \(commands)"])
-      }
+  /// Returns the remaining steps for a node that is not a member; `own` is the name of this node.
+  private func advice(for absent: AbsentNode, besides own: String, _ editor: SafeEditor) -> [String]
+  {
+    let label = escaped(absent.node.label)
+    guard let check = editor.joinCheck(of: absent, besides: own) else {
       return [
-        "\(label) can't be reached, and has the old key; before corosync starts there:",
-        "  on \(label): \(command: "mv \(key) \(key + ".old")") && "
-          + "\(command: "corosync-edit sync --with-key --from \(peer?.label ?? "NODE")")",
+        "\(label) can't join without the new key; when ssh reaches that node, this says what to "
+          + "type: \(here: "corosync-edit doctor \(absent.node.label)")"
       ]
     }
+    return ["\(label) is away: \(check.problems.joined(separator: "; "))"]
+      + JoinText(check, on: absent.node.label).steps
   }
 }

@@ -34,7 +34,7 @@ struct NewcomerFiles {
     } catch {
       if withKey { throw .objected([NewcomerCheck.finding(error)]) }
       console.note(
-        "note: \(escaped(node.name)) can't be reached with ssh, so it gets no file: "
+        "note: \(escaped(node.name)) \(error.problem), so it gets no file: "
           + escaped(error.reason))
       return nil
     }
@@ -81,7 +81,7 @@ struct RemovedMachines {
           return (node.label, try editor.machine(of: node, by: reach))
         } catch {
           console.note(
-            "note: \(escaped(node.label)) can't be reached with ssh, so it keeps its files: "
+            "note: \(escaped(node.label)) \(error.problem), so it keeps its files: "
               + escaped(error.reason))
           return nil
         }

@@ -205,7 +205,7 @@ struct JoinText {
   static func reason(_ outcome: Result<JoinCheck, UnreachableNode>) -> String {
     switch outcome {
     case .success(let check): ": " + check.problems.joined(separator: "; ")
-    case .failure: ", and can't be reached with ssh"
+    case .failure(let node): ", and \(node.problem)"
     }
   }
 }

@@ -1,0 +1,87 @@
+package import CorosyncConf
+
+/// The ssh address of a node: `[USER@]HOST[:PORT]`, with an IPv6 address in brackets before a port.
+///
+/// Other characters are not accepted, because ssh passes the text to shells that its configuration
+/// names.
+public struct SSHTarget: Hashable, Sendable, CustomStringConvertible {
+  /// The user name for the login; nil for ssh's default.
+  public let user: String?
+  /// The name or address of the host.
+  public let host: String
+  /// The TCP port of sshd; nil for ssh's default.
+  public let port: UInt16?
+
+  /// Parses `[USER@]HOST[:PORT]`; returns nil for any other text.
+  public init?(_ text: String) {
+    var rest = text[...]
+    var user: String?
+    if let sign = rest.lastIndex(of: "@") {
+      user = String(rest[..<sign])
+      rest = rest[rest.index(after: sign)...]
+    }
+    var port: UInt16?
+    if rest.hasPrefix("["), let end = rest.firstIndex(of: "]") {
+      let behind = rest[rest.index(after: end)...]
+      rest = rest[rest.index(after: rest.startIndex)..<end]
+      guard behind.isEmpty || behind.hasPrefix(":") else { return nil }
+      if !behind.isEmpty {
+        port = UInt16(behind.dropFirst())
+        guard port != nil else { return nil }
+      }
+    } else if let colon = rest.lastIndex(of: ":"), rest.firstIndex(of: ":") == colon {
+      port = UInt16(rest[rest.index(after: colon)...])
+      guard port != nil else { return nil }
+      rest = rest[..<colon]
+    }
+    guard Self.isPlain(rest, besides: ".-_:%"),
+      user.map({ Self.isPlain($0, besides: ".-_") }) ?? true
+    else { return nil }
+    (self.user, self.host, self.port) = (user, String(rest), port)
+  }
+
+  private static func isPlain(_ text: some StringProtocol, besides others: String) -> Bool {
+    !text.isEmpty && !text.hasPrefix("-")
+      && text.utf8.allSatisfy { byte in
+        (0x30...0x39).contains(byte) || (0x41...0x5A).contains(byte & ~0x20)
+          || others.utf8.contains(byte)
+      }
+  }
+
+  public var description: String {
+    let host = port != nil && host.contains(":") ? "[\(host)]" : host
+    return (user.map { "\($0)@" } ?? "") + host + (port.map { ":\($0)" } ?? "")
+  }
+
+  /// The arguments for ssh that name the target, to be placed after all options.
+  package var arguments: [String] {
+    (user.map { ["-l", $0] } ?? []) + (port.map { ["-p", "\($0)"] } ?? []) + ["--", host]
+  }
+
+  /// Returns the command that runs a command on the machine, with this program's ssh keys.
+  ///
+  /// The keys are root's if this program was started with sudo.
+  package func line(_ command: ShellCommand) -> ShellCommand {
+    // The shell on the machine reads the command a second time.
+    let remote: ShellCommand = command.isPlain ? command : "\(command.description)"
+    return MachineShell.here.line("ssh \(place) \(remote)")
+  }
+
+  /// The command that lets this program's ssh keys log in on the machine.
+  var lineToCopyKey: ShellCommand { MachineShell.here.line("ssh-copy-id \(place)") }
+
+  private var place: [String] {
+    (port.map { ["-p", "\($0)"] } ?? []) + [(user.map { "\($0)@" } ?? "") + host]
+  }
+
+  /// Returns the targets of a machine: its name, then its addresses.
+  static func all(name: String?, addresses: [String]) -> [SSHTarget] {
+    var targets: [SSHTarget] = []
+    for text in [name].compactMap(\.self) + addresses {
+      // A colon belongs to an IPv6 address here, not to a port.
+      guard let target = SSHTarget(text.contains(":") ? "[\(text)]" : text) else { continue }
+      if !targets.contains(target) { targets.append(target) }
+    }
+    return targets
+  }
+}

@@ -1,0 +1,64 @@
+import CorosyncConf
+import CorosyncStore
+
+/// A node that a change needs and that can't be reached.
+public struct UnreachableNode: Error, Hashable {
+  /// The name of the node, or its nodeid if it has no name.
+  public let label: String
+
+  /// The reason, as one clause without a full stop.
+  public let reason: String
+
+  /// The command with which the user can make the node reachable; nil if none is known.
+  public let advice: String?
+
+  /// True if ssh has logged in, but the program can't work there.
+  package var isReached = false
+
+  /// The words after the node's name that say what is wrong, without the reason.
+  package var problem: String { isReached ? "can't be used" : "can't be reached with ssh" }
+
+  /// The reason with the command that may help, for messages that have one line.
+  var reasonWithAdvice: String { reason + (advice.map { "; first try: \($0)" } ?? "") }
+
+  /// The thing that the user can do, as one clause.
+  package var solution: String {
+    if isReached { return "correct that first" }
+    return advice ?? "give its address for ssh: \(command: "--ssh \(label + "=HOST")")"
+  }
+}
+
+extension UnreachableNode {
+  init(_ destination: NodeDestination, _ failure: NodeConnection.Failure) {
+    let (label, target) = (destination.label, failure.target)
+    var (reason, advice) = (failure.reason, ShellCommand?.none)
+    switch (failure.kind, target) {
+    case (.login, let target?):
+      advice = target.lineToCopyKey
+      guard target.user == nil else { break }
+      let option = "\(label)=USER@\(target)"
+      reason = String(reason.dropLast(reason.hasSuffix(".") ? 1 : 0))
+      reason += "; to log in as another user, add \(command: "--ssh \(option)")"
+    case (.hostKey, let target?):
+      advice = target.line("true")
+      if target.host != label { reason = "at \(target) \(reason)" }
+    case (.stranger, let target?): reason = "at \(target) \(reason)"
+    case (.machine, _) where reason.contains("sudo:"):
+      reason += "; a user other than root needs sudo without a password there"
+    default: break
+    }
+    self.init(
+      label: label, reason: reason, advice: advice?.description,
+      isReached: failure.kind == .machine && target != nil)
+  }
+}
+
+extension NodeFinding {
+  /// Creates the finding that a machine can't be reached, although the change needs it.
+  package init(unreachable machine: UnreachableNode) {
+    self.init(
+      node: machine.label, id: "unreachable",
+      message: "it \(machine.problem): \(escaped(machine.reason))", advice: machine.solution,
+      isForcible: false)
+  }
+}

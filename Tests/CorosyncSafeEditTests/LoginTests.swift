@@ -1,0 +1,108 @@
+import CorosyncConf
+import SystemPackage
+import TestSupport
+import Testing
+
+@testable import CorosyncSafeEdit
+
+/// The messages of ssh, the order of logins, and the advice if all of them fail.
+struct LoginTests {
+  private static let dos = NodeDestination(
+    label: "dos", id: nil, targets: SSHTarget.all(name: "dos", addresses: ["10.0.0.2", "10.0.1.2"]))
+
+  private static let refused = "root@dos: Permission denied (publickey,password)."
+  private static let noRoute = "ssh: connect to host dos port 22: Permission denied"
+  private static let slow = "Connection to 10.0.0.2 port 22 timed out"
+
+  /// Lets all routes fail with the message for their host; returns the hosts of each round.
+  private func fail(_ plan: inout LoginPlan, with message: (String) -> String) -> [[String]] {
+    var rounds: [[String]] = []
+    while case let routes = plan.next(), !routes.isEmpty {
+      rounds.append(routes.map(\.target.host))
+      for route in routes.reversed() {
+        var failure = SSHCommand.failure(NodeProcess.End(message(route.target.host), isOfSSH: true))
+        failure.target = route.target
+        plan.add(failure)
+      }
+    }
+    return rounds
+  }
+
+  private func plan(_ need: LoginPlan.Need = .needed, in folder: String? = nil) -> LoginPlan {
+    LoginPlan(Self.dos, need, folder: folder.map { FilePath($0) }, isInteractive: false)
+  }
+
+  @Test func aForbiddenRouteIsNoMissingPassword() {
+    var plan = plan()
+    #expect(fail(&plan) { _ in Self.noRoute } == [["dos"], ["10.0.0.2", "10.0.1.2"]])
+    #expect(UnreachableNode(Self.dos, plan.failure).advice == nil)
+  }
+
+  @Test func adviceNamesTheAddressThatRefusedTheLogin() {
+    var plan = plan()
+    _ = fail(&plan) { $0 == "10.0.1.2" ? Self.refused : Self.noRoute }
+    let node = UnreachableNode(Self.dos, plan.failure)
+    #expect(node.advice?.hasSuffix("ssh-copy-id 10.0.1.2") == true)
+    #expect(node.reason.hasSuffix("; to log in as another user, add --ssh dos=USER@10.0.1.2"))
+  }
+
+  @Test func aSlowLoginGetsMoreTimeOnceAfterTheOtherAddresses() {
+    var plan = plan()
+    let rounds = fail(&plan) { $0 == "10.0.0.2" ? Self.slow : Self.noRoute }
+    #expect(rounds == [["dos"], ["10.0.0.2", "10.0.1.2"], ["10.0.0.2"]])
+  }
+
+  /// sshd counts refused logins, and locks their source out.
+  @Test func aMachineThatHasJustRefusedIsTriedOnlyIfItIsNeeded() throws {
+    let folder = try CommandFolder()
+    var first = plan(in: folder["logins"])
+    #expect(fail(&first) { _ in Self.refused } == [["dos"]])
+    var optional = plan(.optionalAtOnce, in: folder["logins"])
+    #expect(optional.next().isEmpty && optional.failure.kind == .login)
+    var needed = plan(in: folder["logins"])
+    #expect(fail(&needed) { _ in Self.refused } == [["dos"]])
+  }
+
+  @Test func aFolderThatOthersCanChangeIsNotUsed() throws {
+    let folder = try CommandFolder()
+    _ = try CommandProcess.run(["mkdir", "-m", "777", folder["logins"]])
+    var plan = plan(in: folder["logins"])
+    _ = fail(&plan) { _ in Self.refused }
+    #expect(try CommandFile.names(in: folder["logins"]).isEmpty)
+  }
+}
+
+/// The commands that the user is told to type on another machine.
+struct MachineShellTests {
+  private static let bare = MachineShell(needsSudo: true, program: "/copy/corosync-edit")
+
+  @Test func eachPartGetsSudoAndTheCopyOfTheProgram() throws {
+    let targets = ["dos": try #require(SSHTarget("ann@dos"))]
+    let line = Self.bare.line(
+      "corosync-edit sync --from uno && systemctl start corosync", targets: targets)
+    #expect(
+      line.description == "sudo /copy/corosync-edit sync --from uno --ssh dos=ann@dos "
+        + "--ssh uno=ann@uno && sudo systemctl start corosync")
+  }
+
+  @Test func onlyTheSyntaxOfACommandNeedsAShellOfRoot() {
+    #expect(Self.bare.line("rm \("a && b's *")").description == #"sudo rm 'a && b'\''s *'"#)
+    #expect(Self.bare.line("rm /etc/a/*").description == "sudo sh -c 'rm /etc/a/*'")
+  }
+
+  @Test(arguments: ["/a b", "it's", "$HOME;*"])
+  func theShellBehindSSHGetsTheSameWords(_ word: String) throws {
+    let target = try #require(SSHTarget("ann@dos:2222"))
+    let line = target.line("printf \("<%s>") \(word)")
+    let functions = #"sudo() { "$@"; }; ssh() { echo "$1 $2 $3"; shift 3; sh -c "$*"; }"#
+    let result = try CommandProcess.run(["sh", "-c", "\(functions); \(line)"])
+    #expect(result.output == "-p 2222 ann@dos\n<\(word)>", "\(line)")
+  }
+
+  @Test(arguments: MachineShell.commandsWithSSH)
+  func theseCommandsTakeTheOption(_ command: String) throws {
+    let words = command.split(separator: " ").map(String.init)
+    let help = try CommandProcess.run(try LabCluster.program + words + ["--help"])
+    #expect(help.output.contains("--ssh <"))
+  }
+}
