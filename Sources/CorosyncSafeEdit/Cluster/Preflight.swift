@@ -83,7 +83,7 @@ public enum Preflight {
       advice: "find out why: \(away.doctorCommand)")
   }
 
-  static let adviceToReload = "load the file first: corosync-edit reload"
+  static var adviceToReload: String { "load the file first: \(here: "corosync-edit reload")" }
 
   private static func version(_ configuration: Configuration, _ state: ClusterState) -> Finding? {
     let file = configuration.configVersion ?? 0
@@ -152,7 +152,8 @@ extension [Node] {
   /// For one node the command names that node; for several it checks all nodes.
   package var doctorCommand: ShellCommand {
     let name = count == 1 ? first?.nameOrID : nil
-    return name.map { "corosync-edit doctor \($0)" } ?? "corosync-edit doctor"
+    return MachineShell.here.line(
+      name.map { "corosync-edit doctor \($0)" } ?? "corosync-edit doctor")
   }
 }
 

@@ -64,7 +64,8 @@ public enum SafeEditError: Error, Sendable, CustomStringConvertible {
       "process \(series.process.id) is working on \"\(series.plan.purpose)\"; nothing was written"
     case .seriesNeedsCluster(let series):
       "start corosync first: \"\(series.plan.purpose)\" can go on only with a running corosync; "
-        + "if other nodes went on meanwhile, fetch their file first: corosync-edit sync --from NODE"
+        + "if other nodes went on meanwhile, fetch their file first: "
+        + "\(here: "corosync-edit sync --from NODE")"
     case .refused, .objected: "the change is refused; nothing was written"
     case .staleCandidate(_, _, let reason): "\(reason); nothing was written"
     case .unreachable(let nodes, _):

@@ -46,7 +46,8 @@ struct RollbackCommand: DecidingCommand {
     let entry = try say(.back)
     let json: JSONObject = ["result": "rolling-back", "entry": "\(entry)"]
     let line =
-      "change \(entry) is being taken back on all nodes; to see when it is done: \(here: "corosync-edit verify")"
+      "change \(entry) is being taken back on all nodes; to see when it is done: "
+      + "\(here: "corosync-edit verify")"
     try output.print(json, [line])
   }
 }

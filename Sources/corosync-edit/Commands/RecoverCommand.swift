@@ -152,11 +152,13 @@ extension Recovery.Result {
     case .kept: ["\"\(here: "corosync-edit verify")\" tells what the cluster runs"]
     case .failed:
       [
-        "to try again: \(here: "corosync-edit recover"); to leave the file as it is: \(here: "corosync-edit recover --keep")"
+        "to try again: \(here: "corosync-edit recover"); "
+          + "to leave the file as it is: \(here: "corosync-edit recover --keep")"
       ]
     case .waitingForOthers:
       [
-        "take the file of a node that runs: \(here: "corosync-edit sync --from NODE"); then start corosync"
+        "take the file of a node that runs: \(here: "corosync-edit sync --from NODE"); "
+          + "then start corosync"
       ]
     case .waiting(_, let version):
       ["start corosync on this node, then run \"\(here: "corosync-edit recover")\""]

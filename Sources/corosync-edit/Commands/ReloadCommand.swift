@@ -57,7 +57,8 @@ struct ReloadCommand: ResultCommand {
       console.complain(reasons.map { "error: \($0)" })
       if !workspace.store.backend.distributes {
         console.complain(
-          "if a node has another file: \(here: "corosync-edit sync --from NODE") copies one node's file to all nodes"
+          "if a node has another file: \(here: "corosync-edit sync --from NODE") "
+            + "copies one node's file to all nodes"
         )
       }
       throw ExitStatus.uncertain.code

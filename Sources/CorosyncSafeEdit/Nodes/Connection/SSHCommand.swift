@@ -93,11 +93,13 @@ package enum SSHCommand {
   ) -> String {
     let copies = folders.map { "\($0)/[0-9a-f]*" }.joined(separator: " ")
     let processor = ProgramCopy.processor
+    // A program that links this library may have no `corosync-edit` to compare or to send.
+    let condition = version.isEmpty ? "" : #"--if-version "$v""#
     return asRoot(
       """
       PATH=$PATH:/usr/local/sbin:/usr/sbin; echo \(startMark); v="\(version)";
       if p=$(command -v corosync-edit); then
-      "$p" \(arguments) --if-version "$v"; r=$?; [ $r = 64 ] || { rm -f \(copies); exit $r; }; fi;
+      "$p" \(arguments) \(condition); r=$?; [ $r = 64 ] || { rm -f \(copies); exit $r; }; fi;
       unfit() { echo "$1; install corosync-edit $v there$2" >&2; exit 1; };
       [ "$(uname -m)" = \(processor) ] ||
       unfit "its processor is $(uname -m), and this program is for \(processor)";
@@ -179,7 +181,9 @@ package enum SSHCommand {
     // sshd's refusal lists the ways to log in; that of a route or a firewall does not.
     if words.contains("Permission denied (") { return Failure(reason: words, kind: .login) }
     // ssh prints nothing if sshd falls silent after the authentication.
-    if words.isEmpty { return Failure(reason: "its sshd stopped answering", kind: .slow) }
+    if words.isEmpty {
+      return Failure(reason: "its sshd is too slow, or has stopped answering", kind: .slow)
+    }
     let isSlow = words.contains("timed out") && !words.contains("connect to host")
     return Failure(reason: words, kind: isSlow ? .slow : .address)
   }

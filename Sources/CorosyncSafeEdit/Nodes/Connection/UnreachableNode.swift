@@ -39,10 +39,9 @@ extension UnreachableNode {
       let option = "\(label)=USER@\(target)"
       reason = String(reason.dropLast(reason.hasSuffix(".") ? 1 : 0))
       reason += "; to log in as another user, add \(command: "--ssh \(option)")"
-    case (.hostKey, let target?):
-      advice = target.line("true")
+    case (.hostKey, let target?), (.stranger, let target?):
+      if failure.kind == .hostKey { advice = target.line("true") }
       if target.host != label { reason = "at \(target) \(reason)" }
-    case (.stranger, let target?): reason = "at \(target) \(reason)"
     case (.machine, _) where reason.contains("sudo:"):
       reason += "; a user other than root needs sudo without a password there"
     default: break

@@ -161,11 +161,11 @@ extension SafeEditor {
       reach.destination(label: name, id: nil, name: name, addresses: addresses), by: reach)
   }
 
-  /// Connects to the machine of a node that will be removed, for ``putFilesAside(on:)``.
+  /// Connects to the machine at the name or the addresses of a node, whatever cluster it is in.
   package func machine(
     of node: Node, by reach: NodeReach
   ) throws(UnreachableNode) -> ReachedMachine {
-    try machine(reach.destination(of: node, expecting: identities()(node)), by: reach)
+    try machine(reach.destination(of: node), by: reach)
   }
 
   /// Sends this node's file to a machine that will become a node, and the key file if `withKey` is

@@ -118,7 +118,7 @@ extension SafeEditor {
       ? "has config_version \(version), and gets no updates from the cluster's file, which has \(shared)"
       : "is not the cluster's file"
     let next = max(version, shared, file.configVersion ?? 0).addingReportingOverflow(1)
-    let toKeepIt = "to keep \(version): \(command: "corosync-edit sync --from \(node)")"
+    let toKeepIt = "to keep \(version): \(here: "corosync-edit sync --from \(node)")"
     let toLoadTheFile =
       "to give all nodes the cluster's file: corosync-edit set totem.config_version "
       + "\(next.partialValue)"

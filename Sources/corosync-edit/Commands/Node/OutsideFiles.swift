@@ -58,7 +58,7 @@ struct NewcomerFiles {
 
 /// Puts the files of removed nodes aside, if each node has its own configuration file.
 struct RemovedMachines {
-  private let machines: [(label: String, machine: ReachedMachine)]
+  private let machines: [ReachedMachine]
   private let editor: SafeEditor
   private let console: Console
 
@@ -75,17 +75,13 @@ struct RemovedMachines {
     let console = output.console
     let editor = workspace.editor(EditOptions(), console: console)
     let ids = nodes.compactMap { try? configuration.nodeID(of: $0) }
-    machines = configuration.nodes.filter { $0.id.map { ids.contains($0.value) } ?? false }
-      .compactMap { node in
-        do throws(UnreachableNode) {
-          return (node.label, try editor.machine(of: node, by: reach))
-        } catch {
-          console.note(
-            "note: \(escaped(node.label)) \(error.problem), so it keeps its files: "
-              + escaped(error.reason))
-          return nil
-        }
-      }
+    let removed = configuration.nodes.filter { $0.id.map { ids.contains($0.value) } ?? false }
+    let found = editor.machines(of: removed, from: nil, by: reach)
+    console.note(
+      found.missing.map {
+        "note: \(escaped($0.label)) \($0.problem), so it keeps its files: \(escaped($0.reason))"
+      })
+    machines = found.machines
     (self.editor, self.console) = (editor, console)
   }
 
@@ -93,7 +89,8 @@ struct RemovedMachines {
   /// worked.
   func putFilesAside() -> Set<String> {
     var done: Set<String> = []
-    for (label, machine) in machines {
+    for machine in machines {
+      let label = machine.label
       do throws(SafeEditError) {
         let paths = try editor.putFilesAside(on: machine)
         if !paths.isEmpty {

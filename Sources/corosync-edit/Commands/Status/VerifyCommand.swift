@@ -198,7 +198,7 @@ struct JoinText {
 
   /// Returns the line with the command that makes more checks.
   static func more(_ command: ShellCommand? = nil) -> String {
-    "  to find out more: \(command ?? "corosync-edit doctor")"
+    "  to find out more: \(command ?? MachineShell.here.line("corosync-edit doctor"))"
   }
 
   /// The text after "NODE is away".
