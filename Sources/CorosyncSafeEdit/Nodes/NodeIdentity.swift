@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncRuntime
 import CorosyncStore
 
 /// The facts by which a machine is recognized as a certain node of this cluster.
@@ -9,7 +10,9 @@ import CorosyncStore
 struct NodeIdentity: Sendable {
   private let id: NodeID?
   private let isMember: Bool
-  private let clusterName: String?
+
+  /// The name of the cluster in this machine's file, which may be damaged, and in its corosync.
+  private let clusterNames: Set<String?>
 
   /// The addresses of the node in the file and in the running cluster.
   private let addresses: Set<IPAddress>
@@ -20,12 +23,14 @@ struct NodeIdentity: Sendable {
   /// The checksum of this machine's key file; nil if it uses none.
   private let key: String?
 
-  init(of node: Node, in live: Configuration, _ state: ClusterState?, key: String?) {
+  init(
+    of node: Node, in live: Configuration, _ state: ClusterState?, key: String?,
+    clusterNames: Set<String?>
+  ) {
     let id = node.id?.value
-    (self.id, self.key) = (id, key)
+    (self.id, self.key, self.clusterNames) = (id, key, clusterNames)
     own = state.flatMap { live.nodes(in: [$0.localNode]).first }
     isMember = id.map { state?.joinedIDs.contains($0) ?? false } ?? false
-    clusterName = live.totem.clusterName?.value
     let running = (state?.links ?? []).filter { $0.peer == id }.compactMap(\.remoteAddress)
     addresses = Set(node.addresses.values.flatMap { Self.addresses(of: $0.value) } + running)
   }
@@ -63,7 +68,7 @@ struct NodeIdentity: Sendable {
     let hasKey = key != nil && key == self.key
     let name = file.totem.clusterName?.value
     // A member's file may be damaged; it can be repaired if it has no other cluster's name.
-    if name != clusterName, !(isMember && (hasKey || name == nil)) {
+    if !clusterNames.contains(name), !(isMember && (hasKey || name == nil)) {
       return "the machine that answers has the file of another cluster"
         + (name.map { ", \"\($0)\"" } ?? "")
     }
@@ -93,6 +98,9 @@ extension SafeEditor {
     let live = configuration((try? store.read().bytes) ?? [])
     let state = (try? clusterState()) ?? nil
     let key = options.host?.keyDigest(of: live)
-    return { NodeIdentity(of: $0, in: live, state, key: key) }
+    let running = try? cluster?.value(of: "totem.cluster_name", within: LiveConfiguration.askLimit)
+    var names: Set<String?> = [live.totem.clusterName?.value]
+    if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
+    return { [names] in NodeIdentity(of: $0, in: live, state, key: key, clusterNames: names) }
   }
 }
