@@ -33,6 +33,24 @@ extension MovingClusterTests {
       try witnesses.end()
     }
 
+    @Test func restoreTakesBackAllStepsOfAMove() throws {
+      let lab = try LabCluster(["--shared"])
+      defer { lab.takeDown() }
+      let live = try lab.configuration(of: "uno")
+      let before = try CommandFile.text(live)
+      #expect(try lab.edit("link", "move", "0", "--network", "10.10.1.0/24", "--yes").status == 0)
+      let second = try lab.edit("history").lines.first { $0.contains("(step 2 of 4") }
+      let id = try #require(second?.split(separator: " ").first)
+      let ofStep = try lab.edit("restore", String(id), "--dry-run")
+      #expect(ofStep.status == 0 && ofStep.errors.contains("all steps of change"), "\(ofStep)")
+      let restored = try lab.edit("restore", "last", "--yes")
+      #expect(restored.status == 0, "\(restored)")
+      #expect(
+        try CommandFile.text(live)
+          == before.replacing("config_version: 1", with: "config_version: 9"))
+      #expect(try lab.joinCounts(on: "uno") == ["1", "1", "1"])
+    }
+
     @Test func aDryRunShowsTheVersionOfEachStep() throws {
       let lab = try LabCluster(["--shared"])
       let result = try lab.edit("link", "move", "0", "--network", "10.10.1.0/24", "--dry-run")

@@ -195,6 +195,20 @@ extension MovingClusterTests {
       #expect(!seen.quorate && seen.needed == 4, "\(seen)")
     }
 
+    @Test func manyVotesComeAndGoInSteps() throws {
+      let lab = try lab(3, [])
+      defer { lab.takeDown() }
+      let set = try lab.edit("quorum", "set", "--votes", "uno=3", "--yes")
+      #expect(set.status == 0, "\(set)")
+      let lines = set.errors.split(separator: "\n")
+      #expect(lines.first?.hasSuffix("steps avoid that [votes-jump]") == true, "\(set)")
+      #expect(lines.contains("step 1 of 2: give uno 2 votes"), "\(set)")
+      #expect(try running(5, lab, on: "dos").needed == 3)
+      let restored = try lab.edit("restore", "last", "--yes", "--format", "json")
+      #expect(restored.output.contains("\"result\" : \"verified\""), "\(restored)")
+      #expect(try running(3, lab, on: "dos") { $0.needed == 2 }.needed == 2)
+    }
+
     @Test func optionsThatRunAreShownBesideTheFile() throws {
       let lab = try lab(2, ["two_node: 1"])
       defer { lab.takeDown() }

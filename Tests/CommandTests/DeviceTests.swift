@@ -76,7 +76,11 @@ import Testing
     #expect(added.errors.contains("left to do, on every node: systemctl enable"), "\(added)")
     let removed = try bench.run("qdevice", "remove", "-y")
     #expect(removed.status == 0, "\(removed)")
-    #expect(try bench.text() == Bench.content("config_version: 7", "config_version: 9"))
+    #expect(
+      try bench.text()
+        == Bench.content("config_version: 7", "config_version: 9")
+        .replacing("votequorum\n", with: "votequorum\n    two_node: 1\n"))
+    #expect(removed.errors.contains("note: two_node is switched on"), "\(removed)")
     #expect(removed.errors.contains("systemctl disable --now corosync-qdevice"), "\(removed)")
   }
 

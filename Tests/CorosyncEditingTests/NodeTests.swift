@@ -195,10 +195,10 @@ struct RemoveNodeTests {
       "nodelist {\r\n node {\r\n nodeid: 1\r\n }\r\n\r\n node {\r\n nodeid: 2\r\n }\r\n}",
       "nodelist {\r\n node {\r\n nodeid: 1\r\n }\r\n}"),
     OperationCase(
-      "votes, without switching two_node on", remove(3),
+      "votes, and two_node for the two that are left", remove(3),
       SmallCluster.file(nodes: 3, quorum: "  expected_votes: 5\n  two_node: 0\n")
         .replacing("nodeid: 3\n", with: "nodeid: 3\n    quorum_votes: 3\n"),
-      SmallCluster.file(quorum: "  expected_votes: 2\n  two_node: 0\n")),
+      SmallCluster.file(quorum: "  expected_votes: 2\n  two_node: 1\n")),
     OperationCase(
       "two_node with one node", remove(2), SmallCluster.file(quorum: "  two_node: 1\n"),
       SmallCluster.file(nodes: 1, quorum: "  two_node: 0\n")),

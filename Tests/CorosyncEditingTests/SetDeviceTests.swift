@@ -93,7 +93,7 @@ struct SetDeviceTests {
 struct RemoveDeviceTests {
   @Test(arguments: [DeviceAlgorithm.ffsplit, .lms], [2, 3, 4])
   func removingWhatWasAddedGivesTheFileBack(algorithm: DeviceAlgorithm, nodes: Int) throws {
-    let file = DeviceFile.text(nodes: nodes)
+    let file = DeviceFile.text(nodes: nodes, quorum: nodes == 2 ? ["two_node: 1"] : [])
     let added = try AddDevice(host: "q", algorithm: algorithm).applied(to: file)
     #expect(added != file)
     #expect(try RemoveDevice().applied(to: added) == file)
@@ -114,7 +114,25 @@ struct RemoveDeviceTests {
 
   @Test func aSectionThatCorosyncIgnoresCanGoToo() throws {
     let file = DeviceFile.text(quorum: ["device {", "  votes: 1", "}"])
-    #expect(try RemoveDevice().applied(to: file) == DeviceFile.text())
+    #expect(try RemoveDevice().applied(to: file) == DeviceFile.text(quorum: ["two_node: 1"]))
+  }
+
+  /// Each node would have quorum alone after a start.
+  @Test func twoNodeStaysOffWithoutWaitForAll() throws {
+    let file = DeviceFile.text(quorum: ["wait_for_all: 0"])
+    let added = try AddDevice(host: "q", algorithm: .ffsplit).applied(to: file)
+    #expect(try RemoveDevice().applied(to: added) == file)
+  }
+
+  @Test func twoNodeStaysOffInAFileThatProxmoxWrote() throws {
+    let nodes = (1...3).map { "node {\nname: p\($0)\nnodeid: \($0)\nquorum_votes: 1\n}\n" }
+    let file =
+      "nodelist {\n\(nodes.joined())}\nquorum {\nprovider: corosync_votequorum\n}\n"
+      + "totem {\ncluster_name: pve\n}\n"
+    let two = try RemoveNode(3).applied(to: file)
+    let added = try AddDevice(host: "q", algorithm: .ffsplit).applied(to: two)
+    #expect(!two.contains("two_node"))
+    #expect(try RemoveDevice().applied(to: added) == two)
   }
 
   @Test func whatCanNotWorkIsRefused() throws {

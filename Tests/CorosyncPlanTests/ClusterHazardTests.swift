@@ -158,7 +158,7 @@ struct ClusterHazardTests {
     Case(
       name: "votes of a node that is away, while the tie breaker keeps the quorum", old: tie,
       cluster: half, new: tie.with { $0.nodes[3] += "\nquorum_votes: 3" },
-      hazards: ["quorum-lost"]),
+      hazards: ["quorum-lost", "votes-jump"]),
     Case(
       name: "more votes for all while one is away", cluster: away,
       new: file.with { $0.nodes = $0.nodes.map { "\($0)\nquorum_votes: 5" } }, hazards: []),
@@ -180,17 +180,19 @@ struct ClusterHazardTests {
       new: file.with { $0.rest = quorum("two_node: 1") }, hazards: ["split-brain"]),
     Case(
       name: "most members removed at once", old: five, cluster: allButOne,
-      new: withoutTwo(five), hazards: ["member-removed", "member-removed"]),
+      new: withoutTwo(five), hazards: ["member-removed", "member-removed", "votes-jump"]),
     Case(
       name: "the same while all are waited for", old: waiting(five), cluster: allButOne,
-      new: waiting(withoutTwo(five)), hazards: ["member-removed", "member-removed"]),
+      new: waiting(withoutTwo(five)), hazards: ["member-removed", "member-removed", "votes-jump"]),
   ]
 
   static let votes = [
     Case(
       name: "two new nodes while one is away", cluster: away,
-      new: file.with { $0.nodes += [node(4), node(5)] }, hazards: ["quorum-lost"]),
-    Case(name: "two new nodes", new: file.with { $0.nodes += [node(4), node(5)] }, hazards: []),
+      new: file.with { $0.nodes += [node(4), node(5)] }, hazards: ["quorum-lost", "votes-jump"]),
+    Case(
+      name: "two new nodes", new: file.with { $0.nodes += [node(4), node(5)] },
+      hazards: ["votes-jump"]),
     Case(
       name: "one new node while one is away", cluster: away,
       new: file.with { $0.nodes.append(node(4)) }, hazards: ["quorum-lost"]),
@@ -273,7 +275,10 @@ struct ClusterHazardTests {
       }
       // If a running cluster loses its quorum, faults that follow from it are not reported.
       let isLost = sample.hazards.contains("quorum-lost")
-      let found = plan.hazards.map(\.id.rawValue).filter { !isLost || $0 != "never-quorate" }
+      // `VotesJumpTests` has the jumps of votes that the files show.
+      let found = plan.hazards.map(\.id.rawValue).filter {
+        $0 != "votes-jump" && (!isLost || $0 != "never-quorate")
+      }
       #expect(found == fromFiles, "\(sample.name)")
     }
   }

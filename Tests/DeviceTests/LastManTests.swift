@@ -32,6 +32,8 @@ extension DeviceTests {
       let fromHere = try QuorumWatch(lab)
       let removed = try lab.edit(["qdevice", "remove", "--yes"])
       #expect(removed.status == 0, "\(removed)")
+      // In one reload, a node with the device and the two others without it could both be quorate.
+      #expect(removed.errors.contains("step 1 of 2: give the device 1 vote"), "\(removed)")
       try lab.expect(Votes(3, of: 3, needed: 2))
       for node in lab.nodes { try lab.cluster.device("stop", node) }
       try lab.expect(Votes(3, of: 3, needed: 2))

@@ -39,7 +39,7 @@ extension DeviceTests {
         ], "\(complete)")
       for node in lab.nodes { #expect(try lab.edit(["verify"], on: node).status == 0) }
 
-      let removed = try lab.edit(["qdevice", "remove", "--two-node", "--yes"])
+      let removed = try lab.edit(["qdevice", "remove", "--yes"])
       #expect(removed.status == 0, "\(removed)")
       #expect(removed.errors.contains("systemctl disable --now corosync-qdevice"), "\(removed)")
       // corosync-qdevice finds a device without votes, and ffsplit ends.
@@ -64,7 +64,7 @@ extension DeviceTests {
       let added = try lab.add("lms")
       #expect(added.status == 0, "\(added)")
       try lab.expect(Self.complete)
-      let back = try lab.edit(["qdevice", "remove", "--two-node", "--yes"])
+      let back = try lab.edit(["qdevice", "remove", "--yes"])
       #expect(back.status == 0, "\(back)")
       // As the program says, two_node takes effect only after corosync-qdevice has ended.
       try lab.expect(Votes(2, of: 2, needed: 2))
@@ -93,7 +93,7 @@ extension DeviceTests {
       try lab.startDevices()
       try lab.expect(Self.complete)
       #expect(try watch.incidents() == [])
-      #expect(try lab.edit(["qdevice", "remove", "--two-node", "--yes"]).status == 0)
+      #expect(try lab.edit(["qdevice", "remove", "--yes"]).status == 0)
       lab.endDevices()
       try lab.expect(Self.alone)
     }
@@ -109,14 +109,50 @@ extension DeviceTests {
       try lab.expect(Self.complete)
       try lab.cluster.killDaemon("uno")
       try lab.expect(Votes(2, of: 3, needed: 2), on: ["dos"])
-      // Without the device dos would have one vote, and two are needed.
-      let removed = try lab.edit(["qdevice", "remove", "--yes", "--force", "members"], on: "dos")
-      #expect(removed.status == 1, "\(removed)")
-      #expect(removed.errors.contains("[quorum-lost]"), "\(removed)")
-      #expect(try lab.file().contains("device {"))
       try lab.restart(["uno"])
       try lab.expect(Self.complete)
-      #expect(try lab.edit(["qdevice", "remove", "--two-node", "--yes"]).status == 0)
+      let removed = try lab.edit(["qdevice", "remove", "--yes"])
+      #expect(removed.status == 0, "\(removed)")
+      lab.endDevices()
+      try lab.expect(Self.alone)
+      // The removal has switched two_node on.
+      try lab.cluster.killDaemon("uno")
+      try lab.expect(Votes(1, of: 2, needed: 1), on: ["dos"])
+      try lab.cluster.startDaemon("uno")
+      try lab.expect(Self.alone)
+    }
+
+    /// Types the commands that `doctor` and `quorum expected` print.
+    @Test func theSurvivorBesideADeadDeviceIsToldHowToGetQuorum() throws {
+      #expect(try lab.add("ffsplit").status == 0)
+      try lab.startDevices()
+      try lab.expect(Self.complete)
+      try lab.cluster.killDaemon("qnetd")
+      try lab.cluster.killDaemon("dos")
+      try lab.expect(Votes(1, of: 3, needed: 2, isQuorate: false), on: ["uno"])
+      let consent = ["--yes", "--force", "other-partition"]
+      let refused = try lab.edit(["quorum", "expected", "1"] + consent)
+      #expect(refused.status == 1, "\(refused)")
+      let commands = refused.errors.matches(of: /: ((?:corosync-|systemctl ).*)/).map {
+        String($0.1)
+      }
+      try #require(commands.count == 4, "\(refused)")
+      let doctor = try lab.edit(["doctor"])
+      #expect(doctor.output.contains("\(commands[0]); then: \(commands[1])"), "\(doctor)")
+      let words = commands.map { $0.split(separator: " ").map(String.init) }
+      #expect(try lab.cluster.run(words[0], on: "uno").status == 0)
+      let done = try lab.edit(words[1].dropFirst() + consent)
+      #expect(done.output == "done: quorate, 1 of 1 vote, 1 needed\n", "\(done)")
+      try lab.expect(Votes(1, of: 1, needed: 1), on: ["uno"])
+
+      try lab.cluster.startDaemon("qnetd")
+      try lab.restart(["dos"])
+      try lab.cluster.waitForMembership()
+      #expect(try lab.cluster.run(words[2], on: "uno").status == 0)
+      for node in lab.nodes { #expect(try lab.cluster.run(words[3], on: node).status == 0) }
+      try lab.expect(Self.complete)
+      #expect(try lab.edit(["verify"]).status == 0)
+      #expect(try lab.edit(["qdevice", "remove", "--yes"]).status == 0)
       lab.endDevices()
       try lab.expect(Self.alone)
     }
@@ -167,7 +203,7 @@ extension DeviceTests {
         let isKnown = host != "dos-1"
         #expect(result.errors.contains("is node 'dos' of this cluster") == isKnown, "\(result)")
         if !isKnown {
-          #expect(try lab.edit(["qdevice", "remove", "--two-node", "--yes"]).status == 0)
+          #expect(try lab.edit(["qdevice", "remove", "--yes"]).status == 0)
         }
       }
       try lab.expect(Self.alone)

@@ -151,15 +151,16 @@ struct DeviceOperationTests {
       ).apply(to: after)
       let difference = ConfigurationDifference(
         from: Configuration(before), to: Configuration(removed))
+      let isPair = configuration.nodes.count == 2
       // If the expected votes were wrong before, they come back corrected.
       let isCounted =
         expected.map { $0.value == QuorumSettings(Configuration(before)).votesOfNodes } ?? true
       #expect(
         difference.changes.allSatisfy {
-          $0.name == "quorum.two_node" && hadTwoNode
+          $0.name == "quorum.two_node" && (hadTwoNode || isPair)
             || $0.name == "quorum.expected_votes" && !isCounted
         }, "\(entry): \(difference.changes.map(\.name))")
-      if !hadTwoNode, isCounted { #expect(removed.bytes == before.bytes, "\(entry)") }
+      if !hadTwoNode, !isPair, isCounted { #expect(removed.bytes == before.bytes, "\(entry)") }
     }
     #expect(added > 30, "\(added) of \(Corpus.entries.count) files took a device")
   }
@@ -174,8 +175,10 @@ struct DeviceOperationTests {
       let difference = ConfigurationDifference(
         from: Configuration(before), to: Configuration(after))
       #expect(!difference.isEmpty, "\(entry)")
-      #expect(difference.changes.allSatisfy { $0.name.hasPrefix("quorum.device.") }, "\(entry)")
-      #expect(difference.changes.allSatisfy { $0.new == nil }, "\(entry)")
+      let isPair = Configuration(before).nodes.count == 2
+      let changes = difference.changes.filter { !isPair || $0.name != "quorum.two_node" }
+      #expect(changes.allSatisfy { $0.name.hasPrefix("quorum.device.") }, "\(entry)")
+      #expect(changes.allSatisfy { $0.new == nil }, "\(entry)")
       removed += 1
     }
     #expect(removed > 0)

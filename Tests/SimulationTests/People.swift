@@ -157,13 +157,7 @@ extension World.State {
 private struct Person: EditObserver {
   let world: World
 
-  func confirm(_ edit: PreparedEdit) -> Bool {
-    if edit.plan.hazards.contains(where: { $0.id == "votes-jump" }) {
-      world.state.withLock { $0.isWarnedOfTwoMajorities = true }
-    }
-    return true
-  }
-
+  func confirm(_ edit: PreparedEdit) -> Bool { true }
   func confirm(_ migration: PreparedMigration) -> Bool { true }
   func goOn(with step: SeriesStep) -> Bool { true }
   func report(_ event: EditEvent) {

@@ -9,9 +9,7 @@ extension Simulation {
   func failures() -> [String] {
     let state = world.state.withLock { $0 }
     var failures = untruths.withLock { $0 }
-    if state.hadTwoMajorities, !state.isWarnedOfTwoMajorities {
-      failures.append("two parts had quorum at the same time, and the user was not warned")
-    }
+    if state.hadTwoMajorities { failures.append("two parts had quorum at the same time") }
     if state.hadTwoOpenChanges { failures.append("a node had two open changes at the same time") }
     let versions = state.nodes.map { state.load($0.content)?.version ?? 0 }
     let first = state.nodes[0].content
@@ -34,6 +32,10 @@ extension Simulation {
     }
     let lines = state.load(first)?.lines ?? []
     let answers = answers.withLock { $0 }
+    let votes = lines.filter { $0.hasPrefix("quorum_votes") }
+    if let step = votes.first(where: { $0 != wantedVotes.withLock { $0 } }) {
+      failures.append("the file has \"\(step)\" from a step")
+    }
     for answer in answers {
       let stands = lines.contains(answer.line)
       let isDecided = answers.contains {

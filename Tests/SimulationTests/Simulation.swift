@@ -34,6 +34,9 @@ final class Simulation: Sendable {
   /// The results that were untrue when they were printed.
   let untruths = Mutex<[String]>([])
 
+  /// The line with the votes that a user has asked for; nil if nobody changes votes.
+  let wantedVotes = Mutex<String?>(nil)
+
   /// Makes a run; the same seed always leads to the same one.
   static func run(
     seed: UInt64, tellsStory: Bool = false, results: KnownResults = KnownResults()
@@ -106,6 +109,7 @@ extension Simulation {
       for node in world.state.withLock({ $0.nodes.filter { $0.kills > 1 }.map(\.number) }) {
         recover(director, on: node)
       }
+      undoOpenSteps(director)
       // An idle agent whose node was forgotten ends after an hour.
       wait(director, most: .seconds(4000))
       world.wait(director, for: .time(world.now + .seconds(20)))
@@ -145,8 +149,12 @@ extension Simulation {
     // Only a change of several nodes can wait for a confirmation.
     let seconds = nodes > 1 && random.chance(25) ? random.pick([3, 10, 60]) : nil
     let node = random.number(0...(nodes - 1))
+    var changes = 1
     if random.chance(15) {
-      let votes = random.pick([2, 2, 3, 5])
+      let votes = random.pick([2, 3, 3, 5])
+      wantedVotes.withLock { $0 = "quorum_votes: \(votes)" }
+      // Most of these changes take two steps.
+      changes = min(votes - 1, 2)
       let key = "nodelist.node[nodeid=\(random.number(1...nodes))].quorum_votes"
       change("quorum_votes: \(votes)", key, "\(votes)", on: node, confirmWithin: seconds)
     } else {
@@ -159,7 +167,8 @@ extension Simulation {
     }
     return world.state.withLock { state in
       for node in state.nodes.indices { state.nodes[node].clockError = random.number(0...1) }
-      state.plan(count, within: (seconds == nil ? 2 : 3) * Self.callsPerNode * nodes / 2)
+      state.plan(
+        count, within: (2 * changes + (seconds == nil ? 0 : 1)) * Self.callsPerNode * nodes / 2)
       return state.faults.map(\.fault)
     }
   }
@@ -222,6 +231,27 @@ extension Simulation {
       }
     }
     wait(director, most: .seconds(300))
+  }
+
+  /// Runs `corosync-edit recover --back` on the nodes that have unfinished steps of a change of votes.
+  private func undoOpenSteps(_ director: Int) {
+    guard wantedVotes.withLock({ $0 != nil }) else { return }
+    wait(director, most: .seconds(4000))
+    for node in world.state.withLock({ $0.nodes.indices }) {
+      world.start("recover --back", on: node) { [world] number in
+        let program = SimulatedProgram(world: world, number: number, node: node)
+        do {
+          let editor = try program.live(command: "corosync-edit recover --back")
+            .editor(EditOptions(reachingFrom: program), observer: SilentObserver())
+          guard let series = try editor.openSeries().first else { return }
+          let ending = try editor.resume(series, .back).ending
+          world.state.withLock { $0.tell("recover --back: \(ending)".prefix(200).description) }
+        } catch {
+          world.state.withLock { $0.tell("recover --back fails: \(error)") }
+        }
+      }
+      wait(director, most: .seconds(300))
+    }
   }
 
   /// Kills the programs that still run.

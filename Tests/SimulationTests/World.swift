@@ -52,9 +52,6 @@ final class World: Sendable {
     /// True if two parts of the cluster have had quorum at the same time.
     var hadTwoMajorities = false
 
-    /// True if a user was warned that this can happen.
-    var isWarnedOfTwoMajorities = false
-
     /// True if a node has had two open changes at the same time.
     var hadTwoOpenChanges = false
 

@@ -39,7 +39,9 @@ extension EditOperation {
   func applied(to document: Document) throws(EditError) -> Document {
     let edits = try edits(in: DocumentIndex(document))
     do {
-      return Document(try edits.apply(to: document.bytes), release: document.release)
+      var changed = Document(try edits.apply(to: document.bytes), release: document.release)
+      changed.isKnownToBeOfProxmox = document.isKnownToBeOfProxmox
+      return changed
     } catch {
       preconditionFailure("an operation made edits that don't fit: \(error)")
     }

@@ -57,6 +57,25 @@ struct QuorumAdjustment {
     return settings.needsTwoNode
   }
 
+  /// Returns the edits that switch `two_node` on if `removal` leaves two nodes that need each other.
+  ///
+  /// The option stays off where it would let both nodes act without fencing: on Proxmox VE, and with
+  /// `wait_for_all: 0`.
+  func twoNodeEdits(after removal: [SourceEdit]) throws(EditError) -> [SourceEdit] {
+    guard configuration.nodes.count <= 3, !isOfProxmox,
+      let bytes = try? removal.apply(to: document.bytes)
+    else { return [] }
+    let rest = QuorumSettings(Configuration(Document(bytes, release: document.release)))
+    guard rest.needsTwoNode, rest.waitForAll != false else { return [] }
+    return try SetKey(QuorumOption.twoNode.path, to: "1").edits(in: configuration.index)
+  }
+
+  /// True if the file belongs to Proxmox VE, or is written as only Proxmox VE writes it.
+  private var isOfProxmox: Bool {
+    document.isKnownToBeOfProxmox
+      || document.isInOrderOfProxmox && configuration.nodes.allSatisfy { $0.votes != nil }
+  }
+
   /// Returns the edit that keeps the votes of an lms device at one less than the sum of the nodes'
   /// votes.
   ///

@@ -68,7 +68,7 @@ extension LinkMigration {
     var list = StepList(old.document)
     for node in old.nodes {
       guard let id = node.id?.value, !nodes.contains(id) else { continue }
-      try list.add("remove node \(escaped(node.label))", [RemoveNode(id)])
+      try list.add("remove node \(escaped(node.label))", [RemoveNode(id, settingTwoNode: false)])
     }
     try add(&list)
     try replace(&list)
@@ -128,7 +128,8 @@ extension LinkMigration {
   /// They have no address on the temporary links, or on the links that are removed at the end.
   private func withoutNewNodes() throws(MigrationError) -> Document {
     let coming = new.nodesByID.keys.sorted().filter { !nodes.contains($0) }
-    return try StepList.apply(coming.map { RemoveNode($0) }, to: unversioned(new.document))
+    let removals = coming.map { RemoveNode($0, settingTwoNode: false) }
+    return try StepList.apply(removals, to: unversioned(new.document))
   }
 
   private func addition(of link: LinkNumber, from configuration: Configuration) -> AddLink {
@@ -163,7 +164,7 @@ extension LinkMigration {
 }
 
 /// A list of steps, each made from the one before.
-private struct StepList {
+struct StepList {
   private(set) var steps: [Migration.Step] = []
 
   /// The document from which the next step is made.

@@ -1,4 +1,4 @@
-/// A change split into steps, because a running cluster does not accept it in one reload.
+/// A change split into steps, because one reload of a running cluster is refused or dangerous.
 ///
 /// After each step the file is valid and every node is still a member, if the links of the file are
 /// connected before the next step. An interrupted migration can be continued, or undone by the same
@@ -48,12 +48,21 @@ public struct Migration: Sendable, Hashable {
       hazard.kind == .refusedByReload && !hazard.isRemovedBySteps
     }
     if let hazard = hazards.first(where: isRefused) { throw .notInSteps(hazard) }
-    guard hazards.contains(where: \.isRemovedBySteps) else {
-      steps = [Step(title: "put the new content in place", bytes: subject.new.document.bytes)]
-      return
+    var changes = [Step(title: "put the new content in place", bytes: subject.new.document.bytes)]
+    if hazards.contains(where: \.isRemovedBySteps) {
+      changes = try LinkMigration(subject, keepsOldNetwork: keepsOldNetwork).steps()
+      try Self.check(changes, of: subject, rules)
     }
-    steps = try LinkMigration(subject, keepsOldNetwork: keepsOldNetwork).steps()
-    try Self.check(steps, of: subject, rules)
+    var (steps, before) = ([Step](), subject.old)
+    for change in changes {
+      let after = Configuration(Document(change.bytes, release: before.document.release))
+      if hazards.contains(where: { $0.id == .votesJump }) {
+        steps += try VoteMigration(from: before, to: after, cluster: subject.cluster).steps()
+      }
+      steps.append(change)
+      before = after
+    }
+    self.steps = steps
   }
 
   /// Throws if one of the steps has a hazard that the steps should avoid.
@@ -76,7 +85,7 @@ public struct Migration: Sendable, Hashable {
 }
 
 extension Hazard {
-  /// True if the hazard can be avoided by making the change in several steps.
+  /// True if the hazard stops a change unless the change is made in several steps.
   public var isRemovedBySteps: Bool {
     switch id {
     case "link-address-changed", "link-transport-changed", "link-port-changed",

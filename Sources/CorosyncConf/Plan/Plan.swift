@@ -99,7 +99,7 @@ public final class Plan: Sendable {
     startFaults = view.startFaults
     hazards = rules.hazards(of: subject)
     let needsSteps =
-      refusals.isEmpty && hazards.contains(where: \.isRemovedBySteps)
+      refusals.isEmpty && hazards.contains { $0.isRemovedBySteps || $0.id == .votesJump }
       && view.newStartFaults(over: old, options: subject.options).isEmpty
     migration = needsSteps ? Self.migration(subject, rules) : nil
     restart = Restart(for: steps, from: old, to: new, cluster: subject.cluster)
@@ -116,11 +116,16 @@ public final class Plan: Sendable {
   /// Splits the change into several reloads; facts about the host are the same for all, and ignored.
   private static func migration(
     _ subject: HazardSubject, _ rules: HazardRuleSet
-  ) -> Result<Migration, MigrationError> {
+  ) -> Result<Migration, MigrationError>? {
     let change = HazardSubject(
       from: subject.old, to: subject.new, cluster: subject.cluster, options: subject.options)
-    return Result { () throws(MigrationError) in try Migration(change, rules: rules) }
+    let result = Result { () throws(MigrationError) in try Migration(change, rules: rules) }
+    if case .success(let migration) = result, migration.steps.count == 1 { return nil }
+    return result
   }
+
+  /// True if the change is made only in steps, and only if the user asks for steps.
+  package var isImpossibleInOneReload: Bool { hazards.contains(where: \.isRemovedBySteps) }
 
   /// True if the daemons refuse the reload.
   public var isRefused: Bool {

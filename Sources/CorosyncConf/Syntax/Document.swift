@@ -19,6 +19,9 @@ public struct Document: Sendable {
   /// All errors of the daemon's parser, in the order of their ``SyntaxProblem/daemonLine``.
   public let problems: [SyntaxProblem]
 
+  /// True if the file is known to belong to Proxmox VE; documents that operations make inherit this.
+  package var isKnownToBeOfProxmox = false
+
   /// Parses the bytes of a file by the rules of `release`.
   ///
   /// Takes time in proportion to the number of bytes.

@@ -35,6 +35,9 @@ public struct PreparedEdit: Sendable {
   /// The objections to the change that were not overridden.
   public internal(set) var objections: Objections
 
+  /// The steps that a change of votes takes by itself; empty if the change takes one reload.
+  package internal(set) var steps: [Migration.Step] = []
+
   /// The change without the objections that don't apply if it is made in steps.
   var inSteps: PreparedEdit {
     var edit = self

@@ -19,12 +19,15 @@ extension SafeEditor {
       }
       guard draft.objections.isEmpty else { throw .refused(draft) }
       try refuseToCutOff(draft)
-      if options.isDryRun { return outcome(.dryRun, draft, state: draft.state) }
+      if options.isDryRun {
+        return outcome(.dryRun, planningSteps(of: draft, request), state: draft.state)
+      }
 
       // 2. Reach the files that the change replaces, and compare them.
       let files = try files(for: draft, request, isRepeated: attempt > 1)
-      let (edit, isNeeded) = try files.compare(with: draft)
-      guard isNeeded else { return outcome(.unchanged, edit, state: edit.state) }
+      let (compared, isNeeded) = try files.compare(with: draft)
+      guard isNeeded else { return outcome(.unchanged, compared, state: compared.state) }
+      let edit = planningSteps(of: compared, request)
 
       // 3. Check the change on the other nodes.
       remarks += try files.check(edit)
@@ -35,6 +38,11 @@ extension SafeEditor {
       }
       if case .operations = request.content { confirmedNodes = files.nodes }
       if let reason = observer.interruption { throw .interrupted(reason) }
+      guard edit.steps.isEmpty else {
+        // This also leaves the connections to the nodes for the first step.
+        try files.waitForOtherChange()
+        return try makeSteps(of: edit, request).adding(remarks)
+      }
 
       // 5. Record the change and replace the files, unless another program was faster.
       guard var change = try files.write(edit) else {

@@ -185,8 +185,7 @@ extension SafeEditor {
     let end: [UInt8]
     switch request.content {
     case .operations(let operations):
-      let document = try? Document(first, release: options.release).applying(operations)
-      guard let document else { return false }
+      guard let document = try? document(first).applying(operations) else { return false }
       end = document.bytes
     case .candidate(let bytes, _), .copy(let bytes): end = bytes
     case .restore(let id): end = try rethrowing(store.journal.oldBytes(of: id))
@@ -194,10 +193,5 @@ extension SafeEditor {
     return unversioned(end) == unversioned(last)
   }
 
-  /// Returns a content with `config_version` 0, so that contents can be compared without that
-  /// number.
-  private func unversioned(_ bytes: [UInt8]) -> [UInt8] {
-    let document = Document(bytes, release: options.release)
-    return (try? SetConfigVersion(0).apply(to: document).bytes) ?? bytes
-  }
+  private func unversioned(_ bytes: [UInt8]) -> [UInt8] { document(bytes).unversionedBytes }
 }

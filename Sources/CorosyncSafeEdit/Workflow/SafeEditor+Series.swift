@@ -2,11 +2,10 @@ import CorosyncConf
 import CorosyncStore
 
 extension SafeEditor {
-  /// Returns the change in steps; nil if it needs no steps.
+  /// Returns the change in steps; nil if ``run(_:)`` can make it.
   private func migration(of edit: PreparedEdit) throws(SafeEditError) -> PreparedMigration? {
+    guard edit.plan.isImpossibleInOneReload else { return nil }
     switch try steps(of: edit) {
-    case .success(let migration)? where migration.steps.count > ChangeSeries.limit:
-      throw .migration(.tooManySteps(migration.steps.count, limit: ChangeSeries.limit))
     case .success(let migration)? where migration.steps.count > 1:
       return PreparedMigration(edit: edit.inSteps, migration: migration)
     case .failure(let error)?: throw .migration(error)
@@ -33,9 +32,9 @@ extension SafeEditor {
     }
   }
 
-  /// Makes a change in steps, each only after the cluster runs the one before; nil if it needs no
-  /// steps.
+  /// Makes a change in steps, each only after the cluster runs the one before.
   ///
+  /// Returns nil if ``run(_:)`` can make the change, which takes the steps for votes by itself.
   /// An unfinished series with the same result is continued. Throws ``SafeEditError`` if nothing
   /// was written.
   public func runInSteps(_ request: EditRequest) throws(SafeEditError) -> SeriesOutcome? {
@@ -48,37 +47,58 @@ extension SafeEditor {
         warnings: [])
     }
     guard let prepared = try migration(of: prepareAfterOpenChanges(request)) else { return nil }
-    guard options.confirmWithin == nil || !nodesToChange(prepared.edit).isEmpty else {
+    let edit = prepared.edit
+    let plan = try plan(of: prepared.migration.steps, from: edit.snapshot, request)
+    guard options.confirmWithin == nil || !nodesToChange(edit).isEmpty else {
       throw .edit(Self.cannotWait)
     }
-    guard prepared.edit.objections.isEmpty else { throw .refused(prepared.edit) }
-    let plan = ChangeSeries.Plan(
-      purpose: request.command, titles: prepared.migration.steps.map(\.title),
-      contents: [prepared.edit.snapshot.bytes] + prepared.migration.steps.map(\.bytes),
-      user: request.user, login: request.login)
+    guard edit.objections.isEmpty else { throw .refused(edit) }
     if options.isDryRun {
       return SeriesOutcome(series: plan, position: 0, steps: [], ending: .dryRun, warnings: [])
     }
-    guard observer.confirm(prepared) else { throw .declined(prepared.edit) }
-    return walk(try rethrowing(begin(plan, from: prepared.edit.snapshot)), from: 0, .onward)
+    guard observer.confirm(prepared) else { throw .declined(edit) }
+    let held = try begin(plan, from: edit.snapshot)
+    return forcing(request.forcedBySource).walk(held, from: 0, .onward)
   }
 
-  private func begin(
-    _ plan: ChangeSeries.Plan, from snapshot: Snapshot
-  ) throws(StoreError) -> HeldSeries {
-    let lock = try store.lock(waiting: options.lockLimit)
-    defer { lock.release() }
-    let now = try store.read()
-    guard now.bytes == snapshot.bytes else { throw .changedMeanwhile(now: now) }
-    return try store.journal.begin(plan, of: store.file.realPath, under: lock)
+  func plan(
+    of steps: [Migration.Step], from snapshot: Snapshot, _ request: EditRequest
+  ) throws(SafeEditError) -> ChangeSeries.Plan {
+    guard steps.count <= ChangeSeries.limit else {
+      throw .migration(.tooManySteps(steps.count, limit: ChangeSeries.limit))
+    }
+    return ChangeSeries.Plan(
+      purpose: request.command, titles: steps.map(\.title),
+      contents: [snapshot.bytes] + steps.map(\.bytes), user: request.user, login: request.login)
   }
+
+  func begin(
+    _ plan: ChangeSeries.Plan, from snapshot: Snapshot
+  ) throws(SafeEditError) -> HeldSeries {
+    let lock = try rethrowing(store.lock(waiting: options.lockLimit))
+    defer { lock.release() }
+    let now = try rethrowing(store.read())
+    guard now.bytes == snapshot.bytes else { throw .store(.changedMeanwhile(now: now)) }
+    return try rethrowing(store.journal.begin(plan, of: store.file.realPath, under: lock))
+  }
+}
+
+extension EditRequest {
+  /// The checks that don't apply to the steps of this request, as they don't to the whole of it.
+  var forcedBySource: Set<String> { if case .restore = content { ["key-not-read"] } else { [] } }
 }
 
 // MARK: The steps
 
 extension SafeEditor {
   /// Makes the steps of a series from its current position, or undoes them.
-  func walk(_ held: HeldSeries, from start: Int, _ direction: SeriesDirection) -> SeriesOutcome {
+  ///
+  /// Without `waitsForConfirmation`, a last step that has to be confirmed is left to the guards, and
+  /// the series stays on record for them.
+  func walk(
+    _ held: HeldSeries, from start: Int, _ direction: SeriesDirection,
+    waitsForConfirmation: Bool = true
+  ) -> SeriesOutcome {
     let plan = held.series.plan
     var position = start
     var outcomes: [EditOutcome] = []
@@ -99,11 +119,15 @@ extension SafeEditor {
           return outcome(.overtaken, removingRecord(of: held))
         }
         // The user confirms the series as a whole, and so only its last step.
-        let editor = making(
+        let editor = try ignoringNodesThatComeOrGo(in: plan).making(
           step, of: held.series, awaitsWord: next == goal && direction == .onward)
         let result = try editor.runOnce(request(for: step, leadingTo: plan.contents[next], plan))
         switch result.result {
         case .verified, .written, .unchanged: outcomes.append(result)
+        case .unconfirmed where !waitsForConfirmation:
+          outcomes.append(result)
+          position = next
+          return outcome(.completed)
         case .unconfirmed(let seconds):
           observer.report(.waitingForWord(seconds: seconds))
           switch decision(about: result.entry) {
@@ -124,6 +148,17 @@ extension SafeEditor {
       if position != goal { cluster?.rest(for: restTime(after: plan.contents[next])) }
     }
     return outcome(.completed, removingRecord(of: held))
+  }
+
+  /// Returns an editor that does not miss nodes which a series adds or removes in another step.
+  private func ignoringNodesThatComeOrGo(
+    in plan: ChangeSeries.Plan
+  ) throws(SafeEditError) -> SafeEditor {
+    let ends = [0, plan.titles.count].map { QuorumSettings(configuration(plan.contents[$0])).ids }
+    guard ends[0] != ends[1], let members = try clusterState()?.joinedIDs,
+      members.isSuperset(of: ends[0].intersection(ends[1]))
+    else { return self }
+    return forcing([Preflight.Check.members.rawValue])
   }
 
   /// Waits until the user has decided about a change, or until the time is over.
@@ -177,7 +212,7 @@ extension SafeEditor {
   }
 
   /// Closes the record of a series; a failure is only a warning, because the steps are done.
-  private func removingRecord(of held: HeldSeries) -> [String] {
+  func removingRecord(of held: HeldSeries) -> [String] {
     do {
       try takeOffRecord(held)
       endOnOtherNodes(held.series)
@@ -200,10 +235,9 @@ extension SafeEditor {
     for step: SeriesStep, leadingTo bytes: [UInt8], _ plan: ChangeSeries.Plan
   ) throws(SafeEditError) -> EditRequest {
     let live = try rethrowing(store.read())
-    let title = step.isUndone ? "undo \"\(step.title)\"" : step.title
     return EditRequest(
       .candidate(bytes, base: live.bytes),
-      command: "\(plan.purpose) (step \(step.number) of \(step.count): \(title))",
+      command: StepCommand.text(for: step, of: plan.purpose),
       user: plan.user, login: plan.login)
   }
 }

@@ -117,7 +117,9 @@ public struct SafeEditor: Sendable {
 
   /// Parses a content for the release of the daemons.
   func document(_ bytes: [UInt8]) -> Document {
-    options.results.value(for: bytes) { Document(bytes, release: options.release) }
+    var document = options.results.value(for: bytes) { Document(bytes, release: options.release) }
+    document.isKnownToBeOfProxmox = store.isOfProxmox
+    return document
   }
 
   /// Returns the configuration in a content.

@@ -67,7 +67,9 @@ struct ChangeReporter: EditObserver {
     }
     let text = EditText(edit: edit, path: path)
     if isConfirmed {
-      if !console.isForPrograms, !isKnown { console.output(text.difference + text.plan) }
+      guard !console.isForPrograms, !isKnown else { return true }
+      console.output(text.difference + text.plan)
+      console.note(text.remarksOnCluster)
       return true
     }
     guard console.isInteractive else { return false }

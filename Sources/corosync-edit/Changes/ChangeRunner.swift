@@ -137,9 +137,11 @@ struct ChangeRunner {
       outcome: outcome, path: workspace.path,
       reasonForNoCluster: options.noReload ? nil : workspace.reasonForNoCluster)
     // For every other outcome the differences were shown before the change was made.
-    if outcome.result == .dryRun { console.output(text.difference + text.plan) }
+    let isDryRun = outcome.result == .dryRun
+    if isDryRun { console.output(text.difference + text.plan) }
     console.output(ending.proof)
-    console.note(text.remarks + outcome.warnings.map { "warning: \($0)" })
+    console.note(isDryRun ? text.remarks : text.remarksOnFile)
+    console.note(outcome.warnings.map { "warning: \($0)" })
     console.output(ending.summary)
     if options.nodes.reach(for: console) != nil {
       let away = ending.awayNodes
@@ -169,7 +171,8 @@ struct ChangeRunner {
         console.complain(advice)
       }
       // Steps are not offered if the new content has faults, because steps can't avoid these.
-      let isOffered = !inSteps && edit.objections.findings.isEmpty
+      let isOffered =
+        !inSteps && edit.objections.findings.isEmpty && edit.plan.isImpossibleInOneReload
       let steps = isOffered ? PlanText(edit.plan, from: edit.live, to: edit.candidate).steps : []
       if !steps.isEmpty { console.complain(SeriesText.offer(steps, option: "--in-steps")) }
     case .staleCandidate(let base?, let live, _): console.showChanges(from: base, to: live.bytes)

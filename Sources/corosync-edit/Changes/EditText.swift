@@ -21,8 +21,11 @@ struct EditText {
     LineDifference(from: edit.snapshot.bytes, to: edit.bytes).lines
   }
 
-  /// The differences, each with its effect and when it takes effect.
-  var plan: [String] { PlanText(edit.plan, from: edit.live, to: edit.candidate).changes }
+  /// The differences, each with its effect and when it takes effect, and the steps if there are any.
+  var plan: [String] {
+    PlanText(edit.plan, from: edit.live, to: edit.candidate).changes
+      + (edit.steps.isEmpty ? [] : SeriesText.steps(edit.steps.map(\.title)))
+  }
 
   /// The objections to the change, each with advice.
   var objections: [String] {
@@ -49,16 +52,26 @@ struct EditText {
   }
 
   /// Findings and hazards that deserve attention, but don't stop the change.
-  var remarks: [String] {
+  var remarks: [String] { remarksOnFile + remarksOnCluster }
+
+  /// The hazards that don't stop the change, which the user must see before it is made.
+  var remarksOnCluster: [String] {
+    edit.plan.hazards.filter { !edit.objections.hazards.contains($0) }.map { hazard in
+      let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
+      return
+        "\(hazard.kind == .notice ? "note" : "warning"): \(hazard.message)\(remedy) [\(hazard.id)]"
+    }
+  }
+
+  /// The findings that don't stop the change.
+  var remarksOnFile: [String] {
     let text = findingText
     let refused = Set(edit.objections.findings)
     let new = edit.newFindings.filter { !refused.contains($0) }.flatMap { text.lines($0) }
     let old = edit.oldFindings.filter { !refused.contains($0) }
     let errors = old.filter { $0.severity == .error }.flatMap { text.lines($0) }
     let warnings = old.count { $0.severity == .warning }
-    let hazards = edit.plan.hazards.filter { !edit.objections.hazards.contains($0) }
     return new
-      + hazards.map { "\($0.kind == .notice ? "note" : "warning"): \($0.message) [\($0.id)]" }
       + (errors.isEmpty ? [] : ["the file had these errors before:"] + errors)
       + (warnings == 0
         ? [] : ["note: the file had \(counted(warnings, "warning")) before"])

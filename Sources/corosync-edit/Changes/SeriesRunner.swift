@@ -192,17 +192,6 @@ struct SeriesText {
 }
 
 extension SafeEditError {
-  /// The objections to the change, one clause each.
-  fileprivate var objections: [String] {
-    switch self {
-    case .refused(let edit):
-      edit.objections.findings.map(\.message) + edit.objections.hazards.map(\.message)
-        + edit.objections.preflight.map(\.message)
-    case .objected(let findings): findings.map { "\(escaped($0.node)): \($0.message)" }
-    default: []
-    }
-  }
-
   /// The names of the failed cluster checks; empty unless `--force` can override all objections and
   /// they all come from these checks.
   fileprivate var forcible: [String] {

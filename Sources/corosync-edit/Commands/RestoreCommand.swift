@@ -10,7 +10,7 @@ struct RestoreCommand: ChangingCommand {
     discussion: """
       The old content gets a new, higher config_version, and is checked, written, loaded and \
       verified like every change. Later changes are listed and undone too; --only-this keeps them. \
-      "corosync-edit history" lists the changes.
+      A change in steps is undone as a whole. "corosync-edit history" lists the changes.
       """)
 
   @Argument(
@@ -27,10 +27,40 @@ struct RestoreCommand: ChangingCommand {
 
   func run() throws {
     let workspace = try Workspace(files)
-    let id = try choice.id(in: workspace)
-    let entry = try workspace.entry(id)
-    guard entry.file == workspace.store.file.realPath else {
-      throw Failure(.refused, "change \(id) belongs to \"\(entry.file)\", not to this file")
+    let changes = try RecordedChange.all(in: workspace.store)
+    let chosen = try choice.change(among: changes, in: workspace)
+    try refuseImpossible(chosen, workspace)
+    let id = chosen.first.id
+    if choice != .id(id) || chosen.isInSteps {
+      output.console.note(
+        "taking back \(chosen.isInSteps ? "all steps of " : "")change \(id): "
+          + escaped(chosen.command))
+    }
+    var runner = ChangeRunner(workspace, change, output)
+    do {
+      if !onlyThis {
+        runner.beforehand = try LaterChanges(than: chosen, among: changes, workspace).lines
+      }
+      try runner.run(
+        onlyThis ? .operations([try undoing(chosen, workspace)]) : .restore(id),
+        inSteps: chosen.isInSteps)
+    } catch {
+      let old = workspace.store.journal.directory.path.appending("entries/\(id)/old.conf")
+      output.console.note("the content from before that change is in \(old)")
+      throw error
+    }
+  }
+
+  private func refuseImpossible(_ change: RecordedChange, _ workspace: Workspace) throws {
+    let (id, file) = (change.first.id, change.first.file)
+    guard file == workspace.store.file.realPath else {
+      throw Failure(.refused, "change \(id) belongs to \"\(file)\", not to this file")
+    }
+    if change.lacksFirstStep {
+      throw Failure(
+        .refused,
+        "the first step of \"\(escaped(change.command))\" is not on record here; take the change "
+          + "back on the node where it began")
     }
     if let old = try? workspace.store.journal.oldBytes(of: id),
       Configuration(Document(old)).namesNewKeyFile
@@ -40,29 +70,12 @@ struct RestoreCommand: ChangingCommand {
         "change \(id) renewed the key, and the old key is gone; to take back another change, find "
           + "its id with: corosync-edit history")
     }
-    if case .last = choice {
-      output.console.note("taking back change \(id): \(escaped(entry.change.command))")
-    }
-    var runner = ChangeRunner(workspace, change, output)
-    do {
-      if onlyThis {
-        return try runner.run(.operations([try undoing(entry, workspace)]))
-      }
-      runner.beforehand = try LaterChanges(than: entry, workspace).lines
-      try runner.run(.restore(id))
-    } catch {
-      let old = workspace.store.journal.directory.path.appending("entries/\(id)/old.conf")
-      output.console.note("the content from before that change is in \(old)")
-      throw error
-    }
   }
 
   /// The operation that undoes one change in the current file.
-  private func undoing(_ entry: JournalEntry, _ workspace: Workspace) throws -> MergeChanges {
-    let journal = workspace.store.journal
-    let undo = MergeChanges(
-      from: Document(try journal.newBytes(of: entry.id), release: workspace.release),
-      to: Document(try journal.oldBytes(of: entry.id), release: workspace.release))
+  private func undoing(_ change: RecordedChange, _ workspace: Workspace) throws -> MergeChanges {
+    let (old, new) = try change.documents(in: workspace)
+    let undo = MergeChanges(from: new, to: old)
     do {
       _ = try undo.apply(to: workspace.configuration().document)
     } catch EditError.conflicts(let conflicts) {
@@ -70,7 +83,7 @@ struct RestoreCommand: ChangingCommand {
       throw Failure(
         .refused,
         "\(keys) \(conflicts.count == 1 ? "was" : "were") changed again since; take that back first, "
-          + "or with this: corosync-edit restore \(entry.id)")
+          + "or with this: corosync-edit restore \(change.first.id)")
     }
     return undo
   }
@@ -88,36 +101,23 @@ struct LaterChanges {
   /// The heading is the command, or says that the change was made without this program.
   private var changes: [(heading: String, differences: [String])] = []
 
-  init(than entry: JournalEntry, _ workspace: Workspace) throws {
-    id = entry.id
+  init(than change: RecordedChange, among all: [RecordedChange], _ workspace: Workspace) throws {
+    id = change.first.id
     let journal = workspace.store.journal
     // Each node of Proxmox VE has only its own records.
     let unrecorded =
       workspace.store.backend.distributes
       ? "made on another node, or without this program" : "made without this program"
-    func configuration(_ bytes: [UInt8]) -> Configuration {
-      Configuration(Document(bytes, release: workspace.release))
-    }
-    var last = configuration(try journal.newBytes(of: id))
+    var last = Configuration(try change.documents(in: workspace).new)
     func differences(to next: Configuration) -> [String] {
-      PlanText(Plan(from: last, to: next), from: last, to: next).differences
+      defer { last = next }
+      return PlanText(Plan(from: last, to: next), from: last, to: next).differences
     }
-    var later = try journal.list().entries.reversed().filter {
-      $0.file == entry.file && $0.id > id && $0.change.undoes == nil && $0.stands
-    }
-    if let next = later.first, journal.ends(next, entry) {
-      last = configuration(try journal.newBytes(of: next.id))
-      later.removeFirst()
-    }
-    for change in later {
+    for later in all where later.first.id > id && later.stands(in: journal) {
       // A record that can no longer be read is skipped.
-      guard let old = try? journal.oldBytes(of: change.id),
-        let new = try? journal.newBytes(of: change.id)
-      else { continue }
-      add(unrecorded, differences(to: configuration(old)))
-      last = configuration(old)
-      add("\(change.id)  \(escaped(change.change.command))", differences(to: configuration(new)))
-      last = configuration(new)
+      guard let (old, new) = try? later.documents(in: workspace) else { continue }
+      add(unrecorded, differences(to: Configuration(old)))
+      add("\(later.first.id)  \(escaped(later.command))", differences(to: Configuration(new)))
     }
     add(unrecorded, differences(to: try workspace.configuration()))
   }
@@ -140,13 +140,20 @@ struct LaterChanges {
   }
 }
 
-extension JournalEntry {
-  /// True if the new content got into place and was not rolled back.
-  fileprivate var stands: Bool { stage == .verified || stage == .completed }
+extension RecordedChange {
+  /// Returns the contents before and after the change.
+  fileprivate func documents(in workspace: Workspace) throws -> (old: Document, new: Document) {
+    let journal = workspace.store.journal
+    return (
+      Document(try journal.oldBytes(of: first.id), release: workspace.release),
+      Document(try journal.newBytes(of: (last ?? first).id), release: workspace.release)
+    )
+  }
 }
 
 /// A change as the user names it.
-enum EntryChoice: Sendable {
+enum EntryChoice: Sendable, Equatable {
+  /// The change to which the entry with this id belongs.
   case id(EntryID)
   /// The newest change whose new content got into place and was not rolled back.
   case last
@@ -155,22 +162,14 @@ enum EntryChoice: Sendable {
     self = text == "last" ? .last : .id(try EntryID(named: text))
   }
 
-  func id(in workspace: Workspace) throws -> EntryID {
-    let journal = workspace.store.journal
-    let changes = try journal.list().entries.filter { entry in
-      entry.file == workspace.store.file.realPath && entry.change.undoes == nil
-    }
-    /// Returns the change whose short timers the one at `index` only removes; nil for other changes.
-    func ended(by index: Int) -> JournalEntry? {
-      changes.dropFirst(index + 1).first.flatMap { journal.ends(changes[index], $0) ? $0 : nil }
-    }
+  func change(among changes: [RecordedChange], in workspace: Workspace) throws -> RecordedChange {
     if case .id(let id) = self {
-      return changes.firstIndex { $0.id == id }.flatMap(ended)?.id ?? id
+      let change = changes.first { $0.entries.contains { $0.id == id } }
+      return try change ?? RecordedChange(workspace.entry(id))
     }
-    guard let last = changes.indices.first(where: { changes[$0].stands && ended(by: $0) == nil })
-    else {
+    guard let last = changes.last(where: { $0.stands(in: workspace.store.journal) }) else {
       throw Failure(.refused, "there is no change of \(workspace.path) to take back")
     }
-    return changes[last].id
+    return last
   }
 }

@@ -27,7 +27,7 @@ extension OperationRow {
       switchesTwoNodeOn: addition.switchesTwoNodeOn(in: configuration))
     return OperationTrial(
       operation: addition,
-      inverse: [RemoveNode(id)],
+      inverse: [RemoveNode(id, settingTwoNode: false)],
       change: { meaning in
         meaning.order.append("\(id)")
         meaning.entries["node[\(id)].name"] = "str nuevo99"
@@ -64,7 +64,7 @@ extension OperationRow {
     let kept = Set(
       ["name", "nodeid", "quorum_votes"] + node.addresses.keys.map { "ring\($0)_addr" })
     return OperationTrial(
-      operation: RemoveNode(id), inverse: back.map { [$0] } ?? [],
+      operation: RemoveNode(id, settingTwoNode: false), inverse: back.map { [$0] } ?? [],
       change: { meaning in
         meaning.order.removeAll { $0 == "\(id)" }
         meaning.entries = meaning.entries.filter { !$0.key.hasPrefix("node[\(id)].") }

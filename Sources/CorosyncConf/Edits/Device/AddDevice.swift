@@ -67,12 +67,15 @@ public struct AddDevice: EditOperation {
 
 /// Removes the quorum device, whatever its model, with everything in its section.
 ///
-/// Throws ``EditError`` if there is none.
+/// `two_node` is switched on if the cluster has two nodes and neither could go on alone, with the
+/// same exceptions as in ``RemoveNode``.
+///
+/// Throws ``EditError`` if there is no device.
 public struct RemoveDevice: EditOperation {
-  /// True if `two_node: 1` is written, so that either of two nodes can go on alone.
+  /// True if `two_node: 1` is written in any case.
   public let restoresTwoNode: Bool
 
-  /// Creates the removal; `restoringTwoNode` also writes `two_node: 1`.
+  /// Creates the removal; `restoringTwoNode` writes `two_node: 1` in any case.
   public init(restoringTwoNode: Bool = false) { restoresTwoNode = restoringTwoNode }
 
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
@@ -80,10 +83,10 @@ public struct RemoveDevice: EditOperation {
       let isPresent = !Projection(index.document).entries(prefix: "quorum.device.").isEmpty
       throw isPresent ? .deviceWrittenOtherwise : .noDevice
     }
+    let adjustment = QuorumAdjustment(Configuration(index.document))
     let removal =
-      try UnsetKey(.device).edits(in: index)
-      + QuorumAdjustment(Configuration(index.document)).expectedVotesEdits(deviceVotes: 0)
-    guard restoresTwoNode else { return removal }
+      try UnsetKey(.device).edits(in: index) + adjustment.expectedVotesEdits(deviceVotes: 0)
+    guard restoresTwoNode else { return try removal + adjustment.twoNodeEdits(after: removal) }
     return try removal + SetKey(QuorumOption.twoNode.path, to: "1").edits(in: index)
   }
 }

@@ -2,13 +2,19 @@
 ///
 /// If the file has `expected_votes`, the value falls by the node's votes. The node is removed from
 /// `auto_tie_breaker_node` if others are listed there. `two_node` is switched off unless two nodes
-/// are left, and is never switched on.
+/// are left. It is switched on if two are left and neither could go on alone, which needs fencing;
+/// but not in a file of Proxmox VE, and not with `wait_for_all: 0`.
 public struct RemoveNode: EditOperation {
   /// The id of the node.
   public let id: NodeID
 
+  private let setsTwoNode: Bool
+
   /// Creates the removal of a node.
-  public init(_ id: NodeID) { self.id = id }
+  public init(_ id: NodeID) { self.init(id, settingTwoNode: true) }
+
+  /// Creates the removal of a node; pass false if more nodes are added or removed right after it.
+  public init(_ id: NodeID, settingTwoNode: Bool) { (self.id, setsTwoNode) = (id, settingTwoNode) }
 
   /// Returns the edits that remove the node.
   ///
@@ -21,9 +27,11 @@ public struct RemoveNode: EditOperation {
     let adjustment = QuorumAdjustment(nodes.configuration)
     var removal = SectionRemoval(from: nodes.document)
     for section in nodes.sections(of: node) { removal.add(section: section, withComments: true) }
-    return removal.edits + (try adjustment.tieBreakerEdits(removing: id))
+    let edits =
+      removal.edits + (try adjustment.tieBreakerEdits(removing: id))
       + (try adjustment.nodeChangeEdits(
         voteChange: -Int64(node.voteCount), newNodeCount: nodes.nodes.count - 1))
+    return setsTwoNode ? try edits + adjustment.twoNodeEdits(after: edits) : edits
   }
 
   private func checkRest(of nodes: NodeTable, without node: Node) throws(EditError) {

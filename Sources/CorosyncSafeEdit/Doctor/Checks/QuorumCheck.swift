@@ -17,14 +17,20 @@ enum QuorumCheck: MachineCheck {
             + "quorum.cancel_wait_for_all u8 1")
       ]
     }
+    let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
+    let rescue = QuorumRescue(
+      votes: quorum.votes, uncastVotes: quorum.device == "cast" ? 0 : device)
+    let preparation =
+      rescue.isBlockedByDevice(isWaiting: false)
+      ? "on each node that is left: \(QuorumRescue.silencingDevice); then: " : ""
     return [
       Cause(
         kind: .notQuorate,
         message:
           "the cluster has \(counted(quorum.votes, "vote")) of \(quorum.expected), and needs "
           + "\(quorum.needed)\(ending)",
-        advice: "bring the other nodes back; if they are gone for good: corosync-edit quorum "
-          + "expected \(quorum.votes)")
+        advice:
+          "bring the other nodes back; if they are gone for good: \(preparation)\(rescue.command)")
     ]
   }
 }

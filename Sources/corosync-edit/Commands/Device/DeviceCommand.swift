@@ -116,13 +116,13 @@ struct DeviceRemoveCommand: ChangingCommand {
       With --with-service, the command then stops and disables corosync-qdevice on every node, and \
       removes its certificates. Without this option you have to do that yourself. The cluster \
       continues with the votes of its nodes. The change is refused if these are too few for \
-      quorum.
+      quorum. With two nodes, two_node is switched on, so that each can continue alone; but not \
+      on Proxmox VE.
 
         corosync-edit qdevice remove --with-service
-        corosync-edit qdevice remove --with-service --two-node
       """)
 
-  @Flag(help: "Write two_node: 1, so that one of two nodes can continue alone.")
+  @Flag(help: "Write two_node: 1 even where the command would leave it off.")
   var twoNode = false
 
   @Flag(help: "Also stop corosync-qdevice on every node, and remove its certificates.")
@@ -142,12 +142,15 @@ struct DeviceRemoveCommand: ChangingCommand {
       withService && !change.dryRun ? try DeviceServices(workspace, change, output) : nil
     // An interrupted run may have removed the device from the file, but not stopped the services.
     let isGone = try withService && workspace.configuration().quorum.device == nil
-    try ChangeRunner(workspace, change, output)
-      .run(.operations(isGone ? [] : [RemoveDevice(restoringTwoNode: twoNode)]))
+    let removal = isGone ? [] : [RemoveDevice(restoringTwoNode: twoNode)]
+    let left = TwoNodesLeft(after: removal, workspace)
+    var runner = ChangeRunner(workspace, change, output)
+    runner.beforehand = left.notes
+    try runner.run(.operations(removal))
     if let services {
       try services.remove()
     } else if change.output == nil, !withService {
-      console.note(steps.afterRemoving(twoNode: twoNode, isDone: !change.dryRun))
+      console.note(steps.afterRemoving(twoNode: left.getsTwoNode, isDone: !change.dryRun))
     }
   }
 }

@@ -135,7 +135,7 @@ struct NodeAdmission {
       throw error.exitStatus.code
     }
     // Without --yes, the remarks were printed before the question.
-    if change.yes { console.note(EditText(edit: outcome.edit, path: workspace.path).remarks) }
+    if change.yes { console.note(EditText(edit: outcome.edit, path: workspace.path).remarksOnFile) }
     console.note(outcome.warnings.map { "warning: \($0)" })
     let (_, reasons) = outcome.result.nameAndReasons
     guard reasons.isEmpty else {

@@ -60,22 +60,18 @@ struct NodeRemoveCommand: ChangingCommand {
     let labels = node.map { steps.label(of: $0) }
     var runner = ChangeRunner(workspace, change, output)
     runner.adviceWithoutQuorum = try advice(workspace, besides: labels)
-    runner.beforehand =
-      (ProxmoxNodes(workspace)?.beforeRemoving(labels) ?? []) + steps.beforeRemoving(node)
-    let machines = withFiles ? RemovedMachines(node, workspace, change, output) : nil
     let removals = node.map { name in
-      DeferredEdit("remove node \(name)") { index throws(EditError) in
-        try RemoveNode(Configuration(index.document).nodeID(of: name)).edits(in: index)
+      DeferredEdit("remove node \(name)") { [last = node.last] index throws(EditError) in
+        try RemoveNode(Configuration(index.document).nodeID(of: name), settingTwoNode: name == last)
+          .edits(in: index)
       }
     }
-    try runner.run(.operations(removals + (steps.isProxmox ? [] : [Self.quorumOfTwo])))
+    runner.beforehand =
+      (ProxmoxNodes(workspace)?.beforeRemoving(labels) ?? [])
+      + TwoNodesLeft(after: removals, workspace).notes
+    let machines = withFiles ? RemovedMachines(node, workspace, change, output) : nil
+    try runner.run(.operations(removals))
     steps.printAfterRemoving(labels, withoutFiles: machines?.putFilesAside() ?? [])
-  }
-
-  /// Switches two_node on if two nodes remain, so that each node can continue without the other.
-  private static let quorumOfTwo = DeferredEdit("switch two_node on") { index throws(EditError) in
-    guard QuorumSettings(Configuration(index.document)).needsTwoNode else { return [] }
-    return try SetKey("quorum.two_node", to: "1").edits(in: index)
   }
 
   /// Advice for several dead nodes, which can't be removed one by one without losing quorum.

@@ -101,7 +101,7 @@ struct NodeReplaceCommand: ChangingCommand {
     var change = change
     change.yes = true
     let runner = ChangeRunner(workspace, change, output)
-    let request = EditRequest(.operations([RemoveNode(id)]))
+    let request = EditRequest(.operations([RemoveNode(id, settingTwoNode: false)]))
     let outcome: EditOutcome
     do throws(SafeEditError) {
       outcome = try runner.editor.run(request)

@@ -48,26 +48,8 @@ struct NodeSteps {
     guard node.switchesTwoNodeOn(in: configuration) else { return [] }
     return [
       "note: two_node is switched on with the second node, so that the first one keeps its quorum",
-      Self.meaningOfTwoNode,
+      TwoNodesLeft.meaning,
     ]
-  }
-
-  private static let meaningOfTwoNode =
-    "note: either of the two nodes can go on alone, which needs fencing; after a start each waits until "
-    + "it has seen the other (wait_for_all)"
-
-  /// Returns the notes about quorum before nodes are removed.
-  func beforeRemoving(_ nodes: [String]) -> [String] {
-    let removals = nodes.compactMap { id(of: $0).map { RemoveNode($0) } }
-    var document = configuration.document
-    for removal in removals { document = (try? removal.apply(to: document)) ?? document }
-    guard QuorumSettings(Configuration(document)).needsTwoNode else { return [] }
-    return isProxmox
-      ? [
-        "note: neither of the two nodes that are left has quorum alone; a third vote helps: pvecm "
-          + "qdevice setup ADDRESS"
-      ]
-      : ["note: two_node is switched on, since two nodes are left", Self.meaningOfTwoNode]
   }
 
   /// Prints the steps after a node was added.

@@ -9,6 +9,7 @@ struct ExpectedVotesChange {
 
   private static let limit = Duration.seconds(10)
 
+  /// The number to set: the one that the user gave, or more if the daemon would raise it anyway.
   let votes: UInt32
   let before: QuorumStatus
   let check: ExpectedVotesCheck
@@ -18,19 +19,21 @@ struct ExpectedVotesChange {
     to votes: UInt32, configuration: Configuration, runtime: any QuorumRuntime,
     cluster: any ClusterRuntime
   ) throws {
-    self.votes = votes
     self.runtime = runtime
     guard let status = try runtime.quorumStatus(within: Self.limit) else {
       throw Failure(
         .refused, "corosync runs without a quorum provider: there are no expected votes to set")
     }
     before = status
+    self.votes = votes < status.totalVotes ? votes : max(votes, status.rescue.leastExpected)
     let members = try cluster.state(within: Self.limit).joined.map(\.id)
     check = ExpectedVotesCheck(
-      votes, status: status, members: Set(members), settings: QuorumSettings(configuration))
+      self.votes, status: status, members: Set(members), settings: QuorumSettings(configuration))
   }
 
-  var isDone: Bool { before.highestExpectedVotes == votes && before.expectedVotes == votes }
+  var isDone: Bool {
+    before.isQuorate && before.highestExpectedVotes == votes && before.expectedVotes == votes
+  }
 
   /// Sets the number; returns this node's status once it uses the number, or nil if that was not
   /// seen.
@@ -57,7 +60,7 @@ struct ExpectedVotesChange {
       if let status = try runtime.quorumStatus(within: Self.limit),
         status.expectedVotes == votes, status.highestExpectedVotes == votes
       {
-        if status.quorum == check.shownQuorum { return status }
+        if status.quorum == check.shownQuorum, status.isQuorate { return status }
         seen = status
       }
       usleep(50_000)
@@ -70,6 +73,9 @@ struct ExpectedVotesCheck {
   static let otherPartition = "other-partition"
 
   let objections: [Objection]
+
+  /// The steps that have to come first, one line each; empty if none help.
+  let advice: [String]
 
   /// The number of needed votes afterwards, as votequorum stores it in 8 bits.
   let shownQuorum: UInt32
@@ -86,7 +92,21 @@ struct ExpectedVotesCheck {
     let isTwoNode = status.flags.contains(.twoNode) && members.count <= 2
     let needed = isTwoNode ? 1 : QuorumCount.majority(of: max(votes, status.totalVotes))
     shownQuorum = UInt32(UInt8(truncatingIfNeeded: needed))
-    if votes < status.totalVotes {
+    let isWaiting = !status.isQuorate && status.flags.contains(.waitForAll)
+    let isBlocked = !status.isQuorate && status.rescue.isBlockedByDevice(isWaiting: isWaiting)
+    advice = isBlocked ? Self.adviceOnDevice(status.rescue, names.list(members.sorted())) : []
+    if isBlocked {
+      objections.append(
+        Objection(
+          message:
+            "corosync always expects the \(counted(status.deviceVotes, "vote")) of the quorum "
+            + "device, which does not vote, so no number gives quorum"))
+    } else if isWaiting, votes > status.totalVotes {
+      objections.append(
+        Objection(
+          message: "wait_for_all withholds quorum until all expected votes are present, and the "
+            + "running members have \(status.totalVotes)"))
+    } else if votes < status.totalVotes {
       objections.append(
         Objection(
           message:
@@ -109,6 +129,15 @@ struct ExpectedVotesCheck {
     }
     self.objections = objections
     risks = Self.risks(votes, needed: needed, away: away.map { names.name($0) }, status)
+  }
+
+  private static func adviceOnDevice(_ rescue: QuorumRescue, _ members: String) -> [String] {
+    [
+      "first take the device's votes away, on \(members): \(QuorumRescue.silencingDevice)",
+      "then, on one node: \(rescue.command)",
+      "when the others and the device are back, on one node: corosync-cfgtool -R",
+      "and then on every node: systemctl restart corosync-qdevice",
+    ]
   }
 
   /// The verdict for a partition of only the absent nodes; nil if that partition can't be quorate.
@@ -141,5 +170,11 @@ struct ExpectedVotesCheck {
       "this holds until the next reload or restart of corosync; the file stays as it is"
     )
     return risks
+  }
+}
+
+extension QuorumStatus {
+  fileprivate var rescue: QuorumRescue {
+    QuorumRescue(votes: totalVotes, uncastVotes: flags.contains(.deviceCastsVote) ? 0 : deviceVotes)
   }
 }

@@ -61,7 +61,7 @@ struct QuorumExpectedCommand: ResultCommand {
     }
     if change.isDone {
       return try output.print(
-        json("unchanged"), ["unchanged: \(counted(votes, "vote")) expected already"])
+        json("unchanged"), ["unchanged: \(counted(change.votes, "vote")) expected already"])
     }
     let objections = change.check.objections.filter { !$0.isOverridden(by: overridden.force) }
     if !objections.isEmpty {
@@ -74,32 +74,35 @@ struct QuorumExpectedCommand: ResultCommand {
       if names.count == objections.count {
         console.complain("if they are certainly switched off: --force \(names[0])")
       }
+      console.complain(change.check.advice)
       console.complain("error: nothing was changed")
       throw ExitStatus.refused.code
     }
     if dryRun {
       return try output.print(json("dry-run"), risks + ["dry run: nothing was changed"])
     }
-    guard yes || isConfirmed(risks) else {
+    guard yes || isConfirmed(change.votes, risks) else {
       if output.format == .json { try console.output(json: json("declined")) }
       throw Failure(
         .refused,
         console.isInteractive
           ? "nothing was changed" : "not confirmed; give --yes to set it without being asked")
     }
-    guard let status = try change.carryOut() else {
+    if yes, output.format == .text { console.note(risks.dropFirst().map { "note: \($0)" }) }
+    let after = try change.carryOut()
+    guard let status = after, status.isQuorate else {
       let reason =
-        "corosync took the number, but this node still expects another one after 10 seconds"
+        "corosync took the number, but after 10 seconds this node "
+        + (after == nil ? "still expects another one" : "has no quorum")
       if output.format == .text { throw Failure(.uncertain, reason) }
-      try console.output(json: json("uncertain", [reason]))
+      try console.output(json: json("uncertain", [reason], after: after))
       throw ExitStatus.uncertain.code
     }
-    if output.format == .text { console.note(risks.dropFirst().map { "note: \($0)" }) }
     try output.print(json("done", after: status), ["done: \(status.summary)"])
   }
 
   /// Shows the consequences, and asks if there is a terminal.
-  private func isConfirmed(_ risks: [String]) -> Bool {
+  private func isConfirmed(_ votes: UInt32, _ risks: [String]) -> Bool {
     console.complain(risks.map { "note: \($0)" })
     guard console.isInteractive else { return false }
     let answer = console.ask("Expect \(counted(votes, "vote"))? [y/N]")

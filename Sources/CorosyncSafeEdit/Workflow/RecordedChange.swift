@@ -1,0 +1,95 @@
+import CorosyncConf
+package import CorosyncStore
+
+/// The changes of a file that one command made, which are one change for the user.
+///
+/// These are the steps of a series, a change of the encryption with the removal of its short
+/// timers, or the removal and the addition of a replaced node.
+package struct RecordedChange {
+  /// The entry that has the content from before the command.
+  package let first: JournalEntry
+
+  /// The entries that followed it, the oldest first.
+  private var rest: [JournalEntry] = []
+
+  /// Returns the changes of a store's file, the oldest first, without rollbacks.
+  package static func all(in store: ConfigurationStore) throws(StoreError) -> [RecordedChange] {
+    var changes: [RecordedChange] = []
+    for entry in try store.journal.list().entries.reversed()
+    where entry.file == store.file.realPath && entry.change.undoes == nil {
+      if changes.last?.isContinued(by: entry, in: store.journal) == true {
+        changes[changes.count - 1].rest.append(entry)
+      } else {
+        changes.append(RecordedChange(entry))
+      }
+    }
+    return changes
+  }
+
+  /// Creates a change that has one entry.
+  package init(_ entry: JournalEntry) { first = entry }
+
+  private func isContinued(by entry: JournalEntry, in journal: Journal) -> Bool {
+    let (former, next) = (StepCommand(first.change.command), StepCommand(entry.change.command))
+    if let next { return former?.purpose == next.purpose && !next.isFirst }
+    guard entry.change.command == command else { return false }
+    return command.contains(" node replace ") || journal.ends(entry, rest.last ?? first)
+  }
+
+  /// The entries, the oldest first.
+  package var entries: [JournalEntry] { [first] + rest }
+
+  /// The command, without the number of a step.
+  package var command: String { StepCommand(first.change.command)?.purpose ?? first.change.command }
+
+  /// True if the change was made in steps.
+  package var isInSteps: Bool { StepCommand(first.change.command) != nil }
+
+  /// True if the first steps are missing, because they were made on another node or are too old.
+  package var lacksFirstStep: Bool { StepCommand(first.change.command)?.isFirst == false }
+
+  /// The last entry whose content got into place and stayed; nil if there is none.
+  package var last: JournalEntry? {
+    entries.last { $0.stage == .verified || $0.stage == .completed }
+  }
+
+  /// True if something of the change was left in place when its command ended.
+  package func stands(in journal: Journal) -> Bool {
+    guard let last else { return false }
+    guard !rest.isEmpty, let old = try? journal.oldBytes(of: first.id),
+      let new = try? journal.newBytes(of: last.id)
+    else { return true }
+    return Document(old).unversionedBytes != Document(new).unversionedBytes
+  }
+}
+
+/// The command that the journal records for a step of a series.
+struct StepCommand {
+  private static let mark = " (step "
+  private static let undo = "undo \""
+
+  /// The command that began the series.
+  let purpose: String
+
+  /// True if the command makes the first step.
+  let isFirst: Bool
+
+  static func text(for step: SeriesStep, of purpose: String) -> String {
+    let title = step.isUndone ? "\(undo)\(step.title)\"" : step.title
+    return "\(purpose)\(mark)\(step.number) of \(step.count): \(title))"
+  }
+
+  /// Returns nil if the command is not that of a step.
+  init?(_ text: String) {
+    guard text.hasSuffix(")"), let mark = text.ranges(of: Self.mark).last else { return nil }
+    let words = text[mark.upperBound...].split(separator: " ", maxSplits: 3)
+    guard words.count == 4, let number = Int(words[0]), words[1] == "of" else { return nil }
+    purpose = String(text[..<mark.lowerBound])
+    isFirst = number == 1 && !words[3].hasPrefix(Self.undo)
+  }
+}
+
+extension Document {
+  /// The content with `config_version` 0, so that contents can be compared without that number.
+  var unversionedBytes: [UInt8] { (try? SetConfigVersion(0).apply(to: self).bytes) ?? bytes }
+}
