@@ -7,7 +7,9 @@ struct SetCommand: ChangingCommand {
     commandName: "set", abstract: "Give keys new values.",
     discussion: """
       Give one PATH and its VALUE, or any number of PATH=VALUE. If the VALUE after a PATH has \
-      several words, they are joined with spaces. Several values are written and loaded together.
+      several words, they are joined with spaces; put it in quotes if a word looks like a file. \
+      Several values are written and loaded together. To change another file than the cluster's, \
+      use --file.
 
         corosync-edit set totem.token 5000
         corosync-edit set totem.token=5000 'nodelist.node[name=uno].quorum_votes=2'
@@ -57,13 +59,20 @@ struct SetCommand: ChangingCommand {
 
   private func assignments() throws -> [SetKey] {
     if let first = arguments.first, Self.split(first) == nil {
+      try MisplacedFile.refuseConfiguration(among: arguments)
       guard arguments.count > 1 else {
         throw ValidationError("the new value is missing; write it after \"\(first)\"")
       }
-      if let other = arguments.dropFirst(2).first(where: Self.namesKey) {
+      if let other = arguments.dropFirst(Self.namesKey(first) ? 2 : 1).first(where: Self.namesKey) {
         throw ValidationError(
           "\"\(other)\" would be a part of the value of \"\(first)\"; to set several keys, write each "
             + "as PATH=VALUE; to mean that value, put it in quotes")
+      }
+      // The word is not shown, because it may be a part of a secret.
+      if arguments.dropFirst(2).contains(where: MisplacedFile.mayBeFile) {
+        throw ValidationError(
+          "a word after the value looks like a file; to change that file, write --file before it; "
+            + "for a value of several words, put it in quotes")
       }
       return [SetKey(try path(first), to: arguments.dropFirst().joined(separator: " "))]
     }
@@ -124,7 +133,9 @@ struct UnsetCommand: ChangingCommand {
   func run() throws {
     let workspace = try Workspace(files)
     let index = try workspace.configuration().index
-    for path in paths where !index.has(path) {
+    let missing = paths.filter { !index.has($0) }
+    if missing.count < paths.count { try refuseFiles(among: missing) }
+    for path in missing {
       console.note("note: there is no \"\(path)\", so it is not removed\(path.didYouMean)")
     }
     let removals = paths.map { path in
@@ -133,6 +144,17 @@ struct UnsetCommand: ChangingCommand {
       }
     }
     try ChangeRunner(workspace, change, output).run(.operations(removals))
+  }
+
+  /// Throws if a path that the file does not have was probably meant as a file.
+  private func refuseFiles(among paths: [ConfigurationPath]) throws {
+    try MisplacedFile.refuseConfiguration(among: paths.map(\.description))
+    for path in paths
+    where Catalogue.section(path.components[0].name) == nil && MisplacedFile.mayBeFile("\(path)") {
+      throw ValidationError(
+        "\"\(escaped("\(path)"))\" is no key of corosync, and looks like a file; to change that file, "
+          + "write --file before it")
+    }
   }
 }
 

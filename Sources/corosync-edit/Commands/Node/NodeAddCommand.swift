@@ -62,6 +62,7 @@ struct NodeAddCommand: ChangingCommand {
     if addresses.isEmpty { throw ValidationError("give the node's address with --addr") }
     if start { try NodeAdmission.check(change) }
     _ = try Self.pairs(addresses)
+    try MisplacedFile.refuseConfiguration(among: [name])
   }
 
   func run() throws {

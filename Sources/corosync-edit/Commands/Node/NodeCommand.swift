@@ -110,6 +110,7 @@ struct NodeRenameCommand: ChangingCommand {
   @OptionGroup var options: ChangingOptions
 
   func run() throws {
+    try MisplacedFile.refuseConfiguration(among: [name])
     let workspace = try Workspace(files)
     let machine = try LocalMachine(workspace)
     let (node, name) = (node, name)
