@@ -38,6 +38,18 @@ struct ProxmoxMachineTests {
     #expect(try machine.text(of: "/etc/corosync/corosync.conf") == Bench.content)
   }
 
+  /// pmxcfs takes the node's copy at its start if that has a higher version.
+  @Test(arguments: ["/etc/corosync/corosync.conf", shared])
+  func aFileThatProxmoxCannotReadIsNotWritten(file: String) throws {
+    let machine = try ProxmoxMachine()
+    let before = try machine.text(of: file)
+    let result = try machine.run(
+      "set quorum.auto_tie_breaker_node 1 2 --yes --force read-differently --file \(file)")
+    #expect(result.status == 1, "\(result)")
+    #expect(result.errors.contains("Proxmox VE can't read a value of several words"), "\(result)")
+    #expect(try machine.text(of: file) == before)
+  }
+
   @Test func theHostKeysOfProxmoxAreUsed() throws {
     let machine = try ProxmoxMachine()
     _ = try machine.run("sync --from dos --dry-run")

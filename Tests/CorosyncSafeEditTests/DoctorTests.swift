@@ -115,6 +115,10 @@ struct DoctorTests {
       $0.proxmox = ProxmoxHealth(
         isMounted: true, localProcess: nil, file: Data("totem {\n}\n".utf8))
     },
+    Case(kind: .sharedFileUnreadable, commands: ["corosync-edit edit"]) {
+      $0 = health(3, file: Data((Bench.old + "notes {\n  owner: our team\n}\n").utf8))
+      $0.proxmox = ProxmoxHealth(isMounted: true, localProcess: nil, file: $0.machine.file)
+    },
     Case(kind: .waitsForAll) {
       $0.sight = MachineHealth.Sight(
         links: $0.sight?.links ?? [],
@@ -169,6 +173,12 @@ struct DoctorTests {
     let causes = Self.causes(machine)
     #expect(causes.map(\.kind) == [row.kind], "\(causes)")
     #expect(causes.first?.commands == row.commands)
+  }
+
+  /// Only from 3.1.10 on corosync reads this key, and refuses such a value.
+  @Test func aFileIsJudgedByTheReleaseOfItsMachine() {
+    let file = Bench.old.replacing("token: 3000", with: "ip_dscp: voice")
+    #expect(Self.causes(Self.health(3, file: Data(file.utf8))).isEmpty)
   }
 
   /// Else the device's vote would be missing after the next start of the machine.

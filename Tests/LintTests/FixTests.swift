@@ -172,7 +172,7 @@ struct FixTests {
   /// A suppression is kept if its rule did not run because it needs an option.
   @Test(arguments: [
     "read-differently", "link-without-interface", "config-version-not-raised",
-    "config-version-missing", "fenced-while-forming", "differs-from-guide",
+    "config-version-missing", "fenced-while-forming", "differs-from-guide", "two-node-on-proxmox",
   ]) func aSuppressionOfARuleThatDidNotRunStays(rule: String) throws {
     let text = "# corosync-edit: ignore \(rule) reason\n" + goodFile
     let source = LintSource(name: "-", bytes: Array(text.utf8))

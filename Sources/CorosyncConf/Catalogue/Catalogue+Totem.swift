@@ -133,8 +133,14 @@ extension Catalogue {
     entry("crypto_cipher", .string, "Cipher of the traffic.")
       .since(1, 99, 8)
       .accepts(
-        .words("none", "aes256", "aes192", "aes128"), since: Release(3, 0, 2),
+        .words("none", "aes256", "aes192", "aes128"), since: Release(3, 0, 2), before: .next,
         else: .refusedByParser
+      )
+      .accepts(
+        .words(
+          "none", "aes256", "aes192", "aes128", "aes-256-cbc", "aes-192-cbc", "aes-128-cbc",
+          "aes256-ctr", "aes192-ctr", "aes128-ctr", "aes-256-ctr", "aes-192-ctr", "aes-128-ctr"),
+        since: .next, else: .refusedByParser
       )
       .accepts(
         .words("none", "aes256", "aes192", "aes128", "3des"), before: Release(3, 0, 2),
@@ -144,7 +150,11 @@ extension Catalogue {
         to: .computed("none, but aes256 with secauth: on"),
         .init(since: .next, value: .computed("aes256; secauth: off is refused"))
       )
-      .note("Needs a crypto_hash other than none. Releases before 3.0.2 also took 3des.")
+      .note(
+        "Needs a crypto_hash other than none. Releases before 3.0.2 also took 3des. The next "
+          + "release also takes the names with -cbc and -ctr if its libknet lists them, but so far "
+          + "uses the default in their place."
+      )
 
     entry("crypto_hash", .string, "Hash that authenticates the traffic.")
       .since(1, 99, 8)
@@ -172,7 +182,8 @@ extension Catalogue {
       .defaults("/etc/corosync/authkey")
       .note(
         "Read only when traffic is encrypted or authenticated: at the start and, since 3.1.0, at "
-          + "every reload. At least 128 bytes; bytes after 4096 are ignored. Beats key. The "
+          + "every reload. At least 128 bytes; bytes after 4096 are ignored. Beats key. A "
+          + "relative path starts at the system.state_dir with which corosync was started. The "
           + "default is set when corosync is built."
       )
       .source("totemconfig.c totem_config_keyread, read_keyfile")

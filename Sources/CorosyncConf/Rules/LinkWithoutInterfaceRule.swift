@@ -12,7 +12,7 @@ enum LinkWithoutInterfaceRule: Rule {
     source: "PVE::Corosync verify_conf")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard ForeignReader(subject.options.profile)?.wantsAllInterfaces == true else { return [] }
+    guard subject.options.profile == .proxmox else { return [] }
     let index = subject.index
     let sections = index.sections("totem.interface")
     guard let first = sections.first else { return [] }

@@ -57,6 +57,9 @@ public struct Release: Hashable, Sendable, Comparable, CustomStringConvertible {
 }
 
 extension Release {
+  /// True for corosync 1 and 2; the releases 2.99 were previews of corosync 3.
+  package var isBeforeKnet: Bool { self < Release(2, 99, 0) }
+
   /// True if the parser treats the single byte 0xA0 as a blank.
   ///
   /// Source: corosync 3.1.8, `remove_whitespace`.

@@ -82,7 +82,7 @@ public struct Linter: Sendable {
     if profile?.guide == nil { idle.insert("differs-from-guide") }
     if profile == nil || profile?.guide != nil { idle.insert("read-differently") }
     if profile != .proxmox {
-      idle.formUnion(["link-without-interface", "fenced-while-forming"])
+      idle.formUnion(["link-without-interface", "fenced-while-forming", "two-node-on-proxmox"])
       if !hasBase { idle.insert("config-version-missing") }
     }
     return idle

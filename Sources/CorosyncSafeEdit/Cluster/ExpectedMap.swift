@@ -27,8 +27,13 @@ struct ExpectedMap {
     let release = new.document.release
     var present: [CmapKey: CmapValue] = [:]
     var atStart: [CmapKey: CmapValue] = [:]
+    // A starting daemon overwrites these keys with its own addresses in the node list.
+    let overwritten = Set(
+      new.links.map { link -> CmapKey in "totem.interface.\(link).bindnetaddr" })
     for entry in new.projection.entries
-    where Self.sections.contains(where: { entry.key.hasPrefix($0) }) {
+    where Self.sections.contains(where: { entry.key.hasPrefix($0) })
+      && !overwritten.contains(entry.key)
+    {
       if Catalogue.key(for: entry.key)?.effect(in: release) == .restartWithNotice {
         atStart[entry.key] = entry.value
       } else {
@@ -111,14 +116,17 @@ package struct RunningDocument {
 
   /// Writes a map as a file.
   ///
-  /// Keys that the daemon fills in by itself are left out, unless `file` has them too.
+  /// Keys that the daemon fills in by itself are left out, unless `file` has them too. Keys that
+  /// it overwrites get the values of `file`.
   package init(_ map: [CmapKey: CmapValue], release: Release, besides file: Configuration? = nil) {
     var sections: [String: [(name: String, value: CmapValue)]] = [:]
     let own = DaemonKeys(map)
     // These keys may come from files in `uidgid.d`, which are not available here.
-    for key in map.keys.sorted() where !own.isMade(key) && !key.hasPrefix("uidgid.") {
+    for key in map.keys.sorted() where !key.hasPrefix("uidgid.") {
       if let file, file.projection[key] == nil, own.isFilledIn(key) { continue }
-      guard let value = map[key], let dot = key.description.lastIndex(of: ".") else { continue }
+      guard let value = own.isMade(key) ? file?.projection.value(key) : map[key],
+        let dot = key.description.lastIndex(of: ".")
+      else { continue }
       let name = String(key.description[key.description.index(after: dot)...])
       sections[String(key.description[..<dot]), default: []].append((name, value))
     }

@@ -54,6 +54,7 @@ package struct Cause: Sendable, Hashable {
     case pmxcfsDead = "pmxcfs-dead"
     case pmxcfsLocal = "pmxcfs-local"
     case copyOutdated = "copy-outdated"
+    case sharedFileUnreadable = "shared-file-unreadable"
 
     // Votes.
     case deviceStopped = "device-stopped"
@@ -91,7 +92,7 @@ package struct Cause: Sendable, Hashable {
     var isShared: Bool {
       [
         .portFiltered, .networkCut, .deviceHostAway, .waitsForAll, .notQuorate, .versionNotLoaded,
-        .changeUnfinished,
+        .changeUnfinished, .sharedFileUnreadable,
       ].contains(self)
     }
 

@@ -1,4 +1,5 @@
 public import CorosyncConf
+import CorosyncRuntime
 import CorosyncStore
 import Glibc
 import SystemPackage
@@ -24,9 +25,14 @@ public struct HostReader: Sendable {
 
 extension HostReader {
   /// Returns the files and addresses of the machine that matter for a configuration.
-  package func facts(for configuration: Configuration) -> HostFacts {
-    HostFacts(
-      keyFile: configuration.keyPath.map { HostFacts.KeyFile(path: $0, content: keyFile($0)) },
+  ///
+  /// `daemon` is the running daemon that will reload the file; nil for one that starts with it.
+  package func facts(
+    for configuration: Configuration, reloadedBy daemon: (any ClusterRuntime)? = nil
+  ) -> HostFacts {
+    let keyPath = configuration.keyPath { daemon?.stateDirectory }
+    return HostFacts(
+      keyFile: keyPath.map { HostFacts.KeyFile(path: $0, content: keyFile($0)) },
       uidgidFaults: uidgidFaults(configuration), machine: machine())
   }
 
@@ -88,6 +94,19 @@ extension HostReader {
       }
     } catch {
       return .unreadable("\(error)")
+    }
+  }
+}
+
+extension ClusterRuntime {
+  /// The daemon's working directory, which no reload changes; nil if the daemon does not answer.
+  fileprivate var stateDirectory: String? {
+    do {
+      let written = try value(of: "system.state_dir", within: LiveConfiguration.askLimit)
+      return written?.stringBytes.map { String(decoding: $0, as: UTF8.self) }
+        ?? Configuration.usualStateDirectory
+    } catch {
+      return nil
     }
   }
 }

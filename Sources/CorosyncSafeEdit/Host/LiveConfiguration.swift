@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 import CorosyncRuntime
 public import CorosyncStore
 import Glibc
@@ -33,6 +33,9 @@ package struct LiveConfiguration: Sendable {
   /// The path from which the running daemon reads its file; the folder `uidgid.d` is beside it.
   private let daemonFile: String?
 
+  /// Looks up the release of the machine's corosync.
+  package let release: @Sendable () -> Release
+
   /// Finds the file and the running daemon.
   ///
   /// - Parameters:
@@ -57,6 +60,7 @@ package struct LiveConfiguration: Sendable {
     self.store = Daemon.isStopped(daemon) ? store.forNextStart : store
     machine = ThisMachine()
     daemonFile = daemon?.configurationFile
+    release = { .ofThisMachine(running: daemon) }
     reasonForNoCluster = Self.reasonForNoCluster(daemon, for: store)
     #if Runtime
     cluster = reasonForNoCluster == nil ? LocalCluster() : nil
@@ -72,6 +76,7 @@ package struct LiveConfiguration: Sendable {
     (self.store, self.cluster, self.machine) = (store, cluster, machine)
     reasonForNoCluster = cluster == nil ? "no running corosync was found on this machine" : nil
     daemonFile = nil
+    release = { .newest }
   }
 
   private static func reasonForNoCluster(
@@ -94,6 +99,7 @@ package struct LiveConfiguration: Sendable {
   /// this machine.
   package func editor(_ options: EditOptions, observer: any EditObserver) -> SafeEditor {
     var options = options
+    options.release = options.chosenRelease ?? release()
     options.results = machine.results
     options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
     options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
@@ -109,7 +115,8 @@ extension SafeEditor {
   /// - Parameters:
   ///   - path: The path of the file; nil for the one that the running corosync uses.
   ///   - command: The name of the program that makes the changes, for the journal.
-  ///   - options: The options of the changes; ``EditOptions/host`` is filled in.
+  ///   - options: The options of the changes; ``EditOptions/host`` is filled in, and so is
+  ///     ``EditOptions/release`` unless you have set it.
   ///   - observer: The receiver of questions and events. The default writes every change that
   ///     passes all checks without a question.
   /// - Returns: The editor, which has not read the file yet.
@@ -140,10 +147,11 @@ package struct Daemon: Sendable {
 
   /// The path of the file that the daemon reads.
   package let configurationFile: String
+  let processID: Int32
 
   package static func find() -> Daemon? {
     DaemonProcess.running().map {
-      Daemon(configurationFile: $0.configurationFile ?? defaultFile)
+      Daemon(configurationFile: $0.configurationFile ?? defaultFile, processID: $0.processID)
     }
   }
 

@@ -6,7 +6,17 @@ import SystemPackage
 extension Release {
   /// The release of the installed corosync; nil if there is none.
   package static func installed() -> Release? {
-    guard let program = path(ofProgram: "corosync") else { return nil }
+    path(ofProgram: "corosync").flatMap(of(program:))
+  }
+
+  /// Returns the release of a running daemon, else the installed one, else the newest.
+  ///
+  /// The daemon's program may be outside `PATH`, as in a job of cron, or replaced by an upgrade.
+  package static func ofThisMachine(running daemon: Daemon? = nil) -> Release {
+    daemon.flatMap { of(program: "/proc/\($0.processID)/exe") } ?? installed() ?? .newest
+  }
+
+  private static func of(program: String) -> Release? {
     // Starting the program takes more time than checking a file.
     let content = try? FileDescriptor.open(FilePath(program), .readOnly).closeAfterReadingAll()
     return content.flatMap { Release(compiledInto: $0) } ?? printed(by: program)

@@ -29,8 +29,17 @@ public struct EditOptions: Sendable {
   /// The number of changes that the journal keeps with their contents.
   public var historyLength = 100
 
-  /// The release of corosync on the nodes.
-  public var release: Release = .newest
+  /// The release of corosync on this node; each of the other nodes uses its own.
+  ///
+  /// If you don't set it, ``SafeEditor/live(path:command:options:observer:)`` takes the release of
+  /// this machine's corosync, and other editors take the newest.
+  public var release: Release {
+    get { chosenRelease ?? .newest }
+    set { chosenRelease = newValue }
+  }
+
+  /// The release that was set; nil if none was.
+  private(set) var chosenRelease: Release?
 
   /// The rules that the new content must follow.
   public var rules: RuleSet = .standard

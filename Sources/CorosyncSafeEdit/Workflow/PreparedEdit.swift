@@ -50,7 +50,7 @@ public struct PreparedEdit: Sendable {
   /// The file of another node is copied with its `config_version` unchanged.
   mutating func acceptLowerVersion() {
     newFindings.removeAll { $0.rule == Self.versionNotRaised }
-    objections.accept(Self.versionNotRaised)
+    objections.accept { $0.rule == Self.versionNotRaised }
   }
 
   private static let versionNotRaised: RuleID = "config-version-not-raised"
@@ -91,15 +91,21 @@ public struct Objections: Sendable, Hashable {
     return Set(names).sorted()
   }
 
-  /// Removes the objections of a rule.
-  mutating func accept(_ rule: RuleID) { findings.removeAll { $0.rule == rule } }
+  /// The hazards that don't merely follow from an error in the new file.
+  package var independentHazards: [Hazard] { hazards.independent(of: findings) }
 
-  /// True for findings about files that the daemons can't read, which must never be written.
+  /// Removes some of the findings.
+  mutating func accept(where isAccepted: (Diagnostic) -> Bool) {
+    findings.removeAll(where: isAccepted)
+  }
+
+  /// True for findings about files that the daemons or Proxmox VE can't read, which must never be
+  /// written.
   ///
   /// A reload would leave the daemons in a state that only another reload ends, and some values
   /// make them abort.
   static func isNeverForced(_ finding: Diagnostic) -> Bool {
-    RuleSet.standard.stage(of: finding.rule) == .parse
+    RuleSet.standard.stage(of: finding.rule) == .parse || finding.isUnreadableForProxmox
   }
 }
 

@@ -41,7 +41,11 @@ extension SafeEditor {
     let addedLine = isLonger ? candidate.index.pair(.configVersion)?.number : nil
     guard let state, state.loadedVersion != live.configVersion else {
       var edit = check(candidate, over: live, snapshot, state, addedLine: addedLine)
-      if case .copy = request.content { edit.acceptLowerVersion() }
+      if case .copy = request.content {
+        edit.acceptLowerVersion()
+        // A node of Proxmox VE needs the file that the others have, or it can't join them.
+        if !store.backend.distributes { edit.objections.accept(where: \.isUnreadableForProxmox) }
+      }
       return edit
     }
     // The daemons change from their running configuration to the candidate, whatever the file
@@ -237,7 +241,9 @@ extension SafeEditor {
     let contents = [live, candidate, running].map { $0?.document.bytes }
     let (new, old) = options.results.value(for: contents) { findings(in: candidate, over: live) }
     // Without a running daemon the file is for the next start on this machine.
-    let facts = host?.facts(for: candidate) ?? options.host.map { HostFacts(machine: $0.machine()) }
+    let facts =
+      host?.facts(for: candidate, reloadedBy: cluster)
+      ?? options.host.map { HostFacts(machine: $0.machine()) }
     let subject = HazardSubject(
       from: running ?? live, to: candidate, cluster: state, host: facts, options: ruleOptions)
     let plan = options.results.value(for: Situation(contents: contents, state: state)) {
@@ -249,8 +255,11 @@ extension SafeEditor {
         Preflight.findings(live: live, candidate: candidate, in: $0, needsQuorum: needsQuorum)
           .map { $0.check == .version ? advisingToLoad($0, live) : $0 }
       } ?? []
+    let errors = new.filter { isRefused($0) } + old.filter { isUnloadable($0) }
+    // A series was checked as a whole, and each of its steps must remain possible to undo.
+    let unreadable = isWritten && series == nil ? unreadableForProxmox(new, old, over: live) : []
     let objections = Objections(
-      findings: new.filter { isRefused($0) } + old.filter { isUnloadable($0) },
+      findings: errors.filter { !$0.isUnreadableForProxmox } + unreadable,
       hazards: plan.hazards.filter { isRefused($0, state) && (cluster != nil || $0.concernsStart) },
       preflight: preflight.filter {
         !accepting.contains($0.check)
@@ -259,6 +268,20 @@ extension SafeEditor {
     return PreparedEdit(
       snapshot: snapshot, live: live, candidate: candidate, addedLine: addedLine, newFindings: new,
       oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections)
+  }
+
+  /// Returns the findings about lines that Proxmox VE can't read, even if the file has them already.
+  ///
+  /// Empty if the change repairs some of these lines and adds none, so that they can be repaired one
+  /// by one.
+  private func unreadableForProxmox(
+    _ new: [Diagnostic], _ old: [Diagnostic], over live: Configuration
+  ) -> [Diagnostic] {
+    let (added, kept) = (new.filter(\.isUnreadableForProxmox), old.filter(\.isUnreadableForProxmox))
+    if added.isEmpty, kept.isEmpty || kept.count < live.linesUnreadableForProxmox.count {
+      return []
+    }
+    return added + kept
   }
 
   /// The inputs of a plan that differ between the changes of one cluster.
@@ -285,7 +308,7 @@ extension SafeEditor {
   private var host: HostReader? { cluster == nil ? nil : options.host }
 
   var ruleOptions: RuleOptions {
-    RuleOptions(profile: store.backend.distributes ? .proxmox : nil, resolver: host?.resolver)
+    RuleOptions(profile: store.isOfProxmox ? .proxmox : nil, resolver: host?.resolver)
   }
 
   /// Returns a configuration in which the names of users and groups are looked up.

@@ -20,8 +20,17 @@ public struct RunningProof: Sendable {
   /// The content of this copy if it differs from the file; nil otherwise.
   let copy: [UInt8]?
 
-  /// The differences, one clause each; empty if the cluster runs the configuration in the file.
-  public var messages: [String] {
+  /// The lines of a shared file that Proxmox VE can't read, one clause each.
+  let unreadableLines: [String]
+
+  /// The problems, one clause each.
+  ///
+  /// Empty if the cluster runs the configuration in the file and, on Proxmox VE, its tools can read
+  /// the file.
+  public var messages: [String] { differences + unreadableLines }
+
+  /// The differences between the cluster and the file, one clause each.
+  fileprivate var differences: [String] {
     away.map { "\(configuration.label(of: $0)) is away" }
       + failures.map { $0.message(in: configuration, version: verification.version) }
       + [copyFault].compactMap(\.self)
@@ -51,7 +60,7 @@ extension SafeEditor {
   public func runningProof() throws(SafeEditError) -> RunningProof? {
     var proof = try currentProof()
     for _ in 1...5 {
-      guard proof?.messages.isEmpty == false, try isUnderWay() else { break }
+      guard proof?.differences.isEmpty == false, try isUnderWay() else { break }
       cluster?.rest(for: .seconds(1))
       proof = try currentProof()
     }
@@ -81,7 +90,8 @@ extension SafeEditor {
       configuration: configuration, state: state,
       verification: Verification(version: version, failures: failures),
       away: configuration.nodes(awayFrom: state).compactMap(\.id?.value),
-      copyFault: fault?.message, copy: fault?.copy)
+      copyFault: fault?.message, copy: fault?.copy,
+      unreadableLines: store.backend.distributes ? configuration.linesUnreadableForProxmox : [])
   }
 
   /// Checks the copies that the other members have of a shared file, and their key files.

@@ -31,7 +31,7 @@ struct EditText {
   var objections: [String] {
     let text = findingText
     var lines = edit.objections.findings.flatMap { text.lines($0) }
-    for hazard in edit.objections.hazards { lines += self.lines(of: hazard) }
+    for hazard in edit.objections.independentHazards { lines += self.lines(of: hazard) }
     for finding in edit.objections.preflight {
       lines.append("error: \(finding.message) [\(finding.check.rawValue)]")
       if let advice = finding.advice { lines.append("  instead: \(advice)") }

@@ -26,7 +26,7 @@ struct Workspace {
   init(_ options: FileOptions) throws {
     live = try LiveConfiguration(
       path: options.file, state: options.stateDir.map { FilePath($0) }, command: Person.command)
-    release = options.target.release
+    release = options.target.corosync ?? live.release()
     Console.hideSecrets(of: try live.store.read().bytes)
   }
 

@@ -92,12 +92,19 @@ struct ReleaseOptions: ParsableArguments {
   /// The corosync release whose rules apply.
   ///
   /// If none was given, the installed release is looked up at each call.
-  var release: Release { corosync ?? .ofThisMachine }
+  var release: Release { corosync ?? .ofThisMachine() }
+
+  func validate() { corosync?.warnIfTooOld(Console()) }
 }
 
 extension Release {
-  /// The installed release; the newest one on a machine without corosync.
-  static var ofThisMachine: Release { installed() ?? .newest }
+  /// Prints a warning if the rules are not made for this release.
+  func warnIfTooOld(_ console: Console) {
+    guard isBeforeKnet else { return }
+    console.complain(
+      "warning: the rules are those of corosync 3, and may not hold for \(self); to make a file for "
+        + "corosync 3: corosync-edit convert FILE")
+  }
 }
 
 extension Release: ExpressibleByArgument {

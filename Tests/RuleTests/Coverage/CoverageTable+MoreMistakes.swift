@@ -254,6 +254,12 @@ extension CoverageTable {
       Example.with { $0.head = ["# B\u{FC}ro"] }, Example.with { $0.head = ["# Buero"] },
       options: RuleOptions(profile: .pcs), latin1: true),
     CoverageRow(
+      of: "two-node-on-proxmox",
+      Example.with {
+        $0.nodes.removeLast()
+        $0.quorum.append("two_node: 1")
+      }, Example.with { $0.nodes.removeLast() }, options: RuleOptions(profile: .proxmox)),
+    CoverageRow(
       of: "read-differently", subsystems("QUORUM", "TOTEM"),
       Example.with { $0.interfaces = [["linknumber: 0"], ["linknumber: 1"]] },
       options: RuleOptions(profile: .proxmox)),

@@ -97,8 +97,14 @@ struct NewConfigurationText {
       \tprovider: corosync_votequorum
       }
       """
+    let twoNodesOfProxmox = """
+      # Neither of two nodes has quorum alone. A third vote helps: pvecm qdevice setup ADDRESS
+      quorum {
+      \tprovider: corosync_votequorum
+      }
+      """
     if count == 1 { return oneNode }
-    if count == 2 { return twoNodes }
+    if count == 2 { return configuration.profile == .proxmox ? twoNodesOfProxmox : twoNodes }
     let tieBreaker = """
 
       \t# Of two halves the one with the lowest nodeid goes on.

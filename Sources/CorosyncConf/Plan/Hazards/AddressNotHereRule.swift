@@ -21,7 +21,7 @@ enum AddressNotHereRule: HazardRule {
           own.contains(found) != (id == machine.node), !found.isLoopback
         else { return nil }
         return id == machine.node
-          ? missing(address, link, of: node, machine, subject.new)
+          ? missing(address, link, of: old ?? node, machine, subject.new)
           : foreign(address, link, of: node)
       }
     }

@@ -6,7 +6,13 @@ enum KeyNotReadRule: HazardRule {
   static let ids: [Hazard.ID] = ["key-not-read"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    UnreadKey.added(to: subject.new, since: subject.old).map { key in
+    // A misspelt section is one mistake, however many keys it has.
+    var unknown: Set<String> = []
+    return UnreadKey.added(to: subject.new, since: subject.old).filter { key in
+      let section = key.names.split(separator: ".").dropLast().joined(separator: ".")
+      return section.isEmpty || Catalogue.section(section) != nil
+        || unknown.insert(section).inserted
+    }.map { key in
       hazard(
         "nothing reads a key \"\(escaped(key.name))\" \(key.place)",
         advice: "write it as \(list(key.meant.map { "\"\($0)\"" }, "or"))", at: key.range)

@@ -214,7 +214,8 @@ extension RuleSet {
     QuorumProviderUnknownRule.self, QuorumProviderMissingRule.self,
     TieBreakerWithLastManStandingRule.self, ExpectedVotesDifferRule.self, QuorumTooHighRule.self,
     TwoNodeCountRule.self, TwoNodeMissingRule.self, TwoNodeWithoutWaitRule.self,
-    TwoNodeWithTieBreakerRule.self, TieBreakerOddVotesRule.self, TieBreakerNodeRule.self,
+    TwoNodeWithTieBreakerRule.self, TwoNodeOnProxmoxRule.self, TieBreakerOddVotesRule.self,
+    TieBreakerNodeRule.self,
     LastManStandingRule.self, VotesZeroRule.self, EvenVotesWithoutTieBreakerRule.self,
     VoteTrackingRule.self,
     // The quorum device.

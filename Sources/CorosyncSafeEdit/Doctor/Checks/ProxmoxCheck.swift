@@ -38,9 +38,13 @@ enum ProxmoxCheck: MachineCheck {
     }
     // Without quorum the files in /etc/pve are old, and can't be changed.
     if health.sight?.quorum?.isQuorate == false { return nil }
+    guard let file = proxmox.file else { return [] }
+    let unreadable = Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
+      Cause(kind: .sharedFileUnreadable, message: $0, commands: ["corosync-edit edit"])
+    }
     // If corosync does not run, its file is compared with those of the members instead.
-    guard machine.isMember, let file = proxmox.file, file != machine.machine.file else { return [] }
-    return [
+    guard machine.isMember, file != machine.machine.file else { return unreadable }
+    return unreadable + [
       Cause(
         kind: .copyOutdated,
         message: "\(machine.own) /etc/corosync/corosync.conf is not the file in /etc/pve",

@@ -47,6 +47,10 @@ struct LintJob {
     try validateBase(run.base, search.files)
     let unsearched = search.unsearched
     console.complain(unsearched.compactMap(\.failure).map { "error: \($0)" })
+    if selection.release == nil {
+      let releases = search.files.compactMap { try? run.linter(for: $0).options.release }
+      releases.min()?.warnIfTooOld(console)
+    }
     let outcomes = run.outcomes(search.files)
     var reports = outcomes.map(\.report)
     completeAcrossFiles(&reports, run)
@@ -82,7 +86,7 @@ extension LintJob {
 
   private func lintRun(_ settings: SettingsFinder, baseline stored: Baseline?) throws -> LintRun {
     var defaults = LintOptions()
-    defaults.release = selection.release ?? .ofThisMachine
+    defaults.release = selection.release ?? .ofThisMachine()
     if selection.resolve { defaults.rules.resolver = resolver() }
     if paths.count == 1 {
       defaults.rules.machine = RuleOptions.Machine.here(startingWith: paths[0])

@@ -1,0 +1,19 @@
+extension [Hazard] {
+  /// Returns the hazards that are worth showing beside these errors of the new file.
+  ///
+  /// Hazards are predicted from the nodes and values that corosync finds in the file. If corosync
+  /// refuses the file, these are not the ones that were meant: a node with the nodeid of another
+  /// looks like a change of that node's addresses. Keys that nothing reads are still shown, because
+  /// they often are the cause of the error.
+  package func independent(of errors: [Diagnostic]) -> [Hazard] {
+    let rules = Set(errors.map(\.rule))
+    let stages = rules.compactMap(RuleSet.standard.stage(of:))
+    let isAmbiguous = !rules.isDisjoint(with: [
+      DuplicateAddressRule.id, DuplicateNodeIDUnseenRule.id,
+    ])
+    guard isAmbiguous || stages.contains(where: \.isDaemonRefusal) else { return self }
+    // After a lost brace all keys are in wrong sections.
+    if !rules.isDisjoint(with: SyntaxRule.ids) { return [] }
+    return filter { KeyNotReadRule.ids.contains($0.id) }
+  }
+}

@@ -1,0 +1,26 @@
+enum TwoNodeOnProxmoxRule: Rule {
+  static let ids: [RuleID] = ["two-node-on-proxmox"]
+  static let explanation = RuleExplanation(
+    finds: "With --for proxmox, two_node in a cluster of two nodes.",
+    why: "If the nodes lose sight of each other, both keep quorum. Proxmox VE fences only a node "
+      + "without quorum, so both write to /etc/pve, and both may start the same guest.",
+    example: Example.with {
+      $0.nodes.removeLast()
+      $0.quorum.append("two_node: 1")
+    },
+    fix: "Remove the key, and add a third vote: pvecm qdevice setup ADDRESS.",
+    source: "votequorum(5); pmxcfs, which is writable wherever there is quorum")
+
+  static func check(_ subject: RuleSubject) -> [Diagnostic] {
+    let quorum = subject.votequorum
+    // Other rules report a `two_node` that is not in effect, or is in another kind of cluster.
+    guard subject.options.profile == .proxmox, quorum.isVoting, quorum.isTwoNodeInEffect,
+      quorum.device == nil, quorum.members.count == 2, quorum.votesOfNodes == 2,
+      let place = subject.quorum.twoNode
+    else { return [] }
+    return oneFinding(
+      at: place.range,
+      "with two_node both nodes go on if they lose each other, and Proxmox VE fences neither; "
+        + "remove it, and add a QDevice: pvecm qdevice setup ADDRESS")
+  }
+}
