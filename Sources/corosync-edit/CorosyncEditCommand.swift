@@ -90,7 +90,7 @@ struct CorosyncEditCommand: ParsableCommand {
         try job.run()
         return ExitStatus.done.rawValue
       }
-      var command = try parseAsRoot()
+      var command = try parsed(arguments)
       if let command = command as? any PrintingCommand {
         console = command.console
         // These notes are only for a terminal; they would clutter a log or a mail from cron.
@@ -124,6 +124,20 @@ struct CorosyncEditCommand: ParsableCommand {
       }
       if code != .validationFailure { return code.rawValue }
       return self.code(code.rawValue, message(for: error), for: arguments, console)
+    }
+  }
+
+  /// The command that the arguments stand for; no error repeats a secret among them.
+  private static func parsed(_ arguments: [String]) throws -> any ParsableCommand {
+    do {
+      return try parseAsRoot(arguments)
+    } catch {
+      // ArgumentParser quotes the argument that it can't read.
+      let message = message(for: error)
+      if Secrets(inCommand: arguments).hidden(in: message) == message { throw error }
+      throw ValidationError(
+        "an argument with a secret can't be read; if the secret begins with \"-\", write \"--\" "
+          + "before it")
     }
   }
 

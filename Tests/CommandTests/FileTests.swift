@@ -90,6 +90,28 @@ import Testing
     #expect(status.st_mode & 0o7777 == 0o700)
   }
 
+  @Test(arguments: [
+    "get totem.token", "lint", "lint --fix", "fmt", "set totem.token 5000", "show", "cmap",
+    "status",
+    "draw", "convert", "node list", "quorum simulate", "report --html -", "verify",
+  ])
+  func aConfigurationHasALimitOfLinesAndBytes(command: String) throws {
+    for filler in [String(repeating: "\n", count: 20_000), String(repeating: "#", count: 1 << 20)] {
+      let bench = try Bench(Bench.content + filler)
+      let words = command.split(separator: " ").map(String.init)
+      let result = try bench.runBare(arguments: words + ["--file", bench.live])
+      #expect(result.status == 2 && result.errors.contains("more than 20000 lines"), "\(result)")
+    }
+  }
+
+  /// Each of these characters could become an edit with a line and a column.
+  @Test(arguments: ["\u{1}", "a: 1\r"])
+  func aLongLineOfWrongCharactersGetsAShortAnswer(part: String) throws {
+    let bench = try Bench("totem {\r" + String(repeating: part, count: 25_000))
+    let result = try bench.runBare("lint", bench.live, "--format", "json")
+    #expect(result.status == 1 && result.outputBytes.count < 10_000)
+  }
+
   @Test(arguments: ["get totem.token", "lint", "fmt", "set totem.token 5000"])
   func theLimitIsNamedWhereItIsTooLong(command: String) throws {
     let bench = try Bench()

@@ -9,6 +9,85 @@ import Testing
     "[section]\nname: x\n", "name:   value\n  other:value\n",
   ]
 
+  /// A configuration with faults that `--fix` repairs in a file of its own.
+  private static let inner = Bench.content("token: 3000", "token = 3000")
+
+  private static func indented(_ text: String) -> String {
+    text.split(separator: "\n").map { "      \($0)\n" }.joined()
+  }
+
+  /// Files that are not only a configuration, by their names.
+  static let others: KeyValuePairs = [
+    "README.md": "# Cluster\n\nUse this file\n\n```\n\(inner)```\n",
+    "fences.md": "```conf\n\(inner)```\n",
+    "install.sh": "#!/bin/sh\nset -e\ncat >corosync.conf <<EOF\n\(inner)EOF\nsync\n",
+    "snippet.sh": "NAME=demo\ncat >corosync.conf <<EOF\n\(inner)EOF\n",
+    "default": "# Options.\nSTART=yes\nOPTIONS=-f\n",
+    "windows.env": "START=yes\rOPTIONS=-f\rUSER=root\r",
+    "cloud-init.yaml":
+      "write_files:\n  - path: /etc/corosync/corosync.conf\n    content: |\n"
+      + indented(Bench.content("token: 3000", "token: \"3000\"")),
+    "corosync.conf.j2": inner.replacing("demo", with: "{{ name }}").replacing("\n", with: "\r"),
+    "drbd.conf": "common {\n  net {\n    protocol: C;\n  }\n}\n",
+    "named.conf": "options {\n};\nlogging { channel: main; };\n",
+    "new.patch":
+      "--- /dev/null\n+++ b/corosync.conf\n@@ -0,0 +1,3 @@\n+totem {\n+  version: 2\n+}\n",
+    "mail.txt": "Is this right?\n" + inner.split(separator: "\n").map { "> \($0)\n" }.joined(),
+    "page.html": "<h1>Cluster</h1>\n<pre>\n\(inner)</pre>\n",
+    "Dockerfile":
+      "FROM debian\nENV START=yes\nCOPY <<EOF /etc/corosync/corosync.conf\n\(inner)EOF\n",
+  ]
+
+  private func expectUnchanged(_ bench: Bench) throws {
+    let before = try CommandFile.read(bench.live)
+    for words in [
+      ["lint", "--fix", "--unsafe"], ["lint", "--fix", "--ignore", "file-of-other-program"],
+      ["fmt"],
+      ["set", "totem.cluster_name", "new", "--yes", "--state-dir", bench.state],
+    ] {
+      let result = try bench.runBare(arguments: words + ["--file", bench.live])
+      #expect(result.status == 1 || words.contains("--ignore"), "\(result)")
+      #expect(try CommandFile.read(bench.live) == before, "\(words)")
+    }
+  }
+
+  @Test(arguments: others.map(\.key))
+  func `no command writes it`(name: String) throws {
+    try expectUnchanged(try Bench(try #require(Self.others.first { $0.key == name }).value))
+  }
+
+  /// An archive has the text of a small file as it is, between bytes that look like mistakes.
+  @Test(
+    arguments: [[0xFD, 0x37, 0x7A, 0x58, 0x5A, 0], [0x1F, 0x8B, 8], [0x5D, 0, 0, 0x80]] as [[UInt8]]
+  )
+  func `no command writes an archive`(start: [UInt8]) throws {
+    let noise = Array("\u{1}a=b\r\u{2}\r\u{1B}\n".utf8)
+    try expectUnchanged(try Bench(bytes: start + noise + Array(Self.inner.utf8) + noise))
+  }
+
+  @Test(arguments: ["install.sh", "default", "windows.env", "cloud-init.yaml", "drbd.conf"])
+  func `it has one finding`(name: String) throws {
+    let bench = try Bench(try #require(Self.others.first { $0.key == name }).value)
+    let result = try bench.runBare("lint", bench.live)
+    #expect(result.output.contains("no file of corosync"), "\(result)")
+    #expect(result.errors.contains("1 error, 0 warnings"), "\(result)")
+  }
+
+  @Test func `a file is repaired once the text around it is gone`() throws {
+    let bench = try Bench("root@uno:~# cat corosync.conf\n" + Self.inner)
+    let refused = try bench.runBare("lint", "--fix", bench.live)
+    #expect(refused.errors.contains("as in line 1; remove that text first"), "\(refused)")
+    try CommandFile.write(Array(Self.inner.utf8), to: bench.live)
+    _ = try bench.runBare("lint", "--fix", bench.live)
+    #expect(try bench.text().contains("token : 3000"))
+  }
+
+  /// corosync takes the note for a key, so a cluster can run with such a file.
+  @Test func `a file that corosync can read stays changeable`() throws {
+    let bench = try Bench("Note: the same on all nodes\n" + Bench.content)
+    #expect(try bench.run("set", "totem.token", "5000", "--yes").status == 0)
+  }
+
   @Test(arguments: files)
   func `fmt leaves it alone and says so`(text: String) throws {
     let bench = try Bench(text)

@@ -89,6 +89,57 @@ import Testing
     #expect(!"\(explained)".contains("(secret)"), "\(explained)")
   }
 
+  /// A value that is taken for a secret, and has the words of many messages.
+  private static let decoy =
+    "/etc/corosync/authkey corosync-edit convert totem.token transport vsftype cluster_name"
+
+  @Test(arguments: [
+    "lint FILE", "lint FILE --format json", "lint FILE --format sarif", "convert FILE --dry-run",
+    "get totem.tokn --file FILE", "set totem.token many --dry-run --file FILE",
+    "set totem.token 5000 --dry-run --format json --file FILE",
+    "unset totem.cluster_nam --dry-run --file FILE", "status --format json --file FILE",
+    "diff FILE CLEAN --format json",
+  ])
+  func `the words of a secret change no message`(command: String) throws {
+    let bench = try Bench()
+    let clean = try bench.folder.write("clean.conf", Bench.content)
+    let words = command.split(separator: " ").map {
+      $0 == "FILE" ? bench.live : $0 == "CLEAN" ? clean : String($0)
+    }
+    let outputs = try [Self.decoy, "x"].map { value in
+      let lines = "transport: udpu\n    vsftype: none\n    authkey: \(value)"
+      try CommandFile.write(Array(Bench.content("transport: knet", lines).utf8), to: bench.live)
+      let result = try bench.runBare(arguments: words)
+      // A fingerprint is a hash of the line.
+      return (result.output + result.errors).split(separator: "\n").filter {
+        !$0.lowercased().contains("fingerprint") && !$0.contains("/v1")
+      }
+    }
+    #expect(outputs[0] == outputs[1])
+  }
+
+  @Test(arguments: [
+    "Could not open /etc/corosync/authkey: Too many open files",
+    "Nobody knows /etc/corosync/authkey: it is not a known file",
+  ]) func `a line about the key file is explained in whole words`(line: String) throws {
+    let result = try Bench().runBare("explain", line)
+    #expect(!"\(result)".contains("(secret)"), "\(result)")
+  }
+
+  @Test(arguments: [
+    "show", "cmap", "get totem", "lint", "qdevice remove --dry-run", "status --format json",
+    "set totem.cluster_name new --dry-run", "convert --dry-run",
+  ]) func `a key is hidden in names and in advice`(command: String) throws {
+    let key = "Nq7wJx2Lr9Kc4Vt8Pz3Hs6Yd1Gm5Fb0"
+    let device = "\ndevice {\nmodel: net\nvotes: 1\nnet {\nhost: qnetd key: @\n}\n}"
+    let text = Bench.content("token: 3000", "key: @\n@: @\n@ {\na: b\n}\nkey=@:@")
+      .replacing("votequorum", with: "votequorum" + device).replacing("demo", with: "demo key: @")
+    let bench = try Bench(text.replacing("@", with: key))
+    let words = command.split(separator: " ").map(String.init) + ["--file", bench.live]
+    let result = try bench.runBare(arguments: words)
+    #expect(result.status != 64 && Self.leaks(of: key, in: result) == [], "\(result)")
+  }
+
   /// The lines of an output that contain eight or more consecutive characters of the key.
   private static func leaks(of key: String, in result: CommandResult) -> [String] {
     let key = Array(key.utf8)

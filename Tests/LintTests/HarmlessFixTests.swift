@@ -150,9 +150,7 @@ import Testing
       let layout = FixRun(
         LintSource(name: "x", bytes: written), with: layoutLinter, allowingUnsafe: false)
       let bytes = layout.bytes
-      // The text of a shell or a guide around the file is not part of it.
-      let isUnwrapped = layout.applied.contains { $0.rule == "text-around-file" }
-      if !isUnwrapped, Self.visible(bytes) != Self.visible(written) {
+      if Self.visible(bytes) != Self.visible(written) {
         failures.withLock { $0.append("\(name): \(String(decoding: bytes, as: UTF8.self))") }
       }
       let run = FixRun(LintSource(name: "x", bytes: bytes), with: linter, allowingUnsafe: false)

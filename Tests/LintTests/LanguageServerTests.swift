@@ -121,6 +121,26 @@ struct LanguageServerTests {
     #expect(fixes.first?.edit.changes?[EditorSession.uri]?.isEmpty == false)
   }
 
+  @Test func `a script gets no repairs and is not formatted`() throws {
+    var editor = try EditorSession()
+    try editor.open("#!/bin/sh\nSTART=yes\ncat >corosync.conf <<EOF\n\(goodFile)EOF\n")
+    #expect(try editor.notices().first?.diagnostics.map(\.code) == ["file-of-other-program"])
+    for line in 0...2 { #expect(try editor.fixes(line: line).isEmpty) }
+    try editor.open("content: |\n" + goodFile)
+    let file = #"{"textDocument": {"uri": "\#(EditorSession.uri)"}}"#
+    let error = #expect(throws: CommandFailure.self) {
+      try editor.ask([EditorSession.Edit].self, "textDocument/formatting", file)
+    }
+    #expect(error.map { "\($0)" }?.contains("no file of corosync") == true)
+  }
+
+  @Test func `a text with too many lines is not checked`() throws {
+    var editor = try EditorSession()
+    try editor.open(String(repeating: "a\n", count: TextLimit.lines + 1))
+    #expect(try editor.notices().first?.diagnostics.map(\.code) == ["file-too-large"])
+    #expect(try editor.ask([Place].self, "completion", line: 100, 1).isEmpty)
+  }
+
   @Test func `no answer has a secret`() throws {
     var editor = try EditorSession()
     let secret = "0123456789abcdefSECRET"

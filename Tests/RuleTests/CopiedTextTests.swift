@@ -36,7 +36,7 @@ struct CopiedTextTests {
     }
   }
 
-  static let variants = encodings + lineEnds + beforeLines + aroundFile + characters
+  static let variants = encodings + lineEnds + beforeLines + characters
 
   private static let encodings: [Variant] = [
     Variant(
@@ -51,6 +51,8 @@ struct CopiedTextTests {
     Variant("two marks", "byte-order-mark", text: "\u{FEFF}\u{FEFF}" + goodFile),
     Variant("a mark read as Latin-1", "character-look-alike", text: "ï»¿" + goodFile),
     Variant("UTF-8 with a mark", "byte-order-mark", text: "\u{FEFF}" + goodFile),
+    Variant("source of a mail", "file-format", text: quotedPrintable),
+    Variant("a mail with short lines", "file-format", line: { "\($1)=20" }),
   ]
 
   /// The good file as the source of a mail has it, with lines of 24 characters.
@@ -91,12 +93,10 @@ struct CopiedTextTests {
     Variant("grep -n", "text-before-lines", line: { "\($0):\($1)" }),
     Variant("grep of several files", "text-before-lines", line: { "/etc/corosync.conf:\($1)" }),
     Variant("prompts", "text-before-lines", line: { "root@uno:~# \($1)" }),
+    Variant("numbers on their own lines", "text-before-lines", line: { "\($0)\n\($1)" }),
   ]
 
-  private static let aroundFile: [Variant] = [
-    Variant("source of a mail", "file-format", text: quotedPrintable),
-    Variant("a mail with short lines", "file-format", line: { "\($1)=20" }),
-    Variant("numbers on their own lines", "text-around-file", line: { "\($0)\n\($1)" }),
+  static let aroundFile: [Variant] = [
     Variant("forum", "text-around-file", text: "[CODE]\(goodFile.dropLast())[/CODE]\n"),
     Variant("ticket", "text-around-file", text: "{code}\n\(goodFile){code}\n"),
     Variant("vi", "text-around-file", text: goodFile + "~\n~\n\"corosync.conf\" 30L, 400B\n"),
@@ -177,6 +177,13 @@ struct CopiedTextTests {
     #expect(RuleSet.standard.check(Configuration(repaired)).isEmpty)
   }
 
+  /// The text around a file may be what its owner wants.
+  @Test(arguments: aroundFile) func isOneFindingWithoutARepair(_ variant: Variant) {
+    let found = RuleSet.standard.check(Configuration(Document(variant.bytes, release: .debian12)))
+    #expect(found.map(\.rule) == [variant.rule], "\(found.map(\.message))")
+    #expect(found.flatMap(\.fixIts).isEmpty)
+  }
+
   /// Other faults are found once the text is right.
   @Test func theRepairIsMadeBesideOtherFaults() {
     let text = goodFile.replacing("nodeid: 3", with: "nodeid: 2").replacing("knet", with: "knot")
@@ -254,7 +261,7 @@ struct CopiedTextTests {
 
   @Test func noBytesAreATrap() {
     var random = SplitMix64(seed: SplitMix64.seed(default: 7))
-    for variant in Self.variants {
+    for variant in Self.variants + Self.aroundFile {
       for _ in 0..<5 {
         var bytes = variant.bytes
         for _ in 0..<Int.random(in: 1...8, using: &random) where !bytes.isEmpty {

@@ -6,7 +6,7 @@ import Testing
 struct RepairTests {
   @Test(arguments: ExampleCase.all) func aRuleSaysWhatItsRepairsDo(_ example: ExampleCase) throws {
     let fixIts = example.ownFindings(in: example.text).flatMap(\.fixIts)
-    #expect(fixIts.isEmpty == (example.rule.repair == .byHand), "\(example)")
+    #expect(fixIts.isEmpty == (RuleSet.repair(of: example.id) == .byHand), "\(example)")
     for fixIt in fixIts {
       #expect(fixIt.changesMap == (example.rule.repair == .changesMap), "\(example)")
       let trial = try RepairTrial(fixIt, Array(example.text.utf8), example.release)

@@ -3,6 +3,9 @@
 /// This is the only place that decides what is a secret. It looks at the raw lines, and so finds
 /// secrets in misspelt keys, in wrong sections, in comments and in lines that corosync can't read.
 /// If in doubt, it hides too much rather than too little.
+///
+/// A secret is hidden where a user's text enters a message, so that the program's own words always
+/// stay whole.
 public struct Secrets: Sendable {
   /// The text that replaces a secret.
   public static let replacement = "(secret)"
@@ -19,7 +22,12 @@ public struct Secrets: Sendable {
   private let ranges: [Range<Int>]
 
   /// Overlapping pieces of the secrets; each has ``pieceLength`` bytes, packed into one number.
-  private var pieces: Set<UInt64>
+  private let pieces: Set<UInt64>
+
+  /// The ``pieces`` that are hidden in names and broken lines.
+  ///
+  /// Plain values are left out: `authkey: /etc/corosync/authkey` must not hide its own name.
+  private var piecesOfNames: Set<UInt64> = []
 
   /// Finds the secrets in the content of a configuration file.
   ///
@@ -38,12 +46,17 @@ public struct Secrets: Sendable {
       start = end + 1
     }
     self.ranges = ranges
-    pieces = Self.pieces(
-      of: ranges.lazy.flatMap { range in
-        let start = bytes[..<range.lowerBound].lastIndex(of: .lineFeed).map { $0 + 1 } ?? 0
-        return Self.parts(
-          ofSecret: bytes[range], isComment: Self.isBlankOrComment(bytes[start..<range.upperBound]))
-      })
+    let parts = ranges.map { range in
+      let start = bytes[..<range.lowerBound].lastIndex(of: .lineFeed).map { $0 + 1 } ?? 0
+      let line = bytes[start..<range.upperBound]
+      return (
+        texts: Self.parts(ofSecret: bytes[range], isComment: Self.isBlankOrComment(line)),
+        isValue: line[..<range.lowerBound].contains(.colon) && !line.contains(.openBrace)
+      )
+    }
+    pieces = Self.pieces(of: parts.lazy.flatMap(\.texts))
+    piecesOfNames = Self.pieces(
+      of: parts.lazy.flatMap { part in part.texts.filter { !part.isValue || !Self.isPlain($0) } })
   }
 
   /// Finds the secrets in a document.
@@ -82,8 +95,14 @@ public struct Secrets: Sendable {
   /// True if there is nothing to hide.
   package var isEmpty: Bool { ranges.isEmpty && pieces.isEmpty }
 
-  /// Adds the secrets of another text, which are then hidden in messages too.
-  package mutating func hideAlso(_ other: Secrets) { pieces.formUnion(other.pieces) }
+  /// Returns these secrets with those of another version of the text.
+  ///
+  /// If an edit removed the line in which a secret began, this version may still have its rest.
+  package func including(_ other: Secrets) -> Secrets {
+    var all = self
+    all.piecesOfNames.formUnion(other.piecesOfNames)
+    return all
+  }
 
   /// The offset at which the secret in a line starts; nil if the line has none.
   ///
@@ -112,36 +131,89 @@ public struct Secrets: Sendable {
     }
     return result + bytes[done...]
   }
+}
 
-  /// Returns a message about the text with all parts of its secrets replaced.
+// MARK: Text that enters a message
+
+/// Returns a value from a file or an argument for a message: escaped, and without the secret of a
+/// key that has slipped into it.
+package func redacted(_ value: some Sequence<UInt8>) -> String {
+  escaped(Secrets.hidden(inValue: Array(value)))
+}
+
+package func redacted(_ value: String) -> String { redacted(value.utf8) }
+
+extension Secrets {
+  /// Returns a value without the secret of a key that has slipped into it: `uno key: (secret)`.
+  package static func hidden(inValue value: String) -> String {
+    String(decoding: hidden(inValue: Array(value.utf8)), as: UTF8.self)
+  }
+
+  fileprivate static func hidden(inValue value: [UInt8]) -> [UInt8] {
+    guard let start = start(in: value[...], isStatement: false), start < value.count else {
+      return value
+    }
+    return Array(value[..<start]) + replacement.utf8
+  }
+
+  /// Returns a name, a path or a part of a broken line of the text for a message: escaped, and
+  /// without secrets.
   ///
-  /// A part that consists of plain words (see `isPlain`) stays, because it is probably the
+  /// Unlike a value, such a text can be the rest of a secret that began before it.
+  package func redacted(_ name: some Sequence<UInt8>) -> String {
+    let name = Self.hidden(inValue: Array(name))
+    return escaped(Self.replacing(Self.places(of: piecesOfNames, in: name), in: name))
+  }
+
+  package func redacted(_ name: String) -> String { redacted(name.utf8) }
+
+  /// True if a value in the text must not be shown, because of its key or of the lines above it.
+  package func hides(_ value: some Collection<UInt8>, ofKey key: String) -> Bool {
+    Self.hides(key, value: value) || !Self.places(of: piecesOfNames, in: Array(value)).isEmpty
+  }
+
+  /// Returns a message of another program about the text, such as a line of corosync's log, with
+  /// all parts of its secrets replaced.
+  ///
+  /// A part that consists of plain words (see `isPlain`) stays, because it is probably that
   /// program's own text. It is still replaced if it is in quotes or follows the name of a secret.
   public func hidden(in message: String) -> String {
-    if pieces.isEmpty { return message }
     let bytes = Array(message.utf8)
+    var (seen, isQuoted) = (0, false)
+    let places = Self.places(of: pieces, in: bytes).filter { range in
+      for byte in bytes[seen..<range.lowerBound] where byte == UInt8(ascii: "\"") {
+        isQuoted.toggle()
+      }
+      seen = range.lowerBound
+      return isQuoted || !Self.isPlain(bytes[range]) || Self.isNamed(range, in: bytes)
+    }
+    return String(decoding: Self.replacing(places, in: bytes), as: UTF8.self)
+  }
+
+  /// The parts of a text that consist of some pieces, in order.
+  private static func places(of pieces: Set<UInt64>, in text: [UInt8]) -> [Range<Int>] {
+    if pieces.isEmpty { return [] }
     var found: [Range<Int>] = []
-    Self.forEachPiece(of: bytes) { end, piece in
+    forEachPiece(of: text) { end, piece in
       guard pieces.contains(piece) else { return }
-      let start = end - Self.pieceLength
+      let start = end - pieceLength
       if let last = found.last, last.upperBound >= start {
         found[found.count - 1] = last.lowerBound..<end
       } else {
         found.append(start..<end)
       }
     }
+    return found
+  }
+
+  private static func replacing(_ places: [Range<Int>], in text: [UInt8]) -> [UInt8] {
     var result: [UInt8] = []
-    var (done, seen, isQuoted) = (0, 0, false)
-    for range in found {
-      for byte in bytes[seen..<range.lowerBound] where byte == UInt8(ascii: "\"") {
-        isQuoted.toggle()
-      }
-      seen = range.lowerBound
-      if !isQuoted, Self.isPlain(bytes[range]), !Self.isNamed(range, in: bytes) { continue }
-      result += bytes[done..<range.lowerBound] + Array(Self.replacement.utf8)
-      done = range.upperBound
+    var done = 0
+    for place in places {
+      result += text[done..<place.lowerBound] + replacement.utf8
+      done = place.upperBound
     }
-    return done == 0 ? message : String(decoding: result + bytes[done...], as: UTF8.self)
+    return result + text[done...]
   }
 
   /// True if a part of a message follows the name of a secret on its line.
@@ -175,7 +247,13 @@ extension Secrets {
       let value = line[end...].firstIndex { !separators.contains($0) } ?? line.endIndex
       let isAssigned = line[end..<value].contains { $0 == .colon || $0 == UInt8(ascii: "=") }
       let name = line[start..<end]
-      if isKey || isAssigned, isSecret(name: name) { return value }
+      // "/etc/corosync/authkey: No such file" is a sentence about a path.
+      let endsPath =
+        !isKey && line[..<start].last == UInt8(ascii: "/")
+        && line[..<start].dropLast().last?.isAlphanumeric == true
+      if isKey || isAssigned, isSecret(name: name) {
+        if !endsPath || !isPlain(line[value...].prefix(256)) { return value }
+      }
       if end < value, names.contains(where: { name.elementsEqual($0.utf8) }),
         !isPlain(line[value...].prefix { !$0.isBlank })
       {
@@ -325,4 +403,14 @@ extension Secrets {
       return start == bytes.count ? nil : start
     }
   }
+}
+
+extension Sourced<String> {
+  /// The value for an output, without the secret of a key that has slipped into it.
+  package var withoutSecret: String { Secrets.hidden(inValue: value) }
+}
+
+extension ConfigurationPath {
+  /// The path for a message; a typed path or a selector can have a secret in it.
+  package var label: String { Secrets.hidden(inValue: description) }
 }

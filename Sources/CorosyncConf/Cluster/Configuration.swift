@@ -36,6 +36,7 @@ public final class Configuration: Sendable {
   public let nodeListCounts: Bool
 
   private let madeIndex = OnDemand<DocumentIndex>()
+  private let madeSecrets = OnDemand<Secrets>()
   private let madeNodeSections = OnDemand<[Int: [Int]]>()
 
   /// Makes a configuration from a parsed file.
@@ -80,9 +81,11 @@ public final class Configuration: Sendable {
 }
 
 extension Configuration {
+  /// The secrets in the file, found when they are first used.
+  package var secrets: Secrets { madeSecrets { Secrets(in: document) } }
+
   /// A copy without secrets, for showing what the file means.
   package var withoutSecrets: Configuration {
-    let secrets = Secrets(in: document)
     if secrets.isEmpty { return self }
     return Configuration(
       Document(secrets.hidden(inAll: document.bytes), release: document.release))

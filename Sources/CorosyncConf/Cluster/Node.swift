@@ -36,7 +36,7 @@ public final class Node: Sendable {
 
   /// The name of the node in messages: its `name`, its id or its position.
   public var label: String {
-    if let name { return name.value }
+    if let name { return Secrets.hidden(inValue: name.value) }
     if let id { return "nodeid \(id.value)" }
     return "number \(position + 1)"
   }

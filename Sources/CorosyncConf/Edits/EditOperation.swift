@@ -90,18 +90,21 @@ public enum EditError: Error, Sendable, Hashable, CustomStringConvertible {
 
   public var description: String {
     switch self {
-    case .noSuchSection(let path): "there is no section \"\(path)\""
-    case .noSuchKey(let path): "there is no key \"\(path)\""
+    case .noSuchSection(let path): "there is no section \"\(path.label)\""
+    case .noSuchKey(let path): "there is no key \"\(path.label)\""
     case .ambiguous(let path, let choices):
-      "\"\(path)\" is more than one section; choose one: "
-        + choices.map { "\"\($0)\"" }.joined(separator: ", ")
+      "\"\(path.label)\" is more than one section; choose one: "
+        + choices.map { "\"\($0.label)\"" }.joined(separator: ", ")
     case .severalLines(let path, let choices, let addition):
-      "every line of \"\(path)\" counts, and there are several; to replace one choose "
-        + choices.map { "\"\($0)\"" }.joined(separator: ", ") + "; to add one, \"\(addition)\""
-    case .notAKey(let path): "\"\(path)\" names a section, not a key"
-    case .unwritableName(let name, let reason): "\"\(name)\" can't be a name: \(reason)"
-    case .unwritableValue(let value, let reason): "\"\(value)\" can't be a value: \(reason)"
-    case .notMade(let path, let instead): "there is no section \"\(path)\"; \(instead)"
+      "every line of \"\(path.label)\" counts, and there are several; to replace one choose "
+        + choices.map { "\"\($0.label)\"" }.joined(separator: ", ")
+        + "; to add one, \"\(addition.label)\""
+    case .notAKey(let path): "\"\(path.label)\" names a section, not a key"
+    case .unwritableName(let name, let reason):
+      "\"\(Secrets.hidden(inValue: name))\" can't be a name: \(reason)"
+    case .unwritableValue(let value, let reason):
+      "\"\(Secrets.hidden(inValue: value))\" can't be a value: \(reason)"
+    case .notMade(let path, let instead): "there is no section \"\(path.label)\"; \(instead)"
     case .notWellFormed(let problems):
       "corosync can't read the file (\(counted(problems, "line is", "lines are")) at "
         + "fault), so it is left as it is"

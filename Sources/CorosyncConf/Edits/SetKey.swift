@@ -15,7 +15,8 @@ public struct SetKey: EditOperation, CustomStringConvertible {
   private var isSecret: Bool { Secrets.hides(path.last.name) }
 
   public var description: String {
-    "set \(path) to \(isSecret ? Secrets.replacement : "\"\(value)\"")"
+    let value = isSecret ? Secrets.replacement : "\"\(Secrets.hidden(inValue: value))\""
+    return "set \(path.label) to \(value)"
   }
 
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {

@@ -104,7 +104,7 @@ public struct ConfigurationPathError: Error, Sendable, Hashable, CustomStringCon
   /// The mistake, in one clause.
   public let reason: String
 
-  public var description: String { "\"\(text)\" is not a path: \(reason)" }
+  public var description: String { "\"\(Secrets.hidden(inValue: text))\" is not a path: \(reason)" }
 }
 
 extension ConfigurationPath {

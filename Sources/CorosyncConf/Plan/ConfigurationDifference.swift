@@ -16,6 +16,25 @@ public struct ConfigurationDifference: Sendable {
 
     /// The new value; nil if the key was removed.
     public let new: CmapValue?
+
+    /// ``name`` for messages: escaped, and without secrets.
+    package let label: String
+
+    /// The values that must not be shown.
+    private let secretValues: [CmapValue]
+
+    fileprivate init(
+      name: String, key: CmapKey, old: CmapValue?, new: CmapValue?, _ secrets: Secrets
+    ) {
+      (self.name, self.key, self.old, self.new) = (name, key, old, new)
+      label = secrets.redacted(name)
+      secretValues = [old, new].compactMap(\.self).filter {
+        secrets.hides($0.stringBytes ?? [], ofKey: key.description)
+      }
+    }
+
+    /// True if the old or the new value, as given, must not be shown.
+    package func hides(_ value: CmapValue) -> Bool { secretValues.contains(value) }
   }
 
   /// The changed keys, sorted by name; empty if the files mean the same.
@@ -30,13 +49,15 @@ public struct ConfigurationDifference: Sendable {
   /// Compares two configurations; with `sections`, only in these top-level sections.
   public init(from old: Configuration, to new: Configuration, in sections: Set<String>? = nil) {
     let (before, after) = (NamedEntries(old, sections), NamedEntries(new, sections))
+    lazy var secrets = new.secrets.including(old.secrets)
     var changes: [Change] = []
     for (name, entry) in after.entries where before.entries[name]?.value != entry.value {
       changes.append(
-        Change(name: name, key: entry.key, old: before.entries[name]?.value, new: entry.value))
+        Change(
+          name: name, key: entry.key, old: before.entries[name]?.value, new: entry.value, secrets))
     }
     for (name, entry) in before.entries where after.entries[name] == nil {
-      changes.append(Change(name: name, key: entry.key, old: entry.value, new: nil))
+      changes.append(Change(name: name, key: entry.key, old: entry.value, new: nil, secrets))
     }
     self.changes = changes.sorted { $0.name < $1.name }
     items = ItemSorter(from: old, before.names, to: new, after.names).items(of: self.changes)

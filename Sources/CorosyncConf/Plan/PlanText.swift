@@ -108,7 +108,7 @@ extension PlanText {
       return "node '\(escaped(node.label))': nodeid \(ids[0]) -> \(ids[1])"
     case .linkAdded(let link, let nodes):
       let places = nodes.compactMap { node in
-        node.addresses[link].map { "\(escaped(node.label)) \(escaped($0.value))" }
+        node.addresses[link].map { "\(escaped(node.label)) \(redacted($0.value))" }
       }
       return "link \(link) added: \(shortened(places))\(otherKeys(item))"
     case .linkRemoved(let link, _):
@@ -125,18 +125,18 @@ extension PlanText {
   }
 
   private func addresses(of node: Node) -> String {
-    let addresses = node.addresses.sorted { $0.key < $1.key }.map { escaped($0.value.value) }
+    let addresses = node.addresses.sorted { $0.key < $1.key }.map { redacted($0.value.value) }
     return addresses.isEmpty ? "no address" : addresses.joined(separator: ", ")
   }
 
   /// Returns the keys of a new node or link, except its name, id and addresses.
   private func otherKeys(_ item: Plan.Item) -> String {
     let others = item.steps.compactMap { step -> String? in
-      let key = step.change.name.split(separator: ".").last ?? ""
+      let key = step.change.label.split(separator: ".").last ?? ""
       guard key != "nodeid", key != "name", !(key.hasPrefix("ring") && key.hasSuffix("_addr")),
         let value = step.change.new
       else { return nil }
-      return "\(key) \(Self.text(of: value, of: step.change.key))"
+      return "\(key) \(Self.text(of: value, of: step.change))"
     }
     return others.isEmpty ? "" : "; \(shortened(others))"
   }
@@ -149,15 +149,14 @@ extension PlanText {
 
   /// Returns a changed key in words: `totem.token: none -> 5000`.
   static func text(of change: ConfigurationDifference.Change) -> String {
-    "\(change.name): \(text(of: change.old, of: change.key)) -> "
-      + text(of: change.new, of: change.key)
+    "\(change.label): \(text(of: change.old, of: change)) -> \(text(of: change.new, of: change))"
   }
 
-  private static func text(of value: CmapValue?, of key: CmapKey) -> String {
+  private static func text(of value: CmapValue?, of change: ConfigurationDifference.Change)
+    -> String
+  {
     guard let value else { return "none" }
-    if Secrets.hides(key.description, value: value.stringBytes ?? []) {
-      return Secrets.replacement
-    }
+    if change.hides(value) { return Secrets.replacement }
     if let bytes = value.stringBytes { return "\"\(escaped(bytes))\"" }
     return value.description
   }

@@ -33,13 +33,13 @@ enum AddressInvalidRule: Rule {
     guard case .address = text, subject.transport != .udp,
       let version = subject.totem.ipVersion?.value
     else { return "" }
-    return "; write one, or remove \"ip_version: \(escaped(version))\""
+    return "; write one, or remove \"ip_version: \(redacted(version))\""
   }
 
   static func message(
     _ value: String, _ text: AddressText, _ families: [IPAddress.Family]
   ) -> String {
-    let value = "\"\(escaped(value))\""
+    let value = "\"\(redacted(value))\""
     let wanted = families.map(\.rawValue).joined(separator: " or ")
     return switch text {
     case .invalid where value == "\"\"": "the address is empty; write the node's address"

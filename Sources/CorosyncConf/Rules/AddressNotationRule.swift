@@ -18,7 +18,7 @@ enum AddressNotationRule: Rule {
       let meant = decimal == plain ? nil : decimal
       return finding(
         at: address.range,
-        "\"\(escaped(address.value))\" is read as \(plain); write that"
+        "\"\(redacted(address.value))\" is read as \(plain); write that"
           + (meant.map { ", or \($0) where that was meant" } ?? ""),
         // In an address such as 10.0.3 a number may be missing, so its repair is not safe.
         fixIts: subject.replacing(address.range, with: plain, isSafe: decimal == plain))

@@ -19,7 +19,7 @@ enum AddressOnTwoLinksRule: Rule {
         ? ports.map { ", and with port \($0) twice it can't be bound" }.joined() : ""
       return finding(
         at: repeated.range,
-        "address \"\(escaped(repeated.text))\" is on two links of node "
+        "address \"\(redacted(repeated.text))\" is on two links of node "
           + "'\(escaped(repeated.otherNode))', so the second link is no second path\(clash)",
         notes: [repeated.note])
     }

@@ -24,7 +24,7 @@ enum AddressUnusableRule: Rule {
       let what = if case .name = text { "leads to" } else { "is" }
       return finding(
         at: address.range,
-        "\"\(escaped(address.value))\" \(what) \(kind) address, by which other nodes can't "
+        "\"\(redacted(address.value))\" \(what) \(kind) address, by which other nodes can't "
           + "reach this one")
     }
   }

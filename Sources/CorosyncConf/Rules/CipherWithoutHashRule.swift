@@ -17,7 +17,7 @@ enum CipherWithoutHashRule: Rule {
     let range = crypto.hash?.range ?? crypto.cipher?.range ?? 0..<0
     return oneFinding(
       at: range,
-      "cipher \"\(escaped(crypto.effectiveCipher))\" needs a hash; write \"crypto_hash: sha256\"",
+      "cipher \"\(redacted(crypto.effectiveCipher))\" needs a hash; write \"crypto_hash: sha256\"",
       fixIts: subject.setting("totem.crypto_hash", to: "sha256", "use hash sha256"))
   }
 }

@@ -16,7 +16,7 @@ enum ClusterNameUnusableRule: Rule {
     guard let name = subject.totem.clusterName, let fault = fault(of: name.value),
       !isToldByOthers(name.value)
     else { return [] }
-    return oneFinding(at: name.range, "cluster name \"\(escaped(name.value))\" \(fault)")
+    return oneFinding(at: name.range, "cluster name \"\(redacted(name.value))\" \(fault)")
   }
 
   /// Returns true if the rules about comments, quotation marks or cut values report the name.

@@ -15,7 +15,7 @@ enum ConfigVersionSignedRule: Rule {
       let sign = subject.document[version.range].first,
       sign == UInt8(ascii: "-") || sign == UInt8(ascii: "+")
     else { return [] }
-    let written = escaped(subject.document[version.range])
+    let written = redacted(subject.document[version.range])
     let severity = subject.options.profile == .proxmox ? Diagnostic.Severity.error : .warning
     if sign == UInt8(ascii: "-") {
       return oneFinding(

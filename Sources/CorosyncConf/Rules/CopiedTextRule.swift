@@ -20,10 +20,10 @@ enum CopiedTextRule: Rule {
 
   private static let explanations: [RuleID: RuleExplanation] = [
     "file-format": explanation.about(
-      "A file that is not plain text, such as a Word document or a web page, or a patch.",
+      "A file that is not plain text, such as a Word document, an archive, the source of a mail or "
+        + "a patch.",
       fix: "Save the text that it shows as plain text.",
-      example: "@@ -0,0 +1 @@\n"
-        + Example().text.split(separator: "\n").map { "+\($0)\n" }.joined()),
+      example: Example().text.replacing("\n", with: "=20\n")),
     "text-encoding": explanation.about(
       "A file in UTF-16 or UTF-32, as Notepad and PowerShell save it.",
       fix: "Save the file as UTF-8.",

@@ -23,7 +23,7 @@ enum DeviceHostInClusterRule: Rule {
       for name in names where AddressText(name.value).identity == identity {
         return oneFinding(
           at: host.range,
-          "\"\(escaped(host.value))\" is node '\(escaped(node.label))' of this cluster; "
+          "\"\(redacted(host.value))\" is node '\(escaped(node.label))' of this cluster; "
             + "corosync-qnetd must run outside of it",
           notes: [Diagnostic.Note(at: name.range, "the node")])
       }

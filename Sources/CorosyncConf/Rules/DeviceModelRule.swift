@@ -15,7 +15,7 @@ enum DeviceModelRule: Rule {
         subject.allowedValues(insteadOf: model.value, of: "model", in: "quorum.device") == nil
       guard model.value != "net", !isGood || model.value == "disk" else { return [] }
       return oneFinding(
-        at: model.range, "there is no device model \"\(escaped(model.value))\"; write \"net\"",
+        at: model.range, "there is no device model \"\(redacted(model.value))\"; write \"net\"",
         fixIts: subject.replacing(model.range, with: "net"))
     }
     guard subject.hasSection("quorum.device"),

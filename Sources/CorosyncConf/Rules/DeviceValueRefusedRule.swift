@@ -28,7 +28,7 @@ enum DeviceValueRefusedRule: Rule {
       else { return nil }
       return finding(
         at: key.valueRange,
-        "value \"\(escaped(value))\" of \"\(escaped(key.name))\" is refused by corosync-qdevice"
+        "value \"\(redacted(value))\" of \"\(redacted(key.name))\" is refused by corosync-qdevice"
           + advice(constraint.values))
     }
   }

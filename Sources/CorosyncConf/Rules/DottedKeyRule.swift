@@ -17,8 +17,8 @@ enum DottedKeyRule: Rule {
       else { return nil }
       return finding(
         at: key.nameRange,
-        "a key with a dot is not the key of a section; write \"\(escaped(name))\" in section "
-          + "\"\(escaped(section))\"")
+        "a key with a dot is not the key of a section; write \"\(subject.secrets.redacted(name))\" in section "
+          + "\"\(subject.secrets.redacted(section))\"")
     }
   }
 

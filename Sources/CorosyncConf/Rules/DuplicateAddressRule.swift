@@ -13,7 +13,7 @@ enum DuplicateAddressRule: Rule {
     subject.repeatedAddresses.between.map { repeated in
       finding(
         at: repeated.range,
-        "address \"\(escaped(repeated.text))\" is already used by node "
+        "address \"\(redacted(repeated.text))\" is already used by node "
           + "'\(escaped(repeated.otherNode))'; write this node's own address",
         notes: [repeated.note])
     }

@@ -80,9 +80,10 @@ enum DuplicateKeyRule: Rule {
   ) -> Diagnostic {
     let fixIts = subject.removingLines(
       [pair.lost.line], changesMap: false, "remove the line that does not count")
+    let name = subject.secrets.redacted(pair.lost.name)
     return finding(
       at: pair.lost.valueRange,
-      "this value of \"\(escaped(pair.lost.name))\" does not count, another line has the key too",
+      "this value of \"\(name)\" does not count, another line has the key too",
       notes: [Diagnostic.Note(at: pair.counted.valueRange, "this one counts")],
       fixIts: isGood ? fixIts : [])
   }

@@ -24,7 +24,7 @@ enum DuplicateNodeNameRule: Rule {
         ? "is already that of another node; give each its own"
         : "differs from that of another node in capitals only, which Pacemaker and DNS do not see"
       return finding(
-        at: name.range, "name \"\(escaped(name.value))\" \(what)",
+        at: name.range, "name \"\(redacted(name.value))\" \(what)",
         notes: [Diagnostic.Note(at: other.range, "first used here")])
     }
   }

@@ -11,7 +11,7 @@ enum KeyFileExposedRule: Rule {
     guard let file = subject.keyFile, file.fault == nil, let mode = file.permissions,
       mode & 0o077 != 0
     else { return [] }
-    let path = escaped(file.path)
+    let path = redacted(file.path)
     return oneFinding(
       at: subject.placeOfKeyFile,
       "others than root can read the key file: chmod 0400 \"\(path)\"")

@@ -14,7 +14,7 @@ enum KeyFileMissingRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard let file = subject.keyFile, let fault = file.fault else { return [] }
     return oneFinding(
-      at: subject.placeOfKeyFile, "the key file \"\(escaped(file.path))\" \(fault)")
+      at: subject.placeOfKeyFile, "the key file \"\(redacted(file.path))\" \(fault)")
   }
 }
 

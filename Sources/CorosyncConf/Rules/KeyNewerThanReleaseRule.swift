@@ -17,7 +17,7 @@ enum KeyNewerThanReleaseRule: Rule {
       else { return nil }
       return finding(
         at: key.nameRange,
-        "key \"\(escaped(key.name))\" is known from release \(since) on; this is for "
+        "key \"\(redacted(key.name))\" is known from release \(since) on; this is for "
           + "\(subject.release)")
     }
   }

@@ -26,7 +26,7 @@ enum KeyOfOtherTransportRule: Rule {
       let names = Transport.allCases.filter(known.isUsed(by:)).map(\.rawValue)
       return finding(
         at: key.nameRange,
-        "key \"\(escaped(key.name))\" has no effect with transport \"\(transport.rawValue)\", only "
+        "key \"\(redacted(key.name))\" has no effect with transport \"\(transport.rawValue)\", only "
           + "with \(names.joined(separator: " and "))",
         fixIts: subject.removingLines([key.line]))
     }

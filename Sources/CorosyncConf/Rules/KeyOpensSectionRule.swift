@@ -14,7 +14,7 @@ enum KeyOpensSectionRule: Rule {
       document.lostKey(openedBy: section).map {
         finding(
           at: $0,
-          "\"\(escaped(document[$0].prefix(40)))\" is taken for the name of a section, not for "
+          "\"\(subject.secrets.redacted(document[$0].prefix(40)))\" is taken for the name of a section, not for "
             + "a key")
       }
     }

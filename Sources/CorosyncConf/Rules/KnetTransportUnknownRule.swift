@@ -20,7 +20,7 @@ enum KnetTransportUnknownRule: Rule {
       else { return nil }
       return finding(
         at: transport.range,
-        "knet_transport \"\(escaped(transport.value))\" is unknown; write one of "
+        "knet_transport \"\(redacted(transport.value))\" is unknown; write one of "
           + quoted(values.words))
     }
   }

@@ -10,6 +10,9 @@ enum LayoutRule: Rule {
     fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" a line.",
     source: "coroparse.c parse_section, remove_whitespace")
 
+  /// The name of the findings without a repair: the text around a file may be what its owner wants.
+  static let withoutRepair = RuleID(rawValue: MeantLayout.Slip.Kind.textAroundFile.rawValue)
+
   static func check(_ subject: RuleSubject) -> [Diagnostic] { findings(in: subject.document) }
 
   /// Returns the findings of the first step of correction that finds a fault.
@@ -51,17 +54,16 @@ enum LayoutRule: Rule {
     let edits = slips.flatMap(\.edits)
     return Diagnostic(
       RuleID(rawValue: slip.kind.rawValue), severity, at: slip.range, slip.message + more,
-      fixIts: edits.isEmpty
-        ? []
-        : [
-          Diagnostic.FixIt(
-            title(slip.kind), isSafe: severity == .error, changesMap: true, edits: edits)
-        ])
+      fixIts: title(slip.kind).flatMap { title in
+        edits.isEmpty
+          ? nil
+          : [Diagnostic.FixIt(title, isSafe: severity == .error, changesMap: true, edits: edits)]
+      } ?? [])
   }
 
-  private static func title(_ kind: MeantLayout.Slip.Kind) -> String {
+  private static func title(_ kind: MeantLayout.Slip.Kind) -> String? {
     switch kind {
-    case .textAroundFile: "remove the lines around the file"
+    case .textAroundFile: nil
     case .byteOrderMark: "remove the byte order mark"
     case .invisibleCharacter: "write blanks, or nothing, for what can't be seen"
     case .characterLookAlike: "write the characters that corosync knows"

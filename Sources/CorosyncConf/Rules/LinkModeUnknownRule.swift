@@ -16,7 +16,7 @@ enum LinkModeUnknownRule: Rule {
     else { return [] }
     return oneFinding(
       at: mode.range,
-      "link_mode \"\(escaped(String(mode.value.prefix(64))))\" is unknown; write one of "
+      "link_mode \"\(redacted(String(mode.value.prefix(64))))\" is unknown; write one of "
         + quoted(values.words),
       fixIts: Catalogue.nearest(to: mode.value, in: values.words).prefix(1).flatMap {
         subject.replacing(mode.range, with: $0)

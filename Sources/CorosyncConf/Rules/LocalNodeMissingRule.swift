@@ -18,7 +18,7 @@ enum LocalNodeMissingRule: Rule {
       guard subject.links.local == nil else { return [] }
       return oneFinding(
         at: subject.place(ofSection: "nodelist"),
-        "no node has the name or address of host \"\(escaped(host))\"")
+        "no node has the name or address of host \"\(redacted(host))\"")
     }
     guard let machine = subject.options.machine, machine.node(in: subject.configuration) == nil
     else { return [] }
@@ -26,7 +26,7 @@ enum LocalNodeMissingRule: Rule {
     let having = addresses.isEmpty ? "" : " with \(list(addresses.map(\.description)))"
     return oneFinding(
       at: subject.place(ofSection: "nodelist"),
-      "no node has the name or address of this machine, \"\(escaped(machine.hostName))\"\(having); "
+      "no node has the name or address of this machine, \"\(redacted(machine.hostName))\"\(having); "
         + "write them in its section \"node\"")
   }
 }

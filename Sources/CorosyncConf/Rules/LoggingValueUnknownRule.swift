@@ -46,7 +46,7 @@ enum LoggingValueUnknownRule: Rule {
     }
     return finding(
       at: entry.origin.range,
-      "value \"\(escaped(value))\" of \"\(key.name)\" is not one of \(quoted(words))",
+      "value \"\(redacted(value))\" of \"\(key.name)\" is not one of \(quoted(words))",
       fixIts: fixIts(value, words, entry.origin.range, subject))
   }
 

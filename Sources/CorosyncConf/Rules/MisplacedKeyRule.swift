@@ -15,7 +15,7 @@ enum MisplacedKeyRule: Rule {
       guard let homes = homes(of: key) else { return nil }
       return finding(
         at: key.nameRange,
-        "key \"\(escaped(key.name))\" has no effect \(key.place); "
+        "key \"\(subject.secrets.redacted(key.name))\" has no effect \(key.place(subject.secrets)); "
           + "it belongs to section \(quoted(homes))",
         fixIts: homes.count == 1 ? subject.moving(key, to: "\(homes[0]).\(key.name)") : [])
     }

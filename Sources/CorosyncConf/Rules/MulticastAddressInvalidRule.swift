@@ -19,7 +19,7 @@ enum MulticastAddressInvalidRule: Rule {
         let address = AddressText(written.value).address(links.families, subject.options.resolver)
       else { return nil }
       if case .v4(let number) = address, number >> 28 != 0xE {
-        return finding(at: written.range, "\"\(escaped(written.value))\" is no multicast address")
+        return finding(at: written.range, "\"\(redacted(written.value))\" is no multicast address")
       }
       guard let other = bound(link, subject), other.family != address.family else { return nil }
       return finding(

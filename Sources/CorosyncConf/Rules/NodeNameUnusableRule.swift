@@ -14,7 +14,7 @@ enum NodeNameUnusableRule: Rule {
       .map { name in
         finding(
           at: name.range,
-          "\"\(escaped(name.value))\" can't be the name of a host; write what \"uname -n\" prints")
+          "\"\(redacted(name.value))\" can't be the name of a host; write what \"uname -n\" prints")
       }
   }
 

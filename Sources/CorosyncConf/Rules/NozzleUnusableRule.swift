@@ -36,7 +36,7 @@ enum NozzleUnusableRule: Rule {
     else { return nil }
     return finding(
       at: address.range,
-      "\"\(escaped(address.value))\" is neither an IPv4 address nor an IPv6 address with \"::\" at "
+      "\"\(redacted(address.value))\" is neither an IPv4 address nor an IPv6 address with \"::\" at "
         + "its end, so there is no nozzle device; write an address")
   }
 

@@ -14,6 +14,6 @@ enum PriorityInvalidRule: Rule {
     else { return [] }
     return oneFinding(
       at: priority.range,
-      "priority \"\(escaped(priority.value))\" is neither a whole number nor \"max\" or \"min\"")
+      "priority \"\(redacted(priority.value))\" is neither a whole number nor \"max\" or \"min\"")
   }
 }

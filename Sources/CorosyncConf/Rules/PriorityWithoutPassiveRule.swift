@@ -16,7 +16,7 @@ enum PriorityWithoutPassiveRule: Rule {
     else { return [] }
     return subject.interfaces.values.compactMap(\.priority).filter { $0.value > 1 }.map {
       finding(
-        at: $0.range, "a priority has no effect with link_mode \"\(mode.value)\"",
+        at: $0.range, "a priority has no effect with link_mode \"\(redacted(mode.value))\"",
         notes: [Diagnostic.Note(at: mode.range, "the mode is chosen here")])
     }
   }

@@ -16,7 +16,7 @@ enum QuorumProviderUnknownRule: Rule {
     else { return [] }
     return oneFinding(
       at: provider.range,
-      "quorum provider \"\(escaped(provider.value))\" is unknown; write \"corosync_votequorum\"",
+      "quorum provider \"\(redacted(provider.value))\" is unknown; write \"corosync_votequorum\"",
       fixIts: provider.range.isEmpty
         ? [] : subject.replacing(provider.range, with: "corosync_votequorum"))
   }

@@ -16,7 +16,7 @@ enum ReservedKeyRule: Rule {
       guard key.isReserved || isForOthers else { return nil }
       return finding(
         at: key.nameRange,
-        "\"\(escaped(key.fullPath))\" is not for the file: corosync does not read it here; "
+        "\"\(subject.secrets.redacted(key.fullPath))\" is not for the file: corosync does not read it here; "
           + "remove it",
         fixIts: subject.removingLines([key.line]))
     }

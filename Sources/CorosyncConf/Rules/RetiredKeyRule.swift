@@ -27,7 +27,7 @@ enum RetiredKeyRule: Rule {
       let use = retirement.replacement.map { "; use \"\($0)\"" } ?? "; remove it"
       return finding(
         at: key.nameRange,
-        "key \"\(escaped(key.name))\" is \(what) (\(retirement.explanation))\(use)",
+        "key \"\(redacted(key.name))\" is \(what) (\(retirement.explanation))\(use)",
         fixIts: fixIts(retirement, known, key, places, subject))
     }
   }

@@ -17,7 +17,7 @@ enum SectionsGrownTogetherRule: Rule {
       return finding(
         at: second.nameRange.lowerBound..<second.valueRange.upperBound,
         "\(count) \(found.noun)s in one section; write \"}\" and "
-          + "\"\(escaped(document[document.sections[found.section].name])) {\" between them",
+          + "\"\(redacted(document[document.sections[found.section].name])) {\" between them",
         notes: [Diagnostic.Note(at: found.parts[0][0].nameRange, "the first one begins here")],
         fixIts: fixIts(found, subject.index))
     }

@@ -15,6 +15,6 @@ enum StateDirRelativeRule: Rule {
     else { return [] }
     return oneFinding(
       at: directory.range,
-      "the state directory \"\(escaped(directory.value))\" is no whole path; begin it with \"/\"")
+      "the state directory \"\(redacted(directory.value))\" is no whole path; begin it with \"/\"")
   }
 }

@@ -13,7 +13,7 @@ enum SubsystemUnreachableRule: Rule {
     subject.logSubsystems.filter { !$0.isReachable }.map {
       finding(
         at: $0.range,
-        "settings of subsystem \"\(escaped($0.name))\" are not read: the name must not be empty or "
+        "settings of subsystem \"\(redacted($0.name))\" are not read: the name must not be empty or "
           + "have a dot")
     }
   }

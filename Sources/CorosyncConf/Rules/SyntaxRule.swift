@@ -14,7 +14,7 @@ package enum SyntaxRule: Rule {
   package static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let document = subject.document
     guard document.isWellFormed else {
-      return Draft(document).map { [finding($0)] } ?? problems(in: document)
+      return Draft(document).map { [finding($0)] } ?? problems(in: document, subject.secrets)
     }
     // A template can consist of lines that corosync reads, with values that it refuses.
     guard
@@ -34,18 +34,20 @@ package enum SyntaxRule: Rule {
     if let copied = CopiedText(document) { return [copied.finding] }
     if document.isWellFormed { return unreadNames(in: document) }
     if let draft = Draft(document) { return [finding(draft)] }
+    let secrets = Secrets(in: document)
     let steps = [MeantLayout.Step.surroundings, .characters, .statements]
     guard let layout = steps.lazy.compactMap({ MeantLayout(document, $0) }).first else {
-      return Secrets(in: document).hidden(in: problems(in: document))
+      return problems(in: document, secrets)
     }
     let slips = LayoutRule.findings(layout.slips, .error)
-    return (slips + layout.inPlace(problems(in: layout.document))).sortedByPosition()
+    let rest = problems(in: layout.document, Secrets(in: layout.document).including(secrets))
+    return (slips + layout.inPlace(rest)).sortedByPosition()
   }
 
   /// The highest number of findings of each kind, since memory is needed for each of them.
   package static let limit = 1000
 
-  private static func problems(in document: Document) -> [Diagnostic] {
+  private static func problems(in document: Document, _ secrets: Secrets) -> [Diagnostic] {
     var findings: [Diagnostic] = []
     var made: [SyntaxProblem.Kind: (count: Int, last: Int)] = [:]
     for problem in document.problems {
@@ -57,7 +59,8 @@ package enum SyntaxRule: Rule {
       made[problem.kind] = (count + 1, findings.count)
       findings.append(
         Diagnostic(
-          id(of: problem.kind), .error, at: problem.range, message(for: problem, in: document)))
+          id(of: problem.kind), .error, at: problem.range,
+          message(for: problem, in: document, secrets)))
     }
     return findings
   }
@@ -124,8 +127,10 @@ package enum SyntaxRule: Rule {
     }
   }
 
-  private static func message(for problem: SyntaxProblem, in document: Document) -> String {
-    let found = excerpt(problem.range, of: document)
+  private static func message(for problem: SyntaxProblem, in document: Document, _ secrets: Secrets)
+    -> String
+  {
+    let found = excerpt(of: problem, in: document, secrets)
     return switch problem.kind {
     case .lineTooLong: lineTooLong(problem, in: document)
     case .sectionNameMissing: "a section has no name; write one before \"{\""
@@ -158,10 +163,16 @@ package enum SyntaxRule: Rule {
       + "make it shorter"
   }
 
-  private static func excerpt(_ range: Range<Int>, of document: Document) -> String {
-    let bytes = document[range]
-    let text = escaped(bytes.prefix(40))
-    return "\"\(text)\(bytes.count > 40 ? "…" : "")\""
+  private static func excerpt(
+    of problem: SyntaxProblem, in document: Document, _ secrets: Secrets
+  ) -> String {
+    let range = problem.range
+    let secret = secrets.start(inLine: document.lines[problem.line].range)
+    let bytes = document[range].prefix(max(0, (secret ?? range.upperBound) - range.lowerBound))
+    // A line without a secret of its own can have one from another version of the file.
+    let text = secret == nil ? secrets.redacted(bytes.prefix(40)) : escaped(bytes.prefix(40))
+    let end = bytes.count > 40 ? "…" : bytes.count < range.count ? Secrets.replacement : ""
+    return "\"\(text)\(end)\""
   }
 }
 

@@ -40,12 +40,12 @@ enum TieBreakerNodeRule: Rule {
     let tieBreaker = subject.votequorum.tieBreaker
     if tieBreaker == .off {
       return
-        "\"\(escaped(text))\" is neither \"lowest\", \"highest\" nor a list of node ids, which "
+        "\"\(redacted(text))\" is neither \"lowest\", \"highest\" nor a list of node ids, which "
         + "switches the tie breaker off"
     }
     guard case .nodes(let ids) = tieBreaker else { return nil }
     if text.split(separator: " ").count > ids.count || text.contains(",") {
-      return "only \(quoted(ids.map(\.description))) of \"\(escaped(text))\" is read; "
+      return "only \(quoted(ids.map(\.description))) of \"\(redacted(text))\" is read; "
         + "write blanks between the ids"
     }
     return unknown(ids, subject)

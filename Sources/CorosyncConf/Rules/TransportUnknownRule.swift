@@ -18,7 +18,7 @@ enum TransportUnknownRule: Rule {
     let words = known?.meantValues(in: subject.release).words ?? []
     return oneFinding(
       at: name.range,
-      "transport \"\(escaped(name.value))\" is unknown to this release; write "
+      "transport \"\(redacted(name.value))\" is unknown to this release; write "
         + (words.count > 1 ? "one of " : "") + quoted(words),
       fixIts: Catalogue.nearest(to: name.value, in: words).prefix(1).flatMap {
         subject.replacing(name.range, with: $0)

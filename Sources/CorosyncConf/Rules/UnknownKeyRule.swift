@@ -23,7 +23,8 @@ enum UnknownKeyRule: Rule {
       if MisplacedKeyRule.homes(of: key) != nil { return nil }
       let proposal = near.isEmpty ? "remove it" : "did you mean \(quoted(near))?"
       return finding(
-        at: key.nameRange, "key \"\(escaped(key.name))\" is unknown \(key.place); \(proposal)",
+        at: key.nameRange,
+        "key \"\(subject.secrets.redacted(key.name))\" is unknown \(key.place(subject.secrets)); \(proposal)",
         fixIts: near.prefix(1).filter {
           meant[Meant(name: $0, section: places.section(of: key))] == 1
         }.flatMap { fixIts($0, key, places, subject) })
@@ -86,7 +87,9 @@ extension FileKey {
   var isSecret: Bool { Secrets.hides(name) }
 
   /// The place of the key in words.
-  var place: String { path.isEmpty ? "at the top level" : "in section \"\(escaped(path))\"" }
+  func place(_ secrets: Secrets) -> String {
+    path.isEmpty ? "at the top level" : "in section \"\(secrets.redacted(path))\""
+  }
 
   var nearestNames: [String] {
     let near = Catalogue.nearestKeys(to: name, inSection: path)

@@ -28,7 +28,7 @@ enum UnknownSectionRule: Rule {
       let near = proposals(for: path)
       let proposal = near.isEmpty ? "remove it" : "did you mean \(quoted(near))?"
       return finding(
-        at: name, "section \"\(escaped(path))\" is unknown; \(proposal)",
+        at: name, "section \"\(subject.secrets.redacted(path))\" is unknown; \(proposal)",
         fixIts: taken.contains(path)
           ? [] : near.first.map { fixIts($0, path, name, subject) } ?? [])
     }

@@ -1,12 +1,14 @@
 /// Finds files without any setting for corosync: empty ones, and those of other programs.
 enum UnrelatedFileRule: Rule {
   private static let empty: RuleID = "file-empty"
-  private static let foreign: RuleID = "file-of-other-program"
+  static let foreign: RuleID = "file-of-other-program"
 
   static let ids = [empty, foreign]
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
-    finds: "A file of another program: it has none of corosync's sections.",
+    finds:
+      "A file of another program: it has none of corosync's sections, or it is a script or YAML "
+      + "with a configuration in it.",
     why: "corosync does not start with it, and other findings about such a file would only "
       + "mislead.",
     example: "services:\n  web:\n    image: nginx\n",
@@ -15,13 +17,15 @@ enum UnrelatedFileRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let document = subject.document
-    if document.isForeign {
-      let line = document.lines.first { $0.kind != .blank && $0.kind != .comment }
-      return [
-        Diagnostic(
-          foreign, .error, at: line?.content ?? 0..<0,
-          "this is no file of corosync: it has none of its sections, such as \"totem {\"")
-      ]
+    // The tags of a template can stand for all of its sections.
+    if let content = ForeignContent(document), content.kind == .otherProgram,
+      document.isWellFormed || Draft(document) == nil
+    {
+      // The finding is at the line where corosync stops reading, if there is one.
+      let line =
+        document.problems.first.map { document.lines[$0.line] }
+        ?? document.lines.first { $0.kind != .blank && $0.kind != .comment }
+      return [Diagnostic(foreign, .error, at: line?.content ?? 0..<0, content.reason)]
     }
     guard document.lines.allSatisfy({ $0.kind == .blank || $0.kind == .comment }) else { return [] }
     let hasComments = document.lines.contains { $0.kind == .comment }

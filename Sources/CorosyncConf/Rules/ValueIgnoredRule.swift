@@ -25,7 +25,8 @@ enum ValueIgnoredRule: Rule {
       let consequence = consequence(constraint.otherwise, known, value)
       return finding(
         at: key.valueRange,
-        "value \"\(escaped(value))\" of \"\(escaped(key.name))\" \(consequence); " + advice(values),
+        "value \"\(redacted(value))\" of \"\(redacted(key.name))\" \(consequence); "
+          + advice(values),
         fixIts: fixIts(value, values, key, subject))
     }
   }

@@ -26,10 +26,12 @@ package enum ValueRule: Rule {
       sections.indices.compactMap { index in sections[index].parent.map { ($0, index) } },
       uniquingKeysWith: { first, _ in first })
     return problems.map { problem in
-      guard let section = intruder(problem, inner, subject) else { return finding(problem) }
+      guard let section = intruder(problem, inner, subject) else {
+        return finding(problem, subject.secrets)
+      }
       return Diagnostic(
         id(of: problem.kind), .error, at: sections[section].name,
-        message(ofIntruder: subject.sections[section].path))
+        message(ofIntruder: subject.sections[section].path, subject.secrets))
     }
   }
 
@@ -51,13 +53,13 @@ package enum ValueRule: Rule {
     }
   }
 
-  private static func message(ofIntruder path: String) -> String {
-    "the section \"\(escaped(path))\" makes this release of corosync crash; remove it"
+  private static func message(ofIntruder path: String, _ secrets: Secrets) -> String {
+    "the section \"\(secrets.redacted(path))\" makes this release of corosync crash; remove it"
   }
 
   /// Returns the finding for a refusal; its place is in the file that the refusal is about.
-  package static func finding(_ problem: ValueProblem) -> Diagnostic {
-    Diagnostic(id(of: problem.kind), .error, at: problem.range, message(for: problem))
+  package static func finding(_ problem: ValueProblem, _ secrets: Secrets) -> Diagnostic {
+    Diagnostic(id(of: problem.kind), .error, at: problem.range, message(for: problem, secrets))
   }
 
   /// Returns the name of the finding for a kind of refusal.
@@ -76,9 +78,9 @@ package enum ValueRule: Rule {
     }
   }
 
-  private static func message(for problem: ValueProblem) -> String {
-    let key = "\"\(escaped(problem.key))\""
-    let value = "\"\(escaped(problem.value))\""
+  private static func message(for problem: ValueProblem, _ secrets: Secrets) -> String {
+    let key = "\"\(secrets.redacted(problem.key))\""
+    let value = "\"\(redacted(problem.value))\""
     return switch problem.kind {
     case .integerRange(let min, let max):
       "value \(value) of \(key) is not a whole number from \(min) to \(max)"
@@ -104,12 +106,12 @@ package enum ValueRule: Rule {
     case .memberItem: "key \(key) is not allowed here; only \"memberaddr\" is"
     case .uidgidSubsection, .memberSubsection:
       // The section's path ends with its own name.
-      "a section is not allowed in \"\(escaped(problem.key.dropLast(problem.range.count + 1)))\""
+      "a section is not allowed in \"\(secrets.redacted(problem.key.dropLast(problem.range.count + 1)))\""
     case .uidgidForeignSection: "only sections \"uidgid\" are allowed in this folder, not \(key)"
     case .loggerWithoutSubsystem: "\"subsys\" is missing; add it with the subsystem's name"
     case .daemonWithoutName: "\"name\" is missing; add it with the daemon's name"
     case .nestedLogger, .nestedInterface, .memberOutsideInterface:
-      message(ofIntruder: String(decoding: problem.key, as: UTF8.self))
+      message(ofIntruder: String(decoding: problem.key, as: UTF8.self), secrets)
     }
   }
 }

@@ -7,6 +7,7 @@ extension EditorFile {
   /// Behind a colon these are the values that the key accepts. Elsewhere they are the keys and
   /// sections that the section around the position accepts and does not have yet.
   func completions(at position: EditorPosition, withCursor hasCursor: Bool) -> [EditorCompletion] {
+    if isTooLarge { return [] }
     let line = text.line(position.line)
     let cursor = text.offset(of: position)
     let start = document[line].firstIndex { !$0.isBlank } ?? line.upperBound

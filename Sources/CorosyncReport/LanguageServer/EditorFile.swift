@@ -7,11 +7,18 @@ final class EditorFile {
   let text: EditorText
   private let standard: FileStandard
 
-  private(set) lazy var configuration = Configuration(
-    Document(text.bytes, release: standard.release))
-  private(set) lazy var findings = standard.findings(in: configuration)
-  private(set) lazy var secrets = Secrets(in: document)
+  private(set) lazy var isTooLarge = TextLimit.isExceeded(by: text.bytes)
 
+  /// The meaning of the text; that of an empty file if the text is too large.
+  private(set) lazy var configuration = Configuration(
+    Document(isTooLarge ? [] : text.bytes, release: standard.release))
+  private(set) lazy var findings =
+    isTooLarge ? [Self.tooLarge] : standard.findings(in: configuration)
+
+  private static let tooLarge = Diagnostic(
+    "file-too-large", .error, at: 0..<0, "the file has \(TextLimit.excess), and is not checked")
+
+  var secrets: Secrets { configuration.secrets }
   var document: Document { configuration.document }
 
   init(_ uri: String, version: Int?, _ text: EditorText, _ standard: FileStandard) {
@@ -120,10 +127,11 @@ extension EditorFile {
     } else if line.kind == .pair,
       let key = Catalogue.key(document.text(line.name), inSection: path), !key.isWildcard
     {
-      lines = KeyExplanation(key, in: document.release).lines(inEffect: valueInEffect(key, line))
+      lines = KeyExplanation(key, in: document.release).lines(
+        inEffect: valueInEffect(key, line).map { redacted($0) })
     }
     if lines.isEmpty { return nil }
-    let words = secrets.hidden(in: lines.joined(separator: "\n"))
+    let words = lines.joined(separator: "\n")
     return EditorHover(contents: .init(value: words), range: text.range(line.name))
   }
 
@@ -167,8 +175,8 @@ extension EditorFile {
       let end = section.closeLine.map { document.lines[$0].contentEnd } ?? text.bytes.count
       inner[parent].append(
         EditorOutline(
-          name: secrets.hidden(
-            in: names[index] ?? (section.name.isEmpty ? "{" : escaped(document[section.name]))),
+          name: names[index]
+            ?? (section.name.isEmpty ? "{" : secrets.redacted(document[section.name])),
           kind: names[index] == nil ? .section : .thing, range: text.range(start..<end),
           selectionRange: text.range(section.name), children: inner[index].reversed()))
     }
@@ -184,7 +192,7 @@ extension EditorFile {
       case .node(let position):
         names[instance.section] = "node \(escaped(nodes[position] ?? "without a key"))"
       case .interface(let link): names[instance.section] = "link \(link)"
-      case .loggerSubsystem(let name): names[instance.section] = "logger_subsys \(escaped(name))"
+      case .loggerSubsystem(let name): names[instance.section] = "logger_subsys \(redacted(name))"
       default: break
       }
     }

@@ -164,7 +164,7 @@ package struct LanguageServer {
   /// Returns the edits that `fmt` would make.
   private func formatted(_ file: EditorFile) throws(CallError) -> [EditorEdit] {
     do throws(EditError) {
-      if file.document.isForeign { throw .foreignFile }
+      if let objection = file.document.objection(to: .rewrite) { throw objection }
       return file.shown(try FormatDocument(layout).edits(in: file.configuration.index))
     } catch {
       throw CallError(.failed, error.description)

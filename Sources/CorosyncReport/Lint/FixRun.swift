@@ -31,6 +31,9 @@ public struct FixRun: Sendable {
   /// The repairs in the order in which they were made.
   public private(set) var applied: [Applied] = []
 
+  /// The reason why a file with findings must not be changed at all; nil if it may be.
+  package private(set) var objection: EditError?
+
   /// Repairs a file.
   ///
   /// A repair is left out if it would give the daemon a new reason to refuse the file.
@@ -47,7 +50,10 @@ public struct FixRun: Sendable {
     // The highest number of repairs in a round; halved to find a harmful one among several.
     var most = Int.max
     var now = linter.check(source)
-    if !now.findings.contains(where: { !$0.diagnostic.fixIts.isEmpty }) { return }
+    if now.findings.allSatisfy(\.diagnostic.fixIts.isEmpty) {
+      objection = now.findings.isEmpty ? nil : now.configuration.document.objection(to: .rewrite)
+      return
+    }
     var refusals = linter.refusals(source)
     var rounds = 0
     while rounds < Self.limit && harmful.count < Self.limit {
@@ -55,7 +61,7 @@ public struct FixRun: Sendable {
         now, without: futile, harmful, atMost: most, allowingUnsafe: isUnsafeAllowed)
       // If this content was there before, the repairs would repeat forever.
       guard !round.applied.isEmpty, let next = try? round.edits.apply(to: bytes),
-        !seen.contains(next)
+        !seen.contains(next), !TextLimit.isExceeded(by: next)
       else { return }
       let afterwards = linter.refusals(source.replacing(next))
       if round.isHarmful(refusals, afterwards) {

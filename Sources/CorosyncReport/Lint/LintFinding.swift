@@ -92,7 +92,7 @@ extension LintFinding {
     rule = finding.rule
     severity = finding.severity
     span = SourceSpan(finding.range, in: document)
-    message = secrets.hidden(in: finding.message)
+    message = finding.message
     notes = finding.notes.map { Note($0, in: document, secrets, file: file) } + otherNotes
     fixes = finding.fixIts.map { Fix($0, in: document, secrets) }
     // The daemon accepts a file that only has warnings.

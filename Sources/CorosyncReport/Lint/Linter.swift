@@ -17,12 +17,12 @@ public struct Linter: Sendable {
   /// Returns the report about a file.
   public func lint(_ source: LintSource) -> FileReport {
     let checked = check(source)
-    lazy var secrets = Secrets(in: checked.configuration.document)
     return FileReport(
       source,
       findings: checked.findings.map {
         LintFinding(
-          $0.diagnostic, in: checked.configuration.document, secrets, file: source.name,
+          $0.diagnostic, in: checked.configuration.document, checked.configuration.secrets,
+          file: source.name,
           fingerprint: $0.fingerprint)
       },
       traits: checked.isDraft ? nil : ClusterTraits(checked.configuration),
@@ -57,7 +57,7 @@ public struct Linter: Sendable {
     }
     if !options.daemonOnly, !isDraft {
       kept += suppressions.complaints(idle: idleRules(hasBase: base != nil))
-        .withRepairsThatFit(configuration.document)
+        .withRepairsThatFit(configuration.document).withAllowedRepairs(in: configuration.document)
       kept = kept.sortedByPosition()
     }
     let shown = kept.filter { options.shows($0) }

@@ -116,7 +116,7 @@ struct SuppressionList: Sendable {
   private func complaint(
     about target: Suppression.Target, in suppression: Suppression, isWholeUnused: Bool
   ) -> Diagnostic {
-    let name = escaped(target.rule.rawValue)
+    let name = redacted(target.rule.rawValue)
     guard LintRules.isKnown(target.rule) else {
       let nearest = LintRules.nearest(to: target.rule.rawValue).first
       return complaint(

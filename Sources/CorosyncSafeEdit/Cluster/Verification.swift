@@ -118,7 +118,10 @@ extension Verification.Failure {
   ///
   /// `version` is the `config_version` that every member must report.
   public func message(in configuration: Configuration, version: UInt64) -> String {
-    switch self {
+    func name(_ key: some CustomStringConvertible) -> String {
+      configuration.secrets.redacted(key.description)
+    }
+    return switch self {
     case .memberVersion(let id, let found):
       "\(configuration.label(of: id)) runs config_version "
         + "\(found.map { String($0) } ?? "none"), not \(version)"
@@ -131,16 +134,18 @@ extension Verification.Failure {
       "the quorum device does not vote: corosync-qdevice does not run on this node"
     case .deviceSilent:
       "the quorum device does not vote for this node; \"corosync-edit qdevice show\" tells more"
-    case .keyDiffers(let key): "corosync runs a different value of \"\(key)\" than the file has"
+    case .keyDiffers(let key):
+      "corosync runs a different value of \"\(name(key))\" than the file has"
     case .keyWaits(let key):
-      "corosync uses the file's \"\(key)\" only after a restart, on each node"
+      "corosync uses the file's \"\(name(key))\" only after a restart, on each node"
     case .keyNotInFile(let key):
-      "corosync runs with \"\(key)\", which the file does not have; \"corosync-edit reload\" "
+      "corosync runs with \"\(name(key))\", which the file does not have; \"corosync-edit reload\" "
         + "removes it"
     case .pingsDiffer(let link):
       "link \(link) still uses the ping timers from before the file changed; \"corosync-edit reload\" "
         + "sets the new ones"
-    case .notApplied(let message): "corosync could not apply everything: \"\(escaped(message))\""
+    case .notApplied(let message):
+      "corosync could not apply everything: \"\(configuration.secrets.hidden(in: escaped(message)))\""
     }
   }
 }

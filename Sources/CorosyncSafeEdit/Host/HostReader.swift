@@ -48,7 +48,10 @@ extension HostReader {
     let files = uidgidFiles(configuration.document.release)
     let problems = Projection(configuration.document, uidgidFiles: files, users: users).problems
     return files.enumerated().flatMap { index, file in
-      let values = problems.filter { $0.source == .uidgidFile(index) }.map { ValueRule.finding($0) }
+      let secrets = Secrets(in: file.document)
+      let values = problems.filter { $0.source == .uidgidFile(index) }.map {
+        ValueRule.finding($0, secrets)
+      }
       return (SyntaxRule.findings(in: file.document) + values).sortedByPosition().map { finding in
         let line = file.document.position(of: finding.range.lowerBound).line
         return "line \(line) of uidgid.d/\(escaped(file.name)): \(finding.message)"
@@ -130,7 +133,7 @@ package struct UidgidFolder {
     return names.map(\.string).sorted().compactMap { name in
       var status = stat()
       guard stat("\(path)/\(name)", &status) == 0, status.st_mode & S_IFMT == S_IFREG,
-        let bytes = try? FileContent.read("\(path)/\(name)")
+        let bytes = try? FileContent.readConfiguration("\(path)/\(name)")
       else { return nil }
       return UidgidFile(name: name, document: Document(bytes, release: release))
     }

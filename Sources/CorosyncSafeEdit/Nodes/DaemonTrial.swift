@@ -53,7 +53,7 @@ enum DaemonTrial {
         output: .discarded, error: .string(limit: 1 << 16))
     }
     guard let result, !result.terminationStatus.isSuccess else { return nil }
-    return reason(in: result.standardError) ?? ""
+    return Secrets(in: bytes).hidden(in: reason(in: result.standardError) ?? "")
   }
 
   /// Returns the reason why the daemon ended, from its output; nil if there is none.

@@ -17,9 +17,10 @@ extension SafeEditor {
     let snapshot = try rethrowing(store.read())
     let live = configuration(snapshot.bytes)
     switch request.content {
-    case .operations where live.document.isOfOtherProgram: throw .edit(.foreignFile)
-    case .candidate(let bytes, _) where document(bytes).isOfOtherProgram:
-      throw .edit(.foreignFile)
+    case .operations:
+      if let objection = live.document.objection(to: .edit) { throw .edit(objection) }
+    case .candidate(let bytes, _):
+      if let objection = document(bytes).objection(to: .install) { throw .edit(objection) }
     case .copy where !options.forced.contains("key-not-read"),
       .restore where !options.forced.contains("key-not-read"):
       // A copied or restored key file setting is not new, so it is no reason to refuse the content.

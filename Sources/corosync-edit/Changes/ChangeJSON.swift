@@ -92,7 +92,7 @@ struct MemberJSON: Encodable {
 
   init(_ member: ClusterState.Member, in configuration: Configuration) {
     nodeid = member.id.rawValue
-    name = configuration.node(member.id)?.name?.value
+    name = configuration.node(member.id)?.name?.withoutSecret
     joined = member.isJoined
     configVersion = member.configVersion
   }
@@ -146,7 +146,7 @@ extension JSONObject {
     }
     let addresses = link.map { link in
       Dictionary(
-        ends.compactMap { node in node.addresses[link].map { (node.label, $0.value) } },
+        ends.compactMap { node in node.addresses[link].map { (node.label, $0.withoutSecret) } },
         uniquingKeysWith: { first, _ in first })
     }
     self = [
@@ -158,21 +158,18 @@ extension JSONObject {
 
   private init(_ node: Node) {
     self = [
-      "nodeid": node.id?.value.rawValue, "name": node.name?.value,
+      "nodeid": node.id?.value.rawValue, "name": node.name?.withoutSecret,
       "addresses": Dictionary(
-        uniqueKeysWithValues: node.addresses.map { ("\($0.key)", $0.value.value) }),
+        uniqueKeysWithValues: node.addresses.map { ("\($0.key)", $0.value.withoutSecret) }),
     ]
   }
 
   init(_ step: Plan.Step) {
     func text(_ value: CmapValue?) -> String? {
-      value.map {
-        Secrets.hides(step.change.key.description, value: $0.stringBytes ?? [])
-          ? Secrets.replacement : $0.description
-      }
+      value.map { step.change.hides($0) ? Secrets.replacement : $0.description }
     }
     self = [
-      "path": step.change.name, "old": text(step.change.old), "new": text(step.change.new),
+      "path": step.change.label, "old": text(step.change.old), "new": text(step.change.new),
       "effect": step.effect.rawValue,
     ]
   }

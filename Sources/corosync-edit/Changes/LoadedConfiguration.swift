@@ -29,6 +29,14 @@ struct LoadedConfiguration {
       document, projection: Projection(document, uidgidFiles: uidgidFiles, users: .system))
   }
 
+  /// The configuration to print, with or without the text of its secrets.
+  func shown(withSecrets: Bool) -> Configuration {
+    if withSecrets || configuration.secrets.isEmpty { return configuration }
+    let document = configuration.withoutSecrets.document
+    return Configuration(
+      document, projection: Projection(document, uidgidFiles: uidgidFiles, users: .system))
+  }
+
   /// The reasons why the daemon refuses the file or does not start with it, as text.
   var refusals: [String] {
     let text = FindingText(path: path, document: configuration.document)
@@ -40,7 +48,9 @@ struct LoadedConfiguration {
     let file = uidgidFiles[index]
     let text = FindingText(path: "\(folder?.path ?? "")/\(file.name)", document: file.document)
     let values = configuration.projection.problems.filter { $0.source == .uidgidFile(index) }
-    let findings = SyntaxRule.findings(in: file.document) + values.map { ValueRule.finding($0) }
+    let secrets = Secrets(in: file.document)
+    let findings =
+      SyntaxRule.findings(in: file.document) + values.map { ValueRule.finding($0, secrets) }
     return findings.sortedByPosition().flatMap { text.lines($0) }
   }
 

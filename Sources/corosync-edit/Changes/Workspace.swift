@@ -27,7 +27,7 @@ struct Workspace {
     live = try LiveConfiguration(
       path: options.file, state: options.stateDir.map { FilePath($0) }, command: Person.command)
     release = options.target.corosync ?? live.release()
-    Console.hideSecrets(of: try live.store.read().bytes)
+    try InputFile.withinLimit(try live.store.read().bytes, of: path)
   }
 
   func configuration() throws -> Configuration {
@@ -128,7 +128,7 @@ struct Inspection {
     // The running state is shown even if the file can't be read.
     if state == nil { try configuration.document.requireSections(in: workspace.path) }
     return ClusterView(
-      path: workspace.path, configuration: configuration, state: state,
+      path: workspace.path, configuration: configuration.withoutSecrets, state: state,
       reason: workspace.reasonForNoCluster,
       ownAddresses: state == nil ? nil : NetworkInterfaces.addresses())
   }
@@ -137,6 +137,8 @@ struct Inspection {
 /// A file, and the cluster that runs it, if there is one.
 struct ClusterView {
   let path: String
+
+  /// The configuration without its secrets.
   let configuration: Configuration
   let state: ClusterState?
 

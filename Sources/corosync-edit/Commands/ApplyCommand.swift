@@ -107,7 +107,11 @@ struct ApplyCommand: ChangingCommand {
 
   private func baseBytes(_ workspace: Workspace) throws -> [UInt8]? {
     guard let base else {
-      return candidate == "-" ? nil : try InputFile.readIfPresent("\(candidate).base")
+      return candidate == "-"
+        ? nil
+        : try InputFile.readIfPresent("\(candidate).base").map {
+          try InputFile.withinLimit($0, of: "\(candidate).base")
+        }
     }
     guard let id = EntryID(base), access(base, F_OK) != 0 else { return try InputFile.read(base) }
     return try workspace.store.journal.oldBytes(of: id)

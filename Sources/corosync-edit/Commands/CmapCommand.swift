@@ -22,13 +22,13 @@ struct CmapCommand: ResultCommand {
 
   func run() throws {
     let loaded = try LoadedConfiguration(input.files)
-    let entries = loaded.configuration.projection.entries
+    let entries = loaded.shown(withSecrets: secrets.showSecrets).projection.entries
     if output.format == .json {
       let json = entries.map { entry -> JSONObject in
         let value = isHidden(entry) ? ConfigurationTree.secret : .value(entry.value)
         return ["key": "\(entry.key)", "type": entry.value.type.label, "value": value]
       }
-      try console.output(jsonOfValues: json)
+      try console.output(json: json)
     } else {
       console.output(bytes: text(of: entries))
     }

@@ -159,7 +159,7 @@ struct ConvertCommand: ResultCommand {
     if let path = change.output, path != "-", !change.dryRun {
       try NewFile.write(new.bytes, to: path, console)
     }
-    if output.format == .json { return try console.output(jsonOfValues: report.json) }
+    if output.format == .json { return try console.output(json: report.json) }
     let isPrinted = (change.output ?? "-") == "-" && !change.dryRun
     if isPrinted { console.output(bytes: new.bytes) }
     for line in report.lines { isPrinted ? console.note(line) : console.output(line) }
@@ -180,10 +180,7 @@ private struct ConversionReport {
 
   var json: JSONObject {
     let changes = conversion.changes.map { change -> JSONObject in
-      [
-        "line": change.line, "change": Console.hidden(in: change.change),
-        "reason": Console.hidden(in: change.reason),
-      ]
+      ["line": change.line, "change": change.change, "reason": change.reason]
     }
     let content = isDryRun ? Secrets(in: new).hidden(inAll: new.bytes) : new.bytes
     return [
@@ -211,7 +208,7 @@ private struct ConversionReport {
     let keys =
       conversion.needsKey && configuration.totem.crypto.key == nil
       ? [
-        "have one key of 128 bytes or more in \(escaped(key)) on every node (corosync-keygen makes "
+        "have one key of 128 bytes or more in \(redacted(key)) on every node (corosync-keygen makes "
           + "one)"
       ] : []
     return [

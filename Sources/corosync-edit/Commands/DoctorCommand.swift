@@ -39,6 +39,8 @@ struct DoctorCommand: ResultCommand, LookingCommand {
       throw Failure(
         .files, "only root may look at keys, logs and ports: sudo corosync-edit doctor")
     }
+    let path = Daemon.file()
+    if let bytes = try? InputFile.readIfPresent(path) { try InputFile.withinLimit(bytes, of: path) }
     var reach = nodes.reach(for: console)
     if let node {
       reach = reach ?? NodeReach()

@@ -35,7 +35,7 @@ struct ExplainCommand: ResultCommand {
       let nearest = Explanation.nearest(to: text).prefix(3).map { "\"\($0)\"" }
       throw Failure(
         .refused,
-        "\"\(escaped(text))\" is not a known rule, key or message"
+        "\"\(redacted(text))\" is not a known rule, key or message"
           + (nearest.isEmpty
             ? "; give the whole line of a log, or a path such as totem.token"
             : "; did you mean \(CorosyncConf.list(nearest, "or"))?"))

@@ -54,11 +54,12 @@ struct FmtCommand: PrintingCommand {
     let name = path == "-" ? "<stdin>" : path
     let file = path == "-" ? nil : try ConfigurationFile(path: FilePath(path))
     let snapshot = try file?.read()
-    let old = try snapshot?.bytes ?? InputFile.read(path)
+    let old =
+      try snapshot.map { try InputFile.withinLimit($0.bytes, of: path) } ?? InputFile.read(path)
     let document = Document(old, release: release)
     let new: [UInt8]
     do {
-      if document.isForeign { throw EditError.foreignFile }
+      if let objection = document.objection(to: .rewrite) { throw objection }
       new = try FormatDocument(layout.layout).apply(to: document).bytes
     } catch {
       let text = FindingText(path: name, document: document)

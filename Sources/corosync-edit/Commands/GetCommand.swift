@@ -48,7 +48,10 @@ struct ValueReport {
     lazy var secrets = Secrets(in: document)
     // Paths can contain secrets too: a broken line may turn a secret into the name of a section.
     func name(of found: DocumentIndex.FoundValue) -> String {
-      showsSecrets ? "\(found.path)" : secrets.hidden(in: "\(found.path)")
+      showsSecrets ? "\(found.path)" : secrets.redacted("\(found.path)")
+    }
+    func isHidden(_ found: DocumentIndex.FoundValue) -> Bool {
+      !showsSecrets && secrets.hides(found.value, ofKey: found.path.last.name)
     }
     if format == .json {
       let json = values.map { found -> JSONObject in
@@ -58,7 +61,7 @@ struct ValueReport {
           ? ConfigurationTree.secret : String(decoding: found.value, as: UTF8.self)
         return ["path": name(of: found), "value": value]
       }
-      try console.output(jsonOfValues: json)
+      try console.output(json: json)
     }
     try document.requireSections(in: file)
     guard !values.isEmpty else {
@@ -68,21 +71,18 @@ struct ValueReport {
         "; \(FindingText(path: file, document: document).place($0.range)): \($0.message)"
       }
       if document.bytes.isEmpty { throw Failure(.refused, "\"\(escaped(file))\" is empty") }
-      throw Failure(.refused, "\"\(escaped(file))\" has no \"\(path)\"\(cause ?? path.didYouMean)")
+      throw Failure(
+        .refused, "\"\(escaped(file))\" has no \"\(path.label)\"\(cause ?? path.didYouMean)")
     }
     let isOne = values.count == 1 && values[0].path == path
     if isOne, isHidden(values[0]) {
-      throw Failure(.refused, "\"\(path)\" is a secret; --show-secrets prints it")
+      throw Failure(.refused, "\"\(path.label)\" is a secret; --show-secrets prints it")
     }
     guard format == .text else { return }
     for found in values {
       let value = isHidden(found) ? ShowReport.hiddenSecret : escaped(found.value)
       console.output(value: isOne ? value : "\(name(of: found)): \(value)")
     }
-  }
-
-  private func isHidden(_ found: DocumentIndex.FoundValue) -> Bool {
-    !showsSecrets && Secrets.hides(found.path.last.name, value: found.value)
   }
 }
 

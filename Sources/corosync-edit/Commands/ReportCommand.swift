@@ -79,7 +79,7 @@ struct ReportCommand: PrintingCommand, LookingCommand {
     var difference = DiffReport(from: sides.old, to: sides.new)
     difference.width = .max
     return ClusterPage.Change(
-      difference.plan, lines: difference.lines.map { Console.hidden(in: $0) }, from: report,
+      difference.plan, lines: difference.lines, from: report,
       to: findings(sides.new.configuration, at: sides.new.name))
   }
 }

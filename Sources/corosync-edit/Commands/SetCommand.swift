@@ -53,6 +53,7 @@ struct SetCommand: ChangingCommand {
       words[index] = meant + words[index].dropFirst(path.count)
     }
     if !unread.isEmpty {
+      let words = Secrets.hidden(inCommand: words)
       console.complain("you probably meant: \(command: "corosync-edit \(words)")")
     }
   }
@@ -61,12 +62,12 @@ struct SetCommand: ChangingCommand {
     if let first = arguments.first, Self.split(first) == nil {
       try MisplacedFile.refuseConfiguration(among: arguments)
       guard arguments.count > 1 else {
-        throw ValidationError("the new value is missing; write it after \"\(first)\"")
+        throw ValidationError("the new value is missing; write it after \"\(redacted(first))\"")
       }
       if let other = arguments.dropFirst(Self.namesKey(first) ? 2 : 1).first(where: Self.namesKey) {
         throw ValidationError(
-          "\"\(other)\" would be a part of the value of \"\(first)\"; to set several keys, write each "
-            + "as PATH=VALUE; to mean that value, put it in quotes")
+          "\"\(redacted(other))\" would be a part of the value of \"\(redacted(first))\"; to set "
+            + "several keys, write each as PATH=VALUE; to mean that value, put it in quotes")
       }
       // The word is not shown, because it may be a part of a secret.
       if arguments.dropFirst(2).contains(where: MisplacedFile.mayBeFile) {
@@ -78,7 +79,7 @@ struct SetCommand: ChangingCommand {
     }
     return try arguments.map { argument in
       guard let (path, value) = Self.split(argument) else {
-        throw ValidationError("\"\(argument)\" is not of the form PATH=VALUE")
+        throw ValidationError("\"\(redacted(argument))\" is not of the form PATH=VALUE")
       }
       return SetKey(try self.path(path), to: value)
     }
@@ -136,10 +137,10 @@ struct UnsetCommand: ChangingCommand {
     let missing = paths.filter { !index.has($0) }
     if missing.count < paths.count { try refuseFiles(among: missing) }
     for path in missing {
-      console.note("note: there is no \"\(path)\", so it is not removed\(path.didYouMean)")
+      console.note("note: there is no \"\(path.label)\", so it is not removed\(path.didYouMean)")
     }
     let removals = paths.map { path in
-      DeferredEdit("remove \(path)") { index throws(EditError) in
+      DeferredEdit("remove \(path.label)") { index throws(EditError) in
         index.has(path) ? try UnsetKey(path).edits(in: index) : []
       }
     }
@@ -152,7 +153,7 @@ struct UnsetCommand: ChangingCommand {
     for path in paths
     where Catalogue.section(path.components[0].name) == nil && MisplacedFile.mayBeFile("\(path)") {
       throw ValidationError(
-        "\"\(escaped("\(path)"))\" is no key of corosync, and looks like a file; to change that file, "
+        "\"\(escaped(path.label))\" is no key of corosync, and looks like a file; to change that file, "
           + "write --file before it")
     }
   }

@@ -23,9 +23,10 @@ struct ShowCommand: ResultCommand {
 
   func run() throws {
     let loaded = try LoadedConfiguration(input.files)
-    let tree = ShowReport.tree(loaded.configuration, showsSecrets: secrets.showSecrets)
+    let configuration = loaded.shown(withSecrets: secrets.showSecrets)
+    let tree = ShowReport.tree(configuration, showsSecrets: secrets.showSecrets)
     if output.format == .json {
-      try console.output(jsonOfValues: tree)
+      try console.output(json: tree)
     } else {
       for line in ShowReport.lines(tree) { console.output(value: line) }
     }

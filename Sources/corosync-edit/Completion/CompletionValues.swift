@@ -67,7 +67,9 @@ struct CompletionValues {
 extension CompletionValues {
   /// The file; empty if it can't be read.
   private var configuration: Configuration {
-    let bytes = isElsewhere ? nil : try? Self.read { try FileContent.read(file ?? Daemon.file()) }
+    let bytes =
+      isElsewhere
+      ? nil : try? Self.read { try FileContent.readConfiguration(file ?? Daemon.file()) }
     return Configuration(Document(bytes ?? []))
   }
 

@@ -3,10 +3,9 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 import Glibc
-import Synchronization
 import SystemPackage
 
-/// Prints results and messages.
+/// Prints results and messages; the caller leaves out secrets.
 struct Console {
   let isQuiet: Bool
   let colorsOutput: Bool
@@ -14,18 +13,6 @@ struct Console {
 
   /// True if the standard output is for one JSON value alone.
   var isForPrograms = false
-
-  /// The secrets in the command line and in all files that were read; no message repeats them.
-  private static let secrets = Mutex(Secrets(inCommand: CommandLine.arguments))
-
-  /// Hides the secrets in a file's content in everything that is printed from now on.
-  static func hideSecrets(of bytes: [UInt8]) {
-    let found = Secrets(in: bytes)
-    if !found.isEmpty { secrets.withLock { $0.hideAlso(found) } }
-  }
-
-  /// A text without the known secrets.
-  static func hidden(in text: String) -> String { secrets.withLock { $0.hidden(in: text) } }
 
   init(isQuiet: Bool = false, color: ColorChoice = .auto) {
     self.isQuiet = isQuiet
@@ -85,21 +72,9 @@ struct Console {
     for line in lines { output(line) }
   }
 
-  /// Prints a result as JSON, without secrets in its texts.
-  func output(json value: some Encodable) throws {
-    let bytes = try JSON.bytes(of: value)
-    let hasSecrets = Self.secrets.withLock { !$0.isEmpty }
-    output(bytes: hasSecrets ? JSON.mappingTexts(of: bytes, Self.hidden) : bytes)
-  }
-
-  /// Prints values of a file as JSON; the caller leaves out secrets.
-  func output(jsonOfValues value: some Encodable) throws {
-    output(bytes: try JSON.bytes(of: value))
-  }
+  func output(json value: some Encodable) throws { output(bytes: try JSON.bytes(of: value)) }
 
   /// Prints a line with a value, without colors and line breaks, so that it can be copied.
-  ///
-  /// The caller leaves out values that are secrets.
   func output(value: String) {
     StandardOutput.write(Array("\(printable(value))\n".utf8))
   }
@@ -132,9 +107,9 @@ struct Console {
     return line.split(separator: " ").joined(separator: " ").lowercased()
   }
 
-  /// The bytes of a text for a terminal, without secrets and without characters that control it.
+  /// The bytes of a text for a terminal, without characters that control it.
   private func bytes(of text: String, for file: Int32, isColored: Bool) -> [UInt8] {
-    let text = printable(Self.hidden(in: text))
+    let text = printable(text)
     let color = isColored ? Self.color(of: text) : nil
     return Self.wrapped(text, for: file).flatMap { line in
       Array((color.map { "\u{1B}[\($0)m\(line)\u{1B}[0m\n" } ?? "\(line)\n").utf8)

@@ -6,23 +6,23 @@ import SystemPackage
 
 /// Reads files that the user names.
 enum InputFile {
-  /// The content of a file, or of the standard input for `-`; no message repeats its secrets.
+  /// The content of a configuration file, or of the standard input for `-`.
   static func read(_ path: String) throws -> [UInt8] {
-    let bytes = try readToLint(path)
-    Console.hideSecrets(of: bytes)
-    return bytes
-  }
-
-  /// The content of a file for `lint`.
-  ///
-  /// The console is not told about the file's secrets: there can be many files, and the rules hide
-  /// secrets themselves.
-  static func readToLint(_ path: String) throws -> [UInt8] {
     // The user may type the input at the terminal, so the "working" notice must not appear.
     if path == "-" { WorkingNotice.end() }
-    return try explainingErrors(path) {
+    let bytes = try explainingErrors(path) {
       path == "-" ? try FileContent.read(.standardInput) : try FileContent.readInTime(path)
     }
+    return try withinLimit(bytes, of: path)
+  }
+
+  /// Returns the content of a configuration file; throws if it is too large to be checked.
+  @discardableResult
+  static func withinLimit(_ bytes: [UInt8], of path: String) throws -> [UInt8] {
+    guard TextLimit.isExceeded(by: bytes) else { return bytes }
+    throw Failure(
+      .files,
+      "\"\(escaped(path))\" has \(TextLimit.excess), which is too much for a configuration")
   }
 
   /// The content of a file; nil if there is none with this name.

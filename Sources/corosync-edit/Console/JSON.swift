@@ -12,28 +12,6 @@ enum JSON {
     return escapingUnprintable(Array(try encoder.encode(value))) + Array("\n".utf8)
   }
 
-  /// Applies `change` to each string of a JSON text; `change` gets the string with its escapes.
-  static func mappingTexts(of bytes: [UInt8], _ change: (String) -> String) -> [UInt8] {
-    var result: [UInt8] = []
-    result.reserveCapacity(bytes.count)
-    var position = 0
-    while let quote = bytes[position...].firstIndex(of: UInt8(ascii: "\"")) {
-      var end = quote + 1
-      while end < bytes.count, bytes[end] != UInt8(ascii: "\"") {
-        end += bytes[end] == UInt8(ascii: "\\") ? 2 : 1
-      }
-      end = min(end, bytes.count)
-      result += bytes[position...quote]
-      result += change(String(decoding: bytes[quote + 1..<end], as: UTF8.self)).utf8
-      position = end
-      if end < bytes.count {
-        result.append(bytes[end])
-        position += 1
-      }
-    }
-    return result + bytes[position...]
-  }
-
   /// Writes characters such as U+009B and U+202E as `\u009b` and `\u202e`, which mean the same.
   ///
   /// Only strings have characters outside of ASCII; the line ends between them stay.

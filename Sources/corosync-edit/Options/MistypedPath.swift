@@ -23,6 +23,8 @@ extension ConfigurationPath {
 
   /// A hint at what may have been meant, for the end of a message; empty if there is no hint.
   var didYouMean: String {
+    // Each hint repeats a part of the path.
+    if label != description { return "" }
     if Catalogue.key(last.name, inSection: parent?.names ?? "") != nil {
       return "; to see what applies without it: \(command: "corosync-edit explain \(names)")"
     }

@@ -20,7 +20,7 @@ struct UnknownCommand: CustomStringConvertible {
       }
       let meant = Self.meant(by: word, in: group, path).map { "\"\($0)\"" }
       description =
-        "there is no command \"\(path)\(escaped(word))\"; "
+        "there is no command \"\(path)\(redacted(word))\"; "
         + (meant.isEmpty
           ? "to list all: corosync-edit --help" : "did you mean \(list(meant, "or"))?")
       return

@@ -50,7 +50,7 @@ extension ConversionDraft {
     let known = Set(nodes.flatMap(\.addresses.values).map { OldAddress($0) })
     for address in members.sorted(by: { $0.key < $1.key }).flatMap(\.value)
     where !known.contains(address) {
-      miss("the member \"\(address.text)\" is in none of the nodes that were given")
+      miss("the member \(quoted(address.text)) is in none of the nodes that were given")
     }
     return nodes
   }
@@ -65,7 +65,7 @@ extension ConversionDraft {
       for (link, address) in node.addresses.sorted(by: { $0.key < $1.key })
       where IPAddress(address) == nil && !HostName.isPlausible(address) {
         miss(
-          "\"\(address)\" of \(node.label) on link \(link) is neither an address nor the name of a "
+          "\(quoted(address)) of \(node.label) on link \(link) is neither an address nor the name of a "
             + "host")
       }
     }
@@ -87,7 +87,7 @@ extension ConversionDraft {
     let known = Set(nodes.flatMap(\.addresses.values).map { OldAddress($0) })
     for (_, members) in interfaces.members.sorted(by: { $0.key < $1.key }) {
       for member in members where !known.contains(OldAddress(member)) {
-        miss("the member \"\(member)\" is in no node of the node list")
+        miss("the member \(quoted(member)) is in no node of the node list")
       }
     }
   }
@@ -107,7 +107,7 @@ extension ConversionDraft {
         names.removeValue(forKey: OldAddress(address)) ?? given
       }
       if let name = node.name, let given, name != given {
-        miss("node \"\(name)\" was given another name, \"\(given)\"")
+        miss("node \(quoted(name)) was given another name, \"\(given)\"")
       }
       node.name = node.name ?? given
       if let given, !HostName.isPlausible(given) {
@@ -133,7 +133,7 @@ extension ConversionDraft {
     let owners = Dictionary(grouping: nodes.filter { $0.name != nil }) { $0.name ?? "" }
     for (name, nodes) in owners.sorted(by: { $0.key < $1.key })
     where nodes.count > max(old.count { $0 == name }, 1) {
-      miss("\(counted(nodes.count, "node")) would have one name, \"\(name)\"")
+      miss("\(counted(nodes.count, "node")) would have one name, \(quoted(name))")
     }
   }
 
@@ -230,9 +230,10 @@ struct OldNode {
   }
 
   var label: String {
-    if let name { return "node \"\(name)\"" }
+    if let name { return "node \"\(redacted(name))\"" }
     let lowest = addresses.min { $0.key < $1.key }
-    return lowest.map { "the node with the address \"\($0.value)\"" } ?? "a node without an address"
+    return lowest.map { "the node with the address \"\(redacted($0.value))\"" }
+      ?? "a node without an address"
   }
 }
 

@@ -6,7 +6,7 @@ extension ConversionDraft {
       let value = document.text(problem.range)
       // A bad value does not matter if the conversion replaces it or removes its key.
       if value == "3des" || isRetired(line) { continue }
-      miss("\(place(line)): corosync can't read the value \"\(value)\"")
+      miss("\(place(line)): corosync can't read the value \(quoted(value))")
     }
   }
 
@@ -153,7 +153,7 @@ extension ConversionDraft {
     if switches.isEmpty { insert(keys, inSection: totem) }
     note(
       "added " + keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and "), at: nil,
-      switches.last.map { "what \"secauth: \(value(ofLine: $0))\" meant in 1.x and 2.x" }
+      switches.last.map { "what \"secauth: \(redacted(value(ofLine: $0)))\" meant in 1.x and 2.x" }
         ?? "1.x and 2.x encrypted without being told to, corosync 3 does not")
   }
 
@@ -181,14 +181,14 @@ extension ConversionDraft {
         document.text(document.sections[inner].name), document.sections[inner].openLine
       )
       miss(
-        "\(line.map { "\(place($0)): " } ?? "")the section \"\(name)\" stands in \"\(outer.last ?? "")\", "
+        "\(line.map { "\(place($0)): " } ?? "")the section \(quoted(name)) stands in \(quoted(outer.last ?? "")), "
           + "which goes; is a \"}\" missing before it?")
     }
     for line in index.pairs[section]
     where Catalogue.key(name(ofLine: line), inSection: outer.joined(separator: ".")) == nil {
       note(
-        "removed \"\(name(ofLine: line))\"", at: line,
-        "it stands in \"\(outer.last ?? "")\", where no corosync reads it")
+        "removed \(quoted(name(ofLine: line)))", at: line,
+        "it stands in \(quoted(outer.last ?? "")), where no corosync reads it")
     }
   }
 

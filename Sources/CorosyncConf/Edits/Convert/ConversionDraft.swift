@@ -20,6 +20,9 @@ struct ConversionDraft {
     configuration = Configuration(index.document)
   }
 
+  /// Returns a name or a value from the file in quotes, for a message.
+  func quoted(_ text: String) -> String { "\"\(configuration.secrets.redacted(text))\"" }
+
   mutating func miss(_ what: String) { missing.append(what) }
 
   mutating func note(_ change: String, at line: Int?, _ reason: String) {
@@ -44,7 +47,7 @@ struct ConversionDraft {
   mutating func remove(
     line: Int, _ reason: String, for keys: [KeyValue] = []
   ) {
-    note("removed \"\(document.text(document.lines[line].name))\"", at: line, reason)
+    note("removed \(quoted(name(ofLine: line)))", at: line, reason)
     drop(line: line, for: keys)
   }
 
@@ -64,7 +67,8 @@ struct ConversionDraft {
   mutating func set(line: Int, to value: String, _ reason: String) {
     let name = document.text(document.lines[line].name)
     note(
-      "changed \"\(name)\" from \"\(self.value(ofLine: line))\" to \"\(value)\"", at: line, reason)
+      "changed \"\(name)\" from \(quoted(self.value(ofLine: line))) to \(quoted(value))", at: line,
+      reason)
     let replacement = document.replacement(ofValueOf: document.lines[line], by: value.utf8)
     edits.append(SourceEdit(range: document.lines[line].value, replacement: replacement))
     keepComment(ofLine: line)
@@ -169,7 +173,7 @@ extension ConversionDraft {
     guard let line else { return .lowest }
     guard let number = UInt8(value(ofLine: line)), number <= LinkNumber.highest.rawValue else {
       miss(
-        "\(place(line)): \"\(value(ofLine: line))\" is no number of a link, which are 0 to 7")
+        "\(place(line)): \(quoted(value(ofLine: line))) is no number of a link, which are 0 to 7")
       return nil
     }
     return LinkNumber(rawValue: number)

@@ -48,7 +48,7 @@ public struct AddDevice: EditOperation {
 
   private static func refusePresent(in configuration: Configuration) throws(EditError) {
     if let device = configuration.quorum.device {
-      let host = device.net.host.map { ", with host \"\(escaped($0.value))\"" } ?? ""
+      let host = device.net.host.map { ", with host \"\(redacted($0.value))\"" } ?? ""
       throw .refused(
         "there is a quorum device already\(host)",
         instead: "change it with \"qdevice set\", or remove it first")
@@ -132,7 +132,7 @@ public struct SetDevice: EditOperation {
     }
     if device.model.value != "net" {
       throw .refused(
-        "the quorum device has model \"\(escaped(device.model.value))\", which no program provides",
+        "the quorum device has model \"\(redacted(device.model.value))\", which no program provides",
         instead: "remove it, and add one with \"qdevice add\"")
     }
     if !hasSection { throw .deviceWrittenOtherwise }
@@ -169,7 +169,7 @@ private struct DeviceRequirements {
     guard provider == "corosync_votequorum" else {
       throw .refused(
         "a quorum device needs votequorum, and quorum.provider is "
-          + (provider.map { "\"\(escaped($0))\"" } ?? "not written"),
+          + (provider.map { "\"\(redacted($0))\"" } ?? "not written"),
         instead: "set it to corosync_votequorum and restart corosync on all nodes first")
     }
     if configuration.nodes.isEmpty {
@@ -235,7 +235,7 @@ private struct DeviceRequirements {
     let name = host.hasSuffix(".") ? String(host.dropLast()) : host
     guard IPAddress(host) != nil || HostName.isPlausible(name) else {
       throw .refused(
-        "host \"\(escaped(host))\" is neither an address nor a host name",
+        "host \"\(redacted(host))\" is neither an address nor a host name",
         instead: "names have letters, digits, \"-\", \"_\" and dots")
     }
     let identities = ([AddressText(name)] + known.map(AddressText.address)).map(\.identity)
@@ -243,7 +243,7 @@ private struct DeviceRequirements {
       let texts = node.addresses.values.map(\.value) + [node.name?.value].compactMap(\.self)
       if texts.contains(where: { identities.contains(AddressText($0).identity) }) {
         throw .refused(
-          "host \"\(escaped(host))\" is node '\(escaped(node.label))' of this cluster",
+          "host \"\(redacted(host))\" is node '\(escaped(node.label))' of this cluster",
           instead: "corosync-qnetd must run outside of it")
       }
     }
@@ -268,7 +268,7 @@ private struct DeviceRequirements {
           HeuristicsCommand(command.line.utf8).flaw?.description
         }
       if let reason {
-        throw .refused("command \"\(escaped(command.name))\" can't be what is meant: \(reason)")
+        throw .refused("command \"\(redacted(command.name))\" can't be what is meant: \(reason)")
       }
     }
   }

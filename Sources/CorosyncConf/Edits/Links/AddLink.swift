@@ -62,7 +62,7 @@ public struct AddLink: EditOperation {
         .first { !present.contains($0) }
       let advice = free.map { "link \($0) is free" } ?? "remove a link first"
       throw .refused(
-        "link \(link) is in use: node \(node.label) has \(node.addresses[link]?.value ?? "")",
+        "link \(link) is in use: node \(node.label) has \(redacted(node.addresses[link]?.value ?? ""))",
         instead: "\(advice); to change its addresses: corosync-edit link move \(link)")
     }
     let others = present.filter { $0 != link }

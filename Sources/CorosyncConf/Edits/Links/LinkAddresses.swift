@@ -99,7 +99,7 @@ public struct LinkAddresses: Sendable, Hashable {
         return "node \(node.label) has no address on link \(link)"
       }
       guard let address = IPAddress(text), address.family == network.address.family else {
-        return "\"\(text)\" of node \(node.label) on link \(link) is no "
+        return "\"\(redacted(text))\" of node \(node.label) on link \(link) is no "
           + "\(network.address.family.rawValue) address"
       }
       let common = IPNetwork(

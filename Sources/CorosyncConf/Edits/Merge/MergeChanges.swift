@@ -95,22 +95,20 @@ extension MergeConflict: CustomStringConvertible {
   /// The conflict in one clause, without secrets: `"totem.token" is "4000" in the file and "5000"
   /// in yours`.
   public var description: String {
-    "\"\(path)\" is \(text(theirs)) in the file and \(text(mine)) in yours"
+    "\"\(path.label)\" is \(text(theirs)) in the file and \(text(mine)) in yours"
   }
 
   /// Returns the state on one side in words, without secrets.
   public func text(_ remains: Remains) -> String {
     switch remains {
     case .value where isSecret: "another secret"
-    case .value(let value): "\"\(value)\""
+    case .value(let value): "\"\(Secrets.hidden(inValue: value))\""
     case .changed: "changed"
     case .removed: "removed"
     }
   }
 
-  private var isSecret: Bool {
-    Catalogue.key(path.last.name, inSection: path.parent?.names ?? "")?.isSecret ?? false
-  }
+  private var isSecret: Bool { Secrets.hides(path.last.name) }
 }
 
 /// The sections and keys of a document, by paths that stay the same in changed copies of the file.

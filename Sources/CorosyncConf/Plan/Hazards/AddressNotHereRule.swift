@@ -37,7 +37,7 @@ enum AddressNotHereRule: HazardRule {
     let have = usable.isEmpty ? "no address" : list(usable.map(\.description))
     return hazard(
       "link \(link) of this node, '\(escaped(node.label))', gets the address "
-        + "\"\(escaped(address.value))\", which this machine does not have: its interfaces have \(have)",
+        + "\"\(redacted(address.value))\", which this machine does not have: its interfaces have \(have)",
       advice: free.isEmpty
         ? "give an interface of this machine the address first"
         : "give \(list(free.map(\.description), "or")), or give an interface of this machine the "
@@ -49,7 +49,7 @@ enum AddressNotHereRule: HazardRule {
     _ address: Sourced<String>, _ link: LinkNumber, of node: Node
   ) -> Hazard {
     hazard(
-      "link \(link) of node '\(escaped(node.label))' gets the address \"\(escaped(address.value))\", "
+      "link \(link) of node '\(escaped(node.label))' gets the address \"\(redacted(address.value))\", "
         + "which this machine has",
       advice: "give the address that the other machine has", at: address.range)
   }

@@ -16,15 +16,16 @@ enum DeviceCertificateOutdatedRule: HazardRule {
     return [
       hazard(
         "the quorum device is lost at its next start: its certificate has the cluster's old name, "
-          + "\"\(escaped(former))\"",
-        advice: "override this, then \(renewal(for: name.value, device, subject))", at: name.range)
+          + "\"\(redacted(former))\"",
+        advice: "override this, then \(renewal(for: name.withoutSecret, device, subject))",
+        at: name.range)
     ]
   }
 
   private static func renewal(
     for name: String, _ device: QuorumDevice, _ subject: HazardSubject
   ) -> String {
-    let host = device.net.host?.value ?? "HOST"
+    let host = device.net.host?.withoutSecret ?? "HOST"
     if subject.options.profile == .proxmox {
       return "run: \(command: "pvecm qdevice remove; pvecm qdevice setup \(host)")"
     }

@@ -30,7 +30,7 @@ enum DeviceEndedRule: HazardRule {
       else { return nil }
       return hazard(
         "corosync-qdevice ends on every node at the reload, and its votes are lost: it refuses "
-          + "\"\(escaped(value.value))\" for \(section).\(setting.name)",
+          + "\"\(redacted(value.value))\" for \(section).\(setting.name)",
         advice: "\"corosync-edit explain \(section).\(setting.name)\" tells what it takes",
         at: value.range)
     }
@@ -94,7 +94,7 @@ enum DeviceEndedRule: HazardRule {
           + "then \"corosync-edit qdevice add HOST --algorithm lms\""
       }
       return "run \"corosync-edit qdevice remove\", then "
-        + "\"\(command: "corosync-edit qdevice add HOST --algorithm \(algorithm.value)")\""
+        + "\"\(command: "corosync-edit qdevice add HOST --algorithm \(algorithm.withoutSecret)")\""
     }
   }
 }

@@ -11,7 +11,7 @@ enum KeyFileUnusableRule: HazardRule {
     else { return [] }
     return [
       hazard(
-        "the key file \"\(escaped(file.path))\" \(fault); a reload reads it and is refused",
+        "the key file \"\(redacted(file.path))\" \(fault); a reload reads it and is refused",
         advice: "put the same key file on every node first; corosync-keygen makes one",
         at: subject.new.totem.crypto.keyFile?.range)
     ]

@@ -14,7 +14,7 @@ enum KeyNotReadRule: HazardRule {
         || unknown.insert(section).inserted
     }.map { key in
       hazard(
-        "nothing reads a key \"\(escaped(key.name))\" \(key.place)",
+        "nothing reads a key \"\(key.name)\" \(key.place)",
         advice: "write it as \(list(key.meant.map { "\"\($0)\"" }, "or"))", at: key.range)
     }
   }
@@ -44,13 +44,14 @@ package struct UnreadKey: Sendable {
     let found = new.keysWithoutEntry
     if found.isEmpty { return [] }
     let known = Set(old.keysWithoutEntry.map(\.fullPath))
-    return found.filter { !known.contains($0.fullPath) }.compactMap { UnreadKey($0) }
+    return found.filter { !known.contains($0.fullPath) }.compactMap { UnreadKey($0, new.secrets) }
   }
 
-  private init?(_ key: FileKey) {
+  private init?(_ key: FileKey, _ secrets: Secrets) {
     meant = key.home.known == nil ? Self.meant(inUnknownSection: key) : Self.meant(by: key)
     if meant.isEmpty { return nil }
-    (names, name, place, range) = (key.fullPath, key.name, key.place, key.nameRange)
+    (names, range) = (key.fullPath, key.nameRange)
+    (name, place) = (secrets.redacted(key.name), key.place(secrets))
   }
 
   private static func meant(by key: FileKey) -> [String] {

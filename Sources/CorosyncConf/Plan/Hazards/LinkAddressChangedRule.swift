@@ -26,8 +26,8 @@ enum LinkAddressChangedRule: HazardRule {
   ) -> Hazard {
     let change =
       before == address.value
-      ? "host name \"\(escaped(before))\" has another address now"
-      : "\"\(escaped(before))\" to \"\(escaped(address.value))\""
+      ? "host name \"\(redacted(before))\" has another address now"
+      : "\"\(redacted(before))\" to \"\(redacted(address.value))\""
     return hazard(
       "link \(link) of node '\(escaped(node.label))' gets another address (\(change)), which a "
         + "reload refuses",

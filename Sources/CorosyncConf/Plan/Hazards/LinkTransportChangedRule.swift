@@ -11,8 +11,8 @@ enum LinkTransportChangedRule: HazardRule {
       guard subject.changesTransport(of: link) else { return nil }
       let (before, after) = (old.transportName(of: link), new.transportName(of: link))
       return hazard(
-        "link \(link) gets another knet_transport (\"\(escaped(before))\" to "
-          + "\"\(escaped(after))\"), which a reload refuses",
+        "link \(link) gets another knet_transport (\"\(redacted(before))\" to "
+          + "\"\(redacted(after))\"), which a reload refuses",
         advice: "remove the link from all nodes in one change, and add it again in the next",
         at: new.interfaces[link]?.transport?.range)
     }

@@ -31,7 +31,7 @@ enum NodeNameRepeatedRule: HazardRule {
   private static func hazard(_ name: Sourced<String>, of first: Node, and second: Node) -> Hazard {
     let taken = number(of: first)
     return hazard(
-      "\(taken) and \(number(of: second)) both get the name '\(escaped(name.value))'; after a "
+      "\(taken) and \(number(of: second)) both get the name '\(redacted(name.value))'; after a "
         + "restart the machine of this name takes \(taken) for itself, and is cut off",
       advice: "give every node the name of its machine; \"corosync-edit node rename\" renames one "
         + "safely",

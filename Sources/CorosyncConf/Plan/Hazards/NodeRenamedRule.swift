@@ -16,7 +16,7 @@ enum NodeRenamedRule: HazardRule {
       else { return nil }
       return hazard(
         "Pacemaker knows nodeid \(id) as '\(escaped(former))'; with the second name "
-          + "'\(escaped(name.value))' it stops managing resources on all nodes",
+          + "'\(redacted(name.value))' it stops managing resources on all nodes",
         advice: before[id] == nil
           ? "first let it forget that node: \(command: "crm_node --remove \(former) --force")"
           : order,

@@ -14,7 +14,7 @@ enum NodeUnrecognisableRule: HazardRule {
         name != node.name?.value, node.addresses[.lowest] == nil
       else { return nil }
       return hazard(
-        "node '\(escaped(name))' gets another name and has no address on link 0; its corosync "
+        "node '\(redacted(name))' gets another name and has no address on link 0; its corosync "
           + "no longer finds itself in the file",
         advice: "keep its name, or its \"ring0_addr\" until the machine has the new name too",
         at: node.name?.range)

@@ -12,7 +12,7 @@ enum TransportChangedRule: HazardRule {
     guard before != after else { return [] }
     return [
       hazard(
-        "the transport changes from \"\(escaped(before))\" to \"\(escaped(after))\"; running "
+        "the transport changes from \"\(redacted(before))\" to \"\(redacted(after))\"; running "
           + "daemons keep the old one, and the first node that restarts is alone",
         advice: "stop corosync on all nodes for the change",
         at: new.totem.transportName?.range)

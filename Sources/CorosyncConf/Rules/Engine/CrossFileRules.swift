@@ -40,7 +40,7 @@ public enum CrossFileRules {
     let traits: ClusterTraits
 
     var label: String {
-      traits.name.isEmpty ? "a cluster without a name" : "cluster \"\(escaped(traits.name))\""
+      traits.name.isEmpty ? "a cluster without a name" : "cluster \"\(redacted(traits.name))\""
     }
 
     func isCopy(of other: Cluster) -> Bool {
@@ -80,7 +80,7 @@ public enum CrossFileRules {
       guard let other = known.first else { return nil }
       return finding(
         "cluster-name-shared", cluster, at: cluster.traits.nameRange,
-        "cluster name \"\(escaped(cluster.traits.name))\" is also that of a cluster with other nodes",
+        "cluster name \"\(redacted(cluster.traits.name))\" is also that of a cluster with other nodes",
         other, at: other.traits.nameRange)
     }
   }
@@ -112,7 +112,7 @@ public enum CrossFileRules {
         findings.append(
           finding(
             "address-shared", cluster, at: address.range,
-            "address \"\(escaped(address.text))\" is also that of a node of "
+            "address \"\(redacted(address.text))\" is also that of a node of "
               + "\(owner.cluster.label)\(isSamePort ? ", with the same port \(address.port)" : "")",
             owner.cluster, at: owner.address.range))
       }

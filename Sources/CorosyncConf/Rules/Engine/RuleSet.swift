@@ -25,6 +25,11 @@ public struct RuleSet: Sendable {
   /// Returns the rule with a name, from all rules; nil if there is none.
   public static func rule(_ id: RuleID) -> (any Rule.Type)? { standard.rule(id) }
 
+  /// Returns the effect of the repairs for findings with a name; nil if no rule has it.
+  package static func repair(of id: RuleID) -> RuleRepair? {
+    id == LayoutRule.withoutRepair ? .byHand : rule(id)?.repair
+  }
+
   /// Returns the stage at which the fault of a finding first shows; nil if this set has no such
   /// rule.
   public func stage(of id: RuleID) -> RuleStage? { rule(id)?.stage }
@@ -46,20 +51,17 @@ public struct RuleSet: Sendable {
     let findings =
       rules.contains { $0 is LayoutRule.Type }
       ? findings(about: subject, MeantLayout.Step.allCases[...]) : findings(about: subject)
-    if findings.isEmpty { return [] }
-    // If an edit removed the line in which a secret began, the new file may still have the rest of
-    // it. So the secrets of the old file are hidden too.
-    return [subject.configuration, subject.base].compactMap(\.self).reduce(findings) {
-      Secrets(in: $1.document).hidden(in: $0)
-    }
+    return findings.withAllowedRepairs(in: subject.document)
   }
 
   /// Returns the findings about the file as it is, except those about its layout.
   private func findings(about subject: RuleSubject) -> [Diagnostic] {
     let findings = rules.flatMap { $0 is LayoutRule.Type ? [] : $0.check(subject) }
       .sortedByPosition()
-    let copied = findings.first { CopiedTextRule.ids.contains($0.rule) }
-    if let whole = copied ?? findings.first(where: \.rule.isAboutWholeText) { return [whole] }
+    let cause =
+      findings.first { $0.rule == UnrelatedFileRule.foreign }
+      ?? findings.first { CopiedTextRule.ids.contains($0.rule) }
+    if let whole = cause ?? findings.first(where: \.rule.isAboutWholeText) { return [whole] }
     guard findings.contains(where: { $0.rule == SectionsGrownTogetherRule.id }) else {
       return findings.withRepairsThatFit(subject.configuration.document)
     }
@@ -135,25 +137,6 @@ extension Sequence<Diagnostic> {
   /// what belongs together.
   package func withRepairsThatFit(_ document: Document) -> [Diagnostic] {
     document.isWellFormed ? Array(self) : map(\.withoutFixIts)
-  }
-}
-
-extension Secrets {
-  /// Returns the findings with messages that show no secret; the edits of their repairs stay as
-  /// they are.
-  func hidden(in findings: [Diagnostic]) -> [Diagnostic] {
-    findings.map {
-      var finding = $0
-      finding.message = hidden(in: finding.message)
-      finding.notes = finding.notes.map {
-        Diagnostic.Note(at: $0.range, hidden(in: $0.message))
-      }
-      finding.fixIts = finding.fixIts.map {
-        Diagnostic.FixIt(
-          hidden(in: $0.title), isSafe: $0.isSafe, changesMap: $0.changesMap, edits: $0.edits)
-      }
-      return finding
-    }
   }
 }
 

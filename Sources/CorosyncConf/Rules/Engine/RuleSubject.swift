@@ -14,6 +14,10 @@ public struct RuleSubject: Sendable {
   /// The transport; for an unknown value nil, or knet in releases before 3.1.0.
   let transport: Transport?
 
+  /// The versions of the file from which this one was made by corrections.
+  private var originals: [Configuration] = []
+
+  private let madeSecrets = OnDemand<Secrets>()
   private let madeKeys = OnDemand<[FileKey]>()
 
   /// The marks that at least one key has.
@@ -70,8 +74,19 @@ public struct RuleSubject: Sendable {
   /// Names of users in that text are not looked up.
   func about(_ document: Document) -> RuleSubject {
     let isChanged = base?.document.bytes != configuration.document.bytes
-    return RuleSubject(
+    var subject = RuleSubject(
       Configuration(document), base: isChanged ? base : nil, options: options, isReload: isReload)
+    subject.originals = originals + [configuration]
+    return subject
+  }
+
+  /// The secrets of the file and of its other versions, for messages with names from the file.
+  var secrets: Secrets {
+    madeSecrets {
+      (originals + [base].compactMap(\.self)).reduce(configuration.secrets) {
+        $0.including($1.secrets)
+      }
+    }
   }
 
   /// Returns the marks of all keys, and true if a name may be repeated.
@@ -249,5 +264,5 @@ extension RuleSubject {
 
 /// Returns words as a list for a message: `"a", "b"`.
 func quoted(_ words: some Sequence<String>) -> String {
-  words.map { "\"\(escaped($0))\"" }.joined(separator: ", ")
+  words.map { "\"\(redacted($0))\"" }.joined(separator: ", ")
 }

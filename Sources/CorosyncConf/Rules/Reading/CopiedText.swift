@@ -19,7 +19,7 @@ struct CopiedText {
   let message: String
 
   /// The repair; nil if the text has to be corrected by hand.
-  let repair: Repair?
+  private(set) var repair: Repair?
 
   struct Repair {
     let title: String
@@ -34,9 +34,15 @@ struct CopiedText {
       Self.otherFormat(document) ?? Self.encoding(document) ?? Self.lineEnds(document)
       ?? (document.isWellFormed
         ? Self.capitals(document)
-        : Self.mailCoding(document) ?? Self.patch(document) ?? Self.prefix(document))
+        : Self.mailCoding(document) ?? Self.patch(document) ?? Self.prefix(document)
+          ?? Self.lineNumbers(document))
     guard let found else { return nil }
     self = found
+    if found.repair?.edits.count ?? 0 > TextLimit.edits
+      || document.lines.contains(where: { $0.range.count > TextLimit.correctedLine })
+    {
+      repair = nil
+    }
   }
 
   private init(
@@ -47,6 +53,20 @@ struct CopiedText {
     self.range = range
     self.message = message
     repair = edits.isEmpty ? nil : Repair(title: title, edits: edits)
+  }
+
+  /// Returns a text after the repairs of its form, and the fault that has no repair, if any.
+  static func decoding(_ document: Document) -> (text: Document, remaining: CopiedText?) {
+    var text = document
+    // A text can be damaged several times, such as a mail that was saved as UTF-16.
+    for _ in 0..<3 {
+      guard let copied = CopiedText(text) else { break }
+      guard let edits = copied.repair?.edits, let bytes = try? edits.apply(to: text.bytes),
+        !TextLimit.isExceeded(by: bytes)
+      else { return (text, copied) }
+      text = Document(bytes, release: document.release)
+    }
+    return (text, nil)
   }
 
   var finding: Diagnostic {
@@ -68,6 +88,9 @@ extension CopiedText {
     ([0x50, 0x4B, 3, 4], "a Word document or another ZIP archive", asText),
     ([0xD0, 0xCF, 0x11, 0xE0], "a document of an old Word", asText),
     ([0x1F, 0x8B], "compressed with gzip", "unpack it with gunzip"),
+    ([0xFD, 0x37, 0x7A, 0x58, 0x5A, 0], "compressed with xz", "unpack it with unxz"),
+    ([0x28, 0xB5, 0x2F, 0xFD], "compressed with zstd", "unpack it with unzstd"),
+    (Array("BZh91AY&SY".utf8), "compressed with bzip2", "unpack it with bunzip2"),
     (Array("%PDF-".utf8), "a PDF document", asText),
     (Array("{\\rtf".utf8), "a document in Rich Text Format", asText),
     (Array("<!DOCTYPE".utf8), "a web page", asText),
@@ -336,30 +359,29 @@ extension CopiedText {
       "remove it from all lines", edits)
   }
 
-  /// Finds the difference of two files, as git and diff write it.
-  private static func patch(_ document: Document) -> CopiedText? {
-    let lines = document.lines.map { document[$0.content] }
-    guard let first = lines.first(where: { $0.starts(with: "@@ -".utf8) }) else { return nil }
-    let isNewFile = first.starts(with: "@@ -0,0 ".utf8)
-    let headers = Set(document.lines.indices.filter { isHeaderOfPatch(lines[$0]) })
-    let edits = document.lines.indices.compactMap { index -> SourceEdit? in
-      let line = document.lines[index].range
-      if headers.contains(index) { return .remove(line) }
-      let isAdded = lines[index].first == UInt8(ascii: "+")
-      return isAdded ? .remove(line.lowerBound..<line.lowerBound + 1) : nil
+  /// Finds line numbers on lines of their own, as browsers copy them.
+  private static func lineNumbers(_ document: Document) -> CopiedText? {
+    var numbers: [Line] = []
+    for line in document.lines where line.kind == .invalid {
+      let text = document[line.content].drop(while: \.isBlank)
+      if text.elementsEqual(String(numbers.count + 1).utf8) { numbers.append(line) }
     }
+    // A few numbers may be values that have slipped to the next line.
+    guard numbers.count > 3, numbers.count * 3 > document.lines.count else { return nil }
     return CopiedText(
-      .format, at: first.indices,
-      isNewFile
-        ? "this is a patch that makes the file; remove its headers and the \"+\" before each line"
-        : "this is a patch; apply it to the file that it changes: patch corosync.conf THIS-FILE",
-      "take the file out of the patch", isNewFile ? edits : [])
+      .beforeLines, at: numbers[0].content, "a line with a number is before each line; remove it",
+      "remove the lines with numbers", numbers.map { .remove($0.range) })
   }
 
-  private static func isHeaderOfPatch(_ line: ArraySlice<UInt8>) -> Bool {
-    ["diff ", "index ", "new file ", "--- ", "+++ ", "@@ ", "\\ "].contains {
-      line.starts(with: $0.utf8)
-    }
+  /// Finds the difference of two files, as git and diff write it.
+  private static func patch(_ document: Document) -> CopiedText? {
+    let lines = document.lines.lazy.map { document[$0.content] }
+    guard let first = lines.first(where: { $0.starts(with: "@@ -".utf8) }) else { return nil }
+    return CopiedText(
+      .format, at: first.indices,
+      first.starts(with: "@@ -0,0 ".utf8)
+        ? "this is a patch that makes the file; remove its headers and the \"+\" before each line"
+        : "this is a patch; apply it to the file that it changes: patch corosync.conf THIS-FILE")
   }
 }
 
@@ -421,7 +443,7 @@ private struct LinePrefix {
     let isNumber = sign.first?.isDigit == true && String(decoding: sign, as: UTF8.self).count < 8
     let isQuote = sign.elementsEqual([UInt8(ascii: "\"")])
     name =
-      isNumber ? "a number" : isQuote ? "a quotation mark" : "\"\(escaped(sign.prefix(40)))\""
+      isNumber ? "a number" : isQuote ? "a quotation mark" : "\"\(redacted(sign.prefix(40)))\""
     // Numbers are aligned at their ends, so the blanks before them differ.
     if case .blanks = parts.first { parts.removeFirst() }
     self.parts = parts

@@ -1,20 +1,6 @@
 extension Document {
-  /// True if corosync could read the file, but it belongs to another program.
-  ///
-  /// Such a file has statements, but no section whose name is one of corosync's or close to one.
-  /// Much of YAML, for example, consists of lines that corosync can read.
-  package var isForeign: Bool { isWellFormed && hasOnlyOtherLines && !hasGarbledSections }
-
   /// True if corosync can't read the text, and no line opens one of its sections.
   package var isPlainText: Bool { !isWellFormed && hasOnlyOtherLines }
-
-  /// True if the text has nothing of corosync, whether corosync could read it or not.
-  ///
-  /// False if the text may have sections of corosync that are only hidden, because it was saved or
-  /// copied in another form.
-  package var isOfOtherProgram: Bool {
-    hasOnlyOtherLines && misopenedSection == nil && !hidesSections
-  }
 
   /// True if the text was saved or copied in a form in which corosync sees other sections than a
   /// person does.
@@ -61,16 +47,34 @@ extension Document {
 
   private static let mainSections = ["totem", "nodelist", "quorum", "logging"]
 
-  private var hasOnlyOtherLines: Bool {
+  /// True if the text has a section that only corosync has, even if its name is misspelt.
+  var hasMainSection: Bool {
+    let own = ["totem", "nodelist", "quorum"]
+    let names = sections.dropFirst().lazy.map { self[$0.name] }
+    return names.contains { name in own.contains { name.elementsEqual($0.utf8) } }
+      || Set(names).contains { Self.isName($0, closeToOneOf: own) }
+  }
+
+  /// True if the text has statements, but no section with a name like those of corosync.
+  var hasOnlyOtherLines: Bool {
     // Nearly every file has a known section, which saves the search for similar names.
     if hasKnownSection { return false }
-    let names = Set(sections.dropFirst().lazy.map { self[$0.name] })
-    let isOwn = names.contains { name in
-      guard name.count <= Self.longestSectionName + 1 else { return false }
-      let name = String(decoding: name, as: UTF8.self)
-      return Self.sectionNames.contains { Catalogue.areClose(name, $0) }
-    }
-    return !isOwn && lines.contains { $0.kind != .blank && $0.kind != .comment }
+    return !Set(sections.dropFirst().lazy.map { self[$0.name] }).contains(
+      where: Self.isNameOfSection)
+      && lines.contains { $0.kind != .blank && $0.kind != .comment }
+  }
+
+  /// True if a name is that of one of corosync's sections, or close to it.
+  static func isNameOfSection(_ name: ArraySlice<UInt8>) -> Bool {
+    isName(name, closeToOneOf: sectionNames)
+  }
+
+  private static func isName(
+    _ name: ArraySlice<UInt8>, closeToOneOf names: some Sequence<String>
+  ) -> Bool {
+    guard name.count <= longestSectionName + 1 else { return false }
+    let name = String(decoding: name, as: UTF8.self)
+    return names.contains { name == $0 || Catalogue.areClose(name, $0) }
   }
 
   /// The last parts of all section names, since a section may be outside of its usual parent.
@@ -85,5 +89,5 @@ extension Document {
 extension EditError {
   /// The error for a file that belongs to another program.
   package static let foreignFile = EditError.refused(
-    "this is no file of corosync: it has none of its sections, such as \"totem {\"", instead: nil)
+    ForeignContent.otherProgram(ForeignContent.noSections))
 }

@@ -28,7 +28,7 @@ struct ForeignCharacters {
   private var codeEnd = 0
 
   /// Returns the replacements for each line that is no comment, and for the byte order mark of the
-  /// file.
+  /// file; none if there are too many.
   static func slips(in document: Document) -> [MeantLayout.Slip] {
     // A local copy, because each use of a static property checks if it is initialised.
     let suspicious = suspicious
@@ -36,13 +36,19 @@ struct ForeignCharacters {
     guard hasEqualsSign || document.bytes.contains(where: { suspicious[Int($0)] }) else {
       return []
     }
-    return document.lines.flatMap { line -> [MeantLayout.Slip] in
-      guard line.kind != .comment, line.kind != .blank,
+    var slips: [MeantLayout.Slip] = []
+    var count = 0
+    for line in document.lines where line.kind != .comment && line.kind != .blank {
+      guard line.range.count <= TextLimit.correctedLine,
         document[line.content].contains(where: isSuspicious)
           || hasEqualsSign && document[beforeValue(line)].contains(equalsSign)
-      else { return [] }
-      return ForeignCharacters(in: line, of: document).slips
+      else { continue }
+      let characters = ForeignCharacters(in: line, of: document)
+      count += characters.found.count
+      if count > TextLimit.edits { return [] }
+      slips += characters.slips
     }
+    return slips
   }
 
   /// Returns true if a byte can belong to such a character, or start a code of HTML or Markdown.
@@ -290,7 +296,7 @@ extension ForeignCharacters {
     guard let text = isTag ? Self.text(ofTag: code) : Self.text(ofReference: code) else { return }
     add(
       .htmlCode, place..<end + 1, text,
-      "\"\(escaped(document[place..<end + 1]))\" is code of HTML, which corosync does not read; "
+      "\"\(redacted(document[place..<end + 1]))\" is code of HTML, which corosync does not read; "
         + (text.isEmpty ? "remove it" : text == " " ? "write a blank" : "write \"\(text)\""))
   }
 

@@ -67,7 +67,10 @@ struct MeantLayout {
       }
     if slips.isEmpty { return nil }
     let edits = slips.flatMap(\.edits).sorted { $0.range.lowerBound < $1.range.lowerBound }
-    guard let bytes = try? edits.apply(to: document.bytes) else { return nil }
+    // Splitting lines can make many more of them than the file has.
+    guard let bytes = try? edits.apply(to: document.bytes),
+      step != .statements || !TextLimit.isExceeded(by: bytes)
+    else { return nil }
     self.document = Document(bytes, release: document.release)
     var growth = 0
     moves = edits.map { edit in
@@ -89,7 +92,7 @@ extension MeantLayout {
   ///
   /// Their repairs are removed, since the edits would only fit the corrected file.
   func inPlace(_ findings: [Diagnostic]) -> [Diagnostic] {
-    Secrets(in: document).hidden(in: findings).map {
+    findings.map {
       var finding = $0.withoutFixIts
       finding.range = inPlace(finding.range)
       finding.notes = finding.notes.map { Diagnostic.Note(at: inPlace($0.range), $0.message) }

@@ -2,13 +2,11 @@
 ///
 /// corosync needs `name {`, `key: value` and `}` on a line each; other formats don't.
 struct StatementLines {
-  /// Longer lines are not split; the limit is high because a whole file can be on one line.
-  private static let lineLimit = 1 << 14
-
   private let document: Document
 
   /// The blanks for one level of indentation.
   private let step: [UInt8]
+  private lazy var secrets = Secrets(in: document)
   private var slips: [MeantLayout.Slip] = []
 
   /// The offset of the brace that opens a section whose name is on a line above.
@@ -31,17 +29,18 @@ struct StatementLines {
     guard line.kind != .comment, line.kind != .blank else { return }
     let brace = joinedBrace
     joinedBrace = nil
-    guard line.range.count <= Self.lineLimit, mayHaveSeveral(line) else { return }
+    guard line.range.count <= TextLimit.correctedLine, mayHaveSeveral(line) else { return }
     var scanner = StatementScanner(document, line, behind: brace)
     guard scanner.run() else { return }
     let parts = scanner.parts
     if let last = parts.last, last.kind == .name {
       guard let brace = braceBelow(index) else { return }
       joinedBrace = brace
+      let name = secrets.redacted(document[last.range])
       slips.append(
         MeantLayout.Slip(
           kind: .braceOnOwnLine, range: last.range,
-          message: "\"{\" must stand on the line of \"\(escaped(document[last.range]))\"",
+          message: "\"{\" must stand on the line of \"\(name)\"",
           edits: [SourceEdit(range: last.range.upperBound..<brace + 1, replacement: " {".utf8)]))
     }
     let edits = edits(parts, scanner.end, line)
@@ -212,8 +211,12 @@ struct StatementScanner {
 
   private func startsKey(_ word: Range<Int>) -> Bool {
     guard let colon = bytes.firstIndex(of: .colon, in: word) else { return false }
-    let name = String(decoding: bytes[word.lowerBound..<colon], as: UTF8.self)
-    return Self.names.contains(name) || name.hasPrefix("ring") && name.hasSuffix("_addr")
+    return Self.isKey(String(decoding: bytes[word.lowerBound..<colon], as: UTF8.self))
+  }
+
+  /// True if some section of corosync has a key with this name.
+  static func isKey(_ name: String) -> Bool {
+    names.contains(name) || name.hasPrefix("ring") && name.hasSuffix("_addr")
   }
 
   private func startsSection(_ word: Range<Int>) -> Bool {

@@ -4,7 +4,6 @@ enum SurroundingLines {
   /// Returns a slip for each such line outside of all sections.
   static func slips(in document: Document) -> [MeantLayout.Slip] {
     let lines = document.lines
-    if let numbers = lineNumbers(in: document) { return numbers }
     // If corosync can read the file, only its first lines and its last one can be such lines.
     var ends = [
       lines.firstIndex { $0.kind != .blank }, lines.lastIndex { $0.kind != .blank },
@@ -34,19 +33,6 @@ enum SurroundingLines {
       edits: [.remove(line.range)])
   }
 
-  /// Finds line numbers on lines of their own, as browsers copy them; nil if there are none.
-  private static func lineNumbers(in document: Document) -> [MeantLayout.Slip]? {
-    if document.isWellFormed { return nil }
-    var numbers: [Line] = []
-    for line in document.lines where line.kind == .invalid {
-      let text = document[line.content].drop(while: \.isBlank)
-      if text.elementsEqual(String(numbers.count + 1).utf8) { numbers.append(line) }
-    }
-    // A few numbers may be values that have slipped to the next line.
-    guard numbers.count > 3, numbers.count * 3 > document.lines.count else { return nil }
-    return numbers.map { slip(removing: $0, at: $0.content, "a line number of a web page") }
-  }
-
   /// Finds a mark that forums and ticket systems put around code; it may be on one line with text
   /// of the file.
   private static func forumMark(in text: ArraySlice<UInt8>, of line: Line) -> MeantLayout.Slip? {
@@ -73,6 +59,7 @@ enum SurroundingLines {
   /// The kinds of lines that can be told by their first characters.
   private static let kinds: KeyValuePairs = [
     "a mark of Markdown": ["```", "~~~"],
+    "a tag of a web page": ["<pre>", "</pre>"],
     "a heading of \"head\" or \"tail\"": ["==> "],
     "a heading of a forum": ["Code:"],
     "a heading of PuTTY's log": ["=~=~=~"],

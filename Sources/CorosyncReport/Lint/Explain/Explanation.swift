@@ -105,7 +105,7 @@ public struct RuleDescription: Sendable, Encodable {
       finds = explanation.finds
       (why, example, fix) = (explanation.why, explanation.example, explanation.fix)
       source = explanation.source
-      repair = found.repair.rawValue
+      repair = (RuleSet.repair(of: id) ?? .byHand).rawValue
     } else if id == OldReleaseFile.id {
       let explanation = RuleExplanation.oldReleaseFile
       severity = "error"

@@ -202,9 +202,7 @@ extension MachineHealth {
 
   /// Returns corosync's own reason to refuse the file; the rules describe most errors better.
   private static func refusal(of file: Configuration) -> String? {
-    DaemonTrial.refusal(of: file.document.bytes, in: "/run").map {
-      Secrets(in: file.document).hidden(in: $0)
-    }
+    DaemonTrial.refusal(of: file.document.bytes, in: "/run")
   }
 
   private static func folderFaults(_ file: Configuration?) -> [FolderFault] {

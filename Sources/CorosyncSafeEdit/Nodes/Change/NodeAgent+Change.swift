@@ -125,7 +125,7 @@ extension NodeAgent {
     // While the encryption changes, a slow node can't read some packets of the others.
     let encryptsAnew = staged.old.encryptsDifferently(than: staged.new)
     return staged.log().lazy.filter { !encryptsAnew || !$0.contains("crypto") }.compactMap { text in
-      self.advice(text).map { "its corosync says \"\(escaped(text))\"; what to do: \($0)" }
+      self.advice(text).map { "its corosync says \"\(redacted(text))\"; what to do: \($0)" }
     }.first
   }
 

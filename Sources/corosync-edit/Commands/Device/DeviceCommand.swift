@@ -183,7 +183,7 @@ struct DeviceSteps {
 
   /// Takes the names from the current file; there are none if it can't be read.
   init(_ workspace: Workspace) {
-    let configuration = try? workspace.configuration()
+    let configuration = try? workspace.configuration().withoutSecrets
     nodes = configuration?.nodes.map(\.label) ?? []
     cluster = configuration?.totem.clusterName?.value ?? "CLUSTER"
     host = configuration?.quorum.device?.net.host.map { escaped($0.value) }

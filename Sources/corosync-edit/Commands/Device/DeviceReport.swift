@@ -41,7 +41,7 @@ struct DeviceReport {
 
   init(_ workspace: Workspace) throws {
     file = workspace.path
-    let configuration = try workspace.configuration()
+    let configuration = try workspace.configuration().withoutSecrets
     device = configuration.quorum.device.map { Device($0, in: configuration) }
     if case .status(let status) = try workspace.runningQuorum() {
       (running, reason) = (status, nil)

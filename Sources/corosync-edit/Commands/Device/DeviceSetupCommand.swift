@@ -94,7 +94,7 @@ struct DeviceSetup {
       return [AddDevice(host: host, algorithm: algorithm, settings)]
     }
     guard device.net.host?.value == host else {
-      let other = device.net.host.map { "\"\(escaped($0.value))\"" } ?? "no host"
+      let other = device.net.host.map { "\"\(redacted($0.value))\"" } ?? "no host"
       throw Failure(
         .refused,
         "the cluster has a quorum device already, with \(other); remove it first: "

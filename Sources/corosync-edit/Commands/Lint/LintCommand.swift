@@ -16,8 +16,9 @@ struct LintCommand: PrintingCommand {
       --fix makes only repairs that keep the meaning of your file: they write a value in another \
       form, or add something that is certainly missing. With --unsafe it makes all repairs; look \
       at them with --diff first. If corosync can't read some lines of a file, only its layout is \
-      repaired. With - the repaired text goes to the standard output. The file of the running \
-      cluster is never changed.
+      repaired. With - the repaired text goes to the standard output. These files are never \
+      changed: that of the running cluster, templates, files of other programs, and files with \
+      other text around a configuration.
 
       Exit status: 0 nothing found; 1 findings that are shown, of any severity; 2 a file could not \
       be read or written (the others are linted); 64 wrong usage.

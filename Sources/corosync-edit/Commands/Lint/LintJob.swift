@@ -168,6 +168,10 @@ extension LintJob {
 
   /// Lists the repairs that were made; with `--diff` the difference already shows them.
   private func showRepairs(_ outcomes: [LintRun.Outcome], _ reporter: LintReporter) {
+    for outcome in outcomes {
+      guard let reason = outcome.hindrance else { continue }
+      console.note("\(escaped(outcome.report.file)): not repaired: \(reason)")
+    }
     for outcome in outcomes where !diff {
       for repair in outcome.repairs {
         console.note(

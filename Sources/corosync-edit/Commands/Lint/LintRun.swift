@@ -26,6 +26,9 @@ struct LintRun {
     var repaired: [UInt8]?
     var difference: [String] = []
 
+    /// The reason why no repair is tried on the file's content; nil if repairs are allowed.
+    var hindrance: EditError?
+
     /// The reason why the file was not repaired; `isFailure` is true for an error of the file
     /// system.
     var refusal: (reason: String, isFailure: Bool)?
@@ -104,7 +107,7 @@ struct LintRun {
   private func judged(_ file: String) -> Outcome {
     do {
       let linter = try linter(for: file)
-      let source = try source(file, bytes: try InputFile.readToLint(file))
+      let source = try source(file, bytes: try InputFile.read(file))
       return repair == .none
         ? Outcome(report: linter.lint(source)) : repaired(source, linter)
     } catch {
@@ -116,7 +119,10 @@ struct LintRun {
     let run = FixRun(source, with: linter, allowingUnsafe: repair.isUnsafe)
     var outcome = Outcome(report: linter.lint(source))
     if source.name == "-", case .write = repair { outcome.repaired = run.bytes }
-    guard run.bytes != source.bytes else { return outcome }
+    guard run.bytes != source.bytes else {
+      outcome.hindrance = run.objection
+      return outcome
+    }
     if case .show = repair {
       outcome.difference =
         LineDifference(from: source.bytes, to: run.bytes).unified(path: source.name)
@@ -176,7 +182,7 @@ enum LintBase {
   /// Reads the text as the path of a file if there is one, or else as a revision.
   init(_ text: String) throws {
     if let bytes = try InputFile.readIfPresent(text) {
-      self = .content(bytes)
+      self = .content(try InputFile.withinLimit(bytes, of: text))
     } else {
       self = .revision(text)
     }
@@ -195,7 +201,9 @@ enum LintBase {
     let path = (try? BoundedFileSystem().resolve(path)) ?? path
     guard let name = path.lastComponent?.string else { return nil }
     let folder = path.removingLastComponent()
-    if let bytes = try git(["show", "\(revision):./\(name)"], in: folder).bytes { return bytes }
+    if let bytes = try git(["show", "\(revision):./\(name)"], in: folder).bytes {
+      return try InputFile.withinLimit(bytes, of: "\(revision):\(path)")
+    }
     let check = try git(["rev-parse", "--verify", "--quiet", "\(revision)^{commit}"], in: folder)
     guard check.bytes == nil else { return nil }
     // Before the first commit HEAD names a branch that does not exist yet, and every file is new.

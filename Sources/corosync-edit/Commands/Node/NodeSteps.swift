@@ -67,7 +67,7 @@ struct NodeSteps {
     let missing =
       (hasFile ? [] : [escaped(workspace.path)])
       + (getsKey || hasKey(machine, configuration)
-        ? [] : [configuration.keyPath.map { "\(escaped($0)) (mode 0400)" }].compactMap(\.self))
+        ? [] : [configuration.keyPath.map { "\(redacted($0)) (mode 0400)" }].compactMap(\.self))
     if !missing.isEmpty {
       steps.append("copy \(list(missing)) from this node")
       if workspace.cluster != nil {
@@ -111,7 +111,7 @@ struct NodeSteps {
   }
 
   private func peer(_ configuration: Configuration) -> String {
-    configuration.nodes.first.map { $0.addresses[.lowest]?.value ?? $0.label } ?? "NODE"
+    configuration.nodes.first.map { $0.addresses[.lowest]?.withoutSecret ?? $0.label } ?? "NODE"
   }
 
   /// Prints the steps in other programs after a node has joined.

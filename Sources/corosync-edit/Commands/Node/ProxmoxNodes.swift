@@ -28,7 +28,7 @@ struct ProxmoxNodes {
   /// `pvecm` refuses a machine that has guests, a key or a cluster of its own, unless it is forced.
   /// If the node were already in the file, `pvecm` would always have to be forced.
   func refusalToAdd(_ node: AddNode) -> Failure {
-    let peer = peers.first.map { $0.addresses[.lowest]?.value ?? $0.label } ?? "NODE"
+    let peer = peers.first.map { $0.addresses[.lowest]?.withoutSecret ?? $0.label } ?? "NODE"
     var words = ["pvecm", "add", peer]
     if let id = node.id { words += ["--nodeid", "\(id)"] }
     if let votes = node.votes { words += ["--votes", "\(votes)"] }
@@ -42,7 +42,7 @@ struct ProxmoxNodes {
   /// Returns the reason why no node is replaced here, with the commands that do it.
   func refusalToReplace(_ label: String) -> Failure {
     let peer = peers.first { $0.label != label }
-    let address = peer.map { $0.addresses[.lowest]?.value ?? $0.label } ?? "NODE"
+    let address = peer.map { $0.addresses[.lowest]?.withoutSecret ?? $0.label } ?? "NODE"
     return Failure(
       .refused,
       "on Proxmox VE a machine joins by itself; nothing was written; run here: "
