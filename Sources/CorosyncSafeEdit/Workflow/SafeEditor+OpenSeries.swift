@@ -102,7 +102,8 @@ extension SafeEditor {
     return SeriesOutcome(
       series: held.series.plan, position: position, steps: [], ending: ending,
       warnings: unreached.map {
-        "\($0) may still have the steps on record; if so, run there: corosync-edit recover --keep"
+        "\($0) may still have the steps on record; if so, run there: corosync-edit recover --keep "
+          + "(without the package, the program is in \(ProgramCopy.folders[0]))"
       })
   }
 
@@ -142,7 +143,8 @@ extension SafeEditor {
       guard let open = view.series, open.id != series?.id.description else { continue }
       let advice =
         open.isHeld
-        ? "it is under way there" : "to finish it, run there: corosync-edit recover"
+        ? "it is under way there"
+        : "to finish it, run there: \(node.shell.line("corosync-edit recover"))"
       throw .nodeRefused(
         node.label, reason: "\"\(escaped(open.purpose))\" is not finished; \(advice)")
     }

@@ -164,10 +164,12 @@ struct SeriesText {
 
   /// The commands to type next, with the checks that they have to override.
   private static func advice(overriding checks: Set<String>) -> [String] {
-    let force = checks.sorted().map { " --force \($0)" }.joined()
+    let force = checks.sorted().flatMap { ["--force", $0] }
+    let recover: ShellCommand = "corosync-edit recover"
     return [
-      "to go on: corosync-edit recover\(force)", "to go back: corosync-edit recover --back\(force)",
-      "to leave it as it is: corosync-edit recover --keep",
+      "to go on: \(here: recover.appending(force))",
+      "to go back: \(here: recover.appending(["--back"] + force))",
+      "to leave it as it is: \(here: recover.appending(["--keep"]))",
     ]
   }
 
