@@ -26,7 +26,11 @@ extension PlainClusterTests {
       try lab.startDaemon("dos")
       try lab.waitForMembership()
       // Without ssh the other nodes can't start the guard of dos again.
-      _ = try lab.edit("rollback", "--timeout", "2")
+      let rollback = try lab.start(LabCluster.program + ["rollback"], on: "uno")
+      let isBack = try poll(within: .seconds(60)) {
+        try lab.value("totem.token", on: "uno") != "4000" ? true : nil
+      }
+      try #require(isBack == true, "\(rollback.errorsSoFar)")
       try lab.ssh("start", "dos")
       for node in ["uno", "dos"] {
         let result = try lab.edit("doctor", on: node)
@@ -35,6 +39,7 @@ extension PlainClusterTests {
         #expect(!result.output.contains("sync --from"), "\(result)")
       }
       let recovered = try lab.edit("recover", on: "dos")
+      _ = try rollback.wait()
       #expect(unversioned(try lab.commonFile()) == before, "\(recovered)")
     }
 

@@ -28,5 +28,5 @@ enum NodeRenamedRule: HazardRule {
   private static let order =
     "type here: crm_attribute -n maintenance-mode -v true; on all nodes: systemctl stop pacemaker; "
     + "repeat this change; on all nodes: systemctl start pacemaker; "
-    + "here: crm_attribute -n maintenance-mode -D"
+    + "when no constraint has the old name: crm_attribute -n maintenance-mode -D"
 }

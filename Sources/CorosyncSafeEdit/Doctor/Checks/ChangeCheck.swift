@@ -8,37 +8,57 @@ enum ChangeCheck: MachineCheck {
 
   static func causes(_ machine: Examination) -> [Cause]? {
     guard machine.health != nil else { return nil }
-    guard let (node, change) = machine.openChanges.first(where: { !$0.change.isWorkedOn }) else {
-      return []
+    for open in machine.openChanges {
+      guard let fault = open.diskFault else { continue }
+      return [
+        Cause(
+          kind: .changeUnfinished,
+          message: "change \(open.id) can't end\(open.place): \(escaped(fault))",
+          advice: "repair that disk, and the nodes end the change by themselves")
+      ]
     }
+    guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return [] }
     return [
       Cause(
-        kind: .changeUnfinished, message: "change \(change.id) was left unfinished\(place(node))",
-        commands: ["corosync-edit recover"], place: node)
+        kind: .changeUnfinished, message: "change \(open.id) was left unfinished\(open.place)",
+        commands: ["corosync-edit recover"], place: open.node)
     ]
   }
 
   /// Returns the cause of differences between files while a program works on a change.
   static func progress(_ machine: Examination) -> Cause? {
-    machine.openChanges.first.map { node, change in
+    machine.openChanges.first.map { open in
       Cause(
-        kind: .changeUnfinished, message: "change \(change.id) is in progress\(place(node))",
+        kind: .changeUnfinished, message: "change \(open.id) is in progress\(open.place)",
         advice:
           "ask again when it has ended; \"corosync-edit status\" there shows what it waits for")
     }
   }
+}
 
-  private static func place(_ node: String?) -> String { node.map { " on \(escaped($0))" } ?? "" }
+/// An unfinished change on one machine.
+private struct OpenChange {
+  /// The name of the machine; nil for the one that is examined.
+  let node: String?
+  let id: String
+  let isWorkedOn: Bool
+  let diskFault: String?
+
+  var place: String { node.map { " on \(escaped($0))" } ?? "" }
 }
 
 extension Examination {
-  /// The unfinished changes of the machines whose corosync runs; `node` is nil for this machine.
+  /// The unfinished changes of the machines whose corosync runs.
   ///
   /// A stopped machine does not count, because it takes the file of the members in any case.
-  fileprivate var openChanges: [(node: String?, change: MachineHealth.OpenChange)] {
+  fileprivate var openChanges: [OpenChange] {
     ([(nil, health)] + others.map { ($0.label, $0.health) }).compactMap { node, health in
-      guard health?.machine.cluster != nil, let change = health?.openChange else { return nil }
-      return (node, change)
+      guard let health, health.machine.cluster != nil, let change = health.openChange else {
+        return nil
+      }
+      return OpenChange(
+        node: node, id: escaped(change.id), isWorkedOn: change.isWorkedOn,
+        diskFault: health.machine.diskFault)
     }
   }
 }
