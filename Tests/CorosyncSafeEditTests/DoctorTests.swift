@@ -149,6 +149,10 @@ struct DoctorTests {
       $0.machine = health(3, running: 6).machine
       $0.openChange = .init(id: "1", isWorkedOn: false)
     },
+    Case(kind: .versionNotLoaded, commands: ["/var/lib/x/corosync-edit reload"]) {
+      $0.machine = health(3, running: 6).machine
+      $0.machine.program = "/var/lib/x/corosync-edit"
+    },
     Case(kind: .changeUnfinished) {
       $0.machine = health(3, running: 6).machine
       $0.openChange = .init(id: "1", isWorkedOn: true)

@@ -60,6 +60,7 @@ package struct Diagnosis: Sendable {
       (causes[index].commands, causes[index].isMendedAbove) = ([], true)
     }
     start(machine)
+    for index in causes.indices { causes[index].commands = machine.lines(for: causes[index]) }
   }
 
   /// Adds a problem that shows only on several machines, unless a problem that blocks corosync

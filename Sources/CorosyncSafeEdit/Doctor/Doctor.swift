@@ -154,7 +154,7 @@ package struct Doctor: Sendable {
       if isThere || addresses.isEmpty {
         return Cause(
           kind: .machineAway, message: "it can't be asked: \(escaped(failure.reason))",
-          commands: ["corosync-edit doctor"], place: examined.label)
+          advice: "\(failure.solution), or read its log there: journalctl -b -u corosync")
       }
       return Cause(
         kind: .machineAway,

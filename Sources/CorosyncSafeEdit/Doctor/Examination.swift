@@ -88,6 +88,12 @@ struct Examination {
     return [sync.appending(withKey ? ["--with-key"] : [])]
   }
 
+  /// Returns the commands of a cause as the user has to type them on their machine.
+  func lines(for cause: Cause) -> [ShellCommand] {
+    let place = cause.place.map { place in others.first { $0.label == place }?.report } ?? machine
+    return cause.commands.map { place?.line($0) ?? $0 }
+  }
+
   /// Returns the IP address for a value in the file; a host name is resolved as on that machine.
   func address(_ text: String) -> IPAddress? {
     IPAddress(text) ?? health?.names?[text]?.first.flatMap { IPAddress($0) }
