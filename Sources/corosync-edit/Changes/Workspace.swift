@@ -100,11 +100,12 @@ struct Inspection {
       if let seconds = entry.secondsForWord(at: SystemClock().now()), seconds > 0 {
         console.complain(
           "warning: change \(entry.id) is taken back in \(seconds) s unless you run "
-            + "\"corosync-edit confirm\"; \"corosync-edit rollback\" does so at once")
+            + "\"\(here: "corosync-edit confirm")\"; \"\(here: "corosync-edit rollback")\" does so at once"
+        )
       } else if try !workspace.store.journal.isHeldByLivingProcess(entry.id) {
         console.complain(
           "warning: change \(entry.id) was left unfinished by process \(entry.process.id); "
-            + "\"corosync-edit recover\" proves or undoes it")
+            + "\"\(here: "corosync-edit recover")\" proves or undoes it")
       }
     }
   }

@@ -71,9 +71,10 @@ struct NodeSteps {
     if !missing.isEmpty {
       steps.append("copy \(list(missing)) from this node")
       if workspace.cluster != nil {
+        let sync: ShellCommand = "corosync-edit sync --from \(peer(configuration)) --with-key"
         steps.append(
-          "  or there, with ssh: "
-            + "\(command: "corosync-edit sync --from \(peer(configuration)) --with-key")")
+          machine.map { "  or there, with ssh: \($0.line(sync))" }
+            ?? "  or install corosync-edit there, and with ssh: \(sync)")
       }
     }
     if !hasFile, Pacemaker.here() != nil {
