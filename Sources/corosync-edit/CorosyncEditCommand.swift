@@ -81,15 +81,6 @@ struct CorosyncEditCommand: ParsableCommand {
         return ExitStatus.done.rawValue
       }
       try MemberCommand.relay(arguments)
-      if let report = ValueReport(arguments: arguments) {
-        try report.print()
-        return ExitStatus.done.rawValue
-      }
-      if let job = LintJob(plain: arguments) {
-        console = job.console
-        try job.run()
-        return ExitStatus.done.rawValue
-      }
       var command = try parsed(arguments)
       if let command = command as? any PrintingCommand {
         console = command.console

@@ -17,33 +17,15 @@ struct GetCommand: ResultCommand {
     transform: { try ConfigurationPath(parsing: $0) })
   var path: ConfigurationPath
 
-  @OptionGroup var secrets: SecretOptions
+  @OptionGroup var secretOptions: SecretOptions
   @OptionGroup var input: InputOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let files = input.files
-    try ValueReport(
-      path: path, file: files.file, release: files.target.corosync ?? .newest,
-      showsSecrets: secrets.showSecrets, format: output.format, console: output.console
-    ).print()
-  }
-}
-
-/// The values at a path in a file.
-struct ValueReport {
-  let path: ConfigurationPath
-
-  /// The path of the file; nil for that of the running corosync.
-  var file: String?
-  var release = Release.newest
-  var showsSecrets = false
-  var format = OutputOptions.Format.text
-  var console = Console()
-
-  func print() throws {
-    let file = file ?? Daemon.file()
+    let file = input.files.file ?? Daemon.file()
+    let release = input.files.target.corosync ?? .newest
     let document = Document(try InputFile.read(file), release: release)
+    let showsSecrets = secretOptions.showSecrets
     let values = DocumentIndex(document).values(at: path)
     lazy var secrets = Secrets(in: document)
     // Paths can contain secrets too: a broken line may turn a secret into the name of a section.
@@ -53,7 +35,7 @@ struct ValueReport {
     func isHidden(_ found: DocumentIndex.FoundValue) -> Bool {
       !showsSecrets && secrets.hides(found.value, ofKey: found.path.last.name)
     }
-    if format == .json {
+    if output.format == .json {
       let json = values.map { found -> JSONObject in
         // A secret is null, not missing.
         let value: any Encodable =
@@ -78,26 +60,10 @@ struct ValueReport {
     if isOne, isHidden(values[0]) {
       throw Failure(.refused, "\"\(path.label)\" is a secret; --show-secrets prints it")
     }
-    guard format == .text else { return }
+    guard output.format == .text else { return }
     for found in values {
       let value = isHidden(found) ? ShowReport.hiddenSecret : escaped(found.value)
       console.output(value: isOne ? value : "\(name(of: found)): \(value)")
     }
-  }
-}
-
-extension ValueReport {
-  /// The report of `get PATH` and `get PATH --file FILE`; nil for all other arguments.
-  ///
-  /// This is a shortcut past ArgumentParser: scripts call `get` often, and the usual parsing takes
-  /// three times as long as the answer.
-  init?(arguments: [String]) {
-    guard arguments.first == "get", arguments.count == 2 || arguments.count == 4,
-      !arguments[1].hasPrefix("-"), let path = try? ConfigurationPath(parsing: arguments[1])
-    else { return nil }
-    self.path = path
-    guard arguments.count == 4 else { return }
-    guard ["-f", "--file"].contains(arguments[2]), !arguments[3].hasPrefix("-") else { return nil }
-    file = arguments[3]
   }
 }

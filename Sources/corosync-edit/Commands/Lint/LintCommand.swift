@@ -52,7 +52,8 @@ struct LintCommand: PrintingCommand {
   @Flag(help: "Write the current findings to the baseline.")
   var updateBaseline = false
 
-  @Option(name: .customLong(FaultyFile.option), help: .hidden)
+  /// Has no effect; it is accepted because all options of earlier versions are.
+  @Option(help: .hidden)
   var failed: [String] = []
 
   @OptionGroup var output: LintOutputOptions
@@ -66,7 +67,7 @@ struct LintCommand: PrintingCommand {
     job.selection = selection.selection
     (job.fix, job.unsafe, job.diff, job.base) = (fix, unsafe, diff, base)
     (job.baseline, job.updateBaseline) = (baseline, updateBaseline)
-    (job.failed, job.format) = (failed, output.format)
+    job.format = output.format
     try job.run()
   }
 

@@ -15,9 +15,6 @@ struct LintJob {
   var base: String?
   var baseline: String?
   var updateBaseline = false
-
-  /// The files that made this program crash earlier in this run.
-  var failed: [String] = []
   var format = LintOutputOptions.Format.text
   let console: Console
 
@@ -25,21 +22,7 @@ struct LintJob {
     (self.paths, self.console) = (paths, console)
   }
 
-  /// The job of the command `lint FILE...`; nil for arguments with an option.
-  ///
-  /// This is a shortcut past ArgumentParser: git hooks run `lint` for each commit, and the usual
-  /// parsing takes several times as long as the check of a file.
-  init?(plain arguments: [String]) {
-    let paths = arguments.dropFirst()
-    guard arguments.first == "lint", !paths.isEmpty, !paths.contains(where: { $0.hasPrefix("-") })
-    else { return nil }
-    self.init(Array(paths), Console())
-  }
-
   func run() throws {
-    // There is no restart after a crash if the standard input is read, because its content would be
-    // lost.
-    if !paths.contains("-") { FaultyFile.prepare(CommandLine.arguments) }
     let settings = SettingsFinder()
     let search = ConfigurationSearch(paths, settings: settings)
     let stored = try storedBaseline()
@@ -97,7 +80,7 @@ extension LintJob {
     return LintRun(
       defaults: defaults, selection: selection, settings: settings, baseline: stored,
       home: SettingsFinder.absolute(home), base: try base.map { try LintBase($0) },
-      repair: repair, ownFiles: fix && !diff ? OwnFiles() : nil, failed: failed,
+      repair: repair, ownFiles: fix && !diff ? OwnFiles() : nil,
       console: console)
   }
 

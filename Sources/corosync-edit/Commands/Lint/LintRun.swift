@@ -50,9 +50,6 @@ struct LintRun {
   let base: LintBase?
   let repair: Repair
   let ownFiles: OwnFiles?
-
-  /// The files that made this program crash earlier in this run.
-  let failed: [String]
   let console: Console
 
   func outcomes(_ files: [String]) -> [Outcome] {
@@ -98,13 +95,6 @@ struct LintRun {
   }
 
   private func outcome(_ file: String) -> Outcome {
-    if failed.contains(file) {
-      return Outcome(report: FileReport(file: file, failure: FaultyFile.failure(at: file)))
-    }
-    return FaultyFile.at(file) { judged(file) }
-  }
-
-  private func judged(_ file: String) -> Outcome {
     do {
       let linter = try linter(for: file)
       let source = try source(file, bytes: try InputFile.read(file))
