@@ -42,6 +42,7 @@ extension PlainClusterTests {
       ("nodeid: 2", "nodeid: 1", "duplicate-node-id"),
       ("10.10.0.2", "10.10.0.1", "duplicate-address"),
       ("10.10.0.2", "10.10.0.256", "address-invalid"),
+      ("sha256", "sha255", "unknown-word"),
       ("transport: knet", "transport: knt", "transport-unknown"),
       ("nodeid: 1\n\t\tring0_addr: 10.10.0.1\n\t}", "nodeid: 1", "section-not-closed"),
       ("logging {", "loging {", "key-not-read"),
@@ -64,7 +65,7 @@ extension PlainClusterTests {
       try copyKey(to: "/var/lib/other/own.key")
       let moved = try lab.edit(
         "set", "totem.keyfile=own.key", "system.state_dir=/var/lib/other", "--dry-run")
-      #expect(moved.errors.contains("corosync/own.key\" can't be read"), "\(moved)")
+      #expect(moved.errors.contains("/var/lib/corosync/own.key\" can't be read"), "\(moved)")
       try copyKey(to: "/var/lib/corosync/own.key")
       try succeed("set", "totem.keyfile", "own.key", "--yes")
       try succeed("lint", "--select", "key-file-missing", "/etc/corosync/corosync.conf")

@@ -41,12 +41,19 @@ import Testing
     ("gcp", "20000\n"), ("sap", "5000\n"),
   ])
   func suitsAToolOrAPlatform(profile: String, token: String) throws {
-    let made = try create("--for", profile, "--link", "1,priority=20")
+    let made = try create(
+      "--for", profile, "--link", "1,priority=20", "--node", "tres=10.0.0.3,10.1.0.3")
     #expect(made.status == 0, "\(made)")
     let path = try folder.write("corosync.conf", made.outputBytes)
     let lint = try run("lint", "--for", profile, path)
     #expect(lint.status == 0, "\(lint)")
     #expect(try run("get", "totem.token", "-f", path).output == token)
+  }
+
+  @Test func twoNodesOfProxmoxGetNoTwoNodeButAWarning() throws {
+    let made = try create("--for", "proxmox")
+    #expect(made.status == 0 && !made.output.contains("two_node"), "\(made)")
+    #expect(made.errors.contains("pvecm qdevice setup"), "\(made)")
   }
 
   @Test func writesFileAndKeyOnceAndNeverOverThem() throws {

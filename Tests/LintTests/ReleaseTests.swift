@@ -23,6 +23,6 @@ struct ReleaseTests {
   func theNextReleaseTakesTheCiphersOfLibknet(cipher: String) {
     let text = Example.with { $0.setTotem("crypto_cipher", cipher) }
     #expect(rules(text) { $0.release = .next } == [])
-    #expect(rules(text) { $0.release = .newest }.contains("unknown-word"))
+    #expect(rules(text) { $0.release = .newest } == ["unknown-word"])
   }
 }

@@ -14,6 +14,8 @@ enum CipherWithoutHashRule: Rule {
     guard !subject.release.isAlwaysEncrypted, crypto.effectiveCipher != "none",
       crypto.effectiveHash == "none"
     else { return [] }
+    // A hash that the parser refuses has its own finding.
+    if crypto.hash == nil, subject.hasValue(at: "totem.crypto_hash") { return [] }
     let range = crypto.hash?.range ?? crypto.cipher?.range ?? 0..<0
     return oneFinding(
       at: range,

@@ -13,6 +13,8 @@ enum TrafficReadableRule: Rule {
       crypto.effectiveCipher == "none",
       crypto.effectiveHash != "none", let place = crypto.cipher ?? crypto.hash
     else { return [] }
+    // A cipher that the parser refuses has its own finding.
+    if crypto.cipher == nil, subject.hasValue(at: "totem.crypto_cipher") { return [] }
     return oneFinding(
       at: place.range,
       "the traffic is not encrypted"

@@ -198,7 +198,9 @@ struct CreateCommand: PrintingCommand {
     for finding in findings {
       console.complain("\(finding.severity.rawValue): \(finding.message) [\(finding.rule)]")
     }
-    let refused = findings.map(\.rule.rawValue).filter { !force.contains($0) }
+    // Two nodes of Proxmox VE can get their quorum device only when the cluster runs.
+    let accepted = force + (profile == .proxmox ? ["two-node-missing"] : [])
+    let refused = findings.map(\.rule.rawValue).filter { !accepted.contains($0) }
     guard let first = refused.first else { return }
     console.complain(
       "nothing was written; \"--force \(first)\" writes the file anyway")
