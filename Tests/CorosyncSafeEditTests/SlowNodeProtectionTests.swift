@@ -88,7 +88,7 @@ import Testing
     let warning = SlowNodeProtection(insteadOf: former).warning(about: try Self.protected(former))
     #expect(
       warning.hasSuffix(
-        "corosync-edit set 'totem.miss_count_const=9' && "
+        "corosync-edit set totem.miss_count_const=9 && "
           + "corosync-edit unset totem.token_retransmit 'totem.interface[linknumber=0]'"))
   }
 }
