@@ -210,7 +210,9 @@ extension Simulation {
       let program = SimulatedProgram(world: world, number: number, node: node)
       do {
         let live = try program.live(command: "corosync-edit sync", needsCluster: true)
-        let editor = live.editor(EditOptions(), observer: SilentObserver())
+        var options = EditOptions()
+        options.unifiesFiles = true
+        let editor = live.editor(options, observer: SilentObserver())
         try editor.leaveToOthers()
         _ = try editor.run(EditRequest(.copy(bytes), command: "sync", user: 0))
       } catch {
@@ -237,6 +239,8 @@ extension Simulation {
   private func undoOpenSteps(_ director: Int) {
     guard wantedVotes.withLock({ $0 != nil }) else { return }
     wait(director, most: .seconds(4000))
+    // A corosync that was just started needs a moment to join.
+    world.wait(director, for: .time(world.now + .seconds(20)))
     for node in world.state.withLock({ $0.nodes.indices }) {
       world.start("recover --back", on: node) { [world] number in
         let program = SimulatedProgram(world: world, number: number, node: node)

@@ -292,7 +292,10 @@ extension Journal {
   /// Removes the record of a series that has ended or will not be continued.
   public func end(_ held: HeldSeries, under lock: WriteLock) throws(StoreError) {
     guard lock.isHeld else { throw .lockReleased }
-    try calling(seriesFolder(of: held.series.id).remove(held.series.id))
+    let folder = seriesFolder(of: held.series.id)
+    try calling(folder.remove(held.series.id))
+    // Otherwise a series that was undone would be unfinished again after a power failure.
+    try? folder.fileSystem.synchronizeDirectory(folder.path)
     held.release()
   }
 }
