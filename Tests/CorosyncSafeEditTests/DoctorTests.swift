@@ -153,6 +153,7 @@ struct DoctorTests {
       $0.machine = health(3, running: 6).machine
       $0.machine.program = "/var/lib/x/corosync-edit"
     },
+    Case(kind: .fileRefused) { $0 = health(3, file: Data(repeating: 0x0A, count: 1 << 24)) },
     Case(kind: .changeUnfinished) {
       $0.machine = health(3, running: 6).machine
       $0.openChange = .init(id: "1", isWorkedOn: true)

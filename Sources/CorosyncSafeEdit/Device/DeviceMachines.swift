@@ -60,7 +60,7 @@ extension DeviceMachines {
     return [
       Objection(
         message:
-          "\(list(closed)) can't reach corosync-qnetd at \(escaped(server)), TCP port \(port)",
+          "\(list(closed)) can't reach corosync-qnetd at \(redacted(server)), TCP port \(port)",
         advice: "open that port in the firewalls, or name another one with --port")
     ]
   }

@@ -90,7 +90,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
     let daemon = Daemon.find()
     let path = daemon?.configurationFile ?? Daemon.defaultFile
     let bytes = try? FileContent.read(path)
-    let keyPath = bytes.flatMap { Configuration(Document($0)).keyPath }
+    let keyPath = bytes.flatMap(configuration(in:))?.keyPath
     return MachineReport(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterfaces.addresses().map(\.description),
@@ -163,14 +163,17 @@ extension MachineReport {
   /// The bytes of ``file``; empty if there is none.
   package var bytes: [UInt8] { file.map { Array($0) } ?? [] }
 
-  package var configuration: Configuration? {
-    file.map { Configuration(Document(Array($0))) }
+  /// The configuration in ``file``; nil if there is none, or if it is too large.
+  package var configuration: Configuration? { file.flatMap { Self.configuration(in: Array($0)) } }
+
+  private static func configuration(in bytes: [UInt8]) -> Configuration? {
+    TextLimit.isExceeded(by: bytes) ? nil : Configuration(Document(bytes))
   }
 
   /// The machine's cluster for messages, such as `cluster "heath" with 3 members`.
   package var clusterText: String {
     guard let cluster else { return "a corosync that gives no answer" }
-    let name = cluster.name.map { "cluster \"\(escaped($0))\"" } ?? "a cluster without a name"
+    let name = cluster.name.map { "cluster \"\(redacted($0))\"" } ?? "a cluster without a name"
     return
       "\(name) with \(cluster.members.count) \(cluster.members.count == 1 ? "member" : "members")"
   }

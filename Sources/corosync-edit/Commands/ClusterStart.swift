@@ -84,7 +84,7 @@ struct ClusterStart {
 
   /// The message after the cluster has started.
   var result: String {
-    let name = configuration.totem.clusterName.map { " \"\(escaped($0.value))\"" } ?? ""
+    let name = configuration.totem.clusterName.map { " \"\(redacted($0.value))\"" } ?? ""
     return "done: cluster\(name) runs on \(names), and has quorum"
   }
 }

@@ -44,7 +44,7 @@ enum DeviceCheck: MachineCheck {
     case .refused:
       return [
         Cause(
-          kind: .deviceHostAway, message: "corosync-qnetd does not run on \(escaped(host))",
+          kind: .deviceHostAway, message: "corosync-qnetd does not run on \(redacted(host))",
           commands: [health.manager.start("corosync-qnetd")], place: host)
       ]
     case .accepted:
@@ -62,9 +62,9 @@ enum DeviceCheck: MachineCheck {
       return [
         Cause(
           kind: .deviceHostAway,
-          message: "\(escaped(host)), the host of the quorum device, does not answer",
+          message: "\(redacted(host)), the host of the quorum device, does not answer",
           advice: "check that it runs, and that TCP port "
-            + "\(escaped(device.net.port?.value ?? "5403")) is open from this node")
+            + "\(redacted(device.net.port?.value ?? "5403")) is open from this node")
       ]
     }
   }

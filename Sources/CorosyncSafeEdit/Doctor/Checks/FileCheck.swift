@@ -6,6 +6,13 @@ enum FileCheck: MachineCheck {
 
   static func causes(_ machine: Examination) -> [Cause]? {
     guard machine.machine.hasCorosync else { return nil }
+    if machine.configuration == nil, machine.machine.file != nil {
+      return [
+        Cause(
+          kind: .fileRefused, message: "\(machine.own) file has \(TextLimit.excess)",
+          advice: "replace it with the file of another node")
+      ]
+    }
     guard let file = machine.configuration else {
       // `sync` can only replace a file, so an empty one is made first.
       let making: ShellCommand = "touch \(machine.machine.path)"

@@ -6,7 +6,7 @@ enum FolderCheck: MachineCheck {
 
   static func causes(_ machine: Examination) -> [Cause]? {
     machine.health?.folderFaults.map { fault in
-      let path = escaped(fault.path)
+      let path = redacted(fault.path)
       return switch fault.kind {
       case .missing:
         Cause(

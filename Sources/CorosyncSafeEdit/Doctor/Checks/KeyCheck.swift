@@ -13,7 +13,7 @@ enum KeyCheck: MachineCheck {
     guard let key = machine.machine.keyFile, key.permissions & 0o077 != 0 else { return [] }
     return [
       Cause(
-        kind: .keyExposed, message: "others than root can read the key file \(escaped(key.path))",
+        kind: .keyExposed, message: "others than root can read the key file \(redacted(key.path))",
         commands: ["chmod 0400 \(key.path)"])
     ]
   }
@@ -22,7 +22,7 @@ enum KeyCheck: MachineCheck {
   static func fault(_ machine: Examination) -> Cause? {
     let other = machine.member?.report.keyFile
     guard let wanted = other ?? machine.machine.keyFile, machine.usesKey else { return nil }
-    let path = escaped(wanted.path)
+    let path = redacted(wanted.path)
     // A member's daemon already uses the same key as the others, and only its key file is wrong. A
     // renewal gives all nodes the same key file again.
     let place = machine.isMember ? machine.member?.label : nil

@@ -14,7 +14,7 @@ enum NameCheck: MachineCheck {
     }.filter { IPAddress($0.name) == nil }
     if written.isEmpty { return nil }
     return written.compactMap { name, isOwn in
-      let quoted = "\"\(escaped(name))\""
+      let quoted = "\"\(redacted(name))\""
       let elsewhere = machine.others.lazy.compactMap { $0.health?.names?[name]?.first }
         .compactMap { IPAddress($0) }.first { !$0.isLoopback }
       guard let address = known[name]?.first.flatMap({ IPAddress($0) }) else {

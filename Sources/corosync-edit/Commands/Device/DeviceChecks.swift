@@ -61,7 +61,7 @@ struct DeviceChecks {
       Objection(
         name: Name.host.rawValue,
         message:
-          "the host \"\(escaped(host))\" is not known on this machine, and corosync-qdevice would "
+          "the host \"\(redacted(host))\" is not known on this machine, and corosync-qdevice would "
           + "not reach it",
         advice: "give its address, or a name that every node can look up")
     ]

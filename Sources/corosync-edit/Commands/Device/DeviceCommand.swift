@@ -47,6 +47,8 @@ struct DeviceAddCommand: ChangingCommand {
   @OptionGroup var device: DeviceOptions
   @OptionGroup var options: ChangingOptions
 
+  func validate() throws { try MisplacedFile.refuseConfiguration(among: [host]) }
+
   func run() throws {
     let workspace = try Workspace(files)
     var settings = device.settings
@@ -186,7 +188,7 @@ struct DeviceSteps {
     let configuration = try? workspace.configuration().withoutSecrets
     nodes = configuration?.nodes.map(\.label) ?? []
     cluster = configuration?.totem.clusterName?.value ?? "CLUSTER"
-    host = configuration?.quorum.device?.net.host.map { escaped($0.value) }
+    host = configuration?.quorum.device?.net.host.map { redacted($0.value) }
     isProxmox = workspace.store.backend.distributes
   }
 
@@ -215,7 +217,7 @@ struct DeviceSteps {
       "\(Self.start(isDone)): systemctl disable --now corosync-qdevice",
       twoNode ? "two_node comes into effect on a node when corosync-qdevice has ended there" : nil,
       "not needed any more: \(DeviceChecks.database) on every node"
-        + (host.map { ", and the certificate of \(escaped(cluster)) on \($0)" } ?? ""),
+        + (host.map { ", and the certificate of \(redacted(cluster)) on \($0)" } ?? ""),
     ].compactMap(\.self)
   }
 

@@ -75,13 +75,13 @@ extension DeviceReport.Device {
 
   fileprivate var lines: [String] {
     [
-      "device:     model \(escaped(model)), host \(host.map { escaped($0) } ?? "missing"), "
-        + "port \(escaped(port)), tls \(escaped(tls))",
-      "algorithm:  \(escaped(algorithm)), tie breaker \(escaped(tieBreaker))",
+      "device:     model \(redacted(model)), host \(host.map { redacted($0) } ?? "missing"), "
+        + "port \(redacted(port)), tls \(redacted(tls))",
+      "algorithm:  \(redacted(algorithm)), tie breaker \(redacted(tieBreaker))",
       "votes:      \(votes.map { String($0) } ?? "not known: corosync needs them in the file")",
       "timers:     timeout \(timeout) ms, sync_timeout \(syncTimeout) ms",
-      "heuristics: \(escaped(heuristics))",
-    ] + commands.keys.sorted().map { "  \(escaped($0)): \(escaped(commands[$0] ?? ""))" }
+      "heuristics: \(redacted(heuristics))",
+    ] + commands.keys.sorted().map { "  \(redacted($0)): \(redacted(commands[$0] ?? ""))" }
   }
 
   /// The settings of the running corosync-qdevice that differ from the file.
@@ -186,22 +186,22 @@ extension DeviceReport {
 
   private func lines(_ status: DeviceStatus) -> [String] {
     let address =
-      "\(escaped(status.host ?? "an unknown host")):\(status.port.map { "\($0)" } ?? "?")"
+      "\(redacted(status.host ?? "an unknown host")):\(status.port.map { "\($0)" } ?? "?")"
     let server =
       status.connection == .connected
       ? "connected to \(address)"
-        + (status.connectedSince.map { " since \(escaped($0))" } ?? "")
+        + (status.connectedSince.map { " since \(redacted($0))" } ?? "")
         + (status.isEncrypted.map { $0 ? ", encrypted" : ", not encrypted" } ?? "")
       : "NOT connected to \(address) (\(status.connection?.rawValue ?? "unknown"))"
     let poll = status.lastPoll.map {
-      "\(escaped($0)), \(status.castsVote ? "with" : "without") its votes"
+      "\(redacted($0)), \(status.castsVote ? "with" : "without") its votes"
     }
     return [
-      "qnetd:      \(server), algorithm \(escaped(status.algorithm ?? "unknown"))",
+      "qnetd:      \(server), algorithm \(redacted(status.algorithm ?? "unknown"))",
       "last poll:  \(poll ?? "never")",
-    ] + (status.heuristicsResult.map { ["checks:     \(escaped($0))"] } ?? [])
+    ] + (status.heuristicsResult.map { ["checks:     \(redacted($0))"] } ?? [])
       + (device?.differences(from: status) ?? []).map {
-        "differs:    \($0.key) \(escaped($0.running)), in the file \(escaped($0.file))"
+        "differs:    \($0.key) \(redacted($0.running)), in the file \(redacted($0.file))"
       }
   }
 }

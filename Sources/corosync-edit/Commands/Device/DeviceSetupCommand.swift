@@ -32,7 +32,10 @@ struct DeviceSetupCommand: ChangingCommand {
   @OptionGroup var device: DeviceOptions
   @OptionGroup var options: ChangingOptions
 
-  func validate() throws { try change.requireWholeCluster(for: "qdevice setup") }
+  func validate() throws {
+    try MisplacedFile.refuseConfiguration(among: [host])
+    try change.requireWholeCluster(for: "qdevice setup")
+  }
 
   func run() throws {
     outliveTerminal()
@@ -156,7 +159,7 @@ struct DeviceSetup {
       if needsCertificates {
         undoing.add { certificates.takeBack().map(\.description) }
         try certificates.make()
-        console.note("certificates made, and signed on \(escaped(host))")
+        console.note("certificates made, and signed on \(redacted(host))")
         try signals.check()
       }
       let outcome = try outcome(of: request, isDryRun: false, signals)
@@ -245,7 +248,7 @@ struct DeviceSetup {
       + PlanText(preview.edit.plan, from: preview.edit.live, to: preview.edit.candidate).votes
       + [
         needsCertificates
-          ? "certificates: new ones on \(names(machines)), signed on \(escaped(host))" : nil,
+          ? "certificates: new ones on \(names(machines)), signed on \(redacted(host))" : nil,
         "service: corosync-qdevice is enabled and started on \(names(machines))",
       ].compactMap(\.self)
     if change.dryRun {
@@ -273,7 +276,7 @@ struct DeviceSetup {
       return try console.output(json: JSONObject(outcome, file: path).adding(["device": device]))
     }
     console.note(outcome.warnings.map { "warning: \($0)" })
-    console.output("done: the device at \(escaped(host)) votes on \(names(machines))")
+    console.output("done: the device at \(redacted(host)) votes on \(names(machines))")
   }
 
   // MARK: The way back

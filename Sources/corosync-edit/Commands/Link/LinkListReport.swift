@@ -104,18 +104,18 @@ struct LinkListReport {
   }
 
   private var head: String {
-    guard let mode else { return "transport \(escaped(transportName)): one link" }
+    guard let mode else { return "transport \(redacted(transportName)): one link" }
     let order = order.map { "\($0)" }.joined(separator: ", ")
     return mode == "passive"
       ? "link mode passive, one link at a time; order of failover: \(order)"
-      : "link mode \(escaped(mode)), all links that work at a time: \(order)"
+      : "link mode \(redacted(mode)), all links that work at a time: \(order)"
   }
 
   private func lines(of link: LinkNumber, hasAddress: Bool, _ limit: Int?) -> [String] {
     let priority = mode == nil ? "" : "priority \(view.configuration.priority(of: link)), "
-    let knet = mode == nil ? "" : ", \(escaped(transport(of: link)))"
+    let knet = mode == nil ? "" : ", \(redacted(transport(of: link)))"
     let rows = peers(on: link).map { peer in
-      ["", escaped(peer.node.label), escaped(peer.address), Self.state(of: peer, hasAddress)]
+      ["", redacted(peer.node.label), redacted(peer.address), Self.state(of: peer, hasAddress)]
     }
     let list = FoldedList(rows, limit: limit) { $0[3] }
     return ["link \(link): \(priority)port \(view.configuration.port(of: link))\(knet)"]

@@ -182,9 +182,9 @@ private struct NodeListReport {
 
   private func row(of node: Node) -> [String] {
     let addresses = node.addresses.sorted { $0.key < $1.key }.map {
-      "\($0.key)=\(escaped($0.value.value))"
+      "\($0.key)=\(redacted($0.value.value))"
     }
-    var row = [node.id?.value.description ?? "-", node.name.map { escaped($0.value) } ?? "-"]
+    var row = [node.id?.value.description ?? "-", node.name.map { redacted($0.value) } ?? "-"]
     row.append("\(node.voteCount)")
     if view.reason == nil { row.append(state(of: node)) }
     row.append(addresses.joined(separator: " "))

@@ -50,9 +50,9 @@ struct StatusReport {
     let crypto = totem.crypto
     let head = [
       "file:      \(view.path)",
-      "cluster:   \(totem.clusterName.map { escaped($0.value) } ?? "without a name")",
-      "transport: \(escaped(transport)), cipher \(escaped(crypto.effectiveCipher)), "
-        + "hash \(escaped(crypto.effectiveHash))",
+      "cluster:   \(totem.clusterName.map { redacted($0.value) } ?? "without a name")",
+      "transport: \(redacted(transport)), cipher \(redacted(crypto.effectiveCipher)), "
+        + "hash \(redacted(crypto.effectiveHash))",
       "version:   \(name(totem.configVersion?.value)) in the file"
         + (running.map { ", \(name($0.state.loadedVersion)) running" } ?? ""),
     ]
@@ -247,14 +247,14 @@ extension StatusReport {
     }
 
     fileprivate var cells: [String] {
-      guard let hasSameFile else { return ["", escaped(name), messages.joined()] }
+      guard let hasSameFile else { return ["", redacted(name), messages.joined()] }
       let facts = [
         hasSameFile ? "the same file" : "ANOTHER FILE",
         "runs config_version \(configVersion.map { String($0) } ?? "none")",
         quorate.map { $0 ? "quorate" : "NOT quorate" } ?? "no quorum provider",
         "sees \(counted(members?.count ?? 0, "member"))",
       ]
-      return ["", escaped(name), (facts + messages.map { escaped($0) }).joined(separator: ", ")]
+      return ["", redacted(name), (facts + messages.map { escaped($0) }).joined(separator: ", ")]
     }
   }
 }
