@@ -93,6 +93,18 @@ import Testing
     }
   }
 
+  /// Templates that sort their sections look like the files of Proxmox VE.
+  @Test func twoNodeIsSwitchedOnInASortedFileToo() throws {
+    let nodes = (1...3).map {
+      "node {\nname: n\($0)\nnodeid: \($0)\nquorum_votes: 1\nring0_addr: 10.0.0.\($0)\n}\n"
+    }
+    let bench = try Bench(
+      "nodelist {\n\(nodes.joined())}\nquorum {\nprovider: corosync_votequorum\n}\n"
+        + "totem {\ncluster_name: demo\nversion: 2\n}\n")
+    let result = try bench.run("node", "remove", "n3", "-y")
+    #expect(try bench.text().contains("two_node: 1"), "\(result)")
+  }
+
   @Test func removesSeveralNodesInOneChange() throws {
     let bench = try Bench(Self.three)
     let result = try bench.run("node", "remove", "tres", "2", "-y")

@@ -40,7 +40,7 @@ extension EditOperation {
     let edits = try edits(in: DocumentIndex(document))
     do {
       var changed = Document(try edits.apply(to: document.bytes), release: document.release)
-      changed.isKnownToBeOfProxmox = document.isKnownToBeOfProxmox
+      changed.isOfProxmox = document.isOfProxmox
       return changed
     } catch {
       preconditionFailure("an operation made edits that don't fit: \(error)")

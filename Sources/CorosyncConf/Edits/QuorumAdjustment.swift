@@ -70,10 +70,11 @@ struct QuorumAdjustment {
     return try SetKey(QuorumOption.twoNode.path, to: "1").edits(in: configuration.index)
   }
 
-  /// True if the file belongs to Proxmox VE, or is written as only Proxmox VE writes it.
+  /// True if the file belongs to Proxmox VE, or comes from nowhere and is written as Proxmox VE
+  /// writes it.
   private var isOfProxmox: Bool {
-    document.isKnownToBeOfProxmox
-      || document.isInOrderOfProxmox && configuration.nodes.allSatisfy { $0.votes != nil }
+    document.isOfProxmox
+      ?? (document.isInOrderOfProxmox && configuration.nodes.allSatisfy { $0.votes != nil })
   }
 
   /// Returns the edit that keeps the votes of an lms device at one less than the sum of the nodes'

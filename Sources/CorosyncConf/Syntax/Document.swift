@@ -19,8 +19,10 @@ public struct Document: Sendable {
   /// All errors of the daemon's parser, in the order of their ``SyntaxProblem/daemonLine``.
   public let problems: [SyntaxProblem]
 
-  /// True if the file is known to belong to Proxmox VE; documents that operations make inherit this.
-  package var isKnownToBeOfProxmox = false
+  /// True if the file belongs to Proxmox VE; nil if its place is not known.
+  ///
+  /// Documents that operations make inherit this.
+  package var isOfProxmox: Bool?
 
   /// Parses the bytes of a file by the rules of `release`.
   ///

@@ -118,7 +118,7 @@ public struct SafeEditor: Sendable {
   /// Parses a content for the release of the daemons.
   func document(_ bytes: [UInt8]) -> Document {
     var document = options.results.value(for: bytes) { Document(bytes, release: options.release) }
-    document.isKnownToBeOfProxmox = store.isOfProxmox
+    document.isOfProxmox = store.isOfProxmox
     return document
   }
 

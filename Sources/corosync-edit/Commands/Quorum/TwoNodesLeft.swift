@@ -16,7 +16,7 @@ struct TwoNodesLeft {
   init(after removals: [any EditOperation], _ workspace: Workspace) {
     guard let old = try? workspace.configuration() else { return }
     var document = old.document
-    document.isKnownToBeOfProxmox = workspace.store.isOfProxmox
+    document.isOfProxmox = workspace.store.isOfProxmox
     guard let new = try? QuorumSettings(Configuration(document.applying(removals))) else { return }
     getsTwoNode = new.twoNode && !QuorumSettings(old).twoNode
     if getsTwoNode {
