@@ -30,6 +30,9 @@ import Testing
     "corosync.conf.j2": inner.replacing("demo", with: "{{ name }}").replacing("\n", with: "\r"),
     "drbd.conf": "common {\n  net {\n    protocol: C;\n  }\n}\n",
     "named.conf": "options {\n};\nlogging { channel: main; };\n",
+    "config.alloy": "logging {\n\tlevel  = \"info\"\n\tformat = \"logfmt\"\n}\n",
+    "consul.hcl": "service {\n  name = \"web\"\n  port = 80\n}\n",
+    "named.logging": "logging {\n  channel main {\n    file \"named.run\";\n  };\n};\n",
     "new.patch":
       "--- /dev/null\n+++ b/corosync.conf\n@@ -0,0 +1,3 @@\n+totem {\n+  version: 2\n+}\n",
     "mail.txt": "Is this right?\n" + inner.split(separator: "\n").map { "> \($0)\n" }.joined(),

@@ -7,6 +7,8 @@ struct ForeignContent {
   enum Kind {
     /// The file belongs to another program, even if it has a configuration inside.
     case otherProgram
+    /// The file has only sections that other programs have too, and most of its keys are unknown.
+    case otherKeys
     /// The file is an archive, a document or a patch; ``CopiedTextRule`` reports it.
     case otherFormat
     /// The file has lines around a configuration, such as a shell's prompt or sentences.
@@ -45,6 +47,8 @@ struct ForeignContent {
     let others = Self.otherLines(in: meant, isReadable: isReadable)
     if let lack = Self.lack(of: meant) {
       (kind, reason) = (.otherProgram, Self.otherProgram(lack))
+    } else if !meant.hasMainSection, meant.misopenedSection == nil, Self.hasOtherKeys(meant) {
+      (kind, reason) = (.otherKeys, Self.otherProgram("it has other keys, and no \"totem {\""))
     } else if others.isEmpty, mark == nil {
       return nil
     } else if isScript || meant.lines.contains(where: { Self.opensTextOfYAML($0, in: meant) }) {
@@ -78,6 +82,24 @@ struct ForeignContent {
     let names = Set(document.sections.lazy.filter { $0.depth == 1 }.map { document[$0.name] })
     return names.allSatisfy { Document.isNameOfSection($0) }
       ? nil : "it has sections of another program, and no \"totem {\""
+  }
+
+  /// True if at least half of the statements in sections are no keys of corosync there.
+  private static func hasOtherKeys(_ document: Document) -> Bool {
+    let statements = document.lines.filter {
+      $0.section > 0 && [.pair, .invalid].contains($0.kind)
+    }
+    let known = statements.count { line in
+      // No section of corosync is deeper, and a path takes time in proportion to its depth.
+      guard document.sections[line.section].depth < 4 else { return false }
+      let name = document[line.content].drop(while: \.isBlank).prefix(
+        while: StatementScanner.isLetter)
+      let path = document.path(ofSection: line.section).map { document.text($0) }
+      let key = Catalogue.key(
+        String(decoding: name, as: UTF8.self), inSection: path.joined(separator: "."))
+      return key?.isWildcard == false
+    }
+    return !statements.isEmpty && known * 2 <= statements.count
   }
 
   /// The lines outside of all sections that a configuration can't have, even a broken one.
@@ -134,9 +156,10 @@ extension Document {
     if let content = ForeignContent(self) {
       switch content.kind {
       case .otherProgram, .otherFormat: return .refused(content.reason)
+      case .otherKeys where writing != .install: return .refused(content.reason)
       case .otherLines where isStrict, .strayLine where writing == .rewrite:
         return .refused(content.reason, instead: "remove that text first")
-      case .otherLines, .strayLine: break
+      case .otherKeys, .otherLines, .strayLine: break
       }
     }
     guard isStrict, Draft(CopiedText.decoding(self).text)?.kind == .template else { return nil }
