@@ -120,6 +120,12 @@ struct CorosyncEditCommand: ParsableCommand {
 
   /// The command that the arguments stand for; no error repeats a secret among them.
   private static func parsed(_ arguments: [String]) throws -> any ParsableCommand {
+    // Other commands would take such an argument for a name or a file, and repeat it.
+    if !["set", "explain"].contains(arguments.first),
+      arguments.contains(where: { $0.hasPrefix("totem.key=") })
+    {
+      throw ValidationError("only \"set\" takes a value for totem.key")
+    }
     do {
       return try parseAsRoot(arguments)
     } catch {

@@ -11,7 +11,7 @@ struct MisplacedFileTests {
     "set totem.cluster_name new -", "set missing.conf totem.token 5000",
     "set logging.logfile /var/log/a FILE", "unset totem.token FILE", "unset FILE totem.token",
     "unset totem.token missing.conf", "unset totem.token -", "node rename dos FILE",
-    "node add FILE --addr 10.0.0.3",
+    "node add FILE --addr 10.0.0.3", "qdevice add FILE --algorithm ffsplit",
   ])
   func nothingIsWritten(command: String) throws {
     let bench = try Bench()

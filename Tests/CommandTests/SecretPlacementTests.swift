@@ -72,6 +72,19 @@ import Testing
     }
   }
 
+  @Test(arguments: [
+    "lint totem.key=@", "status totem.key=@", "node replace totem.key=@", "show key=@",
+    "node remove key=@ --dry-run --file FILE",
+  ])
+  func `a key in place of a name or a file is not repeated`(command: String) throws {
+    let (bench, key) = (try Bench(), "Nq7wJx2Lr9Kc4Vt8Pz3Hs6Yd1Gm5Fb0")
+    let words = command.split(separator: " ").map {
+      $0 == "FILE" ? bench.live : String($0).replacing("@", with: key)
+    }
+    let result = try bench.runBare(arguments: words)
+    #expect(result.status != 0 && Self.leaks(of: key, in: result) == [], "\(result)")
+  }
+
   @Test func `words that are no secret stay whole`() throws {
     let bench = try Bench(
       Bench.content(

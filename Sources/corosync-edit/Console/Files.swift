@@ -63,7 +63,7 @@ enum InputFile {
     } catch let error as FileSystemError {
       throw Failure(.files, error.description)
     } catch let error as Errno {
-      throw Failure(.files, "cannot read \"\(escaped(path))\": \(error)")
+      throw Failure(.files, "cannot read \"\(redacted(path))\": \(error)")
     }
   }
 }

@@ -169,7 +169,7 @@ extension Configuration {
     guard let node else {
       let known = nodes.filter { $0.name != nil || $0.id != nil }.map(\.label)
       throw .refused(
-        "no node has the name or nodeid \"\(text)\"",
+        "no node has the name or nodeid \"\(redacted(text))\"",
         instead: nodes.isEmpty
           ? "the file has no nodes"
           : known.isEmpty
