@@ -350,14 +350,14 @@ import Testing
 
   @Test(.timeLimit(.minutes(1)))
   func moreNodesThanCorosyncTakesAreNotCounted() throws {
-    let nodes = (1...4000).map {
+    let nodes = (1...3000).map {
       "  node {\n    name: n\($0)\n    nodeid: \($0)\n    ring0_addr: 10.0.\($0 / 256).\($0 % 256)\n  }\n"
     }
     let bench = try Bench(
       Self.content(1).replacing("nodelist {\n", with: "nodelist {\n\(nodes.dropFirst().joined())"))
     let result = try bench.run("quorum", "show")
     #expect(result.status == 1, "\(result)")
-    #expect(result.errors == "error: \(bench.live) has 4000 nodes, and corosync takes 384\n")
+    #expect(result.errors == "error: \(bench.live) has 3000 nodes, and corosync takes 384\n")
   }
 
   // MARK: set

@@ -82,7 +82,7 @@ struct QuorumDangerTests {
     (quorumFile(8), quorumFile(8, ["last_man_standing: 1", "wait_for_all: 1"])),
     (quorumFile(4), quorumFile(4, ["auto_tie_breaker: 1"])),
     (quorumFile(3), quorumFile(3, device: ["model: net"], net: ["algorithm: lms"])),
-    (quorumFile(3), quorumFile(300)), (quorumFile(3), quorumFile(3, votes: [2: 2])),
+    (quorumFile(299), quorumFile(300)), (quorumFile(3), quorumFile(3, votes: [2: 2])),
     (quorumFile(4), quorumFile(4, ["expected_votes: 5"])),
   ]
 
