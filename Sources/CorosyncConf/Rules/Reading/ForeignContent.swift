@@ -90,14 +90,14 @@ struct ForeignContent {
       $0.section > 0 && [.pair, .invalid].contains($0.kind)
     }
     let known = statements.count { line in
-      // No section of corosync is deeper, and a path takes time in proportion to its depth.
-      guard document.sections[line.section].depth < 4 else { return false }
-      let name = document[line.content].drop(while: \.isBlank).prefix(
-        while: StatementScanner.isLetter)
-      let path = document.path(ofSection: line.section).map { document.text($0) }
-      let key = Catalogue.key(
-        String(decoding: name, as: UTF8.self), inSection: path.joined(separator: "."))
-      return key?.isWildcard == false
+      let text = document[line.content].drop(while: \.isBlank)
+      let name = String(decoding: text.prefix(while: StatementScanner.isLetter), as: UTF8.self)
+      // A section may be outside of its usual parent.
+      let suffix = "." + document.text(document.sections[line.section].name)
+      return Catalogue.sections.contains { section in
+        ".\(section.name)".hasSuffix(suffix)
+          && Catalogue.key(name, inSection: section.name)?.isWildcard == false
+      }
     }
     return !statements.isEmpty && known * 2 <= statements.count
   }
