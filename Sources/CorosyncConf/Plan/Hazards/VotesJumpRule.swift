@@ -21,6 +21,8 @@ enum VotesJumpRule: HazardRule {
     if votes.stages != nil {
       return [hazard(message, advice: "let corosync-edit change all nodes, which it does in steps")]
     }
+    // A device that ends at the reload gives its new votes to no part.
+    guard DeviceEndedRule.hazards(of: subject).isEmpty else { return [] }
     return [
       votes.dividesMembers
         ? Hazard(
