@@ -39,6 +39,7 @@ extension PlainClusterTests {
         #expect(!result.output.contains("sync --from"), "\(result)")
       }
       let recovered = try lab.edit("recover", on: "dos")
+      #expect(recovered.output.contains("the old content is back"), "\(recovered)")
       _ = try rollback.wait()
       #expect(unversioned(try lab.commonFile()) == before, "\(recovered)")
     }
@@ -46,7 +47,8 @@ extension PlainClusterTests {
     @Test func aRemovedNodeIsNotToldToFetchTheFile() throws {
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
-      #expect(try lab.edit("node", "remove", "tres", "--with-files", "--yes").status == 0)
+      let removed = try lab.edit("node", "remove", "tres", "--with-files", "--yes")
+      try #require(removed.status == 0, "\(removed)")
       let result = try lab.edit("doctor", on: "tres")
       #expect(result.lines.count == 1 && result.output.contains("is in no cluster"), "\(result)")
     }

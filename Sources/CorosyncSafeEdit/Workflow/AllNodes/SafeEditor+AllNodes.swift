@@ -36,7 +36,9 @@ extension SafeEditor {
     while true {
       let views = try look(at: group)
       guard let open = views.lazy.compactMap(\.open).first else { return views }
-      if let seconds = open.secondsForWord, seconds > 0 {
+      // A node that has missed a rollback still waits, until it sees the others.
+      let isUndone = views.contains { $0.open?.isNew == false }
+      if let seconds = open.secondsForWord, seconds > 0, !isUndone {
         throw .awaitsWord(open.entry, secondsLeft: seconds)
       }
       if !isTold { observer.report(.settling(open.entry)) }
