@@ -35,6 +35,11 @@ struct DeviceCertificateOutdatedTests {
       ])
   }
 
+  @Test func aNameWithABlankStaysOneWord() {
+    let advice = Self.hazards(Self.file("my cluster")).map(\.advice)
+    #expect(advice.first?.hasSuffix("-Q -n 'my cluster' q n1 n2") == true, "\(advice)")
+  }
+
   @Test func withoutACertificateNothingIsLost() {
     #expect(Self.hazards(Self.file("grove")).isEmpty)
     #expect(Self.hazards(Self.file("heath", tls: "off")).isEmpty)

@@ -1,5 +1,4 @@
 import CorosyncConf
-import FoundationEssentials
 import Glibc
 
 /// A machine whose corosync does not start or join, with the known facts about it and the others.
@@ -66,7 +65,7 @@ struct Examination {
     member = running.max { weight($0.report) < weight($1.report) }
     outweighsMember = member.map { weight(machine) > weight($0.report) } ?? false
     let release = health?.release.flatMap { Release($0) } ?? .newest
-    let configuration = machine.file.map { Configuration(Document(Array($0), release: release)) }
+    let configuration = machine.configuration(for: release)
     self.configuration = configuration
     let facts = machine.facts(names: health?.names)
     node = configuration.flatMap { configuration in

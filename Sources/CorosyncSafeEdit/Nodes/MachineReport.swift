@@ -90,7 +90,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
     let daemon = Daemon.find()
     let path = daemon?.configurationFile ?? Daemon.defaultFile
     let bytes = try? FileContent.read(path)
-    let keyPath = bytes.flatMap(configuration(in:))?.keyPath
+    let keyPath = bytes.flatMap { configuration(in: $0, .newest) }?.keyPath
     return MachineReport(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterfaces.addresses().map(\.description),
@@ -164,10 +164,14 @@ extension MachineReport {
   package var bytes: [UInt8] { file.map { Array($0) } ?? [] }
 
   /// The configuration in ``file``; nil if there is none, or if it is too large.
-  package var configuration: Configuration? { file.flatMap { Self.configuration(in: Array($0)) } }
+  package var configuration: Configuration? { configuration(for: .newest) }
 
-  private static func configuration(in bytes: [UInt8]) -> Configuration? {
-    TextLimit.isExceeded(by: bytes) ? nil : Configuration(Document(bytes))
+  func configuration(for release: Release) -> Configuration? {
+    file.flatMap { Self.configuration(in: Array($0), release) }
+  }
+
+  private static func configuration(in bytes: [UInt8], _ release: Release) -> Configuration? {
+    TextLimit.isExceeded(by: bytes) ? nil : Configuration(Document(bytes, release: release))
   }
 
   /// The machine's cluster for messages, such as `cluster "heath" with 3 members`.
