@@ -142,7 +142,7 @@ extension SimulatedProgram: Machine {
 
   func objection(
     to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
-  ) -> NodeObjection? { nil }
+  ) -> Objection? { nil }
 
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String] { { [] } }
 }

@@ -260,16 +260,8 @@ extension NodeAgent {
       editor.waitForLinks()
       edit = try editor.prepare(request)
     }
-    var objections = edit.objections.hazards.map {
-      NodeObjection(
-        id: $0.id.rawValue, message: $0.message, advice: $0.advice, isForcible: $0.kind == .accepted
-      )
-    }
-    objections += edit.objections.preflight.map {
-      NodeObjection(
-        id: $0.check.rawValue, message: $0.message, advice: $0.advice ?? $0.risk,
-        isForcible: $0.isForcible)
-    }
+    var objections =
+      edit.objections.hazards.map(Objection.init) + edit.objections.preflight.map(Objection.init)
     if !candidate.forced.contains(DaemonTrial.name),
       let objection = live.machine.objection(
         to: bytes, in: live.store.journal.directory.path, advice: advice)

@@ -36,7 +36,7 @@ public enum SafeEditError: Error, Sendable, CustomStringConvertible {
   /// Nodes have other files than this one.
   case differentFiles([DifferentFile])
   /// Nodes object to the change, for reasons that this node can't see.
-  case objected([NodeFinding])
+  case objected([Objection])
   /// The node with this name refused a request before any file was changed.
   case nodeRefused(String, reason: String)
   /// The change of all nodes with this entry waits for the user's confirmation.
@@ -106,23 +106,6 @@ public enum SafeEditError: Error, Sendable, CustomStringConvertible {
     return position == 0
       ? "before its first step" : "after step \(position) of \(series.plan.titles.count)"
   }
-}
-
-/// An objection of one node that this node can't see.
-public struct NodeFinding: Sendable, Hashable {
-  /// The name of the node.
-  public let node: String
-
-  /// The name of the check or hazard, which `--force` accepts if ``isForcible`` is true.
-  public let id: String
-
-  /// The objection, as one clause without a full stop.
-  public let message: String
-
-  /// The way to solve the problem, or the risk of overriding it, as one clause.
-  public let advice: String
-  /// True if the user can override the objection.
-  public let isForcible: Bool
 }
 
 /// A node whose file differs from that of this node.

@@ -99,7 +99,7 @@ extension SafeEditError {
     case .refused(let edit):
       edit.objections.findings.map(\.message) + edit.objections.hazards.map(\.message)
         + edit.objections.preflight.map(\.message)
-    case .objected(let findings): findings.map { "\(escaped($0.node)): \($0.message)" }
+    case .objected(let findings): findings.map(\.description)
     default: []
     }
   }

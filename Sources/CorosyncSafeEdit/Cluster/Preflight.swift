@@ -117,6 +117,15 @@ public enum Preflight {
   }
 }
 
+extension Objection {
+  package init(_ finding: Preflight.Finding) {
+    self.init(
+      id: finding.check.rawValue, message: finding.message, advice: finding.advice ?? "",
+      isForcible: finding.isForcible)
+    risk = finding.risk
+  }
+}
+
 extension Configuration {
   /// Returns the name of a node for messages: its name in the file, or its nodeid if it has none.
   func label(of id: NodeID) -> String {

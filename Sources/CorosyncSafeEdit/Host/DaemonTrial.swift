@@ -30,9 +30,9 @@ enum DaemonTrial {
   /// Other users must not have access to `folder`.
   static func objection(
     to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
-  ) -> NodeObjection? {
+  ) -> Objection? {
     guard let reason = refusal(of: bytes, in: folder) else { return nil }
-    return NodeObjection(
+    return Objection(
       id: name,
       message: "its own corosync refuses the file" + (reason.isEmpty ? "" : ": \(escaped(reason))"),
       advice: advice(reason)

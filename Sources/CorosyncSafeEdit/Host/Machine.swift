@@ -43,7 +43,7 @@ protocol Machine: Sendable {
   /// Returns the objection of this machine's corosync to a content; nil if it accepts it.
   func objection(
     to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
-  ) -> NodeObjection?
+  ) -> Objection?
 
   /// Returns a closure that lists the errors that the daemon has logged since the closure was made.
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String]
@@ -90,7 +90,7 @@ struct ThisMachine: Machine {
 
   func objection(
     to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
-  ) -> NodeObjection? {
+  ) -> Objection? {
     DaemonTrial.objection(to: bytes, in: folder, advice: advice)
   }
 

@@ -45,22 +45,11 @@ struct MachineScript: Codable, Hashable, Sendable {
   }
 }
 
-/// The error of a machine that did not carry out a request.
-package struct MachineFailure: Error, Hashable, CustomStringConvertible {
-  /// The name of the machine.
-  package let label: String
-
-  /// The reason, as one clause.
-  package let reason: String
-
-  package var description: String { "\(escaped(label)): \(escaped(reason))" }
-}
-
 extension [ReachedMachine] {
   /// Runs a script on all machines at once; returns what it printed on each, in their order.
   func results(
     of script: String, input: [UInt8] = [], within limit: Duration = .seconds(60)
-  ) -> [Result<[UInt8], MachineFailure>] {
+  ) -> [Result<[UInt8], Objection>] {
     let script = MachineScript(
       text: script, input: Data(input), limit: Int(limit.components.seconds))
     // The machine needs a moment to say that the time is over.
@@ -68,7 +57,7 @@ extension [ReachedMachine] {
       machine, answer in
       if case .output(let output) = answer { return .success([UInt8](output)) }
       return .failure(
-        MachineFailure(label: machine.label, reason: answer.refusal ?? NodeAnswer.makesNoSense))
+        Objection(node: machine.label, message: escaped(answer.refusal ?? NodeAnswer.makesNoSense)))
     }
   }
 
@@ -76,7 +65,7 @@ extension [ReachedMachine] {
   @discardableResult
   func run(
     _ script: String, input: [UInt8] = [], within limit: Duration = .seconds(60)
-  ) throws(MachineFailure) -> [[UInt8]] {
+  ) throws(Objection) -> [[UInt8]] {
     var outputs: [[UInt8]] = []
     for result in results(of: script, input: input, within: limit) {
       outputs.append(try result.get())
@@ -85,8 +74,8 @@ extension [ReachedMachine] {
   }
 }
 
-extension [Result<[UInt8], MachineFailure>] {
-  var failures: [MachineFailure] {
+extension [Result<[UInt8], Objection>] {
+  var failures: [Objection] {
     compactMap { if case .failure(let failure) = $0 { failure } else { nil } }
   }
 }

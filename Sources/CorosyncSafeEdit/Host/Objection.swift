@@ -1,21 +1,84 @@
-/// A reason why a command refuses to go on.
-package struct Objection: Hashable, Sendable {
-  /// The name for `--force`; nil if the objection can't be overridden.
-  package let name: String?
+package import CorosyncConf
 
-  /// The problem, as one clause.
-  package let message: String
+/// A reason why a change or a job is refused, or why a machine did not carry out a request.
+public struct Objection: Error, Hashable, CustomStringConvertible {
+  /// The name of the node that objects; empty if the objection is not about one node.
+  public private(set) var node: String
 
-  /// The way to solve the problem; nil if none is known.
-  package let advice: String?
+  /// The name of the check or hazard, which `--force` accepts if ``isForcible`` is true; empty if
+  /// it has none.
+  public let id: String
 
-  package init(name: String? = nil, message: String, advice: String? = nil) {
-    (self.name, self.message, self.advice) = (name, message, advice)
+  /// The problem, as one clause without a full stop.
+  public let message: String
+
+  /// The way to solve the problem, or the risk of overriding it, as one clause; empty if none is
+  /// known.
+  public let advice: String
+
+  /// True if the user can override the objection.
+  public let isForcible: Bool
+
+  /// The risk of overriding the objection, as one clause; empty if none is known.
+  package internal(set) var risk = ""
+
+  /// Creates an objection; text of users or other machines in `message` must be escaped already.
+  package init(
+    node: String = "", id: String = "", message: String, advice: String = "",
+    isForcible: Bool = false
+  ) {
+    (self.node, self.id, self.message, self.advice) = (node, id, message, advice)
+    self.isForcible = isForcible
   }
 
-  /// The message, followed by the name in brackets.
-  package var text: String { name.map { "\(message) [\($0)]" } ?? message }
+  /// The message, after the name of the node if there is one.
+  public var description: String { node.isEmpty ? message : "\(escaped(node)): \(message)" }
 
-  /// Returns true if the values of `--force` name this objection.
-  package func isOverridden(by forced: [String]) -> Bool { name.map(forced.contains) ?? false }
+  /// Returns this objection as that of a node.
+  func on(_ node: String) -> Objection {
+    var objection = self
+    objection.node = node
+    return objection
+  }
+
+  /// Returns true if the values of `--force` override this objection.
+  package func isOverridden(by forced: some Sequence<String>) -> Bool {
+    isForcible && forced.contains(id)
+  }
 }
+
+extension Objection {
+  package init(_ hazard: Hazard) {
+    self.init(
+      id: hazard.id.rawValue, message: hazard.message, advice: hazard.advice,
+      isForcible: hazard.kind == .accepted)
+  }
+}
+
+// Nodes send their objections without their own name.
+extension Objection: Codable {
+  private enum CodingKeys: CodingKey { case node, id, message, advice, isForcible }
+
+  public init(from decoder: any Decoder) throws {
+    let fields = try decoder.container(keyedBy: CodingKeys.self)
+    self.init(
+      node: try fields.decodeIfPresent(String.self, forKey: .node) ?? "",
+      id: try fields.decode(String.self, forKey: .id),
+      message: try fields.decode(String.self, forKey: .message),
+      advice: try fields.decode(String.self, forKey: .advice),
+      isForcible: try fields.decode(Bool.self, forKey: .isForcible))
+  }
+
+  public func encode(to encoder: any Encoder) throws {
+    var fields = encoder.container(keyedBy: CodingKeys.self)
+    if !node.isEmpty { try fields.encode(node, forKey: .node) }
+    try fields.encode(id, forKey: .id)
+    try fields.encode(message, forKey: .message)
+    try fields.encode(advice.isEmpty ? risk : advice, forKey: .advice)
+    try fields.encode(isForcible, forKey: .isForcible)
+  }
+}
+
+/// The former name of ``Objection``.
+@available(*, deprecated, renamed: "Objection")
+public typealias NodeFinding = Objection

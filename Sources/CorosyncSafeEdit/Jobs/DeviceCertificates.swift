@@ -59,7 +59,7 @@ package struct DeviceCertificates: Sendable {
   /// Makes new certificates on all nodes.
   ///
   /// Private keys are sent only as input and output, never as arguments of a command.
-  package func make() throws(MachineFailure) {
+  package func make() throws(Objection) {
     let authority = try host.run("cat \(Self.authority)")
     // Certificates that an earlier call left unfinished are deleted, not kept as a backup.
     try nodes.run(
@@ -104,7 +104,7 @@ package struct DeviceCertificates: Sendable {
   }
 
   /// Restores the certificates from before ``make()``; returns the failures.
-  package func takeBack() -> [MachineFailure] {
+  package func takeBack() -> [Objection] {
     nodes.results(
       of: """
         \(Self.start)[ -e "$d/unproved" ] || exit 0

@@ -65,7 +65,7 @@ extension DeviceMachines {
     ]
   }
 
-  private static func lines(_ answer: Result<[UInt8], MachineFailure>) -> [String] {
+  private static func lines(_ answer: Result<[UInt8], Objection>) -> [String] {
     String(decoding: (try? answer.get()) ?? [], as: UTF8.self).split(separator: "\n")
       .map(String.init)
   }
@@ -74,11 +74,11 @@ extension DeviceMachines {
   ///
   /// `line` turns a command for that machine into the command to type on this one.
   private static func missing(
-    on label: String, _ answer: Result<[UInt8], MachineFailure>,
+    on label: String, _ answer: Result<[UInt8], Objection>,
     _ line: (ShellCommand) -> ShellCommand
   ) -> [Objection] {
     if case .failure(let failure) = answer {
-      return [Objection(message: "\(failure)")]
+      return [failure]
     }
     return lines(answer).filter { $0.hasPrefix("missing ") }.map { text in
       let words = text.split(separator: " ").dropFirst().map(String.init)
@@ -89,7 +89,7 @@ extension DeviceMachines {
   }
 
   private func objectionsOnHost() -> [Objection] {
-    let answer = Result { () throws(MachineFailure) in
+    let answer = Result { () throws(Objection) in
       try host.run(
         """
         \(Self.installing)command -v corosync-qnetd-certutil >/dev/null || { missing corosync-qnetd; exit 0; }
@@ -122,7 +122,7 @@ extension DeviceMachines {
   /// Pass true for `isNew` if the certificates or settings have changed. The service is then
   /// stopped on all nodes first, because corosync-qnetd refuses a node whose settings differ from
   /// those of another node.
-  package func start(anew isNew: Bool) throws(MachineFailure) {
+  package func start(anew isNew: Bool) throws(Objection) {
     try Self.perform(.enable, on: nodes)
     if isNew { try Self.perform(.stop, on: nodes) }
     try Self.perform(.start, on: nodes)
@@ -130,27 +130,27 @@ extension DeviceMachines {
 
   private static func perform(
     _ action: ServiceControl.Action, on nodes: [ReachedMachine]
-  ) throws(MachineFailure) {
+  ) throws(Objection) {
     if let failure = failures(action, on: nodes).first { throw failure }
   }
 
   private static func failures(
     _ action: ServiceControl.Action, on nodes: [ReachedMachine]
-  ) -> [MachineFailure] {
+  ) -> [Objection] {
     nodes.perform(action, service).map {
-      MachineFailure(label: $0.machine.label, reason: $0.reason)
+      Objection(node: $0.machine.label, message: escaped($0.reason))
     }
   }
 
   /// Stops the services that ``start(anew:)`` has started; returns the failures.
-  package func takeBack() -> [MachineFailure] {
+  package func takeBack() -> [Objection] {
     Self.failures(.stop, on: nodes(where: { !$0.isRunning }))
       + Self.failures(.disable, on: nodes(where: { !$0.isEnabled }))
   }
 
   /// Restarts the services that ran before, with their old certificates and settings; returns the
   /// failures.
-  package func restartFormer() -> [MachineFailure] {
+  package func restartFormer() -> [Objection] {
     Self.failures(.restart, on: nodes(where: \.isRunning))
   }
 
@@ -161,14 +161,14 @@ extension DeviceMachines {
 
   /// Stops and disables corosync-qdevice on the nodes, and removes its certificates; returns the
   /// failures.
-  package static func remove(from nodes: [ReachedMachine]) -> [MachineFailure] {
+  package static func remove(from nodes: [ReachedMachine]) -> [Objection] {
     failures(.stop, on: nodes) + failures(.disable, on: nodes)
       + nodes.results(of: DeviceCertificates.removal).failures
   }
 
   /// Waits until votequorum counts the device's votes on every node; throws the reason if a node
   /// does not.
-  package func awaitVotes(within limit: Duration) throws(MachineFailure) {
+  package func awaitVotes(within limit: Duration) throws(Objection) {
     // "A" tells that the device of a node reports, and "V" that it votes.
     try nodes.run(
       """

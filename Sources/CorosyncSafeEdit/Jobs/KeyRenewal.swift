@@ -86,7 +86,7 @@ package struct KeyRenewal {
       throw .edit(.refused("all nodes need the same key", instead: "leave --here out"))
     }
     let (members, missing) = editor.machines(of: nodes, from: state.localNode, by: reach)
-    if !missing.isEmpty { throw .objected(missing.map { NodeFinding(unreachable: $0) }) }
+    if !missing.isEmpty { throw .objected(missing.map { Objection(unreachable: $0) }) }
     machines = members
     former = live.totem.crypto.keyFile?.value
     wasEncrypted = live.totem.crypto.isOn

@@ -13,7 +13,7 @@ package struct NewcomerCheck {
   private let forced: Set<String>
 
   /// The problems; those that only follow from the first one are left out.
-  package private(set) var findings: [NodeFinding] = []
+  package private(set) var findings: [Objection] = []
 
   /// Checks a machine.
   ///
@@ -68,8 +68,8 @@ package struct NewcomerCheck {
   }
 
   /// Returns a finding for a machine that should receive files but can't be reached.
-  package static func finding(_ machine: UnreachableNode) -> NodeFinding {
-    NodeFinding(
+  package static func finding(_ machine: UnreachableNode) -> Objection {
+    Objection(
       node: machine.label, id: "unreachable",
       message: "it \(machine.problem), and would get no file: \(escaped(machine.reason))",
       advice: (machine.advice.map { "\($0); " } ?? "")
@@ -81,7 +81,7 @@ package struct NewcomerCheck {
     _ id: String, _ message: String, _ advice: String, isForcible: Bool = false
   ) {
     findings.append(
-      NodeFinding(node: name, id: id, message: message, advice: advice, isForcible: isForcible))
+      Objection(node: name, id: id, message: message, advice: advice, isForcible: isForcible))
   }
 
   private mutating func addCluster() {

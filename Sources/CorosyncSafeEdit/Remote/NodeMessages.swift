@@ -68,7 +68,7 @@ struct NodeReply: Codable, Hashable, Sendable {
 enum NodeAnswer: Codable, Hashable, Sendable {
   case view(NodeView)
   /// The objections to a content, with the checksum of the key file that it would use.
-  case objections([NodeObjection], keyFile: String?)
+  case objections([Objection], keyFile: String?)
   case key(Data)
   case sight(NodeSight)
   /// The request was carried out, with warnings.
@@ -208,14 +208,6 @@ struct NodeStaging: Codable, Hashable, Sendable {
 
   /// The series to which the change belongs; nil if it is a single change.
   var series: NodeSeries?
-}
-
-/// An objection of a node to a change.
-struct NodeObjection: Codable, Hashable, Sendable {
-  let id: String
-  let message: String
-  let advice: String
-  let isForcible: Bool
 }
 
 struct NodeLoadResult: Codable, Hashable, Sendable {

@@ -29,8 +29,8 @@ package struct PlainHost: Sendable {
 
   /// Runs a script there as root; returns what it printed.
   @discardableResult
-  func run(_ script: String, input: [UInt8] = []) throws(MachineFailure) -> [UInt8] {
+  func run(_ script: String, input: [UInt8] = []) throws(Objection) -> [UInt8] {
     try RemoteScript(text: MachineScript.start + script, input: input, limit: 60).run(by: plan)
-      .mapError { MachineFailure(label: label, reason: $0.reason) }.get()
+      .mapError { Objection(node: label, message: escaped($0.reason)) }.get()
   }
 }

@@ -52,7 +52,7 @@ extension UnreachableNode {
   }
 }
 
-extension NodeFinding {
+extension Objection {
   /// Creates the finding that a machine can't be reached, although the change needs it.
   package init(unreachable machine: UnreachableNode) {
     self.init(

@@ -30,25 +30,10 @@ struct EditText {
   /// The objections to the change, each with advice.
   var objections: [String] {
     let text = findingText
-    var lines = edit.objections.findings.flatMap { text.lines($0) }
-    for hazard in edit.objections.independentHazards { lines += self.lines(of: hazard) }
-    for finding in edit.objections.preflight {
-      lines.append("error: \(finding.message) [\(finding.check.rawValue)]")
-      if let advice = finding.advice { lines.append("  instead: \(advice)") }
-      if finding.isForcible {
-        lines.append("  to override: --force \(finding.check.rawValue); the risk: \(finding.risk)")
-      }
-    }
-    return lines
-  }
-
-  private func lines(of hazard: Hazard) -> [String] {
-    let place = hazard.range.map { "\(findingText.place($0)): " }
-    let force = hazard.kind == .accepted ? "; to override: --force \(hazard.id)" : ""
-    return [
-      "\(place ?? "")error: \(hazard.message) [\(hazard.id)]",
-      "  instead: \(hazard.advice)\(force)",
-    ]
+    return edit.objections.findings.flatMap { text.lines($0) }
+      + edit.objections.independentHazards.flatMap {
+        Objection($0).lines(at: $0.range.map(text.place))
+      } + edit.objections.preflight.flatMap { Objection($0).lines }
   }
 
   /// Findings and hazards that deserve attention, but don't stop the change.
@@ -186,14 +171,7 @@ extension SafeEditError {
         ["what \(escaped(file.label)) has in place of this node's lines:"]
           + LineDifference(from: file.own, to: file.bytes).lines
       }
-    case .objected(let findings):
-      findings.flatMap { finding in
-        let force = finding.isForcible ? "; to override: --force \(finding.id)" : ""
-        return [
-          "error: \(escaped(finding.node)): \(finding.message) [\(finding.id)]",
-          "  instead: \(finding.advice)\(force)",
-        ]
-      }
+    case .objected(let objections): objections.flatMap(\.lines)
     default: []
     }
   }

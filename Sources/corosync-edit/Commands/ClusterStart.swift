@@ -31,7 +31,7 @@ struct ClusterStart {
       of: configuration.nodes, from: Self.node(in: configuration), state: state)
     self.machines = machines
     if !missing.isEmpty {
-      throw SafeEditError.objected(missing.map { NodeFinding(unreachable: $0) })
+      throw SafeEditError.objected(missing.map { Objection(unreachable: $0) })
     }
     let key = Admission(machines).existingKey(for: configuration) ?? KeyRenewal.makeKey()
     self.key = key

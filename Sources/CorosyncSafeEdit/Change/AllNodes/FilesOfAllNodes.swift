@@ -71,7 +71,7 @@ final class FilesOfAllNodes: ChangedFiles {
     // These hazards don't apply if all nodes change at the same time and use the same key file.
     let forced = editor.options.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
     let candidate = NodeCandidate(bytes: Data(edit.bytes), forced: forced.sorted())
-    var findings: [NodeFinding] = []
+    var findings: [Objection] = []
     var keyFile: String??
     for (node, answer) in group.ask(.check(candidate), within: .seconds(30)) {
       guard case .objections(let objections, let key) = answer else {
@@ -81,11 +81,7 @@ final class FilesOfAllNodes: ChangedFiles {
         throw .nodeRefused(node.label, reason: SafeEditor.otherKey)
       }
       keyFile = key
-      findings += objections.map {
-        NodeFinding(
-          node: node.label, id: $0.id, message: $0.message, advice: $0.advice,
-          isForcible: $0.isForcible)
-      }
+      findings += objections.map { $0.on(node.label) }
     }
     if !findings.isEmpty { throw .objected(findings) }
     return []

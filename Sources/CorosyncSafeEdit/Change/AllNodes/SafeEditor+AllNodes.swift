@@ -25,7 +25,7 @@ extension SafeEditor {
     guard try rethrowing(openEntries()).contains(where: \.isOfAllNodes),
       let (group, missing) = try reachMembers(in: state)
     else { return }
-    if !missing.isEmpty { throw .objected(missing.map { NodeFinding(unreachable: $0) }) }
+    if !missing.isEmpty { throw .objected(missing.map { Objection(unreachable: $0) }) }
     _ = try viewsAfterOpenChanges(of: group)
   }
 
@@ -118,7 +118,7 @@ extension SafeEditor {
         let reason = identity(node).mismatch(with: view)
       else { continue }
       let stranger = UnreachableNode(label: connection.label, reason: reason, advice: nil)
-      throw .objected([NodeFinding(unreachable: stranger)])
+      throw .objected([Objection(unreachable: stranger)])
     }
   }
 

@@ -35,7 +35,7 @@ extension SafeEditor {
       let former = edit.live.nodes.first { $0.id?.value == node.id?.value }
       return node.addresses.contains { $1.value != former?.addresses[$0]?.value }
     }
-    var findings: [NodeFinding] = []
+    var findings: [Objection] = []
     var remarks = try requireSameKeys(for: edit.candidate, in: state, by: reach)
       .map { remark($0, about: "its key file") }
     for (node, answer) in zip(moved, reports(moved, reach)) {
@@ -50,7 +50,7 @@ extension SafeEditor {
 
   private func findings(
     in report: MachineReport, of node: Node, _ edit: PreparedEdit
-  ) -> [NodeFinding] {
+  ) -> [Objection] {
     guard let id = node.id?.value else { return [] }
     let machine = HostFacts.Machine(
       node: id, addresses: report.addresses.compactMap { IPAddress($0) })
@@ -58,11 +58,7 @@ extension SafeEditor {
     let subject = HazardSubject(
       from: edit.live, to: edit.candidate, host: HostFacts(machine: machine))
     return Plan(subject, rules: HazardRuleSet(rules)).hazards
-      .filter { !options.forced.contains($0.id.rawValue) }.map {
-        NodeFinding(
-          node: node.label, id: $0.id.rawValue, message: $0.message, advice: $0.advice,
-          isForcible: true)
-      }
+      .filter { !options.forced.contains($0.id.rawValue) }.map { Objection($0).on(node.label) }
   }
 
   private static let missingAddress: Hazard.ID = "address-not-here"

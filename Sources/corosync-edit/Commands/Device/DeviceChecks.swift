@@ -34,7 +34,7 @@ struct DeviceChecks {
   ) throws -> [String] {
     let ofSettings = Self.host(settings) + Self.programs(settings)
     guard change.reachesCluster(of: workspace) else {
-      return ofSettings.map { "warning: \($0.text)" }
+      return ofSettings.map { "warning: \($0.headline)" }
     }
     let ofCertificates = isNew && !getsCertificates ? Self.certificates(settings) : []
     let ofNode = isNew ? try ofCertificates + runningOption() : []
@@ -46,11 +46,7 @@ struct DeviceChecks {
     let objections = all.filter { !$0.isOverridden(by: forced) }
     if objections.isEmpty { return }
     try output.printFailure(workspace.path, objections.map(\.message))
-    for objection in objections {
-      output.console.complain("error: \(objection.text)")
-      guard let advice = objection.advice, let name = objection.name else { continue }
-      output.console.complain("  instead: \(advice); to override: --force \(name)")
-    }
+    output.console.complain(objections.flatMap(\.lines))
     throw Failure(.refused, "the change is refused; nothing was written")
   }
 
@@ -59,11 +55,11 @@ struct DeviceChecks {
     else { return [] }
     return [
       Objection(
-        name: Name.host.rawValue,
+        id: Name.host.rawValue,
         message:
           "the host \"\(redacted(host))\" is not known on this machine, and corosync-qdevice would "
           + "not reach it",
-        advice: "give its address, or a name that every node can look up")
+        advice: "give its address, or a name that every node can look up", isForcible: true)
     ]
   }
 
@@ -75,11 +71,11 @@ struct DeviceChecks {
         access(path, X_OK) != 0
       else { return nil }
       return Objection(
-        name: Name.program.rawValue,
+        id: Name.program.rawValue,
         message: "the program \"\(escaped(path))\" of exec_\(escaped(command.name)) "
           + (access(path, F_OK) == 0 ? "can't be run" : "is not there")
           + " on this machine, and a command that fails counts against its node",
-        advice: "install it on every node first, or give its right path")
+        advice: "install it on every node first, or give its right path", isForcible: true)
     }
   }
 
@@ -89,11 +85,11 @@ struct DeviceChecks {
     if settings.encryption == .off || files.contains(where: { access($0, R_OK) == 0 }) { return [] }
     return [
       Objection(
-        name: Name.certificates.rawValue,
+        id: Name.certificates.rawValue,
         message:
           "there are no certificates in \(database), so corosync-qdevice does not "
           + "start on this node",
-        advice: "make them with corosync-qdevice-net-certutil, or give --tls off")
+        advice: "make them with corosync-qdevice-net-certutil, or give --tls off", isForcible: true)
     ]
   }
 
@@ -109,11 +105,12 @@ struct DeviceChecks {
     guard let option = options.first(where: { status.flags.contains($0.0) })?.1 else { return [] }
     return [
       Objection(
-        name: Name.runningOption.rawValue,
+        id: Name.runningOption.rawValue,
         message:
           "corosync runs with \(option), which excludes a quorum device, and keeps it until it "
           + "is restarted",
-        advice: "remove quorum.\(option) and restart corosync on all nodes, one after the other")
+        advice: "remove quorum.\(option) and restart corosync on all nodes, one after the other",
+        isForcible: true)
     ]
   }
 }

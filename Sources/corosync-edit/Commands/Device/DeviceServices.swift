@@ -25,7 +25,7 @@ struct DeviceServices {
   /// fails on a node.
   func remove() throws {
     let failures = DeviceMachines.remove(from: nodes)
-    let labels = nodes.map(\.label).filter { label in !failures.contains { $0.label == label } }
+    let labels = nodes.map(\.label).filter { label in !failures.contains { $0.node == label } }
     if !labels.isEmpty {
       console.note(
         "corosync-qdevice stopped, and its certificates removed: "

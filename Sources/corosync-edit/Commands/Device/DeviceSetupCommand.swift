@@ -208,16 +208,13 @@ struct DeviceSetup {
       missing.map { node in
         Objection(
           message: "\(escaped(node.label)) \(node.problem): \(escaped(node.reason))",
-          advice: node.advice)
+          advice: node.advice ?? "")
       })
   }
 
   private func refusal(_ objections: [Objection]) throws -> Failure {
-    try output.printFailure(path, objections.map(\.message))
-    for objection in objections {
-      console.complain("error: \(objection.message)")
-      if let advice = objection.advice { console.complain("  first: \(advice)") }
-    }
+    try output.printFailure(path, objections.map(\.description))
+    console.complain(objections.flatMap(\.lines))
     return Failure(.refused, "the quorum device can't be set up yet; nothing was changed")
   }
 

@@ -202,7 +202,7 @@ extension NodeAdmission {
       do throws(UnreachableNode) {
         machine = try editor.newcomer(node.name, at: addresses, by: reach)
       } catch {
-        throw .objected([NodeFinding(unreachable: error)])
+        throw .objected([Objection(unreachable: error)])
       }
       let check = try NewcomerCheck(
         machine, name: node.name, addresses: addresses, key: editor.ownKeyFile(),

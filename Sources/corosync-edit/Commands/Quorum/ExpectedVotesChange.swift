@@ -122,10 +122,10 @@ struct ExpectedVotesCheck {
     if let competingPartition = Self.competingPartition(of: members, away: away, settings) {
       objections.append(
         Objection(
-          name: Self.otherPartition,
+          id: Self.otherPartition,
           message: "\(names.list(away)) can be quorate without this part: they have "
-            + "\(counted(competingPartition.votes, "vote")) and need \(competingPartition.quorum); if they still run, both parts act"
-        ))
+            + "\(counted(competingPartition.votes, "vote")) and need \(competingPartition.quorum); if they still run, both parts act",
+          isForcible: true))
     }
     self.objections = objections
     risks = Self.risks(votes, needed: needed, away: away.map { names.name($0) }, status)

@@ -65,12 +65,12 @@ struct QuorumExpectedCommand: ResultCommand {
     }
     let objections = change.check.objections.filter { !$0.isOverridden(by: overridden.force) }
     if !objections.isEmpty {
-      let names = objections.compactMap(\.name)
+      let names = objections.filter(\.isForcible).map(\.id)
       if output.format == .json {
         try console.output(json: json("refused", objections.map(\.message), forcible: names))
       }
       console.complain(
-        objections.map { "error: \($0.text)" })
+        objections.map { "error: \($0.headline)" })
       if names.count == objections.count {
         console.complain("if they are certainly switched off: --force \(names[0])")
       }

@@ -1,0 +1,20 @@
+import CorosyncSafeEdit
+
+extension Objection {
+  /// The description, followed by the id in brackets.
+  var headline: String { id.isEmpty ? description : "\(description) [\(id)]" }
+
+  /// The lines that show the objection as an error, with the advice and the way to override it.
+  var lines: [String] { lines(at: nil) }
+
+  /// Returns ``lines`` for an objection to a place in a file.
+  func lines(at place: String?) -> [String] {
+    // An objection without an id is not about the change: something has to be done before it.
+    let solution = advice.isEmpty ? [] : ["\(id.isEmpty ? "first" : "instead"): \(advice)"]
+    let force = isForcible ? ["to override: --force \(id)"] : []
+    let rows =
+      risk.isEmpty ? [solution + force] : [solution, force.map { "\($0); the risk: \(risk)" }]
+    return ["\(place.map { "\($0): " } ?? "")error: \(headline)"]
+      + rows.filter { !$0.isEmpty }.map { "  " + $0.joined(separator: "; ") }
+  }
+}
