@@ -64,7 +64,9 @@ let package = Package(
 
     .target(
       name: "CorosyncStore",
-      dependencies: ["CXattr", .product(name: "SystemPackage", package: "swift-system")]),
+      dependencies: [
+        "CXattr", "CorosyncConf", .product(name: "SystemPackage", package: "swift-system"),
+      ]),
     .testTarget(
       name: "CorosyncStoreTests",
       dependencies: [

@@ -36,9 +36,10 @@ struct DocumentChangeTests {
 
   @Test mutating func `a change raises the version once`() throws {
     #expect(
-      try document.change(SetKey("totem.token", to: "5000"), UnsetKey("nodelist.node[1].name")))
+      try document.change(
+        SetKey("totem.token", to: "5000"), SetKey("nodelist.node[1].name", to: "due")))
     let expected = Self.text.replacing("3000", with: "5000").replacing("n: 7", with: "n: 8")
-      .replacing("    name: dos\n", with: "")
+      .replacing("dos", with: "due")
     #expect(document.text == expected)
   }
 
@@ -60,6 +61,32 @@ struct DocumentChangeTests {
       try document.change(SetKey("totem.token", to: "5000"), UnsetKey("totem.join"))
     }
     #expect(document.text == Self.text)
+  }
+
+  @Test(
+    arguments: [
+      ("totem.token", "abc", "\"abc\""), ("totem.tokne", "5000", "write it as \"token\""),
+      ("nodelist.node[name=dos].nodeid", "1", "node id 1"),
+    ] as [(ConfigurationPath, String, String)])
+  func `a new mistake is refused`(_ path: ConfigurationPath, _ value: String, _ words: String) {
+    var document = Document(SmallCluster.file().replacing("due", with: "dos"))
+    let before = document.text
+    let error = #expect(throws: EditError.self) { try document.change(SetKey(path, to: value)) }
+    #expect(error?.description.contains(words) == true, "\(error?.description ?? "")")
+    #expect(document.text == before)
+  }
+
+  @Test func `a mistake that the file already has is no reason to refuse`() throws {
+    var document = Document(Self.text.replacing("token: 3000", with: "tokne: 1\n  join: abc"))
+    #expect(try document.change(SetKey("totem.token", to: "5000")))
+  }
+
+  @Test func `a mistyped network is an error`() {
+    let error = #expect(throws: EditError.self) { try IPNetwork(parsing: "typo") }
+    #expect(error?.description == "\"typo\" is not a network such as 10.20.20.0/24")
+    #expect(throws: EditError.self) {
+      try LinkAddresses(network: IPNetwork("typo")).addresses(in: Configuration(document))
+    }
   }
 
   @Test func `a value that corosync would ignore is refused`() {

@@ -25,7 +25,7 @@ struct LibraryUseTests {
 
   @Test func changesAFileAtOnce() throws {
     var document = Document(bytes)
-    let network = LinkAddresses(network: IPNetwork("10.30.0.0/24"))
+    let network = try LinkAddresses(network: IPNetwork(parsing: "10.30.0.0/24"))
     let addresses = try network.addresses(in: Configuration(document))
     if try document.change(SetKey("totem.token", to: "5000"), AddLink(2, addresses: addresses)) {
       print(document.text)

@@ -59,7 +59,7 @@ extension CatalogueEntry {
 
   // MARK: Values
 
-  consuming func type(_ changes: LaterValue<CmapType>...) -> Self {
+  consuming func type(_ changes: ValueSinceRelease<CmapType>...) -> Self {
     with { $0.types = ByRelease($0.types.original, changes) }
   }
 
@@ -91,7 +91,7 @@ extension CatalogueEntry {
   consuming func zeroIsDefault() -> Self { with { $0.zeroMeansDefault = true } }
 
   consuming func defaults(
-    _ value: String, _ changes: LaterValue<CatalogueKey.DefaultValue>...,
+    _ value: String, _ changes: ValueSinceRelease<CatalogueKey.DefaultValue>...,
     in unit: CatalogueKey.Unit? = nil
   ) -> Self {
     with {
@@ -101,7 +101,7 @@ extension CatalogueEntry {
   }
 
   consuming func defaults(
-    to value: CatalogueKey.DefaultValue, _ changes: LaterValue<CatalogueKey.DefaultValue>...
+    to value: CatalogueKey.DefaultValue, _ changes: ValueSinceRelease<CatalogueKey.DefaultValue>...
   ) -> Self {
     with { $0.defaults = ByRelease(value, changes) }
   }
@@ -174,13 +174,14 @@ extension CatalogueEntry {
   }
 
   consuming func effect(
-    _ original: CatalogueKey.ReloadEffect, _ changes: LaterValue<CatalogueKey.ReloadEffect>...
+    _ original: CatalogueKey.ReloadEffect,
+    _ changes: ValueSinceRelease<CatalogueKey.ReloadEffect>...
   ) -> Self {
     with { $0.effect = Effect(reload: ByRelease(original, changes), map: $0.access) }
   }
 
   consuming func access(
-    _ original: CatalogueKey.MapAccess, _ changes: LaterValue<CatalogueKey.MapAccess>...
+    _ original: CatalogueKey.MapAccess, _ changes: ValueSinceRelease<CatalogueKey.MapAccess>...
   ) -> Self {
     with { $0.effect = Effect(reload: $0.effects, map: ByRelease(original, changes)) }
   }

@@ -182,12 +182,12 @@ public struct ByRelease<Value: Sendable & Hashable>: Sendable, Hashable {
   /// The value before the first change.
   public let original: Value
 
-  private let later: [LaterValue<Value>]
+  private let later: [ValueSinceRelease<Value>]
 
   /// The changes, oldest first; empty if the fact never changed.
   public var changes: [Change] { later.map { Change(since: $0.since, value: $0.value) } }
 
-  init(_ original: Value, _ later: [LaterValue<Value>] = []) {
+  init(_ original: Value, _ later: [ValueSinceRelease<Value>] = []) {
     self.original = original
     self.later = later
   }
@@ -206,7 +206,7 @@ public struct ByRelease<Value: Sendable & Hashable>: Sendable, Hashable {
 /// Unlike ``ByRelease/Change``, it does not require a hashable value. With that requirement, Swift
 /// would search all conformances of the program when it makes the first array for each type of
 /// value. That search takes as long as reading a file.
-struct LaterValue<Value: Sendable>: Sendable {
+struct ValueSinceRelease<Value: Sendable>: Sendable {
   let since: Release
   let value: Value
 
@@ -216,5 +216,5 @@ struct LaterValue<Value: Sendable>: Sendable {
   }
 }
 
-extension LaterValue: Equatable where Value: Equatable {}
-extension LaterValue: Hashable where Value: Hashable {}
+extension ValueSinceRelease: Equatable where Value: Equatable {}
+extension ValueSinceRelease: Hashable where Value: Hashable {}

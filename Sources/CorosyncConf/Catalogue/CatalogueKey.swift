@@ -8,12 +8,12 @@ public final class CatalogueKey: Sendable {
   let number: Int
 
   /// The marks that every line with this key gets; a rule skips a file that lacks its mark.
-  let marks: KeyMarks
+  let marks: KeyFeatures
 
   init(_ entry: CatalogueEntry, number: Int) {
     self.entry = entry
     self.number = number
-    marks = KeyMarks(entry)
+    marks = KeyFeatures(entry)
   }
 
   /// The path of the section that the key belongs to, such as `totem.interface`; empty for the top

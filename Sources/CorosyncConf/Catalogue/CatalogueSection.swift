@@ -96,7 +96,7 @@ extension Catalogue {
 /// The parser chooses the rules by the full path of the section. For an unknown section it keeps
 /// the rules of the section around it, so `resources { foo { … } }` differs from a top-level
 /// `resources.foo { … }`. Source: coroparse.c, `enum main_cp_cb_data_state`.
-enum SectionHandler: Int, Sendable, CaseIterable {
+enum ParserSectionKind: Int, Sendable, CaseIterable {
   /// Every key is a string, at the top level and in sections without rules of their own.
   case plain
   /// The section `totem` and the sections in it.
@@ -113,9 +113,9 @@ enum SectionHandler: Int, Sendable, CaseIterable {
   case resources, resourcesSystem, resourcesProcess
 
   /// The parser's rules for a section with this path; nil if those of the enclosing section apply.
-  static func ofSection(_ path: String) -> SectionHandler? { byPath[path] }
+  static func ofSection(_ path: String) -> ParserSectionKind? { byPath[path] }
 
-  private static let byPath: [String: SectionHandler] = [
+  private static let byPath: [String: ParserSectionKind] = [
     "totem": .totem, "totem.interface": .interface, "totem.interface.member": .member,
     "quorum": .quorum, "quorum.device": .device,
     "nodelist": .nodelist, "nodelist.node": .node,

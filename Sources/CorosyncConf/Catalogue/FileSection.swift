@@ -10,7 +10,7 @@ final class FileSection: Sendable {
   let known: CatalogueSection?
 
   /// The parser's rules for this section; nil if the rules of the enclosing section apply.
-  let handler: SectionHandler?
+  let handler: ParserSectionKind?
 
   /// True if the daemon merges sections with this path.
   let isMerged: Bool
@@ -37,7 +37,7 @@ final class FileSection: Sendable {
 
   private var keys: SectionKeys? { number.map { SectionKeys.all[$0] } }
 
-  private init(_ path: String, prefix: [UInt8], number: Int?, _ handler: SectionHandler?) {
+  private init(_ path: String, prefix: [UInt8], number: Int?, _ handler: ParserSectionKind?) {
     self.path = path
     self.prefix = prefix
     self.number = number
@@ -45,7 +45,7 @@ final class FileSection: Sendable {
     known = number.map { Catalogue.sections[$0] }
     isMerged = known?.repetition == .merged
     sharesKeys = isMerged || path == "logging.logger_subsys"
-    isReserved = Reserved.contains(path)
+    isReserved = ReservedNames.contains(path)
     canReserve = path.isEmpty || path == "uidgid"
     code = path.utf8.code
   }
@@ -99,7 +99,7 @@ extension FileSection {
     let path = section.name
     return FileSection(
       path, prefix: path.isEmpty ? [] : Array("\(path).".utf8), number: number,
-      SectionHandler.ofSection(path))
+      ParserSectionKind.ofSection(path))
   }
 
   private static let paths = NameTable(Catalogue.sections.map(\.name))

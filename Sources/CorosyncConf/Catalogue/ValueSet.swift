@@ -99,7 +99,7 @@ public indirect enum ValueSet: Sendable, Hashable {
 /// The differentiated services code points (DSCP) that `totem.ip_dscp` accepts.
 ///
 /// Source: `get_dscp_value`.
-enum CodePoint {
+enum DSCPValue {
   private static let limit: UInt64 = 63
 
   /// The numbers and names that stand for a code point.

@@ -35,9 +35,9 @@ public final class Configuration: Sendable {
   /// if there were no node list. Source: the daemon's `totem_config_read`.
   public let nodeListCounts: Bool
 
-  private let madeIndex = OnDemand<DocumentIndex>()
-  private let madeSecrets = OnDemand<Secrets>()
-  private let madeNodeSections = OnDemand<[Int: [Int]]>()
+  private let madeIndex = LazyValue<DocumentIndex>()
+  private let madeSecrets = LazyValue<Secrets>()
+  private let madeNodeSections = LazyValue<[Int: [Int]]>()
 
   /// Makes a configuration from a parsed file.
   public convenience init(_ document: Document) {
@@ -181,7 +181,7 @@ extension Configuration {
 }
 
 /// A value that is computed when it is first used, and then kept.
-final class OnDemand<Value: Sendable>: Sendable {
+final class LazyValue<Value: Sendable>: Sendable {
   private let made = Mutex<Value?>(nil)
 
   /// Returns the value, which `make` computes the first time.

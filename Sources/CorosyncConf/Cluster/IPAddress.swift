@@ -163,6 +163,14 @@ public struct IPNetwork: Sendable, Hashable, CustomStringConvertible {
     self.init(containing: address, prefixLength: length)
   }
 
+  /// Parses an address with a prefix length; throws ``EditError`` with the text if it is no network.
+  public init(parsing text: String) throws(EditError) {
+    guard let network = IPNetwork(text) else {
+      throw .refused("\"\(redacted(text))\" is not a network such as 10.20.20.0/24")
+    }
+    self = network
+  }
+
   public var description: String { "\(address)/\(prefixLength)" }
 
   /// True if the network contains an address.

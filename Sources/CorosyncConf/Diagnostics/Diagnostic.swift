@@ -120,6 +120,16 @@ extension Sequence<Diagnostic> {
         < ($1.range.lowerBound, $1.range.upperBound, $1.severity, $1.rule.rawValue)
     }
   }
+
+  /// Separates the findings into new ones and those that an earlier content of the file has too.
+  package func separated(known: [Diagnostic]) -> (new: [Diagnostic], old: [Diagnostic]) {
+    var counts = Dictionary(known.map { (FindingIdentity($0), 1) }, uniquingKeysWith: +)
+    return reduce(into: ([], [])) { result, finding in
+      counts[FindingIdentity(finding), default: 0] -= 1
+      let isNew = counts[FindingIdentity(finding), default: 0] < 0
+      if isNew { result.new.append(finding) } else { result.old.append(finding) }
+    }
+  }
 }
 
 /// The name of a rule in kebab case, which names the fault: `duplicate-node-id`.

@@ -12,6 +12,16 @@ public func escaped(_ bytes: some Sequence<UInt8>) -> String {
 /// ``escaped(_:)-(Sequence<UInt8>)``.
 public func escaped(_ text: String) -> String { escaped(text.utf8) }
 
+/// Returns a finished message without characters that could control a terminal or hide on a page.
+///
+/// Backslashes stay, so that parts that are already ``escaped(_:)-(String)`` don't change. Line ends
+/// and tabs stay too, unless the text has to be one line.
+package func printable(_ text: String, asOneLine: Bool = false) -> String {
+  if text.utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return text }
+  let kept = (asOneLine ? "\\" : "\\\n\t").unicodeScalars
+  return text.unicodeScalars.map { kept.contains($0) ? String($0) : escaped($0.utf8) }.joined()
+}
+
 /// Converts any bytes to text that is safe to print on a terminal.
 ///
 /// Printable characters stay as they are. Control characters, bytes that are no UTF-8 and

@@ -9,9 +9,13 @@ extension Document {
   /// The nodes use `config_version` to tell which of two files is newer. If one of the changes sets
   /// a higher `config_version`, that value stays.
   ///
+  /// The result must not have a new error, such as `token: abc` or a nodeid that two nodes have, nor
+  /// a new misspelt key. Mistakes that the file already has don't count. To make a change without
+  /// these checks, use ``EditOperation/apply(to:)``.
+  ///
   /// - Returns: True if the file is different.
-  /// - Throws: ``EditError`` if one of the changes can't be made, or if corosync would ignore the
-  ///   value that it sets. The document is as before then.
+  /// - Throws: ``EditError`` if one of the changes can't be made, makes a new mistake, or sets a
+  ///   value that corosync would ignore. The document is as before then.
   @discardableResult
   public mutating func change(_ operations: any EditOperation...) throws(EditError) -> Bool {
     try change(operations)
@@ -24,7 +28,9 @@ extension Document {
     let changed = Configuration(document)
     for case let set as SetKey in operations { try set.requireEffect(in: changed) }
     guard document.bytes != bytes else { return false }
-    let version = Configuration(self).totem.configVersion?.value ?? 0
+    let old = Configuration(self)
+    try changed.refuseMistakes(newSince: old)
+    let version = old.totem.configVersion?.value ?? 0
     if changed.totem.configVersion?.value ?? 0 <= version {
       document = try SetConfigVersion.after([version]).apply(to: document)
     }
@@ -37,5 +43,18 @@ extension Document {
     var document = self
     for operation in operations { document = try operation.apply(to: document) }
     return document
+  }
+}
+
+extension Configuration {
+  /// Throws if this configuration has errors or misspelt keys that `old` does not have.
+  fileprivate func refuseMistakes(newSince old: Configuration) throws(EditError) {
+    let rules = RuleSet.standard
+    let errors = rules.check(self).separated(known: rules.check(old)).new
+      .filter { $0.severity == .error }
+    if !errors.isEmpty { throw .refused(errors.map(\.message).joined(separator: "; ")) }
+    if let key = UnreadKey.added(to: self, since: old).first {
+      throw .refused(key.message, instead: key.advice)
+    }
   }
 }

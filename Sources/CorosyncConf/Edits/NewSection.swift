@@ -25,13 +25,13 @@ struct NewSection {
   func lines(
     _ indentation: [UInt8], step: [UInt8], _ lineEnd: [UInt8]
   ) throws(EditError) -> [UInt8] {
-    try Writability.check(name: name)
+    try WritabilityCheck.check(name: name)
     var lines = indentation + Array("\(name) {".utf8) + lineEnd
     let inner = indentation + step
     for (key, value) in pairs {
-      try Writability.check(name: key)
+      try WritabilityCheck.check(name: key)
       let line = inner + Array("\(key): \(value)".utf8) + lineEnd
-      try Writability.check(value: value, lineLength: line.count - 1)
+      try WritabilityCheck.check(value: value, lineLength: line.count - 1)
       lines += line
     }
     for section in sections { lines += try section.lines(inner, step: step, lineEnd) }

@@ -170,7 +170,7 @@ struct SectionTemplate {
     var lines = opening
     for (key, value) in inOrder(pairs) {
       let line = keys.line(key, value.utf8)
-      try Writability.check(value: value, lineLength: line.count - 1)
+      try WritabilityCheck.check(value: value, lineLength: line.count - 1)
       lines += line
     }
     return lines + closing

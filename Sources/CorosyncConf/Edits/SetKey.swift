@@ -45,8 +45,8 @@ public struct SetKey: EditOperation, CustomStringConvertible {
     if let line = index.pair(path) {
       return try index.document.replacingValue(of: line, with: value)
     }
-    try Writability.check(name: path.last.name)
-    try Writability.check(lengthOf: path)
+    try WritabilityCheck.check(name: path.last.name)
+    try WritabilityCheck.check(lengthOf: path)
     if let section = sections.last {
       return [try index.inserting(path.last.name, value, inSection: section)]
     }
@@ -209,7 +209,7 @@ extension Document {
     if self[line.value].elementsEqual(value.utf8) { return [] }
     let replacement = replacement(ofValueOf: line, by: value.utf8)
     let hasLineFeed = line.contentEnd < line.range.upperBound
-    try Writability.check(
+    try WritabilityCheck.check(
       value: value,
       lineLength: line.range.count - (hasLineFeed ? 1 : 0) - line.value.count + replacement.count)
     return [SourceEdit(range: line.value, replacement: replacement)]
@@ -241,7 +241,7 @@ extension DocumentIndex {
     _ key: String, _ value: String, inSection section: Int
   ) throws(EditError) -> SourceEdit {
     let line = SectionStyle(section: section, in: self).line(key, value.utf8)
-    try Writability.check(value: value, lineLength: line.count - 1)
+    try WritabilityCheck.check(value: value, lineLength: line.count - 1)
     return InsertionPoint(inSection: section, of: self).insert(line)
   }
 }

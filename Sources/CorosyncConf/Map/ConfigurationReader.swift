@@ -7,7 +7,7 @@ struct ConfigurationReader {
     /// The section's path and catalogue entry; nil if the path is too long for the daemon.
     let home: FileSection?
     /// The handler for the section's keys; nil if the section was refused and its keys are ignored.
-    var handler: SectionHandler?
+    var handler: ParserSectionKind?
     /// The rules for keys that are not plain strings; nil if there are none.
     let rules: ValueRules?
     /// True if the handler belongs to this section, false if it is inherited.
@@ -95,7 +95,7 @@ struct ConfigurationReader {
   }
 
   /// The value rules for a section that inherits `handler`.
-  private func inheritedRules(_ handler: SectionHandler?) -> ValueRules? {
+  private func inheritedRules(_ handler: ParserSectionKind?) -> ValueRules? {
     guard let handler, handler.reachesSubsections(in: release) else { return nil }
     return handler.valueRules
   }

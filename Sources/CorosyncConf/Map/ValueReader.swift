@@ -47,7 +47,7 @@ struct ValueReader: Sendable {
       throw release.refusesBadUnsigned ? .unsignedInteger : .unsignedAborts
     case (_, .some):
       // The DSCP is the only number for which the parser checks more than the type.
-      guard let codePoint = CodePoint.read(value) else { throw .dscp }
+      guard let codePoint = DSCPValue.read(value) else { throw .dscp }
       return .uint8(codePoint)
     case (.uint8, nil): return .uint8(try Self.integer(value))
     case (.uint16, nil): return .uint16(try Self.integer(value))

@@ -60,7 +60,7 @@ public struct ConfigurationDifference: Sendable {
       changes.append(Change(name: name, key: entry.key, old: entry.value, new: nil, secrets))
     }
     self.changes = changes.sorted { $0.name < $1.name }
-    items = ItemSorter(from: old, before.names, to: new, after.names).items(of: self.changes)
+    items = DifferenceGrouper(from: old, before.names, to: new, after.names).items(of: self.changes)
   }
 
   /// True if both files mean the same.
@@ -113,7 +113,7 @@ extension ConfigurationDifference {
 }
 
 /// Groups changed keys into the differences that people see.
-struct ItemSorter {
+struct DifferenceGrouper {
   typealias Change = ConfigurationDifference.Change
   typealias Item = ConfigurationDifference.Item
   private typealias Kind = ConfigurationDifference.Kind
@@ -133,11 +133,11 @@ struct ItemSorter {
 
   init(from old: Configuration, _ before: NodeNames, to new: Configuration, _ after: NodeNames) {
     (self.before, self.after) = (before, after)
-    findNodes(former: FormerNodes(old.nodes))
+    findNodes(former: NodeMatcher(old.nodes))
     findLinks(from: old, to: new)
   }
 
-  private mutating func findNodes(former: FormerNodes) {
+  private mutating func findNodes(former: NodeMatcher) {
     let removed = before.nodes.filter { after.nodes[$0.key] == nil }
     let places = Dictionary(
       removed.map { ($0.value.position, $0.key) }, uniquingKeysWith: { first, _ in first })
@@ -277,7 +277,7 @@ extension Configuration {
 ///
 /// A node is recognised by its name. If one of the two nodes has no name, an address on the same
 /// link decides.
-struct FormerNodes {
+struct NodeMatcher {
   private struct Place: Hashable {
     let link: LinkNumber
     let address: String

@@ -33,7 +33,7 @@ public struct HazardSubject: Sendable {
   var removedNodes: [Node] {
     guard !new.nodes.isEmpty else { return [] }
     let remaining = Set(new.nodes.compactMap(\.id?.value))
-    let formerNodes = FormerNodes(old.nodes)
+    let formerNodes = NodeMatcher(old.nodes)
     let renumbered = Set(new.nodes.compactMap { formerNodes.first(like: $0)?.id?.value })
     return old.nodes.filter { node in
       node.id.map { !remaining.contains($0.value) && !renumbered.contains($0.value) } ?? false

@@ -86,7 +86,7 @@ public final class Plan: Sendable {
   ) {
     let (old, new) = (subject.old, subject.new)
     let difference = ConfigurationDifference(from: old, to: new, in: sections)
-    let judge = EffectJudge(subject)
+    let judge = EffectPredictor(subject)
     let items = difference.items.map { Item($0, judge) }
       .filter { $0.steps.map(\.change.name) != ["totem.config_version"] }
     self.items = items.enumerated()
@@ -94,7 +94,7 @@ public final class Plan: Sendable {
     steps = items.flatMap(\.steps).sorted { $0.change.name < $1.change.name }
     oldVersion = old.totem.configVersion?.value
     newVersion = new.totem.configVersion?.value
-    let view = ReloadView(of: new, over: old, options: subject.options)
+    let view = ReloadFindings(of: new, over: old, options: subject.options)
     refusals = view.refusals
     startFaults = view.startFaults
     hazards = rules.hazards(of: subject)
@@ -134,7 +134,7 @@ public final class Plan: Sendable {
 }
 
 extension Plan.Item {
-  init(_ item: ConfigurationDifference.Item, _ judge: EffectJudge) {
+  init(_ item: ConfigurationDifference.Item, _ judge: EffectPredictor) {
     kind = item.kind
     steps = item.changes.map { Plan.Step(change: $0, effect: judge.effect(of: $0)) }
     effect =

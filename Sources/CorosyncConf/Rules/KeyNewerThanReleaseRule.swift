@@ -8,7 +8,7 @@ enum KeyNewerThanReleaseRule: Rule {
     source: "corosync.conf(5) of the releases")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.marks.contains(.recent) || subject.release < KeyMarks.oldRelease else {
+    guard subject.marks.contains(.recent) || subject.release < KeyFeatures.oldRelease else {
       return []
     }
     return subject.keys.compactMap { key in

@@ -1,5 +1,5 @@
 enum LayoutRule: Rule {
-  static let ids = MeantLayout.Slip.Kind.allCases.map { RuleID(rawValue: $0.rawValue) }
+  static let ids = CorrectedLayout.Fault.Kind.allCases.map { RuleID(rawValue: $0.rawValue) }
   static let stage = RuleStage.parse
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
@@ -11,14 +11,15 @@ enum LayoutRule: Rule {
     source: "coroparse.c parse_section, remove_whitespace")
 
   /// The name of the findings without a repair: the text around a file may be what its owner wants.
-  static let withoutRepair = RuleID(rawValue: MeantLayout.Slip.Kind.textAroundFile.rawValue)
+  static let withoutRepair = RuleID(rawValue: CorrectedLayout.Fault.Kind.textAroundFile.rawValue)
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] { findings(in: subject.document) }
 
   /// Returns the findings of the first step of correction that finds a fault.
   static func findings(in document: Document) -> [Diagnostic] {
-    let layout = MeantLayout.Step.allCases.lazy.compactMap { MeantLayout(document, $0) }.first
-    return findings(layout?.slips ?? [], .error)
+    let layout = CorrectedLayout.Step.allCases.lazy.compactMap { CorrectedLayout(document, $0) }
+      .first
+    return findings(layout?.faults ?? [], .error)
   }
 
   /// Returns the findings about faults of the layout.
@@ -27,41 +28,41 @@ enum LayoutRule: Rule {
   /// corosync reads them. If the same fault is on many lines, or copying caused it, there is one
   /// finding, at the first of these lines.
   static func findings(
-    _ slips: [MeantLayout.Slip], _ severity: Diagnostic.Severity
+    _ faults: [CorrectedLayout.Fault], _ severity: Diagnostic.Severity
   ) -> [Diagnostic] {
-    let kinds = joinedKinds(of: slips)
-    let joined = Dictionary(grouping: slips.filter { kinds.contains($0.kind) }, by: \.kind)
-    return slips.compactMap { slip in
-      guard let all = joined[slip.kind], let first = all.first else {
-        return finding([slip], severity)
+    let kinds = joinedKinds(of: faults)
+    let joined = Dictionary(grouping: faults.filter { kinds.contains($0.kind) }, by: \.kind)
+    return faults.compactMap { fault in
+      guard let all = joined[fault.kind], let first = all.first else {
+        return finding([fault], severity)
       }
-      return first.range == slip.range ? finding(all, severity) : nil
+      return first.range == fault.range ? finding(all, severity) : nil
     }
   }
 
   /// Returns the kinds of faults that have one finding for all of their places.
-  static func joinedKinds(of slips: [MeantLayout.Slip]) -> Set<MeantLayout.Slip.Kind> {
-    let counts = Dictionary(slips.map { ($0.kind, 1) }, uniquingKeysWith: +)
+  static func joinedKinds(of faults: [CorrectedLayout.Fault]) -> Set<CorrectedLayout.Fault.Kind> {
+    let counts = Dictionary(faults.map { ($0.kind, 1) }, uniquingKeysWith: +)
     return Set(counts.filter { $0.key.isOfCopying || $0.value > 10 }.keys)
   }
 
   /// Returns the finding about places with the same cause; at least one place.
   private static func finding(
-    _ slips: [MeantLayout.Slip], _ severity: Diagnostic.Severity
+    _ faults: [CorrectedLayout.Fault], _ severity: Diagnostic.Severity
   ) -> Diagnostic {
-    let (slip, others) = (slips[0], slips.count - 1)
+    let (fault, others) = (faults[0], faults.count - 1)
     let more = others == 0 ? "" : " (\(counted(others, "more line")))"
-    let edits = slips.flatMap(\.edits)
+    let edits = faults.flatMap(\.edits)
     return Diagnostic(
-      RuleID(rawValue: slip.kind.rawValue), severity, at: slip.range, slip.message + more,
-      fixIts: title(slip.kind).flatMap { title in
+      RuleID(rawValue: fault.kind.rawValue), severity, at: fault.range, fault.message + more,
+      fixIts: title(fault.kind).flatMap { title in
         edits.isEmpty
           ? nil
           : [Diagnostic.FixIt(title, isSafe: severity == .error, changesMap: true, edits: edits)]
       } ?? [])
   }
 
-  private static func title(_ kind: MeantLayout.Slip.Kind) -> String? {
+  private static func title(_ kind: CorrectedLayout.Fault.Kind) -> String? {
     switch kind {
     case .textAroundFile: nil
     case .byteOrderMark: "remove the byte order mark"

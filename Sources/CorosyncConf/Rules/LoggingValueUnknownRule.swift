@@ -53,7 +53,7 @@ enum LoggingValueUnknownRule: Rule {
   private static func fixIts(
     _ value: String, _ words: [String], _ range: Range<Int>, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
-    let meant = SwitchWord(value)?.spelling(in: words)
+    let meant = OnOffWord(value)?.spelling(in: words)
     let word = meant ?? Catalogue.nearest(to: value, in: words).first
     guard let word, !range.isEmpty else { return [] }
     return subject.replacing(range, with: word, isSafe: meant != nil)
@@ -87,7 +87,7 @@ struct LogSubsystem {
 }
 
 /// A word for on or off, in any spelling that people use.
-enum SwitchWord {
+enum OnOffWord {
   case on, off
 
   init?(_ text: String) {

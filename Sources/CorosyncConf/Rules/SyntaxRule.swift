@@ -1,7 +1,7 @@
 /// Finds lines that the daemon's parser refuses, and files that are no configuration yet.
 package enum SyntaxRule: Rule {
   package static let ids =
-    SyntaxProblem.Kind.allCases.map { id(of: $0) } + Draft.Kind.allCases.map(\.id)
+    SyntaxProblem.Kind.allCases.map { id(of: $0) } + UnfinishedFile.Kind.allCases.map(\.id)
   package static let stage = RuleStage.parse
   package static let explanation = RuleExplanation(
     finds: "Lines that the daemon's reader refuses.",
@@ -14,14 +14,15 @@ package enum SyntaxRule: Rule {
   package static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let document = subject.document
     guard document.isWellFormed else {
-      return Draft(document).map { [finding($0)] } ?? problems(in: document, subject.secrets)
+      return UnfinishedFile(document).map { [finding($0)] }
+        ?? problems(in: document, subject.secrets)
     }
     // A template can consist of lines that corosync reads, with values that it refuses.
     guard
       signs.contains(where: {
         document.bytes.firstIndex(of: $0, in: 0..<document.bytes.count) != nil
       }),
-      let draft = Draft(document), !others.check(subject).isEmpty
+      let draft = UnfinishedFile(document), !others.check(subject).isEmpty
     else { return [] }
     return [finding(draft)]
   }
@@ -33,15 +34,15 @@ package enum SyntaxRule: Rule {
   package static func findings(in document: Document) -> [Diagnostic] {
     if let copied = CopiedText(document) { return [copied.finding] }
     if document.isWellFormed { return unreadNames(in: document) }
-    if let draft = Draft(document) { return [finding(draft)] }
+    if let draft = UnfinishedFile(document) { return [finding(draft)] }
     let secrets = Secrets(in: document)
-    let steps = [MeantLayout.Step.surroundings, .characters, .statements]
-    guard let layout = steps.lazy.compactMap({ MeantLayout(document, $0) }).first else {
+    let steps = [CorrectedLayout.Step.surroundings, .characters, .statements]
+    guard let layout = steps.lazy.compactMap({ CorrectedLayout(document, $0) }).first else {
       return problems(in: document, secrets)
     }
-    let slips = LayoutRule.findings(layout.slips, .error)
+    let faults = LayoutRule.findings(layout.faults, .error)
     let rest = problems(in: layout.document, Secrets(in: layout.document).including(secrets))
-    return (slips + layout.inPlace(rest)).sortedByPosition()
+    return (faults + layout.inPlace(rest)).sortedByPosition()
   }
 
   /// The highest number of findings of each kind, since memory is needed for each of them.
@@ -68,14 +69,14 @@ package enum SyntaxRule: Rule {
   /// Returns the findings about names that corosync misreads: with invisible characters or ones
   /// that look like others, or in lines that were copied with the file.
   private static func unreadNames(in document: Document) -> [Diagnostic] {
-    let steps = [MeantLayout.Step.surroundings, .characters]
-    let layout = steps.lazy.compactMap { MeantLayout(document, $0) }.first
-    let slips = layout?.slips.filter { slip in
-      document.lineIndex(at: slip.range.lowerBound).map {
-        document.lines[$0].name.overlaps(slip.range)
+    let steps = [CorrectedLayout.Step.surroundings, .characters]
+    let layout = steps.lazy.compactMap { CorrectedLayout(document, $0) }.first
+    let faults = layout?.faults.filter { fault in
+      document.lineIndex(at: fault.range.lowerBound).map {
+        document.lines[$0].name.overlaps(fault.range)
       } ?? false
     }
-    return LayoutRule.findings(slips ?? [], .error)
+    return LayoutRule.findings(faults ?? [], .error)
   }
 
   /// Returns true if a finding is about the whole text, so that no other finding is useful.
@@ -87,13 +88,14 @@ package enum SyntaxRule: Rule {
 
   /// Returns true if findings with this name are about the whole text.
   package static func isAboutWholeText(_ rule: RuleID) -> Bool {
-    Draft.Kind(rawValue: rule.rawValue) != nil || CopiedText.Kind(rawValue: rule.rawValue) != nil
+    UnfinishedFile.Kind(rawValue: rule.rawValue) != nil
+      || CopiedText.Kind(rawValue: rule.rawValue) != nil
   }
 
   /// Returns true if a finding says that corosync sees other sections than a person does, or none.
   package static func hidesSections(_ finding: Diagnostic) -> Bool {
     CopiedText.Kind(rawValue: finding.rule.rawValue) != nil
-      || finding.rule.rawValue == MeantLayout.Slip.Kind.byteOrderMark.rawValue
+      || finding.rule.rawValue == CorrectedLayout.Fault.Kind.byteOrderMark.rawValue
   }
 
   /// Characters for a quick test: a draft that corosync can read has at least one of them.
@@ -101,7 +103,7 @@ package enum SyntaxRule: Rule {
 
   private static let others = RuleSet(RuleSet.daemonOnly.rules.filter { !($0 is SyntaxRule.Type) })
 
-  private static func finding(_ draft: Draft) -> Diagnostic {
+  private static func finding(_ draft: UnfinishedFile) -> Diagnostic {
     let message =
       switch draft.kind {
       case .template: "this is a template; lint what it makes"

@@ -14,7 +14,7 @@ enum UnknownKeyRule: Rule {
     guard subject.marks.contains(.unknown) else { return [] }
     let unknown = subject.keys.filter { $0.isUnknown }.map { ($0, $0.nearestNames) }
     if unknown.isEmpty { return [] }
-    let places = KeyPlaces(subject)
+    let places = KeysBySection(subject)
     let meant = Dictionary(
       unknown.map { key, near in (Meant(name: near.first, section: places.section(of: key)), 1) },
       uniquingKeysWith: +)
@@ -43,7 +43,7 @@ enum UnknownKeyRule: Rule {
   ///
   /// Empty if the daemon refuses the value there.
   private static func fixIts(
-    _ name: String, _ key: FileKey, _ places: KeyPlaces, _ subject: RuleSubject
+    _ name: String, _ key: FileKey, _ places: KeysBySection, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
     if places.has(name, besides: key) { return subject.moving(key, to: "\(key.path).\(name)") }
     let value = subject.document.text(key.valueRange)

@@ -19,7 +19,7 @@ enum UnrelatedFileRule: Rule {
     let document = subject.document
     // The tags of a template can stand for all of its sections.
     if let content = ForeignContent(document), content.kind == .otherProgram,
-      document.isWellFormed || Draft(document) == nil
+      document.isWellFormed || UnfinishedFile(document) == nil
     {
       // The finding is at the line where corosync stops reading, if there is one.
       let line =

@@ -71,7 +71,7 @@ enum ValueIgnoredRule: Rule {
   private static func fixIts(
     _ value: String, _ values: ValueSet, _ key: FileKey, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
-    guard let word = SwitchWord(value)?.spelling(in: values.words), !key.valueRange.isEmpty else {
+    guard let word = OnOffWord(value)?.spelling(in: values.words), !key.valueRange.isEmpty else {
       return []
     }
     return subject.replacing(key.valueRange, with: word)

@@ -15,7 +15,7 @@ extension Drawing {
     let page =
       "<rect class=\"page\" x=\"0.5\" y=\"0.5\" width=\"\(number(layout.width - 1))\" "
       + "height=\"\(number(height - 1))\" rx=\"12\"/>"
-    let caption = Caption(self)
+    let caption = DrawingLabels(self)
     let start = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" \(size) "
         + "viewBox=\"0 0 \(number(layout.width)) \(number(height))\" role=\"img\">",
@@ -28,7 +28,7 @@ extension Drawing {
   }
 
   /// Returns the picture in words, for readers who can't see it.
-  private func description(_ caption: Caption) -> String {
+  private func description(_ caption: DrawingLabels) -> String {
     [caption.summary, caption.quorum, caption.failover].compactMap(\.self).joined(separator: ". ")
   }
 
@@ -57,7 +57,7 @@ extension Drawing {
     nodes.enumerated().flatMap { row, node in
       let y = layout.middle(ofRow: row)
       let stations = links.indices.flatMap {
-        SVGStation(node.stations[$0]).elements(x: layout.rails[$0], y: y, links[$0])
+        SVGLinkEndpoint(node.stations[$0]).elements(x: layout.rails[$0], y: y, links[$0])
       }
       let card = SVGCard(node: node).elements(x: layout.cardX, middle: y, width: layout.cardWidth)
       return wire(node, y, layout) + card + stations
@@ -122,7 +122,7 @@ struct SVGLayout {
     head = hasHead ? Self.head(drawing) : []
     linkHeads = drawing.links.map { link in
       [SVGText("Link \(link.number)", .head)]
-        + Caption.lines(link, mode: drawing.mode).map { SVGText($0, .small) }
+        + DrawingLabels.lines(link, mode: drawing.mode).map { SVGText($0, .small) }
     }
     cardX = Self.margin + (drawing.device == nil ? 0 : 22)
     cardWidth = Self.cardWidth(drawing.nodes.flatMap { SVGCard(node: $0).texts })
@@ -143,7 +143,7 @@ struct SVGLayout {
   }
 
   private static func head(_ drawing: Drawing) -> [(text: SVGText, height: Double)] {
-    let caption = Caption(drawing)
+    let caption = DrawingLabels(drawing)
     let lines = [caption.summary, caption.quorum, caption.failover].compactMap(\.self)
     return [(SVGText(caption.title, .title, limit: 48), 18)]
       + lines.enumerated().map { (SVGText($1, .small, limit: 110), $0 == 0 ? 24 : 18) }
@@ -154,7 +154,7 @@ struct SVGLayout {
   }
 
   private static func columnWidth(_ link: Int, _ drawing: Drawing, _ head: [SVGText]) -> Double {
-    let stations = drawing.nodes.flatMap { SVGStation($0.stations[link]).texts }
+    let stations = drawing.nodes.flatMap { SVGLinkEndpoint($0.stations[link]).texts }
     return (stations + head).map(\.width).max() ?? 0
   }
 
@@ -196,7 +196,9 @@ struct SVGLegend {
     let next = drawing.links.first { !$0.isFirstChoice }
     var entries: [(Sign, SVGText)] = drawing.legendEntries.map { state, meaning in
       let link = state == .next || state == .standby ? next ?? first : first
-      let sign: Sign = { x, y in rail(link, x, y) + SVGStation.sign(state, x: x + 17, y: y, link) }
+      let sign: Sign = { x, y in
+        rail(link, x, y) + SVGLinkEndpoint.sign(state, x: x + 17, y: y, link)
+      }
       return (sign, SVGText(meaning, .small))
     }
     if let later = drawing.links.first(where: { $0.rank > 2 }) {

@@ -18,11 +18,11 @@ extension Drawing {
   /// Of the nodes in the same state, only the first `limit` are drawn, and the others are counted.
   /// Nil draws all.
   package func lines(width: Int, style: TextStyle, limit: Int? = nil) -> [String] {
-    let caption = Caption(self)
+    let caption = DrawingLabels(self)
     let width = max(width, Self.leastTextWidth)
     let head = [caption.title, caption.summary, caption.quorum, caption.failover]
     var lines = head.compactMap(\.self).flatMap {
-      Folding.words(style.text($0), width: width, indentation: "  ")
+      LineWrapping.words(style.text($0), width: width, indentation: "  ")
     }
     let meanings = Dictionary(uniqueKeysWithValues: legendEntries.map { ($0.state, $0.meaning) })
     let nodes = FoldedList(nodes, limit: limit) { node in
@@ -30,7 +30,7 @@ extension Drawing {
     }
     var picture = self
     picture.nodes = nodes.shown
-    for band in TextBand.bands(picture, width: width, style: style, isLoose: limit == nil) {
+    for band in TextPictureBlock.bands(picture, width: width, style: style, isLoose: limit == nil) {
       lines += [""] + band.lines
     }
     lines += nodes.rest
@@ -39,7 +39,7 @@ extension Drawing {
   }
 
   /// Returns the lines about the quorum device and the meanings of the signs.
-  private func tail(_ caption: Caption, width: Int, style: TextStyle) -> [String] {
+  private func tail(_ caption: DrawingLabels, width: Int, style: TextStyle) -> [String] {
     var parts = [
       legendEntries.map { "\(style.sign($0.state)) \($0.meaning)" }.joined(separator: ", ")
     ]
@@ -47,7 +47,7 @@ extension Drawing {
       parts.insert("Quorum device: \(device.joined(separator: ", "))", at: 0)
     }
     return parts.filter { !$0.isEmpty }.flatMap {
-      [""] + Folding.words(style.text($0), width: width, indentation: "  ")
+      [""] + LineWrapping.words(style.text($0), width: width, indentation: "  ")
     }
   }
 
@@ -78,7 +78,7 @@ extension Drawing {
 
 /// One block of a text picture: as many links side by side as fit into the width, with all nodes
 /// below each other.
-struct TextBand {
+struct TextPictureBlock {
   private let drawing: Drawing
   private let style: TextStyle
   private let links: Range<Int>
@@ -95,12 +95,14 @@ struct TextBand {
   /// Up to this many nodes are drawn with empty lines between them.
   private static let looseNodes = 10
 
-  static func bands(_ drawing: Drawing, width: Int, style: TextStyle, isLoose: Bool) -> [TextBand] {
+  static func bands(_ drawing: Drawing, width: Int, style: TextStyle, isLoose: Bool)
+    -> [TextPictureBlock]
+  {
     let names = drawing.nodes.flatMap { self.names($0, style).map(displayWidth) }.max() ?? 0
     let nameWidth = min(max(names, 4), max(8, width / 3))
     let room = width - nameWidth - wireWidth
     let wanted = drawing.links.indices.map { min(room, columnWidth($0, drawing, style)) }
-    var bands: [TextBand] = []
+    var bands: [TextPictureBlock] = []
     var start = 0
     while start < wanted.count {
       var end = start
@@ -110,7 +112,7 @@ struct TextBand {
         end += 1
       }
       bands.append(
-        TextBand(
+        TextPictureBlock(
           drawing: drawing, style: style, links: start..<end, nameWidth: nameWidth,
           widths: Array(wanted[start..<end]),
           isLoose: isLoose && drawing.nodes.count <= looseNodes))
@@ -129,14 +131,14 @@ struct TextBand {
   }
 
   private static func header(_ link: DrawnLink, _ mode: LinkMode?) -> [String] {
-    ["link \(link.number)"] + Caption.lines(link, mode: mode)
+    ["link \(link.number)"] + DrawingLabels.lines(link, mode: mode)
   }
 
   /// Returns the name of a node with its id, and other facts about it, line by line.
   private static func names(_ node: DrawnNode, _ style: TextStyle) -> [String] {
     let id = node.id.map { " (\($0))" } ?? ""
     var lines = [style.text(escaped(node.label)) + id]
-    if node.votes != 1 { lines.append("  " + Caption.count(Int(node.votes), "vote")) }
+    if node.votes != 1 { lines.append("  " + DrawingLabels.count(Int(node.votes), "vote")) }
     if node.presence == .away { lines.append("  AWAY") }
     return lines
   }
@@ -157,7 +159,7 @@ struct TextBand {
   private var heading: [String] {
     let heads = links.enumerated().map { column, link in
       Self.header(drawing.links[link], drawing.mode).flatMap {
-        Folding.words($0, width: widths[column] - 1)
+        LineWrapping.words($0, width: widths[column] - 1)
       }
     }
     let height = heads.map(\.count).max() ?? 0
@@ -170,16 +172,16 @@ struct TextBand {
   private var rails: [String] { links.map { style.rail(drawing.links[$0]) } }
 
   private func row(name: String, cells: [String]) -> String {
-    Folding.padded(name, to: nameWidth + Self.wireWidth)
-      + zip(cells, widths).map { Folding.padded($0, to: $1) }.joined()
+    LineWrapping.padded(name, to: nameWidth + Self.wireWidth)
+      + zip(cells, widths).map { LineWrapping.padded($0, to: $1) }.joined()
   }
 
   /// Returns the lines of a node: the first one has the signs, and the next ones the text that
   /// didn't fit.
   private func rows(_ node: DrawnNode) -> [String] {
-    let names = Self.names(node, style).flatMap { Folding.pieces($0, width: nameWidth) }
+    let names = Self.names(node, style).flatMap { LineWrapping.pieces($0, width: nameWidth) }
     let cells = links.enumerated().map { column, link in
-      Folding.pieces(
+      LineWrapping.pieces(
         Self.address(node.stations[link], style), width: widths[column] - Self.lead - 1)
     }
     let height = max(names.count, cells.map(\.count).max() ?? 1)
@@ -196,12 +198,12 @@ struct TextBand {
       let text = cells[column][0]
       return ("\(style.sign(state))\(style.wire) \(text)\(link == last ? "" : " ")", link)
     }
-    let start = Folding.padded(
+    let start = LineWrapping.padded(
       "\(name) ", to: nameWidth + Self.wireWidth, with: last == nil ? " " : style.wire)
     return start
       + zip(texts, widths).map { cell, width in
         let isCrossed = last.map { cell.1 < $0 } ?? false
-        return Folding.padded(cell.0, to: width, with: isCrossed ? style.wire : " ")
+        return LineWrapping.padded(cell.0, to: width, with: isCrossed ? style.wire : " ")
       }.joined()
   }
 

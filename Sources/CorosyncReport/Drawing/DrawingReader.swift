@@ -1,13 +1,13 @@
 import CorosyncConf
 
 struct NodeReader {
-  private let plan: LinkPlan
+  private let plan: LinkOverview
   private let state: ClusterState?
 
   /// The links in the order of failover.
   private let order: [DrawnLink]
 
-  init(_ plan: LinkPlan, _ state: ClusterState?) {
+  init(_ plan: LinkOverview, _ state: ClusterState?) {
     self.plan = plan
     self.state = state
     order = plan.links.sorted { ($0.rank, $0.number) < ($1.rank, $1.number) }
@@ -69,7 +69,7 @@ struct NodeReader {
 }
 
 /// The links of a configuration, and how they work together.
-struct LinkPlan {
+struct LinkOverview {
   let links: [DrawnLink]
   let mode: LinkMode?
 

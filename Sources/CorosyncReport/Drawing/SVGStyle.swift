@@ -83,7 +83,7 @@ struct SVGText {
   private let full: String?
 
   init(_ text: String, _ look: Look, limit: Int? = nil) {
-    let pieces = limit.map { Folding.pieces(text, width: $0 - 1) } ?? []
+    let pieces = limit.map { LineWrapping.pieces(text, width: $0 - 1) } ?? []
     let isCut = pieces.count > 1 && displayWidth(text) > limit ?? 0
     self.text = isCut ? "\(pieces[0])…" : text
     full = isCut ? text : nil
@@ -120,7 +120,7 @@ func number(_ value: Double) -> String {
 }
 
 /// A node's place on a link: its sign and its address.
-struct SVGStation {
+struct SVGLinkEndpoint {
   /// The address, and below it the state of the link; empty if the node is not on the link.
   let texts: [SVGText]
 
@@ -189,8 +189,8 @@ struct SVGCard {
   private let look: String
 
   init(node: DrawnNode) {
-    var facts = [Caption.id(of: node)]
-    if node.votes != 1 { facts.append(Caption.count(Int(node.votes), "vote")) }
+    var facts = [DrawingLabels.id(of: node)]
+    if node.votes != 1 { facts.append(DrawingLabels.count(Int(node.votes), "vote")) }
     if node.isLocal { facts.append("this node") }
     if node.presence == .away { facts.append("away") }
     texts = [
@@ -201,7 +201,7 @@ struct SVGCard {
   }
 
   init(deviceOf drawing: Drawing) {
-    let lines = Caption(drawing).device ?? []
+    let lines = DrawingLabels(drawing).device ?? []
     texts =
       [SVGText("Quorum device", .name)]
       + [SVGText(lines.joined(separator: ": "), .small, limit: 64)]

@@ -6,7 +6,7 @@ struct ClientMessage: Decodable {
   let id: MessageID?
 
   /// The call, or an error if the message can't be understood.
-  let call: Result<Call, CallError>
+  let call: Result<Call, RequestError>
 
   enum Call {
     case initialize(ClientAbilities)
@@ -36,7 +36,7 @@ struct ClientMessage: Decodable {
       return
     }
     guard let method = try? fields.decode(String.self, forKey: .method) else {
-      let error = CallError(.invalidRequest, "the message names no method")
+      let error = RequestError(.invalidRequest, "the message names no method")
       if id == nil { throw error }
       call = .failure(error)
       return
@@ -46,7 +46,7 @@ struct ClientMessage: Decodable {
     } catch {
       let isChange = method == "textDocument/didChange"
       call = .failure(
-        CallError(
+        RequestError(
           isChange ? .changeLost : .invalidParameters,
           "the parameters of \"\(method)\" are not those of the protocol"))
     }

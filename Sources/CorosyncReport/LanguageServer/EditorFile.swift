@@ -5,7 +5,7 @@ final class EditorFile {
   let uri: String
   let version: Int?
   let text: EditorText
-  private let standard: FileStandard
+  private let standard: EditorChecks
 
   private(set) lazy var isTooLarge = TextLimit.isExceeded(by: text.bytes)
 
@@ -21,7 +21,7 @@ final class EditorFile {
   var secrets: Secrets { configuration.secrets }
   var document: Document { configuration.document }
 
-  init(_ uri: String, version: Int?, _ text: EditorText, _ standard: FileStandard) {
+  init(_ uri: String, version: Int?, _ text: EditorText, _ standard: EditorChecks) {
     self.uri = uri
     self.version = version
     self.text = text
@@ -37,7 +37,9 @@ final class EditorFile {
 
   // MARK: Findings
 
-  var notice: FindingsNotice { FindingsNotice(uri, version: version, findings.map(shown)) }
+  var notice: FindingsNotification {
+    FindingsNotification(uri, version: version, findings.map(shown))
+  }
 
   private func shown(_ finding: Diagnostic) -> EditorFinding {
     EditorFinding(

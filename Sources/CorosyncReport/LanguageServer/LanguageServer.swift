@@ -10,7 +10,7 @@ package struct LanguageServer {
   private let layout: Layout
 
   /// Returns the checks for a file; the path is nil for a text that is in no file.
-  private let standard: (_ path: String?) -> FileStandard
+  private let standard: (_ path: String?) -> EditorChecks
 
   private var messages = MessageBuffer()
 
@@ -34,7 +34,7 @@ package struct LanguageServer {
   /// True if a text has to be checked, and no incomplete message is waiting that may change it.
   package var hasWork: Bool { !unjudged.isEmpty && messages.isEmpty }
 
-  package init(layout: Layout, standard: @escaping (_ path: String?) -> FileStandard) {
+  package init(layout: Layout, standard: @escaping (_ path: String?) -> EditorChecks) {
     self.layout = layout
     self.standard = standard
   }
@@ -45,11 +45,11 @@ package struct LanguageServer {
     messages.append(bytes)
     var answers: [UInt8] = []
     while !hasEnded, let message = messages.next() {
-      do throws(CallError) {
+      do throws(RequestError) {
         answers += answer(try read(message.get()))
       } catch {
         if error.code == .tooLong { answers += forget() }
-        answers += Self.framed(Answer(id: nil, result: .failure(error)))
+        answers += Self.framed(ServerResponse(id: nil, result: .failure(error)))
       }
     }
     return answers
@@ -62,13 +62,13 @@ package struct LanguageServer {
     return files[uri].map { Self.framed($0.notice) } ?? []
   }
 
-  private func read(_ message: ArraySlice<UInt8>) throws(CallError) -> ClientMessage {
+  private func read(_ message: ArraySlice<UInt8>) throws(RequestError) -> ClientMessage {
     do {
       return try JSONDecoder().decode(ClientMessage.self, from: Data(message))
     } catch DecodingError.dataCorrupted {
-      throw CallError(.parseError, "the message is no JSON")
+      throw RequestError(.parseError, "the message is no JSON")
     } catch {
-      throw CallError(.invalidRequest, "the message is none of JSON-RPC 2.0")
+      throw RequestError(.invalidRequest, "the message is none of JSON-RPC 2.0")
     }
   }
 
@@ -82,14 +82,15 @@ package struct LanguageServer {
   // MARK: Answers
 
   private mutating func answer(_ message: ClientMessage) -> [UInt8] {
-    do throws(CallError) {
+    do throws(RequestError) {
       let call = try message.call.get()
       guard let id = message.id else { return take(call) }
-      return Self.framed(Answer(id: id, result: .success(try result(of: call))))
+      return Self.framed(ServerResponse(id: id, result: .success(try result(of: call))))
     } catch {
       let lost = error.code == .changeLost ? forget() : []
       // A notification gets no answer.
-      return lost + (message.id.map { Self.framed(Answer(id: $0, result: .failure(error))) } ?? [])
+      return lost
+        + (message.id.map { Self.framed(ServerResponse(id: $0, result: .failure(error))) } ?? [])
     }
   }
 
@@ -107,7 +108,7 @@ package struct LanguageServer {
       set(old.changed(by: change.contentChanges, version: file.version))
     case .close(let file):
       guard files.removeValue(forKey: file.textDocument.uri) != nil else { break }
-      return Self.framed(FindingsNotice(file.textDocument.uri))
+      return Self.framed(FindingsNotification(file.textDocument.uri))
     default: break
     }
     return []
@@ -121,18 +122,19 @@ package struct LanguageServer {
   /// Closes all texts after a change of one of them was lost, since findings would be in wrong
   /// places.
   private mutating func forget() -> [UInt8] {
-    let notices = files.keys.sorted().flatMap { Self.framed(FindingsNotice($0)) }
+    let notices = files.keys.sorted().flatMap { Self.framed(FindingsNotification($0)) }
     files = [:]
     return notices
   }
 
-  private mutating func result(of call: ClientMessage.Call) throws(CallError) -> (any Encodable)? {
+  private mutating func result(of call: ClientMessage.Call) throws(RequestError) -> (any Encodable)?
+  {
     if case .initialize(let abilities) = call, self.abilities == nil {
       self.abilities = abilities
       return ServerAbilities(abilities.encoding)
     }
-    guard let abilities else { throw CallError(.notInitialized, "\"initialize\" comes first") }
-    if isShutDown { throw CallError(.invalidRequest, "the server was shut down") }
+    guard let abilities else { throw RequestError(.notInitialized, "\"initialize\" comes first") }
+    if isShutDown { throw RequestError(.invalidRequest, "the server was shut down") }
     switch call {
     case .shutDown:
       isShutDown = true
@@ -148,26 +150,26 @@ package struct LanguageServer {
     case .define(let place): return try file(place.textDocument).otherPlaces(at: place.position)
     case .format(let wanted): return try formatted(try file(wanted.textDocument))
     case .outline(let wanted): return try file(wanted.textDocument).outline
-    case .unknown(let method): throw CallError(.unknownMethod, "there is no \"\(method)\" here")
+    case .unknown(let method): throw RequestError(.unknownMethod, "there is no \"\(method)\" here")
     case .initialize, .exit, .open, .change, .close, .answer:
-      throw CallError(.invalidRequest, "this is nothing to ask for now")
+      throw RequestError(.invalidRequest, "this is nothing to ask for now")
     }
   }
 
-  private func file(_ file: FileParameters.File) throws(CallError) -> EditorFile {
+  private func file(_ file: FileParameters.File) throws(RequestError) -> EditorFile {
     guard let open = files[file.uri] else {
-      throw CallError(.invalidParameters, "\"\(file.uri)\" is not open")
+      throw RequestError(.invalidParameters, "\"\(file.uri)\" is not open")
     }
     return open
   }
 
   /// Returns the edits that `fmt` would make.
-  private func formatted(_ file: EditorFile) throws(CallError) -> [EditorEdit] {
+  private func formatted(_ file: EditorFile) throws(RequestError) -> [EditorEdit] {
     do throws(EditError) {
       if let objection = file.document.objection(to: .rewrite) { throw objection }
       return file.shown(try FormatDocument(layout).edits(in: file.configuration.index))
     } catch {
-      throw CallError(.failed, error.description)
+      throw RequestError(.failed, error.description)
     }
   }
 
@@ -179,7 +181,7 @@ package struct LanguageServer {
 }
 
 /// The checks for the text of a file while it is edited.
-package enum FileStandard: Sendable {
+package enum EditorChecks: Sendable {
   /// The checks of `lint`.
   case lint(Linter)
 

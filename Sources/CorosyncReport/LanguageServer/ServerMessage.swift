@@ -1,7 +1,7 @@
 import FoundationEssentials
 
 /// The reason why a message can't be answered, with the protocol's number for it.
-struct CallError: Error, Encodable {
+struct RequestError: Error, Encodable {
   enum Code {
     case parseError, invalidRequest, unknownMethod, invalidParameters, notInitialized, failed
     /// A message was skipped because it is too long.
@@ -38,10 +38,10 @@ struct CallError: Error, Encodable {
   }
 }
 
-struct Answer: Encodable {
+struct ServerResponse: Encodable {
   /// The id of the request; nil if it could not be read.
   let id: MessageID?
-  let result: Result<(any Encodable)?, CallError>
+  let result: Result<(any Encodable)?, RequestError>
 
   private enum Field: String, CodingKey { case jsonrpc, id, result, error }
 
@@ -58,7 +58,7 @@ struct Answer: Encodable {
 }
 
 /// The findings about a text, which replace the previous ones.
-struct FindingsNotice: Encodable {
+struct FindingsNotification: Encodable {
   struct Parameters: Encodable {
     let uri: String
     let version: Int?

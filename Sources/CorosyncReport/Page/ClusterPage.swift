@@ -55,7 +55,7 @@ public struct ClusterPage: Sendable {
 
   /// The page as HTML; making it takes as long as making a `QuorumSurvey`.
   public var html: String {
-    let caption = Caption(drawing)
+    let caption = DrawingLabels(drawing)
     let version = configuration.totem.configVersion.map { "config_version \($0.value)" }
     let page: HTML = """
       <!DOCTYPE html>
@@ -106,7 +106,8 @@ public struct ClusterPage: Sendable {
       isRefused
       ? "corosync refuses the file" : QuorumEffect(from: settings, to: settings).after.description
     let worst = report.findings.map(\.severity).min()
-    let running = drawing.isLive ? Caption(drawing).quorum?.replacing("Quorum: ", with: "") : nil
+    let running =
+      drawing.isLive ? DrawingLabels(drawing).quorum?.replacing("Quorum: ", with: "") : nil
     let facts: [HTML?] = [
       change.map { change in
         let isDangerous = change.plan.hazards.contains { $0.kind == .accepted }
@@ -130,7 +131,7 @@ public struct ClusterPage: Sendable {
   private var counts: String {
     let words = [Diagnostic.Severity.error, .warning].compactMap { severity in
       let count = report.count(of: severity)
-      return count == 0 ? nil : Caption.count(count, severity.rawValue)
+      return count == 0 ? nil : DrawingLabels.count(count, severity.rawValue)
     }
     return words.isEmpty ? "nothing found" : words.joined(separator: ", ")
   }
@@ -173,7 +174,9 @@ struct HTML: ExpressibleByStringInterpolation {
     mutating func appendLiteral(_ literal: String) { markup += literal }
 
     /// Appends text and escapes it; escapes for terminals stay as they are.
-    mutating func appendInterpolation(_ text: String) { markup += XMLText.escape(printable(text)) }
+    mutating func appendInterpolation(_ text: String) {
+      markup += XMLText.escape(printable(text, asOneLine: true))
+    }
 
     mutating func appendInterpolation(_ number: Int) { markup += String(number) }
 

@@ -22,7 +22,9 @@ struct PictureSection {
   /// Returns the picture, which shrinks a little on a narrow page and then scrolls sideways.
   private func picture(_ layout: SVGLayout) -> HTML {
     let least = Int(layout.width * 0.68)
-    let failover = Caption(drawing).failover.map { "<figcaption>\($0)</figcaption>\n" as HTML }
+    let failover = DrawingLabels(drawing).failover.map {
+      "<figcaption>\($0)</figcaption>\n" as HTML
+    }
     return """
       <figure>
       <div class="scroll" role="group" aria-label="Picture" tabindex="0" style="--least: \(least)px">
@@ -33,7 +35,7 @@ struct PictureSection {
 
   private var table: HTML {
     let heads = drawing.links.map { link -> HTML in
-      let lines = Caption.lines(link, mode: drawing.mode).joined(separator: ", ")
+      let lines = DrawingLabels.lines(link, mode: drawing.mode).joined(separator: ", ")
       return "<th scope=\"col\">Link \(link.number.description)\(remark(lines))</th>"
     }
     return """
@@ -53,7 +55,8 @@ struct PictureSection {
 
   private func row(_ node: DrawnNode) -> HTML {
     let facts = [
-      Caption.id(of: node), node.isLocal ? "this node" : nil, node.presence == .away ? "away" : nil,
+      DrawingLabels.id(of: node), node.isLocal ? "this node" : nil,
+      node.presence == .away ? "away" : nil,
     ]
     let meanings = Dictionary(
       uniqueKeysWithValues: drawing.legendEntries.map { ($0.state, $0.meaning) })
@@ -138,7 +141,8 @@ struct TimerSection {
             what: "\(links.phrase): down without an answer", value: "\(ping.timeout)",
             key: "knet_ping_timeout"),
           Row(
-            what: "\(links.phrase): up again", value: Caption.count(Int(ping.pongCount), "answer"),
+            what: "\(links.phrase): up again",
+            value: DrawingLabels.count(Int(ping.pongCount), "answer"),
             key: "knet_pong_count"),
         ]
       }

@@ -108,13 +108,13 @@ package struct QuorumNames {
     return CorosyncConf.list(parts)
   }
 
-  func any(_ count: Int) -> String { "any \(Caption.count(count, "node"))" }
+  func any(_ count: Int) -> String { "any \(DrawingLabels.count(count, "node"))" }
 
   private func part(_ role: QuorumRole, _ count: Int) -> String {
     if count == role.nodes.count && count <= 2 { return list(role.nodes.map(\.id)) }
     if roles.count == 1 { return any(count) }
     let plain = roles.filter { !$0.breaksTies }
     if plain.count == 1 { return "\(count) of the others" }
-    return "\(count) of those with \(Caption.count(Int(role.votes), "vote"))"
+    return "\(count) of those with \(DrawingLabels.count(Int(role.votes), "vote"))"
   }
 }

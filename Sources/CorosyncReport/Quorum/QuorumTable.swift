@@ -108,7 +108,7 @@ package struct QuorumTable {
     let texts = [false, true].compactMap { losses[$0].map { text(ofLosses: $0) } }
     if !texts.isEmpty { return texts.joined(separator: "; or ") }
     if survey.lookedAt + 1 < survey.settings.members.count {
-      return "more than \(Caption.count(survey.lookedAt, "node")); how many was not found out"
+      return "more than \(DrawingLabels.count(survey.lookedAt, "node")); how many was not found out"
     }
     return "nothing less than all nodes"
   }

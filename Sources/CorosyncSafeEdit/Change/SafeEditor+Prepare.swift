@@ -352,23 +352,7 @@ extension SafeEditor {
   private func findings(
     in candidate: Configuration, over live: Configuration
   ) -> (new: [Diagnostic], old: [Diagnostic]) {
-    var known: [FindingIdentity: Int] = [:]
-    for finding in options.rules.check(resolvingUsers(in: live), options: ruleOptions) {
-      known[FindingIdentity(finding), default: 0] += 1
-    }
-    var new: [Diagnostic] = []
-    var old: [Diagnostic] = []
-    let findings = options.rules.check(
-      resolvingUsers(in: candidate), replacing: live, options: ruleOptions)
-    for finding in findings {
-      let identity = FindingIdentity(finding)
-      if let count = known[identity], count > 0 {
-        known[identity] = count - 1
-        old.append(finding)
-      } else {
-        new.append(finding)
-      }
-    }
-    return (new, old)
+    options.rules.check(resolvingUsers(in: candidate), replacing: live, options: ruleOptions)
+      .separated(known: options.rules.check(resolvingUsers(in: live), options: ruleOptions))
   }
 }

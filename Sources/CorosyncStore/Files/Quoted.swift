@@ -1,3 +1,4 @@
+import CorosyncConf
 import SystemPackage
 
 /// The path in double quotes, escaped for a terminal.
@@ -11,46 +12,7 @@ func quoted(_ text: String) -> String {
 }
 
 private func quoted(_ bytes: [UInt8]) -> String {
-  var result = "\""
-  var parser = Unicode.UTF8.ForwardParser()
-  var iterator = bytes.makeIterator()
-  var position = 0
-  while true {
-    switch parser.parseScalar(from: &iterator) {
-    case .valid(let encoded):
-      append(Unicode.UTF8.decode(encoded), to: &result)
-      position += encoded.count
-    case .error(let length):
-      for byte in bytes[position..<position + length] {
-        result += "\\x" + String(UInt16(byte) + 0x100, radix: 16, uppercase: true).dropFirst()
-      }
-      position += length
-    case .emptyInput: return result + "\""
-    }
-  }
-}
-
-private func append(_ scalar: Unicode.Scalar, to text: inout String) {
-  switch scalar {
-  case "\"", "\\":
-    text += "\\"
-    text.unicodeScalars.append(scalar)
-  case "\n": text += "\\n"
-  case "\t": text += "\\t"
-  case "\r": text += "\\r"
-  case _ where isInvisible(scalar):
-    text += "\\u{\(String(scalar.value, radix: 16, uppercase: true))}"
-  default: text.unicodeScalars.append(scalar)
-  }
-}
-
-/// True if a terminal would not show the character, but act on it or reorder text by it.
-private func isInvisible(_ scalar: Unicode.Scalar) -> Bool {
-  switch scalar.properties.generalCategory {
-  case .control, .format, .lineSeparator, .paragraphSeparator, .privateUse, .surrogate, .unassigned:
-    true
-  default: false
-  }
+  "\"\(escaped(bytes).replacing("\"", with: "\\\""))\""
 }
 
 extension FilePath {

@@ -69,13 +69,13 @@ struct EditorFiles {
   let release: Release
 
   /// The checks for the file at a path; the path is nil for a text without a file.
-  func standard(for path: String?) -> FileStandard {
+  func standard(for path: String?) -> EditorChecks {
     let path = path.map { FilePath($0) }
     return path.flatMap { replacement($0) } ?? .lint(linter(path))
   }
 
   /// The checks for a copy of a live file that ``WorkingCopy`` made; nil for other files.
-  private func replacement(_ copy: FilePath) -> FileStandard? {
+  private func replacement(_ copy: FilePath) -> EditorChecks? {
     let origin = copy.removingLastComponent().appending(KeptCopy.originName)
     guard let base = try? InputFile.readIfPresent("\(copy).base"),
       let path = try? InputFile.readIfPresent(origin.string),

@@ -170,15 +170,3 @@ enum ColorChoice: String, ExpressibleByArgument, CaseIterable {
     isatty(file) == 1 && !["dumb", "", nil].contains(variable("TERM"))
   }
 }
-
-/// Returns the text with escape codes in place of characters that would control a terminal.
-///
-/// Line ends and tabs stay, and so does text that is already escaped.
-func printable(_ text: String) -> String {
-  if text.utf8.allSatisfy({ (0x20..<0x7F).contains($0) || $0 == 0x0A || $0 == 0x09 }) {
-    return text
-  }
-  return text.unicodeScalars.map { scalar in
-    "\n\t\\".unicodeScalars.contains(scalar) ? String(scalar) : escaped(String(scalar))
-  }.joined()
-}

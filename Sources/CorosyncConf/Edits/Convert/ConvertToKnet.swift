@@ -36,12 +36,12 @@ public struct ConvertToKnet: EditOperation {
   /// ``EditError/notConvertible(_:)`` with everything that is missing.
   public func conversion(of index: DocumentIndex) throws(EditError) -> Conversion {
     try index.document.requireWellFormed()
-    let sign = KnetSign(index, runsKnet: runsKnet)
+    let sign = KnetEvidence(index, runsKnet: runsKnet)
     if sign == .transport { return try conversion(of: index, sign) }
     let spelling = Misspellings(in: index)
     let corrected = DocumentIndex(spelling.corrected)
-    if let sign = sign ?? KnetSign(corrected, runsKnet: runsKnet) { return try nothing(sign) }
-    if !OldSign.isIn(corrected) { return try nothing(.nothingOlder) }
+    if let sign = sign ?? KnetEvidence(corrected, runsKnet: runsKnet) { return try nothing(sign) }
+    if !OldReleaseEvidence.isIn(corrected) { return try nothing(.nothingOlder) }
     let rest = try conversion(of: corrected, nil)
     if spelling.changes.isEmpty { return rest }
     guard let bytes = try? rest.edits.apply(to: corrected.document.bytes) else {
@@ -55,11 +55,11 @@ public struct ConvertToKnet: EditOperation {
   /// Returns true if a file is for corosync 1 or 2: something in it is only for older releases, and
   /// nothing is only for corosync 3.
   package static func isForOldRelease(_ index: DocumentIndex) -> Bool {
-    KnetSign(index, runsKnet: false) == nil && OldSign.isIn(index)
+    KnetEvidence(index, runsKnet: false) == nil && OldReleaseEvidence.isIn(index)
   }
 
   /// Returns an empty conversion, for a file that already uses knet by default.
-  private func nothing(_ sign: KnetSign) throws(EditError) -> Conversion {
+  private func nothing(_ sign: KnetEvidence) throws(EditError) -> Conversion {
     guard names.isEmpty, nodes.isEmpty else {
       throw .notConvertible([
         "nothing is to be converted, since \(sign.reason); \"corosync-edit node\" names and adds "
@@ -70,7 +70,7 @@ public struct ConvertToKnet: EditOperation {
   }
 
   private func conversion(
-    of index: DocumentIndex, _ sign: KnetSign?
+    of index: DocumentIndex, _ sign: KnetEvidence?
   ) throws(EditError) -> Conversion {
     var draft = ConversionDraft(index, isForKnet: sign != nil)
     draft.refuseValues()
@@ -135,7 +135,7 @@ public struct ConversionChange: Sendable, Hashable {
 ///
 /// Most such files, for example those of Proxmox VE, have no key `transport`: without it corosync 3
 /// uses knet, and older releases used udp.
-enum KnetSign: Equatable {
+enum KnetEvidence: Equatable {
   /// The file has `transport: knet`.
   case transport
   /// A line with a key that no release before corosync 3 reads.
@@ -197,7 +197,7 @@ enum KnetSign: Equatable {
 /// Looks for signs that a file is for corosync 1 or 2.
 ///
 /// They count only if nothing in the file needs knet.
-private enum OldSign {
+private enum OldReleaseEvidence {
   /// Returns true if the file names a transport or the cipher 3des, has no node list, or has a key
   /// or section without effect in knet.
   ///

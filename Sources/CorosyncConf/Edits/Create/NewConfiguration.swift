@@ -46,7 +46,7 @@ public struct NewConfiguration: Sendable, Hashable {
 
   private static func check(clusterName name: String) throws(EditError) {
     do {
-      try Writability.check(
+      try WritabilityCheck.check(
         value: name, lineLength: "\tcluster_name: ".utf8.count + name.utf8.count)
     } catch {
       throw .refused("the cluster's name: \(error)")

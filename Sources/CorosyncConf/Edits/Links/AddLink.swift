@@ -130,7 +130,7 @@ public struct AddLink: EditOperation {
     }
     let line = SectionStyle(of: document.lines[neighbour.line], in: document)
       .line(link.addressKey, address.utf8)
-    try Writability.check(value: address, lineLength: line.count - 1)
+    try WritabilityCheck.check(value: address, lineLength: line.count - 1)
     let place = lower == nil ? neighbour.line - 1 : neighbour.line
     return InsertionPoint(behind: place, in: document).insert(line)
   }

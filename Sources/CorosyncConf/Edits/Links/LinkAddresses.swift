@@ -27,8 +27,12 @@ public struct LinkAddresses: Sendable, Hashable {
   /// of ``network``.
   ///
   /// Throws ``EditError`` if no link provides host parts, if an address would be the network
-  /// address or the broadcast address, or if two nodes would get the same address.
+  /// address or the broadcast address, or if two nodes would get the same address. Also throws if
+  /// there is neither an address nor a network, as after `IPNetwork("typo")`, which is nil.
   public func addresses(in configuration: Configuration) throws(EditError) -> [NodeID: String] {
+    if given.isEmpty, network == nil {
+      throw .refused("the link has no addresses, and no network such as 10.20.20.0/24")
+    }
     let nodes = try NodeTable(configuration.index)
     try nodes.requireIDs()
     var addresses = try givenAddresses(in: nodes)

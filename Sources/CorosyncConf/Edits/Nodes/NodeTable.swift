@@ -216,7 +216,7 @@ public struct RenameNode: EditOperation {
       throw .refused("node \(node.label) has no section", instead: "write one first")
     }
     let line = SectionStyle(section: section, in: nodes.index).line("name", name.utf8)
-    try Writability.check(value: name, lineLength: line.count - 1)
+    try WritabilityCheck.check(value: name, lineLength: line.count - 1)
     return InsertionPoint(behind: document.sections[section].openLine, in: document).insert(line)
   }
 }

@@ -11,7 +11,7 @@ enum AddressNotHereRule: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let machine = subject.host?.machine, !machine.addresses.isEmpty else { return [] }
     let own = Set(machine.addresses)
-    let (before, former) = (subject.old.nodesByID, FormerNodes(subject.old.nodes))
+    let (before, former) = (subject.old.nodesByID, NodeMatcher(subject.old.nodes))
     return subject.new.nodes.flatMap { node -> [Hazard] in
       guard let id = node.id?.value else { return [] }
       let old = before[id] ?? former.first(like: node)

@@ -12,11 +12,7 @@ enum KeyNotReadRule: HazardRule {
       let section = key.names.split(separator: ".").dropLast().joined(separator: ".")
       return section.isEmpty || Catalogue.section(section) != nil
         || unknown.insert(section).inserted
-    }.map { key in
-      hazard(
-        "nothing reads a key \"\(key.name)\" \(key.place)",
-        advice: "write it as \(list(key.meant.map { "\"\($0)\"" }, "or"))", at: key.range)
-    }
+    }.map { hazard($0.message, advice: $0.advice, at: $0.range) }
   }
 }
 
@@ -30,9 +26,10 @@ package struct UnreadKey: Sendable {
   /// Each is the path of a key, or its name alone if the section is right.
   package let meant: [String]
 
-  /// The place of the key in words.
-  let place: String
-  let name: String
+  /// The mistake, in one clause.
+  let message: String
+
+  var advice: String { "write it as \(list(meant.map { "\"\($0)\"" }, "or"))" }
 
   /// The range of the name in the file.
   let range: Range<Int>
@@ -51,7 +48,7 @@ package struct UnreadKey: Sendable {
     meant = key.home.known == nil ? Self.meant(inUnknownSection: key) : Self.meant(by: key)
     if meant.isEmpty { return nil }
     (names, range) = (key.fullPath, key.nameRange)
-    (name, place) = (secrets.redacted(key.name), key.place(secrets))
+    message = "nothing reads a key \"\(secrets.redacted(key.name))\" \(key.place(secrets))"
   }
 
   private static func meant(by key: FileKey) -> [String] {

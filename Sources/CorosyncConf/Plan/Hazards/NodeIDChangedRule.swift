@@ -8,7 +8,7 @@ enum NodeIDChangedRule: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let (old, new) = (subject.old, subject.new)
     let remaining = Set(new.nodes.compactMap(\.id?.value))
-    let formerNodes = FormerNodes(old.nodes)
+    let formerNodes = NodeMatcher(old.nodes)
     let unique = new.nodesByID
     return new.nodes.compactMap { node in
       guard let id = node.id, unique[id.value] != nil, let former = formerNodes.first(like: node),

@@ -7,7 +7,7 @@ enum RefusedWithRunningValueRule: HazardRule {
   static let kind = Hazard.Kind.refusedByReload
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    ReloadView(of: subject.new, over: subject.old, options: subject.options).additions.map {
+    ReloadFindings(of: subject.new, over: subject.old, options: subject.options).additions.map {
       hazard(
         "running daemons read the file with the transport and ip_version that they have, and refuse "
           + "it: " + $0.message,

@@ -210,9 +210,9 @@ public final class ClusterTraits: Sendable {
   /// All addresses, to tell whether two files with one cluster name are copies.
   var identities: Set<AddressText> { madeIdentities { Identities(all: Set(meanings)) }.all }
   private let meanings: [AddressText]
-  private let madeIdentities = OnDemand<Identities>()
+  private let madeIdentities = LazyValue<Identities>()
 
-  /// Wraps the set so that Swift need not search all conformances at each start, as ``LaterValue``
+  /// Wraps the set so that Swift need not search all conformances at each start, as ``ValueSinceRelease``
   /// explains.
   private struct Identities { let all: Set<AddressText> }
 

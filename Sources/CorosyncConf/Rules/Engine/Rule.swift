@@ -16,7 +16,7 @@ public protocol Rule: Sendable {
   /// The effect of the rule's repairs on what the daemon loads; `byHand` if there are none.
   static var repair: RuleRepair { get }
 
-  /// The explanation of the rule for people.
+  /// The explanation of the rule for people; empty by default.
   static var explanation: RuleExplanation { get }
 
   /// Returns the explanation of one of the rule's names; ``explanation`` for a rule with one name.
@@ -32,6 +32,9 @@ extension Rule {
   public static var stage: RuleStage { .advice }
   public static var severity: Diagnostic.Severity { stage.isDaemonRefusal ? .error : .warning }
   public static var repair: RuleRepair { .byHand }
+  public static var explanation: RuleExplanation {
+    RuleExplanation(finds: "", why: "", example: "", fix: "", source: "")
+  }
   public static func explanation(of id: RuleID) -> RuleExplanation { explanation }
 
   static var id: RuleID { ids.first ?? "" }

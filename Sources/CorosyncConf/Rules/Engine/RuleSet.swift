@@ -50,7 +50,7 @@ public struct RuleSet: Sendable {
   public func check(_ subject: RuleSubject) -> [Diagnostic] {
     let findings =
       rules.contains { $0 is LayoutRule.Type }
-      ? findings(about: subject, MeantLayout.Step.allCases[...]) : findings(about: subject)
+      ? findings(about: subject, CorrectedLayout.Step.allCases[...]) : findings(about: subject)
     return findings.withAllowedRepairs(in: subject.document)
   }
 
@@ -76,47 +76,49 @@ extension RuleSet {
   ///
   /// If the corrections remove no refusal of corosync, the uncorrected file is checked instead.
   private func findings(
-    about subject: RuleSubject, _ steps: ArraySlice<MeantLayout.Step>
+    about subject: RuleSubject, _ steps: ArraySlice<CorrectedLayout.Step>
   ) -> [Diagnostic] {
     guard let step = steps.first else { return findings(about: subject) }
     let asRead = findings(about: subject, steps.dropFirst())
     let document = subject.configuration.document
     if asRead.contains(where: \.rule.isAboutWholeText) { return asRead }
-    guard step.mayBeNeeded(subject), let layout = MeantLayout(document, step) else { return asRead }
+    guard step.mayBeNeeded(subject), let layout = CorrectedLayout(document, step) else {
+      return asRead
+    }
     let asMeant = layout.inPlace(findings(about: subject.about(layout.document), steps.dropFirst()))
     let left = refusals(among: asMeant)
     let solved = refusals(among: asRead).subtracting(left)
     let line = { (range: Range<Int>) in document.lineIndex(at: range.lowerBound) }
     if solved.isEmpty {
-      let lines = Set(layout.slips.map { line($0.range) })
+      let lines = Set(layout.faults.map { line($0.range) })
       let rest = asRead.filter { $0.severity == .error || !lines.contains(line($0.range)) }
-      return (rest + warnings(layout.slips)).sortedByPosition().withRepairsThatFit(document)
+      return (rest + warnings(layout.faults)).sortedByPosition().withRepairsThatFit(document)
     }
-    // Only a slip in a value can count as accepted: one in a name or brace affects other lines too.
+    // Only a fault in a value can count as accepted: one in a name or brace affects other lines too.
     let lines = Set(solved.map { line($0.range) })
-    let isTaken = { (slip: MeantLayout.Slip) in
-      let place = line(slip.range)
+    let isTaken = { (fault: CorrectedLayout.Fault) in
+      let place = line(fault.range)
       return document.isWellFormed && !lines.contains(place)
-        && place.map { document.lines[$0].value.contains(slip.range.lowerBound) } ?? false
+        && place.map { document.lines[$0].value.contains(fault.range.lowerBound) } ?? false
     }
     // A fault of many lines is reported once, even if corosync accepts some of them.
-    let refused = LayoutRule.joinedKinds(of: layout.slips).intersection(
-      layout.slips.filter { !isTaken($0) }.map(\.kind))
-    let taken = layout.slips.filter { isTaken($0) && !refused.contains($0.kind) }
-    let areAllTaken = taken.count == layout.slips.count
+    let refused = LayoutRule.joinedKinds(of: layout.faults).intersection(
+      layout.faults.filter { !isTaken($0) }.map(\.kind))
+    let taken = layout.faults.filter { isTaken($0) && !refused.contains($0.kind) }
+    let areAllTaken = taken.count == layout.faults.count
     let errors = LayoutRule.findings(
-      layout.slips.filter { areAllTaken || !isTaken($0) || refused.contains($0.kind) }, .error)
+      layout.faults.filter { areAllTaken || !isTaken($0) || refused.contains($0.kind) }, .error)
     // Further faults of layout on a corrected line are reported only once the file is corrected.
-    let places = Set(layout.slips.map { line($0.range) })
+    let places = Set(layout.faults.map { line($0.range) })
     let others = asMeant.filter {
       !LayoutRule.ids.contains($0.rule) || !places.contains(line($0.range))
     }
     return (errors + warnings(areAllTaken ? [] : taken) + others).sortedByPosition()
   }
 
-  /// Returns warnings about slips; none if this set only has rules for what the daemon refuses.
-  private func warnings(_ slips: [MeantLayout.Slip]) -> [Diagnostic] {
-    rules.allSatisfy { $0.stage.isDaemonRefusal } ? [] : LayoutRule.findings(slips, .warning)
+  /// Returns warnings about faults; none if this set only has rules for what the daemon refuses.
+  private func warnings(_ faults: [CorrectedLayout.Fault]) -> [Diagnostic] {
+    rules.allSatisfy { $0.stage.isDaemonRefusal } ? [] : LayoutRule.findings(faults, .warning)
   }
 
   private func refusals(among findings: [Diagnostic]) -> Set<Refusal> {

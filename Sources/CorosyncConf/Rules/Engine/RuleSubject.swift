@@ -17,11 +17,11 @@ public struct RuleSubject: Sendable {
   /// The versions of the file from which this one was made by corrections.
   private var originals: [Configuration] = []
 
-  private let madeSecrets = OnDemand<Secrets>()
-  private let madeKeys = OnDemand<[FileKey]>()
+  private let madeSecrets = LazyValue<Secrets>()
+  private let madeKeys = LazyValue<[FileKey]>()
 
   /// The marks that at least one key has.
-  let marks: KeyMarks
+  let marks: KeyFeatures
 
   /// True if a name is repeated in a section, or in sections that the daemon merges.
   ///
@@ -90,15 +90,15 @@ public struct RuleSubject: Sendable {
   }
 
   /// Returns the marks of all keys, and true if a name may be repeated.
-  private static func marks(of configuration: Configuration) -> (KeyMarks, hasRepetition: Bool) {
+  private static func marks(of configuration: Configuration) -> (KeyFeatures, hasRepetition: Bool) {
     let (document, sections) = (configuration.document, configuration.projection.sections)
     let bytes = document.bytes
-    var marks: KeyMarks = []
+    var marks: KeyFeatures = []
     var codes: [UInt64] = []
     codes.reserveCapacity(document.lines.count / 2)
     for line in document.lines where line.kind == .pair {
       let home = sections[line.section]
-      marks.formUnion(KeyMarks(line, home, in: bytes))
+      marks.formUnion(KeyFeatures(line, home, in: bytes))
       let section = home.sharesKeys ? home.code : UInt64(line.section)
       codes.append(section &* 31 ^ line.name.lazy.map { bytes[$0] }.code)
     }

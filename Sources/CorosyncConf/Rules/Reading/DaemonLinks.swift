@@ -13,7 +13,7 @@ struct DaemonLinks: Sendable {
 
   /// The links with settings that the daemon reads, each with the range of its first setting.
   ///
-  /// The dictionary's keys are `Int` for the reason that ``LaterValue`` names.
+  /// The dictionary's keys are `Int` for the reason that ``ValueSinceRelease`` names.
   private(set) var settings: [Int: Range<Int>] = [:]
 
   /// True if a link has a setting that is a text.

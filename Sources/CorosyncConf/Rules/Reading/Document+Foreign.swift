@@ -14,16 +14,16 @@ extension Document {
   /// The values of such a text would only mislead.
   package var garbling: Diagnostic? {
     let isHidden = hasGarbledSections
-    guard isHidden || !isWellFormed, let slips = MeantLayout(self, .characters)?.slips,
+    guard isHidden || !isWellFormed, let faults = CorrectedLayout(self, .characters)?.faults,
       isHidden
-        || slips.count > max(10, lines.count { $0.kind != .blank && $0.kind != .comment } / 2)
+        || faults.count > max(10, lines.count { $0.kind != .blank && $0.kind != .comment } / 2)
     else { return nil }
-    return LayoutRule.findings(slips, .error).first
+    return LayoutRule.findings(faults, .error).first
   }
 
   /// True if the text has sections of corosync only after its foreign characters are corrected.
   private var hasGarbledSections: Bool {
-    hasOnlyOtherLines && MeantLayout(self, .characters)?.document.hasKnownSection == true
+    hasOnlyOtherLines && CorrectedLayout(self, .characters)?.document.hasKnownSection == true
   }
 
   private var hasKnownSection: Bool {

@@ -28,38 +28,38 @@ struct FileKey: Sendable {
 /// feature.
 ///
 /// A mark means that a rule may find something, not that it does.
-struct KeyMarks: OptionSet, Sendable {
+struct KeyFeatures: OptionSet, Sendable {
   let rawValue: UInt16
 
   /// Keys whose name is not in the catalogue.
-  static let unknown = KeyMarks(rawValue: 1)
+  static let unknown = KeyFeatures(rawValue: 1)
   /// Keys that may belong to other parts of the map, or that other programs set.
-  static let reserved = KeyMarks(rawValue: 2)
-  static let dotted = KeyMarks(rawValue: 4)
-  static let retired = KeyMarks(rawValue: 8)
+  static let reserved = KeyFeatures(rawValue: 2)
+  static let dotted = KeyFeatures(rawValue: 4)
+  static let retired = KeyFeatures(rawValue: 8)
   /// Keys with a value that corosync ignores.
-  static let ignoring = KeyMarks(rawValue: 16)
+  static let ignoring = KeyFeatures(rawValue: 16)
 
   /// Values with a `#`, values in quotation marks, and values that end with a byte A0.
-  static let numberSign = KeyMarks(rawValue: 32)
-  static let quoted = KeyMarks(rawValue: 64)
-  static let cut = KeyMarks(rawValue: 128)
+  static let numberSign = KeyFeatures(rawValue: 32)
+  static let quoted = KeyFeatures(rawValue: 64)
+  static let cut = KeyFeatures(rawValue: 128)
 
   /// Keys that were added in a release after ``oldRelease``.
-  static let recent = KeyMarks(rawValue: 2048)
+  static let recent = KeyFeatures(rawValue: 2048)
   static let oldRelease = Release(3, 1, 0)
 
   /// Keys that a transport does not use.
-  static func unused(by transport: Transport) -> KeyMarks {
+  static func unused(by transport: Transport) -> KeyFeatures {
     switch transport {
-    case .knet: KeyMarks(rawValue: 256)
-    case .udpu: KeyMarks(rawValue: 512)
-    case .udp: KeyMarks(rawValue: 1024)
+    case .knet: KeyFeatures(rawValue: 256)
+    case .udpu: KeyFeatures(rawValue: 512)
+    case .udp: KeyFeatures(rawValue: 1024)
     }
   }
 }
 
-extension KeyMarks {
+extension KeyFeatures {
   /// Creates the marks that every line with this key has.
   init(_ entry: CatalogueEntry) {
     self = []
@@ -99,7 +99,7 @@ extension KeyMarks {
 }
 
 /// Parts of the daemon's map that don't belong in files.
-enum Reserved {
+enum ReservedNames {
   private static let roots = [
     "runtime.", "config.", "internal_configuration.", "stats.", "cfg.", "uidgid.uid.",
     "uidgid.gid.", "uidgid.config.",
@@ -120,7 +120,7 @@ extension FileKey {
   var isReserved: Bool {
     if home.isReserved { return true }
     guard home.canReserve else { return false }
-    return Reserved.contains(fullPath) && !["uid", "gid"].contains(name)
+    return ReservedNames.contains(fullPath) && !["uid", "gid"].contains(name)
   }
 }
 
@@ -137,7 +137,7 @@ extension Document {
 /// The keys in each section, for repairs that rename a key or section.
 ///
 /// Such a repair must not make a second line for a key, since only one of the two would count.
-struct KeyPlaces {
+struct KeysBySection {
   /// A name in a section, or in sections that the daemon merges.
   private struct Place: Hashable {
     let section: Int

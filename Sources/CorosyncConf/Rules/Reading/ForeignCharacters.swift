@@ -4,7 +4,7 @@
 struct ForeignCharacters {
   private struct Place {
     let range: Range<Int>
-    let kind: MeantLayout.Slip.Kind
+    let kind: CorrectedLayout.Fault.Kind
 
     /// The text that was meant.
     let text: String
@@ -29,14 +29,14 @@ struct ForeignCharacters {
 
   /// Returns the replacements for each line that is no comment, and for the byte order mark of the
   /// file; none if there are too many.
-  static func slips(in document: Document) -> [MeantLayout.Slip] {
+  static func faults(in document: Document) -> [CorrectedLayout.Fault] {
     // A local copy, because each use of a static property checks if it is initialised.
     let suspicious = suspicious
     let hasEqualsSign = document.bytes.firstIndex(of: equalsSign, in: document.bytes.indices) != nil
     guard hasEqualsSign || document.bytes.contains(where: { suspicious[Int($0)] }) else {
       return []
     }
-    var slips: [MeantLayout.Slip] = []
+    var faults: [CorrectedLayout.Fault] = []
     var count = 0
     for line in document.lines where line.kind != .comment && line.kind != .blank {
       guard line.range.count <= TextLimit.correctedLine,
@@ -46,9 +46,9 @@ struct ForeignCharacters {
       let characters = ForeignCharacters(in: line, of: document)
       count += characters.found.count
       if count > TextLimit.edits { return [] }
-      slips += characters.slips
+      faults += characters.faults
     }
-    return slips
+    return faults
   }
 
   /// Returns true if a byte can belong to such a character, or start a code of HTML or Markdown.
@@ -62,13 +62,13 @@ struct ForeignCharacters {
   private static let suspicious = (UInt8.min...UInt8.max).map(isSuspicious)
 
   /// The faults of the line: one for each kind, with its replacements in the whole line.
-  private var slips: [MeantLayout.Slip] {
-    var kinds: [MeantLayout.Slip.Kind] = []
+  private var faults: [CorrectedLayout.Fault] {
+    var kinds: [CorrectedLayout.Fault.Kind] = []
     for place in found where !kinds.contains(place.kind) { kinds.append(place.kind) }
     return kinds.compactMap { kind in
       let places = found.filter { $0.kind == kind }
       return places.first.map { first in
-        MeantLayout.Slip(
+        CorrectedLayout.Fault(
           kind: kind, range: first.range, message: first.message,
           edits: places.map { SourceEdit(range: $0.range, replacement: $0.text.utf8) })
       }
@@ -190,7 +190,7 @@ extension ForeignCharacters {
   }
 
   private mutating func add(
-    _ kind: MeantLayout.Slip.Kind, _ range: Range<Int>, _ text: String, _ message: String
+    _ kind: CorrectedLayout.Fault.Kind, _ range: Range<Int>, _ text: String, _ message: String
   ) {
     found.append(Place(range: range, kind: kind, text: text, message: message))
     if text == ":", range.lowerBound < valueStart { beginValue(at: range.upperBound) }

@@ -13,7 +13,7 @@ struct ForeignContent {
     case otherFormat
     /// The file has lines around a configuration, such as a shell's prompt or sentences.
     case otherLines
-    /// One line between the sections is no statement; it may be a slip of the pen.
+    /// One line between the sections is no statement; it may be a typing mistake.
     case strayLine
   }
 
@@ -37,12 +37,12 @@ struct ForeignContent {
       return
     }
     var meant = decoded.text
-    let marks = SurroundingLines.slips(in: meant)
+    let marks = SurroundingLines.faults(in: meant)
     let mark = marks.first.map { meant.position(of: $0.range.lowerBound).line }
     let isReadable = meant.isWellFormed
     let isScript = meant.bytes.starts(with: "#!".utf8)
-    for step in [MeantLayout.Step.surroundings, .characters, .statements] {
-      meant = MeantLayout(meant, step)?.document ?? meant
+    for step in [CorrectedLayout.Step.surroundings, .characters, .statements] {
+      meant = CorrectedLayout(meant, step)?.document ?? meant
     }
     let others = Self.otherLines(in: meant, isReadable: isReadable)
     if let lack = Self.lack(of: meant) {
@@ -162,7 +162,9 @@ extension Document {
       case .otherKeys, .otherLines, .strayLine: break
       }
     }
-    guard isStrict, Draft(CopiedText.decoding(self).text)?.kind == .template else { return nil }
+    guard isStrict, UnfinishedFile(CopiedText.decoding(self).text)?.kind == .template else {
+      return nil
+    }
     return .refused("this is a template", instead: "change it by hand")
   }
 }

@@ -7,15 +7,15 @@ struct StatementLines {
   /// The blanks for one level of indentation.
   private let step: [UInt8]
   private lazy var secrets = Secrets(in: document)
-  private var slips: [MeantLayout.Slip] = []
+  private var faults: [CorrectedLayout.Fault] = []
 
   /// The offset of the brace that opens a section whose name is on a line above.
   private var joinedBrace: Int?
 
-  static func slips(in document: Document) -> [MeantLayout.Slip] {
+  static func faults(in document: Document) -> [CorrectedLayout.Fault] {
     var lines = StatementLines(document)
     for index in document.lines.indices { lines.read(index) }
-    return lines.slips
+    return lines.faults
   }
 
   private init(_ document: Document) {
@@ -37,16 +37,16 @@ struct StatementLines {
       guard let brace = braceBelow(index) else { return }
       joinedBrace = brace
       let name = secrets.redacted(document[last.range])
-      slips.append(
-        MeantLayout.Slip(
+      faults.append(
+        CorrectedLayout.Fault(
           kind: .braceOnOwnLine, range: last.range,
           message: "\"{\" must stand on the line of \"\(name)\"",
           edits: [SourceEdit(range: last.range.upperBound..<brace + 1, replacement: " {".utf8)]))
     }
     let edits = edits(parts, scanner.end, line)
     guard !edits.isEmpty, let first = parts.first, let last = parts.last else { return }
-    slips.append(
-      MeantLayout.Slip(
+    faults.append(
+      CorrectedLayout.Fault(
         kind: parts.count > 1 ? .statementsOnOneLine : .semicolon,
         range: first.range.lowerBound..<last.range.upperBound,
         message: parts.count > 1

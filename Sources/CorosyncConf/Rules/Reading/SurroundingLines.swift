@@ -1,8 +1,8 @@
 /// Finds lines that were copied with a file and don't belong to it, such as a shell's prompt or the
 /// marks of code in Markdown.
 enum SurroundingLines {
-  /// Returns a slip for each such line outside of all sections.
-  static func slips(in document: Document) -> [MeantLayout.Slip] {
+  /// Returns a fault for each such line outside of all sections.
+  static func faults(in document: Document) -> [CorrectedLayout.Fault] {
     let lines = document.lines
     // If corosync can read the file, only its first lines and its last one can be such lines.
     var ends = [
@@ -15,19 +15,19 @@ enum SurroundingLines {
       let line = lines[index]
       if line.kind == .comment { return nil }
       let text = document[line.content].drop(while: \.isBlank)
-      if let slip = forumMark(in: text, of: line) { return slip }
+      if let fault = forumMark(in: text, of: line) { return fault }
       guard line.section == 0, line.kind == .pair || line.kind == .invalid else { return nil }
       if let word = endOfHereDocument(text) { words.insert(word) }
       guard let name = words.contains(Array(text)) ? "the end of a command" : name(ofMark: text)
       else { return nil }
-      return slip(removing: line, at: text.indices, name)
+      return fault(removing: line, at: text.indices, name)
     }
   }
 
-  private static func slip(
+  private static func fault(
     removing line: Line, at range: Range<Int>, _ name: String
-  ) -> MeantLayout.Slip {
-    MeantLayout.Slip(
+  ) -> CorrectedLayout.Fault {
+    CorrectedLayout.Fault(
       kind: .textAroundFile, range: range,
       message: "this line is \(name) and not part of the file; remove it",
       edits: [.remove(line.range)])
@@ -35,7 +35,8 @@ enum SurroundingLines {
 
   /// Finds a mark that forums and ticket systems put around code; it may be on one line with text
   /// of the file.
-  private static func forumMark(in text: ArraySlice<UInt8>, of line: Line) -> MeantLayout.Slip? {
+  private static func forumMark(in text: ArraySlice<UInt8>, of line: Line) -> CorrectedLayout.Fault?
+  {
     let mark: ArraySlice<UInt8>
     if let start = forumMarks.first(where: { text.starts(with: $0.utf8) }) {
       mark = text.prefix(start.utf8.count)
@@ -46,7 +47,7 @@ enum SurroundingLines {
     } else {
       return nil
     }
-    return MeantLayout.Slip(
+    return CorrectedLayout.Fault(
       kind: .textAroundFile, range: mark.indices,
       message: "\"\(escaped(mark))\" marks code in a forum, and is no part of the file; remove it",
       edits: [.remove(mark.count == text.count ? line.range : mark.indices)])

@@ -12,20 +12,20 @@ public struct TextRenderer: Sendable {
   public func lines(_ finding: LintFinding) -> [String] {
     let isError = finding.severity == .error
     let severity = paint(finding.severity.rawValue, isError ? .error : .warning)
-    let head =
-      "\(place(finding.file, finding.span)): \(severity): \(printable(finding.message)) "
-      + "[\(finding.rule)]"
+    let message = printable(finding.message, asOneLine: true)
+    let head = "\(place(finding.file, finding.span)): \(severity): \(message) [\(finding.rule)]"
     return [head] + excerpt(finding.excerpt, finding.span, isError ? .error : .warning)
       + finding.notes.flatMap { lines($0) } + finding.fixes.map { line($0) }
   }
 
   private func lines(_ note: LintFinding.Note) -> [String] {
-    ["\(place(note.file, note.span)): \(paint("note", .note)): \(printable(note.message))"]
+    let message = printable(note.message, asOneLine: true)
+    return ["\(place(note.file, note.span)): \(paint("note", .note)): \(message)"]
       + excerpt(note.excerpt, note.span, .note)
   }
 
   private func line(_ fix: LintFinding.Fix) -> String {
-    "  \(paint("fix", .note)): \(printable(fix.title)) (\(fix.option))"
+    "  \(paint("fix", .note)): \(printable(fix.title, asOneLine: true)) (\(fix.option))"
   }
 
   private func place(_ file: String, _ span: SourceSpan) -> String {
@@ -47,14 +47,6 @@ public struct TextRenderer: Sendable {
   private func trimmingEnd(_ text: String) -> String {
     String(text[..<(text.lastIndex { $0 != " " }.map { text.index(after: $0) } ?? text.startIndex)])
   }
-}
-
-/// Returns a text without characters that could control a terminal or hide on a page.
-///
-/// All other characters stay, including backslashes.
-func printable(_ text: String) -> String {
-  if text.utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return text }
-  return text.unicodeScalars.reduce(into: "") { $0 += $1 == "\\" ? "\\" : escaped(String($1)) }
 }
 
 extension LintFinding.Fix {

@@ -1,5 +1,5 @@
 /// A file that is no configuration yet: a template, or the result of an unfinished merge.
-struct Draft {
+struct UnfinishedFile {
   enum Kind: String, CaseIterable {
     case template
     case merge = "unfinished-merge"

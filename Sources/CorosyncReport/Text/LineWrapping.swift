@@ -1,7 +1,7 @@
 import CorosyncConf
 
 /// Splits text into lines of a given width.
-enum Folding {
+enum LineWrapping {
   /// Returns lines of whole words; only a word that is longer than a line is split.
   static func words(_ text: String, width: Int, indentation: String = "") -> [String] {
     let words = text.split(separator: " ")

@@ -1,7 +1,7 @@
 import CorosyncConf
 
 /// The texts that all output formats of a picture share, escaped for terminals.
-struct Caption {
+struct DrawingLabels {
   private let drawing: Drawing
 
   init(_ drawing: Drawing) { self.drawing = drawing }

@@ -1,7 +1,7 @@
 /// A copy of a file in which the lines that corosync would misread are corrected.
 ///
 /// Other findings about the original file often only follow from these lines.
-struct MeantLayout {
+struct CorrectedLayout {
   /// The steps of the correction, each of which starts from the result of the one before.
   enum Step: CaseIterable {
     /// Lines that were copied with the file.
@@ -15,7 +15,7 @@ struct MeantLayout {
   }
 
   /// A place that has to be corrected.
-  struct Slip {
+  struct Fault {
     enum Kind: String, CaseIterable {
       case textAroundFile = "text-around-file"
       case byteOrderMark = "byte-order-mark"
@@ -46,7 +46,7 @@ struct MeantLayout {
   }
 
   /// The corrected places in the order of the file; at least one.
-  let slips: [Slip]
+  let faults: [Fault]
 
   /// The file as it was meant.
   let document: Document
@@ -58,15 +58,15 @@ struct MeantLayout {
   ///
   /// Takes time in proportion to the file.
   init?(_ document: Document, _ step: Step) {
-    slips =
+    faults =
       switch step {
-      case .surroundings: SurroundingLines.slips(in: document)
-      case .characters: ForeignCharacters.slips(in: document)
-      case .statements: StatementLines.slips(in: document)
-      case .values: document.lines.compactMap { Slip(valueOf: $0, document) }
+      case .surroundings: SurroundingLines.faults(in: document)
+      case .characters: ForeignCharacters.faults(in: document)
+      case .statements: StatementLines.faults(in: document)
+      case .values: document.lines.compactMap { Fault(valueOf: $0, document) }
       }
-    if slips.isEmpty { return nil }
-    let edits = slips.flatMap(\.edits).sorted { $0.range.lowerBound < $1.range.lowerBound }
+    if faults.isEmpty { return nil }
+    let edits = faults.flatMap(\.edits).sorted { $0.range.lowerBound < $1.range.lowerBound }
     // Splitting lines can make many more of them than the file has.
     guard let bytes = try? edits.apply(to: document.bytes),
       step != .statements || !TextLimit.isExceeded(by: bytes)
@@ -81,13 +81,13 @@ struct MeantLayout {
   }
 }
 
-extension MeantLayout.Step {
+extension CorrectedLayout.Step {
   func mayBeNeeded(_ subject: RuleSubject) -> Bool {
     self != .values || !subject.marks.isDisjoint(with: [.numberSign, .quoted])
   }
 }
 
-extension MeantLayout {
+extension CorrectedLayout {
   /// Returns findings about ``document`` at their places in the original file.
   ///
   /// Their repairs are removed, since the edits would only fit the corrected file.
@@ -116,7 +116,7 @@ extension MeantLayout {
 
 // MARK: - Comments and quotation marks
 
-extension MeantLayout.Slip {
+extension CorrectedLayout.Fault {
   /// Finds a comment behind a value, or quotation marks around it; nil if there is neither.
   fileprivate init?(valueOf line: Line, _ document: Document) {
     // Commands of the heuristics may have both.

@@ -3,7 +3,7 @@
 /// A running daemon reads the new file with the transport and the IP version that it was started
 /// with, whatever the file says, and uses a node list that a start would ignore. Source: the
 /// daemon's `remove_ro_entries`, which comes before `totemconfig_configure_new_params`.
-struct ReloadView {
+struct ReloadFindings {
   /// The faults for which a running daemon refuses the file.
   let refusals: [Diagnostic]
 
