@@ -51,10 +51,8 @@ build:
 	$(SWIFT) build
 
 # The tests with clusters run after all others, which would take the processor from the daemons.
-with_clusters := ^(ClusterTests|DeviceTests|LabTests|PlanLabTests)\.
-
 test: packages
-	@SWIFT="$(SWIFT)" Tests/run $(or $(SWIFT_TEST_FLAGS),--last '$(with_clusters)')
+	@SWIFT="$(SWIFT)" Tests/run $(or $(SWIFT_TEST_FLAGS),--last '^ClusterTests\.')
 
 # The simulation runs last and alone, because it needs both processors.
 check: packages

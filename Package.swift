@@ -28,26 +28,21 @@ let package = Package(
     // MARK: The file
 
     .target(name: "CorosyncConf"),
-    .testTarget(name: "CorosyncSyntaxTests", dependencies: ["CorosyncConf", "TestSupport"]),
-    .testTarget(name: "CorosyncDiagnosticsTests", dependencies: ["CorosyncConf", "TestSupport"]),
-    .testTarget(name: "CorosyncModelTests", dependencies: ["CorosyncConf", "TestSupport"]),
-    .testTarget(name: "CorosyncEditingTests", dependencies: ["CorosyncConf", "TestSupport"]),
     .testTarget(
-      name: "RuleTests",
+      name: "CorosyncConfTests",
       dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport", "corosync-edit"],
-      exclude: ["Golden"]),
-    .testTarget(name: "CorosyncPlanTests", dependencies: ["CorosyncConf", "TestSupport"]),
-    .testTarget(name: "SectionCoverageTests", dependencies: ["CorosyncConf"]),
+      exclude: ["Rules/Golden"]),
 
     // MARK: What people are told of it
 
     .target(name: "CorosyncReport", dependencies: ["CorosyncConf"]),
-    // Properties that hold for every file, tried on real files and on random ones.
     .testTarget(
-      name: "PropertyTests", dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport"]),
-    .testTarget(
-      name: "CorosyncDrawingTests",
-      dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport"], exclude: ["Golden"]),
+      name: "CorosyncReportTests",
+      dependencies: [
+        "CorosyncConf", "CorosyncReport", "CorosyncStore", "TestSupport", "corosync-edit",
+        .product(name: "SystemPackage", package: "swift-system"),
+      ],
+      exclude: ["Drawing/Golden", "Lint/Golden", "Lint/Schemas", "Lint/check"]),
 
     // Former names of CorosyncReport, for programs that import them.
     .target(
@@ -101,6 +96,12 @@ let package = Package(
         .product(name: "Subprocess", package: "swift-subprocess"),
         .product(name: "SystemPackage", package: "swift-system"),
       ]),
+    .testTarget(
+      name: "CorosyncSafeEditTests",
+      dependencies: [
+        "CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore", "TestSupport",
+        .product(name: "SystemPackage", package: "swift-system"),
+      ]),
 
     // Whole clusters in one process, by the thousand.
     .testTarget(
@@ -132,17 +133,11 @@ let package = Package(
     .testTarget(
       name: "CommandTests", dependencies: ["CorosyncConf", "corosync-edit", "TestSupport"]),
     .testTarget(
-      name: "LintTests",
-      dependencies: [
-        "CorosyncConf", "CorosyncReport", "CorosyncStore", "TestSupport", "corosync-edit",
-        .product(name: "SystemPackage", package: "swift-system"),
-      ],
-      exclude: ["Schemas", "Golden", "check"]),
-    .testTarget(
       name: "DocumentationTests",
       dependencies: [
-        "CorosyncConf", "CorosyncReport", "CorosyncSafeEdit", "CorosyncStore", "TestSupport",
-        "corosync-edit",
+        "CorosyncConf", "CorosyncDrawing", "CorosyncLint", "CorosyncReport", "CorosyncSafeEdit",
+        "CorosyncStore", "TestSupport", "check-file", "corosync-edit", "list-nodes", "move-link",
+        "read-token", "set-value",
       ]),
 
     // MARK: Examples
@@ -178,29 +173,20 @@ let package = Package(
         .product(name: "SystemPackage", package: "swift-system"),
       ],
       path: "Examples/set-value"),
-    .testTarget(
-      name: "ExamplesTests",
-      dependencies: [
-        "CorosyncConf", "CorosyncDrawing", "CorosyncLint", "CorosyncSafeEdit", "TestSupport",
-        "check-file", "list-nodes", "move-link", "read-token", "set-value",
-      ]),
 
-    .testTarget(
-      name: "CorosyncSafeEditTests",
-      dependencies: [
-        "CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore", "TestSupport",
-        .product(name: "SystemPackage", package: "swift-system"),
-      ]),
+    // MARK: Real clusters
 
-    // The command in a real cluster; and a program that goes into a reload unchecked.
     .testTarget(
       name: "ClusterTests",
-      dependencies: ["TestSupport", "corosync-edit", "cpg-witness", "unchecked-edit"]),
+      dependencies: [
+        "CorosyncConf", "TestSupport", "corosync-edit", "cpg-witness", "unchecked-edit",
+      ]),
     .systemLibrary(name: "CCpg", path: "Tests/CCpg"),
     .executableTarget(
       name: "cpg-witness",
       dependencies: [.target(name: "CCpg", condition: .when(traits: ["Runtime"]))],
       path: "Tests/CpgWitness"),
+    // A program that goes into a reload unchecked.
     .executableTarget(
       name: "unchecked-edit",
       dependencies: [
@@ -208,20 +194,6 @@ let package = Package(
         .product(name: "SystemPackage", package: "swift-system"),
       ],
       path: "Tests/UncheckedEdit"),
-
-    // The quorum device in a real cluster.
-    .testTarget(
-      name: "DeviceTests",
-      dependencies: [
-        "CorosyncConf", "TestSupport", "corosync-edit",
-      ]),
-
-    // The plan's words against what real daemons do with a file put in place by hand.
-    .testTarget(
-      name: "PlanLabTests", dependencies: ["CorosyncConf", "TestSupport", "corosync-edit"]),
-
-    // The command against a killing hand, failing disks and a real cluster.
-    .testTarget(name: "LabTests", dependencies: ["TestSupport", "corosync-edit"]),
 
     // MARK: For the tests
 

@@ -5,29 +5,21 @@ import Testing
 // run one after the other. Add a test to the suite that ends first, if it fits there.
 
 /// Tests of the program in real clusters.
-@Suite(
-  .serialized, .ownThread,
-  .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))
+@Suite(.serialized, .ownThread, .needsLab)
 struct ClusterTests {
   static let nodes = ["uno", "dos", "tres"]
 }
 
 /// Clusters that move to other networks, and clusters that lose nodes.
-@Suite(
-  .serialized, .ownThread,
-  .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))
+@Suite(.serialized, .ownThread, .needsLab)
 struct MovingClusterTests {}
 
 /// Changes of all nodes, each of which has its own file.
-@Suite(
-  .serialized, .ownThread,
-  .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))
+@Suite(.serialized, .ownThread, .needsLab)
 struct PlainClusterTests {}
 
 /// Whole jobs of an operator, such as adding a machine or finding a mistake on one node.
-@Suite(
-  .serialized, .ownThread,
-  .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))
+@Suite(.serialized, .ownThread, .needsLab)
 struct JobTests {}
 
 extension CommandProcess {

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import TestSupport
 import Testing
 
@@ -59,7 +58,7 @@ struct DoctorLab {
     let command = try LabCluster.program + ["doctor"]
     let own = try lab.start(command, on: "tres")
     let other = try lab.start(command + ["tres", "--format", "json"], on: "uno").wait()
-    let answer = try JSONDecoder().decode(Answer.self, from: Data(other.outputBytes))
+    let answer = try decode(Answer.self, other)
     #expect(other.status == (answer.healthy ? 0 : 1))
     return (try own.wait().lines.first ?? "", answer)
   }

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import Glibc
 import TestSupport
 import Testing
@@ -55,7 +54,7 @@ extension MovingClusterTests {
       var countedBy: ContinuousClock.Instant?
       while true {
         let result = try lab.edit("quorum", "show", "--format", "json", on: node)
-        let show = try? JSONDecoder().decode(Show.self, from: Data(result.outputBytes))
+        let show = try? decode(Show.self, result)
         let now = ContinuousClock.now
         if let running = show?.running, running.totalVotes == votes {
           let limit = countedBy ?? now + .seconds(10)
@@ -153,7 +152,7 @@ extension MovingClusterTests {
       let refused = try lab.edit("quorum", "expected", "1", "--yes", "--format", "json")
       #expect(refused.status == 1)
       #expect(refused.errors.contains("dos, tres can be quorate without this part"), "\(refused)")
-      let refusal = try JSONDecoder().decode(Expected.self, from: Data(refused.outputBytes))
+      let refusal = try decode(Expected.self, refused)
       #expect(refusal.result == "refused" && refusal.forcible == ["other-partition"])
       let force = ["--force", "other-partition"]
       let words = try LabCluster.program + ["quorum", "expected", "1"] + force
@@ -162,7 +161,7 @@ extension MovingClusterTests {
       #expect(!(try running(1, lab, on: "uno").quorate))
       let forced = try lab.run(words + ["--yes", "--format", "json"])
       #expect(forced.status == 0, "\(forced)")
-      let done = try JSONDecoder().decode(Expected.self, from: Data(forced.outputBytes))
+      let done = try decode(Expected.self, forced)
       #expect(done.result == "done" && !done.before.quorate)
       #expect(done.after?.quorate == true && done.after?.needed == 1)
       #expect(try lab.run(["corosync-quorumtool", "-s"]).status == 0)

@@ -5,9 +5,7 @@ import Testing
 /// Faults in the middle of a change of all nodes, which must end as they do in the simulation.
 ///
 /// Each takes up to a minute, so `make test` tries one moment for each kind of fault.
-@Suite(
-  .serialized, .ownThread,
-  .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))
+@Suite(.serialized, .ownThread, .needsLab)
 struct ScheduleTests {
   private let lab: LabCluster
   private let folder: String

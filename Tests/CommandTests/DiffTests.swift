@@ -1,4 +1,3 @@
-import FoundationEssentials
 import TestSupport
 import Testing
 
@@ -138,7 +137,7 @@ import Testing
     let new = Bench.content.dropLast(2) + node
     let result = try run(String(new), "--format", "json")
     #expect(result.status == 1, "\(result)")
-    let document = try JSONDecoder().decode(Document.self, from: Data(result.outputBytes))
+    let document = try decode(Document.self, result)
     #expect(document.difference == "meaning" && document.oldVersion == 7)
     #expect(document.plan.differences.map(\.kind) == ["node-added"])
     let difference = try #require(document.plan.differences.first)

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import TestSupport
 
 /// One element of the output of `get --format json`.
@@ -100,17 +99,6 @@ struct RecoveryDocument: Decodable {
   let reasons: [String]
   let removedFiles: [String]
   let warnings: [String]
-}
-
-/// Reads the standard output of a command as JSON.
-func decode<Document: Decodable>(
-  _ type: Document.Type, _ result: CommandResult
-) throws -> Document {
-  do {
-    return try JSONDecoder().decode(type, from: Data(result.outputBytes))
-  } catch {
-    throw CommandFailure("not the JSON that was expected: \(error); \(result)")
-  }
 }
 
 /// The JSON of a command that could not check its file.

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import TestSupport
 
 /// The commands and options of the program, as it describes them itself.
@@ -49,7 +48,7 @@ struct HelpTree: Decodable {
   /// Loaded only once, because it takes a second.
   private static let loaded = Result {
     let run = try Repository.run(["--experimental-dump-help"])
-    return try JSONDecoder().decode(HelpTree.self, from: Data(run.outputBytes))
+    return try decode(HelpTree.self, run)
   }
 
   var subcommands: [Command] { (command.subcommands ?? []).filter(\.shouldDisplay) }

@@ -1,6 +1,5 @@
 import CorosyncConf
 import CorosyncReport
-import FoundationEssentials
 import TestSupport
 
 /// A folder with files, in which `corosync-edit` runs.
@@ -92,13 +91,6 @@ struct FindingDocument: Decodable, Equatable {
   let notes: [Note]
   let fixes: [Fix]
   let daemon: String?
-}
-
-/// Reads the standard output of a command as JSON.
-func decode<Value: Decodable>(_ type: Value.Type, _ result: CommandResult) throws -> Value {
-  do { return try JSONDecoder().decode(type, from: Data(result.outputBytes)) } catch {
-    throw CommandFailure("\(error) in \(result)")
-  }
 }
 
 /// The library's report about a text.

@@ -5,7 +5,7 @@ import Testing
 /// Messages and places of findings that are not obvious.
 struct MessageTests {
   private func findings(_ text: String, _ release: Release = .debian12) -> [Diagnostic] {
-    RuleSet.standard.check(configuration(text, release))
+    RuleSet.standard.check(configuration(text, release: release))
   }
 
   /// The message of the only finding of a rule, and the text that it marks.

@@ -9,7 +9,5 @@ import Testing
 ///
 /// These tests check the effects that ``ChangeKind`` expects, and no change of the program alters
 /// them. So `make test` tries a sample, while ``PlannedEffectTests`` checks the plan of every kind.
-@Suite(
-  .serialized, .ownThread,
-  .enabled(if: LabCluster.isPossible, Comment(rawValue: LabCluster.obstacle ?? "")))
+@Suite(.serialized, .ownThread, .needsLab)
 struct PlanLabTests {}

@@ -269,7 +269,7 @@ private struct MessageFixture {
 
   static func all() throws -> [MessageFixture] {
     var programs: [MessageFixture] = []
-    for line in try Repository.lines("Tests/LintTests/Golden/messages.txt") {
+    for line in try Repository.lines("Tests/CorosyncReportTests/Lint/Golden/messages.txt") {
       if line.hasPrefix("== ") {
         programs.append(MessageFixture(name: String(line.dropFirst(3))))
       } else if !programs.isEmpty, !line.isEmpty {

@@ -60,7 +60,7 @@ struct LibraryUseTests {
   }
 
   @Test func thePageShowsTheSame() throws {
-    let own = try Repository.text("Tests/ExamplesTests/LibraryUseTests.swift")
+    let own = try Repository.text("Tests/DocumentationTests/Examples/LibraryUseTests.swift")
     let page = try Repository.text("Documentation/libraries.md")
     let blocks = page.components(between: "```swift\n", and: "```\n")
     let uses = blocks.filter { !$0.contains("\nimport ") }

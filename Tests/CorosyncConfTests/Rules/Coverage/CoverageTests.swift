@@ -79,7 +79,7 @@ struct CoverageRow: Sendable, CustomTestStringConvertible {
     let users = looksUpUsers ? Self.users : .unchecked
     let subject = RuleSubject(
       Configuration(document, projection: Projection(document, users: users)),
-      base: base.map { configuration($0, release) }, options: options)
+      base: base.map { configuration($0, release: release) }, options: options)
     return Set(RuleSet.standard.check(subject).map(\.rule))
   }
 }

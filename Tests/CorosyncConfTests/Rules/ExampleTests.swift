@@ -137,20 +137,16 @@ struct ExampleCase: CustomTestStringConvertible, CustomStringConvertible {
 
   private var base: Configuration? {
     id == "config-version-not-raised"
-      ? configuration(text.replacing("example", with: "other"), release) : nil
+      ? configuration(text.replacing("example", with: "other"), release: release) : nil
   }
 
   func findings(in text: String) -> [Diagnostic] {
-    RuleSet.standard.check(configuration(text, release), replacing: base, options: options)
+    RuleSet.standard.check(configuration(text, release: release), replacing: base, options: options)
   }
 
   func ownFindings(in text: String) -> [Diagnostic] {
-    rule.check(RuleSubject(configuration(text, release), base: base, options: options))
+    rule.check(RuleSubject(configuration(text, release: release), base: base, options: options))
   }
-}
-
-func configuration(_ text: String, _ release: Release = .debian12) -> Configuration {
-  Configuration(Document(Array(text.utf8), release: release))
 }
 
 /// The name of a finding leads to its code: `two-node-missing` is `TwoNodeMissingRule`, in the file

@@ -58,8 +58,8 @@ struct FormatTests {
     #expect(result.status == 2)
     let check = try CommandProcess.run(
       [
-        Repository.path("Tests/LintTests/check/sarif"),
-        Repository.path("Tests/LintTests/Schemas/sarif-schema-2.1.0.json"),
+        Repository.path("Tests/CorosyncReportTests/Lint/check/sarif"),
+        Repository.path("Tests/CorosyncReportTests/Lint/Schemas/sarif-schema-2.1.0.json"),
       ], input: result.outputBytes)
     #expect(check.status == 0, "\(check)")
     #expect(result.output.contains("\"uri\" : \"c%20d/%C3%A9%3C%26%3E%22.corosync.conf\""))
@@ -79,8 +79,8 @@ struct FormatTests {
   func theSchemaCheckRefusesAnotherShape() throws {
     let check = try CommandProcess.run(
       [
-        Repository.path("Tests/LintTests/check/sarif"),
-        Repository.path("Tests/LintTests/Schemas/sarif-schema-2.1.0.json"),
+        Repository.path("Tests/CorosyncReportTests/Lint/check/sarif"),
+        Repository.path("Tests/CorosyncReportTests/Lint/Schemas/sarif-schema-2.1.0.json"),
       ], input: Array("{\"version\": \"2.1.0\", \"runs\": [{}]}".utf8))
     #expect(check.status != 0)
   }
@@ -93,7 +93,7 @@ struct FormatTests {
     let report = try bench.folder.write("report.xml", result.outputBytes)
     let check = try CommandProcess.run(
       [
-        "xmllint", "--noout", "--schema", Repository.path("Tests/LintTests/Schemas/junit-10.xsd"),
+        "xmllint", "--noout", "--schema", Repository.path("Tests/CorosyncReportTests/Lint/Schemas/junit-10.xsd"),
         report,
       ])
     #expect(check.status == 0, "\(check)")

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import TestSupport
 
 /// The output of `qdevice show --format json`.
@@ -44,6 +43,6 @@ extension DeviceLab {
   func shown(on node: String = "uno") throws -> ShownDevice {
     let result = try edit(["qdevice", "show", "--format", "json"], on: node)
     guard result.status == 0 else { throw CommandFailure("\(result)") }
-    return try JSONDecoder().decode(ShownDevice.self, from: Data(result.outputBytes))
+    return try decode(ShownDevice.self, result)
   }
 }

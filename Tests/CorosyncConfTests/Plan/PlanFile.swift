@@ -1,10 +1,5 @@
 import CorosyncConf
 
-/// Reads a text as a configuration.
-func configuration(_ text: String, release: Release = .debian12) -> Configuration {
-  Configuration(Document(Array(text.utf8), release: release))
-}
-
 /// A file whose parts a test can change.
 struct PlanFile: Sendable {
   var totem = "version: 2\nconfig_version: 1"
@@ -13,7 +8,7 @@ struct PlanFile: Sendable {
   ]
   var rest = ""
 
-  var configuration: Configuration { CorosyncPlanTests.configuration(text) }
+  var configuration: Configuration { CorosyncConfTests.configuration(text) }
 
   var text: String {
     "totem {\n\(totem)\n}\nnodelist {\n\(nodes.map { "node {\n\($0)\n}\n" }.joined())}\n\(rest)\n"

@@ -128,7 +128,9 @@ struct FieldMistakeTests {
     let text = Example.with { $0.removeCrypto() }
     #expect(findings(text).map(\.rule) == ["traffic-unprotected"])
     #expect(findings(text).first?.message.contains("the next corosync can't join it") == true)
-    let next = { (text: String) in RuleSet.standard.check(configuration(text, .next)).map(\.rule) }
+    let next = { (text: String) in
+      RuleSet.standard.check(configuration(text, release: .next)).map(\.rule)
+    }
     #expect(next(text) == ["encryption-implicit"])
     #expect(next(Example.with { $0.setTotem("crypto_hash", nil) }).isEmpty)
     #expect(next(Example.with { $0.setTotem("crypto_cipher", "none") }) == ["encryption-off"])
