@@ -15,7 +15,9 @@ struct MoveLink: ParsableCommand {
     guard let bytes = FileManager.default.contents(atPath: file) else {
       throw ValidationError("cannot read \"\(file)\"")
     }
-    let network = try IPNetwork(parsing: network)
+    guard let network = IPNetwork(network) else {
+      throw ValidationError("\"\(network)\" is not a network such as 10.20.20.0/24")
+    }
     let old = Configuration(Document(Array(bytes)))
     let addresses = try LinkAddresses(network: network, hostPartLink: link).addresses(in: old)
     let moved = try ReaddressLink(link, addresses: addresses).apply(to: old.document)

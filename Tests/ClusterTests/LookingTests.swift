@@ -1,4 +1,3 @@
-import FoundationEssentials
 import Glibc
 import TestSupport
 import Testing
@@ -52,12 +51,6 @@ extension ClusterTests {
       let verified: Bool
       let configVersion: UInt64
       let failures: [String]
-    }
-
-    private func decode<Document: Decodable>(
-      _ type: Document.Type, _ result: CommandResult
-    ) throws -> Document {
-      try JSONDecoder().decode(type, from: Data(result.outputBytes))
     }
 
     /// Waits until `status` reports the link from uno to dos on network 1 as up or down.

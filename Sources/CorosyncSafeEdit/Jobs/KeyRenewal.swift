@@ -92,7 +92,10 @@ package struct KeyRenewal {
     wasEncrypted = live.totem.crypto.isOn
     let open = former.flatMap { NewKeyFile(path: $0) }
     isResumed = open != nil && wasEncrypted
-    newKey = open ?? NewKeyFile(for: live.namedKeyPath() ?? Configuration.usualKeyPath)
+    newKey =
+      open
+      ?? NewKeyFile(
+        for: live.namedKeyPath() ?? Configuration.usualKeyPath, number: .random(in: 0 ... .max))
     // During a renewal, nodes that are away still have the key at its final path.
     let keys = [live.keyPath, newKey.place].compactMap {
       $0.flatMap { MachineReport.KeyFile($0).checksum }

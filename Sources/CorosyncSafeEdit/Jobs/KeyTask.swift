@@ -96,27 +96,3 @@ enum KeyTask: Codable, Hashable, Sendable {
     }
   }
 }
-
-/// The file that holds a new key until it replaces the old one, such as `authkey.new-1a2b3c4d`.
-struct NewKeyFile: Sendable {
-  /// The final path of the key file.
-  let place: String
-  let path: String
-
-  /// Creates a random name, which no other renewal has.
-  init(for place: String) {
-    self.place = place
-    let digits = String(UInt32.random(in: 0x1000_0000 ... .max), radix: 16)
-    path = "\(place)\(Self.mark)\(digits)"
-  }
-
-  /// Parses the path of such a file; nil for any other path.
-  init?(path: String) {
-    guard let mark = path.ranges(of: Self.mark).last,
-      path[mark.upperBound...].wholeMatch(of: /[0-9a-f]{8}/) != nil
-    else { return nil }
-    (place, self.path) = (String(path[..<mark.lowerBound]), path)
-  }
-
-  private static let mark = ".new-"
-}

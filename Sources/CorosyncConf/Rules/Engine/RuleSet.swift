@@ -221,7 +221,7 @@ extension RuleSet {
     // Encryption and access.
     TrafficUnprotectedRule.self, KeyWithoutCryptoRule.self, TrafficReadableRule.self,
     HashWeakRule.self, EncryptionOffRule.self, EncryptionImplicitRule.self, KeyInFileRule.self,
-    KeyFileMissingRule.self, KeyFileExposedRule.self,
+    KeyFileMissingRule.self, KeyFileExposedRule.self, KeyRenewalUnfinishedRule.self,
     UnlistedHostsAllowedRule.self, LoadTestStartRule.self, ResourceStopsHostRule.self,
     // The key `config_version`.
     ConfigVersionMissingRule.self, ConfigVersionSignedRule.self, ConfigVersionNotRaisedRule.self,

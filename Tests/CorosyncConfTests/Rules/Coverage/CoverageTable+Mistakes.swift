@@ -264,6 +264,9 @@ extension CoverageTable {
       of: "hash-weak", Example.with { $0.setTotem("crypto_hash", "sha1") },
       Example.with { $0.setTotem("crypto_hash", "sha256") }),
     CoverageRow(
+      of: "key-renewal-unfinished", Example.totem("keyfile: /k.new-1a2b3c4d"),
+      Example.totem("keyfile: /k.new-1a2b3c4")),
+    CoverageRow(
       of: "key-in-file",
       Example.totem("key: " + String(repeating: "k", count: 127)), Example.totem("keyfile: /k")),
     CoverageRow(

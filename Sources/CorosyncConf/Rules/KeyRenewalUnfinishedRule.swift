@@ -1,0 +1,19 @@
+enum KeyRenewalUnfinishedRule: Rule {
+  static let ids: [RuleID] = ["key-renewal-unfinished"]
+  static let explanation = RuleExplanation(
+    finds: "A keyfile that is the temporary key of \"corosync-edit key renew\".",
+    why: "The renewal was interrupted, or still runs. Other tools copy the usual key file to a new "
+      + "node, and that file may have the old key.",
+    example: Example.totem("keyfile: /etc/corosync/authkey.new-1a2b3c4d"),
+    fix: "Run \"corosync-edit recover\" on a member of the cluster.", source: "corosync-edit(8)")
+
+  static func check(_ subject: RuleSubject) -> [Diagnostic] {
+    guard let file = subject.totem.crypto.keyFile, NewKeyFile(path: file.value) != nil else {
+      return []
+    }
+    return oneFinding(
+      at: file.range,
+      "this is the temporary key file of an unfinished renewal; on a member, run: "
+        + "corosync-edit recover")
+  }
+}
