@@ -114,7 +114,7 @@ extension Simulation {
     to word: UserDecision, of number: Int, on node: Int, _ line: String
   ) -> Answer? {
     do {
-      guard try editor(of: number, on: node, "confirm")?.say(word) != nil else { return nil }
+      guard try editor(of: number, on: node, "confirm")?.decide(word) != nil else { return nil }
       let kind: Answer.Kind =
         switch word {
         case .back: .rolledBack
@@ -125,10 +125,10 @@ extension Simulation {
     } catch {
       let words = "\(error)"
       let kind: Answer.Kind =
-        if words.contains(SafeEditor.isUndone) {
+        if words.contains(Confirmation.isUndone) {
           .rolledBack
         } else {
-          words.contains(SafeEditor.stillWaits) ? .waiting : .uncertain
+          words.contains(Confirmation.stillWaits) ? .waiting : .uncertain
         }
       return Answer(kind: kind, line: line, words: words)
     }

@@ -72,7 +72,6 @@ extension SimulatedProgram: StoreClock {
 extension SimulatedProgram: Machine {
   var clock: any StoreClock { self }
   var addresses: [IPAddress] { [] }
-  var results: KnownResults { world.results }
   var loginFolder: FilePath? { nil }
 
   func hostKeys(of node: String) -> [String] { [] }
@@ -119,7 +118,9 @@ extension SimulatedProgram: Machine {
     return SimulatedWatcher(program: self, id: id)
   }
 
-  func stoppedHolder(of id: EntryID, in journal: Journal) -> Int32? {
+  func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
+    -> Int32?
+  {
     let isAnyStopped = world.state.withLock { state in
       state.living.contains { state.programs[$0].isStopped && state.programs[$0].node == node }
     }

@@ -1,6 +1,6 @@
 import CorosyncConf
 import CorosyncRuntime
-package import CorosyncStore
+import CorosyncStore
 import FoundationEssentials
 
 /// The steps of a change on this node.
@@ -10,13 +10,11 @@ extension NodeAgent {
     guard let snapshot, let id = EntryID(staging.entry) else {
       throw NodeRefusal("it got an unexpected request")
     }
-    let editor = editor(staging.forced, proof: .seconds(staging.proofSeconds))
+    let editor = editor([], proof: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
     let new = editor.configuration(Array(staging.bytes))
-    let version = staging.wayBackVersion
-    let wayBack = try editor.options.results.value(
-      for: [snapshot.bytes, new.document.bytes, Array(String(version).utf8)]
-    ) { Configuration(try Self.wayBack(from: new, to: old, version: version)) }
+    let wayBack = Configuration(
+      try Self.wayBack(from: new, to: old, version: staging.wayBackVersion))
     let before = try cluster.state(within: LiveConfiguration.askLimit)
     let change = Change(
       command: staging.command, oldVersion: old.versionText, newVersion: new.versionText,
@@ -33,8 +31,10 @@ extension NodeAgent {
     // user has not seen.
     if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
     let watcher = live.machine.startGuard(of: id, state: live.store.journal.directory.path)
+    let loader = ContentLoader(
+      context: editor.context, mode: ChangeMode(sent: staging.forced), cluster: cluster)
     staged = Staged(
-      held: held, editor: editor, watcher: watcher, old: old, new: new, wayBack: wayBack,
+      held: held, loader: loader, watcher: watcher, old: old, new: new, wayBack: wayBack,
       before: before, starter: NodeID(rawValue: staging.starter),
       log: live.machine.faultLog(old.logging.settings))
     guard watcher.isRunning(within: .seconds(5)) else {
@@ -59,25 +59,25 @@ extension NodeAgent {
 
   func place(_ content: RecordedContent) throws -> [String] {
     let staged = try change()
-    let lock = try live.store.lock(waiting: staged.editor.options.lockLimit)
+    let lock = try live.store.lock(waiting: staged.loader.options.lockLimit)
     defer { lock.release() }
     return try live.store.place(content, of: staged.held, under: lock).map(\.description)
   }
 
   /// Restores the exact old content; throws if this node's daemon has loaded the new one.
-  func withdraw(_ staged: Staged) throws -> [String] {
+  func restoreExactContent(_ staged: Staged) throws -> [String] {
     guard staged.held.entry.stage != .staged else { return [] }
-    let doubts = try place(.old)
+    let warnings = try place(.old)
     // Anybody can reload at any time, and the other nodes don't see it if this one is cut off.
     let running = try cluster.state(within: LiveConfiguration.askLimit).loadedVersion
     guard running != staged.new.configVersion else {
       throw NodeRefusal("it has loaded the new content")
     }
     try staged.held.advance(to: .staged, note: "nothing was loaded")
-    return doubts
+    return warnings
   }
 
-  func prove(_ staged: Staged) throws -> NodeLoadResult {
+  func verify(_ staged: Staged) throws -> NodeLoadResult {
     let isBack = try live.store.liveContent(of: staged.held.entry).content == .wayBack
     let (content, former) = isBack ? (staged.wayBack, staged.new) : (staged.new, staged.old)
     let start = clock.uptime()
@@ -85,9 +85,7 @@ extension NodeAgent {
     var nextLook = start + .seconds(5)
     let now = try cluster.state(within: LiveConfiguration.askLimit)
     let before = isBack ? staged.before.keepingMembers(of: now).withoutJoinCounts : staged.before
-    let proof = try staged.editor.proof(
-      of: content, over: former, before: before, on: cluster
-    ) { state in
+    let load = try staged.loader.verify(content, over: former, before: before) { state in
       if (try? self.channel.hasInput()) != false { return "given up" }
       if isBack { return nil }
       if clock.uptime() > nextLook {
@@ -96,9 +94,9 @@ extension NodeAgent {
       }
       return self.loss(in: state, staged, since: start)
     }
-    let pings = proof.reasons.isEmpty ? try staged.editor.oldPings(content, on: cluster) : []
+    let pings = load.reasons.isEmpty ? try staged.loader.oldPings(content) : []
     return NodeLoadResult(
-      reasons: proof.reasons, needsReload: !pings.isEmpty, doubts: proof.doubts + pings)
+      reasons: load.reasons, needsReload: !pings.isEmpty, doubts: load.warnings + pings)
   }
 
   /// Returns the reason to undo the change at once, because waiting does not help; nil if there is
@@ -150,7 +148,7 @@ extension NodeAgent {
     // Removes the oldest changes; failures don't matter.
     if let lock = try? live.store.lock(waiting: .seconds(1)) {
       defer { lock.release() }
-      let length = staged.editor.options.historyLength
+      let length = staged.loader.options.historyLength
       _ = try? live.store.journal.prune(keeping: length, under: lock)
     }
     staged.watcher.dismiss()
@@ -162,15 +160,15 @@ extension NodeAgent {
   /// Leaves the user's decision for the guard, and waits until the guard has read it.
   ///
   /// Throws if the guard does not follow the decision.
-  func pass(_ word: UserDecision, _ id: String) throws {
+  func pass(_ decision: UserDecision, _ id: String) throws {
     let journal = live.store.journal
     guard let id = EntryID(id), let entry = try? journal.entry(id) else {
       throw NodeRefusal("it has no change \(id)")
     }
     let start = clock.now()
-    if try entry.isOpen || word == .back && reopen(entry) {
+    if try entry.isOpen || decision == .back && reopen(entry) {
       try watch(over: id)
-      try journal.leave(word, for: id)
+      try journal.leave(decision, for: id)
       let isRead = clock.poll(every: .milliseconds(50), within: .seconds(10)) {
         journal.word(for: id) == nil ? true : nil
       }
@@ -178,8 +176,8 @@ extension NodeAgent {
     }
     // The guard may have completed the change just now.
     let now = try journal.entry(id)
-    if word.isFollowed(by: now, from: start, to: clock.now()) { return }
-    switch word {
+    if decision.isFollowed(by: now, from: start, to: clock.now()) { return }
+    switch decision {
     case .stands: throw NodeRefusal("it does not run the new content")
     case .back where now.stage != .abandoned, .wait where now.stage == .stands:
       throw NodeRefusal("the change is already confirmed")
@@ -206,15 +204,5 @@ extension NodeAgent {
     defer { held.release() }
     try held.advance(to: .prepared, note: "going back")
     return true
-  }
-}
-
-extension JournalEntry {
-  /// Returns the number of seconds in which the user can still decide about the change; nil if the
-  /// change waits for no decision.
-  package func secondsForWord(at now: UTCTime) -> Int? {
-    // A change that is being undone is at the stage `prepared` again.
-    guard isOpen, stage != .prepared, let deadline else { return nil }
-    return max(0, now.seconds(until: deadline))
   }
 }

@@ -10,7 +10,7 @@ package import SystemPackage
 /// When that program is gone or sends no more requests, the ``ChangeGuard`` of the node takes over.
 package final class NodeAgent {
   /// The agent's name in the journal.
-  static let command = "corosync-edit agent"
+  static let command = ChangeGuard.agentCommand
 
   /// The version of the protocol between the nodes.
   package static var version: Int { NodeProtocol.version }
@@ -18,7 +18,7 @@ package final class NodeAgent {
   /// The node's record of the change, with what is needed to carry it out.
   struct Staged {
     let held: HeldEntry
-    let editor: SafeEditor
+    let loader: ContentLoader
     let watcher: any ChangeWatcher
     let old: Configuration
     let new: Configuration
@@ -114,7 +114,7 @@ package final class NodeAgent {
   /// Returns the next request; nil if the program that makes the change is gone or has been silent
   /// for longer than any step takes.
   private func next() -> NodeRequest? {
-    let limit = (staged?.editor.options.proofLimit ?? .seconds(3600)) + .seconds(15)
+    let limit = (staged?.loader.options.proofLimit ?? .seconds(3600)) + .seconds(15)
     let deadline = clock.uptime() + limit
     while clock.uptime() < deadline {
       do {
@@ -156,24 +156,24 @@ package final class NodeAgent {
     case .check(let candidate): return try check(candidate)
     case .stage(let staging): try stage(staging)
     case .endSeries(let id): try endSeries(id)
-    case .word(let word, let entry): try pass(word, entry)
+    case .word(let decision, let entry): try pass(decision, entry)
     case .place:
       let held = try change().held
       try held.advance(to: .prepared)
-      let doubts = try place(.new)
+      let warnings = try place(.new)
       try held.advance(to: .written)
-      return .done(doubts: doubts)
+      return .done(doubts: warnings)
     case .reload:
       let staged = try change()
       try staged.held.advance(to: .reloaded)
-      guard try cluster.reload(within: staged.editor.options.proofLimit) == .accepted else {
+      guard try cluster.reload(within: staged.loader.options.proofLimit) == .accepted else {
         throw NodeRefusal("the daemon of this node refused the reload; its log says why")
       }
-    case .prove: return .proof(try prove(try change()))
+    case .prove: return .proof(try verify(try change()))
     case .goBack(isPlaced: true):
       try? change().held.advance(to: .prepared, note: "going back")
       return .done(doubts: try place(.wayBack))
-    case .goBack(isPlaced: false): return .done(doubts: try withdraw(try change()))
+    case .goBack(isPlaced: false): return .done(doubts: try restoreExactContent(try change()))
     case .stand: try stand(try change())
     case .awaitWord(let seconds):
       try change().held.set(deadline: clock.now().adding(seconds: seconds))
@@ -206,7 +206,8 @@ extension NodeAgent {
     if let open {
       try watch(over: open.id)
     } else {
-      try editor.finishOpenChanges()
+      try ChangeRecovery(context: editor.context, mode: ChangeMode(editor.options))
+        .finishOpenChanges()
     }
     let snapshot = try live.store.read()
     self.snapshot = snapshot
@@ -228,7 +229,7 @@ extension NodeAgent {
     let journal = live.store.journal
     guard
       try !journal.isHeldByLivingProcess(id)
-        || live.machine.stoppedHolder(of: id, in: journal) != nil
+        || live.stoppedHolder(of: id) != nil
     else { return }
     let watcher = live.machine.startGuard(of: id, state: live.store.journal.directory.path)
     _ = watcher.isRunning(within: .seconds(5))
@@ -257,7 +258,7 @@ extension NodeAgent {
     let request = EditRequest(.candidate(bytes, base: base), command: "", user: 0)
     var edit = try editor.prepare(request)
     if edit.objections.preflight.contains(where: { $0.check == .links }) {
-      editor.waitForLinks()
+      Preparation(context: editor.context, mode: ChangeMode(editor.options)).waitForLinks()
       edit = try editor.prepare(request)
     }
     var objections =

@@ -12,7 +12,7 @@ protocol ChangedFiles {
     with draft: PreparedEdit
   ) throws(SafeEditError) -> (edit: PreparedEdit, isNeeded: Bool)
 
-  /// Throws the objections of the other nodes; returns a remark for each that could not be asked.
+  /// Throws the objections of the other nodes; returns a warning for each that could not be asked.
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String]
 
   /// Records the change and replaces the files; returns nil if another program was faster.
@@ -33,7 +33,7 @@ protocol WrittenChange {
   var writeFailures: [String] { get }
 
   /// Makes the cluster run the files; returns the reasons why it does not, or none.
-  mutating func loadAndProve() -> [String]
+  mutating func loadAndVerify() -> [String]
 
   /// Closes the change, or leaves it to the user's confirmation; this too can fail on a node.
   mutating func keep() -> EditOutcome

@@ -82,3 +82,37 @@ public enum EditEvent: Sendable {
   /// The cluster does not run the new content, for these reasons, and the old content is restored.
   case rollingBack([String])
 }
+
+/// An observer that agrees to every change that passes all checks and ignores all events.
+public struct SilentObserver: EditObserver {
+  /// Creates the observer.
+  public init() {}
+
+  public func confirm(_ edit: PreparedEdit) -> Bool { true }
+  public func confirm(_ migration: PreparedMigration) -> Bool { true }
+  public func goOn(with step: SeriesStep) -> Bool { true }
+  /// Ignores the event.
+  public func report(_ event: EditEvent) {}
+}
+
+/// The observer of changes that follow from one that the user has confirmed.
+///
+/// Nobody is asked about them, and they can't be interrupted.
+struct FollowUpObserver: EditObserver {
+  let base: any EditObserver
+
+  /// True if the user sees them as a part of that change, without an id of their own.
+  var isPartOfChange = false
+
+  func confirm(_ edit: PreparedEdit) -> Bool { true }
+  func confirm(_ migration: PreparedMigration) -> Bool { false }
+  func goOn(with step: SeriesStep) -> Bool { !isPartOfChange }
+  func willWrite() { base.willWrite() }
+
+  func report(_ event: EditEvent) {
+    switch event {
+    case .reached where isPartOfChange, .written where isPartOfChange: break
+    default: base.report(event)
+    }
+  }
+}

@@ -1,5 +1,4 @@
 public import CorosyncConf
-public import CorosyncStore
 
 /// The options of a change.
 public struct EditOptions: Sendable {
@@ -76,11 +75,14 @@ public struct EditOptions: Sendable {
   /// The reason why the daemon that uses the file can't be asked; nil if it can, or if there is none.
   var unaskedDaemon: String?
 
-  /// The results that need not be computed again.
-  var results = KnownResults.none
-
   /// Creates the default options, which override no checks.
   public init() {}
+
+  /// Creates the default options, with the other nodes reached from a machine.
+  init(reachingFrom machine: any Machine) {
+    reach = NodeReach()
+    reach?.machine = machine
+  }
 
   /// The names that ``forced`` accepts.
   ///
@@ -94,45 +96,5 @@ public struct EditOptions: Sendable {
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue)).union(
         ["base", "hard-links", DaemonTrial.name])
-  }
-}
-
-/// A change of a file that the user asks for.
-public struct EditRequest: Sendable {
-  /// The source of the new content.
-  public enum Content: Sendable {
-    /// Operations that are applied to the current file when the change is made.
-    case operations([any EditOperation])
-    /// A complete content; `base` is the content from which it was made, nil if unknown.
-    case candidate([UInt8], base: [UInt8]?)
-    /// The file of another node, which is copied without changes, including its `config_version`.
-    case copy([UInt8])
-    /// The content of the file before an earlier change.
-    case restore(EntryID)
-  }
-
-  /// The source of the new content.
-  public let content: Content
-
-  /// True if the user sets `config_version`.
-  var setsVersion: Bool {
-    guard case .operations(let operations) = content else { return false }
-    return operations.contains { ($0 as? SetKey)?.path == .configVersion }
-  }
-
-  /// The command as the user would type it, for the journal.
-  public let command: String
-
-  /// The numeric id of the user, for the journal.
-  public let user: UInt32
-  /// The login name of the user, for the journal; nil if unknown.
-  public let login: String?
-
-  /// Creates a change with the command and the user that the journal records.
-  public init(_ content: Content, command: String, user: UInt32, login: String? = nil) {
-    self.content = content
-    self.command = command
-    self.user = user
-    self.login = login
   }
 }

@@ -42,122 +42,24 @@ public struct EditOutcome: Sendable {
   public let state: ClusterState?
 
   /// The problems that did not change the result, one clause each.
-  public let warnings: [String]
+  public internal(set) var warnings: [String]
 }
 
-/// A step of a series of changes.
-public struct SeriesStep: Sendable, Hashable {
-  /// The number of the step, from 1.
-  public let number: Int
-
-  /// The number of steps in the series.
-  public let count: Int
-
-  /// The title of the step, in the imperative.
-  public let title: String
-
-  /// True if the step is being undone.
-  public let isUndone: Bool
-}
-
-/// The result of a series of changes, with its details.
-public struct SeriesOutcome: Sendable {
-  /// The result of a series of changes.
-  public enum Ending: Sendable {
-    /// All steps were made, or undone, and the cluster runs the result.
-    case completed
-    /// Everything was checked, and nothing was written.
-    case dryRun
-    /// The user did not confirm the series in time, and all steps were undone.
-    case unconfirmed
-    /// The user stopped the series between two steps.
-    case paused
-    /// The record of the series was closed, and the file stays as it is.
-    case dropped
-    /// The next step could not be started.
-    case stopped(SafeEditError)
-    /// The next step was made but did not succeed; its outcome has the current state.
-    case failed(EditOutcome)
-    /// The file was changed by someone else between two steps, and stays as it is.
-    case overtaken
+extension EditOutcome {
+  /// Creates an outcome; without `version` the file has that from before the change.
+  init(
+    _ result: Result, _ edit: PreparedEdit, entry: EntryID? = nil, version: UInt64? = nil,
+    state: ClusterState? = nil, warnings: [String] = []
+  ) {
+    self.init(
+      result: result, edit: edit, entry: entry, version: version ?? edit.live.configVersion,
+      state: state, warnings: warnings)
   }
 
-  /// The planned steps.
-  public let series: ChangeSeries.Plan
-
-  /// The number of steps that the file contains.
-  public let position: Int
-
-  /// The outcomes of the steps that succeeded, in order.
-  public let steps: [EditOutcome]
-
-  /// The result of the series.
-  public let ending: Ending
-
-  /// The problems that did not change the result, one clause each.
-  public let warnings: [String]
-}
-
-/// The result of completing or undoing an unfinished change, with its details.
-public struct Recovery: Sendable {
-  /// The result of completing or undoing an unfinished change.
-  public enum Result: Sendable, Hashable {
-    /// The file has its old content, which it never lost or has again.
-    case notWritten
-    /// The file has the new content, and the whole cluster runs it.
-    case verified
-    /// The file has the new content, and no daemon was asked to load it.
-    case completed
-    /// The old content was restored, because the cluster did not run the new one.
-    case rolledBack(reasons: [String])
-    /// The file was changed by someone else since, and stays as it is.
-    case overtaken
-    /// The change could neither be completed nor undone.
-    case failed(reasons: [String])
-    /// The change stays open until corosync runs on this node, which will start with this content.
-    ///
-    /// `unseenVersion` is the `config_version` of the new content, which other members may be
-    /// running. It is nil if they can't be running it, or if the file has a higher
-    /// `config_version`.
-    case waiting(RecordedContent, unseenVersion: UInt64?)
-    /// This change of all nodes stays open until corosync runs on this node.
-    ///
-    /// The other nodes know which file this one needs for its next start.
-    case waitingForOthers
-    /// The change was closed without a check of the cluster, for these reasons; the file is
-    /// unchanged.
-    case kept(reasons: [String])
-    /// A running program is working on the change.
-    case inProgress
-  }
-
-  /// The unfinished change as it was found.
-  public let entry: JournalEntry
-  /// The result.
-  public let result: Result
-
-  /// The paths of temporary files that were removed.
-  public internal(set) var removedFiles: [String] = []
-
-  /// The problems that did not change the result, one clause each.
-  public internal(set) var warnings: [String] = []
-}
-
-extension Recovery.Result {
-  /// The reasons why the content does not run or could not be undone; empty if there was no
-  /// problem.
-  public var reasons: [String] {
-    switch self {
-    case .rolledBack(let reasons), .failed(let reasons), .kept(let reasons): reasons
-    case .notWritten, .verified, .completed, .overtaken, .inProgress, .waiting, .waitingForOthers:
-      []
-    }
-  }
-
-  var isFinal: Bool {
-    switch self {
-    case .failed, .inProgress, .waiting, .waitingForOthers: false
-    case .notWritten, .verified, .completed, .rolledBack, .overtaken, .kept: true
-    }
+  /// Returns the same outcome with more warnings.
+  func adding(_ more: [String]) -> EditOutcome {
+    var outcome = self
+    outcome.warnings += more
+    return outcome
   }
 }

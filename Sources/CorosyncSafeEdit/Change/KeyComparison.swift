@@ -5,27 +5,17 @@ import CorosyncStore
 ///
 /// A reload makes each node read its own key file, and a node with another key loses contact with
 /// the others. The nodes send only a checksum, which is never printed.
-extension SafeEditor {
-  /// True if another node has the same key file as this one, or if `options.host` is nil.
-  private func hasSameKey(_ view: NodeView, as own: Configuration) -> Bool {
-    guard let host = options.host else { return true }
-    return view.keyFile == host.keyDigest(of: own)
-  }
+struct KeyComparison: EditPart {
+  let context: EditContext
 
-  /// Returns what a node reports, with a message if it has another key file.
-  func sight(_ sight: NodeSight, _ view: NodeView, besides own: Configuration) -> NodeSight {
-    hasSameKey(view, as: own) ? sight : NodeSight(sight, adding: Self.otherKey)
-  }
+  static let otherKey =
+    "its key file differs from that of this node, so it would be cut off at the next "
+    + "reload; make them the same first"
 
-  /// Throws if a reload would disconnect a member because it has another key file.
-  ///
-  /// - Parameter reach: The way to reach the other members.
-  /// - Returns: The nodes that could not be asked.
-  /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` for the first node with another key file,
-  ///   and other cases if the local file or the daemon can't be read.
-  public func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
+  /// Throws if another member's key file differs from the one that the current file names.
+  func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
     guard let state = try clusterState() else { return [] }
-    let live = configuration(try rethrowing(store.read()).bytes)
+    let live = try liveConfiguration()
     return try requireSameKeys(for: live, in: state, by: reach)
   }
 
@@ -39,13 +29,13 @@ extension SafeEditor {
     for configuration: Configuration, in state: ClusterState, by reach: NodeReach
   ) throws(SafeEditError) -> [UnreachableNode] {
     let nodes = configuration.nodes(in: state.joinedIDs.subtracting([state.localNode]))
-    let (differing, missing) = compareKeys(of: nodes, for: configuration, by: reach)
+    let (differing, missing) = compare(of: nodes, for: configuration, by: reach)
     if let node = differing.first { throw .nodeRefused(node.label, reason: Self.otherKey) }
     return missing
   }
 
   /// Returns the nodes that have another key file than this one, and those that could not be asked.
-  func compareKeys(
+  func compare(
     of nodes: [Node], for configuration: Configuration, by reach: NodeReach
   ) -> (differing: [Node], missing: [UnreachableNode]) {
     guard let own = configuration.keyPath.map({ MachineReport.KeyFile($0) }), own.checksum != nil,
@@ -64,12 +54,5 @@ extension SafeEditor {
       }
     }
     return (differing, missing)
-  }
-}
-
-extension NodeSight {
-  fileprivate init(_ sight: NodeSight, adding message: String) {
-    (version, isQuorate, members) = (sight.version, sight.isQuorate, sight.members)
-    messages = sight.messages + [message]
   }
 }

@@ -38,6 +38,12 @@ public struct PreparedEdit: Sendable {
   /// The steps that a change of votes takes by itself; empty if the change takes one reload.
   package internal(set) var steps: [Migration.Step] = []
 
+  /// True if the change gives a cluster with several members another encryption.
+  var changesEncryptionOfMembers: Bool {
+    let ids = Hazard.ID.harmlessTogether.union(["encryption-switched-off"])
+    return (state?.joined.count ?? 0) > 1 && plan.hazards.contains { ids.contains($0.id) }
+  }
+
   /// The change without the objections that don't apply if it is made in steps.
   var inSteps: PreparedEdit {
     var edit = self

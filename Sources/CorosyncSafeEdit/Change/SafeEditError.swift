@@ -118,3 +118,33 @@ public struct DifferentFile: Sendable, Hashable {
   /// The content of this node's file.
   public let own: [UInt8]
 }
+
+extension SafeEditError {
+  /// The objections to the change, one clause each.
+  package var objections: [String] {
+    switch self {
+    case .refused(let edit):
+      edit.objections.findings.map(\.message) + edit.objections.hazards.map(\.message)
+        + edit.objections.preflight.map(\.message)
+    case .objected(let findings): findings.map(\.description)
+    default: []
+    }
+  }
+}
+
+func rethrowing<Value>(
+  _ body: @autoclosure () throws(StoreError) -> Value
+) throws(SafeEditError) -> Value {
+  try rethrowing(body(), as: SafeEditError.store)
+}
+
+/// Calls a function and wraps its error in a ``SafeEditError``.
+func rethrowing<Value, Failure: Error>(
+  _ body: @autoclosure () throws(Failure) -> Value, as wrap: (Failure) -> SafeEditError
+) throws(SafeEditError) -> Value {
+  do {
+    return try body()
+  } catch {
+    throw wrap(error)
+  }
+}

@@ -8,19 +8,19 @@ import Glibc
 /// In the end either the whole cluster runs the new content, or the old content is restored. The
 /// steps are: read the file, make the new content, check it and the cluster, lock and record the
 /// change, replace the file, reload, and wait until all nodes run the new content.
-public struct SafeEditor: Sendable {
-  /// The number of times that a change is made again because others changed the file meanwhile.
-  static let tries = 20
+public struct SafeEditor: Sendable, EditPart {
+  private(set) var context: EditContext
+  private var mode: ChangeMode { ChangeMode(options) }
 
   /// The file, with its lock and journal.
-  public let store: ConfigurationStore
-
-  /// The running daemon that uses the file; nil if there is none.
-  private let daemon: (any ClusterRuntime)?
+  public var store: ConfigurationStore { context.store }
 
   /// The options of all changes.
-  public private(set) var options: EditOptions
-  private(set) var observer: any EditObserver
+  public var options: EditOptions { context.options }
+
+  /// The daemon that will load new contents; nil if there is none or if ``EditOptions/isLoaded`` is
+  /// false.
+  public var cluster: (any ClusterRuntime)? { context.cluster }
 
   /// Creates an editor; reads nothing yet.
   ///
@@ -35,63 +35,15 @@ public struct SafeEditor: Sendable {
   ) {
     var store = store
     store.whenLocked = { observer.report(.waitingForLock($0)) }
-    self.store = store
-    self.daemon = cluster
-    self.options = options
-    self.observer = observer
+    context = EditContext(
+      store: store, daemon: cluster, cluster: options.isLoaded ? cluster : nil, options: options,
+      observer: observer)
   }
+}
 
-  /// The daemon that will load new contents; nil if there is none or if ``EditOptions/isLoaded`` is
-  /// false.
-  public var cluster: (any ClusterRuntime)? { options.isLoaded ? daemon : nil }
+// MARK: Changes
 
-  var clock: any StoreClock { store.clock }
-
-  /// A copy of this editor that completes unfinished changes, which are always loaded.
-  var recoveryEditor: SafeEditor {
-    var editor = self
-    editor.options.isLoaded = true
-    return editor
-  }
-
-  /// The series to which the changes of this editor belong; nil for single changes.
-  private(set) var series: ChangeSeries?
-
-  /// The highest `config_version` of the copies that other nodes keep in place of the shared file;
-  /// 0 if there are none.
-  private(set) var highestCopyVersion: UInt64 = 0
-
-  /// Returns a copy of this editor that makes or undoes a step of a series.
-  func making(_ step: SeriesStep, of series: ChangeSeries, awaitsWord: Bool) -> SafeEditor {
-    // A link that no longer works must not prevent the others from being restored.
-    var editor = forcing(
-      step.isUndone ? [Preflight.Check.links.rawValue, Self.deadLinks] : [])
-    editor.series = series
-    if !awaitsWord { editor.options.confirmWithin = nil }
-    return editor
-  }
-
-  /// Returns a copy of this editor that reports to another observer.
-  func observed(by observer: any EditObserver) -> SafeEditor {
-    var editor = self
-    editor.observer = observer
-    return editor
-  }
-
-  /// Returns a copy of this editor whose changes also replace these copies of the shared file.
-  func replacing(_ copies: [NodeCopyFault]) -> SafeEditor {
-    var editor = self
-    editor.highestCopyVersion = copies.map(\.version).max() ?? 0
-    return editor
-  }
-
-  /// Returns a copy of this editor that overrides more checks.
-  func forcing(_ names: Set<String>) -> SafeEditor {
-    var editor = self
-    editor.options.forced.formUnion(names)
-    return editor
-  }
-
+extension SafeEditor {
   /// Makes changes one after the other, and has the cluster load the result.
   ///
   /// The journal records them with the name of this program and its user.
@@ -112,57 +64,258 @@ public struct SafeEditor: Sendable {
     // A node that missed steps of a series gets its file from the others, even if the series is
     // unfinished.
     if !options.isDryRun, !options.unifiesFiles { try refuseDuringSeries() }
-    return try runKeepingSlowNodes(request)
+    return try EncryptionChange(context: context, mode: mode).run(request)
   }
 
-  /// Parses a content for the release of the daemons.
-  func document(_ bytes: [UInt8]) -> Document {
-    var document = options.results.value(for: bytes) { Document(bytes, release: options.release) }
-    document.isOfProxmox = store.isOfProxmox
-    return document
+  /// Makes the new content from the current file, and checks it without writing anything.
+  ///
+  /// - Parameters:
+  ///   - request: The change.
+  ///   - usedVersion: The highest `config_version` in the records of other nodes; the new content
+  ///     gets a higher one.
+  /// - Returns: The change with all objections to it.
+  /// - Throws: ``SafeEditError`` if the new content can't be made.
+  public func prepare(
+    _ request: EditRequest, above usedVersion: UInt64 = 0
+  ) throws(SafeEditError) -> PreparedEdit {
+    try Preparation(context: context, mode: mode).prepare(request, above: usedVersion)
   }
 
-  /// Returns the configuration in a content.
-  func configuration(_ bytes: [UInt8]) -> Configuration {
-    options.results.value(for: bytes) { Configuration(document(bytes)) }
+  /// Makes a change in steps, each only after the cluster runs the one before.
+  ///
+  /// Returns nil if ``run(_:)`` can make the change, which takes the steps for votes by itself.
+  /// An unfinished series with the same result is continued. Throws ``SafeEditError`` if nothing
+  /// was written.
+  public func runInSteps(_ request: EditRequest) throws(SafeEditError) -> SeriesOutcome? {
+    try ChangeInSteps(context: context, mode: mode).run(request)
   }
 
-  /// Returns the configuration of a document for the release of the daemons.
-  func configuration(_ document: Document) -> Configuration {
-    options.results.value(for: document.bytes) { Configuration(document) }
+  /// Makes all members load their current files, and waits until the cluster runs them.
+  ///
+  /// This is for files that were written in another way, for example on one node after another.
+  /// There is no rollback, because the previous content is not known.
+  ///
+  /// - Returns: The result; nil if no running daemon uses the file.
+  /// - Throws: ``SafeEditError/refused(_:)`` if the daemons could not load the file or if a check
+  ///   of the cluster fails and is not overridden. ``SafeEditError/differentFiles(_:)`` if nodes
+  ///   would load other files, because those nodes could be cut off from the others.
+  public func reload() throws(SafeEditError) -> ReloadOutcome? {
+    try Reload(context: context, mode: mode).run()
   }
 
-  func outcome(
-    _ result: EditOutcome.Result, _ edit: PreparedEdit, entry: EntryID? = nil,
-    version: UInt64? = nil, state: ClusterState? = nil, warnings: [String] = []
-  ) -> EditOutcome {
-    EditOutcome(
-      result: result, edit: edit, entry: entry,
-      version: version ?? edit.live.configVersion, state: state, warnings: warnings)
-  }
 }
 
-func rethrowing<Value>(
-  _ body: @autoclosure () throws(StoreError) -> Value
-) throws(SafeEditError) -> Value {
-  try rethrowing(body(), as: SafeEditError.store)
-}
+// MARK: Unfinished changes
 
-/// Calls a function and wraps its error in a ``SafeEditError``.
-func rethrowing<Value, Failure: Error>(
-  _ body: @autoclosure () throws(Failure) -> Value, as wrap: (Failure) -> SafeEditError
-) throws(SafeEditError) -> Value {
-  do {
-    return try body()
-  } catch {
-    throw wrap(error)
+extension SafeEditor {
+  /// Returns the unfinished changes of this file, newest first.
+  public func openEntries() throws(StoreError) -> [JournalEntry] { try store.openEntries() }
+
+  /// Completes or undoes the changes that dead programs left unfinished, newest first.
+  ///
+  /// If the file has the new content, the cluster loads it; if that fails, the old content is
+  /// restored. If the file does not have the new content, the change is closed. If the daemon does
+  /// not run, the old content is written for its next start, and the change stays open. Temporary
+  /// files are removed.
+  ///
+  /// If `isKeeping` is true, a change that can't be completed now is closed, and the file stays as
+  /// it is.
+  public func recover(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
+    try ChangeRecovery(context: context, mode: mode).run(isKeeping: isKeeping)
   }
+
+  /// Closes this node's records of unfinished changes of all nodes, before it gets another node's
+  /// file.
+  ///
+  /// Throws ``SafeEditError/store(_:)``.
+  public func leaveToOthers() throws(SafeEditError) {
+    try ChangeRecovery(context: context, mode: mode).leaveToOthers()
+  }
+
+  /// Returns the unfinished series of this file; usually there is at most one.
+  ///
+  /// There can be several if programs use different state folders. Damaged records are moved away,
+  /// so that they don't block other changes. If each node has its own file, all nodes have the
+  /// record.
+  public func openSeries() throws(SafeEditError) -> [ChangeSeries] {
+    try SeriesRecords(context: context).open()
+  }
+
+  /// Returns the number of steps that the file contains; nil if it has none of the series'
+  /// contents.
+  public func position(in series: ChangeSeries) throws(SafeEditError) -> Int? {
+    try SeriesRecords(context: context).position(in: series)
+  }
+
+  /// Continues a series, undoes it, or closes its record.
+  ///
+  /// Throws ``SafeEditError/seriesBusy(_:)`` if a running program is working on it,
+  /// ``SafeEditError/seriesElsewhere(_:node:)`` if that program may be on another node, and
+  /// ``SafeEditError/seriesNeedsCluster(_:)`` if no running daemon uses the file.
+  public func resume(
+    _ series: ChangeSeries, _ direction: SeriesDirection
+  ) throws(SafeEditError) -> SeriesOutcome {
+    try ChangeInSteps(context: context, mode: mode).resume(series, direction)
+  }
+
+  /// Throws if a series of changes is unfinished.
+  ///
+  /// The error is ``SafeEditError/unfinishedSeries(_:_:)``, ``SafeEditError/seriesBusy(_:)`` or
+  /// ``SafeEditError/seriesElsewhere(_:node:)``.
+  public func refuseDuringSeries() throws(SafeEditError) {
+    try SeriesRecords(context: context).refuseDuringSeries()
+  }
+
+  /// Returns the change of this file that waits for the user's confirmation; nil if there is none.
+  public func unconfirmedEntry() throws(SafeEditError) -> JournalEntry? {
+    try Confirmation(context: context).waitingEntry()
+  }
+
+  /// Passes the user's decision about the waiting change to all nodes.
+  ///
+  /// - Parameter decision: The decision: `confirmed`, `back` or `wait`.
+  /// - Returns: The change; nil if none waits.
+  /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` if a node does not follow the decision. The
+  ///   reason says what becomes of the change.
+  public func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
+    try Confirmation(context: context).decide(decision)
+  }
+
+  /// The former name of ``unconfirmedEntry()``.
+  @available(*, deprecated, renamed: "unconfirmedEntry()")
+  public func entryWaitingForWord() throws(SafeEditError) -> JournalEntry? {
+    try unconfirmedEntry()
+  }
+
+  /// The former name of ``decide(_:)``.
+  @available(*, deprecated, renamed: "decide(_:)")
+  public func say(_ word: UserDecision) throws(SafeEditError) -> JournalEntry? { try decide(word) }
 }
 
-extension Configuration {
-  /// The value of `config_version`; nil if there is none.
-  var configVersion: UInt64? { totem.configVersion?.value }
+// MARK: The cluster and its nodes
 
-  /// The `config_version` as text for the journal.
-  var versionText: String? { configVersion.map { String($0) } }
+extension SafeEditor {
+  /// Compares the running cluster with the file; returns nil if no running daemon uses the file.
+  ///
+  /// If a shared file was replaced in the last seconds, waits up to five seconds for the nodes to
+  /// load it. Throws ``SafeEditError/store(_:)`` or ``SafeEditError/cluster(_:)``.
+  public func runningProof() throws(SafeEditError) -> RunningProof? {
+    try ClusterComparison(context: context).compare()
+  }
+
+  /// Checks the copies that the other members have of a shared file, and their key files.
+  ///
+  /// - Returns: The problems, one clause each, and the nodes that could not be asked. Both are
+  ///   empty if there are no copies or if ``EditOptions/reach`` is nil.
+  public func copyFaults(
+    in proof: RunningProof
+  ) -> (messages: [String], missing: [UnreachableNode]) {
+    ClusterComparison(context: context).copyFaults(in: proof)
+  }
+
+  /// Returns the states of the other members, if they have their own files.
+  ///
+  /// - Parameter seesCluster: True to ask for the state of the cluster as well.
+  /// - Returns: The states, and the nodes that can't be reached; both are empty if there are no
+  ///   other members or if ``EditOptions/reach`` is nil.
+  /// - Throws: ``SafeEditError`` if this node's file or daemon can't be read.
+  public func otherNodes(
+    seesCluster: Bool = true
+  ) throws(SafeEditError) -> (nodes: [OtherNode], missing: [UnreachableNode]) {
+    try OtherMembers(context: context).states(seesCluster: seesCluster)
+  }
+
+  /// Returns the file of one node, and the key file that it uses.
+  ///
+  /// - Parameters:
+  ///   - name: The node's name or nodeid in this node's file, or its ssh target.
+  ///   - reach: The way to reach the node.
+  ///   - withKey: True to read the key file too.
+  /// - Returns: The bytes of the file, and those of the key file; `key` is nil if `withKey` is
+  ///   false or if the node is this one.
+  /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` if the files can't be read.
+  public func files(
+    of name: String, by reach: NodeReach, withKey: Bool = false
+  ) throws(SafeEditError) -> (configuration: [UInt8], key: [UInt8]?) {
+    try OtherMembers(context: context).files(of: name, by: reach, withKey: withKey)
+  }
+
+  /// Returns the file with which the corosync of a node starts on Proxmox VE; it can differ from
+  /// the shared one.
+  ///
+  /// - Parameters:
+  ///   - name: The node's name or nodeid in the file, or its ssh target.
+  ///   - reach: The way to reach the node.
+  /// - Returns: The bytes of the file; nil on machines without Proxmox VE.
+  /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` if the file can't be read, and other cases
+  ///   if this node's file or daemon can't.
+  public func nodeCopy(
+    of name: String, by reach: NodeReach
+  ) throws(SafeEditError) -> [UInt8]? {
+    try ProxmoxCopies(context: context).copy(of: name, by: reach)
+  }
+
+  /// Throws if a reload would disconnect a member because it has another key file.
+  ///
+  /// - Parameter reach: The way to reach the other members.
+  /// - Returns: The nodes that could not be asked.
+  /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` for the first node with another key file,
+  ///   and other cases if the local file or the daemon can't be read.
+  public func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
+    try KeyComparison(context: context).requireSameKeys(by: reach)
+  }
+
+}
+
+// MARK: For jobs and commands
+
+extension SafeEditor {
+  /// Waits until the nodes have completed an interrupted change of all nodes, or undone it.
+  ///
+  /// Throws ``SafeEditError/awaitsWord(_:secondsLeft:)`` if the change waits for a confirmation.
+  package func awaitOpenChange(in state: ClusterState) throws(SafeEditError) {
+    try OpenChangeWait(context: context).run(in: state)
+  }
+
+  /// Throws if a running daemon uses the file, and this program can't ask it.
+  package func refuseIfDaemonCannotBeAsked() throws(SafeEditError) { try requireAskableDaemon() }
+
+  /// Makes a change that the user has confirmed, without the timers of ``SlowNodeProtection``.
+  func runOnce(_ request: EditRequest, isConfirmed: Bool = true) throws(SafeEditError)
+    -> EditOutcome
+  {
+    try SingleChange(context: context, mode: mode).run(request, isConfirmed: isConfirmed)
+  }
+
+  /// Returns the change of the encryption that left its short timers in the file; nil if there is none.
+  func interruptedEncryptionChange(leaving live: Configuration) -> (
+    command: String, before: Configuration
+  )? {
+    EncryptionChange(context: context, mode: mode).interrupted(leaving: live)
+  }
+
+  /// Removes the short timers after a change of the encryption; returns the outcome of both changes.
+  func ending(_ protection: SlowNodeProtection, after first: EditOutcome, _ request: EditRequest)
+    -> EditOutcome
+  {
+    EncryptionChange(context: context, mode: mode).removeTimers(
+      of: protection, after: first, request)
+  }
+
+  /// Returns a function that gives the identity of a node of the live file.
+  func identities() -> (Node) -> NodeIdentity { OtherMembers(context: context).identities() }
+
+  /// Returns an editor that reports to another observer.
+  func observed(by observer: any EditObserver) -> SafeEditor {
+    var editor = self
+    editor.context.observer = observer
+    return editor
+  }
+
+  /// Returns an editor that overrides more checks.
+  func forcing(_ names: Set<String>) -> SafeEditor {
+    var editor = self
+    editor.context.options.forced.formUnion(names)
+    return editor
+  }
 }

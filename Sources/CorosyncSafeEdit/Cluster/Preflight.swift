@@ -133,6 +133,11 @@ extension Configuration {
     return node.map { escaped($0.label) } ?? "nodeid \(id)"
   }
 
+  /// Returns the node with this name or nodeid; nil if there is none.
+  func node(nameOrID text: String) -> Node? {
+    nodes.first { $0.name?.value == text || $0.id.map { "\($0.value)" } == text }
+  }
+
   /// Returns the nodes with one of these ids, in the order of the file.
   func nodes(in ids: Set<NodeID>) -> [Node] {
     nodes.filter { $0.id.map { ids.contains($0.value) } ?? false }

@@ -177,3 +177,29 @@ enum RunningPings {
     return links.map { .pingsDiffer($0) }
   }
 }
+
+extension Verification.Failure {
+  /// True if a link is not connected or the quorum device does not vote, which no content can
+  /// correct.
+  var isDeadLink: Bool {
+    switch self {
+    case .linkDown, .deviceSilent: true
+    default: false
+    }
+  }
+}
+
+extension Configuration {
+  /// The longest time that a working link takes to connect.
+  ///
+  /// knet first waits for several answers to its pings, which takes about one token timeout.
+  var timeToConnect: Duration { .milliseconds(max(5000, Int(timers.token.rawValue))) }
+}
+
+extension Configuration {
+  /// The value of `config_version`; nil if there is none.
+  var configVersion: UInt64? { totem.configVersion?.value }
+
+  /// The `config_version` as text for the journal.
+  var versionText: String? { configVersion.map { String($0) } }
+}

@@ -40,11 +40,10 @@ final class NodeChannel: Sendable {
 
   let clock: any StoreClock
   private let stream: any ByteStream
-  private let results: KnownResults
   private let state = Mutex(State())
 
   init(_ stream: any ByteStream, on machine: any Machine = ThisMachine()) {
-    (self.stream, clock, results) = (stream, machine.clock, machine.results)
+    (self.stream, clock) = (stream, machine.clock)
   }
 
   convenience init(reading input: FileDescriptor, writing output: FileDescriptor) {
@@ -83,10 +82,6 @@ final class NodeChannel: Sendable {
 
   func send(_ message: some Encodable) throws { try send(Self.line(of: message)) }
 
-  func send(_ message: some Encodable & Hashable & Sendable) throws {
-    try send(results.value(for: message) { try Self.line(of: message) })
-  }
-
   private static func line(of message: some Encodable) throws -> [UInt8] {
     let encoder = JSONEncoder()
     encoder.outputFormatting = .withoutEscapingSlashes
@@ -123,7 +118,7 @@ final class NodeChannel: Sendable {
 
   /// Returns the message in a line; nil if the line has no message of this type.
   func decode<Message: Decodable & Sendable>(_ type: Message.Type, from line: [UInt8]) -> Message? {
-    results.value(for: line) { try? JSONDecoder().decode(type, from: Data(line)) }
+    try? JSONDecoder().decode(type, from: Data(line))
   }
 
   /// Waits for input; returns true if there is some or if the connection has ended, false after the

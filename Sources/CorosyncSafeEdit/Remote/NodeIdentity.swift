@@ -91,16 +91,3 @@ struct NodeIdentity: Sendable {
       .isDisjoint(with: other.addresses.values.map(\.value))
   }
 }
-
-extension SafeEditor {
-  /// Returns a function that gives the identity of a node of the live file.
-  func identities() -> (Node) -> NodeIdentity {
-    let live = configuration((try? store.read().bytes) ?? [])
-    let state = (try? clusterState()) ?? nil
-    let key = options.host?.keyDigest(of: live)
-    let running = try? cluster?.value(of: "totem.cluster_name", within: LiveConfiguration.askLimit)
-    var names: Set<String?> = [live.totem.clusterName?.value]
-    if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
-    return { [names] in NodeIdentity(of: $0, in: live, state, key: key, clusterNames: names) }
-  }
-}

@@ -159,14 +159,7 @@ public struct NodeSight: Codable, Hashable, Sendable {
 
   /// The differences between the node's file and its running configuration, one clause each; empty
   /// if there are none.
-  public let messages: [String]
-
-  init(_ proof: RunningProof) {
-    version = proof.state.loadedVersion
-    isQuorate = proof.state.quorum?.isQuorate
-    members = proof.state.joined.map(\.id.rawValue)
-    messages = proof.messages
-  }
+  public internal(set) var messages: [String]
 }
 
 /// The files that a machine needs to join a cluster.

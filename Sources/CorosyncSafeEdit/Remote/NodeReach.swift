@@ -127,16 +127,6 @@ public struct NodeReach: Sendable {
   }
 }
 
-extension EditOptions {
-  /// Creates the default options, with the other nodes reached from a machine.
-  init(reachingFrom machine: any Machine) {
-    self.init()
-    reach = NodeReach()
-    reach?.machine = machine
-    results = machine.results
-  }
-}
-
 // MARK: Connections to several machines at the same time
 
 extension NodeReach {

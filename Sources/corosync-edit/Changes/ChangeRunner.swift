@@ -50,9 +50,6 @@ struct ChangeRunner {
     editOptions.confirmWithin = options.confirmWithin
     editOptions.leavesOthers = options.nodes.here
     editOptions.unifiesFiles = unifiesFiles
-    // A node may have a file that its daemon has not loaded yet. Such a file is replaced too, so
-    // the check of `config_version` is overridden.
-    if unifiesFiles { editOptions.forced.insert(Preflight.Check.version.rawValue) }
     return workspace.editor(
       editOptions, console: console, isConfirmed: options.yes, usesCluster: !options.noReload,
       asksAtEachStep: options.oneStepAtATime, beforehand: beforehand, signals: signals)

@@ -66,7 +66,7 @@ extension DecidingCommand {
     let editor = try Workspace(files).editor(options, console: console)
     let entry: JournalEntry?
     do throws(SafeEditError) {
-      entry = try editor.say(word)
+      entry = try editor.decide(word)
     } catch .nodeRefused(let node, let reason) {
       throw Failure(.refused, "\(escaped(node)): \(escaped(reason))")
     }

@@ -5,44 +5,45 @@ import FoundationEssentials
 /// A change that every node has recorded, and was told to write.
 ///
 /// In the end all nodes run the new file, or all run the old one.
-struct ChangeOfAllNodes: WrittenChange {
+struct ChangeOfAllNodes: WrittenChange, EditPart {
   /// The time limit for requests that don't wait for the cluster.
   static let stepLimit = Duration.seconds(20)
 
   let id: EntryID
   private(set) var writeFailures: [String] = []
 
-  private let editor: SafeEditor
+  let context: EditContext
+  private let confirmWithin: Int?
   private let group: [NodeConnection]
   private let edit: PreparedEdit
 
   /// The `config_version` of the new content; that of the rollback content is one higher.
   private let version: UInt64
-  private var doubts: [String] = []
+  private var warnings: [String] = []
 
   /// True once a node was asked to load the new content.
   private var mayBeLoaded = false
 
-  private var options: EditOptions { editor.options }
-  private var proofLimit: Duration { options.proofLimit + .seconds(10) }
+  private var loadLimit: Duration { options.proofLimit + .seconds(10) }
 
   /// Tells all nodes to write the new content of a change that they have recorded.
   init(
     writing id: EntryID, _ edit: PreparedEdit, version: UInt64, on group: [NodeConnection],
-    in editor: SafeEditor
+    confirmWithin: Int?, _ context: EditContext
   ) {
-    (self.id, self.edit, self.version, self.group, self.editor) = (id, edit, version, group, editor)
+    (self.id, self.edit, self.version, self.group) = (id, edit, version, group)
+    (self.confirmWithin, self.context) = (confirmWithin, context)
     writeFailures = failures(of: .place)
   }
 
-  mutating func loadAndProve() -> [String] {
-    if let reason = editor.observer.interruption { return [reason] }
+  mutating func loadAndVerify() -> [String] {
+    if let reason = observer.interruption { return [reason] }
     mayBeLoaded = true
-    return loadAndProve(version, isStoppable: true)
+    return loadAndVerify(version, isStoppable: true)
   }
 
   mutating func keep() -> EditOutcome {
-    if let seconds = options.confirmWithin {
+    if let seconds = confirmWithin {
       let reasons = failures(of: .awaitWord(seconds: seconds))
       return reasons.isEmpty
         ? outcome(.unconfirmed(seconds: seconds), version) : rollBack(for: reasons)
@@ -67,7 +68,7 @@ struct ChangeOfAllNodes: WrittenChange {
     var reasons: [String] = []
     for (node, answer) in answers {
       if case .done(let new) = answer {
-        doubts += new.map { "\(node.label): \($0)" }
+        warnings += new.map { "\(node.label): \($0)" }
       } else {
         reasons.append("\(node.label): \(answer.refusal ?? NodeAnswer.makesNoSense)")
       }
@@ -78,43 +79,43 @@ struct ChangeOfAllNodes: WrittenChange {
   /// Makes all nodes load their files and check that the cluster runs them.
   ///
   /// The nodes load them twice if links still use the ping timers of the previous token timeout.
-  private mutating func loadAndProve(_ version: UInt64, isStoppable: Bool) -> [String] {
-    var proof = loadOnce(version, as: .reloading, isStoppable: isStoppable)
-    if proof.reasons.isEmpty, proof.needsReload {
-      proof = loadOnce(version, as: .reloadingForPings, isStoppable: isStoppable)
+  private mutating func loadAndVerify(_ version: UInt64, isStoppable: Bool) -> [String] {
+    var load = loadOnce(version, as: .reloading, isStoppable: isStoppable)
+    if load.reasons.isEmpty, load.needsReload {
+      load = loadOnce(version, as: .reloadingForPings, isStoppable: isStoppable)
     }
-    doubts += proof.doubts
-    return proof.reasons
+    warnings += load.doubts
+    return load.reasons
   }
 
   private mutating func loadOnce(
     _ version: UInt64, as event: EditEvent, isStoppable: Bool
   ) -> NodeLoadResult {
-    let editor = editor
-    var interruption: String? { isStoppable ? editor.observer.interruption : nil }
+    let (observer, clock) = (observer, clock)
+    var interruption: String? { isStoppable ? observer.interruption : nil }
     var result = NodeLoadResult(reasons: [], needsReload: false, doubts: [])
     if let interruption {
       result.reasons = [interruption]
       return result
     }
-    editor.observer.report(event)
+    observer.report(event)
     // This node tells all others to load their files. In a rollback, the next node is asked if this
     // one fails.
     for connection in group.prefix(isStoppable ? 1 : group.count) {
-      let reasons = failures([connection].ask(.reload, within: proofLimit))
+      let reasons = failures([connection].ask(.reload, within: loadLimit))
       // The reasons of all nodes are kept, so that a lost node does not hide the failure of a node
       // that answers.
       result.reasons = reasons.isEmpty ? [] : result.reasons + reasons
       if reasons.isEmpty { break }
     }
     guard result.reasons.isEmpty else { return result }
-    editor.observer.report(.proving(version: version))
-    let start = editor.clock.uptime()
+    observer.report(.proving(version: version))
+    let start = clock.uptime()
     var isTold = false
-    let answers = group.ask(.prove, within: proofLimit) { node in
-      if !isTold, editor.clock.uptime() - start > .seconds(3) {
+    let answers = group.ask(.prove, within: loadLimit) { node in
+      if !isTold, clock.uptime() - start > .seconds(3) {
         isTold = true
-        editor.observer.report(.waitingFor(node.label))
+        observer.report(.waitingFor(node.label))
       }
       return interruption != nil
     }
@@ -123,13 +124,13 @@ struct ChangeOfAllNodes: WrittenChange {
       return result
     }
     for (node, answer) in answers {
-      guard case .proof(let proof) = answer else {
+      guard case .proof(let load) = answer else {
         result.reasons += failures([(node, answer)])
         continue
       }
-      result.reasons += proof.reasons.map { "\(node.label): \($0)" }
-      result.needsReload = result.needsReload || proof.needsReload
-      result.doubts += proof.doubts.map { "\(node.label): \($0)" }
+      result.reasons += load.reasons.map { "\(node.label): \($0)" }
+      result.needsReload = result.needsReload || load.needsReload
+      result.doubts += load.doubts.map { "\(node.label): \($0)" }
     }
     return result
   }
@@ -141,38 +142,38 @@ struct ChangeOfAllNodes: WrittenChange {
   /// fails, or a node may have loaded the new content, the old content gets a higher
   /// `config_version` than the new one.
   mutating func rollBack(for reasons: [String]) -> EditOutcome {
-    editor.observer.report(.rollingBack(reasons))
-    doubts = []
-    if !mayBeLoaded, isWithdrawn() {
+    observer.report(.rollingBack(reasons))
+    warnings = []
+    if !mayBeLoaded, restoresExactContent() {
       _ = group.ask(.close, within: Self.stepLimit)
       return outcome(.rolledBack(reasons: reasons), edit.live.configVersion)
     }
     let version = version + 1
     let answers = group.ask(.goBack(isPlaced: true), within: Self.stepLimit)
     let lost = failures(answers)
-    var unproved = loadAndProve(version, isStoppable: false)
+    var unverified = loadAndVerify(version, isStoppable: false)
     let ready = answers.filter { if case .done = $0.answer { true } else { false } }.map(\.node)
-    if !unproved.isEmpty, ready.count > 1 {
+    if !unverified.isEmpty, ready.count > 1 {
       // The first node's reload reaches only members. So every other node is asked to reload too: a
       // node that was cut off joins again once it has loaded its own file.
       for node in ready.dropFirst() { _ = [node].ask(.reload, within: Self.stepLimit) }
-      unproved = loadAndProve(version, isStoppable: false)
+      unverified = loadAndVerify(version, isStoppable: false)
     }
-    let living = unproved.filter { !lost.contains($0) }
+    let living = unverified.filter { !lost.contains($0) }
     // If no node answers any more, none was seen to run the old content, and the guards may have
     // kept the new content.
     guard living.isEmpty, lost.count < group.count else {
       return uncertain(reasons + living, version)
     }
     _ = group.ask(.close, within: Self.stepLimit)
-    doubts += lost
+    warnings += lost
     return outcome(.rolledBack(reasons: reasons), version)
   }
 
   /// Restores the exact old content; returns false unless all nodes have it and run it.
-  private mutating func isWithdrawn() -> Bool {
+  private mutating func restoresExactContent() -> Bool {
     let reasons = failures(of: .goBack(isPlaced: false))
-    guard reasons.isEmpty, let state = try? editor.cluster?.state(within: .seconds(5)) else {
+    guard reasons.isEmpty, let state = try? cluster?.state(within: .seconds(5)) else {
       return false
     }
     let runsOld = group.allSatisfy { node in
@@ -190,7 +191,7 @@ struct ChangeOfAllNodes: WrittenChange {
   /// Returns an uncertain outcome, which the guards will still decide, with the current state of
   /// each node.
   private func uncertain(_ reasons: [String], _ version: UInt64) -> EditOutcome {
-    let state = try? editor.cluster?.state(within: .seconds(5))
+    let state = try? cluster?.state(within: .seconds(5))
     let states = views().map { node, view, isLost in
       guard let view else {
         let running = state?.joined.first { $0.id == node.node }?.configVersion
@@ -227,7 +228,7 @@ struct ChangeOfAllNodes: WrittenChange {
       return views
     }
     let again = reach.connect(
-      to: edit.live.nodes(in: lost), from: local, state: editor.store.journal.directory.path
+      to: edit.live.nodes(in: lost), from: local, state: store.journal.directory.path
     ).group.ask(.look, within: .seconds(15))
     return views.map { node, seen, isLost in
       let answer = again.first { $0.node.node == node.node }?.answer
@@ -236,9 +237,9 @@ struct ChangeOfAllNodes: WrittenChange {
   }
 
   private func outcome(_ result: EditOutcome.Result, _ version: UInt64?) -> EditOutcome {
-    var outcome = editor.outcome(
+    var outcome = EditOutcome(
       result, edit, entry: id, version: version,
-      state: try? editor.cluster?.state(within: .seconds(5)), warnings: doubts)
+      state: try? cluster?.state(within: .seconds(5)), warnings: warnings)
     outcome.nodes = group.map(\.label)
     return outcome
   }

@@ -3,8 +3,9 @@ import CorosyncStore
 import FoundationEssentials
 
 /// The files of all members, each of which the ``NodeAgent`` of its node replaces.
-final class FilesOfAllNodes: ChangedFiles {
-  private let editor: SafeEditor
+final class FilesOfAllNodes: ChangedFiles, EditPart {
+  let context: EditContext
+  private let mode: ChangeMode
   private let request: EditRequest
   private let group: [NodeConnection]
 
@@ -16,44 +17,67 @@ final class FilesOfAllNodes: ChangedFiles {
 
   /// Starts the agents; returns nil if the change replaces only this node's file.
   init?(
-    for draft: PreparedEdit, _ request: EditRequest, in editor: SafeEditor, isRepeated: Bool
+    for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext, _ mode: ChangeMode,
+    isRepeated: Bool
   ) throws(SafeEditError) {
-    let nodes = editor.nodesToChange(draft)
-    guard !nodes.isEmpty, let reach = editor.options.reach, let local = draft.state?.localNode
+    let nodes = OtherMembers(context: context).nodes(changedBy: draft)
+    guard !nodes.isEmpty, let reach = context.options.reach, let local = draft.state?.localNode
     else { return nil }
     let (group, missing) = reach.connect(
-      to: nodes, from: local, state: editor.store.journal.directory.path)
+      to: nodes, from: local, state: context.store.journal.directory.path)
     guard missing.isEmpty else { throw .unreachable(missing, draft) }
-    if let reason = editor.observer.interruption { throw .interrupted(reason) }
-    (self.editor, self.request, self.group) = (editor, request, group)
+    if let reason = context.observer.interruption { throw .interrupted(reason) }
+    (self.context, self.mode, self.request, self.group) = (context, mode, request, group)
     self.isRepeated = isRepeated
   }
+
+  private var preparation: Preparation { Preparation(context: context, mode: mode) }
+  private var wait: OpenChangeWait { OpenChangeWait(context: context) }
 
   var nodes: [String] { group.map(\.label) }
 
   func compare(
     with draft: PreparedEdit
   ) throws(SafeEditError) -> (edit: PreparedEdit, isNeeded: Bool) {
-    let views = try editor.viewsAfterOpenChanges(of: group)
-    try editor.refuseDuringSeries(of: zip(group, views))
+    let views = try wait.states(of: group)
+    try refuseDuringSeries(of: zip(group, views))
     number = views.map(\.nextNumber).max() ?? 1
     let usedVersion = views.map(\.highestVersion).max() ?? 0
     let isCurrent =
-      try editor.clusterState() == draft.state
+      try clusterState() == draft.state
       && views.allSatisfy { $0.file.elementsEqual(draft.snapshot.bytes) }
       && (draft.candidate.configVersion ?? 0) > usedVersion
-    var edit = isCurrent ? draft : try editor.prepare(request, above: usedVersion)
+    var edit = isCurrent ? draft : try preparation.prepare(request, above: usedVersion)
     if edit.isUnchanged {
       if views.allSatisfy({ $0.file.elementsEqual(edit.bytes) }) { return (edit, false) }
-      edit = try editor.prepare(raisingVersion(of: edit, above: usedVersion), above: usedVersion)
+      edit = try preparation.prepare(
+        raisingVersion(of: edit, above: usedVersion), above: usedVersion)
     }
     guard edit.objections.isEmpty else { throw .refused(edit) }
     if !isRepeated {
       let haveOneFile = views.allSatisfy { $0.file == views.first?.file }
-      editor.observer.report(
+      observer.report(
         .reached(nodes, version: edit.live.configVersion, haveOneFile: haveOneFile))
     }
     return (edit, true)
+  }
+
+  /// Throws if another node has recorded a series to which this change does not belong.
+  ///
+  /// That happens if this node was not a member when the series started.
+  private func refuseDuringSeries(
+    of views: some Sequence<(NodeConnection, NodeView)>
+  ) throws(SafeEditError) {
+    if options.unifiesFiles { return }
+    for (node, view) in views {
+      guard let open = view.series, open.id != mode.series?.id.description else { continue }
+      let advice =
+        open.isHeld
+        ? "it is under way there"
+        : "to finish it, run there: \(node.shell.line("corosync-edit recover"))"
+      throw .nodeRefused(
+        node.label, reason: "\"\(escaped(open.purpose))\" is not finished; \(advice)")
+    }
   }
 
   /// Returns a change of only `config_version`, for nodes whose files differ from this one's.
@@ -69,37 +93,38 @@ final class FilesOfAllNodes: ChangedFiles {
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
     // These hazards don't apply if all nodes change at the same time and use the same key file.
-    let forced = editor.options.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
+    let forced = mode.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
     let candidate = NodeCandidate(bytes: Data(edit.bytes), forced: forced.sorted())
-    var findings: [Objection] = []
+    var all: [Objection] = []
     var keyFile: String??
     for (node, answer) in group.ask(.check(candidate), within: .seconds(30)) {
       guard case .objections(let objections, let key) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? "it can't check the change now")
       }
       guard key == keyFile ?? key else {
-        throw .nodeRefused(node.label, reason: SafeEditor.otherKey)
+        throw .nodeRefused(node.label, reason: KeyComparison.otherKey)
       }
       keyFile = key
-      findings += objections.map { $0.on(node.label) }
+      all += objections.map { $0.on(node.label) }
     }
-    if !findings.isEmpty { throw .objected(findings) }
+    if !all.isEmpty { throw .objected(all) }
     return []
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {
-    let id = EntryID(time: editor.clock.now(), number: number)
+    let id = EntryID(time: clock.now(), number: number)
     guard let version = edit.candidate.configVersion, version < UInt64(Int64.max) else {
       throw .edit(.versionAtMaximum(UInt64.max))
     }
-    editor.observer.willWrite()
+    observer.willWrite()
     guard try stage(edit, as: id, wayBackVersion: version + 1) else { return nil }
-    return ChangeOfAllNodes(writing: id, edit, version: version, on: group, in: editor)
+    return ChangeOfAllNodes(
+      writing: id, edit, version: version, on: group, confirmWithin: mode.confirmWithin, context)
   }
 
   func waitForOtherChange() throws(SafeEditError) {
-    _ = try editor.viewsAfterOpenChanges(of: group)
-    editor.options.reach?.keep(group)
+    _ = try wait.states(of: group)
+    options.reach?.keep(group)
   }
 
   /// Records the change on every node; returns false if another program has a change on one of
@@ -109,18 +134,18 @@ final class FilesOfAllNodes: ChangedFiles {
   private func stage(
     _ edit: PreparedEdit, as id: EntryID, wayBackVersion: UInt64
   ) throws(SafeEditError) -> Bool {
-    let (options, limit) = (editor.options, ChangeOfAllNodes.stepLimit)
+    let limit = ChangeOfAllNodes.stepLimit
     let staging = NodeStaging(
       entry: id.description, bytes: Data(edit.bytes), wayBackVersion: wayBackVersion,
       command: request.command, user: request.user, login: request.login,
-      forced: options.forced.sorted(), proofSeconds: Int(options.proofLimit.components.seconds),
+      forced: mode.namesForNodes, proofSeconds: Int(options.proofLimit.components.seconds),
       starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
-      needsWord: options.confirmWithin != nil, series: editor.series.map { NodeSeries($0) })
+      needsWord: mode.confirmWithin != nil, series: mode.series.map { NodeSeries($0) })
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {
       for (node, answer) in Array(part).ask(.stage(staging), within: limit) {
         if case .done = answer { continue }
-        abandon()
+        closeRecords()
         if let reason = answer.refusal { throw .nodeRefused(node.label, reason: reason) }
         return false
       }
@@ -129,12 +154,12 @@ final class FilesOfAllNodes: ChangedFiles {
     let isComplete = group.ask(.look, within: limit).allSatisfy { _, answer in
       if case .view(let view) = answer { view.open?.entry == id.description } else { false }
     }
-    if !isComplete { abandon() }
+    if !isComplete { closeRecords() }
     return isComplete
   }
 
   /// Closes the records of a change that no node has begun.
-  private func abandon() {
+  private func closeRecords() {
     _ = group.ask(.goBack(isPlaced: false), within: ChangeOfAllNodes.stepLimit)
     _ = group.ask(.close, within: ChangeOfAllNodes.stepLimit)
   }

@@ -1,10 +1,11 @@
 import CorosyncConf
 import CorosyncRuntime
 package import CorosyncStore
+import Glibc
 package import SystemPackage
 
 /// Completes or undoes a change of all nodes on this node, after the program that made it is gone.
-package struct ChangeGuard {
+package struct ChangeGuard: EditPart {
   /// The time without further work after which a change counts as complete.
   ///
   /// By then the other nodes have also noticed that the program is gone, and have done their part.
@@ -23,12 +24,14 @@ package struct ChangeGuard {
   /// The guard's name in the journal.
   static let command = "corosync-edit guard"
 
-  let editor: SafeEditor
+  /// The name in the journal of the agent, which has a change before the guard.
+  static let agentCommand = "corosync-edit agent"
+
+  let context: EditContext
   let held: HeldEntry
   let cluster: any ClusterRuntime
 
-  private var journal: Journal { editor.store.journal }
-  private var clock: any StoreClock { editor.clock }
+  private var journal: Journal { store.journal }
   private var entry: JournalEntry { held.entry }
 
   /// Waits until no other program works on a change, and completes it if necessary.
@@ -44,7 +47,7 @@ package struct ChangeGuard {
     var timesStopped = 0
     while true {
       guard try !journal.isHeldByLivingProcess(id), let held = try journal.hold(id) else {
-        let holder = live.machine.stoppedHolder(of: id, in: journal)
+        let holder = live.stoppedHolder(of: id)
         timesStopped = holder == nil ? 0 : timesStopped + 1
         if timesStopped >= Self.patience, let holder { live.machine.end(holder) }
         live.store.clock.sleep(for: .seconds(1))
@@ -64,7 +67,7 @@ package struct ChangeGuard {
         store: live.store, cluster: cluster, options: EditOptions(reachingFrom: live.machine),
         observer: SilentObserver())
       let result = watched(by: live.machine.startGuard(of: id, state: journal.directory.path)) {
-        ChangeGuard(editor: editor, held: held, cluster: cluster).run()
+        ChangeGuard(context: editor.context, held: held, cluster: cluster).run()
       }
       held.release()
       UnconfirmedSteps(after: held.entry, result, in: live)?.undo()
@@ -90,8 +93,7 @@ package struct ChangeGuard {
   }
 
   static func openChange(in live: LiveConfiguration) throws -> EntryID? {
-    let editor = live.editor(EditOptions(), observer: SilentObserver())
-    return try editor.openEntries().first(where: \.isOfAllNodes)?.id
+    try live.store.openEntries().first(where: \.isOfAllNodes)?.id
   }
 
   /// Works until all nodes run the same content and nothing is left to do.
@@ -104,8 +106,8 @@ package struct ChangeGuard {
       guard let content = readContent() else {
         return close(.abandoned, "someone else changed the file", .overtaken)
       }
-      let word = journal.word(for: entry.id)
-      if word == .told {
+      let decision = journal.word(for: entry.id)
+      if decision == .told {
         journal.forgetWord(for: entry.id)
         return end(content)
       }
@@ -115,15 +117,15 @@ package struct ChangeGuard {
       let rule = (try? cluster.state(within: .seconds(5))).map {
         GuardRule(entry, file: content, $0)
       }
-      if let word {
-        follow(word, content, rule)
+      if let decision {
+        follow(decision, content, rule)
         journal.forgetWord(for: entry.id)
         // On a read-only disk the decision can't be deleted; the pause prevents a busy loop.
         if journal.word(for: entry.id) != nil { clock.sleep(for: .seconds(1)) }
         idleSince = nil
         continue
       }
-      guard let rule, !isWaitingForWord || rule.isGivenUp else {
+      guard let rule, !isWaitingForUser || rule.isGivenUp else {
         idleSince = nil
         rest(for: .seconds(1))
         continue
@@ -159,7 +161,7 @@ package struct ChangeGuard {
   /// Tells the other members to undo the change, because they may have closed it as complete.
   private func recallMembers() {
     guard let state = try? cluster.state(within: .seconds(5)),
-      let others = try? editor.reachMembers(in: state, besides: state.localNode)
+      let others = try? OtherMembers(context: context).connect(in: state, besides: state.localNode)
     else { return }
     _ = others.group.refusals(of: .back, about: entry.id.description)
   }
@@ -177,7 +179,7 @@ package struct ChangeGuard {
   /// the guard.
   private func readContent() -> RecordedContent? {
     let live = clock.poll(every: .milliseconds(200), within: .seconds(60)) {
-      try? editor.store.liveContent(of: entry)
+      try? store.liveContent(of: entry)
     }
     return live?.content
   }
@@ -216,9 +218,9 @@ package struct ChangeGuard {
   /// Makes all nodes load their files again if links still use the ping timers of the previous
   /// token timeout.
   private func setPings(_ content: RecordedContent) {
-    guard content != .old, let bytes = try? editor.store.read().bytes else { return }
+    guard content != .old, let bytes = try? store.read().bytes else { return }
     let failures = try? RunningPings.failures(
-      of: editor.configuration(bytes), on: cluster, within: .seconds(5))
+      of: configuration(bytes), on: cluster, within: .seconds(5))
     if failures?.isEmpty == false { _ = try? cluster.reload(within: .seconds(10)) }
   }
 
@@ -228,9 +230,9 @@ package struct ChangeGuard {
     do {
       if action == .goBack {
         try? held.advance(to: .prepared, note: "going back")
-        let lock = try editor.store.lock(waiting: editor.options.lockLimit)
+        let lock = try store.lock(waiting: options.lockLimit)
         defer { lock.release() }
-        _ = try editor.store.place(.wayBack, of: held, under: lock)
+        _ = try store.place(.wayBack, of: held, under: lock)
       }
       return try cluster.reload(within: .seconds(10)) == .accepted
     } catch {
@@ -243,15 +245,15 @@ package struct ChangeGuard {
   /// During this time the guard does not act by itself, even if it knows that the change is
   /// confirmed. The guards of other nodes may not know of the confirmation, and would then undo the
   /// change when the time is over.
-  private var isWaitingForWord: Bool { entry.secondsForWord(at: clock.now()) ?? 0 > 0 }
+  private var isWaitingForUser: Bool { entry.secondsForWord(at: clock.now()) ?? 0 > 0 }
 
   /// Records the user's decision, unless the change was already decided in another way.
   ///
   /// The agent that passed the decision on reads the record to see if the guard followed it.
-  private func follow(_ word: UserDecision, _ content: RecordedContent, _ rule: GuardRule?) {
-    let isOpen = isWaitingForWord && content == .new && entry.stage != .stands
+  private func follow(_ decision: UserDecision, _ content: RecordedContent, _ rule: GuardRule?) {
+    let isOpen = isWaitingForUser && content == .new && entry.stage != .stands
     do throws(StoreError) {
-      switch word {
+      switch decision {
       case .confirmed where isOpen: try held.advance(to: .confirmed)
       case .stands where rule?.canStand == true: try held.advance(to: .stands)
       case .back where isOpen || ![.confirmed, .stands].contains(entry.stage):
@@ -284,4 +286,35 @@ extension UserDecision {
       return entry.deadline ?? start >= deadline && (entry.stage == .reloaded || end >= deadline)
     }
   }
+}
+
+extension LiveConfiguration {
+  /// The seconds that must pass after the file was replaced before an agent can count as hanging.
+  private static let usualTime = 10
+
+  /// Returns the process that holds a change but is stopped or hangs; nil if there is none.
+  func stoppedHolder(of id: EntryID) -> Int32? {
+    machine.stoppedHolder(of: id, in: store.journal) { Self.isLeftBehind($0, in: store.journal) }
+  }
+
+  /// True if an agent still has the new content in the file while a member runs the rollback
+  /// content.
+  ///
+  /// The state of the process does not show this: an agent that hangs sleeps just like one that
+  /// waits for work.
+  private static func isLeftBehind(_ entry: JournalEntry, in journal: Journal) -> Bool {
+    #if Runtime
+    var facts = stat()
+    guard entry.process.command == ChangeGuard.agentCommand, stat(entry.file.string, &facts) == 0,
+      time(nil) - facts.st_mtim.tv_sec >= usualTime,
+      let bytes = try? FileContent.read(entry.file.string),
+      bytes == (try? journal.newBytes(of: entry.id)),
+      let state = try? LocalCluster().state(within: .seconds(2))
+    else { return false }
+    return GuardRule(entry, file: .new, state).isGivenUp
+    #else
+    return false
+    #endif
+  }
+
 }

@@ -42,7 +42,7 @@ struct UnconfirmedSteps {
       let now = try? editor.position(in: series)
       if now != position { (position, since) = (now, editor.clock.uptime()) }
       if editor.clock.uptime() - since >= Self.patience * turn(in: series) {
-        editor.waitForRest()
+        ClusterComparison(context: editor.context).waitForRest()
         if case .completed? = try? editor.resume(series, .back).ending { return }
       }
       editor.cluster?.rest(for: .seconds(5))

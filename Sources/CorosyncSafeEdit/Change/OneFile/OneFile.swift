@@ -5,19 +5,18 @@ import CorosyncStore
 ///
 /// It is the file of a single node or of one that is changed alone (`--here`), the file that all
 /// nodes share on Proxmox VE, or a file that no daemon uses.
-struct OneFile: ChangedFiles {
+struct OneFile: ChangedFiles, EditPart {
   /// The warning for a change that the cluster runs, but whose record could not be closed.
   static let staysOpen =
     "the next change checks this one again, and undoes it if that fails; "
     + "run \"corosync-edit recover\" when the disk works"
 
-  let editor: SafeEditor
+  let context: EditContext
+  let mode: ChangeMode
   let request: EditRequest
 
   /// True if an earlier attempt has checked the change on the other nodes.
   let isRepeated: Bool
-
-  private var store: ConfigurationStore { editor.store }
 
   var nodes: [String] { [] }
 
@@ -25,7 +24,7 @@ struct OneFile: ChangedFiles {
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
     // The check takes seconds, in which other programs would be faster again.
-    isRepeated ? [] : try editor.checkOtherMachines(edit)
+    isRepeated ? [] : try OtherMachineCheck(context: context).check(edit)
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {
@@ -35,15 +34,17 @@ struct OneFile: ChangedFiles {
       newVersion: edit.candidate.versionText, user: request.user, login: request.login,
       members: edit.state?.joined.map(\.id.rawValue).sorted())
     do throws(StoreError) {
-      let lock = try store.lock(waiting: editor.options.lockLimit)
+      let lock = try store.lock(waiting: options.lockLimit)
       defer { lock.release() }
-      guard try editor.openEntries().isEmpty else { return nil }
-      try editor.keepNodeCopy()
-      editor.observer.willWrite()
+      guard try store.openEntries().isEmpty else { return nil }
+      try ProxmoxCopies(context: context).keepOwn()
+      observer.willWrite()
       let written = try store.write(
         edit.bytes, over: edit.snapshot, as: change, under: lock,
-        allowingHardLinks: editor.options.forced.contains("hard-links"), keepingBackup: !isGood)
-      return ChangeOfOneFile(written, edit, request, in: editor)
+        allowingHardLinks: mode.forced.contains("hard-links"), keepingBackup: !isGood)
+      return ChangeOfOneFile(
+        context: context, mode: mode, request: request, edit: edit, held: written.entry,
+        warnings: written.doubts.map(\.description))
     } catch {
       guard case .changedMeanwhile(let now) = error else { throw .store(error) }
       if case .candidate(_, let base) = request.content {
@@ -69,75 +70,73 @@ struct OneFile: ChangedFiles {
     guard edit.state?.joined.allSatisfy({ $0.configVersion == version }) ?? true else {
       return false
     }
-    return try editor.openSeries().first.map { (series) throws(SafeEditError) in
-      try editor.position(in: series) == 0
+    let records = SeriesRecords(context: context)
+    return try records.open().first.map { (series) throws(SafeEditError) in
+      try records.position(in: series) == 0
     } ?? true
   }
 }
 
 /// A change that has replaced ``OneFile``.
-private struct ChangeOfOneFile: WrittenChange {
-  private let editor: SafeEditor
-  private let request: EditRequest
-  private let edit: PreparedEdit
-  private let held: HeldEntry
-  private var warnings: [String]
-  private var proof = SafeEditor.LoadResult(reasons: [])
-
-  init(_ written: Written, _ edit: PreparedEdit, _ request: EditRequest, in editor: SafeEditor) {
-    (self.editor, self.request, self.edit, held) = (editor, request, edit, written.entry)
-    warnings = written.doubts.map(\.description)
-  }
+private struct ChangeOfOneFile: WrittenChange, EditPart {
+  let context: EditContext
+  let mode: ChangeMode
+  let request: EditRequest
+  let edit: PreparedEdit
+  let held: HeldEntry
+  var warnings: [String]
+  var load = LoadResult(reasons: [])
 
   var id: EntryID { held.entry.id }
   var writeFailures: [String] { [] }
 
-  mutating func loadAndProve() -> [String] {
-    guard let cluster = editor.cluster else { return [] }
-    proof =
-      editor.observer.interruption.map { SafeEditor.LoadResult(reasons: [$0]) }
-      ?? editor.bringIntoEffect(
-        edit.candidate, over: edit.live, before: edit.state, isJustWritten: true, on: cluster,
-        held, &warnings)
-    return proof.reasons
+  mutating func loadAndVerify() -> [String] {
+    guard let cluster else { return [] }
+    load =
+      observer.interruption.map { LoadResult(reasons: [$0]) }
+      ?? ContentLoader(context: context, mode: mode, cluster: cluster).loadAndVerify(
+        edit.candidate, over: edit.live, before: edit.state, isJustWritten: true, recordingIn: held,
+        &warnings)
+    return load.reasons
   }
 
   mutating func keep() -> EditOutcome {
-    // Without a state of the cluster nothing was proved.
-    if editor.cluster != nil, proof.state == nil { return rollBack(for: []) }
-    if let version = proof.later?.configVersion {
+    // Without a state of the cluster nothing was verified.
+    if cluster != nil, load.state == nil { return rollBack(for: []) }
+    if let version = load.later?.configVersion {
       warnings.append(
         "someone else changed the file since, and kept this change: it has config_version \(version)"
       )
     }
-    editor.advance(held, to: editor.cluster == nil ? .completed : .verified, &warnings)
-    if editor.cluster != nil, held.entry.isOpen { warnings.append(OneFile.staysOpen) }
+    held.record(cluster == nil ? .completed : .verified, &warnings)
+    if cluster != nil, held.entry.isOpen { warnings.append(OneFile.staysOpen) }
     do {
-      let lock = try editor.store.lock(waiting: editor.options.lockLimit, isOfJournal: true)
+      let lock = try store.lock(waiting: options.lockLimit, isOfJournal: true)
       defer { lock.release() }
-      try editor.store.journal.prune(keeping: editor.options.historyLength, under: lock)
+      try store.journal.prune(keeping: options.historyLength, under: lock)
     } catch {
       warnings.append("old changes could not be removed from the journal: \(error)")
     }
     return end(
-      editor.outcome(
-        editor.cluster == nil ? .written : .verified, edit, entry: id,
-        version: (proof.later ?? edit.candidate).configVersion, state: proof.state,
+      EditOutcome(
+        cluster == nil ? .written : .verified, edit, entry: id,
+        version: (load.later ?? edit.candidate).configVersion, state: load.state,
         warnings: warnings))
   }
 
   func rollBack(for reasons: [String]) -> EditOutcome {
-    guard let cluster = editor.cluster else {
+    guard let cluster else {
       preconditionFailure("only a cluster can fail to load a file")
     }
-    var proof = proof
-    proof.reasons = reasons
-    return end(editor.rollBack(held, edit, on: cluster, after: proof, warnings))
+    var load = load
+    load.reasons = reasons
+    return end(
+      Rollback(context: context, mode: mode).run(held, edit, on: cluster, after: load, warnings))
   }
 
   private func end(_ outcome: EditOutcome) -> EditOutcome {
     held.release()
-    editor.log(outcome, of: request)
+    if store.backend.distributes { options.clusterLog.add(outcome, of: request) }
     return outcome
   }
 }

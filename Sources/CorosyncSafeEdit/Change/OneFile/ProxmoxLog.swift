@@ -24,12 +24,10 @@ package struct ProxmoxLog: Sendable {
       ).terminationStatus
     }
   }
-}
 
-extension SafeEditor {
-  /// Adds a change to the log of a Proxmox VE cluster; does nothing on a plain cluster.
-  func log(_ outcome: EditOutcome, of request: EditRequest) {
-    guard store.backend.distributes, outcome.entry != nil else { return }
+  /// Adds a change to the log if it has written the file.
+  func add(_ outcome: EditOutcome, of request: EditRequest) {
+    guard outcome.entry != nil else { return }
     let version = outcome.version.map { "config_version \($0)" } ?? "no config_version"
     let result =
       switch outcome.result {
@@ -38,6 +36,6 @@ extension SafeEditor {
       case .uncertain: "the outcome is uncertain; the file has \(version)"
       case .written, .unconfirmed, .unchanged, .dryRun: "the file has \(version)"
       }
-    options.clusterLog.write("\(request.command): \(result)", request.login ?? "root")
+    write("\(request.command): \(result)", request.login ?? "root")
   }
 }

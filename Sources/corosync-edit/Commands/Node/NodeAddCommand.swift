@@ -159,7 +159,7 @@ struct NodeAddCommand: ChangingCommand {
     else { return }
     if start, live.hasNode(name, at: addresses) {
       if !state.joinedIDs.contains(id) { return }
-      let open = try workspace.editor(EditOptions(), console: output.console).entryWaitingForWord()
+      let open = try workspace.editor(EditOptions(), console: output.console).unconfirmedEntry()
       if let open, hasAdded(open.id.description, at: addresses, workspace) { return }
       if NodeAdmission.isUnfinished(node, workspace, change, output.console) { return }
     }

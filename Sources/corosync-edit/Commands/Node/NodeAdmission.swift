@@ -77,7 +77,7 @@ struct NodeAdmission {
       try job.ask("Start \(label)?", after: runner.beforehand, isConfirmed: change.yes)
       // If an interrupted run has added the node, the members still wait for it. This restarts
       // their time limit.
-      isGuarded = try editor.say(.wait(seconds: Self.patience)) != nil
+      isGuarded = try editor.decide(.wait(seconds: Self.patience)) != nil
     }
     let bytes = try outcome?.edit.bytes ?? workspace.store.read().bytes
     let configuration = Configuration(Document(bytes, release: workspace.release))
@@ -92,7 +92,7 @@ struct NodeAdmission {
     if failures.isEmpty { failures = admission.stay() }
     if failures.isEmpty, isGuarded {
       do {
-        if try editor.say(.confirmed) == nil {
+        if try editor.decide(.confirmed) == nil {
           failures = ["it took more than \(Self.patience) s, and the members remove it again"]
         }
       } catch {
@@ -153,7 +153,7 @@ struct NodeAdmission {
   ) -> Bool {
     if isGuarded {
       // If no change waits any more, the members remove the node by themselves.
-      _ = try? editor.say(.back)
+      _ = try? editor.decide(.back)
       if !isBack(from: version) { return false }
     }
     guard let first = origin ?? (isGuarded ? nil : entry) else { return true }

@@ -1,36 +1,24 @@
-package import CorosyncConf
+import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 
-/// The files and unfinished changes of nodes that have their own files.
-extension SafeEditor {
-  /// True if changes are made on all members, each of which has its own file.
-  func changesAllNodes(_ state: ClusterState?) -> Bool {
-    options.reach != nil && cluster != nil && !store.backend.distributes
-      && (state?.joined.count ?? 0) > 1
-  }
+/// Waits until nodes with their own files have no unfinished change, and compares their files.
+struct OpenChangeWait: EditPart {
+  let context: EditContext
 
-  /// Returns the members whose files a change replaces; empty if it changes only this node's file.
-  func nodesToChange(_ edit: PreparedEdit) -> [Node] {
-    guard changesAllNodes(edit.state), let state = edit.state else { return [] }
-    let staying = Set(edit.candidate.nodes.compactMap(\.id?.value)).union([state.localNode])
-    let nodes = edit.live.nodes(in: staying.intersection(state.joinedIDs))
-    return nodes.count > 1 ? nodes : []
-  }
+  private var members: OtherMembers { OtherMembers(context: context) }
 
-  /// Waits until the nodes have completed an interrupted change of all nodes, or undone it.
-  ///
-  /// Throws ``SafeEditError/awaitsWord(_:secondsLeft:)`` if the change waits for a confirmation.
-  package func awaitOpenChange(in state: ClusterState) throws(SafeEditError) {
-    guard try rethrowing(openEntries()).contains(where: \.isOfAllNodes),
-      let (group, missing) = try reachMembers(in: state)
+  /// Waits for an interrupted change of all nodes, if this node has a record of one.
+  func run(in state: ClusterState) throws(SafeEditError) {
+    guard try rethrowing(store.openEntries()).contains(where: \.isOfAllNodes),
+      let (group, missing) = try members.connect(in: state)
     else { return }
     if !missing.isEmpty { throw .objected(missing.map { Objection(unreachable: $0) }) }
-    _ = try viewsAfterOpenChanges(of: group)
+    _ = try states(of: group)
   }
 
   /// Waits until the nodes have completed earlier changes, and returns their files and records.
-  func viewsAfterOpenChanges(of group: [NodeConnection]) throws(SafeEditError) -> [NodeView] {
+  func states(of group: [NodeConnection]) throws(SafeEditError) -> [NodeView] {
     let deadline = clock.uptime() + options.lockLimit + options.proofLimit
     var isTold = false
     while true {
@@ -100,7 +88,7 @@ extension SafeEditor {
     // Different configurations can name different key files; the key files of the new content are
     // compared later.
     if others.isEmpty, let other = views.first(where: { $0.view.keyFile != own.keyFile }) {
-      throw .nodeRefused(other.node.label, reason: Self.otherKey)
+      throw .nodeRefused(other.node.label, reason: KeyComparison.otherKey)
     }
     return views.map(\.view)
   }
@@ -111,8 +99,8 @@ extension SafeEditor {
   private func refuseStrangers(
     among views: [(node: NodeConnection, view: NodeView)]
   ) throws(SafeEditError) {
-    let live = configuration(try rethrowing(store.read()).bytes)
-    let identity = identities()
+    let live = try liveConfiguration()
+    let identity = members.identities()
     for (connection, view) in views {
       guard let node = live.nodes(in: [connection.node]).first,
         let reason = identity(node).mismatch(with: view)
@@ -121,10 +109,6 @@ extension SafeEditor {
       throw .objected([Objection(unreachable: stranger)])
     }
   }
-
-  static let otherKey =
-    "its key file differs from that of this node, so it would be cut off at the next "
-    + "reload; make them the same first"
 }
 
 extension SafeEditError {
@@ -133,7 +117,7 @@ extension SafeEditError {
   /// The program that made the change is named in preference to a guard.
   static func notSettled(_ open: [(node: String, change: NodeOpenChange)]) -> SafeEditError {
     guard let first = open.first(where: { !$0.change.isGuarded }) ?? open.first else {
-      return .outrun(tries: SafeEditor.tries)
+      return .outrun(tries: SingleChange.tries)
     }
     let process = first.change.process.map {
       "; process \($0) there is working on it, and if it hangs, \(ChangeOfAllNodes.wayToEnd($0))"

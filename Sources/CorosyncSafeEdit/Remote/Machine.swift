@@ -13,9 +13,6 @@ protocol Machine: Sendable {
   /// The addresses of the machine's network interfaces.
   var addresses: [IPAddress] { get }
 
-  /// The results that programs on this machine need not compute.
-  var results: KnownResults { get }
-
   /// Returns the ssh options with which this machine knows the host key of a node.
   func hostKeys(of node: String) -> [String]
 
@@ -32,7 +29,8 @@ protocol Machine: Sendable {
 
   /// Returns the process that holds a change but is stopped or hangs; nil if there is no such
   /// process.
-  func stoppedHolder(of id: EntryID, in journal: Journal) -> Int32?
+  func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
+    -> Int32?
 
   /// Kills a stopped process, which frees its locks.
   func end(_ process: Int32)
@@ -51,20 +49,10 @@ protocol Machine: Sendable {
 
 typealias AgentCommand = (executable: Executable, arguments: [String])
 
-/// A separate program that takes over a change if this program dies.
-protocol ChangeWatcher: Sendable {
-  /// Returns true if the program runs now or starts within the limit.
-  func isRunning(within limit: Duration) -> Bool
-
-  /// Stops restarting the program, which ends by itself once the change is closed.
-  func dismiss()
-}
-
 /// The machine on which this program runs.
 struct ThisMachine: Machine {
   var clock: any StoreClock { SystemClock() }
   var addresses: [IPAddress] { NetworkInterfaces.addresses() }
-  var results: KnownResults { .none }
   var loginFolder: FilePath? { TerminalLogin.folder }
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
@@ -78,8 +66,10 @@ struct ThisMachine: Machine {
     GuardProcess(for: id, state: state)
   }
 
-  func stoppedHolder(of id: EntryID, in journal: Journal) -> Int32? {
-    StoppedHolder(of: id, in: journal)?.process
+  func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
+    -> Int32?
+  {
+    StoppedHolder(of: id, in: journal, isLeftBehind: isLeftBehind)?.process
   }
 
   func end(_ process: Int32) { kill(process, SIGKILL) }

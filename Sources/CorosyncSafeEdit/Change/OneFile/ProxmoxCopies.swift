@@ -30,22 +30,35 @@ struct NodeCopyFault {
 ///
 /// The file system replaces a copy only if the new content's `config_version` is at least as high
 /// as the copy's.
-extension SafeEditor {
+struct ProxmoxCopies: EditPart {
+  let context: EditContext
+
+  /// The highest `config_version` of the copies that other nodes keep; 0 if none is known.
+  var highestOfOthers: UInt64 = 0
+
   /// Returns each `config_version` that Proxmox VE finds in `contents` and in the copies of the
   /// file.
   ///
   /// A new content needs a higher number than all of these. The result is empty for other file
   /// systems.
-  func versionsOfProxmox(in contents: [Configuration]) throws(SafeEditError) -> [UInt64] {
+  func versions(in contents: [Configuration]) throws(SafeEditError) -> [UInt64] {
     guard store.isOfProxmox else { return [] }
     let copy = try rethrowing(store.counterpart())
     return (contents.map(\.document.bytes) + [copy].compactMap(\.self))
-      .compactMap { ProxmoxVersion(firstIn: $0)?.value } + [highestCopyVersion]
+      .compactMap { ProxmoxVersion(firstIn: $0)?.value } + [highestOfOthers]
+  }
+
+  /// Returns each `config_version` that `contents`, the members or the copies of the file have.
+  func versionsInUse(
+    by contents: [Configuration], in state: ClusterState?
+  ) throws(SafeEditError) -> [UInt64] {
+    let running = [state?.loadedVersion] + (state?.joined.map(\.configVersion) ?? [])
+    return try (contents.map(\.configVersion) + running).compactMap(\.self) + versions(in: contents)
   }
 
   /// Throws if Proxmox VE would not deliver a content to the nodes.
   func refuseIgnored(_ candidate: Configuration) throws(SafeEditError) {
-    let highest = try versionsOfProxmox(in: []).max() ?? 0
+    let highest = try versions(in: []).max() ?? 0
     let document = candidate.document
     guard store.isOfProxmox, let real = candidate.totem.configVersion else { return }
     guard let found = ProxmoxVersion(firstIn: document.bytes) else {
@@ -86,7 +99,7 @@ extension SafeEditor {
   ///
   /// A node without quorum does not get the others' changes of the shared file, so on that node the
   /// copy and the shared file may differ.
-  func nodeCopyFault(besides file: Configuration) throws(SafeEditError) -> NodeCopyFault? {
+  func ownFault(besides file: Configuration) throws(SafeEditError) -> NodeCopyFault? {
     guard let path = store.backend.pmxcfs?.nodeCopy else { return nil }
     let bytes = try rethrowing(store.nodeCopy())
     guard bytes != file.document.bytes else { return nil }
@@ -148,7 +161,7 @@ extension SafeEditor {
   /// Returns the problems of other members' copies, and the nodes that could not be asked.
   ///
   /// Both are empty if ``EditOptions/reach`` is nil.
-  func otherCopyFaults(
+  func faultsOfOthers(
     besides file: Configuration, of members: Set<NodeID>
   ) -> (faults: [NodeCopyFault], missing: [UnreachableNode]) {
     guard let path = store.backend.pmxcfs?.nodeCopy, let reach = options.reach else {
@@ -170,21 +183,13 @@ extension SafeEditor {
     return (faults, missing)
   }
 
-  /// Returns the file with which the corosync of a node starts on Proxmox VE; it can differ from
-  /// the shared one.
-  ///
-  /// - Parameters:
-  ///   - name: The node's name or nodeid in the file, or its ssh target.
-  ///   - reach: The way to reach the node.
-  /// - Returns: The bytes of the file; nil on machines without Proxmox VE.
-  /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` if the file can't be read, and other cases
-  ///   if this node's file or daemon can't.
-  public func nodeCopy(
+  /// Returns the copy of the node with this name, nodeid or ssh target; nil without Proxmox VE.
+  func copy(
     of name: String, by reach: NodeReach
   ) throws(SafeEditError) -> [UInt8]? {
     guard store.isOfProxmox else { return nil }
-    let live = configuration(try rethrowing(store.read()).bytes)
-    let known = live.nodes.first { $0.name?.value == name || $0.id.map { "\($0.value)" } == name }
+    let live = try liveConfiguration()
+    let known = live.node(nameOrID: name)
     var reach = reach
     if known == nil, reach.targets[name] == nil { reach.targets[name] = SSHTarget(name) }
     // A file that corosync refuses may have no nodes. The name is then an ssh target.
@@ -206,7 +211,7 @@ extension SafeEditor {
   ///
   /// A copy with a lower `config_version` is only an earlier state of the shared file: another node
   /// may have changed both since this change was prepared.
-  func keepNodeCopy() throws(StoreError) {
+  func keepOwn() throws(StoreError) {
     guard let path = store.backend.pmxcfs?.nodeCopy else { return }
     let live = try store.read().bytes
     guard let bytes = try store.nodeCopy(), bytes != live,

@@ -1,22 +1,31 @@
 import CorosyncConf
 import CorosyncStore
 
-extension SafeEditor {
+/// Adds the short timers of ``SlowNodeProtection`` to a change of the encryption, and removes them
+/// afterwards.
+struct EncryptionChange: EditPart {
+  let context: EditContext
+  let mode: ChangeMode
+
+  private var single: SingleChange { SingleChange(context: context, mode: mode) }
+
   /// Makes a change after the user has confirmed it, and loses no node that is slow while the
   /// encryption changes.
   ///
   /// A change of the encryption is followed by a second change, which removes the timers of
   /// ``SlowNodeProtection``.
-  func runKeepingSlowNodes(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
+  func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
     guard let (protection, protected) = try protecting(request) else {
-      return try runOnce(request, isConfirmed: false)
+      return try single.run(request, isConfirmed: false)
     }
-    let first = try runOnce(protected, isConfirmed: false)
-    guard first.result == .unchanged else { return ending(protection, after: first, request) }
+    let first = try single.run(protected, isConfirmed: false)
+    guard first.result == .unchanged else {
+      return removeTimers(of: protection, after: first, request)
+    }
     // An earlier run of this command was interrupted between its two changes.
     let ending = protection.ending(in: first.edit.live)
     return ending.isEmpty
-      ? first : try runOnce(request.with(.operations(ending)), isConfirmed: false)
+      ? first : try single.run(request.with(.operations(ending)), isConfirmed: false)
   }
 
   /// Returns the timers that a change needs, and the request that includes them; nil if it needs
@@ -26,10 +35,10 @@ extension SafeEditor {
   ) throws(SafeEditError) -> (SlowNodeProtection, EditRequest)? {
     // A change that waits for confirmation ends with the user's decision, so no second change could
     // follow.
-    guard cluster != nil, !options.isDryRun, options.confirmWithin == nil else { return nil }
-    let live = configuration(try rethrowing(store.read()).bytes)
+    guard cluster != nil, !options.isDryRun, mode.confirmWithin == nil else { return nil }
+    let live = try liveConfiguration()
     if case .operations(let operations) = request.content,
-      let (command, before) = interruptedEncryptionChange(leaving: live),
+      let (command, before) = interrupted(leaving: live),
       command == request.command,
       let wanted = try? before.document.applying(operations)
     {
@@ -37,8 +46,9 @@ extension SafeEditor {
     }
     // Most changes don't touch the encryption, and the first test shows that without asking the
     // cluster.
-    guard concernsEncryption(request, live), let edit = try? prepare(request),
-      changesEncryption(edit)
+    guard concernsEncryption(request, live),
+      let edit = try? Preparation(context: context, mode: mode).prepare(request),
+      edit.objections.isEmpty, edit.changesEncryptionOfMembers
     else { return nil }
     let protection = SlowNodeProtection(insteadOf: edit.candidate)
     if protection.beginning.isEmpty { return nil }
@@ -47,7 +57,7 @@ extension SafeEditor {
 
   /// Returns the change of the encryption that left its short timers in the file, with the content
   /// before it; nil if the file has no such timers, or if this node has no record of them.
-  func interruptedEncryptionChange(
+  func interrupted(
     leaving live: Configuration
   ) -> (command: String, before: Configuration)? {
     guard live.hasShortTimers else { return nil }
@@ -65,21 +75,22 @@ extension SafeEditor {
   /// Removes the short timers after a change of the encryption was verified or rolled back.
   ///
   /// - Returns: The outcome of both changes together; a failure of the second one is a warning.
-  func ending(
-    _ protection: SlowNodeProtection, after first: EditOutcome, _ request: EditRequest
+  func removeTimers(
+    of protection: SlowNodeProtection, after first: EditOutcome, _ request: EditRequest
   ) -> EditOutcome {
     if case .uncertain = first.result { return first }
-    guard let live = (try? store.read()).map({ configuration($0.bytes) }),
+    guard let live = try? liveConfiguration(),
       case let operations = protection.ending(in: live), !operations.isEmpty
     else { return first }
     let warning = protection.warning(about: live)
     do throws(SafeEditError) {
-      let last = try observed(by: CleanupObserver(base: observer))
-        .runOnce(request.with(.operations(operations)))
+      let context = context.observed(by: FollowUpObserver(base: observer, isPartOfChange: true))
+      let last = try SingleChange(context: context, mode: mode).run(
+        request.with(.operations(operations)))
       if last.result != .verified { return first.adding([warning]) }
       var edit = first.edit
       if first.result == .verified {
-        edit = check(
+        edit = ContentCheck(context: context, mode: mode).check(
           last.edit.candidate, over: edit.live, edit.snapshot, edit.state, addedLine: nil)
       }
       return EditOutcome(
@@ -92,22 +103,9 @@ extension SafeEditor {
 
   /// True if a change of a running cluster's file gives an encryption setting another value.
   private func concernsEncryption(_ request: EditRequest, _ old: Configuration) -> Bool {
-    let new: [UInt8]?
-    switch request.content {
-    case .operations(let operations):
-      new = (try? old.document.applying(operations))?.bytes
-    case .candidate(let bytes, _): new = bytes
-    case .restore(let id): new = try? store.journal.oldBytes(of: id)
-    case .copy: new = nil
-    }
+    if case .copy = request.content { return false }
+    let new = try? request.bytes(over: old.document, store.journal)
     return new.map { old.encryptsDifferently(than: configuration($0)) } ?? false
-  }
-
-  /// True if several running nodes will load another encryption together.
-  private func changesEncryption(_ edit: PreparedEdit) -> Bool {
-    let ids = Hazard.ID.harmlessTogether.union(["encryption-switched-off"])
-    return edit.objections.isEmpty && (edit.state?.joined.count ?? 0) > 1
-      && edit.plan.hazards.contains { ids.contains($0.id) }
   }
 
   /// Returns a request with further operations; nil if that is not possible.
@@ -125,38 +123,11 @@ extension SafeEditor {
   }
 }
 
-/// The observer of the change that removes the short timers.
-///
-/// For the user this is part of the change before it, so it has no id of its own and can't be
-/// interrupted.
-private struct CleanupObserver: EditObserver {
-  let base: any EditObserver
-
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
-  func confirm(_ migration: PreparedMigration) -> Bool { false }
-  func goOn(with step: SeriesStep) -> Bool { false }
-  func willWrite() { base.willWrite() }
-
-  func report(_ event: EditEvent) {
-    switch event {
-    case .reached, .written: break
-    default: base.report(event)
-    }
-  }
-}
-
 extension Configuration {
   /// True if an encryption setting has another value in `other`.
   func encryptsDifferently(than other: Configuration) -> Bool {
     ["crypto_model", "crypto_cipher", "crypto_hash", "secauth", "keyfile", "key"].contains {
       projection["totem.\($0)"]?.value != other.projection["totem.\($0)"]?.value
     }
-  }
-}
-
-extension EditRequest {
-  /// Returns a request for another content, by the same user with the same command.
-  func with(_ content: Content) -> EditRequest {
-    EditRequest(content, command: command, user: user, login: login)
   }
 }

@@ -2,9 +2,7 @@ import Synchronization
 
 /// The results of computations that depend on nothing but their input, such as parsing a file.
 ///
-/// A real program makes each of them only a few times, and keeps ``none``. The simulation makes the
-/// same ones in thousands of runs, which share the results because their rules, release and host
-/// never differ.
+/// The simulated daemons load the same few contents in thousands of runs, which share the results.
 struct KnownResults: Sendable {
   /// Keeps no result.
   static let none = KnownResults(tables: nil)

@@ -2,27 +2,35 @@ import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
 
-extension SafeEditor {
+/// Restores the old content of ``OneFile``, and makes the cluster run it.
+struct Rollback: EditPart {
+  let context: EditContext
+  let mode: ChangeMode
+
+  private var copies: ProxmoxCopies {
+    ProxmoxCopies(context: context, highestOfOthers: mode.highestCopyVersion)
+  }
+
   /// Restores the old content after a change that failed.
-  func rollBack(
+  func run(
     _ held: HeldEntry, _ edit: PreparedEdit, on cluster: any ClusterRuntime,
-    after proof: LoadResult,
+    after load: LoadResult,
     _ warnings: [String]
   ) -> EditOutcome {
-    var proof = proof
-    if let state = proof.state, state.joined.count > 1,
+    var load = load
+    if let state = load.state, state.joined.count > 1,
       nodesThatLoaded(edit.candidate, held.entry, in: state) == .thisNode
     {
-      proof.reasons.append(Self.adviceForSeparateFiles)
+      load.reasons.append(Self.adviceForSeparateFiles)
     }
-    observer.report(.rollingBack(proof.reasons))
+    observer.report(.rollingBack(load.reasons))
     var warnings = warnings
-    let way = WayBack(old: edit.live, new: edit.candidate, before: edit.state)
-    let result = goBack(way, held, on: cluster, above: proof.keptVersions, &warnings)
-    return outcome(
+    let contents = Contents(old: edit.live, new: edit.candidate, before: edit.state)
+    let result = restore(contents, held, on: cluster, above: load.keptVersions, &warnings)
+    return EditOutcome(
       result.reasons.isEmpty
-        ? .rolledBack(reasons: proof.reasons)
-        : .uncertain(reasons: proof.reasons + result.reasons),
+        ? .rolledBack(reasons: load.reasons)
+        : .uncertain(reasons: load.reasons + result.reasons),
       edit, entry: held.entry.id, version: result.version,
       state: result.state, warnings: warnings)
   }
@@ -32,7 +40,7 @@ extension SafeEditor {
     + "--no-reload, then run \"corosync-edit reload\" on one"
 
   /// The contents before and after a rollback.
-  struct WayBack {
+  struct Contents {
     let old: Configuration
     let new: Configuration
 
@@ -41,7 +49,7 @@ extension SafeEditor {
   }
 
   /// The result of a rollback, which was successful if there are no reasons.
-  struct Return {
+  struct Outcome {
     var reasons: [String]
 
     /// The `config_version` of the file's current content; nil if it has none.
@@ -69,35 +77,36 @@ extension SafeEditor {
   ///
   /// If the content needs a new `config_version`, it gets one above the numbers in `kept`. Those
   /// come from the copies that members keep in place of the shared file.
-  func goBack(
-    _ way: WayBack, _ held: HeldEntry, on cluster: any ClusterRuntime, above kept: [UInt64],
+  func restore(
+    _ contents: Contents, _ held: HeldEntry, on cluster: any ClusterRuntime, above kept: [UInt64],
     _ warnings: inout [String]
-  ) -> Return {
-    let result = bringBack(way, held, on: cluster, above: kept, &warnings)
-    if result.reasons.isEmpty { advance(held, to: .rolledBack, &warnings) }
+  ) -> Outcome {
+    let result = writeAndLoad(contents, held, on: cluster, above: kept, &warnings)
+    if result.reasons.isEmpty { held.record(.rolledBack, &warnings) }
     return result
   }
 
-  private func bringBack(
-    _ way: WayBack, _ held: HeldEntry, on cluster: any ClusterRuntime, above kept: [UInt64],
+  private func writeAndLoad(
+    _ contents: Contents, _ held: HeldEntry, on cluster: any ClusterRuntime, above kept: [UInt64],
     _ warnings: inout [String]
-  ) -> Return {
-    if nodesThatLoaded(way.new, held.entry, in: nil) == .nobody {
-      guard mayRun(way.new, on: cluster) else {
-        return write(way.old, way, undoing: held.entry, .never, &warnings)
+  ) -> Outcome {
+    if nodesThatLoaded(contents.new, held.entry, in: nil) == .nobody {
+      guard mayRun(contents.new, on: cluster) else {
+        return write(contents.old, contents, undoing: held.entry, .never, &warnings)
       }
-      advance(held, to: .reloaded, &warnings)
+      held.record(.reloaded, &warnings)
     }
     let root = held.entry
     let now = try? cluster.state(within: .seconds(2))
-    let loadedBy = nodesThatLoaded(way.new, root, in: now)
-    let content = content(of: way, after: loadedBy, in: now, above: kept)
-    let first = write(content, way, undoing: root, now == nil ? .atStart : .now(cluster), &warnings)
+    let loadedBy = nodesThatLoaded(contents.new, root, in: now)
+    let content = content(of: contents, after: loadedBy, in: now, above: kept)
+    let first = write(
+      content, contents, undoing: root, now == nil ? .atStart : .now(cluster), &warnings)
     guard !first.reasons.isEmpty, now != nil, loadedBy == .unseen, let undo = first.undo,
       !isShared(undo.entry)
     else { return first }
-    let again = WayBack(old: way.old, new: content, before: way.before)
-    return replaceWayBack(undo, again, undoing: root, .now(cluster), &warnings)
+    let again = Contents(old: contents.old, new: content, before: contents.before)
+    return replaceWithExact(undo, again, undoing: root, .now(cluster), &warnings)
   }
 
   /// True if the daemon runs a content although this program has not reloaded it, or is too busy to
@@ -132,13 +141,13 @@ extension SafeEditor {
   /// Replaces a rollback content that no other member has loaded with the exact old bytes.
   ///
   /// That rollback content is the old content with a higher `config_version`.
-  func replaceWayBack(
-    _ undo: HeldEntry, _ way: WayBack, undoing root: JournalEntry, _ loading: Loading,
+  func replaceWithExact(
+    _ undo: HeldEntry, _ contents: Contents, undoing root: JournalEntry, _ loading: Loading,
     _ warnings: inout [String]
-  ) -> Return {
-    let second = write(way.old, way, undoing: root, loading, &warnings)
+  ) -> Outcome {
+    let second = write(contents.old, contents, undoing: root, loading, &warnings)
     if second.undo != nil {
-      advance(undo, to: .abandoned, note: "it was replaced by the exact old content", &warnings)
+      undo.record(.abandoned, note: "it was replaced by the exact old content", &warnings)
     }
     return second
   }
@@ -150,56 +159,58 @@ extension SafeEditor {
   /// `config_version`. If no other node has loaded it, the others still have the old bytes, and so
   /// these are restored exactly.
   func content(
-    of way: WayBack, after loadedBy: LoadedBy, in state: ClusterState?, above kept: [UInt64] = []
+    of contents: Contents, after loadedBy: LoadedBy, in state: ClusterState?,
+    above kept: [UInt64] = []
   ) -> Configuration {
     switch loadedBy {
-    case .nobody, .thisNode: way.old
-    case .unseen: state == nil ? way.old : raisedOld(way, state, above: kept)
-    case .others: raisedOld(way, state, above: kept)
+    case .nobody, .thisNode: contents.old
+    case .unseen: state == nil ? contents.old : raisedOld(contents, state, above: kept)
+    case .others: raisedOld(contents, state, above: kept)
     }
   }
 
   /// Returns the old content with a `config_version` above all in use; unchanged if that can't be
   /// set.
   private func raisedOld(
-    _ way: WayBack, _ state: ClusterState?, above kept: [UInt64]
+    _ contents: Contents, _ state: ClusterState?, above kept: [UInt64]
   ) -> Configuration {
-    let found = ((try? versionsOfProxmox(in: [way.old, way.new])) ?? []) + kept
+    let found = ((try? copies.versions(in: [contents.old, contents.new])) ?? []) + kept
     let inUse =
-      [way.old.configVersion, way.new.configVersion].compactMap(\.self)
+      [contents.old.configVersion, contents.new.configVersion].compactMap(\.self)
       + (state?.joined.compactMap(\.configVersion) ?? []) + found
-    let raised = try? SetConfigVersion.after(inUse).apply(to: way.old.document)
-    return raised.map { readableByProxmox(Configuration($0), above: found) } ?? way.old
+    let raised = try? SetConfigVersion.after(inUse).apply(to: contents.old.document)
+    return raised.map { copies.readableByProxmox(Configuration($0), above: found) } ?? contents.old
   }
 
   /// Writes a content with its own journal entry, and makes the cluster load it.
   func write(
-    _ content: Configuration, _ way: WayBack, undoing root: JournalEntry, _ loading: Loading,
+    _ content: Configuration, _ contents: Contents, undoing root: JournalEntry, _ loading: Loading,
     _ warnings: inout [String]
-  ) -> Return {
+  ) -> Outcome {
     let version = content.configVersion
     let undo: HeldEntry
     do throws(StoreError) {
-      let written = try replace(way.new, by: content, undoing: root)
+      let written = try replace(contents.new, by: content, undoing: root)
       warnings += written.doubts.map(\.description)
       undo = written.entry
     } catch {
-      return Return(
+      return Outcome(
         reasons: ["the old content could not be put back: \(error)"],
-        version: way.new.configVersion)
+        version: contents.new.configVersion)
     }
     switch loading {
     case .never:
-      advance(undo, to: .completed, &warnings)
-      return Return(reasons: [], version: version, state: way.before, undo: undo)
+      undo.record(.completed, &warnings)
+      return Outcome(reasons: [], version: version, state: contents.before, undo: undo)
     case .atStart:
-      return Return(reasons: [Self.waitsForStart], version: version, undo: undo)
+      return Outcome(reasons: [Self.waitsForStart], version: version, undo: undo)
     case .now(let cluster):
-      let proof = bringIntoEffect(
-        content, over: way.new, before: way.before?.withoutJoinCounts, isJustWritten: true,
-        on: cluster, undo, &warnings)
-      if proof.reasons.isEmpty { advance(undo, to: .verified, &warnings) }
-      return Return(reasons: proof.reasons, version: version, state: proof.state, undo: undo)
+      let load = ContentLoader(context: context, mode: mode, cluster: cluster).loadAndVerify(
+        content, over: contents.new, before: contents.before?.withoutJoinCounts,
+        isJustWritten: true,
+        recordingIn: undo, &warnings)
+      if load.reasons.isEmpty { undo.record(.verified, &warnings) }
+      return Outcome(reasons: load.reasons, version: version, state: load.state, undo: undo)
     }
   }
 
@@ -211,14 +222,14 @@ extension SafeEditor {
     defer { lock.release() }
     let snapshot = try store.read()
     guard snapshot.bytes == new.document.bytes else { throw .changedMeanwhile(now: snapshot) }
-    try keepNodeCopy()
+    try copies.keepOwn()
     let change = Change(
       command: "undo \(entry.change.command)", oldVersion: new.versionText,
       newVersion: content.versionText, user: entry.change.user, login: entry.change.login,
       undoes: entry.id, members: entry.change.members)
     return try store.write(
       content.document.bytes, over: snapshot, as: change, under: lock,
-      allowingHardLinks: options.forced.contains("hard-links"), keepingBackup: true)
+      allowingHardLinks: mode.forced.contains("hard-links"), keepingBackup: true)
   }
 }
 

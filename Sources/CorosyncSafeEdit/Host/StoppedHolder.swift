@@ -1,5 +1,3 @@
-import CorosyncConf
-import CorosyncRuntime
 import CorosyncStore
 import Glibc
 import SystemPackage
@@ -9,39 +7,16 @@ import SystemPackage
 /// Such a program neither continues the change nor gives it up. An agent that is frozen or hangs
 /// in a call counts too, as soon as the other nodes have undone the change without it.
 struct StoppedHolder {
-  /// The seconds that must pass after the file was replaced before an agent can count as hanging.
-  private static let usualTime = 10
-
   let process: Int32
 
   /// Finds the program; nil if none holds the change or if the program runs.
-  init?(of id: EntryID, in journal: Journal) {
+  init?(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool) {
     guard let entry = try? journal.entry(id) else { return nil }
     let process = entry.process.id
-    guard process != getpid(), Self.isStopped(process) || Self.isLeftBehind(entry, in: journal),
+    guard process != getpid(), Self.isStopped(process) || isLeftBehind(entry),
       Self.hasOpen(journal.path(of: id).string, process)
     else { return nil }
     self.process = process
-  }
-
-  /// True if an agent still has the new content in the file while a member runs the rollback
-  /// content.
-  ///
-  /// The state of the process does not show this: an agent that hangs sleeps just like one that
-  /// waits for work.
-  private static func isLeftBehind(_ entry: JournalEntry, in journal: Journal) -> Bool {
-    #if Runtime
-    var facts = stat()
-    guard entry.process.command == NodeAgent.command, stat(entry.file.string, &facts) == 0,
-      time(nil) - facts.st_mtim.tv_sec >= usualTime,
-      let bytes = try? FileContent.read(entry.file.string),
-      bytes == (try? journal.newBytes(of: entry.id)),
-      let state = try? LocalCluster().state(within: .seconds(2))
-    else { return false }
-    return GuardRule(entry, file: .new, state).isGivenUp
-    #else
-    return false
-    #endif
   }
 
   private static func isStopped(_ process: Int32) -> Bool {

@@ -4,33 +4,54 @@ import CorosyncStore
 /// The steps of every change, in their order.
 ///
 /// A change replaces ``OneFile`` or the ``FilesOfAllNodes``. If its program dies in step 5 or
-/// later, ``recover(isKeeping:)`` or the ``ChangeGuard`` of each node does the rest.
-extension SafeEditor {
+/// later, ``ChangeRecovery`` or the ``ChangeGuard`` of each node does the rest.
+struct SingleChange: EditPart {
+  let context: EditContext
+  let mode: ChangeMode
+
+  /// The number of times that a change is made again because others changed the file meanwhile.
+  static let tries = 20
+
+  /// Makes a single change or a step of a series.
+  func run(_ request: EditRequest, isConfirmed: Bool = true) throws(SafeEditError) -> EditOutcome {
+    let (newer, warnings) = try OtherMachineCheck(context: context).newerCopies()
+    var mode = mode
+    mode.highestCopyVersion = newer.map(\.version).max() ?? 0
+    let outcome = try SingleChange(context: context, mode: mode)
+      .runSteps(request, isConfirmed: isConfirmed)
+    // The change replaces these copies, too. A copy that equals the shared file is not saved,
+    // because it only came from another change.
+    let replaced = newer.filter { outcome.entry != nil && $0.copy != outcome.edit.snapshot.bytes }
+    return outcome.adding(replaced.compactMap(ProxmoxCopies(context: context).keep) + warnings)
+  }
+
   private func runSteps(
     _ request: EditRequest, isConfirmed: Bool
   ) throws(SafeEditError) -> EditOutcome {
+    let votes = VoteSteps(context: context, mode: mode)
     var confirmedNodes: [String]?
-    var remarks: [String] = []
+    var warnings: [String] = []
     for attempt in 1...Self.tries {
       // 1. Make the new content, and check it on this node.
-      let draft = try prepareAfterOpenChanges(request)
+      let draft = try Preparation(context: context, mode: mode).prepareAfterOpenChanges(request)
       if draft.isUnchanged, !options.unifiesFiles || store.backend.distributes {
-        return try finishUnchanged(draft, request, isConfirmed: isConfirmed)
+        return try UnloadedChange(context: context, mode: mode)
+          .finish(draft, request, isConfirmed: isConfirmed)
       }
       guard draft.objections.isEmpty else { throw .refused(draft) }
       try refuseToCutOff(draft)
       if options.isDryRun {
-        return outcome(.dryRun, planningSteps(of: draft, request), state: draft.state)
+        return EditOutcome(.dryRun, votes.planning(draft, request), state: draft.state)
       }
 
       // 2. Reach the files that the change replaces, and compare them.
       let files = try files(for: draft, request, isRepeated: attempt > 1)
       let (compared, isNeeded) = try files.compare(with: draft)
-      guard isNeeded else { return outcome(.unchanged, compared, state: compared.state) }
-      let edit = planningSteps(of: compared, request)
+      guard isNeeded else { return EditOutcome(.unchanged, compared, state: compared.state) }
+      let edit = votes.planning(compared, request)
 
       // 3. Check the change on the other nodes.
-      remarks += try files.check(edit)
+      warnings += try files.check(edit)
 
       // 4. Ask the user. Operations mean the same for any content, so one answer is enough for them.
       guard isConfirmed || confirmedNodes == files.nodes || confirm(edit, on: files.nodes) else {
@@ -41,7 +62,7 @@ extension SafeEditor {
       guard edit.steps.isEmpty else {
         // This also leaves the connections to the nodes for the first step.
         try files.waitForOtherChange()
-        return try makeSteps(of: edit, request).adding(remarks)
+        return try votes.run(edit, request).adding(warnings)
       }
 
       // 5. Record the change and replace the files, unless another program was faster.
@@ -55,35 +76,23 @@ extension SafeEditor {
       var reasons = change.writeFailures
       if reasons.isEmpty {
         observer.report(.written(change.id))
-        reasons = change.loadAndProve()
+        reasons = change.loadAndVerify()
       }
 
       // 7. Keep the change, or restore the old content.
-      return (reasons.isEmpty ? change.keep() : change.rollBack(for: reasons)).adding(remarks)
+      return (reasons.isEmpty ? change.keep() : change.rollBack(for: reasons)).adding(warnings)
     }
     throw .outrun(tries: Self.tries)
-  }
-
-  /// Makes a single change or a step of a series.
-  func runOnce(
-    _ request: EditRequest, isConfirmed: Bool = true
-  ) throws(SafeEditError) -> EditOutcome {
-    let (copies, remarks) = try newerCopies()
-    let outcome = try replacing(copies).runSteps(request, isConfirmed: isConfirmed)
-    // The change replaces these copies, too. A copy that equals the shared file is not saved,
-    // because it only came from another change.
-    let replaced = copies.filter { $0.copy != outcome.edit.snapshot.bytes }
-    return outcome.adding((outcome.entry == nil ? [] : replaced.compactMap(keep)) + remarks)
   }
 
   private func files(
     for draft: PreparedEdit, _ request: EditRequest, isRepeated: Bool
   ) throws(SafeEditError) -> any ChangedFiles {
-    if let files = try FilesOfAllNodes(for: draft, request, in: self, isRepeated: isRepeated) {
+    if let files = try FilesOfAllNodes(for: draft, request, context, mode, isRepeated: isRepeated) {
       return files
     }
-    guard options.confirmWithin == nil else { throw .edit(Self.cannotWait) }
-    return OneFile(editor: self, request: request, isRepeated: isRepeated)
+    guard mode.confirmWithin == nil else { throw .edit(Self.cannotWait) }
+    return OneFile(context: context, mode: mode, request: request, isRepeated: isRepeated)
   }
 
   private func confirm(_ edit: PreparedEdit, on nodes: [String]) -> Bool {
@@ -98,10 +107,7 @@ extension SafeEditor {
 
   /// Throws if only this node would make a change that all nodes must make at the same time.
   private func refuseToCutOff(_ edit: PreparedEdit) throws(SafeEditError) {
-    let ids: Set<Hazard.ID> = Hazard.ID.harmlessTogether.union(["encryption-switched-off"])
-    guard options.leavesOthers, (edit.state?.joined.count ?? 0) > 1,
-      edit.plan.hazards.contains(where: { ids.contains($0.id) })
-    else { return }
+    guard options.leavesOthers, edit.changesEncryptionOfMembers else { return }
     throw .edit(
       .refused(
         "encryption can't be changed on one node alone: it would be cut off from the others",

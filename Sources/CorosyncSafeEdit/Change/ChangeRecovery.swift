@@ -1,25 +1,18 @@
 import CorosyncConf
-public import CorosyncStore
+import CorosyncStore
 import SystemPackage
 
-extension SafeEditor {
-  /// Returns the unfinished changes of this file, newest first.
-  public func openEntries() throws(StoreError) -> [JournalEntry] {
-    try store.journal.list().openEntries.filter { $0.file == store.file.realPath }
-  }
+/// Completes or undoes the changes that dead programs left unfinished.
+struct ChangeRecovery: EditPart {
+  let context: EditContext
+  let mode: ChangeMode
 
-  /// Completes or undoes the changes that dead programs left unfinished, newest first.
-  ///
-  /// If the file has the new content, the cluster loads it; if that fails, the old content is
-  /// restored. If the file does not have the new content, the change is closed. If the daemon does
-  /// not run, the old content is written for its next start, and the change stays open. Temporary
-  /// files are removed.
-  ///
-  /// If `isKeeping` is true, a change that can't be completed now is closed, and the file stays as
-  /// it is.
-  public func recover(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
+  private var rollback: Rollback { Rollback(context: context, mode: mode) }
+
+  /// Completes or undoes all unfinished changes, newest first.
+  func run(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
     var results: [Recovery] = []
-    for entry in try rethrowing(openEntries()) {
+    for entry in try rethrowing(store.openEntries()) {
       results.append(try recover(entry, isKeeping: isKeeping))
     }
     for id in try rethrowing(discardPartialEntries()) { observer.report(.discarded(id)) }
@@ -36,7 +29,7 @@ extension SafeEditor {
 
   /// Waits for the changes of running programs, and completes or undoes those of dead ones.
   func finishOpenChanges() throws(SafeEditError) {
-    for entry in try rethrowing(openEntries()) {
+    for entry in try rethrowing(store.openEntries()) {
       if let seconds = entry.secondsForWord(at: clock.now()), seconds > 0 {
         throw .awaitsWord(entry.id.description, secondsLeft: seconds)
       }
@@ -47,7 +40,10 @@ extension SafeEditor {
       try rethrowing(wait(for: entry))
       guard try rethrowing(store.journal.entry(entry.id)).isOpen else { continue }
       observer.report(.recovering(entry))
-      let recovery = try recoveryEditor.recover(entry)
+      // An unfinished change is loaded even if the next one will not be.
+      var context = context
+      context.cluster = context.daemon
+      let recovery = try ChangeRecovery(context: context, mode: mode).recover(entry)
       switch recovery.result {
       case .failed, .waiting, .waitingForOthers: throw .unfinished(entry, recovery)
       case .inProgress: throw .busy(entry)
@@ -66,7 +62,7 @@ extension SafeEditor {
   private func recover(
     _ entry: JournalEntry, isKeeping: Bool = false
   ) throws(SafeEditError) -> Recovery {
-    if entry.concernsCluster { try refuseIfDaemonCannotBeAsked() }
+    if entry.concernsCluster { try requireAskableDaemon() }
     if entry.isOfAllNodes, !isKeeping, try recoverOnAllNodes() {
       return Recovery(entry: entry, result: try rethrowing(store.journal.entry(entry.id)).result)
     }
@@ -98,13 +94,10 @@ extension SafeEditor {
     return (try store.liveContent(of: held.entry), removed)
   }
 
-  /// Closes this node's records of unfinished changes of all nodes, before it gets another node's
-  /// file.
-  ///
-  /// Throws ``SafeEditError/store(_:)``.
-  public func leaveToOthers() throws(SafeEditError) {
+  /// Closes this node's records of unfinished changes of all nodes.
+  func leaveToOthers() throws(SafeEditError) {
     let journal = store.journal
-    for entry in try rethrowing(openEntries()) where entry.isOfAllNodes {
+    for entry in try rethrowing(store.openEntries()) where entry.isOfAllNodes {
       if let held = try rethrowing(journal.hold(entry.id)) {
         defer { held.release() }
         try rethrowing(
@@ -119,10 +112,12 @@ extension SafeEditor {
 
   /// Makes all nodes complete their unfinished changes; returns false if only this node can do it.
   private func recoverOnAllNodes() throws(SafeEditError) -> Bool {
-    guard let (group, missing) = try reachMembers(in: clusterState()), missing.isEmpty else {
+    guard let (group, missing) = try OtherMembers(context: context).connect(in: clusterState()),
+      missing.isEmpty
+    else {
       return false
     }
-    _ = try viewsAfterOpenChanges(of: group)
+    _ = try OpenChangeWait(context: context).states(of: group)
     return true
   }
 
@@ -133,21 +128,21 @@ extension SafeEditor {
       return .kept(reasons: [])
     }
     guard let cluster else { return .waitingForOthers }
-    return ChangeGuard(editor: self, held: held, cluster: cluster).run()
+    return ChangeGuard(context: context, held: held, cluster: cluster).run()
   }
 
   /// Completes or undoes a change; if that is not possible now and `isKeeping` is true, closes it.
   private func finishOrUndo(
     _ held: HeldEntry, _ live: LiveFile, isKeeping: Bool, _ warnings: inout [String]
   ) throws(SafeEditError) -> Recovery.Result {
-    let isProvable = cluster != nil || !held.entry.concernsCluster
+    let isVerifiable = cluster != nil || !held.entry.concernsCluster
     var reasons: [String] = []
-    if isProvable || !isKeeping {
+    if isVerifiable || !isKeeping {
       let result = try finishOrUndo(held, live, &warnings)
       if result.isFinal || !isKeeping { return result }
       reasons = result.reasons
     }
-    advance(held, to: .abandoned, note: "closed without verification", &warnings)
+    held.record(.abandoned, note: "closed without verification", &warnings)
     return .kept(reasons: reasons)
   }
 
@@ -163,22 +158,22 @@ extension SafeEditor {
         : .failed(reasons: ["its rollback is not verified yet"])
     }
     if undos.contains(where: { $0.stage == .verified || $0.stage == .completed }) {
-      advance(held, to: .rolledBack, note: "found with different content", &warnings)
+      held.record(.rolledBack, note: "found with different content", &warnings)
       return .rolledBack(reasons: [])
     }
     guard live.content == .old else {
-      advance(held, to: .abandoned, note: "found with different content", &warnings)
+      held.record(.abandoned, note: "found with different content", &warnings)
       return .overtaken
     }
     if held.entry.mayBeLoaded { return try finishBySomeoneElse(held, live.file, &warnings) }
-    advance(held, to: .abandoned, note: "found without its new content", &warnings)
+    held.record(.abandoned, note: "found without its new content", &warnings)
     return .notWritten
   }
 }
 
 // MARK: With a daemon
 
-extension SafeEditor {
+extension ChangeRecovery {
   /// Makes the cluster run the new content, which is in the file, or restores the old one.
   ///
   /// If the change is itself a rollback, the content that it has undone is never restored.
@@ -186,7 +181,7 @@ extension SafeEditor {
     _ held: HeldEntry, _ snapshot: Snapshot, _ warnings: inout [String]
   ) throws(SafeEditError) -> Recovery.Result {
     guard held.entry.concernsCluster else {
-      advance(held, to: .completed, &warnings)
+      held.record(.completed, &warnings)
       return .completed
     }
     let unverified: UnverifiedChange
@@ -198,32 +193,37 @@ extension SafeEditor {
     }
     guard let cluster else { return waitForStart(unverified, &warnings) }
     let before = try expectedState(held.entry)
-    let way = WayBack(
+    let contents = Rollback.Contents(
       old: unverified.former, new: unverified.live,
       // Links that are down now may be down because of the change. For a rollback that is no reason
       // to fail.
-      before: unverified.isWayBack ? before : before?.with(links: []))
-    let proof = bringIntoEffect(
-      way.new, over: way.old, before: way.before?.withoutJoinCounts, on: cluster, held, &warnings)
-    if proof.reasons.isEmpty {
-      if unverified.isWayBack { setPings(way, on: cluster, &warnings) }
-      advance(held, to: .verified, &warnings)
+      before: unverified.isRollback ? before : before?.with(links: []))
+    let loader = ContentLoader(context: context, mode: mode, cluster: cluster)
+    let load = loader.loadAndVerify(
+      contents.new, over: contents.old, before: contents.before?.withoutJoinCounts,
+      recordingIn: held, &warnings)
+    if load.reasons.isEmpty {
+      if unverified.isRollback { setPings(contents, by: loader, &warnings) }
+      held.record(.verified, &warnings)
       return .verified
     }
-    let back: Return
-    if !unverified.isWayBack {
-      observer.report(.rollingBack(proof.reasons))
-      back = goBack(way, held, on: cluster, above: proof.keptVersions, &warnings)
-    } else if unverified.isExact || isShared(held.entry) || isShared(unverified.root) {
+    let back: Rollback.Outcome
+    if !unverified.isRollback {
+      observer.report(.rollingBack(load.reasons))
+      back = rollback.restore(contents, held, on: cluster, above: load.keptVersions, &warnings)
+    } else if unverified.isExact || rollback.isShared(held.entry)
+      || rollback.isShared(unverified.root)
+    {
       // The content that was undone has failed before, so it is not restored.
-      return .failed(reasons: proof.reasons)
+      return .failed(reasons: load.reasons)
     } else {
-      back = replaceWayBack(
-        held, WayBack(old: unverified.original, new: way.new, before: way.before),
+      back = rollback.replaceWithExact(
+        held,
+        Rollback.Contents(old: unverified.original, new: contents.new, before: contents.before),
         undoing: unverified.root, .now(cluster), &warnings)
     }
     return back.reasons.isEmpty
-      ? .rolledBack(reasons: proof.reasons) : .failed(reasons: proof.reasons + back.reasons)
+      ? .rolledBack(reasons: load.reasons) : .failed(reasons: load.reasons + back.reasons)
   }
 
   /// Reloads again if a rollback changes the ping timers.
@@ -231,14 +231,14 @@ extension SafeEditor {
   /// The other nodes load the old content for the first time, and keep the previous timers. This
   /// node may have started with the old content, so its timers can be right while theirs are wrong.
   private func setPings(
-    _ way: WayBack, on cluster: any ClusterRuntime, _ warnings: inout [String]
+    _ contents: Rollback.Contents, by loader: ContentLoader, _ warnings: inout [String]
   ) {
-    let (old, new) = (way.old.timers.pings, way.new.timers.pings)
+    let (old, new) = (contents.old.timers.pings, contents.new.timers.pings)
     let isSame = new.allSatisfy { link, ping in
       old[link]?.interval == ping.interval && old[link]?.timeout == ping.timeout
     }
-    guard way.new.totem.transport == .knet, !isSame else { return }
-    if let failure = reload(cluster, as: .reloadingForPings) { warnings.append(failure.reason) }
+    guard contents.new.totem.transport == .knet, !isSame else { return }
+    if let failure = loader.reload(as: .reloadingForPings) { warnings.append(failure.reason) }
   }
 
   /// Makes the cluster run an old content that someone else restored.
@@ -247,12 +247,12 @@ extension SafeEditor {
   ) throws(SafeEditError) -> Recovery.Result {
     guard let cluster else { return .waiting(.old, unseenVersion: held.entry.unseenVersion) }
     let new = try rethrowing(store.journal.newBytes(of: held.entry.id))
-    let proof = loadAndProve(
+    let load = ContentLoader(context: context, mode: mode, cluster: cluster).loadAndVerify(
       configuration(snapshot.bytes), over: configuration(new),
-      before: try expectedState(held.entry)?.withoutJoinCounts, on: cluster)
-    warnings += proof.doubts
-    guard proof.reasons.isEmpty else { return .failed(reasons: proof.reasons) }
-    advance(held, to: .rolledBack, note: "someone else put the old content back", &warnings)
+      before: try expectedState(held.entry)?.withoutJoinCounts)
+    warnings += load.warnings
+    guard load.reasons.isEmpty else { return .failed(reasons: load.reasons) }
+    held.record(.rolledBack, note: "someone else put the old content back", &warnings)
     return .rolledBack(reasons: [])
   }
 
@@ -262,14 +262,14 @@ extension SafeEditor {
   /// If the user has overridden the check of the members, it is the state as it is.
   private func expectedState(_ entry: JournalEntry) throws(SafeEditError) -> ClusterState? {
     let state = try clusterState()
-    let isForced = options.forced.contains(Preflight.Check.members.rawValue)
+    let isForced = mode.forced.contains(Preflight.Check.members.rawValue)
     return isForced ? state : state?.expecting(entry.change.members ?? [])
   }
 }
 
 // MARK: Without a daemon
 
-extension SafeEditor {
+extension ChangeRecovery {
   /// Writes the old content for the next start of a daemon that does not run now.
   ///
   /// If no other member was seen with the new content, the exact old bytes are written, which the
@@ -278,20 +278,21 @@ extension SafeEditor {
   private func waitForStart(
     _ unverified: UnverifiedChange, _ warnings: inout [String]
   ) -> Recovery.Result {
-    let (held, root, isWayBack) = (unverified.held, unverified.root, unverified.isWayBack)
-    if store.backend.distributes { return .waiting(isWayBack ? .old : .new, unseenVersion: nil) }
-    let isFollowed = isShared(held.entry) || isShared(root)
+    let (held, root, isRollback) = (unverified.held, unverified.root, unverified.isRollback)
+    if store.backend.distributes { return .waiting(isRollback ? .old : .new, unseenVersion: nil) }
+    let isFollowed = rollback.isShared(held.entry) || rollback.isShared(root)
     // The first recovery reports no `unseenVersion`, because corosync has not started with the old
     // content yet.
-    let unseenVersion = isWayBack && !isFollowed ? root.unseenVersion : nil
+    let unseenVersion = isRollback && !isFollowed ? root.unseenVersion : nil
     let waiting = Recovery.Result.waiting(.old, unseenVersion: unseenVersion)
-    if unverified.isExact || isWayBack && isFollowed { return waiting }
-    let way = WayBack(old: unverified.original, new: unverified.live, before: nil)
+    if unverified.isExact || isRollback && isFollowed { return waiting }
+    let contents = Rollback.Contents(old: unverified.original, new: unverified.live, before: nil)
     let back =
-      isWayBack
-      ? replaceWayBack(held, way, undoing: root, .atStart, &warnings)
-      : write(
-        content(of: way, after: isFollowed ? .others : .unseen, in: nil), way, undoing: root,
+      isRollback
+      ? rollback.replaceWithExact(held, contents, undoing: root, .atStart, &warnings)
+      : rollback.write(
+        rollback.content(of: contents, after: isFollowed ? .others : .unseen, in: nil), contents,
+        undoing: root,
         .atStart, &warnings)
     return back.undo == nil ? .failed(reasons: back.reasons) : waiting
   }
@@ -311,22 +312,22 @@ private struct UnverifiedChange {
 
   let live: Configuration
 
-  var isWayBack: Bool { held.entry.change.undoes != nil }
+  var isRollback: Bool { held.entry.change.undoes != nil }
 
   /// True if the file has exactly the bytes from before the user's change.
   var isExact: Bool { live.document.bytes == original.document.bytes }
 
-  init(_ held: HeldEntry, _ snapshot: Snapshot, in editor: SafeEditor) throws(SafeEditError) {
-    let journal = editor.store.journal
+  init(_ held: HeldEntry, _ snapshot: Snapshot, in part: some EditPart) throws(SafeEditError) {
+    let journal = part.store.journal
     self.held = held
     if let undone = held.entry.change.undoes {
       root = try rethrowing(journal.entry(undone))
     } else {
       root = held.entry
     }
-    original = editor.configuration(try rethrowing(journal.oldBytes(of: root.id)))
-    former = editor.configuration(try rethrowing(journal.oldBytes(of: held.entry.id)))
-    live = editor.configuration(snapshot.bytes)
+    original = part.configuration(try rethrowing(journal.oldBytes(of: root.id)))
+    former = part.configuration(try rethrowing(journal.oldBytes(of: held.entry.id)))
+    live = part.configuration(snapshot.bytes)
   }
 }
 

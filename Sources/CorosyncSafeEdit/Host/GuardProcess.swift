@@ -72,3 +72,12 @@ final class GuardProcess: ChangeWatcher {
 
   func dismiss() { state.withLock { $0.isWanted = false } }
 }
+
+/// A separate program that takes over a change if this program dies.
+protocol ChangeWatcher: Sendable {
+  /// Returns true if the program runs now or starts within the limit.
+  func isRunning(within limit: Duration) -> Bool
+
+  /// Stops restarting the program, which ends by itself once the change is closed.
+  func dismiss()
+}

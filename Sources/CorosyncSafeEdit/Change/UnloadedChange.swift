@@ -2,31 +2,24 @@ import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
 
-/// The differences between a running cluster and a configuration, without `config_version`.
-struct RunningDifference {
-  private let changes: [ConfigurationDifference.Change]
+/// A change whose content the file already has, but which the cluster may not run.
+struct UnloadedChange: EditPart {
+  let context: EditContext
+  let mode: ChangeMode
 
-  /// Compares two configurations; `isExact` includes `config_version`.
-  init(from old: Configuration, to new: Configuration, isExact: Bool = false) {
-    let version = ConfigurationPath.configVersion.names
-    changes = ConfigurationDifference(from: old, to: new, in: RunningDocument.sections).changes
-      .filter { isExact || $0.name != version }
+  private var copies: ProxmoxCopies {
+    ProxmoxCopies(context: context, highestOfOthers: mode.highestCopyVersion)
   }
 
-  var isEmpty: Bool { changes.isEmpty }
-}
-
-/// Changes whose content the file already has.
-extension SafeEditor {
   /// Completes a change that does not alter the file; the cluster loads the file now if it does not
   /// run it.
   ///
   /// The file was written without a reload, or the reload failed.
-  func finishUnchanged(
+  func finish(
     _ edit: PreparedEdit, _ request: EditRequest, isConfirmed: Bool
   ) throws(SafeEditError) -> EditOutcome {
     guard cluster != nil, let state = edit.state else {
-      return outcome(.unchanged, edit, state: edit.state)
+      return EditOutcome(.unchanged, edit, state: edit.state)
     }
     let running = try running(besides: edit.live)
     let wanted = wanted(by: request, over: running, edit.live)
@@ -35,10 +28,10 @@ extension SafeEditor {
     }
     let runEverywhere = state.joined.allSatisfy { $0.configVersion == state.loadedVersion }
     if runEverywhere, let wanted, isSame(running, wanted) {
-      return outcome(.unchanged, edit, state: state)
+      return EditOutcome(.unchanged, edit, state: state)
     }
     let isAllWanted = wanted.map { isSame($0, edit.live) } ?? false
-    guard isAllWanted || options.forced.contains(Preflight.Check.version.rawValue) else {
+    guard isAllWanted || mode.forced.contains(Preflight.Check.version.rawValue) else {
       throw .refused(notLoaded(edit, state))
     }
     return try load(edit, request, running, state, isConfirmed: isConfirmed)
@@ -50,12 +43,8 @@ extension SafeEditor {
     by request: EditRequest, over running: Configuration, _ live: Configuration
   ) -> Configuration? {
     guard case .operations(let operations) = request.content else { return live }
-    var document = running.document
-    for operation in operations {
-      guard let changed = try? operation.apply(to: document) else { return nil }
-      document = changed
-    }
-    return Configuration(document)
+    return (try? operations.reduce(running.document) { try $1.apply(to: $0) })
+      .map { Configuration($0) }
   }
 
   /// Returns the change with the objection that its reload would bring other changes into effect
@@ -80,19 +69,22 @@ extension SafeEditor {
   ) throws(SafeEditError) -> EditOutcome {
     // Nodes of Proxmox VE keep their copies until the file has a higher `config_version`. With the
     // same number, it would also be unclear which content runs.
-    let copyFault = try nodeCopyFault(besides: edit.live)
+    let copyFault = try copies.ownFault(besides: edit.live)
     if copyFault != nil || state.loadedVersion == edit.live.configVersion {
-      return try runOnce(try raisingVersion(of: edit, state, request), isConfirmed: isConfirmed)
+      return try SingleChange(context: context, mode: mode)
+        .run(try raisingVersion(of: edit, state, request), isConfirmed: isConfirmed)
     }
-    let loading = check(
+    let loading = ContentCheck(context: context, mode: mode).check(
       edit.live, over: edit.live, edit.snapshot, state, addedLine: nil, running: running,
       accepting: [.version], isWritten: false)
     guard loading.objections.isEmpty else { throw .refused(loading) }
-    if options.isDryRun { return outcome(.dryRun, loading, state: state) }
+    if options.isDryRun { return EditOutcome(.dryRun, loading, state: state) }
     guard isConfirmed || observer.confirm(loading) else { throw .declined(loading) }
     if let reason = observer.interruption { throw .interrupted(reason) }
-    guard let reloaded = try reload() else { return outcome(.unchanged, edit, state: state) }
-    return outcome(
+    guard let reloaded = try Reload(context: context, mode: mode).run() else {
+      return EditOutcome(.unchanged, edit, state: state)
+    }
+    return EditOutcome(
       reloaded.reasons.isEmpty ? .verified : .uncertain(reasons: reloaded.reasons), loading,
       state: reloaded.state,
       warnings: [
@@ -104,12 +96,8 @@ extension SafeEditor {
   private func raisingVersion(
     of edit: PreparedEdit, _ state: ClusterState, _ request: EditRequest
   ) throws(SafeEditError) -> EditRequest {
-    let inUse =
-      [edit.live.configVersion, state.loadedVersion].compactMap(\.self)
-      + state.joined.compactMap(\.configVersion) + (try versionsOfProxmox(in: [edit.live]))
+    let inUse = try copies.versionsInUse(by: [edit.live], in: state)
     let next = try rethrowing(SetConfigVersion.after(inUse), as: SafeEditError.edit).version
-    return EditRequest(
-      .operations([SetKey(.configVersion, to: "\(next)")]), command: request.command,
-      user: request.user, login: request.login)
+    return request.with(.operations([SetKey(.configVersion, to: "\(next)")]))
   }
 }

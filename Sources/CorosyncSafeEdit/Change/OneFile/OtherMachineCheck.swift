@@ -6,26 +6,32 @@ import SystemPackage
 ///
 /// These nodes don't check the change themselves: they share the file on Proxmox VE, or keep their
 /// own files unchanged. Without these checks a problem there would only show after the reload.
-extension SafeEditor {
+struct OtherMachineCheck: EditPart {
+  let context: EditContext
+
+  private var keys: KeyComparison { KeyComparison(context: context) }
+
   /// Returns the newer copies that other nodes would keep in place of the shared file.
   ///
-  /// - Returns: The copies, and a remark for each node that could not be asked.
-  func newerCopies() throws(SafeEditError) -> (copies: [NodeCopyFault], remarks: [String]) {
+  /// - Returns: The copies, and a warning for each node that could not be asked.
+  func newerCopies() throws(SafeEditError) -> (copies: [NodeCopyFault], warnings: [String]) {
     guard store.backend.distributes, options.reach != nil, let state = try clusterState() else {
       return ([], [])
     }
-    let live = configuration(try rethrowing(store.read()).bytes)
-    let (faults, missing) = otherCopyFaults(
+    let live = try liveConfiguration()
+    let (faults, missing) = ProxmoxCopies(context: context).faultsOfOthers(
       besides: live, of: state.joinedIDs.subtracting([state.localNode]))
-    return (faults.filter(\.isNewer), missing.map { remark($0, about: "its own copy of the file") })
+    return (
+      faults.filter(\.isNewer), missing.map { warning($0, about: "its own copy of the file") }
+    )
   }
 
   /// Throws if another node has a problem with a change, or would be disconnected by the reload.
   ///
-  /// - Returns: A remark for each node that could not be asked.
-  func checkOtherMachines(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
+  /// - Returns: A warning for each node that could not be asked.
+  func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
     if options.leavesOthers {
-      return try requireSameKeys(by: NodeReach()).map { remark($0, about: "its key file") }
+      return try keys.requireSameKeys(by: NodeReach()).map { warning($0, about: "its key file") }
     }
     guard store.backend.distributes, let reach = options.reach, let state = edit.state,
       let reports = options.copyReader.reports
@@ -35,20 +41,20 @@ extension SafeEditor {
       let former = edit.live.nodes.first { $0.id?.value == node.id?.value }
       return node.addresses.contains { $1.value != former?.addresses[$0]?.value }
     }
-    var findings: [Objection] = []
-    var remarks = try requireSameKeys(for: edit.candidate, in: state, by: reach)
-      .map { remark($0, about: "its key file") }
+    var objections: [Objection] = []
+    var warnings = try keys.requireSameKeys(for: edit.candidate, in: state, by: reach)
+      .map { warning($0, about: "its key file") }
     for (node, answer) in zip(moved, reports(moved, reach)) {
       switch answer {
-      case .success(let report): findings += self.findings(in: report, of: node, edit)
-      case .failure(let missing): remarks.append(remark(missing, about: "its addresses"))
+      case .success(let report): objections += self.objections(in: report, of: node, edit)
+      case .failure(let missing): warnings.append(warning(missing, about: "its addresses"))
       }
     }
-    if !findings.isEmpty { throw .objected(findings) }
-    return remarks
+    if !objections.isEmpty { throw .objected(objections) }
+    return warnings
   }
 
-  private func findings(
+  private func objections(
     in report: MachineReport, of node: Node, _ edit: PreparedEdit
   ) -> [Objection] {
     guard let id = node.id?.value else { return [] }
@@ -63,16 +69,7 @@ extension SafeEditor {
 
   private static let missingAddress: Hazard.ID = "address-not-here"
 
-  private func remark(_ node: UnreachableNode, about subject: String) -> String {
+  private func warning(_ node: UnreachableNode, about subject: String) -> String {
     "\(escaped(node.label)) was not asked for \(subject): \(escaped(node.reason))"
-  }
-}
-
-extension EditOutcome {
-  /// Returns the same outcome with more warnings.
-  func adding(_ remarks: [String]) -> EditOutcome {
-    EditOutcome(
-      result: result, edit: edit, entry: entry, version: version, nodes: nodes, state: state,
-      warnings: warnings + remarks)
   }
 }

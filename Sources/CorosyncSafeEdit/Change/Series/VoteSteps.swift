@@ -5,13 +5,18 @@ import CorosyncStore
 ///
 /// For the caller such a series is one change: it has one question and one outcome, and if a step
 /// fails, the earlier ones are undone.
-extension SafeEditor {
-  /// Returns a change with the steps that its votes need, if this editor can make them.
+struct VoteSteps: EditPart {
+  let context: EditContext
+  let mode: ChangeMode
+
+  private var records: SeriesRecords { SeriesRecords(context: context) }
+
+  /// Returns a change with the steps that its votes need, if this program can make them.
   ///
   /// That is not so if other nodes keep their files, or if the file is ahead of the daemons.
-  func planningSteps(of edit: PreparedEdit, _ request: EditRequest) -> PreparedEdit {
+  func planning(_ edit: PreparedEdit, _ request: EditRequest) -> PreparedEdit {
     if case .copy = request.content { return edit }
-    guard series == nil, !options.leavesOthers, !options.unifiesFiles, let state = edit.state,
+    guard mode.series == nil, !options.leavesOthers, !options.unifiesFiles, let state = edit.state,
       state.loadedVersion == edit.live.configVersion, !edit.plan.isImpossibleInOneReload,
       case .success(let migration)? = edit.plan.migration
     else { return edit }
@@ -21,13 +26,14 @@ extension SafeEditor {
   }
 
   /// Makes the steps of a change that the user has confirmed.
-  func makeSteps(
-    of edit: PreparedEdit, _ request: EditRequest
+  func run(
+    _ edit: PreparedEdit, _ request: EditRequest
   ) throws(SafeEditError) -> EditOutcome {
-    let held = try begin(plan(of: edit.steps, from: edit.snapshot, request), from: edit.snapshot)
+    let held = try records.begin(
+      ChangeSeries.Plan(edit.steps, from: edit.snapshot, request), from: edit.snapshot)
     defer { held.release() }
-    let forward = forcing(request.forcedBySource)
-      .walk(held, from: 0, .onward, waitsForConfirmation: false)
+    let forward = SeriesWalk(context: context, mode: mode.forcing(request.waivedChecks), held: held)
+      .run(from: 0, .onward, waitsForConfirmation: false)
     let reasons: [String]
     switch (forward.ending, forward.steps.last) {
     case (.completed, let last?):
@@ -36,22 +42,24 @@ extension SafeEditor {
       guard case .rolledBack(let failures) = step.result else {
         return whole(edit, step.result, ending: step, of: forward)
       }
-      if forward.position == 0 { return step.adding(removingRecord(of: held)) }
+      if forward.position == 0 { return step.adding(records.close(held)) }
       reasons = failures
     case (let ending, nil):
-      _ = removingRecord(of: held)
+      _ = records.close(held)
       if case .stopped(let error) = ending { throw error }
       throw .interrupted(reason(for: ending))
     case (let ending, _): reasons = [reason(for: ending)]
     }
-    let back = observed(by: UndoObserver(base: observer)).walk(held, from: forward.position, .back)
+    let undoing = context.observed(by: FollowUpObserver(base: observer))
+    let back = SeriesWalk(context: undoing, mode: mode, held: held).run(
+      from: forward.position, .back)
     if case .completed = back.ending, let last = back.steps.last {
       return whole(edit, .rolledBack(reasons: reasons), ending: last, of: forward)
     }
     let progress = SafeEditError.unfinishedSeries(held.series, back.position).seriesProgress
-    return outcome(
+    return EditOutcome(
       .uncertain(reasons: reasons + [progress]), edit, entry: forward.steps.first?.entry,
-      version: (try? store.read()).flatMap { configuration($0.bytes).configVersion },
+      version: (try? liveConfiguration())?.configVersion,
       state: try? clusterState())
   }
 
@@ -71,36 +79,12 @@ extension SafeEditor {
     var edit = edit
     if case .completed = series.ending {
       // Each step has raised `config_version`.
-      edit = check(
+      edit = ContentCheck(context: context, mode: mode).check(
         last.edit.candidate, over: edit.live, edit.snapshot, edit.state, addedLine: edit.addedLine)
     }
     return EditOutcome(
       result: result, edit: edit, entry: series.steps.first?.entry ?? last.entry,
       version: last.version, nodes: last.nodes, state: last.state,
       warnings: series.warnings + last.warnings)
-  }
-}
-
-/// The observer of steps that are undone after a failure, which nobody is asked about.
-private struct UndoObserver: EditObserver {
-  let base: any EditObserver
-
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
-  func confirm(_ migration: PreparedMigration) -> Bool { false }
-  func goOn(with step: SeriesStep) -> Bool { true }
-  func willWrite() { base.willWrite() }
-  func report(_ event: EditEvent) { base.report(event) }
-}
-
-extension SafeEditError {
-  /// The objections to the change, one clause each.
-  package var objections: [String] {
-    switch self {
-    case .refused(let edit):
-      edit.objections.findings.map(\.message) + edit.objections.hazards.map(\.message)
-        + edit.objections.preflight.map(\.message)
-    case .objected(let findings): findings.map(\.description)
-    default: []
-    }
   }
 }

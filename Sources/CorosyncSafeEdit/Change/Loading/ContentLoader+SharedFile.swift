@@ -3,7 +3,7 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// A shared file that someone else changed while the cluster was loading an earlier change.
-struct LaterFile {
+private struct LaterFile {
   /// The current configuration of the file.
   let configuration: Configuration
 
@@ -11,23 +11,22 @@ struct LaterFile {
   let hasChange: Bool
 }
 
-extension SafeEditor {
+extension ContentLoader {
   /// Waits until the cluster runs a content that it was asked to load, with more checks for a
   /// shared file.
   ///
   /// Nodes that received the file after the reload need another one. If someone else changes the
   /// file in the meantime, the later content counts, if it includes this change.
-  func proofOfSharedFile(
-    of configuration: Configuration, over former: Configuration, before: ClusterState?,
-    on cluster: any ClusterRuntime, whenSeen: (ClusterState) -> String?
+  func verifyShared(
+    _ configuration: Configuration, over former: Configuration, before: ClusterState?,
+    whenSeen: (ClusterState) -> String?
   ) throws(RuntimeError) -> LoadResult {
     guard store.backend.distributes else {
-      return try proof(
-        of: configuration, over: former, before: before, on: cluster, whenSeen: whenSeen)
+      return try verify(configuration, over: former, before: before, whenSeen: whenSeen)
     }
     var later: LaterFile?
     var lastReload = clock.uptime()
-    let proof = try proof(of: configuration, over: former, before: before, on: cluster) { state in
+    let result = try verify(configuration, over: former, before: before) { state in
       if let reason = whenSeen(state) { return reason }
       let outdated = state.joined.filter { $0.configVersion != configuration.configVersion }
       if outdated.isEmpty { return nil }
@@ -36,22 +35,24 @@ extension SafeEditor {
         return "someone else has since changed the same settings; their change stays"
       }
       guard clock.uptime() - lastReload >= options.timeToSpread else { return nil }
-      let copies = otherCopyFaults(besides: configuration, of: Set(outdated.map(\.id))).faults
-      if copies.contains(where: \.isNewer) { return "a node keeps a newer file of its own" }
-      _ = reload(cluster, as: .reloading)
+      let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated.map(\.id))).faults
+      if faults.contains(where: \.isNewer) { return "a node keeps a newer file of its own" }
+      _ = reload(as: .reloading)
       lastReload = clock.uptime()
       return nil
     }
-    guard let later, later.hasChange else { return proof }
-    var next = try proofOfSharedFile(
-      of: later.configuration, over: former, before: before, on: cluster, whenSeen: whenSeen)
+    guard let later, later.hasChange else { return result }
+    var next = try verifyShared(
+      later.configuration, over: former, before: before, whenSeen: whenSeen)
     next.later = next.later ?? later.configuration
     return next
   }
 
   /// Returns the file if someone else changed it after the change from `former` to `configuration`;
   /// nil otherwise.
-  func laterFile(than configuration: Configuration, over former: Configuration) -> LaterFile? {
+  private func laterFile(than configuration: Configuration, over former: Configuration)
+    -> LaterFile?
+  {
     guard store.backend.distributes, let bytes = try? store.read().bytes,
       bytes != configuration.document.bytes
     else { return nil }

@@ -1,24 +1,15 @@
 import CorosyncConf
-public import CorosyncStore
+import CorosyncStore
 import SystemPackage
 
-/// The way to continue an interrupted series of changes.
-public enum SeriesDirection: Sendable {
-  /// Make the remaining steps.
-  case onward
-  /// Undo the steps that were made, starting with the last one.
-  case back
-  /// Close the record of the series and leave the file as it is.
-  case stay
-}
+/// The records of series of changes, on this node and on the others.
+struct SeriesRecords: EditPart {
+  let context: EditContext
 
-extension SafeEditor {
-  /// Returns the unfinished series of this file; usually there is at most one.
-  ///
-  /// There can be several if programs use different state folders. Damaged records are moved away,
-  /// so that they don't block other changes. If each node has its own file, all nodes have the
-  /// record.
-  public func openSeries() throws(SafeEditError) -> [ChangeSeries] {
+  private var members: OtherMembers { OtherMembers(context: context) }
+
+  /// Returns the unfinished series of the file; closes those that are over, and moves damaged ones away.
+  func open() throws(SafeEditError) -> [ChangeSeries] {
     if !options.isDryRun { try rethrowing(setDamagedSeriesAside()) }
     var open: [ChangeSeries] = []
     for series in try rethrowing(store.journal.openSeries(of: store.file.realPath)) {
@@ -39,7 +30,7 @@ extension SafeEditor {
     if store.backend.distributes { return false }
     let position = try position(in: series)
     if position == series.plan.titles.count {
-      guard try rethrowing(openEntries()).isEmpty else { return false }
+      guard try rethrowing(store.openEntries()).isEmpty else { return false }
       return try !rethrowing(store.journal.isHeldByLivingProcess(series))
     }
     let own = store.journal.process.node
@@ -50,7 +41,7 @@ extension SafeEditor {
   private func forget(_ series: ChangeSeries) throws(StoreError) {
     let lock = try store.lock(waiting: options.lockLimit)
     defer { lock.release() }
-    guard try openEntries().isEmpty, let held = try store.journal.hold(series) else { return }
+    guard try store.openEntries().isEmpty, let held = try store.journal.hold(series) else { return }
     try store.journal.end(held, under: lock)
   }
 
@@ -64,43 +55,47 @@ extension SafeEditor {
     }
   }
 
-  /// Returns the number of steps that the file contains; nil if it has none of the series'
-  /// contents.
-  public func position(in series: ChangeSeries) throws(SafeEditError) -> Int? {
+  /// Returns the number of steps that the file contains; nil if it has none of the series' contents.
+  func position(in series: ChangeSeries) throws(SafeEditError) -> Int? {
     let live = unversioned(try rethrowing(store.read()).bytes)
     return series.plan.contents.lastIndex { unversioned($0) == live }
   }
 
   /// True if the file has the content after this number of steps.
-  func stands(_ position: Int, of plan: ChangeSeries.Plan) throws(SafeEditError) -> Bool {
+  func isFile(at position: Int, of plan: ChangeSeries.Plan) throws(SafeEditError) -> Bool {
     let live = try rethrowing(store.read())
     return unversioned(live.bytes) == unversioned(plan.contents[position])
   }
 
-  /// Continues a series, undoes it, or closes its record.
-  ///
-  /// Throws ``SafeEditError/seriesBusy(_:)`` if a running program is working on it,
-  /// ``SafeEditError/seriesElsewhere(_:node:)`` if that program may be on another node, and
-  /// ``SafeEditError/seriesNeedsCluster(_:)`` if no running daemon uses the file.
-  public func resume(
-    _ series: ChangeSeries, _ direction: SeriesDirection
-  ) throws(SafeEditError) -> SeriesOutcome {
-    if let node = try nodeAtWork(on: series) { throw .seriesElsewhere(series, node: node) }
-    guard let held = try rethrowing(store.journal.hold(series)) else { throw .seriesBusy(series) }
-    defer { held.release() }
-    guard let position = try position(in: series) else { return try end(held, at: 0, .overtaken) }
-    if direction == .stay { return try end(held, at: position, .dropped) }
-    guard cluster != nil else { throw .seriesNeedsCluster(series) }
-    return walk(held, from: position, direction)
+  func begin(
+    _ plan: ChangeSeries.Plan, from snapshot: Snapshot
+  ) throws(SafeEditError) -> HeldSeries {
+    let lock = try rethrowing(store.lock(waiting: options.lockLimit))
+    defer { lock.release() }
+    let now = try rethrowing(store.read())
+    guard now.bytes == snapshot.bytes else { throw .store(.changedMeanwhile(now: now)) }
+    return try rethrowing(store.journal.begin(plan, of: store.file.realPath, under: lock))
   }
 
-  private func end(
+  /// Closes the record of a series; a failure is only a warning, because the steps are done.
+  func close(_ held: HeldSeries) -> [String] {
+    do {
+      try takeOffRecord(held)
+      endOnOtherNodes(held.series)
+      return []
+    } catch {
+      return ["the record of the steps could not be removed: \(error)"]
+    }
+  }
+
+  /// Closes the record of a series that does not go on.
+  func end(
     _ held: HeldSeries, at position: Int, _ ending: SeriesOutcome.Ending
   ) throws(SafeEditError) -> SeriesOutcome {
     try rethrowing(takeOffRecord(held))
     let unreached = endOnOtherNodes(held.series)
     return SeriesOutcome(
-      series: held.series.plan, position: position, steps: [], ending: ending,
+      held.series.plan, at: position, ending, of: context,
       warnings: unreached.map {
         "\($0) may still have the steps on record; if so, run there: corosync-edit recover --keep "
           + "(without the package, the program is in \(ProgramCopy.folders[0]))"
@@ -109,45 +104,24 @@ extension SafeEditor {
 
   /// Makes the other nodes close the record of a series; returns the names of those that did not.
   @discardableResult
-  func endOnOtherNodes(_ series: ChangeSeries) -> [String] {
+  private func endOnOtherNodes(_ series: ChangeSeries) -> [String] {
     guard let state = try? clusterState(),
-      let (group, missing) = try? reachMembers(in: state, besides: state.localNode)
+      let (group, missing) = try? members.connect(in: state, besides: state.localNode)
     else { return [] }
     let answers = group.ask(.endSeries(series.id.description), within: .seconds(20))
     let unreached = answers.filter { if case .done = $0.answer { false } else { true } }
     return (unreached.map(\.node.label) + missing.map(\.label)).map { escaped($0) }
   }
 
-  func takeOffRecord(_ held: HeldSeries) throws(StoreError) {
+  private func takeOffRecord(_ held: HeldSeries) throws(StoreError) {
     let lock = try store.lock(waiting: options.lockLimit)
     defer { lock.release() }
     try store.journal.end(held, under: lock)
   }
 
   /// Throws if a series of changes is unfinished.
-  ///
-  /// The error is ``SafeEditError/unfinishedSeries(_:_:)``, ``SafeEditError/seriesBusy(_:)`` or
-  /// ``SafeEditError/seriesElsewhere(_:node:)``.
-  public func refuseDuringSeries() throws(SafeEditError) {
-    if let series = try openSeries().first { throw try refusal(for: series) }
-  }
-
-  /// Throws if another node has recorded a series to which this change does not belong.
-  ///
-  /// That happens if this node was not a member when the series started.
-  func refuseDuringSeries(
-    of views: some Sequence<(NodeConnection, NodeView)>
-  ) throws(SafeEditError) {
-    if options.unifiesFiles { return }
-    for (node, view) in views {
-      guard let open = view.series, open.id != series?.id.description else { continue }
-      let advice =
-        open.isHeld
-        ? "it is under way there"
-        : "to finish it, run there: \(node.shell.line("corosync-edit recover"))"
-      throw .nodeRefused(
-        node.label, reason: "\"\(escaped(open.purpose))\" is not finished; \(advice)")
-    }
+  func refuseDuringSeries() throws(SafeEditError) {
+    if let series = try open().first { throw try refusal(for: series) }
   }
 
   func refusal(for series: ChangeSeries) throws(SafeEditError) -> SafeEditError {
@@ -162,9 +136,9 @@ extension SafeEditor {
   ///
   /// If not all members can be asked, this is the node on which the series started. Nodes that are
   /// not members can't change the others' files.
-  private func nodeAtWork(on series: ChangeSeries) throws(SafeEditError) -> String? {
+  func nodeAtWork(on series: ChangeSeries) throws(SafeEditError) -> String? {
     guard let state = try clusterState() else { return nil }
-    if let (group, missing) = try reachMembers(in: state, besides: state.localNode),
+    if let (group, missing) = try members.connect(in: state, besides: state.localNode),
       missing.isEmpty
     {
       let views = group.ask(.look, within: .seconds(30))
@@ -174,24 +148,17 @@ extension SafeEditor {
       }?.node.label
     }
     guard let name = series.process.node, name != store.journal.process.node else { return nil }
-    let live = try rethrowing(store.read())
-    let node = configuration(live.bytes).nodes.first { $0.name?.value == name }
+    let node = try liveConfiguration().nodes.first { $0.name?.value == name }
     return node?.id.map { state.joinedIDs.contains($0.value) } == true ? name : nil
   }
 
   /// True if the request, applied to the series' first content, gives the series' last content.
-  func leads(_ series: ChangeSeries, where request: EditRequest) throws(SafeEditError) -> Bool {
-    guard let first = series.plan.contents.first, let last = series.plan.contents.last else {
-      return false
-    }
-    let end: [UInt8]
-    switch request.content {
-    case .operations(let operations):
-      guard let document = try? document(first).applying(operations) else { return false }
-      end = document.bytes
-    case .candidate(let bytes, _), .copy(let bytes): end = bytes
-    case .restore(let id): end = try rethrowing(store.journal.oldBytes(of: id))
-    }
+  func series(
+    _ series: ChangeSeries, leadsToResultOf request: EditRequest
+  ) throws(SafeEditError) -> Bool {
+    guard let first = series.plan.contents.first, let last = series.plan.contents.last,
+      let end = try rethrowing(request.bytes(over: document(first), store.journal))
+    else { return false }
     return unversioned(end) == unversioned(last)
   }
 

@@ -1,0 +1,107 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+import SystemPackage
+
+/// The file, the daemon, the options and the observer with which the parts of a change work.
+struct EditContext: Sendable {
+  let store: ConfigurationStore
+
+  /// The running daemon that uses the file; nil if there is none.
+  let daemon: (any ClusterRuntime)?
+
+  /// The daemon that loads new contents; nil if there is none, or if they are not loaded.
+  var cluster: (any ClusterRuntime)?
+  var options: EditOptions
+  var observer: any EditObserver
+
+  /// Returns this context with another observer.
+  func observed(by observer: any EditObserver) -> EditContext {
+    var context = self
+    context.observer = observer
+    return context
+  }
+}
+
+/// A part of the work of a ``SafeEditor``, with short ways to read the file and the cluster.
+protocol EditPart {
+  var context: EditContext { get }
+}
+
+extension EditPart {
+  var store: ConfigurationStore { context.store }
+  var cluster: (any ClusterRuntime)? { context.cluster }
+  var options: EditOptions { context.options }
+  var observer: any EditObserver { context.observer }
+  var clock: any StoreClock { store.clock }
+
+  /// Parses a content for the release of the daemons.
+  func document(_ bytes: [UInt8]) -> Document {
+    var document = Document(bytes, release: options.release)
+    document.isOfProxmox = store.isOfProxmox
+    return document
+  }
+
+  /// Returns the configuration in a content.
+  func configuration(_ bytes: [UInt8]) -> Configuration { Configuration(document(bytes)) }
+
+  /// Reads the configuration that the file has now.
+  func liveConfiguration() throws(SafeEditError) -> Configuration {
+    configuration(try rethrowing(store.read()).bytes)
+  }
+
+  func clusterState() throws(SafeEditError) -> ClusterState? {
+    try rethrowing(cluster?.state(within: options.proofLimit), as: SafeEditError.cluster)
+  }
+
+  /// Returns the configuration that this node's daemon has loaded; without a daemon, that of the
+  /// file.
+  func running(besides file: Configuration) throws(SafeEditError) -> Configuration {
+    guard let cluster else { return file }
+    let map = try rethrowing(
+      cluster.configuration(within: options.proofLimit), as: SafeEditError.cluster)
+    // If the daemon runs the file already, the file is returned, because the daemon's map has no
+    // layout.
+    if ExpectedMap(reloading: file, over: file).differences(in: map).isEmpty { return file }
+    return Configuration(RunningDocument(map, release: options.release, besides: file).document)
+  }
+
+  /// True if changes are made on all members, each of which has its own file.
+  func changesAllNodes(_ state: ClusterState?) -> Bool {
+    options.reach != nil && cluster != nil && !store.backend.distributes
+      && (state?.joined.count ?? 0) > 1
+  }
+
+  /// Throws if a running daemon uses the file, and this program can't ask it.
+  ///
+  /// A change would reach only this node, and the others would stop at their next start.
+  func requireAskableDaemon() throws(SafeEditError) {
+    guard let reason = options.unaskedDaemon else { return }
+    throw .edit(
+      .refused(
+        "a running corosync uses this file, and can't be asked: \(reason)",
+        instead:
+          "run the program of the package or of \"make install\" as root; to change only this "
+          + "node's file, give --here --no-reload"))
+  }
+
+}
+
+extension ConfigurationStore {
+  /// Returns the unfinished changes of the file, newest first.
+  func openEntries() throws(StoreError) -> [JournalEntry] {
+    try journal.list().openEntries.filter { $0.file == file.realPath }
+  }
+}
+
+extension HeldEntry {
+  /// Records a stage of the change; a failure is only a warning, because the file shows the result
+  /// too.
+  func record(_ stage: Stage, note: String? = nil, _ warnings: inout [String]) {
+    do {
+      try advance(to: stage, note: note)
+    } catch {
+      warnings.append("the journal could not be written: \(error)")
+    }
+  }
+}

@@ -1,0 +1,66 @@
+public import CorosyncConf
+public import CorosyncStore
+
+/// A change of a file that the user asks for.
+public struct EditRequest: Sendable {
+  /// The source of the new content.
+  public enum Content: Sendable {
+    /// Operations that are applied to the current file when the change is made.
+    case operations([any EditOperation])
+    /// A complete content; `base` is the content from which it was made, nil if unknown.
+    case candidate([UInt8], base: [UInt8]?)
+    /// The file of another node, which is copied without changes, including its `config_version`.
+    case copy([UInt8])
+    /// The content of the file before an earlier change.
+    case restore(EntryID)
+  }
+
+  /// The source of the new content.
+  public let content: Content
+
+  /// True if the user sets `config_version`.
+  var setsVersion: Bool {
+    guard case .operations(let operations) = content else { return false }
+    return operations.contains { ($0 as? SetKey)?.path == .configVersion }
+  }
+
+  /// The command as the user would type it, for the journal.
+  public let command: String
+
+  /// The numeric id of the user, for the journal.
+  public let user: UInt32
+  /// The login name of the user, for the journal; nil if unknown.
+  public let login: String?
+
+  /// Creates a change with the command and the user that the journal records.
+  public init(_ content: Content, command: String, user: UInt32, login: String? = nil) {
+    self.content = content
+    self.command = command
+    self.user = user
+    self.login = login
+  }
+
+  /// Returns a request for another content, by the same user with the same command.
+  func with(_ content: Content) -> EditRequest {
+    EditRequest(content, command: command, user: user, login: login)
+  }
+
+  /// The checks that don't apply to the content of this request, or to the steps that lead to it.
+  ///
+  /// A copied or restored key file setting is not new, so it is no reason to refuse the content.
+  var waivedChecks: Set<String> {
+    switch content {
+    case .copy, .restore: ["key-not-read"]
+    case .operations, .candidate: []
+    }
+  }
+
+  /// Returns the content that the request makes of a document; nil if its operations fail.
+  func bytes(over document: Document, _ journal: Journal) throws(StoreError) -> [UInt8]? {
+    switch content {
+    case .operations(let operations): (try? document.applying(operations))?.bytes
+    case .candidate(let bytes, _), .copy(let bytes): bytes
+    case .restore(let id): try journal.oldBytes(of: id)
+    }
+  }
+}

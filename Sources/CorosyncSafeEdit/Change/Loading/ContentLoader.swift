@@ -1,0 +1,204 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+
+/// Makes the cluster load a content that is in the file, and verifies that it runs it.
+struct ContentLoader: EditPart {
+  let context: EditContext
+  let mode: ChangeMode
+  let cluster: any ClusterRuntime
+
+  var copies: ProxmoxCopies { ProxmoxCopies(context: context) }
+
+  /// The reason why the members did not load the file.
+  struct LoadFailure {
+    let reason: String
+
+    /// True if some members may have loaded it.
+    let isSent: Bool
+  }
+
+  /// Makes the cluster load a content, waits until it runs it, and records the stages.
+  ///
+  /// A rollback can't be interrupted. `isJustWritten` is explained at
+  /// ``load(_:isJustWritten:)``.
+  func loadAndVerify(
+    _ configuration: Configuration, over former: Configuration, before: ClusterState?,
+    isJustWritten: Bool = false, recordingIn held: HeldEntry,
+    _ warnings: inout [String]
+  ) -> LoadResult {
+    let isRollback = held.entry.change.undoes != nil
+    let stage = held.entry.stage
+    // This is recorded before the request, because the daemons may have the new content from then
+    // on.
+    if stage != .followed { held.record(.reloaded, &warnings) }
+    let failure = load(configuration, isJustWritten: isJustWritten)
+    if let failure, !failure.isSent { held.record(stage, &warnings) }
+    var unrecorded: [String] = []
+    let result = verify(
+      after: failure, of: configuration, over: former, before: before
+    ) { state in
+      // The stage is recorded at once: if this node's daemon dies, nobody can see any more that
+      // another member has loaded the content.
+      if held.entry.stage == .reloaded, state.isFollowed(configuration) {
+        held.record(.followed, &unrecorded)
+      }
+      // An interruption counts only after this node has loaded the content, because only then is it
+      // known what a rollback has to undo.
+      let isLoaded = state.loadedVersion == configuration.configVersion
+      return isRollback || !isLoaded ? nil : observer.interruption
+    }
+    warnings += unrecorded + result.warnings
+    return result
+  }
+
+  /// Makes the cluster load a content and waits until it runs it, without recording the stages.
+  func loadAndVerify(
+    _ configuration: Configuration, over former: Configuration, before: ClusterState?
+  ) -> LoadResult {
+    verify(
+      after: load(configuration, isJustWritten: false), of: configuration,
+      over: former, before: before, whenSeen: { _ in nil })
+  }
+
+  /// Waits until the cluster runs a content that it was asked to load.
+  ///
+  /// `former` is the content that the daemons ran before. `whenSeen` is called with each new state
+  /// of the cluster; it returns the reason to stop waiting, or nil.
+  private func verify(
+    after failure: LoadFailure?, of configuration: Configuration, over former: Configuration,
+    before: ClusterState?,
+    whenSeen: (ClusterState) -> String?
+  ) -> LoadResult {
+    if let failure {
+      return LoadResult(
+        reasons: [failure.reason],
+        state: failure.isSent ? try? cluster.state(within: .seconds(2)) : nil)
+    }
+    do throws(RuntimeError) {
+      var result = try verifyShared(configuration, over: former, before: before, whenSeen: whenSeen)
+      let verified = result.later ?? configuration
+      guard result.reasons.isEmpty, try !oldPings(verified).isEmpty else {
+        return result
+      }
+      // The cluster runs the content. If the second reload was not sent, only the ping timers are
+      // wrong.
+      let failure = reload(as: .reloadingForPings)
+      if let failure, failure.isSent {
+        return LoadResult(reasons: [failure.reason], state: try? cluster.state(within: .seconds(2)))
+      }
+      let later = result.later
+      result = try verifyShared(verified, over: former, before: before, whenSeen: whenSeen)
+      result.later = result.later ?? later
+      result.warnings += [failure?.reason].compactMap(\.self)
+      result.warnings += try oldPings(verified)
+      return result
+    } catch {
+      return LoadResult(reasons: [error.description], state: nil)
+    }
+  }
+
+  /// Makes all members load the file; returns the failure, or nil if none is known.
+  ///
+  /// Proxmox VE reloads by itself once after each change, but reports no failure. `isJustWritten`
+  /// is true if that reload can still come.
+  private func load(
+    _ configuration: Configuration, isJustWritten: Bool
+  ) -> LoadFailure? {
+    guard store.backend.distributes else { return reload(as: .reloading) }
+    let version = configuration.configVersion ?? 0
+    if isJustWritten {
+      let isLoaded = try? cluster.wait(within: min(options.proofLimit, .seconds(5))) { state in
+        state.joined.allSatisfy { ($0.configVersion ?? 0) >= version }
+      }
+      if isLoaded == true { return nil }
+    }
+    // A copy that the file system has not replaced yet is not an error.
+    let shared = (try? liveConfiguration()) ?? configuration
+    if let fault = try? copies.ownFault(besides: shared), fault.isNewer || !isJustWritten {
+      return LoadFailure(reason: fault.reason, isSent: true)
+    }
+    // All nodes have the content and may load it, even if the reload failed.
+    return reload(as: .reloading).map { LoadFailure(reason: $0.reason, isSent: true) }
+  }
+
+  /// Returns messages about links whose ping timers differ from the file.
+  func oldPings(
+    _ configuration: Configuration
+  ) throws(RuntimeError) -> [String] {
+    try RunningPings.failures(of: configuration, on: cluster, within: options.proofLimit).map {
+      $0.message(in: configuration, version: configuration.configVersion ?? 0)
+    }
+  }
+
+  /// Makes all members read their files; returns the failure, or nil if none is known.
+  func reload(as event: EditEvent) -> LoadFailure? {
+    observer.report(event)
+    do throws(RuntimeError) {
+      guard try cluster.reload(within: options.proofLimit) == .refused else { return nil }
+      return LoadFailure(
+        reason: "the daemon of this node refused the reload; its log says why", isSent: true)
+    } catch {
+      // If only the answer is missing, the state of the cluster will show the result.
+      if error.outcomeIsUnknown { return nil }
+      return LoadFailure(reason: error.description, isSent: false)
+    }
+  }
+
+  /// Waits until the cluster runs a content that it was asked to load.
+  func verify(
+    _ configuration: Configuration, over former: Configuration, before: ClusterState?,
+    whenSeen: (ClusterState) -> String?
+  ) throws(RuntimeError) -> LoadResult {
+    let version = configuration.configVersion ?? 0
+    observer.report(.proving(version: version))
+    let expected = ExpectedMap(reloading: configuration, over: former)
+    var failures: [Verification.Failure] = []
+    var last: ClusterState?
+    var end: String?
+    /// The time since which all remaining failures are dead links that the change accepts.
+    var restingSince: Duration?
+    _ = try cluster.wait(within: options.proofLimit) { (state) throws(RuntimeError) in
+      last = state
+      end = whenSeen(state)
+      if end != nil { return true }
+      failures = Verification.failures(
+        of: configuration, version: version, in: state, before: before
+      ).filter { !isForced($0) }
+      // The whole map is read last, because this takes many calls.
+      if failures.allSatisfy(isDispensable) {
+        failures += try expected.failures(on: cluster, within: options.proofLimit)
+      }
+      guard failures.allSatisfy(isDispensable) else {
+        restingSince = nil
+        return false
+      }
+      let start = restingSince ?? clock.uptime()
+      restingSince = start
+      return failures.isEmpty || clock.uptime() - start > configuration.timeToConnect
+    }
+    let deadLinks = end == nil ? failures.filter(isDispensable) : []
+    failures.removeAll(where: isDispensable)
+    let outdated = last.map {
+      Verification(version: version, failures: failures).outdated(besides: $0.localNode)
+    }
+    let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated ?? [])).faults
+    return LoadResult(
+      reasons: (end.map { [$0] }
+        ?? failures.map { $0.message(in: configuration, version: version) })
+        + faults.map(\.reason),
+      keptVersions: faults.map(\.version),
+      warnings: deadLinks.map { $0.message(in: configuration, version: version) }
+        + (last?.quorum?.isQuorate == false ? ["the cluster is not quorate"] : []), state: last)
+  }
+
+  private func isDispensable(_ failure: Verification.Failure) -> Bool {
+    failure.isDeadLink && mode.acceptsDeadLinks
+  }
+
+  /// True if the user has overridden a failure.
+  private func isForced(_ failure: Verification.Failure) -> Bool {
+    failure == .notQuorate && mode.forced.contains("quorum-lost")
+  }
+
+}

@@ -1,0 +1,59 @@
+public import CorosyncConf
+
+/// A comparison of the running cluster with the file.
+public struct RunningProof: Sendable {
+  /// The configuration in the file.
+  public let configuration: Configuration
+  /// The state of the cluster as this node's daemon reports it.
+  public let state: ClusterState
+  /// The differences between the cluster and the file.
+  public let verification: Verification
+
+  /// The nodes of the file that are not members.
+  public let away: [NodeID]
+
+  /// The problem of this node's copy of a shared file, as one clause; nil if there is none.
+  public let copyFault: String?
+
+  /// The content of this copy if it differs from the file; nil otherwise.
+  let copy: [UInt8]?
+
+  /// The lines of a shared file that Proxmox VE can't read, one clause each.
+  let unreadableLines: [String]
+
+  /// The problems, one clause each.
+  ///
+  /// Empty if the cluster runs the configuration in the file and, on Proxmox VE, its tools can read
+  /// the file.
+  public var messages: [String] { differences + unreadableLines }
+
+  /// The differences between the cluster and the file, one clause each.
+  var differences: [String] {
+    away.map { "\(configuration.label(of: $0)) is away" }
+      + failures.map { $0.message(in: configuration, version: verification.version) }
+      + [copyFault].compactMap(\.self)
+  }
+
+  /// The differences, without those that only follow from the copy that the daemon has loaded.
+  private var failures: [Verification.Failure] {
+    let running = state.loadedVersion
+    guard let copy, running != nil, Configuration(Document(copy)).configVersion == running else {
+      return verification.failures
+    }
+    return verification.failures.filter { failure in
+      switch failure {
+      case .memberVersion(_, let found): found != running
+      case .keyDiffers, .keyWaits, .keyNotInFile, .pingsDiffer: false
+      default: true
+      }
+    }
+  }
+}
+
+extension NodeSight {
+  init(_ proof: RunningProof) {
+    self.init(
+      version: proof.state.loadedVersion, isQuorate: proof.state.quorum?.isQuorate,
+      members: proof.state.joined.map(\.id.rawValue), messages: proof.messages)
+  }
+}

@@ -1,0 +1,78 @@
+import CorosyncConf
+public import CorosyncStore
+import SystemPackage
+
+/// The way to continue an interrupted series of changes.
+public enum SeriesDirection: Sendable {
+  /// Make the remaining steps.
+  case onward
+  /// Undo the steps that were made, starting with the last one.
+  case back
+  /// Close the record of the series and leave the file as it is.
+  case stay
+}
+
+/// A step of a series of changes.
+public struct SeriesStep: Sendable, Hashable {
+  /// The number of the step, from 1.
+  public let number: Int
+
+  /// The number of steps in the series.
+  public let count: Int
+
+  /// The title of the step, in the imperative.
+  public let title: String
+
+  /// True if the step is being undone.
+  public let isUndone: Bool
+}
+
+/// The result of a series of changes, with its details.
+public struct SeriesOutcome: Sendable {
+  /// The result of a series of changes.
+  public enum Ending: Sendable {
+    /// All steps were made, or undone, and the cluster runs the result.
+    case completed
+    /// Everything was checked, and nothing was written.
+    case dryRun
+    /// The user did not confirm the series in time, and all steps were undone.
+    case unconfirmed
+    /// The user stopped the series between two steps.
+    case paused
+    /// The record of the series was closed, and the file stays as it is.
+    case dropped
+    /// The next step could not be started.
+    case stopped(SafeEditError)
+    /// The next step was made but did not succeed; its outcome has the current state.
+    case failed(EditOutcome)
+    /// The file was changed by someone else between two steps, and stays as it is.
+    case overtaken
+  }
+
+  /// The planned steps.
+  public let series: ChangeSeries.Plan
+
+  /// The number of steps that the file contains.
+  public let position: Int
+
+  /// The outcomes of the steps that succeeded, in order.
+  public let steps: [EditOutcome]
+
+  /// The result of the series.
+  public internal(set) var ending: Ending
+
+  /// The problems that did not change the result, one clause each.
+  public let warnings: [String]
+
+  /// The path of the file, and the release for which its contents are read.
+  let file: (path: String, release: Release)
+
+  init(
+    _ series: ChangeSeries.Plan, at position: Int, _ ending: Ending, of context: EditContext,
+    steps: [EditOutcome] = [], warnings: [String] = []
+  ) {
+    (self.series, self.position, self.ending) = (series, position, ending)
+    (self.steps, self.warnings) = (steps, warnings)
+    file = (context.store.file.path.string, context.options.release)
+  }
+}
