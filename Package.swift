@@ -60,7 +60,8 @@ let package = Package(
     .target(
       name: "CorosyncStore",
       dependencies: [
-        "CXattr", "CorosyncConf", .product(name: "SystemPackage", package: "swift-system"),
+        "CXattr", "CorosyncConf", .product(name: "Subprocess", package: "swift-subprocess"),
+        .product(name: "SystemPackage", package: "swift-system"),
       ]),
     .testTarget(
       name: "CorosyncStoreTests",
@@ -92,7 +93,7 @@ let package = Package(
     .target(
       name: "CorosyncSafeEdit",
       dependencies: [
-        "CorosyncConf", "CorosyncRuntime", "CorosyncStore",
+        "CorosyncConf", "CorosyncReport", "CorosyncRuntime", "CorosyncStore",
         .product(name: "Subprocess", package: "swift-subprocess"),
         .product(name: "SystemPackage", package: "swift-system"),
       ]),

@@ -31,7 +31,7 @@ struct DaemonTrialTests {
     ("error   [KNET  ] sctp: Unable to [create] it", true), ("[", false), ("", false),
   ])
   func aLineOfTheLogHasALevel(line: String, isError: Bool) {
-    let line = DaemonLine(line)
+    let line = DaemonLogLine(line)
     #expect(line.isError == isError)
     if isError { #expect(line.text == "sctp: Unable to [create] it") }
   }

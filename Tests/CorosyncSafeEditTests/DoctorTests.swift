@@ -7,22 +7,22 @@ import Testing
 /// The problems of a machine, found from its own facts and those of the others.
 struct DoctorTests {
   /// A node of a cluster of three in which everything works.
-  private static func health(
+  private static func state(
     _ number: UInt32, key: String = "a", file: Data? = Data(Bench.old.utf8), running: UInt64 = 7
-  ) -> MachineHealth {
+  ) -> MachineState {
     let name = ["uno", "dos", "tres"][Int(number) - 1]
     let address = "10.0.0.\(number)"
     let machine = MachineReport(
       hostName: name, addresses: ["127.0.0.1", address], unplugged: [],
       path: "/etc/corosync/corosync.conf", file: file,
-      keyFile: MachineReport.KeyFile(
+      keyFile: KeyFileReport(
         path: "/etc/corosync/authkey", checksum: key, size: 256, permissions: 0o400, fault: nil),
       hasCorosync: true, isRunning: true,
       cluster: MachineReport.Cluster(
         name: "demo", node: number, version: running, members: [1, 2, 3]),
       diskFault: nil, needsSudo: false)
-    return MachineHealth(
-      machine: machine, time: 1000, release: "3.1.7", manager: .systemd, installer: "apt",
+    return MachineState(
+      report: machine, time: 1000, release: "3.1.7", manager: .systemd, installer: "apt",
       firewall: nil,
       services: ["corosync": ServiceState(load: "loaded", active: "active", file: "enabled")],
       interfaces: [
@@ -31,7 +31,7 @@ struct DoctorTests {
           hasCable: true, mtu: 1500)
       ], names: [name: [address]], refusal: nil, accessFault: nil, process: 4711,
       isStopped: false, folderFaults: [], portHolders: [],
-      sight: MachineHealth.Sight(
+      daemon: MachineState.DaemonState(
         links: (1...3).filter { $0 != number }.map {
           .init(node: $0, number: 0, isConnected: true)
         },
@@ -40,24 +40,21 @@ struct DoctorTests {
       answering: [], hasDeviceCertificates: false, deviceHost: nil, logged: [:], proxmox: nil)
   }
 
-  private static func causes(_ machine: MachineHealth) -> [Cause] {
+  private static func causes(_ machine: MachineState) -> [Cause] {
     let others = (1...2).map { (number: UInt32) in
-      let health = Self.health(number, file: machine.machine.file)
+      let state = Self.state(number, file: machine.report.file)
       return Examination.Other(
-        label: health.machine.hostName, report: health.machine, health: health, asked: 999...1001)
+        label: state.report.hostName, report: state.report, state: state, asked: 999...1001)
     }
     return Diagnosis(
-      Examination(machine.machine, health: machine, asked: 999...1001, others: others, isHere: true)
-      {
-        $0.hasPrefix("Couldn't write") ? "make room" : nil
-      }
+      Examination(machine.report, state: machine, asked: 999...1001, others: others, isHere: true)
     ).causes
   }
 
   struct Case: CustomTestStringConvertible {
     let kind: Cause.Kind
     var commands: [ShellCommand] = []
-    let change: @Sendable (inout MachineHealth) -> Void
+    let change: @Sendable (inout MachineState) -> Void
 
     var testDescription: String { kind.rawValue }
   }
@@ -65,10 +62,10 @@ struct DoctorTests {
   private static let start: ShellCommand = "systemctl start corosync"
 
   /// Changes the facts as if corosync did not run, or as if it ran and gave no answer.
-  private static func stop(_ machine: inout MachineHealth, isSilent: Bool = false) {
-    let old = machine.machine
-    machine.sight = nil
-    machine.machine = MachineReport(
+  private static func stop(_ machine: inout MachineState, isSilent: Bool = false) {
+    let old = machine.report
+    machine.daemon = nil
+    machine.report = MachineReport(
       hostName: old.hostName, addresses: old.addresses, unplugged: old.unplugged, path: old.path,
       file: old.file, keyFile: old.keyFile, hasCorosync: true, isRunning: isSilent, cluster: nil,
       diskFault: nil, needsSudo: false)
@@ -76,10 +73,10 @@ struct DoctorTests {
 
   static let cases = [
     Case(kind: .pmxcfsDead, commands: ["systemctl restart pve-cluster"]) {
-      $0.proxmox = ProxmoxHealth(isMounted: true, isDead: true, localProcess: nil)
+      $0.proxmox = ProxmoxState(isMounted: true, isDead: true, localProcess: nil)
     },
     Case(kind: .versionNotLoaded, commands: ["corosync-edit reload"]) {
-      $0.machine = health(3, running: 6).machine
+      $0.report = state(3, running: 6).report
     },
     Case(kind: .clockWrong, commands: ["timedatectl set-ntp true"]) { $0.time = 2000 },
     Case(kind: .mtuDiffers, commands: ["ip link set eth0 mtu 1500"]) {
@@ -92,7 +89,7 @@ struct DoctorTests {
       $0.services?["pacemaker"] = ServiceState(load: "loaded", active: "failed", file: "enabled")
     },
     Case(kind: .pmxcfsStopped, commands: ["systemctl start pve-cluster"]) {
-      $0.proxmox = ProxmoxHealth(isMounted: false, localProcess: nil, file: nil)
+      $0.proxmox = ProxmoxState(isMounted: false, localProcess: nil, file: nil)
     },
     Case(
       kind: .pmxcfsLocal,
@@ -101,7 +98,7 @@ struct DoctorTests {
         "systemctl start pve-cluster",
       ]
     ) {
-      $0.proxmox = ProxmoxHealth(isMounted: true, localProcess: 815, file: nil)
+      $0.proxmox = ProxmoxState(isMounted: true, localProcess: 815, file: nil)
     },
     // Without an init system, only the process meant is ended: a name also fits those of containers.
     Case(
@@ -112,57 +109,57 @@ struct DoctorTests {
       stop(&$0, isSilent: true)
     },
     Case(kind: .copyOutdated) {
-      $0.proxmox = ProxmoxHealth(
+      $0.proxmox = ProxmoxState(
         isMounted: true, localProcess: nil, file: Data("totem {\n}\n".utf8))
     },
     Case(kind: .sharedFileUnreadable, commands: ["corosync-edit edit"]) {
-      $0 = health(3, file: Data((Bench.old + "notes {\n  owner: our team\n}\n").utf8))
-      $0.proxmox = ProxmoxHealth(isMounted: true, localProcess: nil, file: $0.machine.file)
+      $0 = state(3, file: Data((Bench.old + "notes {\n  owner: our team\n}\n").utf8))
+      $0.proxmox = ProxmoxState(isMounted: true, localProcess: nil, file: $0.report.file)
     },
     Case(kind: .waitsForAll) {
-      $0.sight = MachineHealth.Sight(
-        links: $0.sight?.links ?? [],
+      $0.daemon = MachineState.DaemonState(
+        links: $0.daemon?.links ?? [],
         quorum: .init(
           isQuorate: false, votes: 2, expected: 3, needed: 2, waitsForAll: true, device: nil))
     },
     Case(kind: .portFiltered, commands: ["ufw allow 5405/udp"]) {
       $0.firewall = .ufw
       $0.answering = ["10.0.0.1"]
-      $0.sight = MachineHealth.Sight(
-        links: [.init(node: 2, number: 0, isConnected: true)], quorum: $0.sight?.quorum)
+      $0.daemon = MachineState.DaemonState(
+        links: [.init(node: 2, number: 0, isConnected: true)], quorum: $0.daemon?.quorum)
     },
     Case(kind: .networkCut) {
-      $0.sight = MachineHealth.Sight(
-        links: [.init(node: 2, number: 0, isConnected: true)], quorum: $0.sight?.quorum)
+      $0.daemon = MachineState.DaemonState(
+        links: [.init(node: 2, number: 0, isConnected: true)], quorum: $0.daemon?.quorum)
     },
     Case(kind: .corosyncFailed, commands: [start]) {
       stop(&$0)
       $0.logged["corosync"] = [
-        "Couldn't write ringid file: no space", "Corosync Cluster Engine exiting with status 21",
+        "Couldn't write ringid file: no space"
       ]
     },
     Case(kind: .corosyncNotAsked) {
       stop(&$0, isSilent: true)
-      $0.machine.cannotAsk = true
+      $0.report.cannotAsk = true
     },
     Case(kind: .changeUnfinished, commands: ["corosync-edit recover"]) {
-      $0.machine = health(3, running: 6).machine
+      $0.report = state(3, running: 6).report
       $0.openChange = .init(id: "1", isWorkedOn: false)
     },
     Case(kind: .versionNotLoaded, commands: ["/var/lib/x/corosync-edit reload"]) {
-      $0.machine = health(3, running: 6).machine
-      $0.machine.program = "/var/lib/x/corosync-edit"
+      $0.report = state(3, running: 6).report
+      $0.report.program = "/var/lib/x/corosync-edit"
     },
-    Case(kind: .fileRefused) { $0 = health(3, file: Data(repeating: 0x0A, count: 1 << 24)) },
+    Case(kind: .fileRefused) { $0 = state(3, file: Data(repeating: 0x0A, count: 1 << 24)) },
     Case(kind: .changeUnfinished) {
-      $0.machine = health(3, running: 6).machine
+      $0.report = state(3, running: 6).report
       $0.openChange = .init(id: "1", isWorkedOn: true)
     },
     // Proxmox's guide separates a node like this.
     Case(kind: .nodeSeparated) {
-      $0 = health(3, file: nil)
+      $0 = state(3, file: nil)
       stop(&$0)
-      $0.proxmox = ProxmoxHealth(isMounted: true, localProcess: nil, file: nil)
+      $0.proxmox = ProxmoxState(isMounted: true, localProcess: nil, file: nil)
     },
     Case(kind: .corosyncNotStarted, commands: [start]) { stop(&$0) },
     Case(kind: .startLimit, commands: ["systemctl reset-failed corosync", start]) {
@@ -173,7 +170,7 @@ struct DoctorTests {
   ]
 
   @Test(arguments: cases) func theCauseIsToldWithWhatToType(_ row: Case) {
-    var machine = Self.health(3)
+    var machine = Self.state(3)
     row.change(&machine)
     let causes = Self.causes(machine)
     #expect(causes.map(\.kind) == [row.kind], "\(causes)")
@@ -183,7 +180,7 @@ struct DoctorTests {
   /// Only from 3.1.10 on corosync reads this key, and refuses such a value.
   @Test func aFileIsJudgedByTheReleaseOfItsMachine() {
     let file = Bench.old.replacing("token: 3000", with: "ip_dscp: voice")
-    #expect(Self.causes(Self.health(3, file: Data(file.utf8))).isEmpty)
+    #expect(Self.causes(Self.state(3, file: Data(file.utf8))).isEmpty)
   }
 
   /// Else the device's vote would be missing after the next start of the machine.
@@ -194,24 +191,24 @@ struct DoctorTests {
   func aDisabledDeviceIsEnabled(vote: String, kind: Cause.Kind, command: ShellCommand) {
     let device = "device {\nmodel: net\nnet {\nhost: 10.0.0.9\nalgorithm: lms\n}\n}\n"
     let file = Bench.old.replacing("quorum {\n", with: "quorum {\n\(device)")
-    var machine = Self.health(3, file: Data(file.utf8))
+    var machine = Self.state(3, file: Data(file.utf8))
     machine.hasDeviceCertificates = true
     machine.services?["corosync-qdevice"] = ServiceState(
       load: "loaded", active: "active", file: "disabled")
-    machine.sight = MachineHealth.Sight(
-      links: machine.sight?.links ?? [],
+    machine.daemon = MachineState.DaemonState(
+      links: machine.daemon?.links ?? [],
       quorum: .init(
         isQuorate: true, votes: 5, expected: 5, needed: 3, waitsForAll: false, device: vote))
     let causes = Self.causes(machine)
     #expect(causes.map(\.kind) == [kind] && causes[0].commands == [command], "\(causes)")
   }
 
-  @Test func aHealthyMachineHasNone() { #expect(Self.causes(Self.health(3)) == []) }
+  @Test func aHealthyMachineHasNone() { #expect(Self.causes(Self.state(3)) == []) }
 
   /// Only the member with the other key file needs a new one; none has to leave the cluster.
   @Test(arguments: 0..<3) func theKeyOfMostMembersIsRight(index: Int) {
     var members = ["a", "b", "a"].enumerated().map { index, key in
-      let report = Self.health(UInt32(index + 1), key: key).machine
+      let report = Self.state(UInt32(index + 1), key: key).report
       return Examination.Other(label: report.hostName, report: report)
     }
     let machine = members.remove(at: index).report
@@ -222,14 +219,14 @@ struct DoctorTests {
 
   /// Diagnoses tres beside uno, a member with the usual file.
   private static func causes(besideUno machine: MachineReport) -> [Cause] {
-    let uno = Examination.Other(label: "uno", report: health(1).machine)
+    let uno = Examination.Other(label: "uno", report: state(1).report)
     return Diagnosis(Examination(machine, others: [uno], isHere: true)).causes
   }
 
   @Test func aWorkingMemberIsNeverToldToStop() {
     func member(_ version: UInt64) -> MachineReport {
       let file = Data(Bench.content(token: 3000, version: version).utf8)
-      return Self.health(3, file: file, running: version).machine
+      return Self.state(3, file: file, running: version).report
     }
     let behind = Self.causes(besideUno: member(6))
     #expect(behind.flatMap(\.commands) == ["corosync-edit sync --from uno"], "\(behind)")
@@ -241,9 +238,9 @@ struct DoctorTests {
   func aMachineWithAnotherClusterKeepsItsFile(name: String) {
     let file = Bench.old.replacing("demo", with: name).replacing("uno", with: "eins")
       .replacing("dos", with: "zwei").replacing(/10\.0\.0\.([12])/) { "10.9.0.\($0.1)" }
-    var machine = Self.health(3, key: "b", file: Data(file.utf8))
+    var machine = Self.state(3, key: "b", file: Data(file.utf8))
     Self.stop(&machine)
-    let causes = Self.causes(besideUno: machine.machine)
+    let causes = Self.causes(besideUno: machine.report)
     #expect(causes.map(\.kind) == [.nodeSeparated] && causes[0].commands == [], "\(causes)")
     #expect(causes.first?.advice?.hasSuffix("corosync-edit node remove tres") == true)
   }
@@ -251,7 +248,7 @@ struct DoctorTests {
   /// Both problems prevent the start of corosync, so the start follows the commands for the second
   /// one.
   @Test func ofTwoCausesTheLastOneStartsCorosync() {
-    var machine = Self.health(3)
+    var machine = Self.state(3)
     Self.stop(&machine)
     machine.services?["corosync"]?.load = "masked"
     machine.folderFaults = [.init(path: "/var/log/corosync", kind: .missing)]

@@ -15,7 +15,7 @@ struct JoinCheckTests {
     MachineReport(
       hostName: hostName, addresses: ["127.0.0.1"] + addresses, unplugged: unplugged,
       path: "/etc/corosync/corosync.conf", file: file.map { Data($0.utf8) },
-      keyFile: MachineReport.KeyFile(
+      keyFile: KeyFileReport(
         path: "/etc/corosync/authkey", checksum: key, size: key == nil ? 0 : 256,
         permissions: 0o400, fault: key == nil ? "No such file or directory" : nil),
       hasCorosync: true, isRunning: isRunning, cluster: cluster, diskFault: nil, needsSudo: false)

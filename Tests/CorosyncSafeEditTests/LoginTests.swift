@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncStore
 import SystemPackage
 import TestSupport
 import Testing
@@ -20,7 +21,8 @@ struct LoginTests {
     while case let routes = plan.next(), !routes.isEmpty {
       rounds.append(routes.map(\.target.host))
       for route in routes.reversed() {
-        var failure = SSHCommand.failure(NodeProcess.End(message(route.target.host), isOfSSH: true))
+        let end = Program.Result(SSHCommand.ownFailure, errors: message(route.target.host))
+        var failure = NodeConnection.Failure(of: end)
         failure.target = route.target
         plan.add(failure)
       }

@@ -305,7 +305,7 @@ import Testing
       bench.options.copyReader.reports = { nodes, _ in
         nodes.map { node in
           let bytes = Array((node.name?.value == "tres" ? theirs : key).utf8)
-          return .success(Self.machine([], key: MachineReport.KeyFile(path, bytes: bytes)))
+          return .success(Self.machine([], key: KeyFileReport(path, bytes: bytes)))
         }
       }
     }
@@ -322,7 +322,7 @@ import Testing
   }
 
   private static func machine(
-    _ addresses: [String], key: MachineReport.KeyFile? = nil
+    _ addresses: [String], key: KeyFileReport? = nil
   ) -> MachineReport {
     MachineReport(
       hostName: "", addresses: addresses, unplugged: [], path: "/etc/corosync/corosync.conf",

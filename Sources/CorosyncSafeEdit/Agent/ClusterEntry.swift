@@ -93,7 +93,7 @@ struct ClusterEntry {
     claim = try EntryClaim()
     if wasMember { return }
     // This process restores the machine if the command is gone, and its ssh session with it.
-    try? blocking { await LoginSession.release(getpid()) }
+    blocking { await LoginSession.release(getpid()) }
     do {
       for service in dependents { try service.perform(.stop) }
       if report.isRunning { try Self.service.perform(.stop) }

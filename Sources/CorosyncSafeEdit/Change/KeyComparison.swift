@@ -38,7 +38,7 @@ struct KeyComparison: EditPart {
   func compare(
     of nodes: [Node], for configuration: Configuration, by reach: NodeReach
   ) -> (differing: [Node], missing: [UnreachableNode]) {
-    guard let own = configuration.keyPath.map({ MachineReport.KeyFile($0) }), own.checksum != nil,
+    guard let own = configuration.keyPath.map({ KeyFileReport($0) }), own.checksum != nil,
       let reports = options.copyReader.reports
     else { return ([], []) }
     var differing: [Node] = []

@@ -98,7 +98,7 @@ package struct Cause: Sendable, Hashable {
 
     static func < (lhs: Kind, rhs: Kind) -> Bool { lhs.rank < rhs.rank }
 
-    var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
+    private var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
   }
 
   package let kind: Kind

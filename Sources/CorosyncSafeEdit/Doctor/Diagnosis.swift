@@ -41,11 +41,9 @@ package struct Diagnosis: Sendable {
       if !causes.contains(where: { $0.kind == .changeUnfinished }) { causes.append(progress) }
       sound.removeAll { $0 == ChangeCheck.subject }
     }
-    causes = causes.enumerated().sorted {
-      ($0.element.kind.rank, $0.offset) < ($1.element.kind.rank, $1.offset)
-    }.map(\.element)
+    causes.sort { $0.kind < $1.kind }
     // Problems that only follow from another one are left out.
-    if machine.machine.isRunning, causes.contains(where: { $0.kind == .pmxcfsDead }) {
+    if machine.report.isRunning, causes.contains(where: { $0.kind == .pmxcfsDead }) {
       causes.removeAll { [.fileOutdated, .fileDiffers, .fileNotLoaded].contains($0.kind) }
     }
     let isConsequence = { (cause: Cause) in cause.kind == .corosyncFailed || cause.kind.isOfLink }
@@ -75,15 +73,15 @@ package struct Diagnosis: Sendable {
     let blocking = causes.indices.filter {
       causes[$0].kind.isBlocking && !causes[$0].isMendedAbove
     }
-    if machine.machine.isRunning {
+    if machine.report.isRunning {
       // Stopping corosync also stops everything that runs on top of it.
       if machine.isWorkingMember { return }
       let restarting = blocking.filter { causes[$0].needsRestart }
       guard let first = restarting.first, let last = restarting.last else { return }
-      guard let stop = service.stop("corosync", machine.health?.process) else { return }
+      guard let stop = service.stop("corosync", machine.state?.process) else { return }
       causes[first].commands.insert(stop, at: 0)
       causes[last].commands.append(service.start("corosync"))
-    } else if machine.machine.hasCorosync {
+    } else if machine.report.hasCorosync {
       guard let last = blocking.last else {
         let cause = Cause(
           kind: .corosyncNotStarted, message: "corosync is not started",
@@ -98,14 +96,4 @@ package struct Diagnosis: Sendable {
       if canStart { causes[last].commands.append(service.start("corosync")) }
     }
   }
-}
-
-/// A check for one kind of problem of a machine.
-protocol MachineCheck: Sendable {
-  /// The subject of the check, for reports.
-  static var subject: String { get }
-
-  /// Returns the problems; empty if there are none, nil if the check does not apply or is not
-  /// possible.
-  static func causes(_ machine: Examination) -> [Cause]?
 }

@@ -8,17 +8,17 @@ struct Examination {
     let label: String
     let report: MachineReport
 
-    /// The health of the machine; nil if it sent only the report.
-    var health: MachineHealth?
+    /// The state of the machine; nil if it sent only the report.
+    var state: MachineState?
 
     /// The times of the request and the answer, in seconds since 1970.
     var asked: ClosedRange<Double>?
   }
 
-  let machine: MachineReport
+  let report: MachineReport
 
-  /// The health of the machine; nil if it sent only the report.
-  let health: MachineHealth?
+  /// The state of the machine; nil if it sent only the report.
+  let state: MachineState?
 
   /// The times of the request and the answer, in seconds since 1970; nil for this machine.
   var asked: ClosedRange<Double>?
@@ -43,15 +43,12 @@ struct Examination {
   /// The machine's node in this file; nil if it has none.
   let node: Node?
 
-  /// Returns the solution for an error message of corosync; nil if the message is unknown.
-  let advice: NodeAgent.MessageAdvice
-
   init(
-    _ machine: MachineReport, health: MachineHealth? = nil, asked: ClosedRange<Double>? = nil,
-    others: [Other], isHere: Bool, advice: @escaping NodeAgent.MessageAdvice = { _ in nil }
+    _ machine: MachineReport, state: MachineState? = nil, asked: ClosedRange<Double>? = nil,
+    others: [Other], isHere: Bool
   ) {
-    (self.machine, self.health, self.asked, self.others) = (machine, health, asked, others)
-    (self.advice, self.isHere) = (advice, isHere)
+    (self.report, self.state, self.asked, self.others) = (machine, state, asked, others)
+    self.isHere = isHere
     let running = others.filter { $0.report.cluster != nil && $0.report.file != nil }
     // If one member has another file or key file than the rest, the files of the rest count as
     // correct; in a tie, the later content does.
@@ -64,10 +61,10 @@ struct Examination {
     }
     member = running.max { weight($0.report) < weight($1.report) }
     outweighsMember = member.map { weight(machine) > weight($0.report) } ?? false
-    let release = health?.release.flatMap { Release($0) } ?? .newest
+    let release = state?.release.flatMap { Release($0) } ?? .newest
     let configuration = machine.configuration(for: release)
     self.configuration = configuration
-    let facts = machine.facts(names: health?.names)
+    let facts = machine.facts(names: state?.names)
     node = configuration.flatMap { configuration in
       machine.cluster.flatMap { cluster in
         configuration.nodes.first { $0.id?.value.rawValue == cluster.node }
@@ -76,9 +73,9 @@ struct Examination {
   }
 
   /// The facts about the machine, in the form that the rules need.
-  var facts: RuleOptions.Machine { machine.facts(names: health?.names) }
+  var facts: RuleOptions.Machine { report.facts(names: state?.names) }
 
-  var manager: ServiceManager { health?.manager ?? .systemd }
+  var manager: ServiceManager { state?.manager ?? .systemd }
 
   /// Returns the command that copies the member's files; empty if there is no member.
   func bringFiles(withKey: Bool) -> [ShellCommand] {
@@ -89,30 +86,30 @@ struct Examination {
 
   /// Returns the commands of a cause as the user has to type them on their machine.
   func lines(for cause: Cause) -> [ShellCommand] {
-    let place = cause.place.map { place in others.first { $0.label == place }?.report } ?? machine
+    let place = cause.place.map { place in others.first { $0.label == place }?.report } ?? report
     return cause.commands.map { place?.line($0) ?? $0 }
   }
 
   /// Returns the IP address for a value in the file; a host name is resolved as on that machine.
   func address(_ text: String) -> IPAddress? {
-    IPAddress(text) ?? health?.names?[text]?.first.flatMap { IPAddress($0) }
+    IPAddress(text) ?? state?.names?[text]?.first.flatMap { IPAddress($0) }
   }
 
   /// True if the running corosync has loaded another `config_version` than the machine's file has.
   var hasOtherVersion: Bool {
-    guard let cluster = machine.cluster, let configuration else { return false }
+    guard let cluster = report.cluster, let configuration else { return false }
     return cluster.version != configuration.configVersion
   }
 
   /// True if the machine is a member that may run services: with other nodes, or with quorum.
   var isWorkingMember: Bool {
-    guard isMember, !machine.runsExample, let cluster = machine.cluster else { return false }
+    guard isMember, !report.runsExample, let cluster = report.cluster else { return false }
     return cluster.members.count > 1 || cluster.isQuorate == true
   }
 
   /// True if the machine is in the largest known part of the cluster.
   var isMember: Bool {
-    guard let cluster = machine.cluster else { return false }
+    guard let cluster = report.cluster else { return false }
     guard let member, let other = member.report.cluster else { return true }
     return cluster.members.contains(other.node) || cluster.members.count > other.members.count
   }

@@ -1,7 +1,6 @@
 import CorosyncConf
 import CorosyncStore
 import Glibc
-import Subprocess
 import SystemPackage
 
 /// Reads the errors that this machine's corosync has logged since a moment, or since its last
@@ -21,33 +20,25 @@ struct DaemonLog {
   }
 
   /// The file that corosync logs to; nil if it writes no log file.
-  private static func file(_ settings: LogSettings) -> FilePath? {
+  static func file(_ settings: LogSettings) -> FilePath? {
     let isWritten = ["yes", "on"].contains(settings.toLogFile?.value)
     return isWritten ? settings.logFile.map { FilePath($0.value) } : nil
   }
 
-  /// The lines about faults in the log file since the last start of corosync, without time and tag;
-  /// nil if there is no log file.
-  static func faultsSinceStart(_ settings: LogSettings) -> [String]? {
+  /// The errors in the log file since the last start of corosync; nil if there is no log file.
+  static func errorsSinceStart(_ settings: LogSettings) -> [DaemonLogLine]? {
     guard let path = file(settings) else { return nil }
-    let lines = String(decoding: newBytes(path, behind: 0), as: UTF8.self)
-      .split(whereSeparator: \.isNewline)
-    let start = lines.lastIndex {
-      $0.contains(" Corosync Cluster Engine ") && $0.hasSuffix(" starting up")
-    }
-    return lines[(start ?? lines.startIndex)...].map { DaemonLine($0) }.filter(\.isError)
-      .map { String($0.text) }
+    let lines = lines(in: newBytes(path, behind: 0))
+    return lines[(lines.lastIndex(where: \.isStart) ?? 0)...].filter(\.isError)
   }
 
   /// Returns the errors without time and tag, those of libknet first; empty if the log can't be
   /// read.
   func faults() -> [String] {
-    let lines = file.map { file in
-      String(decoding: Self.newBytes(file.path, behind: file.start), as: UTF8.self)
-        .split(whereSeparator: \.isNewline).map { DaemonLine($0) }.filter(\.isError)
-    }
-    let faults = lines ?? journalLines()
-    return (faults.filter(\.isOfLinks) + faults.filter { !$0.isOfLinks }).map { String($0.text) }
+    let errors =
+      file.map { Self.lines(in: Self.newBytes($0.path, behind: $0.start)).filter(\.isError) }
+      ?? Self.journalErrors(["-u", "corosync", "--since", "@\(start)"])
+    return (errors.filter(\.isOfLinks) + errors.filter { !$0.isOfLinks }).map { String($0.text) }
   }
 
   private static func newBytes(_ path: FilePath, behind start: Int64) -> [UInt8] {
@@ -61,15 +52,14 @@ struct DaemonLog {
     return (try? FileContent.read(file, limit: 2 * limit)) ?? []
   }
 
-  private func journalLines() -> [DaemonLine] {
-    let words =
-      ["-q", "-o", "cat", "-p", "err", "-n", "200", "-u", "corosync", "--since", "@\(start)"]
-    let text = try? blocking {
-      try await Subprocess.run(
-        .name("journalctl"), arguments: Arguments(words), input: .none,
-        output: .string(limit: Self.limit), error: .discarded
-      ).standardOutput
-    }
-    return (text ?? "").split(whereSeparator: \.isNewline).map { DaemonLine($0) }
+  /// Returns the last errors in the system journal that match a filter of journalctl(1).
+  static func journalErrors(_ filter: [String]) -> [DaemonLogLine] {
+    let journal = Program("journalctl", ["-q", "-o", "cat", "-p", "err", "-n", "200"] + filter)
+    return lines(in: journal.successfulRun()?.output ?? [])
+  }
+
+  private static func lines(in bytes: [UInt8]) -> [DaemonLogLine] {
+    String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
+      .map { DaemonLogLine($0) }
   }
 }

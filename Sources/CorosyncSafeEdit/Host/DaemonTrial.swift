@@ -1,6 +1,5 @@
 import CorosyncConf
 import CorosyncStore
-import Subprocess
 import SystemPackage
 
 /// A test of a content with the corosync of this machine: `corosync -t`.
@@ -46,22 +45,17 @@ enum DaemonTrial {
   /// Nobody else may write in `folder`.
   static func refusal(of bytes: [UInt8], in folder: FilePath) -> String? {
     guard let file = try? file(of: bytes + Array(logging.utf8), in: folder) else { return nil }
-    let result = try? blocking {
-      try await Subprocess.run(
-        .name("corosync"), arguments: ["-t", "-c", "/dev/stdin"],
-        input: .fileDescriptor(file, closeAfterSpawningProcess: true),
-        output: .discarded, error: .string(limit: 1 << 16))
-    }
-    guard let result, !result.terminationStatus.isSuccess else { return nil }
-    return Secrets(in: bytes).hidden(in: reason(in: result.standardError) ?? "")
+    defer { try? file.close() }
+    let test = Program("corosync", ["-t", "-c", "/dev/stdin"], input: .file(file), limit: 60)
+    guard let result = try? test.run(), !result.isSuccess else { return nil }
+    return Secrets(in: bytes).hidden(in: reason(in: result.errors) ?? "")
   }
 
   /// Returns the reason why the daemon ended, from its output; nil if there is none.
   static func reason(in output: String) -> String? {
-    output.split(whereSeparator: \.isNewline).map { String(DaemonLine($0).text) }
-      // This line only says that the daemon ends.
-      .last { !$0.hasPrefix("Corosync Cluster Engine exiting") && !$0.isEmpty }
-      .map { $0.replacing("/dev/stdin:", with: "line ") }
+    output.split(whereSeparator: \.isNewline).map { DaemonLogLine($0) }
+      .last { !$0.isExit && !$0.text.isEmpty }
+      .map { String($0.text).replacing("/dev/stdin:", with: "line ") }
   }
 
   /// Returns the content as an open file without a name.

@@ -1,5 +1,4 @@
 public import CorosyncConf
-import CorosyncRuntime
 import CorosyncStore
 import Glibc
 import SystemPackage
@@ -26,11 +25,12 @@ public struct HostReader: Sendable {
 extension HostReader {
   /// Returns the files and addresses of the machine that matter for a configuration.
   ///
-  /// `daemon` is the running daemon that will reload the file; nil for one that starts with it.
+  /// `stateDirectory` returns the working directory of the running daemon that will reload the
+  /// file; nil for a daemon that starts with it.
   package func facts(
-    for configuration: Configuration, reloadedBy daemon: (any ClusterRuntime)? = nil
+    for configuration: Configuration, stateDirectory: () -> String? = { nil }
   ) -> HostFacts {
-    let keyPath = configuration.keyPath { daemon?.stateDirectory }
+    let keyPath = configuration.keyPath { stateDirectory() }
     return HostFacts(
       keyFile: keyPath.map { HostFacts.KeyFile(path: $0, content: keyFile($0)) },
       uidgidFaults: uidgidFaults(configuration), machine: machine())
@@ -66,7 +66,7 @@ extension HostReader {
     beside file: String, node: @escaping @Sendable () -> NodeID?
   ) -> HostReader {
     HostReader(
-      users: .system, resolver: resolver,
+      users: .system, resolver: .system,
       uidgidFiles: { UidgidFolder(beside: file).files(for: $0) },
       keyFile: { content(ofKeyFile: $0) },
       machine: {
@@ -76,14 +76,6 @@ extension HostReader {
         machine?.namesInPacemaker = Pacemaker.here()?.runningNames
         return machine
       })
-  }
-
-  fileprivate static var resolver: Resolver? {
-    #if Runtime
-    SystemResolver().resolver
-    #else
-    nil
-    #endif
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {
@@ -101,45 +93,6 @@ extension HostReader {
   }
 }
 
-extension ClusterRuntime {
-  /// The daemon's working directory, which no reload changes; nil if the daemon does not answer.
-  fileprivate var stateDirectory: String? {
-    do {
-      let written = try value(of: "system.state_dir", within: LiveConfiguration.askLimit)
-      return written?.stringBytes.map { String(decoding: $0, as: UTF8.self) }
-        ?? Configuration.usualStateDirectory
-    } catch {
-      return nil
-    }
-  }
-}
-
-/// The folder `uidgid.d` beside a configuration.
-package struct UidgidFolder {
-  package let path: String
-
-  /// Finds the folder for a configuration at the path `file`.
-  package init(beside file: String) {
-    let parts = file.split(separator: "/", omittingEmptySubsequences: false).dropLast()
-    path = parts.isEmpty ? "uidgid.d" : (parts + ["uidgid.d"]).joined(separator: "/")
-  }
-
-  /// Returns the files that the daemon reads, sorted by name; empty if the folder does not exist.
-  ///
-  /// The daemon reads all regular files that can be opened, in the order of the directory. This
-  /// order only decides which of several broken files it reports.
-  package func files(for release: Release) -> [UidgidFile] {
-    let names = (try? LocalFileSystem().names(in: FilePath(path))) ?? []
-    return names.map(\.string).sorted().compactMap { name in
-      var status = stat()
-      guard stat("\(path)/\(name)", &status) == 0, status.st_mode & S_IFMT == S_IFREG,
-        let bytes = try? FileContent.readConfiguration("\(path)/\(name)")
-      else { return nil }
-      return UidgidFile(name: name, document: Document(bytes, release: release))
-    }
-  }
-}
-
 extension RuleOptions.Machine {
   /// Returns the facts about this machine if its corosync starts with the file at `path`; else nil.
   package static func here(startingWith path: String) -> RuleOptions.Machine? {
@@ -147,13 +100,18 @@ extension RuleOptions.Machine {
     guard path != "-", isInstalled("corosync"), let file = try? files.resolve(FilePath(path)),
       file == "/etc/pve/corosync.conf" || file == (try? files.resolve(FilePath(Daemon.defaultFile)))
     else { return nil }
-    return RuleOptions.Machine(
+    return here
+  }
+
+  /// The facts about this machine.
+  static var here: RuleOptions.Machine {
+    RuleOptions.Machine(
       hostName: CorosyncStore.hostName(), addresses: NetworkInterfaces.addresses(),
-      resolver: HostReader.resolver
+      resolver: .system
     ) { path in
       // Users other than root get no facts about files that only root may read.
       if geteuid() != 0, access(path, R_OK) != 0 { return nil }
-      return MachineReport.KeyFile(path).facts
+      return KeyFileReport(path).facts
     }
   }
 }

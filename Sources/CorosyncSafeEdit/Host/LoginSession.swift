@@ -1,4 +1,4 @@
-import Subprocess
+import CorosyncStore
 
 /// The login session of a process.
 ///
@@ -9,16 +9,14 @@ enum LoginSession {
   ///
   /// Does nothing if systemd does not run or does not answer within two seconds.
   static func release(_ process: Int32) async {
-    guard ServiceManager.here == .systemd, isInstalled("busctl") else { return }
+    guard ServiceManager.here == .systemd else { return }
     // systemd-run(1) can't do this for a process that runs already.
     let call = [
-      "busctl", "call", "org.freedesktop.systemd1", "/org/freedesktop/systemd1",
+      "call", "org.freedesktop.systemd1", "/org/freedesktop/systemd1",
       "org.freedesktop.systemd1.Manager", "StartTransientUnit", "ssa(sv)a(sa(sv))",
       "corosync-edit-\(process).scope", "fail", "2", "PIDs", "au", "1", "\(process)",
       "Description", "s", "Finish or undo a change of the corosync cluster", "0",
     ]
-    _ = try? await Subprocess.run(
-      .name("timeout"), arguments: Arguments(["2"] + call), input: .none, output: .discarded,
-      error: .discarded)
+    _ = await Program("busctl", call, limit: 2).outcome()
   }
 }

@@ -17,7 +17,8 @@ package struct MachineShell: Codable, Hashable, Sendable {
   /// The shell from which this program was started.
   package static let here = MachineShell(
     needsSudo: variable("SUDO_USER") != nil,
-    program: ProgramCopy.running?.removingLastComponent().appending(ProgramCopy.linkName).string)
+    program: ProgramFile.runningCopy?.removingLastComponent().appending(ProgramFile.linkName).string
+  )
 
   /// The subcommands that appear in advice and take `--ssh`.
   static let commandsWithSSH = [
@@ -67,13 +68,6 @@ package struct MachineShell: Codable, Hashable, Sendable {
     return command.appending(
       targets.sorted { $0.key < $1.key }.flatMap { ["--ssh", "\($0.key)=\($0.value)"] })
   }
-}
-
-extension MachineReport {
-  /// Returns what to type on the machine to run a command as root: see ``MachineShell/line(_:)``.
-  package func line(_ command: ShellCommand) -> ShellCommand { shell.line(command) }
-
-  var shell: MachineShell { MachineShell(needsSudo: needsSudo, program: program) }
 }
 
 extension DefaultStringInterpolation {

@@ -1,6 +1,6 @@
 package import CorosyncConf
+import CorosyncStore
 import Glibc
-import Subprocess
 import SystemPackage
 
 extension Release {
@@ -51,11 +51,7 @@ extension Release {
 
   /// Runs the program to read its release, which is needed for a build between two releases.
   private static func printed(by program: String) -> Release? {
-    let text = try? blocking {
-      try await run(
-        .path(FilePath(program)), arguments: ["-v"], output: .string(limit: 4096), error: .discarded
-      ).standardOutput
-    }
+    let text = (try? Program(program, ["-v"]).run())?.text
     // The output is: Corosync Cluster Engine, version '3.1.7'
     guard let text, let quote = text.firstIndex(of: "'") else { return nil }
     return Release(text[text.index(after: quote)...])

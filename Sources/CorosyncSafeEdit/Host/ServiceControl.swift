@@ -1,7 +1,6 @@
 import CorosyncConf
 import CorosyncStore
 import Glibc
-import Subprocess
 import SystemPackage
 
 /// A service of this machine, such as corosync, with its state and the calls to start and stop it.
@@ -47,11 +46,10 @@ package struct ServiceControl: Codable, Sendable, Hashable, CustomStringConverti
   /// Returns the current state; throws ``NodeRefusal`` if it can't be read.
   package func state() throws -> State {
     guard Self.hasSystemd else { return try stateOfScript() }
-    let result = try Self.run([
-      "systemctl", "show", "--property=Id,LoadState,ActiveState,UnitFileState", "\(name).service",
-    ])
-    guard result.isSuccess, let shown = ServiceState.parse(result.output)[name] else {
-      throw refusal("can't be queried", result.words)
+    let properties = "--property=Id,LoadState,ActiveState,UnitFileState"
+    let result = try Self.run("systemctl", "show", properties, "\(name).service")
+    guard result.isSuccess, let shown = ServiceState.parse(result.text)[name] else {
+      throw refusal("can't be queried", result)
     }
     return State(shown)
   }
@@ -62,50 +60,35 @@ package struct ServiceControl: Codable, Sendable, Hashable, CustomStringConverti
       (try? LocalFileSystem().names(in: FilePath("/etc/rc\(level).d"))) ?? []
     }
     return State(
-      isInstalled: true, isRunning: try Self.run(["service", name, "status"]).isSuccess,
+      isInstalled: true, isRunning: try Self.run("service", name, "status").isSuccess,
       isEnabled: links.contains { $0.string.hasPrefix("S") && $0.string.dropFirst(3) == name })
   }
 
   /// Carries out an action on the service and waits until it ends; throws ``NodeRefusal`` if it
   /// fails.
   package func perform(_ action: Action) throws {
-    let words: [String]
-    if Self.hasSystemd {
-      words = ["systemctl", action.rawValue, "\(name).service"]
-    } else if action == .enable || action == .disable {
-      words = ["update-rc.d", name, action.rawValue]
-    } else {
-      words = ["service", name, action.rawValue]
-    }
-    let result = try Self.run(words)
-    guard result.isSuccess else { throw refusal("did not \(action.rawValue)", result.words) }
+    let result =
+      if Self.hasSystemd {
+        try Self.run("systemctl", action.rawValue, "\(name).service")
+      } else if action == .enable || action == .disable {
+        try Self.run("update-rc.d", name, action.rawValue)
+      } else {
+        try Self.run("service", name, action.rawValue)
+      }
+    guard result.isSuccess else { throw refusal("did not \(action.rawValue)", result) }
   }
 
-  private func refusal(_ what: String, _ words: String) -> NodeRefusal {
-    let reason = words.isEmpty ? "" : ": \(escaped(words))"
-    return NodeRefusal("the service \(name) \(what)\(reason)")
+  private func refusal(_ what: String, _ result: Program.Result) -> NodeRefusal {
+    NodeRefusal("the service \(name) \(what)" + (result.lastError.map { ": \(escaped($0))" } ?? ""))
   }
 
-  private struct Result: Sendable {
-    let isSuccess: Bool
-    let output: String
-
-    /// The last line of the error output that is not blank; empty if there is none.
-    let words: String
-  }
-
-  /// Runs a command with the time limit ``limit``.
-  private static func run(_ words: [String]) throws -> Result {
-    guard let program = words.first, isInstalled(program) else {
-      throw NodeRefusal("there is no command \(words.first ?? "") that starts services")
-    }
-    return try blocking {
-      let result = try await Subprocess.run(
-        .name("timeout"), arguments: Arguments(["\(limit)"] + words), input: .none,
-        output: .string(limit: 1 << 16), error: .string(limit: 1 << 16))
-      return Result(
-        isSuccess: result.terminationStatus.isSuccess, output: result.standardOutput,
-        words: NodeProcess.End(result.standardError, isOfSSH: false).words)
+  private static func run(_ program: String, _ arguments: String...) throws -> Program.Result {
+    do {
+      return try Program(program, arguments, limit: limit).run()
+    } catch .notInstalled {
+      throw NodeRefusal("there is no command \(program) that starts services")
+    } catch {
+      throw NodeRefusal(error.description)
     }
   }
 }

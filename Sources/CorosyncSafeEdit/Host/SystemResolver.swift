@@ -1,8 +1,19 @@
-#if Runtime
 package import CorosyncConf
 import Glibc
 import Synchronization
 
+extension Resolver {
+  /// A new resolver of this machine; nil in a build that can't look up names.
+  package static var system: Resolver? {
+    #if Runtime
+    SystemResolver().resolver
+    #else
+    nil
+    #endif
+  }
+}
+
+#if Runtime
 /// A resolver that looks up host names as this machine does, each name only once.
 package final class SystemResolver: Sendable {
   private let known = Mutex<[String: [IPAddress]]>([:])

@@ -7,7 +7,7 @@ import CorosyncConf
 /// ``keep()``. Source: corosync-qdevice-net-certutil(8), corosync-qnetd-certutil(8).
 package struct DeviceCertificates: Sendable {
   /// The folder of corosync-qdevice's certificates on a node.
-  static let folder = "/etc/corosync/qdevice/net/nssdb"
+  static let folder = DeviceTool.certificateFolder
 
   /// The first lines of every script.
   private static let start = """

@@ -98,7 +98,7 @@ package struct KeyRenewal {
         for: live.namedKeyPath() ?? Configuration.usualKeyPath, number: .random(in: 0 ... .max))
     // During a renewal, nodes that are away still have the key at its final path.
     let keys = [live.keyPath, newKey.place].compactMap {
-      $0.flatMap { MachineReport.KeyFile($0).checksum }
+      $0.flatMap { KeyFileReport($0).checksum }
     }
     away = editor.absentNodes(live.nodes(awayFrom: state), from: live, keys: Set(keys))
     let before = editor.interruptedEncryptionChange(leaving: live)?.before

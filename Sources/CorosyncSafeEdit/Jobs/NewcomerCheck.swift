@@ -28,7 +28,7 @@ package struct NewcomerCheck {
   ///   - cluster: The cluster's file, which the machine may already run after an interrupted
   ///     command.
   package init(
-    _ machine: ReachedMachine, name: String, addresses: [String], key: MachineReport.KeyFile?,
+    _ machine: ReachedMachine, name: String, addresses: [String], key: KeyFileReport?,
     forced: Set<String>, isStarted: Bool = false, cluster: Configuration? = nil
   ) {
     (self.machine, self.name, self.forced) = (machine, name, forced)
@@ -126,7 +126,7 @@ package struct NewcomerCheck {
   }
 }
 
-extension MachineReport.KeyFile {
+extension KeyFileReport {
   /// Creates the report of a key file that a machine will receive.
   package init(_ path: String, bytes: [UInt8]) {
     self.init(
@@ -136,7 +136,7 @@ extension MachineReport.KeyFile {
 
 extension SafeEditor {
   /// Returns the key file that this node's configuration uses; nil if it uses none.
-  package func ownKeyFile() throws(SafeEditError) -> MachineReport.KeyFile? {
-    configuration(try rethrowing(store.read()).bytes).keyPath.map { MachineReport.KeyFile($0) }
+  package func ownKeyFile() throws(SafeEditError) -> KeyFileReport? {
+    configuration(try rethrowing(store.read()).bytes).keyPath.map { KeyFileReport($0) }
   }
 }

@@ -1,16 +1,5 @@
 import SystemPackage
 
-/// One way to log in on a machine.
-struct SSHRoute: Sendable {
-  let target: SSHTarget
-
-  /// The options that differ between machines and attempts.
-  let options: [String]
-
-  /// The arguments of ssh before the command; if an option appears twice, ssh uses the first one.
-  var arguments: [String] { options + SSHCommand.options + target.arguments }
-}
-
 /// The order in which the ways to log in on a machine are tried.
 ///
 /// 1. The first address, or the one that needed a password before.

@@ -7,21 +7,6 @@ import SystemPackage
 
 /// A report of a machine with everything that decides if its corosync starts and joins the others.
 package struct MachineReport: Codable, Sendable, Hashable {
-  /// A key file, without the key itself.
-  package struct KeyFile: Codable, Sendable, Hashable {
-    package let path: String
-
-    /// The checksum of the file; nil if it can't be read.
-    package let checksum: String?
-
-    /// The size of the file in bytes; 0 if it can't be read.
-    let size: Int
-    let permissions: UInt32
-
-    /// The reason why the file can't be read; nil if it can.
-    let fault: String?
-  }
-
   /// The cluster of a running corosync.
   package struct Cluster: Codable, Sendable, Hashable {
     package let name: String?
@@ -54,7 +39,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
 
   /// The key file that the configuration names, or else the default one if it exists; nil if there
   /// is none.
-  package let keyFile: KeyFile?
+  package let keyFile: KeyFileReport?
 
   package let hasCorosync: Bool
 
@@ -96,7 +81,8 @@ package struct MachineReport: Codable, Sendable, Hashable {
       addresses: NetworkInterfaces.addresses().map(\.description),
       unplugged: NetworkInterfaces.addresses(areConnected: false).map(\.description), path: path,
       file: bytes.map { Data($0) },
-      keyFile: keyPath.map { KeyFile($0) } ?? KeyFile(ifThere: Configuration.usualKeyPath),
+      keyFile: keyPath.map { KeyFileReport($0) }
+        ?? KeyFileReport(ifThere: Configuration.usualKeyPath),
       hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
@@ -128,34 +114,6 @@ package struct MachineReport: Codable, Sendable, Hashable {
     }
     if disk.f_flag & UInt(ST_RDONLY) != 0 { return "\(folder) is read-only" }
     return disk.f_bavail == 0 ? "the disk of \(folder) is full" : nil
-  }
-}
-
-extension MachineReport.KeyFile {
-  package init(_ path: String) {
-    self.path = path
-    var status = stat()
-    let isThere = stat(path, &status) == 0
-    permissions = isThere ? status.st_mode & 0o777 : 0
-    do {
-      let bytes = try FileContent.read(path)
-      (checksum, size, fault) = (Checksum(bytes).text, bytes.count, nil)
-    } catch {
-      (checksum, size, fault) = (nil, 0, "\(error)")
-    }
-  }
-
-  /// The facts about the key file, in the form that the rules need.
-  var facts: HostFacts.KeyFile {
-    let content: HostFacts.KeyFile.Content =
-      if let fault { .unreadable(fault) } else { .bytes(size) }
-    return HostFacts.KeyFile(path: path, content: content, permissions: permissions)
-  }
-
-  /// Creates the report of a file; nil if nothing is at the path.
-  fileprivate init?(ifThere path: String) {
-    guard access(path, F_OK) == 0 else { return nil }
-    self.init(path)
   }
 }
 
@@ -197,4 +155,11 @@ extension Configuration {
         node.addresses.values.allSatisfy { IPAddress($0.value)?.isLoopback ?? false }
       }
   }
+}
+
+extension MachineReport {
+  /// Returns what to type on the machine to run a command as root: see ``MachineShell/line(_:)``.
+  package func line(_ command: ShellCommand) -> ShellCommand { shell.line(command) }
+
+  var shell: MachineShell { MachineShell(needsSudo: needsSudo, program: program) }
 }

@@ -1,20 +1,9 @@
 import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
-import Dispatch
 import Subprocess
 import Synchronization
 import SystemPackage
-
-/// The role of the program on another machine.
-enum AgentRole: String, Sendable {
-  /// It takes part in changes, as the node with the expected id.
-  case node = ""
-  /// It carries out requests, whatever cluster the machine is in.
-  case machine = " --machine"
-  /// It reports the health of the machine, and ends.
-  case health = " --machine --health"
-}
 
 /// The connection to the program on one node, which can be this one, during a change.
 final class NodeConnection: Sendable {
@@ -131,49 +120,22 @@ final class NodeConnection: Sendable {
         return .refused("it does not answer any more")
       }
     }
-    let words = process.end(within: .milliseconds(200))?.words ?? ""
-    return .refused("the connection broke" + (words.isEmpty ? "" : ": \(words)"))
+    let message = process.end(within: .milliseconds(200))?.lastError
+    return .refused("the connection broke" + (message.map { ": \($0)" } ?? ""))
   }
 }
 
 // MARK: Beginning
 
 extension NodeConnection {
-  struct Failure: Error {
-    /// The causes of a failure; the first that occurs at any address of a machine is reported.
-    enum Kind: CaseIterable {
-      /// ssh does not trust the key of the host.
-      case hostKey
-      /// sshd refused the login; a password may help.
-      case login
-      /// ssh has logged in, but the program can't work there.
-      case machine
-      /// Another machine answers at the address.
-      case stranger
-      /// sshd accepted the connection, but did not finish the login in time.
-      case slow
-      /// Nothing answers at the address.
-      case address
-    }
-
-    let reason: String
-    var kind = Kind.machine
-
-    /// The address that failed; nil if none was tried.
-    var target: SSHTarget?
-
-    /// True if another address of the node may work.
-    var isOfAddress: Bool { kind != .login && kind != .machine }
-
-    /// True if the user can help on a terminal: with a password, or by accepting a new host key.
-    var needsPerson: Bool { kind == .login || kind == .hostKey }
-  }
+  /// The first message of a program that reports the state of its machine.
+  struct StateGreeting: Codable { var isThere = true }
 
   /// The first message of the program on a machine.
   enum Greeting: Sendable {
     case node(NodeGreeting)
     case machine(MachineReport)
-    case health
+    case state
 
     /// Reads the message, and sends the executable if the machine asks for it; nil if no message
     /// arrives in time.
@@ -187,7 +149,7 @@ extension NodeConnection {
         switch role {
         case .node: try read(NodeGreeting.self).map { .node($0) }
         case .machine: try read(MachineReport.self).map { .machine($0) }
-        case .health: try read(MachineHealth.Greeting.self).map { _ in .health }
+        case .state: try read(StateGreeting.self).map { _ in .state }
         }
       guard let greeting else { return nil }
       self = greeting
@@ -237,7 +199,7 @@ extension NodeConnection {
       greeting = try self.greeting.value.get()
     } catch {
       guard let end = process.end() else { throw Failure(reason: "no answer", kind: .address) }
-      throw SSHCommand.failure(end)
+      throw Failure(of: end)
     }
     guard let greeting else { throw Failure(reason: "no answer in time", kind: .address) }
     if case .machine(let report) = greeting, let mismatch = identity?.mismatch(with: report) {
@@ -258,147 +220,4 @@ extension NodeConnection {
 extension NodeTask {
   /// True if the user knows that this request takes time.
   fileprivate var isAnnounced: Bool { if case .prove = self { true } else { false } }
-}
-
-/// A program that this one talks to through pipes.
-///
-/// The program has its own session, so Ctrl-C and the end of the terminal don't stop it.
-final class NodeProcess: Sendable {
-  let channel: NodeChannel
-
-  struct End {
-    /// The last line of the error output that is not blank; empty if there is none.
-    let words: String
-
-    /// True if ssh itself failed, and not the command on the other machine.
-    let isOfSSH: Bool
-
-    init(_ errors: String, isOfSSH: Bool) {
-      let lines = errors.split(whereSeparator: \.isNewline)
-      words = lines.last { !$0.allSatisfy(\.isWhitespace) }.map { String($0) } ?? ""
-      self.isOfSSH = isOfSSH
-    }
-  }
-
-  /// The way in which the program ended; nil while it runs.
-  private let end = Mutex<End?>(nil)
-
-  /// False for a simulated program, which can be used by one thread only.
-  let isReal: Bool
-
-  /// Wraps the channel of a simulated program, whose end is not reported.
-  init(_ channel: NodeChannel) { (self.channel, isReal) = (channel, false) }
-
-  /// Starts the program; throws `Errno` if no pipe can be created.
-  init(_ executable: Executable, _ arguments: [String]) throws {
-    let (input, output) = (try FileDescriptor.pipe(), try FileDescriptor.pipe())
-    channel = NodeChannel(reading: output.readEnd, writing: input.writeEnd)
-    isReal = true
-    Task.detached { [self] in
-      let end: End
-      do {
-        var options = PlatformOptions()
-        options.createSession = true
-        let result = try await Subprocess.run(
-          executable, arguments: Arguments(arguments), platformOptions: options,
-          input: .fileDescriptor(input.readEnd, closeAfterSpawningProcess: true),
-          output: .fileDescriptor(output.writeEnd, closeAfterSpawningProcess: true),
-          error: .string(limit: 1 << 16))
-        end = End(
-          result.standardError, isOfSSH: result.terminationStatus == SSHCommand.ownFailure)
-      } catch {
-        end = End("\(error)", isOfSSH: true)
-      }
-      self.end.withLock { $0 = end }
-    }
-  }
-
-  /// Returns the way in which the program ended; nil if it still runs after the limit.
-  func end(within limit: Duration = .seconds(2)) -> End? {
-    channel.clock.poll(every: .milliseconds(10), within: limit) { end.withLock { $0 } }
-  }
-}
-
-/// Runs asynchronous work from synchronous code and returns its result.
-///
-/// Code that waits for a Subprocess call goes through this function. The program's main function is
-/// synchronous because an asynchronous one starts more slowly.
-package func blocking<Value: Sendable>(
-  _ work: @Sendable @escaping () async throws -> Value
-) throws -> Value {
-  let outcome = Outcome<Value>()
-  let done = DispatchSemaphore(value: 0)
-  Task.detached {
-    let result: Result<Value, any Error>
-    do {
-      result = .success(try await work())
-    } catch {
-      result = .failure(error)
-    }
-    outcome.result.withLock { $0 = result }
-    done.signal()
-  }
-  done.wait()
-  guard let result = outcome.result.withLock({ $0 }) else {
-    preconditionFailure("the task ended without a result")
-  }
-  return try result.get()
-}
-
-/// A box that carries the result from the task to the waiting thread.
-private final class Outcome<Value: Sendable>: Sendable {
-  let result = Mutex<Result<Value, any Error>?>(nil)
-}
-
-/// The result of work that begins before anyone waits for it.
-final class AwaitedResult<Value: Sendable>: Sendable {
-  private enum State {
-    case begun
-    case delayed(@Sendable () -> Value)
-    case done(Value)
-  }
-
-  private let state: Mutex<State>
-  private let isDone = DispatchGroup()
-
-  /// Begins the work on a new thread; if `onThread` is false, the first use of the value does the
-  /// work.
-  init(onThread: Bool, _ work: @escaping @Sendable () -> Value) {
-    state = Mutex(onThread ? .begun : .delayed(work))
-    guard onThread else { return }
-    isDone.enter()
-    // A queue of its own gets a thread at once, however many others wait.
-    DispatchQueue(label: "corosync-edit.awaited").async { [self] in
-      let value = work()
-      state.withLock { $0 = .done(value) }
-      isDone.leave()
-    }
-  }
-
-  /// True if ``value`` is returned at once, or is computed on the caller's thread.
-  var isThere: Bool { state.withLock { if case .begun = $0 { false } else { true } } }
-
-  /// The result; waits for it if needed.
-  var value: Value {
-    isDone.wait()
-    switch state.withLock({ $0 }) {
-    case .done(let value): return value
-    case .delayed(let work):
-      let value = work()
-      state.withLock { $0 = .done(value) }
-      return value
-    case .begun: preconditionFailure("the work ended without a result")
-    }
-  }
-
-  /// Returns all values in their order; tells the user the names of those that take long.
-  static func values(of all: [(name: String, value: AwaitedResult)]) -> [Value] {
-    let clock = SystemClock()
-    var notice = WaitNotice(from: clock.uptime())
-    while all.contains(where: { !$0.value.isThere }) {
-      notice.tell(at: clock.uptime(), all.filter { !$0.value.isThere }.map(\.name))
-      clock.sleep(for: .milliseconds(2))
-    }
-    return all.map(\.value.value)
-  }
 }

@@ -1,6 +1,5 @@
 import CorosyncConf
 import CorosyncRuntime
-import CorosyncStore
 
 /// The facts by which a machine is recognized as a certain node of this cluster.
 ///
@@ -37,11 +36,7 @@ struct NodeIdentity: Sendable {
 
   private static func addresses(of text: String) -> [IPAddress] {
     if let address = IPAddress(text.prefix { $0 != "%" }) { return [address] }
-    #if Runtime
-    return SystemResolver().resolver.addresses(of: text)
-    #else
-    return []
-    #endif
+    return Resolver.system?.addresses(of: text) ?? []
   }
 
   /// Returns the reason why a machine is not the node, as one clause; nil if it is the node.

@@ -4,29 +4,6 @@ import CorosyncStore
 import Synchronization
 import SystemPackage
 
-/// A machine to connect to, with the ssh targets to try.
-struct NodeDestination: Sendable {
-  let label: String
-
-  /// The nodeid; nil for a machine that may not be a node yet.
-  let id: NodeID?
-  let targets: [SSHTarget]
-
-  /// The ssh options for this machine.
-  var options: [String] = []
-
-  var role = AgentRole.node
-
-  /// The node that the machine must be if it is asked as a machine; nil if any may answer.
-  var identity: NodeIdentity?
-
-  func asked(as role: AgentRole) -> NodeDestination {
-    var destination = self
-    destination.role = role
-    return destination
-  }
-}
-
 /// The way to reach the other nodes of a cluster, each of which has its own file.
 public struct NodeReach: Sendable {
   /// The number of machines to which connections are opened at the same time.

@@ -1,6 +1,5 @@
 import CorosyncStore
 import Glibc
-import Subprocess
 import SystemPackage
 
 /// The copy of `corosync-edit` that is sent to machines on which this version is not installed.
@@ -8,12 +7,6 @@ import SystemPackage
 /// A node keeps its copy for the next command, until a different build arrives or the machine
 /// leaves the cluster.
 struct ProgramCopy: Sendable {
-  /// The folders that can hold the copy, because programs may not be allowed to run in /var.
-  static let folders = ["/var/lib/corosync-edit/program", "/root/.corosync-edit"]
-
-  /// The name of the symbolic link beside the copy, by which the user can start it.
-  static let linkName = "corosync-edit"
-
   /// The bytes to send.
   let bytes: [UInt8]
 
@@ -29,7 +22,7 @@ struct ProgramCopy: Sendable {
 
   /// The program compressed to a third of its size; ``plain`` if zstd is missing or fails here.
   static let compressed: ProgramCopy = {
-    let bytes = output(of: "zstd", ["-1", "-c"], limit: 1 << 30)
+    let bytes = output(of: "zstd", ["-1", "-c"])
     return bytes.map { ProgramCopy(bytes: $0, filter: "zstd -dcq") } ?? plain
   }()
 
@@ -38,19 +31,18 @@ struct ProgramCopy: Sendable {
   /// openssl(1) is five times as fast as sha256sum(1), which is much faster than ``Checksum``.
   static let checksum: String = {
     let line =
-      output(of: "openssl", ["sha256", "-r"], limit: 1 << 10)
-      ?? output(of: "sha256sum", [], limit: 1 << 10)
+      output(of: "openssl", ["sha256", "-r"])
+      ?? output(of: "sha256sum", [])
     let digits = String(decoding: (line ?? []).prefix(64), as: UTF8.self)
     return digits.count == 64 ? digits : Checksum(plain.bytes).text
   }()
 
   /// The version of the program, without characters that a shell interprets between double quotes.
   static let version: String = {
-    let line = try? blocking {
-      try await run(.path(ProgramFile.path), arguments: ["--version"], output: .bytes(limit: 1024))
-        .standardOutput
-    }
-    return String(decoding: line ?? [], as: UTF8.self).filter {
+    // In timeout(1), /proc/self is not this process.
+    let own = try? LocalFileSystem().resolve("/proc/self")
+    let file = ProgramFile.path.string.replacing("/proc/self", with: own?.string ?? "/proc/self")
+    return ((try? Program(file, ["--version"], limit: 60).run())?.text ?? "").filter {
       $0.isLetter || $0.isNumber || " .,()+-_".contains($0)
     }
   }()
@@ -65,25 +57,13 @@ struct ProgramCopy: Sendable {
   }()
 
   /// Runs a program with the executable of `corosync-edit` as its input; returns nil if that fails.
-  private static func output(
-    of program: String, _ arguments: [String], limit: Int
-  ) -> [UInt8]? {
-    guard isInstalled(program),
-      let file = try? FileDescriptor.open(ProgramFile.path, .readOnly)
+  private static func output(of name: String, _ arguments: [String]) -> [UInt8]? {
+    guard let file = try? FileDescriptor.open(ProgramFile.path, .readOnly, options: .closeOnExec)
     else { return nil }
-    return try? blocking {
-      let result = try await run(
-        .name(program), arguments: Arguments(arguments),
-        input: .fileDescriptor(file, closeAfterSpawningProcess: true),
-        output: .bytes(limit: limit), error: .discarded)
-      return result.terminationStatus.isSuccess ? result.standardOutput : nil
-    }
-  }
-
-  /// The path of this program's executable if it is a sent copy; nil otherwise.
-  static var running: FilePath? {
-    let path = try? LocalFileSystem().resolve("/proc/self/exe")
-    return path.flatMap { folders.contains($0.removingLastComponent().string) ? $0 : nil }
+    defer { try? file.close() }
+    var program = Program(name, arguments, input: .file(file), limit: 120)
+    program.outputLimit = 1 << 30
+    return program.successfulRun()?.output
   }
 
   /// Removes this program's executable if it is a sent copy, and the machine has left its cluster
@@ -92,10 +72,10 @@ struct ProgramCopy: Sendable {
   /// A node that has only lost its corosync.conf keeps the copy, with which it can fetch the file.
   /// The process keeps running.
   static func remove() {
-    guard let path = running, access(Daemon.defaultFile, F_OK) != 0,
+    guard let path = ProgramFile.runningCopy, access(Daemon.defaultFile, F_OK) != 0,
       access(Daemon.defaultFile + ".removed", F_OK) == 0 || !isInstalled("corosync")
     else { return }
-    for path in [path, path.removingLastComponent().appending(linkName)] {
+    for path in [path, path.removingLastComponent().appending(ProgramFile.linkName)] {
       try? LocalFileSystem().removeFile(path)
     }
   }

@@ -165,7 +165,7 @@ private final class OwnProgram: MachineProgram {
     while let reply = try? process.channel.message(NodeReply.self, within: deadline.remaining) {
       if reply.number == number.withLock({ $0 }) { return reply.answer }
     }
-    return .refused(process.end(within: .zero)?.words ?? "it does not answer any more")
+    return .refused(process.end(within: .zero)?.lastError ?? "it does not answer any more")
   }
 }
 

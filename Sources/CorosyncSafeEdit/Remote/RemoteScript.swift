@@ -1,5 +1,5 @@
+import CorosyncStore
 import FoundationEssentials
-import Subprocess
 
 /// A script for `sh` that root runs on another machine over ssh, without this program.
 struct RemoteScript: Sendable {
@@ -41,33 +41,30 @@ struct RemoteScript: Sendable {
     let code = Data(text.utf8).base64EncodedString()
     let command = "echo \(SSHCommand.startMark); exec sh -c \"$(echo \(code) | base64 -d)\""
     let seconds = SSHCommand.loginSeconds + limit
-    let words = ["\(seconds)", "ssh"] + route.arguments + [SSHCommand.asRoot(command)]
-    let result: (status: TerminationStatus, output: [UInt8], errors: String)
+    let arguments = route.arguments + [SSHCommand.asRoot(command)]
+    let mark = Array("\(SSHCommand.startMark)\n".utf8)
+    let result: Program.Result
     do {
-      result = try blocking {
-        let result = try await Subprocess.run(
-          .name("timeout"), arguments: Arguments(words), input: .array(input),
-          output: .bytes(limit: 1 << 20), error: .string(limit: 1 << 16))
-        return (result.terminationStatus, result.standardOutput, result.standardError)
-      }
+      result = try Program("ssh", arguments, input: .bytes(input), limit: seconds).run()
+    } catch .timedOut(_, _, let output) {
+      let hasBegun = output.contains(mark)
+      return .failure(
+        Failure(reason: "no answer within \(seconds) s", kind: hasBegun ? .machine : .address))
     } catch {
-      return .failure(Failure(reason: "ssh can't be run: \(error)", kind: .address))
+      return .failure(Failure(reason: error.description, kind: .address))
     }
-    let mark = result.output.firstRange(of: Array("\(SSHCommand.startMark)\n".utf8))
-    let output = Array(result.output[(mark?.upperBound ?? 0)...])
-    if result.status.isSuccess { return .success(output) }
-    var failure: Failure
-    if result.status == MachineScript.outOfTime {
-      failure = Failure(reason: "no answer within \(seconds) s", kind: .address)
-    } else if result.status == SSHCommand.ownFailure {
-      failure = SSHCommand.failure(NodeProcess.End(result.errors, isOfSSH: true))
-    } else {
+    let start = result.output.firstRange(of: mark)?.upperBound
+    let output = Array(result.output[(start ?? 0)...])
+    if result.isSuccess { return .success(output) }
+    var failure = Failure(of: result)
+    if result.status != SSHCommand.ownFailure {
       // Messages of sudo arrive on the error output.
-      let words = mark == nil || output.isEmpty ? Array(result.errors.utf8) : output
-      failure = Failure(reason: MachineScript.reason(words, result.status))
+      let hasOutput = start != nil && !output.isEmpty
+      let text = hasOutput ? String(decoding: output, as: UTF8.self) : result.errors
+      failure.reason = MachineScript.reason(text, result.status)
     }
     // A script that has begun must not be tried again.
-    if mark != nil { failure.kind = .machine }
+    if start != nil { failure.kind = .machine }
     return .failure(failure)
   }
 }

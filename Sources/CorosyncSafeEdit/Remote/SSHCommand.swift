@@ -1,6 +1,5 @@
 import CorosyncStore
 import Glibc
-import Subprocess
 import SystemPackage
 
 /// The ssh command lines that start this program on another node.
@@ -77,7 +76,7 @@ package enum SSHCommand {
   }
 
   /// The status with which ssh ends if it failed itself, and not the command.
-  static let ownFailure = TerminationStatus.exited(255)
+  static let ownFailure: Int32 = 255
 
   /// Returns the command that starts this program on another machine.
   ///
@@ -89,7 +88,7 @@ package enum SSHCommand {
   /// The command contains no text of the user or of a file.
   static func script(
     _ arguments: String, version: String = ProgramCopy.version,
-    in folders: [String] = ProgramCopy.folders
+    in folders: [String] = ProgramFile.copyFolders
   ) -> String {
     let copies = folders.map { "\($0)/[0-9a-f]*" }.joined(separator: " ")
     let processor = ProgramCopy.processor
@@ -119,7 +118,7 @@ package enum SSHCommand {
       o=$(echo "$o" | sed -e "s#.*$t: ##" -e "s# (required by.*##" -e q);
       unfit "this program does not start there: $o" ", built on that system"; };
       mv "$t" "$d/$h" || exit 1; fi;
-      l=$d/\(ProgramCopy.linkName);
+      l=$d/\(ProgramFile.linkName);
       for t in \(copies); do [ "$t" = "$d/$h" ] || [ "$t" = "$l" ] || rm -f "$t"; done;
       [ -e "$l" ] || ln -sf "$h" "$l";
       echo there; umask "$u"; exec "$d/$h" \(arguments)
@@ -166,25 +165,5 @@ package enum SSHCommand {
     default: return line == "there"
     }
     return true
-  }
-
-  /// Returns the failure that matches the exit status and the last message of ssh.
-  static func failure(_ end: NodeProcess.End) -> NodeConnection.Failure {
-    typealias Failure = NodeConnection.Failure
-    let words = end.words
-    guard end.isOfSSH else {
-      return Failure(reason: words.isEmpty ? "the program there ended without a message" : words)
-    }
-    if words.contains("Host key verification failed") || words.contains("host key is known") {
-      return Failure(reason: "its host key is not known here, or has changed", kind: .hostKey)
-    }
-    // sshd's refusal lists the ways to log in; that of a route or a firewall does not.
-    if words.contains("Permission denied (") { return Failure(reason: words, kind: .login) }
-    // ssh prints nothing if sshd falls silent after the authentication.
-    if words.isEmpty {
-      return Failure(reason: "its sshd is too slow, or has stopped answering", kind: .slow)
-    }
-    let isSlow = words.contains("timed out") && !words.contains("connect to host")
-    return Failure(reason: words, kind: isSlow ? .slow : .address)
   }
 }

@@ -1,6 +1,5 @@
 import CorosyncStore
 import Glibc
-import Subprocess
 import SystemPackage
 
 /// An ssh connection that stays open after the user has typed a password, for later connections to
@@ -35,13 +34,7 @@ struct TerminalLogin {
   /// True if the connection is still open from an earlier use.
   var isOpen: Bool {
     guard status(of: socket) != nil else { return false }
-    let words = SSHCommand.check + sharing + target.arguments
-    let result = try? blocking {
-      try await Subprocess.run(
-        .name("ssh"), arguments: Arguments(words), input: .none, output: .discarded,
-        error: .discarded)
-    }
-    return result?.terminationStatus.isSuccess ?? false
+    return Program("ssh", SSHCommand.check + sharing + target.arguments).successfulRun() != nil
   }
 
   /// Opens the connection on the terminal; returns false if that fails.
@@ -53,14 +46,7 @@ struct TerminalLogin {
     // ssh does not replace the socket of a connection that was killed.
     unlink(socket)
     let words = SSHCommand.master + sharing + options + target.arguments
-    let result = try? blocking {
-      try await Subprocess.run(
-        .name("ssh"), arguments: Arguments(words),
-        input: .fileDescriptor(.standardInput, closeAfterSpawningProcess: false),
-        output: .fileDescriptor(.standardError, closeAfterSpawningProcess: false),
-        error: .fileDescriptor(.standardError, closeAfterSpawningProcess: false))
-    }
-    let isOpen = result?.terminationStatus.isSuccess ?? false
+    let isOpen = (try? Program.runOnTerminal("ssh", words, output: .standardError)) == 0
     // The machine may be gone from this address, which then must not come first any more.
     if !isOpen { unlink(refusal) }
     return isOpen

@@ -2,7 +2,7 @@ import CorosyncConf
 import CorosyncStore
 
 /// A node that a change needs and that can't be reached.
-public struct UnreachableNode: Error, Hashable {
+public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// The name of the node, or its nodeid if it has no name.
   public let label: String
 
@@ -17,6 +17,9 @@ public struct UnreachableNode: Error, Hashable {
 
   /// The words after the node's name that say what is wrong, without the reason.
   package var problem: String { isReached ? "can't be used" : "can't be reached with ssh" }
+
+  /// The node and the reason, as one line.
+  public var description: String { "\(escaped(label)) \(problem): \(escaped(reasonWithAdvice))" }
 
   /// The reason with the command that may help, for messages that have one line.
   var reasonWithAdvice: String { reason + (advice.map { "; first try: \($0)" } ?? "") }
@@ -42,7 +45,7 @@ extension UnreachableNode {
     case (.hostKey, let target?), (.stranger, let target?):
       if failure.kind == .hostKey { advice = target.line("true") }
       if target.host != label { reason = "at \(target) \(reason)" }
-    case (.machine, _) where reason.contains("sudo:"):
+    case (.machine, _) where failure.isOfSudo:
       reason += "; a user other than root needs sudo without a password there"
     default: break
     }

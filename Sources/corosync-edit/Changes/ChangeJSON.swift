@@ -84,20 +84,6 @@ extension JSONObject {
   }
 }
 
-struct MemberJSON: Encodable {
-  let nodeid: UInt32
-  let name: String?
-  let joined: Bool
-  let configVersion: UInt64?
-
-  init(_ member: ClusterState.Member, in configuration: Configuration) {
-    nodeid = member.id.rawValue
-    name = configuration.node(member.id)?.name?.withoutSecret
-    joined = member.isJoined
-    configVersion = member.configVersion
-  }
-}
-
 // MARK: Effects on a running cluster
 
 extension JSONObject {

@@ -123,44 +123,13 @@ struct Inspection {
     }
   }
 
-  func view() throws -> ClusterView {
+  func view() throws -> ConfiguredCluster {
     let state = try workspace.clusterState()
     let configuration = try workspace.configuration()
     // The running state is shown even if the file can't be read.
     if state == nil { try configuration.document.requireSections(in: workspace.path) }
-    return ClusterView(
+    return ConfiguredCluster(
       path: workspace.path, configuration: configuration.withoutSecrets, state: state,
-      reason: workspace.reasonForNoCluster,
-      ownAddresses: state == nil ? nil : NetworkInterfaces.addresses())
-  }
-}
-
-/// A file, and the cluster that runs it, if there is one.
-struct ClusterView {
-  let path: String
-
-  /// The configuration without its secrets.
-  let configuration: Configuration
-  let state: ClusterState?
-
-  /// The reason why there is no ``state``; nil if there is one.
-  let reason: String?
-
-  /// The addresses of this machine's active interfaces; nil without ``state``.
-  let ownAddresses: [IPAddress]?
-
-  /// The links on which this node has an address that no interface of this machine has, sorted.
-  var linksWithoutAddress: [LinkNumber] {
-    guard let ownAddresses, let own = configuration.node(state?.localNode) else { return [] }
-    return own.addresses.mapValues(\.value).filter { _, address in
-      IPAddress(address).map { !ownAddresses.contains($0) } ?? false
-    }.keys.sorted()
-  }
-}
-
-extension Configuration {
-  /// The node with this id; nil if there is none, or if `id` is nil.
-  func node(_ id: NodeID?) -> Node? {
-    id.flatMap { id in nodes.first { $0.id?.value == id } }
+      reason: workspace.reasonForNoCluster)
   }
 }

@@ -50,7 +50,7 @@ struct AgentCommand: ParsableCommand {
   func run() {
     outliveTerminal()
     let state = stateDir.map { FilePath($0) }
-    if machine, health { return MachineHealth.tell() }
+    if machine, health { return MachineState.tell() }
     if machine { return OutsideMachine.run(state: state) }
     NodeAgent.run(state: state) { DaemonMessage.advice(for: $0) }
   }

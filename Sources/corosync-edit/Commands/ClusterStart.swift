@@ -39,7 +39,7 @@ struct ClusterStart {
       NewcomerCheck(
         machine, name: node.label,
         addresses: node.addresses.sorted { $0.key < $1.key }.map(\.value.value),
-        key: configuration.keyPath.map { MachineReport.KeyFile($0, bytes: key) }, forced: forced,
+        key: configuration.keyPath.map { KeyFileReport($0, bytes: key) }, forced: forced,
         isStarted: true, cluster: configuration
       ).findings
     }

@@ -1,8 +1,6 @@
 import ArgumentParser
 import CorosyncConf
-import CorosyncReport
 import CorosyncSafeEdit
-import Glibc
 
 struct DoctorCommand: ResultCommand, LookingCommand {
   static let configuration = CommandConfiguration(
@@ -35,49 +33,27 @@ struct DoctorCommand: ResultCommand, LookingCommand {
   }
 
   func run() throws {
-    guard geteuid() == 0 else {
-      throw Failure(
-        .files, "only root may look at keys, logs and ports: sudo corosync-edit doctor")
-    }
-    let path = Daemon.file()
-    if let bytes = try? InputFile.readIfPresent(path) { try InputFile.withinLimit(bytes, of: path) }
-    var reach = nodes.reach(for: console)
-    if let node {
-      reach = reach ?? NodeReach()
-      guard SSHTarget(node) != nil else {
-        throw ValidationError("\"\(escaped(node))\" is not a valid name or address of a node")
+    let report: DoctorReport
+    do {
+      report = try Doctor(reach: nodes.reach(for: console)).examine(node)
+    } catch {
+      switch error {
+      case .notRoot: throw Failure(.files, "\(error): sudo corosync-edit doctor")
+      case .fileTooLarge: throw Failure(.files, error.description)
+      case .invalidNode: throw ValidationError(error.description)
       }
     }
-    let report = Doctor(reach: reach) { DaemonMessage.advice(for: $0) }.look(at: node)
-    try output.print(report.json, report.lines)
-    if output.format == .text {
-      console.note(
-        report.missing.map { "note: \(escaped($0.label)) was not asked: \(escaped($0.reason))" })
-    }
-    if !report.findings.isEmpty { throw ExitStatus.refused.code }
+    try output.print(report, report.lines)
+    if output.format == .text { console.note(report.notAsked.map(\.note)) }
+    if !report.causes.isEmpty { throw ExitStatus.refused.code }
   }
 }
 
 extension DoctorReport {
-  fileprivate var json: JSONObject {
-    [
-      "healthy": findings.isEmpty,
-      "causes": findings.map { finding -> JSONObject in
-        [
-          "node": finding.node, "cause": finding.cause.kind.rawValue,
-          "severity": finding.severity, "message": finding.cause.message,
-          "commands": finding.cause.commands, "commandsOn": finding.cause.place ?? finding.node,
-          "advice": finding.cause.commands.isEmpty ? finding.cause.advice : nil,
-        ]
-      },
-      "right": sound,
-      "notAsked": missing.map { ["node": $0.label, "reason": $0.reason] },
-    ]
-  }
-
   fileprivate var lines: [String] {
-    let subjects = sound.isEmpty ? [] : ["no problem with: \(sound.joined(separator: ", "))"]
-    guard findings.isEmpty else { return findings.map(\.line) + subjects }
+    let subjects =
+      soundSubjects.isEmpty ? [] : ["no problem with: \(soundSubjects.joined(separator: ", "))"]
+    guard causes.isEmpty else { return causes.map(\.description) + subjects }
     return [
       machineCount == 0
         ? "nothing is known to be wrong"
@@ -86,17 +62,7 @@ extension DoctorReport {
   }
 }
 
-extension DoctorReport.Finding {
-  fileprivate var severity: String { cause.kind.isBlocking ? "error" : "warning" }
-
-  /// The cause and what to do about it.
-  fileprivate var line: String {
-    let place = cause.place ?? node
-    let command = ShellCommand(inOrder: cause.commands)
-    let step =
-      cause.commands.isEmpty
-      ? cause.advice.map { "; \($0)" } ?? ""
-      : "; type\(place.map { " on \(escaped($0))" } ?? ""): \(command)"
-    return "\(severity): \(node.map { "\(escaped($0)): " } ?? "")\(cause.message)\(step)"
-  }
+extension UnreachableNode {
+  /// The line that says that a command went on without the node.
+  var note: String { "note: \(escaped(label)) was not asked: \(escaped(reason))" }
 }

@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncReport
+import CorosyncSafeEdit
 import FoundationEssentials
 import TestSupport
 import Testing
@@ -70,9 +71,8 @@ struct QuorumAnswerTests {
       quorum: .init(
         isQuorate: simulated.isQuorate, totalVotes: simulated.votes,
         expectedVotes: simulated.expectedVotes, quorum: simulated.quorum))
-    let view = ClusterView(
-      path: "", configuration: configuration, state: state, reason: nil, ownAddresses: nil)
-    let status = try printed(PrintedStatus.self, StatusReport.Running(state, view).json).quorum
+    let running = ClusterStatus.Running(state, configuration)
+    let status = try printed(PrintedStatus.self, running.json).quorum
     return [
       (
         "draw",

@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncSafeEdit
+import FoundationEssentials
 import TestSupport
 import Testing
 
@@ -59,12 +60,21 @@ struct LibraryUseTests {
     }
   }
 
+  /// Compiled but never called, because it asks the cluster of this machine.
+  private func examineCluster() throws {
+    let report = try Doctor().examine()
+    print(String(decoding: try JSONEncoder().encode(report.causes), as: UTF8.self))
+    for problem in try SafeEditor.live(command: "my-tool").verify().problems {
+      print(problem.kind, problem)
+    }
+  }
+
   @Test func thePageShowsTheSame() throws {
     let own = try Repository.text("Tests/DocumentationTests/Examples/LibraryUseTests.swift")
     let page = try Repository.text("Documentation/libraries.md")
     let blocks = page.components(between: "```swift\n", and: "```\n")
     let uses = blocks.filter { !$0.contains("\nimport ") }
-    #expect(uses.count == 4)
+    #expect(uses.count == 5)
     for use in uses {
       let lines = use.split(separator: "\n")
       #expect(lines.count < 11)

@@ -1,5 +1,4 @@
 import CorosyncStore
-import Subprocess
 
 /// The log of a Proxmox VE cluster, which its web interface shows.
 package struct ProxmoxLog: Sendable {
@@ -16,13 +15,7 @@ package struct ProxmoxLog: Sendable {
       use PVE::Cluster; use PVE::SafeSyslog;
       initlog('corosync-edit'); PVE::Cluster::log_msg('notice', $ARGV[0], $ARGV[1]);
       """
-    let words = ["10", "perl", "-CA", "-e", program, "--", "\(login)@pam", text]
-    _ = try? blocking {
-      try await Subprocess.run(
-        .name("timeout"), arguments: Arguments(words), input: .none, output: .discarded,
-        error: .discarded
-      ).terminationStatus
-    }
+    _ = try? Program("perl", ["-CA", "-e", program, "--", "\(login)@pam", text], limit: 10).run()
   }
 
   /// Adds a change to the log if it has written the file.

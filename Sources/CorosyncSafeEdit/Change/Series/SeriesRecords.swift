@@ -98,7 +98,7 @@ struct SeriesRecords: EditPart {
       held.series.plan, at: position, ending, of: context,
       warnings: unreached.map {
         "\($0) may still have the steps on record; if so, run there: corosync-edit recover --keep "
-          + "(without the package, the program is in \(ProgramCopy.folders[0]))"
+          + "(without the package, the program is in \(ProgramFile.copyFolders[0]))"
       })
   }
 

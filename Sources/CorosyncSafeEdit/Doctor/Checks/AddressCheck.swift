@@ -6,8 +6,8 @@ enum AddressCheck: MachineCheck {
 
   static func causes(_ machine: Examination) -> [Cause]? {
     guard let node = machine.node else { return nil }
-    let all = machine.machine.addresses.compactMap { IPAddress($0) }
-    let out = machine.machine.unplugged.compactMap { IPAddress($0) }
+    let all = machine.report.addresses.compactMap { IPAddress($0) }
+    let out = machine.report.unplugged.compactMap { IPAddress($0) }
     // Only knet uses an address that is added later.
     let needsRestart = machine.configuration?.totem.transport != .knet
     return node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
@@ -23,7 +23,7 @@ enum AddressCheck: MachineCheck {
           needsRestart: needsRestart)
       }
       guard out.contains(address) else { return nil }
-      let interface = machine.health?.interfaces.first { interface in
+      let interface = machine.state?.interfaces.first { interface in
         interface.addresses.contains { $0.address == address }
       }
       guard let interface else {
@@ -49,12 +49,12 @@ enum AddressCheck: MachineCheck {
   /// The prefix length and the interface name are taken from another machine in the same network,
   /// because nodes usually have the same interface names.
   private static func addition(of address: IPAddress, to machine: Examination) -> [ShellCommand] {
-    for other in machine.others.lazy.compactMap({ $0.health?.interfaces }).joined() {
+    for other in machine.others.lazy.compactMap({ $0.state?.interfaces }).joined() {
       for own in other.addresses {
         guard own.address?.family == address.family, !other.isLoopback, let network = own.network,
           IPNetwork(containing: address, prefixLength: own.prefixLength) == network
         else { continue }
-        let candidates = machine.health?.interfaces.filter { !$0.isLoopback } ?? []
+        let candidates = machine.state?.interfaces.filter { !$0.isLoopback } ?? []
         guard
           let interface = candidates.first(where: { $0.name == other.name })
             ?? (candidates.count == 1 ? candidates.first : nil)

@@ -7,7 +7,7 @@ enum ChangeCheck: MachineCheck {
   static let subject = "changes"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard machine.health != nil else { return nil }
+    guard machine.state != nil else { return nil }
     for open in machine.openChanges {
       guard let fault = open.diskFault else { continue }
       return [
@@ -52,13 +52,13 @@ extension Examination {
   ///
   /// A stopped machine does not count, because it takes the file of the members in any case.
   fileprivate var openChanges: [OpenChange] {
-    ([(nil, health)] + others.map { ($0.label, $0.health) }).compactMap { node, health in
-      guard let health, health.machine.cluster != nil, let change = health.openChange else {
+    ([(nil, state)] + others.map { ($0.label, $0.state) }).compactMap { node, state in
+      guard let state, state.report.cluster != nil, let change = state.openChange else {
         return nil
       }
       return OpenChange(
         node: node, id: escaped(change.id), isWorkedOn: change.isWorkedOn,
-        diskFault: health.machine.diskFault)
+        diskFault: state.report.diskFault)
     }
   }
 }

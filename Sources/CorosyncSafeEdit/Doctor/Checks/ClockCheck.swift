@@ -8,10 +8,10 @@ enum ClockCheck: MachineCheck {
   private static let tolerance = 10.0
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard let own = machine.health else { return nil }
+    guard let own = machine.state else { return nil }
     let difference = own.difference(machine.asked)
     let differences = machine.others.compactMap { other in
-      other.health.map { difference - $0.difference(other.asked) }
+      other.state.map { difference - $0.difference(other.asked) }
     }
     // With two clocks it is unknown which one is right, so the checked machine gets the report.
     let wrong = differences.filter { abs($0) > tolerance }
@@ -29,7 +29,7 @@ enum ClockCheck: MachineCheck {
   }
 }
 
-extension MachineHealth {
+extension MachineState {
   /// Returns the seconds by which the clock is at least ahead of this machine's; negative if
   /// behind.
   ///

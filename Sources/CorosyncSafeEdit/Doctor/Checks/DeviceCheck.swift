@@ -1,17 +1,18 @@
 import CorosyncConf
+import CorosyncReport
 
 /// The check of the quorum device, and of the connection to its host.
 enum DeviceCheck: MachineCheck {
   static let subject = "quorum device"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard let device = machine.configuration?.quorum.device, let health = machine.health,
-      let vote = health.sight?.quorum?.device
+    guard let device = machine.configuration?.quorum.device, let state = machine.state,
+      let vote = state.daemon?.quorum?.device
     else { return nil }
     let service = "corosync-qdevice"
-    let isDisabled = health.services?[service]?.file == "disabled"
+    let isDisabled = state.services?[service]?.file == "disabled"
     if vote == "cast" {
-      return isDisabled && health.services?["corosync"]?.file == "enabled"
+      return isDisabled && state.services?["corosync"]?.file == "enabled"
         ? [
           Cause(
             kind: .notAtBoot,
@@ -21,7 +22,7 @@ enum DeviceCheck: MachineCheck {
     }
     if vote == "missing" {
       let encryption = device.net.tls?.value.lowercased()
-      if !health.hasDeviceCertificates, !["off", "no", "0"].contains(encryption) {
+      if !state.hasDeviceCertificates, !["off", "no", "0"].contains(encryption) {
         let setup: ShellCommand = "corosync-edit qdevice setup \(device.net.host?.value ?? "HOST")"
         return [
           Cause(
@@ -35,21 +36,21 @@ enum DeviceCheck: MachineCheck {
           kind: .deviceStopped,
           message: "corosync-qdevice does not run, and the device has no vote",
           commands: [
-            isDisabled ? "systemctl enable --now \(service)" : health.manager.start(service)
+            isDisabled ? "systemctl enable --now \(service)" : state.manager.start(service)
           ])
       ]
     }
     let host = device.net.host?.value ?? ""
-    switch health.deviceHost {
+    switch state.deviceHost {
     case .refused:
       return [
         Cause(
           kind: .deviceHostAway, message: "corosync-qnetd does not run on \(redacted(host))",
-          commands: [health.manager.start("corosync-qnetd")], place: host)
+          commands: [state.manager.start("corosync-qnetd")], place: host)
       ]
     case .accepted:
-      let logged = health.logged["corosync-qdevice"]?.lazy.reversed().compactMap { line in
-        machine.advice(line).map { (line, $0) }
+      let logged = state.logged["corosync-qdevice"]?.lazy.reversed().compactMap { line in
+        DaemonMessage.advice(for: line).map { (line, $0) }
       }.first
       return [
         Cause(

@@ -1,12 +1,13 @@
 import CorosyncConf
+import CorosyncReport
 
 /// The check of the file with which corosync starts, and its comparison with the members' file.
 enum FileCheck: MachineCheck {
   static let subject = "file"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard machine.machine.hasCorosync else { return nil }
-    if machine.configuration == nil, machine.machine.file != nil {
+    guard machine.report.hasCorosync else { return nil }
+    if machine.configuration == nil, machine.report.file != nil {
       return [
         Cause(
           kind: .fileRefused, message: "\(machine.own) file has \(TextLimit.excess)",
@@ -15,11 +16,11 @@ enum FileCheck: MachineCheck {
     }
     guard let file = machine.configuration else {
       // `sync` can only replace a file, so an empty one is made first.
-      let making: ShellCommand = "touch \(machine.machine.path)"
+      let making: ShellCommand = "touch \(machine.report.path)"
       let fetching = machine.bringFiles()
       return [
         Cause(
-          kind: .fileMissing, message: "\(escaped(machine.machine.path)) is missing",
+          kind: .fileMissing, message: "\(escaped(machine.report.path)) is missing",
           commands: fetching.isEmpty ? [] : [making] + fetching,
           advice:
             "if the machine is a node that has lost it: \(making) && corosync-edit sync --from NODE"
@@ -27,7 +28,7 @@ enum FileCheck: MachineCheck {
       ]
     }
     if let cause = difference(file, machine) { return [cause] }
-    if machine.machine.runsExample, machine.member == nil {
+    if machine.report.runsExample, machine.member == nil {
       return [
         Cause(
           kind: .exampleRuns,
@@ -42,7 +43,7 @@ enum FileCheck: MachineCheck {
     let told = KeyCheck.rules.union(hasBadNames ? NameCheck.rules : [])
     let findings = RuleSet.daemonOnly.check(file, options: RuleOptions(machine: machine.facts))
       .filter { $0.severity == .error && !told.contains($0.rule) }
-    if let fault = machine.health?.accessFault {
+    if let fault = machine.state?.accessFault {
       return [
         Cause(
           kind: .fileRefused, message: fault,
@@ -50,13 +51,13 @@ enum FileCheck: MachineCheck {
       ]
     }
     if findings.isEmpty, !hasBadNames, KeyCheck.fault(machine) == nil,
-      let refusal = machine.health?.refusal
+      let refusal = machine.state?.refusal
     {
       let reason = refusal.isEmpty ? "" : ": \(escaped(refusal))"
       return [
         Cause(
           kind: .fileRefused, message: "corosync refuses \(machine.own) file\(reason)",
-          commands: machine.ownEdit, advice: machine.advice(refusal))
+          commands: machine.ownEdit, advice: DaemonMessage.advice(for: refusal))
       ]
     }
     if findings.isEmpty { return [notLoaded(file, machine)].compactMap(\.self) }
@@ -65,9 +66,9 @@ enum FileCheck: MachineCheck {
       let line = file.document.position(of: finding.range.lowerBound).line
       return Cause(
         kind: .fileRefused,
-        message: "line \(line) of \(escaped(machine.machine.path)): \(finding.message)",
+        message: "line \(line) of \(escaped(machine.report.path)): \(finding.message)",
         commands: finding.fixIts.contains(where: \.isSafe)
-          ? ["corosync-edit lint --fix \(machine.machine.path)"] : machine.ownEdit)
+          ? ["corosync-edit lint --fix \(machine.report.path)"] : machine.ownEdit)
     }
   }
 
@@ -81,7 +82,7 @@ enum FileCheck: MachineCheck {
     return Cause(
       kind: .nodeUnknown,
       message:
-        "no node in \(machine.own) file has the name \"\(escaped(machine.machine.hostName))\" or an "
+        "no node in \(machine.own) file has the name \"\(escaped(machine.report.hostName))\" or an "
         + "address of the machine",
       commands: name.map { ["hostname \($0)", "hostname >/etc/hostname"] } ?? [],
       advice: "give the machine the name of its node: hostname NAME && hostname >/etc/hostname")
@@ -90,11 +91,11 @@ enum FileCheck: MachineCheck {
   /// Returns the difference from the members' file; nil if there is none.
   private static func difference(_ file: Configuration, _ machine: Examination) -> Cause? {
     guard let member = machine.member, let other = member.report.file,
-      other != machine.machine.file,
+      other != machine.report.file,
       !(machine.isWorkingMember && machine.outweighsMember)
     else { return nil }
     let label = escaped(member.label)
-    if machine.machine.runsExample {
+    if machine.report.runsExample {
       return Cause(
         kind: .exampleRuns,
         message: "corosync runs the example of its package, not \(label)'s file",
@@ -105,7 +106,7 @@ enum FileCheck: MachineCheck {
     let running = member.report.cluster?.version
     let isOther = version == running
     // A member that runs the same `config_version` as the others needs only their file, no restart.
-    if machine.isMember, machine.machine.cluster?.version == running {
+    if machine.isMember, machine.report.cluster?.version == running {
       return Cause(
         kind: .fileNotLoaded, message: "\(machine.own) file differs from that of \(label)",
         commands: ["corosync-edit sync --from \(member.label)"])
@@ -122,12 +123,12 @@ enum FileCheck: MachineCheck {
   /// Returns the cause if corosync runs with another `config_version` than its file has; nil if
   /// not.
   private static func notLoaded(_ file: Configuration, _ machine: Examination) -> Cause? {
-    guard machine.hasOtherVersion, machine.isMember, !machine.machine.runsExample else {
+    guard machine.hasOtherVersion, machine.isMember, !machine.report.runsExample else {
       return nil
     }
     return Cause(
       kind: .versionNotLoaded,
-      message: "corosync runs config_version \(text(machine.machine.cluster?.version)), and "
+      message: "corosync runs config_version \(text(machine.report.cluster?.version)), and "
         + "\(machine.own) file has \(text(file.configVersion))",
       commands: ["corosync-edit reload"])
   }
@@ -135,12 +136,12 @@ enum FileCheck: MachineCheck {
   /// Returns the cause if the members have removed the node; nil if they still have it.
   private static func removal(_ machine: Examination, _ member: Examination.Other) -> Cause? {
     guard let node = machine.node, let file = member.report.configuration, !file.nodes.isEmpty,
-      machine.machine.facts().node(in: file) == nil,
+      machine.report.facts().node(in: file) == nil,
       !file.nodes.contains(where: {
         $0.name?.value == node.name?.value || $0.id?.value == node.id?.value
       })
     else { return nil }
-    let name = node.name?.value ?? machine.machine.hostName
+    let name = node.name?.value ?? machine.report.hostName
     let options =
       node.addresses.sorted { $0.key < $1.key }.flatMap { link, address in
         ["--addr", (link.rawValue == 0 ? "" : "\(link)=") + address.value]

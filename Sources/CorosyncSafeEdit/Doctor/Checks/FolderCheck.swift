@@ -5,7 +5,7 @@ enum FolderCheck: MachineCheck {
   static let subject = "disk"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    machine.health?.folderFaults.map { fault in
+    machine.state?.folderFaults.map { fault in
       let path = redacted(fault.path)
       return switch fault.kind {
       case .missing:

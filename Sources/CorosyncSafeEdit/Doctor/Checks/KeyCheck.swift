@@ -8,9 +8,9 @@ enum KeyCheck: MachineCheck {
   static let rules: Set<RuleID> = ["key-file-missing", "key-file-exposed"]
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard machine.machine.hasCorosync, machine.usesKey else { return nil }
+    guard machine.report.hasCorosync, machine.usesKey else { return nil }
     if let fault = fault(machine) { return [fault] }
-    guard let key = machine.machine.keyFile, key.permissions & 0o077 != 0 else { return [] }
+    guard let key = machine.report.keyFile, key.permissions & 0o077 != 0 else { return [] }
     return [
       Cause(
         kind: .keyExposed, message: "others than root can read the key file \(redacted(key.path))",
@@ -21,7 +21,7 @@ enum KeyCheck: MachineCheck {
   /// Returns the reason why the machine can't talk to the members with its key file; nil if it can.
   static func fault(_ machine: Examination) -> Cause? {
     let other = machine.member?.report.keyFile
-    guard let wanted = other ?? machine.machine.keyFile, machine.usesKey else { return nil }
+    guard let wanted = other ?? machine.report.keyFile, machine.usesKey else { return nil }
     let path = redacted(wanted.path)
     // A member's daemon already uses the same key as the others, and only its key file is wrong. A
     // renewal gives all nodes the same key file again.
@@ -29,8 +29,8 @@ enum KeyCheck: MachineCheck {
     let fetching = place == nil ? machine.bringFiles(withKey: true) : ["corosync-edit key renew"]
     let advice = "copy it from another node, mode 0400; for a new cluster: corosync-keygen"
     let aside: [ShellCommand] = place == nil ? ["mv \(wanted.path) \(wanted.path + ".old")"] : []
-    guard let key = machine.machine.keyFile, let checksum = key.checksum else {
-      let fault = machine.machine.keyFile?.fault.map { "can't be read: \(escaped($0))" }
+    guard let key = machine.report.keyFile, let checksum = key.checksum else {
+      let fault = machine.report.keyFile?.fault.map { "can't be read: \(escaped($0))" }
       return Cause(
         kind: .keyMissing, message: "the key file \(path) \(fault ?? "is missing")",
         commands: fetching, advice: advice, place: place, needsRestart: true)

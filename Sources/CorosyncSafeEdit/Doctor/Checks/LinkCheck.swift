@@ -5,7 +5,7 @@ enum LinkCheck: MachineCheck {
   static let subject = "links"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard let cluster = machine.machine.cluster, let sight = machine.health?.sight,
+    guard let cluster = machine.report.cluster, let daemon = machine.state?.daemon,
       let file = machine.configuration
     else { return nil }
     let hasLinks = file.totem.transport == .knet
@@ -13,18 +13,18 @@ enum LinkCheck: MachineCheck {
       guard let id = other.report.cluster?.node, id != cluster.node,
         let node = file.nodes.first(where: { $0.id?.value.rawValue == id })
       else { return [] }
-      let connected = Set(sight.links.filter { $0.node == id && $0.isConnected }.map(\.number))
+      let connected = Set(daemon.links.filter { $0.node == id && $0.isConnected }.map(\.number))
       return node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
         guard hasLinks ? !connected.contains(link.rawValue) : !cluster.members.contains(id),
           let address = machine.address(text.value), other.has(address)
         else { return nil }
         let label = escaped(other.label)
-        if machine.health?.answering.contains(address.description) ?? false {
+        if machine.state?.answering.contains(address.description) ?? false {
           return Cause(
             kind: .portFiltered,
             message:
               "UDP port \(file.port(of: link)) is blocked to or from \(label), \(address)",
-            commands: machine.health?.firewall?.opening(file.port(of: link)) ?? [],
+            commands: machine.state?.firewall?.opening(file.port(of: link)) ?? [],
             advice: "open it in both firewalls; \"nft list ruleset\" shows their rules",
             peer: other.label)
         }
@@ -35,7 +35,7 @@ enum LinkCheck: MachineCheck {
       }
     }
     // A link can be down for a reason that another check reports.
-    return causes.isEmpty && sight.links.contains { !$0.isConnected } ? nil : causes
+    return causes.isEmpty && daemon.links.contains { !$0.isConnected } ? nil : causes
   }
 }
 

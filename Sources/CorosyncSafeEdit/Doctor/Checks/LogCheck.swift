@@ -1,14 +1,15 @@
 import CorosyncConf
+import CorosyncReport
 
 /// The check of the last errors in corosync's log, for when no other check explains why it ended.
 enum LogCheck: MachineCheck {
   static let subject = "log"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard let lines = machine.health?.logged["corosync"] else { return nil }
-    if machine.machine.isRunning { return [] }
-    for line in lines.reversed() where !line.hasPrefix("Corosync Cluster Engine exiting") {
-      guard let advice = machine.advice(line) else { continue }
+    guard let lines = machine.state?.logged["corosync"] else { return nil }
+    if machine.report.isRunning { return [] }
+    for line in lines.reversed() {
+      guard let advice = DaemonMessage.advice(for: line) else { continue }
       return [
         Cause(
           kind: .corosyncFailed, message: "corosync has ended, and logged: \(escaped(line.clause))",

@@ -6,15 +6,15 @@ enum MTUCheck: MachineCheck {
   static let subject = "MTU"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard let node = machine.node, let health = machine.health,
-      machine.others.contains(where: { $0.health != nil })
+    guard let node = machine.node, let state = machine.state,
+      machine.others.contains(where: { $0.state != nil })
     else { return nil }
     return node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
       guard let address = machine.address(text.value),
-        let own = health.interface(with: address), let network = own.network
+        let own = state.interface(with: address), let network = own.network
       else { return nil }
       let others = machine.others.compactMap { other in
-        other.health?.interfaces.first { $0.addresses.contains { $0.network == network } }?.mtu
+        other.state?.interfaces.first { $0.addresses.contains { $0.network == network } }?.mtu
       }
       let isSame = others.count { $0 == own.interface.mtu }
       let counts = Dictionary(grouping: others, by: \.self).mapValues(\.count)
@@ -34,7 +34,7 @@ enum MTUCheck: MachineCheck {
   }
 }
 
-extension MachineHealth {
+extension MachineState {
   fileprivate func interface(
     with address: IPAddress
   ) -> (interface: NetworkInterface, network: IPNetwork?)? {

@@ -8,14 +8,14 @@ enum NameCheck: MachineCheck {
   static let rules: Set<RuleID> = ["address-invalid", "interface-address-invalid"]
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard let known = machine.health?.names, let file = machine.configuration else { return nil }
+    guard let known = machine.state?.names, let file = machine.configuration else { return nil }
     let written = file.nodes.flatMap { node in
       node.addresses.values.map { (name: $0.value, isOwn: node === machine.node) }
     }.filter { IPAddress($0.name) == nil }
     if written.isEmpty { return nil }
     return written.compactMap { name, isOwn in
       let quoted = "\"\(redacted(name))\""
-      let elsewhere = machine.others.lazy.compactMap { $0.health?.names?[name]?.first }
+      let elsewhere = machine.others.lazy.compactMap { $0.state?.names?[name]?.first }
         .compactMap { IPAddress($0) }.first { !$0.isLoopback }
       guard let address = known[name]?.first.flatMap({ IPAddress($0) }) else {
         return Cause(

@@ -6,7 +6,7 @@ enum PacemakerCheck: MachineCheck {
 
   static func causes(_ machine: Examination) -> [Cause]? {
     if let cause = otherCluster(machine) { return [cause] }
-    guard machine.machine.cluster != nil, let service = machine.health?.services?["pacemaker"],
+    guard machine.report.cluster != nil, let service = machine.state?.services?["pacemaker"],
       service.load == "loaded", service.file == "enabled" || service.active != "inactive"
     else { return nil }
     if service.active == "active" || service.active == "activating" { return [] }
@@ -21,7 +21,7 @@ enum PacemakerCheck: MachineCheck {
   ///
   /// The advice is given only while a member runs Pacemaker, which then has the right one.
   private static func otherCluster(_ machine: Examination) -> Cause? {
-    guard let own = machine.machine.pacemaker, !own.isRunning, let name = own.clusterName,
+    guard let own = machine.report.pacemaker, !own.isRunning, let name = own.clusterName,
       let other = machine.member?.report.pacemaker, other.isRunning,
       other.clusterName ?? name != name
     else { return nil }

@@ -5,7 +5,7 @@ enum PortCheck: MachineCheck {
   static let subject = "ports"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    machine.health?.portHolders.map { holder in
+    machine.state?.portHolders.map { holder in
       let program = holder.program.map { "\"\(escaped($0))\"" } ?? "another program"
       let process = holder.process.map { " (process \($0))" } ?? ""
       return Cause(

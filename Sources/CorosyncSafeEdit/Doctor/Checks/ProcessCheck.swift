@@ -7,8 +7,8 @@ enum ProcessCheck: MachineCheck {
   /// Returns the cause if the checks need the answer of a corosync that this program can't ask.
   static func missingAnswer(_ machine: Examination) -> Cause? {
     let other = machine.member == nil ? machine.others.first(where: \.report.isUnasked) : nil
-    guard machine.machine.isUnasked || other != nil else { return nil }
-    let place = machine.machine.isUnasked ? nil : other.map { " on \(escaped($0.label))" }
+    guard machine.report.isUnasked || other != nil else { return nil }
+    let place = machine.report.isUnasked ? nil : other.map { " on \(escaped($0.label))" }
     return Cause(
       kind: .corosyncNotAsked,
       message: "corosync runs\(place ?? ""), and this build of the program can't ask it",
@@ -16,19 +16,19 @@ enum ProcessCheck: MachineCheck {
   }
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard machine.machine.isRunning else { return nil }
-    if let health = machine.health, health.isStopped, let process = health.process {
+    guard machine.report.isRunning else { return nil }
+    if let state = machine.state, state.isStopped, let process = state.process {
       return [
         Cause(
           kind: .corosyncStopped, message: "a signal has stopped corosync, process \(process)",
           commands: ["kill -CONT \(process)"])
       ]
     }
-    if machine.machine.cluster != nil { return [] }
+    if machine.report.cluster != nil { return [] }
     return [
       Cause(
         kind: .corosyncSilent, message: "corosync gives no answer",
-        commands: [machine.health.flatMap { $0.manager.restart("corosync", $0.process) }]
+        commands: [machine.state.flatMap { $0.manager.restart("corosync", $0.process) }]
           .compactMap(\.self))
     ]
   }

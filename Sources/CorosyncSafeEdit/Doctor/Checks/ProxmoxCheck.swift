@@ -5,10 +5,10 @@ enum ProxmoxCheck: MachineCheck {
   static let subject = "/etc/pve"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard let health = machine.health, let proxmox = health.proxmox else { return nil }
-    let isService = health.manager == .systemd
+    guard let state = machine.state, let proxmox = state.proxmox else { return nil }
+    let isService = state.manager == .systemd
     let start: ShellCommand =
-      isService ? "systemctl start pve-cluster" : health.manager.start("pmxcfs")
+      isService ? "systemctl start pve-cluster" : state.manager.start("pmxcfs")
     if proxmox.isDead ?? false {
       return [
         Cause(
@@ -37,13 +37,13 @@ enum ProxmoxCheck: MachineCheck {
       ]
     }
     // Without quorum the files in /etc/pve are old, and can't be changed.
-    if health.sight?.quorum?.isQuorate == false { return nil }
+    if state.daemon?.quorum?.isQuorate == false { return nil }
     guard let file = proxmox.file else { return [] }
     let unreadable = Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
       Cause(kind: .sharedFileUnreadable, message: $0, commands: ["corosync-edit edit"])
     }
     // If corosync does not run, its file is compared with those of the members instead.
-    guard machine.isMember, file != machine.machine.file else { return unreadable }
+    guard machine.isMember, file != machine.report.file else { return unreadable }
     return unreadable + [
       Cause(
         kind: .copyOutdated,

@@ -5,9 +5,9 @@ enum QuorumCheck: MachineCheck {
   static let subject = "quorum"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard let quorum = machine.health?.sight?.quorum else { return nil }
+    guard let quorum = machine.state?.daemon?.quorum else { return nil }
     if quorum.isQuorate { return [] }
-    let ending = machine.health?.proxmox == nil ? "" : ", and /etc/pve is read-only"
+    let ending = machine.state?.proxmox == nil ? "" : ", and /etc/pve is read-only"
     if quorum.waitsForAll {
       return [
         Cause(

@@ -5,10 +5,10 @@ enum ReleaseCheck: MachineCheck {
   static let subject = "release"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard let file = machine.configuration, let text = machine.health?.release,
+    guard let file = machine.configuration, let text = machine.state?.release,
       let own = Release(text)
     else { return nil }
-    let newest = machine.others.compactMap { $0.health?.release.flatMap { Release($0) } }.max()
+    let newest = machine.others.compactMap { $0.state?.release.flatMap { Release($0) } }.max()
     guard let newest, newest > own else { return [] }
     func unknown(_ release: Release) -> [Diagnostic] {
       RuleSet.standard.only(["key-newer-than-release"])
@@ -20,7 +20,7 @@ enum ReleaseCheck: MachineCheck {
     return [
       Cause(
         kind: .releaseOld, message: "corosync is older than on other nodes: \(finding.message)",
-        commands: machine.health?.installer.map { ["\($0) install corosync"] } ?? [],
+        commands: machine.state?.installer.map { ["\($0) install corosync"] } ?? [],
         advice: "install the release that the other nodes have")
     ]
   }

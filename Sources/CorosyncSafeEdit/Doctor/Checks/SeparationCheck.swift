@@ -7,7 +7,7 @@ enum SeparationCheck {
   /// Returns the cause if the machine shows signs of a separation; nil if it shows none.
   static func cause(_ machine: Examination) -> Cause? {
     guard let sign = sign(machine) else { return nil }
-    let isProxmox = machine.health?.proxmox != nil
+    let isProxmox = machine.state?.proxmox != nil
     let listed = machine.member?.report.configuration.flatMap { machine.facts.node(in: $0) }
     guard let listed, let member = machine.member else {
       return Cause(
@@ -27,12 +27,12 @@ enum SeparationCheck {
   private static func sign(_ machine: Examination) -> String? {
     let subject = machine.isHere ? "this machine" : "it"
     guard let file = machine.configuration else {
-      if let proxmox = machine.health?.proxmox, proxmox.isMounted, proxmox.isDead != true,
+      if let proxmox = machine.state?.proxmox, proxmox.isMounted, proxmox.isDead != true,
         proxmox.file == nil
       {
         return "\(subject) is in no cluster: /etc/pve has no corosync.conf"
       }
-      return machine.health?.hasRemovedFile == true
+      return machine.state?.hasRemovedFile == true
         ? "\(subject) is in no cluster: corosync.conf was put aside" : nil
     }
     // An empty or damaged file has no nodes, and the example of the package has its own cause.

@@ -5,10 +5,10 @@ enum ServiceCheck: MachineCheck {
   static let subject = "service"
 
   static func causes(_ machine: Examination) -> [Cause]? {
-    guard let service = machine.health?.services?["corosync"], service.load != "not-found" else {
+    guard let service = machine.state?.services?["corosync"], service.load != "not-found" else {
       return nil
     }
-    let isRunning = machine.machine.isRunning
+    let isRunning = machine.report.isRunning
     if service.load == "masked" || service.file.hasPrefix("masked") {
       return [
         Cause(
@@ -45,5 +45,5 @@ enum ServiceCheck: MachineCheck {
 }
 
 extension Examination.Other {
-  fileprivate var startsAtBoot: Bool { health?.services?["corosync"]?.file == "enabled" }
+  fileprivate var startsAtBoot: Bool { state?.services?["corosync"]?.file == "enabled" }
 }

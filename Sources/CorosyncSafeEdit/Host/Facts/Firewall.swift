@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncStore
 
 /// The program that manages a machine's firewall.
 enum Firewall: String, Codable, Sendable {
@@ -7,8 +8,9 @@ enum Firewall: String, Codable, Sendable {
 
   /// The active firewall of this machine; nil if it is none of these.
   static var here: Firewall? {
-    if output(of: "firewall-cmd", ["--state"]) != nil { return .firewalld }
-    return output(of: "ufw", ["status"])?.contains("Status: active") ?? false ? .ufw : nil
+    if Program("firewall-cmd", ["--state"]).successfulRun() != nil { return .firewalld }
+    let status = Program("ufw", ["status"]).successfulRun()
+    return status?.text.contains("Status: active") == true ? .ufw : nil
   }
 
   /// Returns the commands that open a UDP port.

@@ -1,4 +1,4 @@
-import Subprocess
+import CorosyncStore
 
 /// The state of a service in systemd.
 package struct ServiceState: Codable, Sendable, Hashable {
@@ -28,16 +28,14 @@ package struct ServiceState: Codable, Sendable, Hashable {
     guard ServiceManager.here == .systemd else { return nil }
     let properties =
       "Id,LoadState,ActiveState,UnitFileState,Result,ConditionResult,ConditionTimestamp,InvocationID"
-    return output(of: "systemctl", ["show", "--property=\(properties)"] + names).map { parse($0) }
+    let show = Program("systemctl", ["show", "--property=\(properties)"] + names)
+    return show.successfulRun().map { parse($0.text) }
   }
 
   /// Returns the errors of the last run from the journal.
-  func loggedFaults() -> [String] {
+  func loggedErrors() -> [DaemonLogLine] {
     guard !run.isEmpty, run.allSatisfy(\.isHexDigit) else { return [] }
-    let words = ["-q", "-o", "cat", "-p", "err", "-n", "100", "_SYSTEMD_INVOCATION_ID=\(run)"]
-    return (output(of: "journalctl", words) ?? "").split(whereSeparator: \.isNewline).map {
-      String(DaemonLine($0).text)
-    }
+    return DaemonLog.journalErrors(["_SYSTEMD_INVOCATION_ID=\(run)"])
   }
 
   /// Parses the output of `systemctl show`, a block of lines `Name=value` for each service.
@@ -58,26 +56,4 @@ package struct ServiceState: Codable, Sendable, Hashable {
     }
     return states
   }
-}
-
-/// Returns the output of a program; nil if it is missing, fails or takes longer than 5 seconds.
-func output(of program: String, _ arguments: [String]) -> String? {
-  guard isInstalled(program) else { return nil }
-  let text = try? blocking {
-    try await withThrowingTaskGroup(of: String?.self) { group in
-      group.addTask {
-        let result = try await Subprocess.run(
-          .name(program), arguments: Arguments(arguments), input: .none,
-          output: .string(limit: 1 << 20), error: .discarded)
-        return result.terminationStatus.isSuccess ? result.standardOutput : nil
-      }
-      group.addTask {
-        try await Task.sleep(for: .seconds(5))
-        return nil
-      }
-      defer { group.cancelAll() }
-      return try await group.next() ?? nil
-    }
-  }
-  return text ?? nil
 }

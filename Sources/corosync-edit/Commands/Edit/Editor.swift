@@ -1,7 +1,6 @@
 import CorosyncSafeEdit
 import CorosyncStore
 import Glibc
-import Subprocess
 import SystemPackage
 
 /// The editor that the user chose, or else the first usual one that is installed.
@@ -37,33 +36,26 @@ struct Editor {
   /// Ctrl-C and Ctrl-\ go to the editor and its commands as usual. This program, and the shell that
   /// starts the editor, keep running.
   func open(_ path: FilePath) throws {
-    let status: TerminationStatus
+    let status: Int32
     do {
       // A shell runs the command, because the variable may hold options. The trap keeps the shell
       // running. The editor does not inherit a trap, but it would inherit an ignored signal.
       status = try Signals.ignoring([SIGINT, SIGQUIT]) {
-        try blocking { [command] in
-          try await Subprocess.run(
-            .path("/bin/sh"),
-            arguments: ["-c", "trap : INT QUIT; \(command) \"$1\"", "sh", path.string],
-            input: .fileDescriptor(.standardInput, closeAfterSpawningProcess: false),
-            output: .fileDescriptor(.standardOutput, closeAfterSpawningProcess: false),
-            error: .fileDescriptor(.standardError, closeAfterSpawningProcess: false)
-          ).terminationStatus
-        }
+        try Program.runOnTerminal(
+          "/bin/sh", ["-c", "trap : INT QUIT; \(command) \"$1\"", "sh", path.string])
       }
     } catch {
       throw Failure(.files, "cannot start the editor \"\(command)\": \(error)")
     }
     // The shell's status for a program that it does not find.
-    if status == .exited(127) {
+    if status == 127 {
       throw Failure(
         .files,
         "there is no editor \"\(command)\"; to use another one, put VISUAL=PROGRAM before the "
           + "command")
     }
-    guard status.isSuccess else {
-      throw Failure(.files, "the editor \"\(command)\" ended with \(status)")
+    guard status == 0 else {
+      throw Failure(.files, "the editor \"\(command)\" ended with status \(status)")
     }
   }
 }

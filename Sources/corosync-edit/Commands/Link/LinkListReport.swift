@@ -22,7 +22,7 @@ struct LinkListReport {
     let isActive: Bool
   }
 
-  private let view: ClusterView
+  private let view: ConfiguredCluster
 
   /// `link_mode`; nil for other transports than knet.
   private let mode: String?
@@ -35,7 +35,7 @@ struct LinkListReport {
   /// The running links to each other node.
   private let running: [NodeID: [ClusterState.Link]]
 
-  init(_ view: ClusterView) {
+  init(_ view: ConfiguredCluster) {
     self.view = view
     let configuration = view.configuration
     mode =

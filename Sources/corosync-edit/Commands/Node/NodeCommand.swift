@@ -137,10 +137,10 @@ struct NodeRenameCommand: ChangingCommand {
 
 /// The nodes of a file and their states, as text and as JSON.
 private struct NodeListReport {
-  private let view: ClusterView
+  private let view: ConfiguredCluster
   private let members: [NodeID: ClusterState.Member]
 
-  init(_ view: ClusterView) {
+  init(_ view: ConfiguredCluster) {
     self.view = view
     members = Dictionary(
       (view.state?.members ?? []).map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })

@@ -96,7 +96,7 @@ struct NodeSteps {
 
   /// True if the machine already had the key file of the cluster, or if the cluster needs none.
   private func hasKey(_ machine: MachineReport?, _ configuration: Configuration) -> Bool {
-    guard let own = configuration.keyPath.map({ MachineReport.KeyFile($0) }) else { return true }
+    guard let own = configuration.keyPath.map({ KeyFileReport($0) }) else { return true }
     return own.checksum != nil && machine?.keyFile?.path == own.path
       && machine?.keyFile?.checksum == own.checksum
   }

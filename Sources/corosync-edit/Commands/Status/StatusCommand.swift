@@ -1,7 +1,6 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
-import CorosyncStore
 import Glibc
 
 struct StatusCommand: ResultCommand, LookingCommand {
@@ -36,29 +35,16 @@ struct StatusCommand: ResultCommand, LookingCommand {
   }
 
   private func lines() throws -> [String] {
-    let files = input.files
-    let inspection = try Inspection(files, console)
-    let report = try StatusReport(
-      inspection, KeptCopy.all(in: inspection.workspace, files),
-      nodes: all ? others(inspection) : nil, joinCheck: watch ? nil : joinCheck(inspection))
-    guard output.format == .json else { return console.fitted(report.lines) }
-    return [String(decoding: try JSON.bytes(of: report.json).dropLast(), as: UTF8.self)]
-  }
-
-  /// The reason why this machine's corosync does not run; nil if it runs, or if it uses another
-  /// file.
-  private func joinCheck(_ inspection: Inspection) throws -> JoinCheck? {
-    if inspection.workspace.cluster != nil { return nil }
-    guard let found = try inspection.editor(reaching: nodes).joinCheck() else { return nil }
-    console.note(
-      found.missing.map { "note: \(escaped($0.label)) was not asked: \(escaped($0.reason))" })
-    return found.check
-  }
-
-  private func others(_ inspection: Inspection) throws -> [StatusReport.ReportedNode] {
-    let (others, missing) = try inspection.editor(reaching: nodes).otherNodes()
-    let file = try inspection.workspace.store.read().bytes
-    return others.map { StatusReport.ReportedNode($0, besides: file) }
-      + missing.map { StatusReport.ReportedNode($0) }
+    let inspection = try Inspection(input.files, console)
+    let status = try ClusterStatus(
+      of: inspection.view(), by: inspection.editor(reaching: nodes), asksMembers: all,
+      explainsStop: !watch)
+    console.note(status.notAsked.map(\.note))
+    let copies = KeptCopy.all(in: inspection.workspace, input.files)
+    guard output.format == .json else {
+      return console.fitted { status.lines($0, keptCopies: copies) }
+    }
+    let json = try JSON.bytes(of: status.json.adding(["keptCopies": copies]))
+    return [String(decoding: json.dropLast(), as: UTF8.self)]
   }
 }

@@ -1,6 +1,6 @@
 /// A line of corosync's log or output, such as `error   [KNET  ] sctp: Unable to create listener
 /// socket`.
-struct DaemonLine {
+struct DaemonLogLine {
   /// The log level; nil if the line has none.
   let level: Substring?
 
@@ -26,4 +26,10 @@ struct DaemonLine {
 
   /// True if the line has the level of an error or a higher one.
   var isError: Bool { ["emerg", "alert", "crit", "error"].contains(level) }
+
+  /// True for the first line that corosync logs when it starts.
+  var isStart: Bool { text.contains("Corosync Cluster Engine ") && text.hasSuffix(" starting up") }
+
+  /// True for the line that only says that corosync ends, without the reason.
+  var isExit: Bool { text.hasPrefix("Corosync Cluster Engine exiting") }
 }

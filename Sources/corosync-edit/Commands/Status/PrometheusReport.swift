@@ -1,52 +1,6 @@
 import CorosyncConf
 import CorosyncSafeEdit
 
-/// The result of `verify` in the format of plugins for Nagios and Icinga.
-///
-/// This is one line with performance data. Source: the guidelines of the Monitoring Plugins
-/// project.
-struct NagiosReport {
-  let line: String
-
-  /// 0 for OK, 1 for WARNING, 2 for CRITICAL.
-  let status: Int32
-
-  init(_ result: VerifyResult) {
-    let (proof, messages) = (result.proof, result.messages)
-    let isCritical = proof.state.quorum?.isQuorate == false || !proof.away.isEmpty
-    let words = ["OK", "WARNING", "CRITICAL"]
-    status = messages.isEmpty ? 0 : isCritical ? 2 : 1
-    let shown = messages.prefix(4).joined(separator: "; ")
-    let rest = messages.count > 4 ? "; and \(messages.count - 4) more" : ""
-    let links = proof.state.links
-    var data = ["members=\(proof.state.joined.count);;;0;\(proof.configuration.nodes.count)"]
-    if let quorum = proof.state.quorum {
-      data.append("votes=\(quorum.totalVotes);;\(quorum.quorum):;0;\(quorum.expectedVotes)")
-    }
-    data.append("links=\(links.count(where: \.isConnected));;;0;\(links.count)")
-    data.append("problems=\(messages.count);;;0")
-    line =
-      Self.line(words[Int(status)], messages.isEmpty ? result.summary : shown + rest)
-      + " | " + data.joined(separator: " ")
-  }
-
-  /// A line without performance data.
-  static func line(_ word: String, _ text: String) -> String {
-    "COROSYNC \(word) - " + text.replacing("|", with: "/").replacing("\n", with: " ")
-  }
-}
-
-extension NagiosReport {
-  /// The exit code for UNKNOWN.
-  static let unknown: Int32 = 3
-
-  /// True if the arguments ask for this report; this works even if other arguments are invalid.
-  static func isWanted(by arguments: [String]) -> Bool {
-    arguments.contains("--format=nagios")
-      || zip(arguments, arguments.dropFirst()).contains { $0 == ("--format", "nagios") }
-  }
-}
-
 /// The result of `verify` as metrics in the text format of Prometheus; all are gauges.
 struct PrometheusReport {
   private(set) var lines: [String] = []
@@ -56,18 +10,16 @@ struct PrometheusReport {
     add("up", "Whether the corosync of this node could be asked.", 0)
   }
 
-  init(_ result: VerifyResult) {
-    let proof = result.proof
-    let view = ClusterView(
-      path: result.path, configuration: proof.configuration, state: proof.state, reason: nil,
-      ownAddresses: nil)
-    let running = StatusReport.Running(proof.state, view)
+  init(_ result: VerifyReport) {
+    let state = result.running.state
+    let running = ClusterStatus.Running(state, result.running.configuration)
     add("up", "Whether the corosync of this node could be asked.", 1)
     add(
       "problems", "How much keeps the cluster from running what the file says.",
-      UInt64(result.messages.count))
-    add("file_config_version", "The config_version of the file.", proof.verification.version)
-    if let quorum = proof.state.quorum {
+      UInt64(result.problems.count))
+    add(
+      "file_config_version", "The config_version of the file.", result.running.verification.version)
+    if let quorum = state.quorum {
       add("quorate", "Whether the cluster is quorate.", quorum.isQuorate ? 1 : 0)
       add("votes", "The votes that are there.", UInt64(quorum.totalVotes))
       add("votes_expected", "The votes that there can be.", UInt64(quorum.expectedVotes))
@@ -78,7 +30,7 @@ struct PrometheusReport {
         "device_votes", "Whether the quorum device votes for this node.", device == .cast ? 1 : 0)
     }
     // corosync still reports a removed node until corosync is restarted; such nodes are left out.
-    let known = Set(proof.configuration.nodes.compactMap(\.id?.value.rawValue))
+    let known = Set(result.running.configuration.nodes.compactMap(\.id?.value.rawValue))
     let members = running.members.filter { $0.joined || known.contains($0.nodeid) }
     add(
       "node_joined", "Whether the node is a member.",

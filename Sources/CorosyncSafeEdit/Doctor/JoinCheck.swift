@@ -35,24 +35,6 @@ package struct JoinCheck: Sendable {
   }
 }
 
-extension MachineReport {
-  /// Returns the problems of the machine's interfaces with the addresses of its node, one clause
-  /// each.
-  package func addressFaults(of node: Node) -> [String] {
-    let all = addresses.compactMap { IPAddress($0) }
-    let out = unplugged.compactMap { IPAddress($0) }
-    return node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
-      guard let address = IPAddress(text.value) else { return nil }
-      if !all.contains(address) {
-        return "no interface has \(address), the address of link \(link)"
-      }
-      return out.contains(address)
-        ? "the interface with \(address), the address of link \(link), is down or has no cable"
-        : nil
-    }
-  }
-}
-
 extension SafeEditor {
   /// Returns the reports of the machines of nodes, in the order of the nodes; empty if the change
   /// is only for this node.
@@ -65,8 +47,7 @@ extension SafeEditor {
   /// asked.
   ///
   /// Returns nil if corosync runs or if it would start with another file.
-  package func joinCheck() throws(SafeEditError) -> (check: JoinCheck, missing: [UnreachableNode])?
-  {
+  func joinCheck() throws(SafeEditError) -> (check: JoinCheck, missing: [UnreachableNode])? {
     let machine = MachineReport.here()
     let live = try rethrowing(store.read())
     guard machine.file.map({ Array($0) }) == live.bytes, !machine.isRunning else { return nil }
@@ -87,7 +68,7 @@ extension SafeEditor {
 
   /// Returns the reasons why nodes are not members, by their ids; empty if the change is only for
   /// this node.
-  package func joinChecks(
+  func joinChecks(
     of away: [NodeID], in configuration: Configuration
   ) -> [NodeID: Result<JoinCheck, UnreachableNode>] {
     let nodes = configuration.nodes(in: Set(away))

@@ -3,7 +3,7 @@ import FoundationEssentials
 import SystemPackage
 
 /// The state of the cluster file system on a node of Proxmox VE.
-struct ProxmoxHealth: Codable, Sendable, Hashable {
+struct ProxmoxState: Codable, Sendable, Hashable {
   /// True if the file system is mounted at `/etc/pve`.
   let isMounted: Bool
 
@@ -18,22 +18,22 @@ struct ProxmoxHealth: Codable, Sendable, Hashable {
   var file: Data?
 
   /// Returns the state of this node; nil if the machine has no pmxcfs database.
-  static func here() -> ProxmoxHealth? {
+  static func here() -> ProxmoxState? {
     let files = BoundedFileSystem()
     guard (try? files.status(at: Pmxcfs.database)) != nil else { return nil }
     let backend = try? ConfigurationBackend(holding: "/etc/pve/corosync.conf", in: files)
     let isMounted = backend?.distributes ?? false
-    var health = ProxmoxHealth(
+    var state = ProxmoxState(
       isMounted: isMounted, localProcess: isMounted ? processStartedAlone() : nil, file: nil)
     // The file is only read if a request for its status succeeds.
     do throws(FileSystemError) {
       _ = try files.status(at: "/etc/pve/corosync.conf")
       let file = isMounted ? try? FileContent.readInTime("/etc/pve/corosync.conf") : nil
-      health.file = file.map { Data($0) }
+      state.file = file.map { Data($0) }
     } catch {
-      health.isDead = isMounted && error.isOfDeadFileSystem
+      state.isDead = isMounted && error.isOfDeadFileSystem
     }
-    return health
+    return state
   }
 
   private static func processStartedAlone() -> Int32? {

@@ -6,9 +6,9 @@ import Glibc
 import SystemPackage
 
 /// The facts about a machine that show the causes of problems.
-package struct MachineHealth: Codable, Sendable {
+package struct MachineState: Codable, Sendable {
   /// The state of the cluster as the running corosync sees it.
-  struct Sight: Codable, Sendable, Hashable {
+  struct DaemonState: Codable, Sendable, Hashable {
     struct Link: Codable, Sendable, Hashable {
       let node: UInt32
       let number: UInt8
@@ -51,7 +51,7 @@ package struct MachineHealth: Codable, Sendable {
     let isWorkedOn: Bool
   }
 
-  package var machine: MachineReport
+  var report: MachineReport
 
   /// The time of the machine's clock, in seconds since 1970.
   var time: Double
@@ -90,7 +90,7 @@ package struct MachineHealth: Codable, Sendable {
   var portHolders: [PortHolder]
 
   /// The state that corosync reports; nil if it does not run or answer.
-  var sight: Sight?
+  var daemon: DaemonState?
 
   /// The addresses that answer, although their links are not connected.
   var answering: [String]
@@ -103,29 +103,35 @@ package struct MachineHealth: Codable, Sendable {
 
   /// The errors that programs have logged since their last start, by the names of their services.
   var logged: [String: [String]]
-  var proxmox: ProxmoxHealth?
+  var proxmox: ProxmoxState?
   var openChange: OpenChange?
 
   /// True if the machine's file was put aside when its node was removed; nil means false.
   var hasRemovedFile: Bool?
+
+  /// The names in the protocol; a property that is missing here is not sent.
+  private enum CodingKeys: String, CodingKey {
+    case report = "machine"
+    case daemon = "sight"
+    case time, release, manager, installer, firewall, services, interfaces, names, refusal
+    case accessFault, process, isStopped, folderFaults, portHolders, answering
+    case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
+  }
 }
 
-extension MachineHealth {
-  /// The first message of the program on the other machine.
-  struct Greeting: Codable { var isThere = true }
-
-  /// Sends a greeting, waits for the request, and sends the health of this machine.
+extension MachineState {
+  /// Sends a greeting, waits for the request, and sends the state of this machine.
   package static func tell() {
     let channel = NodeChannel(reading: .standardInput, writing: .standardOutput)
     defer { ProgramCopy.remove() }
-    guard (try? channel.send(Greeting())) != nil,
+    guard (try? channel.send(NodeConnection.StateGreeting())) != nil,
       (try? channel.line(within: .seconds(60))) ?? nil != nil
     else { return }
     try? channel.send(here())
   }
 
-  /// Returns the health of this machine.
-  static func here() -> MachineHealth {
+  /// Returns the state of this machine.
+  static func here() -> MachineState {
     let process = DaemonProcess.running()?.processID
     let isStopped = process.map { StoppedHolder.state(of: $0) == UInt8(ascii: "T") } ?? false
     let machine = MachineReport.here(askingDaemon: !isStopped)
@@ -133,11 +139,11 @@ extension MachineHealth {
     let services = ServiceState.all()
     let knownNames = names(in: file, besides: machine.hostName)
     let names = knownNames ?? [:]
-    let sight = machine.cluster == nil ? nil : Sight.ofDaemon()
-    let proxmox = ProxmoxHealth.here()
+    let daemon = machine.cluster == nil ? nil : DaemonState.ofDaemon()
+    let proxmox = ProxmoxState.here()
     let device = file?.quorum.device
-    return MachineHealth(
-      machine: machine, time: now(), release: Release.installed()?.description, manager: .here,
+    return MachineState(
+      report: machine, time: now(), release: Release.installed()?.description, manager: .here,
       installer: ["apt", "dnf", "zypper"].first { isInstalled($0) }, firewall: .here,
       services: services,
       interfaces: NetworkInterface.all(), names: knownNames,
@@ -146,10 +152,10 @@ extension MachineHealth {
         HostReader.system(beside: machine.path) { nil }.facts(for: file).uidgidFaults.first
       },
       process: process, isStopped: isStopped, folderFaults: folderFaults(file),
-      portHolders: file.map { portHolders($0, machine, knownNames) } ?? [], sight: sight,
-      answering: file.map { answering($0, machine.cluster, sight, names) } ?? [],
-      hasDeviceCertificates: access(DeviceCertificates.folder, F_OK) == 0,
-      deviceHost: sight?.quorum?.device == "withheld"
+      portHolders: file.map { portHolders($0, machine, knownNames) } ?? [], daemon: daemon,
+      answering: file.map { answering($0, machine.cluster, daemon, names) } ?? [],
+      hasDeviceCertificates: access(DeviceTool.certificateFolder, F_OK) == 0,
+      deviceHost: daemon?.quorum?.device == "withheld"
         ? device.map { answer(of: $0, names) } : nil,
       logged: logged(file, services), proxmox: proxmox,
       openChange: proxmox?.isDead == true ? nil : openChange(),
@@ -186,18 +192,14 @@ extension MachineHealth {
   }
 
   private static func names(in file: Configuration?, besides own: String) -> [String: [String]]? {
-    #if Runtime
+    guard let resolver = Resolver.system else { return nil }
     let written = file?.nodes.flatMap { $0.addresses.values.map(\.value) } ?? []
     let host = file?.quorum.device?.net.host?.value
     let names = Set(written + [own] + [host].compactMap(\.self)).filter { IPAddress($0) == nil }
-    let resolver = SystemResolver().resolver
     return Dictionary(
       uniqueKeysWithValues: names.prefix(64).map { name in
         (name, resolver.addresses(of: name).map(\.description))
       })
-    #else
-    return nil
-    #endif
   }
 
   /// Returns corosync's own reason to refuse the file; the rules describe most errors better.
@@ -206,12 +208,9 @@ extension MachineHealth {
   }
 
   private static func folderFaults(_ file: Configuration?) -> [FolderFault] {
-    let state = file?.projection["system.state_dir"]?.value.text ?? "/var/lib/corosync"
-    let settings = file?.logging.settings
-    let log = ["yes", "on"].contains(settings?.toLogFile?.value) ? settings?.logFile?.value : nil
-    let folders = [
-      state, log.map { FilePath($0).removingLastComponent().string }, "/run", "/dev/shm",
-    ]
+    let work = file?.projection["system.state_dir"]?.value.text ?? "/var/lib/corosync"
+    let log = file.flatMap { DaemonLog.file($0.logging.settings) }
+    let folders = [work, log?.removingLastComponent().string, "/run", "/dev/shm"]
     return folders.compactMap(\.self).compactMap { path in
       var disk = statvfs()
       guard statvfs(path, &disk) == 0 else { return FolderFault(path: path, kind: .missing) }
@@ -222,11 +221,11 @@ extension MachineHealth {
 
   /// Returns the addresses that answer, although their nodes are not connected.
   private static func answering(
-    _ file: Configuration, _ cluster: MachineReport.Cluster?, _ sight: Sight?,
+    _ file: Configuration, _ cluster: MachineReport.Cluster?, _ daemon: DaemonState?,
     _ names: [String: [String]]
   ) -> [String] {
-    guard let cluster, let sight else { return [] }
-    let connected = Set(sight.links.filter(\.isConnected).map { [$0.node, UInt32($0.number)] })
+    guard let cluster, let daemon else { return [] }
+    let connected = Set(daemon.links.filter(\.isConnected).map { [$0.node, UInt32($0.number)] })
     let hasLinks = file.totem.transport == .knet
     let wanted = file.nodes.flatMap { node -> [String] in
       guard let id = node.id?.value.rawValue, id != cluster.node else { return [] }
@@ -255,22 +254,21 @@ extension MachineHealth {
   private static func logged(
     _ file: Configuration?, _ services: [String: ServiceState]?
   ) -> [String: [String]] {
-    var logged: [String: [String]] = [:]
-    for (name, service) in services ?? [:] { logged[name] = service.loggedFaults() }
-    if let faults = file.flatMap({ DaemonLog.faultsSinceStart($0.logging.settings) }) {
-      logged["corosync"] = faults
+    var logged = (services ?? [:]).mapValues { $0.loggedErrors() }
+    if let errors = file.flatMap({ DaemonLog.errorsSinceStart($0.logging.settings) }) {
+      logged["corosync"] = errors
     }
     let secrets = file.map { Secrets(in: $0.document) }
     return logged.mapValues { lines in
-      lines.suffix(100).map { line in
-        let line = String(line.prefix(500))
+      lines.filter { !$0.isExit }.suffix(100).map { line in
+        let line = String(line.text.prefix(500))
         return secrets?.hidden(in: line) ?? line
       }
     }
   }
 }
 
-extension MachineHealth.Sight {
+extension MachineState.DaemonState {
   /// Returns the state that the corosync of this machine reports; nil if it does not answer.
   fileprivate static func ofDaemon() -> Self? {
     #if Runtime
@@ -284,7 +282,7 @@ extension MachineHealth.Sight {
       },
       quorum: state.quorum.map { quorum in
         let flags = status?.flags ?? []
-        return MachineHealth.Quorum(
+        return MachineState.Quorum(
           isQuorate: quorum.isQuorate, votes: quorum.totalVotes, expected: quorum.expectedVotes,
           needed: quorum.quorum,
           waitsForAll: flags.contains(.waitForAll) && !quorum.isQuorate

@@ -1,0 +1,201 @@
+package import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+
+/// The file and the running cluster side by side; the result of `corosync-edit status`.
+package struct ClusterStatus {
+  package let cluster: ConfiguredCluster
+
+  /// Nil if no running daemon uses the file.
+  package let running: Running?
+
+  /// The reports of the other nodes; nil if they were not asked.
+  package private(set) var nodes: [ReportedNode]?
+
+  /// The reason why no corosync runs here; nil if one does, or if that was not checked.
+  package private(set) var joinCheck: JoinCheck?
+
+  /// The nodes that could not be asked for ``joinCheck``.
+  package private(set) var notAsked: [UnreachableNode] = []
+
+  /// The names of nodes that the running cluster still lists and the file no longer has.
+  package let removedNames: [NodeID: String]
+
+  /// Collects the status with the editor of the cluster's file.
+  ///
+  /// `asksMembers` asks the other members for their states. `explainsStop` looks for the reason
+  /// why no corosync runs here.
+  package init(
+    of cluster: ConfiguredCluster, by editor: SafeEditor, asksMembers: Bool, explainsStop: Bool
+  ) throws(SafeEditError) {
+    self.cluster = cluster
+    running = cluster.state.map { Running($0, cluster.configuration) }
+    removedNames = editor.removedNames(in: cluster)
+    if asksMembers {
+      let (others, missing) = try editor.otherNodes()
+      let file = try rethrowing(editor.store.read()).bytes
+      nodes = others.map { ReportedNode($0, besides: file) } + missing.map { ReportedNode($0) }
+    }
+    if explainsStop, running == nil, let found = try editor.joinCheck() {
+      (joinCheck, notAsked) = (found.check, found.missing)
+    }
+  }
+
+  package var transport: String { cluster.configuration.totem.transportName?.value ?? "knet" }
+
+  package var json: JSONObject {
+    let totem = cluster.configuration.totem
+    let links = cluster.linksWithoutAddress.map(\.rawValue)
+    return [
+      "file": cluster.path, "clusterName": totem.clusterName?.value, "transport": transport,
+      "cipher": totem.crypto.effectiveCipher, "hash": totem.crypto.effectiveHash,
+      "fileVersion": totem.configVersion?.value,
+      "running": running?.json.adding(["linksWithoutAddress": links]), "reason": cluster.reason,
+      "nodes": nodes, "taskBeforeUpgrade": cluster.configuration.taskBeforeUpgrade,
+      "problems": joinCheck?.problems, "commands": joinCheck?.commands,
+    ]
+  }
+}
+
+extension ClusterStatus {
+  /// The cluster as this node sees it.
+  package struct Running {
+    package let state: ClusterState
+
+    /// The nodes that corosync reports, and the others in the file.
+    package let members: [MemberJSON]
+
+    /// The links that corosync reports, and those to nodes that are away.
+    package let links: [Link]
+
+    /// The vote of the file's quorum device for this node; nil if there is no device.
+    package let device: ClusterState.DeviceVote?
+
+    package init(_ state: ClusterState, _ configuration: Configuration) {
+      self.state = state
+      let seen = Set(state.members.map(\.id))
+      let absent = configuration.nodes.compactMap(\.id?.value).filter { !seen.contains($0) }
+        .map { ClusterState.Member(id: $0, isJoined: false, configVersion: nil) }
+      members = (state.members + absent).map { MemberJSON($0, in: configuration) }
+      links = Self.links(state, configuration).map { Link($0, state, configuration) }
+      device = configuration.quorum.device.flatMap { _ in state.quorum?.device }
+    }
+
+    private static func links(
+      _ state: ClusterState, _ configuration: Configuration
+    ) -> [ClusterState.Link] {
+      guard configuration.totem.transport == .knet else { return state.links }
+      let known = Set(state.links.map(\.peer)).union([state.localNode])
+      let others = configuration.nodes.flatMap { node -> [ClusterState.Link] in
+        guard let id = node.id?.value, !known.contains(id) else { return [] }
+        return node.addresses.keys.map {
+          ClusterState.Link(peer: id, number: $0, isConnected: false)
+        }
+      }
+      return (state.links + others).sorted { ($0.peer, $0.number) < ($1.peer, $1.number) }
+    }
+
+    package var json: JSONObject {
+      let quorum = state.quorum.map { quorum -> JSONObject in
+        [
+          "quorate": quorum.isQuorate, "totalVotes": quorum.totalVotes,
+          "expectedVotes": quorum.expectedVotes, "needed": quorum.quorum,
+          "device": device?.rawValue,
+        ]
+      }
+      return [
+        "configVersion": state.loadedVersion, "localNode": state.localNode.rawValue,
+        "quorum": quorum, "members": members, "links": links,
+      ]
+    }
+  }
+
+  /// A link from this node to another one.
+  package struct Link: Encodable {
+    package let link: UInt8
+    package let nodeid: UInt32
+    package let name: String?
+    package let connected: Bool
+
+    /// The address that corosync uses, or else the one in the file.
+    package let address: String?
+
+    /// The address in the file if corosync uses another one; otherwise nil.
+    package let addressInFile: String?
+    package let port: Int
+
+    fileprivate init(
+      _ link: ClusterState.Link, _ state: ClusterState, _ configuration: Configuration
+    ) {
+      let node = configuration.node(link.peer)
+      self.link = link.number.rawValue
+      nodeid = link.peer.rawValue
+      name = node?.name?.value
+      connected = link.isConnected
+      let written = node?.addresses[link.number]?.value
+      let running = written.flatMap {
+        state.address(of: link.peer, on: link.number, besides: $0)
+      }
+      address = running.map { "\($0)" } ?? written
+      addressInFile = running == nil ? nil : written
+      port = configuration.port(of: link.number)
+    }
+  }
+
+  /// The state of the cluster as one node sees it.
+  package struct ReportedNode: Encodable {
+    package let name: String
+
+    /// True if the reported node has the same file as the local node.
+    ///
+    /// This and the other facts are nil if the node can't be asked.
+    package var hasSameFile: Bool?
+    package var configVersion: UInt64?
+    package var quorate: Bool?
+    package var members: [UInt32]?
+
+    /// The differences between the node's file and its running configuration, or the reason why the
+    /// node can't be asked.
+    package let messages: [String]
+
+    init(_ node: OtherNode, besides file: [UInt8]) {
+      name = node.label
+      hasSameFile = node.file == file
+      configVersion = node.sight?.version
+      quorate = node.sight?.isQuorate
+      members = node.sight?.members
+      messages = node.sight?.messages ?? ["its corosync gives no answer"]
+    }
+
+    init(_ node: UnreachableNode) {
+      name = node.label
+      messages = ["can't be asked: \(node.reason)"]
+    }
+  }
+}
+
+extension SafeEditor {
+  /// Searches for the names of removed nodes in the running configuration, then in the former
+  /// contents of the file, the newest first.
+  fileprivate func removedNames(in current: ConfiguredCluster) -> [NodeID: String] {
+    var names: [NodeID: String] = [:]
+    var missing = Set(current.state?.members.map(\.id) ?? [])
+      .subtracting(current.configuration.nodes.compactMap(\.id?.value))
+    func search(_ configuration: Configuration) {
+      for node in configuration.nodes {
+        guard let id = node.id?.value, let name = node.name?.value, missing.remove(id) != nil
+        else { continue }
+        names[id] = name
+      }
+    }
+    if missing.isEmpty { return names }
+    if let map = try? cluster?.configuration(within: LiveConfiguration.askLimit) {
+      search(Configuration(RunningDocument(map, release: options.release).document))
+    }
+    for entry in (try? store.journal.list().entries) ?? []
+    where entry.file == store.file.realPath && !missing.isEmpty {
+      if let bytes = try? store.journal.oldBytes(of: entry.id) { search(configuration(bytes)) }
+    }
+    return names
+  }
+}

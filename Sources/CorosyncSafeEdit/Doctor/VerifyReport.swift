@@ -1,0 +1,143 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// A comparison of all members with the file; encodes as the JSON of `corosync-edit verify`.
+public struct VerifyReport: Sendable, Encodable {
+  /// A reason why the cluster does not run the file.
+  public struct Problem: Sendable, CustomStringConvertible {
+    /// The kinds of problems; later versions may add more.
+    public enum Kind: Sendable {
+      /// No working interface of this machine has the address of one of its links.
+      case address
+      /// A node of the file is not a member.
+      case nodeAway
+      /// A version, a value, a link or the quorum is not as the file says, or is not known.
+      case runningState
+      /// A node has another file or key file.
+      case otherFile
+    }
+
+    /// The kind of the problem.
+    public let kind: Kind
+
+    /// The other node that has or reports the problem; nil if no single one is known.
+    public var node: String?
+
+    /// The problem as one clause.
+    public let description: String
+
+    /// The reasons why the node is away; nil for other problems, and if its machine was not asked.
+    package var joinCheck: JoinCheck?
+  }
+
+  /// All problems; empty if the cluster runs the file.
+  public internal(set) var problems: [Problem]
+
+  /// The members whose files could not be compared.
+  public let notAsked: [UnreachableNode]
+
+  package let path: String
+  package let file: [UInt8]
+
+  /// The comparison on this node.
+  package let running: RunningProof
+  package let others: [OtherNode]
+
+  /// True if there are no ``problems``.
+  public var isVerified: Bool { problems.isEmpty }
+
+  /// True if the cluster has no quorum or a node is away.
+  package var isCritical: Bool { running.state.quorum?.isQuorate == false || !running.away.isEmpty }
+
+  /// True if the ``Doctor`` may find the cause of a problem.
+  package var isForDoctor: Bool {
+    !running.away.isEmpty
+      || running.verification.failures.contains { failure in
+        switch failure {
+        case .linkDown, .notQuorate, .deviceSilent, .memberLost, .memberVersion: true
+        default: false
+        }
+      }
+  }
+
+  /// Encodes the report; the problems are in the field `failures`.
+  public func encode(to encoder: any Encoder) throws {
+    let json: JSONObject = [
+      "verified": isVerified, "file": path, "configVersion": running.verification.version,
+      "failures": problems.map(\.description), "notAsked": notAsked.map(\.label),
+      "members": running.state.members.map { MemberJSON($0, in: running.configuration) },
+    ]
+    try json.encode(to: encoder)
+  }
+}
+
+extension SafeEditor {
+  /// Checks that the cluster runs the file, and that all members have the same file.
+  ///
+  /// The other nodes are asked only if ``EditOptions/reach`` is set. Throws ``NoClusterError`` if no
+  /// running corosync uses the file, and ``SafeEditError`` if the file or the daemon can't be read.
+  public func verify() throws -> VerifyReport {
+    typealias Problem = VerifyReport.Problem
+    guard let running = try runningProof() else {
+      let found = try joinCheck()
+      throw NoClusterError(joinCheck: found?.check, notAsked: found?.missing ?? [])
+    }
+    let copies = copyFaults(in: running)
+    let (others, missing) = try otherNodes()
+    let file = try rethrowing(store.read()).bytes
+    let own = running.messages
+    let node = own.isEmpty ? nil : running.configuration.node(running.state.localNode)
+    var problems = node.map { MachineReport.here().addressProblems(of: $0) } ?? []
+    problems += absences(in: running)
+    problems += own.dropFirst(running.away.count).map {
+      Problem(kind: .runningState, description: $0)
+    }
+    problems += copies.messages.map { Problem(kind: .otherFile, description: $0) }
+    for other in others {
+      func add(_ kind: Problem.Kind, _ text: String) {
+        problems.append(
+          Problem(kind: kind, node: other.label, description: escaped(other.label) + text))
+      }
+      if other.file != file { add(.otherFile, " has another file than this node") }
+      // The problems that only the other node sees.
+      for text in other.sight?.messages ?? ["it gives no answer"] where !own.contains(text) {
+        add(.runningState, ": \(text)")
+      }
+    }
+    return VerifyReport(
+      problems: problems, notAsked: copies.missing + missing, path: store.file.path.string,
+      file: file, running: running, others: others)
+  }
+
+  /// Returns a problem for each node that is away, with the reasons if its machine can be asked.
+  private func absences(in running: RunningProof) -> [VerifyReport.Problem] {
+    let checks = joinChecks(of: running.away, in: running.configuration)
+    return running.away.map { id in
+      let label = running.configuration.node(id)?.label ?? "nodeid \(id)"
+      let reason =
+        switch checks[id] {
+        case .success(let check): ": " + check.problems.joined(separator: "; ")
+        case .failure(let node): ", and \(node.problem)"
+        case nil: ""
+        }
+      return VerifyReport.Problem(
+        kind: .nodeAway, node: label, description: "\(label) is away\(reason)",
+        joinCheck: try? checks[id]?.get())
+    }
+  }
+}
+
+extension MachineReport {
+  /// Returns the problems of the machine's interfaces with the addresses of its node.
+  fileprivate func addressProblems(of node: Node) -> [VerifyReport.Problem] {
+    let all = addresses.compactMap { IPAddress($0) }
+    let out = unplugged.compactMap { IPAddress($0) }
+    return node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
+      guard let address = IPAddress(text.value) else { return nil }
+      let name = "\(address), the address of link \(link)"
+      if !all.contains(address) { return "no interface has \(name)" }
+      return out.contains(address) ? "the interface with \(name), is down or has no cable" : nil
+    }.map { VerifyReport.Problem(kind: .address, description: $0) }
+  }
+}

@@ -1,0 +1,33 @@
+import Dispatch
+import Synchronization
+
+/// Runs asynchronous work from synchronous code and returns its result.
+///
+/// The program's main function is synchronous because an asynchronous one starts more slowly.
+/// The work needs a free thread of Swift's pool, so not all of these may wait here at once.
+package func blocking<Value: Sendable, Failure>(
+  _ work: @Sendable @escaping () async throws(Failure) -> Value
+) throws(Failure) -> Value {
+  let outcome = Outcome<Value, Failure>()
+  let done = DispatchSemaphore(value: 0)
+  Task.detached {
+    let result: Result<Value, Failure>
+    do throws(Failure) {
+      result = .success(try await work())
+    } catch {
+      result = .failure(error)
+    }
+    outcome.result.withLock { $0 = result }
+    done.signal()
+  }
+  done.wait()
+  guard let result = outcome.result.withLock({ $0 }) else {
+    preconditionFailure("the task ended without a result")
+  }
+  return try result.get()
+}
+
+/// A box that carries the result from the task to the waiting thread.
+private final class Outcome<Value: Sendable, Failure: Error>: Sendable {
+  let result = Mutex<Result<Value, Failure>?>(nil)
+}
