@@ -170,9 +170,9 @@ extension NodeAgent {
       try watch(over: id)
       try journal.leave(decision, for: id)
       let isRead = clock.poll(every: .milliseconds(50), within: .seconds(10)) {
-        journal.word(for: id) == nil ? true : nil
+        journal.decision(for: id) == nil ? true : nil
       }
-      if isRead == nil { journal.forgetWord(for: id) }
+      if isRead == nil { journal.forgetDecision(for: id) }
     }
     // The guard may have completed the change just now.
     let now = try journal.entry(id)

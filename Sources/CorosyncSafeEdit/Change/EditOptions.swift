@@ -51,6 +51,7 @@ public struct EditOptions: Sendable {
   /// file.
   ///
   /// Each node then runs `corosync-edit`, which must be installed on this one.
+  /// ``SafeEditor/live(path:command:options:observer:)`` sets this unless ``leavesOthers`` is true.
   public var reach: NodeReach?
 
   /// The reader of the copies that other nodes have of a shared file.
@@ -74,6 +75,9 @@ public struct EditOptions: Sendable {
 
   /// The reason why the daemon that uses the file can't be asked; nil if it can, or if there is none.
   var unaskedDaemon: String?
+
+  /// True if `corosync-edit`, which changes the files of all nodes, is not installed.
+  var lacksProgram = false
 
   /// Creates the default options, which override no checks.
   public init() {}

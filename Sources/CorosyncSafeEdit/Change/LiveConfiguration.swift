@@ -111,11 +111,15 @@ package struct LiveConfiguration: Sendable {
 extension SafeEditor {
   /// Returns an editor for the file of the running corosync, with all checks of the command.
   ///
+  /// If each node has its own file, the editor changes all of them. For that it starts the
+  /// `corosync-edit` that is installed on this machine, and reaches the other nodes with ssh. Set
+  /// ``EditOptions/leavesOthers`` to change only this node's file.
+  ///
   /// - Parameters:
   ///   - path: The path of the file; nil for the one that the running corosync uses.
   ///   - command: The name of the program that makes the changes, for the journal.
-  ///   - options: The options of the changes; ``EditOptions/host`` is filled in, and so is
-  ///     ``EditOptions/release`` unless you have set it.
+  ///   - options: The options of the changes; ``EditOptions/host`` is filled in, and so are
+  ///     ``EditOptions/release`` and ``EditOptions/reach`` unless you have set them.
   ///   - observer: The receiver of questions and events. The default writes every change that
   ///     passes all checks without a question.
   /// - Returns: The editor, which has not read the file yet.
@@ -124,6 +128,19 @@ extension SafeEditor {
     path: String? = nil, command: String, options: EditOptions = EditOptions(),
     observer: any EditObserver = SilentObserver()
   ) throws(StoreError) -> SafeEditor {
-    try LiveConfiguration(path: path, command: command).editor(options, observer: observer)
+    let live = try LiveConfiguration(path: path, command: command)
+    var options = options
+    options.lacksProgram = access(ProgramFile.path.string, X_OK) != 0
+    // A shared file reaches all nodes without the program, which only adds checks of these nodes.
+    let needsNoProgram = options.lacksProgram && live.store.backend.distributes
+    if options.reach == nil, !options.leavesOthers, !NodeReach.isSwitchedOff, !needsNoProgram {
+      options.reach = NodeReach()
+    }
+    return live.editor(options, observer: observer)
   }
+}
+
+extension NodeReach {
+  /// True if the variable `COROSYNC_EDIT_HERE` says that the nodes share one file.
+  package static var isSwitchedOff: Bool { variable("COROSYNC_EDIT_HERE") ?? "" != "" }
 }

@@ -3,6 +3,9 @@ public import CorosyncStore
 
 /// A change that is ready to be written, with its effect and the objections to it.
 public struct PreparedEdit: Sendable {
+  /// The path of the file as the user gave it.
+  let path: String
+
   /// The file before the change.
   public let snapshot: Snapshot
 

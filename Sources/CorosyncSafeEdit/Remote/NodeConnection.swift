@@ -41,6 +41,9 @@ final class NodeConnection: Sendable {
     var number = 0
     var isLost = false
 
+    /// The number of the request that the other side did not answer in time; nil if there is none.
+    var unanswered: Int?
+
     /// The notice to show if the answer takes long; nil if the user already expects a wait.
     var notice: WaitNotice?
   }
@@ -82,6 +85,9 @@ final class NodeConnection: Sendable {
     !state.withLock({ $0.isLost }) && (try? process.channel.hasInput()) == false
   }
 
+  /// True if the connection is lost, unless the other side was only too slow for the last request.
+  var isBroken: Bool { state.withLock { $0.isLost && $0.unanswered != $0.number } }
+
   /// Sends a request; ``answer(within:isStopped:)`` waits for the answer.
   ///
   /// A lost node gets no more requests, because it may have undone the change in the meantime.
@@ -116,7 +122,7 @@ final class NodeConnection: Sendable {
       let now = clock.uptime()
       state.withLock { $0.notice?.tell(at: now, [label]) }
       guard now < deadline else {
-        state.withLock { $0.isLost = true }
+        state.withLock { ($0.isLost, $0.unanswered) = (true, $0.number) }
         return .refused("it does not answer any more")
       }
     }

@@ -113,7 +113,7 @@ extension Journal {
   }
 
   /// The last decision about an entry; nil if there is none.
-  public func word(for id: EntryID) -> UserDecision? {
+  public func decision(for id: EntryID) -> UserDecision? {
     let path = path(of: id).appending(EntryFile.word)
     guard let bytes = try? fileSystem.content(of: path, limit: 100) else { return nil }
     let text = String(decoding: bytes.dropLast(), as: UTF8.self)
@@ -127,7 +127,15 @@ extension Journal {
   }
 
   /// Removes the decision about an entry, after it was carried out.
-  public func forgetWord(for id: EntryID) {
+  public func forgetDecision(for id: EntryID) {
     try? fileSystem.removeFile(path(of: id).appending(EntryFile.word))
   }
+
+  /// The former name of ``decision(for:)``.
+  @available(*, deprecated, renamed: "decision(for:)")
+  public func word(for id: EntryID) -> UserDecision? { decision(for: id) }
+
+  /// The former name of ``forgetDecision(for:)``.
+  @available(*, deprecated, renamed: "forgetDecision(for:)")
+  public func forgetWord(for id: EntryID) { forgetDecision(for: id) }
 }

@@ -37,7 +37,7 @@ struct ChangeReporter: EditObserver {
       console.note(lines)
       return true
     }
-    console.complain(lines + text.remarks)
+    console.complain(lines + text.warnings)
     guard console.isInteractive else {
       console.complain("error: not confirmed; give --yes to begin without being asked")
       return false
@@ -69,11 +69,11 @@ struct ChangeReporter: EditObserver {
     if isConfirmed {
       guard !console.isForPrograms, !isKnown else { return true }
       console.output(text.difference + text.plan)
-      console.note(text.remarksOnCluster)
+      console.note(text.warningsOnCluster)
       return true
     }
     guard console.isInteractive else { return false }
-    console.complain(text.difference + text.plan + text.remarks)
+    console.complain(text.difference + text.plan + text.warnings)
     return agrees(to: question)
   }
 

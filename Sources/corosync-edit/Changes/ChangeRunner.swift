@@ -99,11 +99,11 @@ struct ChangeRunner {
           rawValue: CModeT(outcome.edit.snapshot.status.permissions)))
     }
     if output.format == .json {
-      try console.output(json: JSONObject(outcome, file: workspace.path))
+      try console.output(json: outcome)
     } else if let path = options.output {
-      // The file is not in place yet, so its remarks are shown now.
+      // The file is not in place yet, so its warnings are shown now.
       let text = EditText(edit: outcome.edit, path: path == "-" ? "<stdout>" : path)
-      console.note(text.remarks + outcome.warnings.map { "warning: \($0)" })
+      console.note(text.warnings + outcome.warnings.map { "warning: \($0)" })
     } else {
       show(outcome, source)
     }
@@ -136,8 +136,8 @@ struct ChangeRunner {
     // For every other outcome the differences were shown before the change was made.
     let isDryRun = outcome.result == .dryRun
     if isDryRun { console.output(text.difference + text.plan) }
-    console.output(ending.proof)
-    console.note(isDryRun ? text.remarks : text.remarksOnFile)
+    console.output(ending.memberLines)
+    console.note(isDryRun ? text.warnings : text.warningsOnFile)
     console.note(outcome.warnings.map { "warning: \($0)" })
     console.output(ending.summary)
     if options.nodes.reach(for: console) != nil {
@@ -175,10 +175,10 @@ struct ChangeRunner {
     case .staleCandidate(let base?, let live, _): console.showChanges(from: base, to: live.bytes)
     case .unfinished(let entry, let recovery):
       console.complain(recovery.result.reasons.map { "error: \($0)" })
-      console.complain("change \(entry.id): \(recovery.words.1)")
+      console.complain("change \(entry.id): \(recovery.explanation)")
     case .declined(let edit) where !console.isInteractive && !inSteps:
       let text = text(edit, source)
-      console.complain(text.difference + text.plan + text.remarks)
+      console.complain(text.difference + text.plan + text.warnings)
       console.complain("error: \(Self.notConfirmed)")
       return
     case .declined:
@@ -199,11 +199,11 @@ struct ChangeRunner {
   private func showJSON(_ error: SafeEditError) throws {
     switch error {
     case .refused(let edit):
-      try console.output(json: JSONObject("refused", edit, file: workspace.path))
+      try console.output(json: JSONObject("refused", edit))
     case .declined(let edit):
       let reason = console.isInteractive ? error.description : Self.notConfirmed
       try console.output(
-        json: JSONObject("declined", edit, file: workspace.path, reasons: [reason]))
+        json: JSONObject("declined", edit, reasons: [reason]))
     default:
       try console.output(json: JSONObject(failed: workspace.path, [error.description]))
     }

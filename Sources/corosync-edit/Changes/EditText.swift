@@ -37,10 +37,10 @@ struct EditText {
   }
 
   /// Findings and hazards that deserve attention, but don't stop the change.
-  var remarks: [String] { remarksOnFile + remarksOnCluster }
+  var warnings: [String] { warningsOnFile + warningsOnCluster }
 
   /// The hazards that don't stop the change, which the user must see before it is made.
-  var remarksOnCluster: [String] {
+  var warningsOnCluster: [String] {
     edit.plan.hazards.filter { !edit.objections.hazards.contains($0) }.map { hazard in
       let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
       return
@@ -49,7 +49,7 @@ struct EditText {
   }
 
   /// The findings that don't stop the change.
-  var remarksOnFile: [String] {
+  var warningsOnFile: [String] {
     let text = findingText
     let refused = Set(edit.objections.findings)
     let new = edit.newFindings.filter { !refused.contains($0) }.flatMap { text.lines($0) }
@@ -125,7 +125,8 @@ struct OutcomeText {
     }
   }
 
-  var proof: [String] {
+  /// The state of each member after the change, one line each.
+  var memberLines: [String] {
     guard let state = outcome.state else { return [] }
     var advice: [String] = []
     switch outcome.result {

@@ -13,7 +13,7 @@ struct SeriesRunner {
 
   /// Prints the result of a series; throws the exit code unless it succeeded.
   func finish(_ outcome: SeriesOutcome) throws {
-    if output.format == .json { try console.output(json: json(outcome)) }
+    if output.format == .json { try console.output(json: outcome) }
     try show(outcome)
   }
 
@@ -32,10 +32,6 @@ struct SeriesRunner {
     }
   }
 
-  func json(_ outcome: SeriesOutcome) -> JSONObject {
-    JSONObject(outcome, file: workspace.path, release: workspace.release)
-  }
-
   /// Shows the result of a series as text; throws the exit code unless it succeeded.
   func show(_ outcome: SeriesOutcome) throws {
     let text = SeriesText(
@@ -43,7 +39,7 @@ struct SeriesRunner {
     if output.format == .text {
       if case .dryRun = outcome.ending { showSteps(of: outcome.series, from: outcome.position) }
       if let last = outcome.lastStep {
-        console.output(OutcomeText(outcome: last, path: workspace.path).proof)
+        console.output(OutcomeText(outcome: last, path: workspace.path).memberLines)
       }
       console.output(text.summary)
     }
@@ -55,7 +51,7 @@ struct SeriesRunner {
     } else if case .failed(let step) = outcome.ending, case .rolledBack = step.result {
       // The reasons were printed when the rollback began.
     } else {
-      console.complain(text.reasons.map { "error: \($0)" })
+      console.complain(outcome.reasons.map { "error: \($0)" })
     }
     console.complain(text.advice)
     if outcome.exitStatus != .done { throw outcome.exitStatus.code }
@@ -184,13 +180,6 @@ struct SeriesText {
     return details + ["error: \(error)"]
   }
 
-  var reasons: [String] {
-    switch outcome.ending {
-    case .stopped(let error): error.objections + [error.description]
-    case .failed(let step): step.result.nameAndReasons.1
-    case .completed, .unconfirmed, .dryRun, .dropped, .paused, .overtaken: []
-    }
-  }
 }
 
 extension SafeEditError {

@@ -44,33 +44,7 @@ struct HistoryCommand: ResultCommand {
   }
 }
 
-struct EntryJSON: Encodable {
-  let id: String
-  let time: String
-  let file: String
-  let stage: String
-  let oldVersion: UInt64?
-  let newVersion: UInt64?
-  let command: String
-  let user: UInt32
-  let login: String?
-  let undoes: String?
-  let note: String?
-
-  init(_ entry: JournalEntry) {
-    id = entry.id.description
-    time = entry.id.time.description
-    file = entry.file.string
-    stage = entry.stage.rawValue
-    oldVersion = entry.change.oldVersion.flatMap { UInt64($0) }
-    newVersion = entry.change.newVersion.flatMap { UInt64($0) }
-    command = entry.change.command
-    user = entry.change.user
-    login = entry.change.login
-    undoes = entry.change.undoes?.description
-    note = entry.note
-  }
-
+extension EntryJSON {
   var line: String {
     let versions = [oldVersion, newVersion].map { $0.map { String($0) } ?? "none" }
       .joined(separator: " -> ")

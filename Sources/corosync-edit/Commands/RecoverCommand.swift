@@ -75,7 +75,7 @@ struct RecoverCommand: ResultCommand {
     let outcome = try worst == 0 ? series.map { try runner.resume($0, direction) } : nil
     if output.format == .json {
       let json: JSONObject = [
-        "changes": recoveries.map(\.json), "series": outcome.map { runner.json($0) },
+        "changes": recoveries, "series": outcome,
         "keptCopies": copies,
       ]
       try console.output(json: json)
@@ -97,55 +97,7 @@ struct RecoverCommand: ResultCommand {
   }
 }
 
-extension Recovery {
-  fileprivate var summary: String {
-    result == .inProgress ? words.1 : "found at stage \(entry.stage.rawValue); \(words.1)"
-  }
-
-  fileprivate var json: JSONObject {
-    [
-      "entry": EntryJSON(entry), "result": words.0, "summary": summary,
-      "reasons": result.reasons, "removedFiles": removedFiles, "warnings": warnings,
-    ]
-  }
-
-  /// The name of the result in JSON, and its description in words.
-  var words: (String, String) {
-    result == .verified && entry.change.undoes != nil
-      ? ("verified", "the old content is back, and every member was seen to run it")
-      : result.words
-  }
-}
-
 extension Recovery.Result {
-
-  fileprivate var words: (String, String) {
-    switch self {
-    case .notWritten: ("not-written", "the file has the old content, and the change is closed")
-    case .verified:
-      ("verified", "the new content is in place, and every member was seen to run it")
-    case .completed: ("completed", "the new content is in place")
-    case .rolledBack: ("rolled-back", "the old content is back")
-    case .overtaken: ("overtaken", "someone else changed the file since; the change is closed")
-    case .failed: ("failed", "it could be neither proved nor undone")
-    case .waiting(.old, _):
-      (
-        "waiting",
-        "the old content is in the file for the next start of corosync, which does not run here; "
-          + "until then the change stays open"
-      )
-    case .waiting:
-      ("waiting", "corosync does not run here, so the content of the file can't be proved yet")
-    case .waitingForOthers:
-      (
-        "waiting",
-        "it was made on all nodes, and corosync does not run here; the others know which file is right"
-      )
-    case .kept: ("kept", "the change is closed without verification, and the file stays as it is")
-    case .inProgress: ("in-progress", "another program is working on it")
-    }
-  }
-
   var advice: [String] {
     switch self {
     case .notWritten, .verified, .completed, .rolledBack, .overtaken, .inProgress: []

@@ -88,7 +88,7 @@ struct ReloadCommand: ResultCommand {
     } catch {
       if case .refused(let edit) = error {
         if output.format == .json {
-          try console.output(json: JSONObject("refused", edit, file: workspace.path))
+          try console.output(json: JSONObject("refused", edit))
         }
         console.complain(EditText(edit: edit, path: workspace.path).objections)
         throw Failure(.refused, "nothing was loaded")

@@ -136,7 +136,7 @@ struct NodeOptions: ParsableArguments {
 
   /// The way to reach the other nodes; nil if only this node's file is changed.
   func reach(for console: Console) -> NodeReach? {
-    guard !here, variable("COROSYNC_EDIT_HERE") ?? "" == "" else { return nil }
+    guard !here, !NodeReach.isSwitchedOff else { return nil }
     return ssh.reach(for: console)
   }
 }

@@ -39,7 +39,7 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
   mutating func loadAndVerify() -> [String] {
     if let reason = observer.interruption { return [reason] }
     mayBeLoaded = true
-    return loadAndVerify(version, isStoppable: true)
+    return loadAndVerify(version, isStoppable: true).map(\.description)
   }
 
   mutating func keep() -> EditOutcome {
@@ -58,19 +58,20 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
 
   /// Sends a request to all nodes; returns the reasons of those that did not carry it out.
   private mutating func failures(of task: NodeTask) -> [String] {
-    failures(group.ask(task, within: Self.stepLimit))
+    failures(group.ask(task, within: Self.stepLimit)).map(\.description)
   }
 
   /// Returns the reasons of nodes that did not carry out a request; empty if all did.
   private mutating func failures(
     _ answers: [(node: NodeConnection, answer: NodeAnswer)]
-  ) -> [String] {
-    var reasons: [String] = []
+  ) -> [Objection] {
+    var reasons: [Objection] = []
     for (node, answer) in answers {
       if case .done(let new) = answer {
         warnings += new.map { "\(node.label): \($0)" }
       } else {
-        reasons.append("\(node.label): \(answer.refusal ?? NodeAnswer.makesNoSense)")
+        reasons.append(
+          Objection(node: node.label, message: answer.refusal ?? NodeAnswer.makesNoSense))
       }
     }
     return reasons
@@ -79,25 +80,22 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
   /// Makes all nodes load their files and check that the cluster runs them.
   ///
   /// The nodes load them twice if links still use the ping timers of the previous token timeout.
-  private mutating func loadAndVerify(_ version: UInt64, isStoppable: Bool) -> [String] {
+  private mutating func loadAndVerify(_ version: UInt64, isStoppable: Bool) -> [Objection] {
     var load = loadOnce(version, as: .reloading, isStoppable: isStoppable)
     if load.reasons.isEmpty, load.needsReload {
       load = loadOnce(version, as: .reloadingForPings, isStoppable: isStoppable)
     }
-    warnings += load.doubts
+    warnings += load.warnings
     return load.reasons
   }
 
   private mutating func loadOnce(
     _ version: UInt64, as event: EditEvent, isStoppable: Bool
-  ) -> NodeLoadResult {
+  ) -> (reasons: [Objection], needsReload: Bool, warnings: [String]) {
     let (observer, clock) = (observer, clock)
     var interruption: String? { isStoppable ? observer.interruption : nil }
-    var result = NodeLoadResult(reasons: [], needsReload: false, doubts: [])
-    if let interruption {
-      result.reasons = [interruption]
-      return result
-    }
+    var result = (reasons: [Objection](), needsReload: false, warnings: [String]())
+    if let interruption { return ([Objection(message: interruption)], false, []) }
     observer.report(event)
     // This node tells all others to load their files. In a rollback, the next node is asked if this
     // one fails.
@@ -119,18 +117,15 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
       }
       return interruption != nil
     }
-    if let interruption {
-      result.reasons = [interruption]
-      return result
-    }
+    if let interruption { return ([Objection(message: interruption)], false, []) }
     for (node, answer) in answers {
       guard case .proof(let load) = answer else {
         result.reasons += failures([(node, answer)])
         continue
       }
-      result.reasons += load.reasons.map { "\(node.label): \($0)" }
+      result.reasons += load.reasons.map { Objection(node: node.label, message: $0) }
       result.needsReload = result.needsReload || load.needsReload
-      result.doubts += load.doubts.map { "\(node.label): \($0)" }
+      result.warnings += load.doubts.map { "\(node.label): \($0)" }
     }
     return result
   }
@@ -151,6 +146,7 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
     let version = version + 1
     let answers = group.ask(.goBack(isPlaced: true), within: Self.stepLimit)
     let lost = failures(answers)
+    let broken = group.filter(\.isBroken).map(\.label)
     var unverified = loadAndVerify(version, isStoppable: false)
     let ready = answers.filter { if case .done = $0.answer { true } else { false } }.map(\.node)
     if !unverified.isEmpty, ready.count > 1 {
@@ -159,14 +155,14 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
       for node in ready.dropFirst() { _ = [node].ask(.reload, within: Self.stepLimit) }
       unverified = loadAndVerify(version, isStoppable: false)
     }
-    let living = unverified.filter { !lost.contains($0) }
+    let living = unverified.filter { !broken.contains($0.node) }.map(\.description)
     // If no node answers any more, none was seen to run the old content, and the guards may have
     // kept the new content.
     guard living.isEmpty, lost.count < group.count else {
       return uncertain(reasons + living, version)
     }
     _ = group.ask(.close, within: Self.stepLimit)
-    warnings += lost
+    warnings += lost.map(\.description)
     return outcome(.rolledBack(reasons: reasons), version)
   }
 

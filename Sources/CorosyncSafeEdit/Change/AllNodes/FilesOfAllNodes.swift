@@ -20,11 +20,11 @@ final class FilesOfAllNodes: ChangedFiles, EditPart {
     for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext, _ mode: ChangeMode,
     isRepeated: Bool
   ) throws(SafeEditError) {
-    let nodes = OtherMembers(context: context).nodes(changedBy: draft)
+    let members = OtherMembers(context: context)
+    let nodes = members.nodes(changedBy: draft)
     guard !nodes.isEmpty, let reach = context.options.reach, let local = draft.state?.localNode
     else { return nil }
-    let (group, missing) = reach.connect(
-      to: nodes, from: local, state: context.store.journal.directory.path)
+    let (group, missing) = try members.connect(to: nodes, from: local, by: reach)
     guard missing.isEmpty else { throw .unreachable(missing, draft) }
     if let reason = context.observer.interruption { throw .interrupted(reason) }
     (self.context, self.mode, self.request, self.group) = (context, mode, request, group)

@@ -79,7 +79,20 @@ struct OtherMembers: EditPart {
     guard let reach = options.reach, let state, changesAllNodes(state) else { return nil }
     let wanted = (members ?? state.joinedIDs).subtracting([excluded].compactMap(\.self))
     let nodes = try liveConfiguration().nodes(in: wanted)
-    return reach.connect(to: nodes, from: state.localNode, state: store.journal.directory.path)
+    return try connect(to: nodes, from: state.localNode, by: reach)
+  }
+
+  /// Starts the agents of nodes; throws if there is no program for them.
+  func connect(
+    to nodes: [Node], from local: NodeID, by reach: NodeReach
+  ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode]) {
+    if options.lacksProgram {
+      throw .edit(
+        .refused(
+          "each node has its own file, and corosync-edit, which changes them, is not installed here",
+          instead: "install it on this node, in /usr/sbin or in a folder of PATH"))
+    }
+    return reach.connect(to: nodes, from: local, state: store.journal.directory.path)
   }
 
   /// Returns the file of the node with this name, nodeid or ssh target, and its key file.

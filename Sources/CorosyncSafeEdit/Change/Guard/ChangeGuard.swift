@@ -106,9 +106,9 @@ package struct ChangeGuard: EditPart {
       guard let content = readContent() else {
         return close(.abandoned, "someone else changed the file", .overtaken)
       }
-      let decision = journal.word(for: entry.id)
+      let decision = journal.decision(for: entry.id)
       if decision == .told {
-        journal.forgetWord(for: entry.id)
+        journal.forgetDecision(for: entry.id)
         return end(content)
       }
       if isOfNoDaemon {
@@ -119,9 +119,9 @@ package struct ChangeGuard: EditPart {
       }
       if let decision {
         follow(decision, content, rule)
-        journal.forgetWord(for: entry.id)
+        journal.forgetDecision(for: entry.id)
         // On a read-only disk the decision can't be deleted; the pause prevents a busy loop.
-        if journal.word(for: entry.id) != nil { clock.sleep(for: .seconds(1)) }
+        if journal.decision(for: entry.id) != nil { clock.sleep(for: .seconds(1)) }
         idleSince = nil
         continue
       }
@@ -168,7 +168,7 @@ package struct ChangeGuard: EditPart {
 
   /// Waits until the user decides or the time is over.
   private func rest(for limit: Duration) {
-    _ = clock.poll(every: .milliseconds(200), within: limit) { journal.word(for: entry.id) }
+    _ = clock.poll(every: .milliseconds(200), within: limit) { journal.decision(for: entry.id) }
   }
 
   /// Returns which of the change's contents the file has.

@@ -12,7 +12,9 @@ struct UnconfirmedSteps {
   private static let limit = Duration.seconds(1800)
 
   private let editor: SafeEditor
-  private let command: String
+
+  /// The command that began the series.
+  private let purpose: String
 
   /// Returns nil if the change was not the last step of several, or if it was not undone.
   init?(after change: JournalEntry, _ result: Recovery.Result, in live: LiveConfiguration) {
@@ -20,18 +22,18 @@ struct UnconfirmedSteps {
     case .rolledBack, .notWritten: break
     default: return nil
     }
-    guard change.deadline != nil else { return nil }
+    guard change.deadline != nil, let step = StepCommand(change.change.command) else { return nil }
     var options = EditOptions(reachingFrom: live.machine)
     // A node may be missing, and the user can't be asked to override that check.
     options.forced = [Preflight.Check.members.rawValue]
     editor = live.editor(options, observer: SilentObserver())
-    command = change.change.command
+    purpose = step.purpose
     if series == nil { return nil }
   }
 
   private var series: ChangeSeries? {
     let open = try? editor.openSeries().first
-    return open.flatMap { command.hasPrefix($0.plan.purpose) ? $0 : nil }
+    return open.flatMap { $0.plan.purpose == purpose ? $0 : nil }
   }
 
   /// Undoes the steps unless another program does; returns when none is left.

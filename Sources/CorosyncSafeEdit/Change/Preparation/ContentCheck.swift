@@ -1,6 +1,7 @@
 import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
+import SystemPackage
 
 /// Checks a content against the rules, the hazards of a reload and the running cluster.
 struct ContentCheck: EditPart {
@@ -42,7 +43,8 @@ struct ContentCheck: EditPart {
           && !($0.isForcible && mode.forced.contains($0.check.rawValue))
       })
     return PreparedEdit(
-      snapshot: snapshot, live: live, candidate: candidate, addedLine: addedLine, newFindings: new,
+      path: store.file.path.string, snapshot: snapshot, live: live, candidate: candidate,
+      addedLine: addedLine, newFindings: new,
       oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections)
   }
 

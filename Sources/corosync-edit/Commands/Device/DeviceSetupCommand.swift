@@ -250,16 +250,16 @@ struct DeviceSetup {
       ].compactMap(\.self)
     if change.dryRun {
       if output.format == .json {
-        try console.output(json: JSONObject(preview, file: path))
+        try console.output(json: JSONObject(preview))
       } else {
         console.output(lines)
       }
-      console.note(text.remarks + remarks)
+      console.note(text.warnings + remarks)
       if output.format == .text { console.output("dry run: nothing was changed") }
       throw ExitStatus.done.code
     }
     try Job(workspace, output)
-      .ask("Set it up?", after: lines + text.remarks + remarks, isConfirmed: change.yes)
+      .ask("Set it up?", after: lines + text.warnings + remarks, isConfirmed: change.yes)
   }
 
   private func finish(
@@ -270,7 +270,7 @@ struct DeviceSetup {
         "host": host, "hasNewCertificates": hasNewCertificates,
         "votesOn": machines.nodes.map(\.label),
       ]
-      return try console.output(json: JSONObject(outcome, file: path).adding(["device": device]))
+      return try console.output(json: JSONObject(outcome).adding(["device": device]))
     }
     console.note(outcome.warnings.map { "warning: \($0)" })
     console.output("done: the device at \(redacted(host)) votes on \(names(machines))")

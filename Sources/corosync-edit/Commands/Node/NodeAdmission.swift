@@ -135,7 +135,9 @@ struct NodeAdmission {
       throw error.exitStatus.code
     }
     // Without --yes, the remarks were printed before the question.
-    if change.yes { console.note(EditText(edit: outcome.edit, path: workspace.path).remarksOnFile) }
+    if change.yes {
+      console.note(EditText(edit: outcome.edit, path: workspace.path).warningsOnFile)
+    }
     console.note(outcome.warnings.map { "warning: \($0)" })
     let (_, reasons) = outcome.result.nameAndReasons
     guard reasons.isEmpty else {

@@ -1,0 +1,137 @@
+package import CorosyncConf
+import CorosyncStore
+
+/// A change and its result as JSON.
+extension JSONObject {
+  package init(_ outcome: EditOutcome) {
+    let (result, reasons) = outcome.result.nameAndReasons
+    self.init(result, outcome.edit, reasons: reasons, outcome)
+  }
+
+  /// Describes a change that was `refused` or `declined`, or that has an outcome.
+  package init(
+    _ result: String, _ edit: PreparedEdit, reasons: [String] = [],
+    _ outcome: EditOutcome? = nil
+  ) {
+    let (plan, objections, file) = (edit.plan, edit.objections, edit.path)
+    let state = outcome.map(\.state) ?? edit.state
+    let oldVersion = edit.live.configVersion
+    let document = edit.candidate.document
+    let findings: [JSONObject] =
+      edit.newFindings.map { JSONObject($0, in: document, file: file) }
+      + edit.oldFindings.map { JSONObject($0, in: document, file: file, isOld: true) }
+    let members = state?.members.map { MemberJSON($0, in: edit.candidate) } ?? []
+    let preflight = edit.preflight.map { finding -> JSONObject in
+      [
+        "check": finding.check.rawValue, "message": finding.message, "risk": finding.risk,
+        "isRefused": objections.preflight.contains(finding),
+      ]
+    }
+    self = [
+      "result": result, "file": file, "reasons": reasons,
+      "entry": outcome?.entry?.description, "warnings": outcome?.warnings ?? [],
+      "oldVersion": oldVersion, "newVersion": edit.candidate.configVersion,
+      // The `config_version` of the content that the file has now.
+      "version": outcome.map(\.version) ?? oldVersion,
+      "changes": plan.steps.map { JSONObject($0) },
+      "plan": JSONObject(plan, steps: PlanText(plan, from: edit.live, to: edit.candidate).steps),
+      "findings": findings,
+      "hazards": plan.hazards.map {
+        JSONObject($0, isRefused: objections.hazards.contains($0))
+      },
+      "preflight": preflight, "forcible": objections.forcible,
+      "members": members,
+    ]
+  }
+
+  /// Describes a failure before the change could be checked.
+  package init(failed file: String, _ reasons: [String]) {
+    self = ["result": "failed", "file": file, "reasons": reasons]
+  }
+
+  /// Describes a finding; `isOld` is true if the live file has it too.
+  package init(_ finding: Diagnostic, in document: Document, file: String, isOld: Bool = false) {
+    let position = document.position(of: finding.range.lowerBound)
+    self = [
+      "file": file, "line": position.line, "column": position.column,
+      "severity": finding.severity.rawValue, "rule": finding.rule.rawValue,
+      "message": finding.message, "isOld": isOld,
+    ]
+  }
+}
+
+extension EditOutcome: Encodable {
+  /// Encodes the outcome as the commands print it with `--format json`.
+  public func encode(to encoder: any Encoder) throws {
+    try JSONObject(self).encode(to: encoder)
+  }
+}
+
+extension EditOutcome.Result {
+  /// The name of the result in JSON, and the reasons for it.
+  package var nameAndReasons: (String, [String]) {
+    switch self {
+    case .unchanged: ("unchanged", [])
+    case .dryRun: ("dry-run", [])
+    case .written: ("written", [])
+    case .verified: ("verified", [])
+    case .unconfirmed: ("unconfirmed", [])
+    case .rolledBack(let reasons): ("rolled-back", reasons)
+    case .uncertain(let reasons): ("uncertain", reasons)
+    }
+  }
+}
+
+extension SeriesOutcome: Encodable {
+  /// Encodes the outcome as the commands print it with `--format json`.
+  public func encode(to encoder: any Encoder) throws {
+    let contents = series.contents.map { Configuration(Document($0, release: file.release)) }
+    let steps = series.titles.enumerated().map { index, title -> JSONObject in
+      [
+        "number": index + 1, "title": title, "isMade": index < position,
+        "changes": Plan(from: contents[index], to: contents[index + 1]).steps
+          .map { JSONObject($0) },
+      ]
+    }
+    let last = lastStep
+    let members =
+      last?.state?.members.map { MemberJSON($0, in: contents[position]) } ?? []
+    let json: JSONObject = [
+      "result": name, "file": file.path, "purpose": series.purpose,
+      // The number of steps that are already made in the file.
+      "position": position, "steps": steps,
+      "reasons": reasons,
+      "warnings": warnings + self.steps.flatMap(\.warnings),
+      "version": last?.version,
+      "members": members,
+    ]
+    try json.encode(to: encoder)
+  }
+
+  /// The reasons why a step failed or could not begin, one clause each.
+  package var reasons: [String] {
+    switch ending {
+    case .stopped(let error): error.objections + [error.description]
+    case .failed(let step): step.result.nameAndReasons.1
+    case .completed, .unconfirmed, .dryRun, .dropped, .paused, .overtaken: []
+    }
+  }
+
+  /// The step that was made, undone or tried last; nil if there is none.
+  package var lastStep: EditOutcome? {
+    if case .failed(let step) = ending { step } else { steps.last }
+  }
+
+  private var name: String {
+    switch ending {
+    case .completed: position == 0 ? "undone" : "completed"
+    case .unconfirmed: "rolled-back"
+    case .dryRun: "dry-run"
+    case .dropped: "dropped"
+    case .paused: "paused"
+    case .stopped: "stopped"
+    case .failed(let step): step.result.nameAndReasons.0
+    case .overtaken: "overtaken"
+    }
+  }
+}
