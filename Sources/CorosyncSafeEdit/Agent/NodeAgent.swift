@@ -206,7 +206,7 @@ extension NodeAgent {
     if let open {
       try watch(over: open.id)
     } else {
-      try ChangeRecovery(context: editor.context, mode: ChangeMode(editor.options))
+      try ChangeRecovery(context: editor.context, mode: editor.mode)
         .finishOpenChanges()
     }
     let snapshot = try live.store.read()
@@ -258,7 +258,7 @@ extension NodeAgent {
     let request = EditRequest(.candidate(bytes, base: base), command: "", user: 0)
     var edit = try editor.prepare(request)
     if edit.objections.preflight.contains(where: { $0.check == .links }) {
-      Preparation(context: editor.context, mode: ChangeMode(editor.options)).waitForLinks()
+      Preparation(context: editor.context, mode: editor.mode).waitForLinks()
       edit = try editor.prepare(request)
     }
     var objections =

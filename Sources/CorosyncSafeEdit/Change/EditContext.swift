@@ -84,7 +84,6 @@ extension EditPart {
           "run the program of the package or of \"make install\" as root; to change only this "
           + "node's file, give --here --no-reload"))
   }
-
 }
 
 extension ConfigurationStore {

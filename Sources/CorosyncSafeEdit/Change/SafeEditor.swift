@@ -10,7 +10,9 @@ import Glibc
 /// change, replace the file, reload, and wait until all nodes run the new content.
 public struct SafeEditor: Sendable, EditPart {
   private(set) var context: EditContext
-  private var mode: ChangeMode { ChangeMode(options) }
+
+  /// The mode of a change that the user asks for.
+  var mode: ChangeMode { ChangeMode(options) }
 
   /// The file, with its lock and journal.
   public var store: ConfigurationStore { context.store }
@@ -102,7 +104,6 @@ extension SafeEditor {
   public func reload() throws(SafeEditError) -> ReloadOutcome? {
     try Reload(context: context, mode: mode).run()
   }
-
 }
 
 // MARK: Unfinished changes
@@ -264,7 +265,6 @@ extension SafeEditor {
   public func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
     try KeyComparison(context: context).requireSameKeys(by: reach)
   }
-
 }
 
 // MARK: For jobs and commands

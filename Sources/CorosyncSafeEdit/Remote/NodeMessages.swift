@@ -85,6 +85,12 @@ enum NodeAnswer: Codable, Hashable, Sendable {
   /// The reason of a refusal; nil for other answers.
   var refusal: String? { if case .refused(let reason) = self { reason } else { nil } }
 
+  /// The node's file and records; nil for other answers.
+  var view: NodeView? { if case .view(let view) = self { view } else { nil } }
+
+  /// True if the request was carried out.
+  var isDone: Bool { if case .done = self { true } else { false } }
+
   /// The message for an answer that does not fit the request.
   static let makesNoSense = "it gave an unexpected answer"
 }

@@ -2,6 +2,7 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
+/// A prepared change as lines for the user.
 struct EditText {
   let edit: PreparedEdit
 
@@ -61,100 +62,6 @@ struct EditText {
       + (warnings == 0
         ? [] : ["note: the file had \(counted(warnings, "warning")) before"])
   }
-}
-
-struct OutcomeText {
-  let outcome: EditOutcome
-  let path: String
-  var reasonForNoCluster: String?
-
-  var summary: String {
-    let version = outcome.version.map { String($0) } ?? "none"
-    return switch outcome.result {
-    case .unchanged: "nothing to do: \(path) is already as requested"
-    case .dryRun: "dry run: nothing was written"
-    case .written: "written to \(path), config_version \(version); not loaded: \(notLoaded)"
-    case .verified where !outcome.nodes.isEmpty:
-      "done: \(nodes) run config_version \(version), from the same file"
-    case .verified:
-      "done: \(members) run config_version \(version)"
-    case .unconfirmed(let seconds):
-      "\(nodes) run config_version \(version); it is taken back in \(seconds) s unless you run "
-        + "\"\(here: "corosync-edit confirm")\" on this node"
-    case .rolledBack where !outcome.nodes.isEmpty:
-      "rolled back: \(nodes) have the content from before, config_version \(version)"
-    case .rolledBack:
-      "rolled back: the content from before is in place, config_version \(version)"
-    case .uncertain:
-      "the outcome is uncertain: \(path) has config_version \(version)"
-    }
-  }
-
-  /// The nodes that were away during the change, and may still have the former file.
-  var awayNodes: [Node] {
-    guard let state = outcome.state, outcome.result == .verified else { return [] }
-    // The steps for new nodes are printed elsewhere.
-    let known = Set(outcome.edit.live.nodes.compactMap(\.id?.value))
-    return outcome.edit.candidate.nodes(awayFrom: state).filter { node in
-      node.id.map { known.contains($0.value) } ?? true
-    }
-  }
-
-  /// Advice for nodes that were away and don't get the new file in another way.
-  ///
-  /// `answers` are the reports of their machines, in the same order.
-  func advice(
-    for awayNodes: [Node], _ answers: [Result<MachineReport, UnreachableNode>]
-  ) -> [String] {
-    let candidate = outcome.edit.candidate
-    guard let own = candidate.node(outcome.state?.localNode) else { return [] }
-    return zip(awayNodes, answers).compactMap { node, answer in
-      let label = escaped(node.label)
-      let doctor = "\(here: "corosync-edit doctor \(node.label)")"
-      guard let report = try? answer.get() else {
-        return "\(label) can't be asked, and may have the former file, with which its corosync "
-          + "can't join; when it is back, this says what to type: \(doctor)"
-      }
-      if report.bytes == candidate.document.bytes { return nil }
-      let names = [candidate, outcome.edit.live].map(\.totem.clusterName?.value)
-      if let file = report.configuration, !names.contains(file.totem.clusterName?.value) {
-        return "the machine that answers as \(label) has the file of another cluster"
-      }
-      return "\(label) has the former file, with which its corosync can't join; run there: "
-        + "\(report.line("corosync-edit sync --from \(own.label) && systemctl start corosync"))"
-    }
-  }
-
-  /// The state of each member after the change, one line each.
-  var memberLines: [String] {
-    guard let state = outcome.state else { return [] }
-    var advice: [String] = []
-    switch outcome.result {
-    case .unchanged, .dryRun, .written: return []
-    case .verified where !outcome.nodes.isEmpty: return []
-    case .verified, .unconfirmed: break
-    case .rolledBack, .uncertain:
-      advice = outcome.edit.live.doctorCommand(for: state).map { ["to find out why: \($0)"] } ?? []
-    }
-    return state.members.compactMap { member in
-      let node = outcome.edit.candidate.node(member.id)
-      // A removed node is expected to be away, so it is not listed.
-      guard member.isJoined || node != nil else { return nil }
-      let name = (node ?? outcome.edit.live.node(member.id)).map { escaped($0.label) }
-      return "  \(name ?? "nodeid \(member.id)"): \(member.isJoined ? "joined" : "away"), "
-        + "config_version \(member.configVersion.map { "\($0)" } ?? "none")"
-    } + advice
-  }
-
-  private var nodes: String { list(outcome.nodes.map { escaped($0) }) }
-
-  private var members: String {
-    let count = outcome.state?.joined.count ?? 0
-    return count == 1
-      ? "the only member was seen to" : "all \(counted(count, "member")) were seen to"
-  }
-
-  private var notLoaded: String { reasonForNoCluster ?? "--no-reload was given" }
 }
 
 /// Lines that are printed with an error, besides its own text.

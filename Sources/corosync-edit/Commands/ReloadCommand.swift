@@ -69,9 +69,7 @@ struct ReloadCommand: ResultCommand {
     _ workspace: Workspace, _ signals: StopSignals
   ) throws -> ReloadOutcome? {
     var options = EditOptions()
-    // This check is always overridden: `reload` exists for a cluster that runs another
-    // `config_version` than the file has.
-    options.forced = Set(overridden.force).union([Preflight.Check.version.rawValue])
+    options.forced = Set(overridden.force)
     options.proofLimit = proof.limit
     options.reach = nodes.reach(for: output.console)
     do {

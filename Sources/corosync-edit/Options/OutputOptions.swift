@@ -1,5 +1,6 @@
 import ArgumentParser
 import CorosyncConf
+import CorosyncSafeEdit
 
 struct OutputOptions: ParsableArguments {
   enum Format: String, ExpressibleByArgument, CaseIterable {

@@ -148,7 +148,7 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
     let lost = failures(answers)
     let broken = group.filter(\.isBroken).map(\.label)
     var unverified = loadAndVerify(version, isStoppable: false)
-    let ready = answers.filter { if case .done = $0.answer { true } else { false } }.map(\.node)
+    let ready = answers.filter(\.answer.isDone).map(\.node)
     if !unverified.isEmpty, ready.count > 1 {
       // The first node's reload reaches only members. So every other node is asked to reload too: a
       // node that was cut off joins again once it has loaded its own file.
@@ -178,9 +178,8 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
       }
     }
     return runsOld
-      && group.ask(.look, within: Self.stepLimit).allSatisfy { _, answer in
-        guard case .view(let view) = answer else { return false }
-        return Array(view.file) == edit.snapshot.bytes
+      && group.ask(.look, within: Self.stepLimit).allSatisfy {
+        $0.answer.view?.file.elementsEqual(edit.snapshot.bytes) == true
       }
   }
 
@@ -213,11 +212,8 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
 
   /// Returns the file and record of each node; a lost node is asked again with a new connection.
   private func views() -> [(node: NodeConnection, view: NodeView?, isLost: Bool)] {
-    func view(_ answer: NodeAnswer) -> NodeView? {
-      if case .view(let view) = answer { view } else { nil }
-    }
     let views = group.ask(.look, within: .seconds(5)).map {
-      (node: $0.node, view: view($0.answer), isLost: view($0.answer) == nil)
+      (node: $0.node, view: $0.answer.view, isLost: $0.answer.view == nil)
     }
     let lost = Set(views.filter(\.isLost).map(\.node.node))
     guard !lost.isEmpty, let reach = options.reach, let local = edit.state?.localNode else {
@@ -227,8 +223,7 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
       to: edit.live.nodes(in: lost), from: local, state: store.journal.directory.path
     ).group.ask(.look, within: .seconds(15))
     return views.map { node, seen, isLost in
-      let answer = again.first { $0.node.node == node.node }?.answer
-      return (node, seen ?? answer.flatMap { view($0) }, isLost)
+      (node, seen ?? again.first { $0.node.node == node.node }?.answer.view, isLost)
     }
   }
 

@@ -57,7 +57,7 @@ extension [NodeConnection] {
     of decision: UserDecision, about entry: String
   ) -> [(node: NodeConnection, reason: String)] {
     ask(.word(decision, entry: entry), within: .seconds(20)).compactMap { node, answer in
-      if case .done = answer { nil } else { (node, answer.refusal ?? "it gives no answer") }
+      answer.isDone ? nil : (node, answer.refusal ?? "it gives no answer")
     }
   }
 }

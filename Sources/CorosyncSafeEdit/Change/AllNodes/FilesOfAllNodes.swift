@@ -143,16 +143,15 @@ final class FilesOfAllNodes: ChangedFiles, EditPart {
       needsWord: mode.confirmWithin != nil, series: mode.series.map { NodeSeries($0) })
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {
-      for (node, answer) in Array(part).ask(.stage(staging), within: limit) {
-        if case .done = answer { continue }
+      for (node, answer) in Array(part).ask(.stage(staging), within: limit) where !answer.isDone {
         closeRecords()
         if let reason = answer.refusal { throw .nodeRefused(node.label, reason: reason) }
         return false
       }
     }
     // If this program was stopped meanwhile, a node may have given the change up.
-    let isComplete = group.ask(.look, within: limit).allSatisfy { _, answer in
-      if case .view(let view) = answer { view.open?.entry == id.description } else { false }
+    let isComplete = group.ask(.look, within: limit).allSatisfy {
+      $0.answer.view?.open?.entry == id.description
     }
     if !isComplete { closeRecords() }
     return isComplete

@@ -316,5 +316,4 @@ extension LiveConfiguration {
     return false
     #endif
   }
-
 }

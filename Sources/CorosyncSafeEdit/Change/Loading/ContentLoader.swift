@@ -200,5 +200,4 @@ struct ContentLoader: EditPart {
   private func isForced(_ failure: Verification.Failure) -> Bool {
     failure == .notQuorate && mode.forced.contains("quorum-lost")
   }
-
 }

@@ -45,5 +45,4 @@ struct Reload: EditPart {
     return ReloadOutcome(
       configuration: configuration, reasons: result.reasons + result.warnings, state: result.state)
   }
-
 }

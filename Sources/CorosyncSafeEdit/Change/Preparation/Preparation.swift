@@ -150,5 +150,4 @@ struct Preparation: EditPart {
     if own == nil, DocumentIndex(document).pair(.configVersion) != nil { return document }
     return try rethrowing(SetConfigVersion.after(inUse).apply(to: document), as: SafeEditError.edit)
   }
-
 }

@@ -68,5 +68,4 @@ struct StaleCandidateCheck: EditPart {
   ) -> Bool {
     !changes.isEmpty && changes.allSatisfy { candidate.projection.value($0.key) == $0.old }
   }
-
 }

@@ -83,7 +83,6 @@ struct ChangeInSteps: EditPart {
     guard cluster != nil else { throw .seriesNeedsCluster(series) }
     return SeriesWalk(context: context, mode: mode, held: held).run(from: position, direction)
   }
-
 }
 
 extension ChangeSeries.Plan {
@@ -97,5 +96,4 @@ extension ChangeSeries.Plan {
       purpose: request.command, titles: steps.map(\.title),
       contents: [snapshot.bytes] + steps.map(\.bytes), user: request.user, login: request.login)
   }
-
 }

@@ -109,7 +109,7 @@ struct SeriesRecords: EditPart {
       let (group, missing) = try? members.connect(in: state, besides: state.localNode)
     else { return [] }
     let answers = group.ask(.endSeries(series.id.description), within: .seconds(20))
-    let unreached = answers.filter { if case .done = $0.answer { false } else { true } }
+    let unreached = answers.filter { !$0.answer.isDone }
     return (unreached.map(\.node.label) + missing.map(\.label)).map { escaped($0) }
   }
 
@@ -143,9 +143,7 @@ struct SeriesRecords: EditPart {
     {
       let views = group.ask(.look, within: .seconds(30))
       options.reach?.keep(group)
-      return views.first { _, answer in
-        if case .view(let view) = answer { view.series?.isHeld == true } else { false }
-      }?.node.label
+      return views.first { $0.answer.view?.series?.isHeld == true }?.node.label
     }
     guard let name = series.process.node, name != store.journal.process.node else { return nil }
     let node = try liveConfiguration().nodes.first { $0.name?.value == name }

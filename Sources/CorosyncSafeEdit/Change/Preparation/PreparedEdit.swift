@@ -71,53 +71,6 @@ public struct PreparedEdit: Sendable {
   public var isUnchanged: Bool { bytes == snapshot.bytes }
 }
 
-/// The objections to a change.
-public struct Objections: Sendable, Hashable {
-  /// The errors that the rules find in the new file.
-  public private(set) var findings: [Diagnostic]
-  /// The hazards of a reload for the cluster.
-  public internal(set) var hazards: [Hazard]
-  /// The failed checks of the running cluster.
-  public let preflight: [Preflight.Finding]
-
-  init(findings: [Diagnostic], hazards: [Hazard], preflight: [Preflight.Finding]) {
-    (self.findings, self.hazards, self.preflight) = (findings, hazards, preflight)
-  }
-
-  /// True if there are no objections.
-  public var isEmpty: Bool { findings.isEmpty && hazards.isEmpty && preflight.isEmpty }
-
-  /// True if there are objections that depend on the cluster.
-  var concernCluster: Bool { !hazards.isEmpty || !preflight.isEmpty }
-
-  /// The names with which `--force` overrides these objections, sorted, without those that can't be
-  /// overridden.
-  public var forcible: [String] {
-    let names =
-      findings.filter { !Objections.isNeverForced($0) }.map(\.rule.rawValue)
-      + hazards.filter { $0.kind == .accepted }.map(\.id.rawValue)
-      + preflight.filter(\.isForcible).map(\.check.rawValue)
-    return Set(names).sorted()
-  }
-
-  /// The hazards that don't merely follow from an error in the new file.
-  package var independentHazards: [Hazard] { hazards.independent(of: findings) }
-
-  /// Removes some of the findings.
-  mutating func accept(where isAccepted: (Diagnostic) -> Bool) {
-    findings.removeAll(where: isAccepted)
-  }
-
-  /// True for findings about files that the daemons or Proxmox VE can't read, which must never be
-  /// written.
-  ///
-  /// A reload would leave the daemons in a state that only another reload ends, and some values
-  /// make them abort.
-  static func isNeverForced(_ finding: Diagnostic) -> Bool {
-    RuleSet.standard.stage(of: finding.rule) == .parse || finding.isUnreadableForProxmox
-  }
-}
-
 /// A change in steps that is ready to start.
 public struct PreparedMigration: Sendable {
   /// The whole change, without the objections that don't apply if it is made in steps.

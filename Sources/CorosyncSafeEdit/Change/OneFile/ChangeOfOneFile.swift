@@ -1,0 +1,66 @@
+import CorosyncConf
+import CorosyncStore
+
+/// A change that has replaced ``OneFile``.
+struct ChangeOfOneFile: WrittenChange, EditPart {
+  let context: EditContext
+  let mode: ChangeMode
+  let request: EditRequest
+  let edit: PreparedEdit
+  let held: HeldEntry
+  var warnings: [String]
+  var load = LoadResult(reasons: [])
+
+  var id: EntryID { held.entry.id }
+  var writeFailures: [String] { [] }
+
+  mutating func loadAndVerify() -> [String] {
+    guard let cluster else { return [] }
+    load =
+      observer.interruption.map { LoadResult(reasons: [$0]) }
+      ?? ContentLoader(context: context, mode: mode, cluster: cluster).loadAndVerify(
+        edit.candidate, over: edit.live, before: edit.state, isJustWritten: true, recordingIn: held,
+        &warnings)
+    return load.reasons
+  }
+
+  mutating func keep() -> EditOutcome {
+    // Without a state of the cluster nothing was verified.
+    if cluster != nil, load.state == nil { return rollBack(for: []) }
+    if let version = load.later?.configVersion {
+      warnings.append(
+        "someone else changed the file since, and kept this change: it has config_version \(version)"
+      )
+    }
+    held.record(cluster == nil ? .completed : .verified, &warnings)
+    if cluster != nil, held.entry.isOpen { warnings.append(OneFile.staysOpen) }
+    do {
+      let lock = try store.lock(waiting: options.lockLimit, isOfJournal: true)
+      defer { lock.release() }
+      try store.journal.prune(keeping: options.historyLength, under: lock)
+    } catch {
+      warnings.append("old changes could not be removed from the journal: \(error)")
+    }
+    return end(
+      EditOutcome(
+        cluster == nil ? .written : .verified, edit, entry: id,
+        version: (load.later ?? edit.candidate).configVersion, state: load.state,
+        warnings: warnings))
+  }
+
+  func rollBack(for reasons: [String]) -> EditOutcome {
+    guard let cluster else {
+      preconditionFailure("only a cluster can fail to load a file")
+    }
+    var load = load
+    load.reasons = reasons
+    return end(
+      Rollback(context: context, mode: mode).run(held, edit, on: cluster, after: load, warnings))
+  }
+
+  private func end(_ outcome: EditOutcome) -> EditOutcome {
+    held.release()
+    if store.backend.distributes { options.clusterLog.add(outcome, of: request) }
+    return outcome
+  }
+}

@@ -1,0 +1,114 @@
+import CorosyncConf
+import CorosyncSafeEdit
+import CorosyncStore
+
+/// The steps and the result of a series as lines for the user.
+struct SeriesText {
+  /// The steps of a change, shown before it begins.
+  static func steps(_ titles: [String]) -> [String] {
+    ["in \(counted(titles.count, "step")), each loaded and proved on every node before the next:"]
+      + numbered(titles)
+  }
+
+  /// The lines that offer to make a refused change in steps; `option` is the option that asks for
+  /// steps.
+  static func offer(_ titles: [String], option: String? = nil) -> [String] {
+    let way = option.map { "add \($0) to make this change" } ?? "possible"
+    return ["\(way) in \(counted(titles.count, "step")), each proved before the next:"]
+      + numbered(titles)
+  }
+
+  private static func numbered(_ titles: [String]) -> [String] {
+    titles.enumerated().map { "  \($0 + 1). \($1)" }
+  }
+
+  static func heading(_ step: SeriesStep) -> String {
+    let what = step.isUndone ? "undoing" : "step"
+    return "\(what) \(step.number) of \(step.count): \(step.title)"
+  }
+
+  let outcome: SeriesOutcome
+  let path: String
+
+  /// The checks that the user overrides, and has to override again to continue.
+  var forced: Set<String> = []
+
+  private var count: Int { outcome.series.titles.count }
+
+  var summary: String {
+    switch outcome.ending {
+    case .completed where outcome.position == count: "done: \(count) of \(counted(count, "step"))"
+    case .completed: "done: all steps are undone"
+    case .unconfirmed: "rolled back: nobody confirmed it in time, and all steps are undone"
+    case .dropped: "\(positionText); the other steps are dropped"
+    case .dryRun: "dry run: nothing was written"
+    case .paused, .stopped: "stopped: \(positionText)"
+    case .failed(let step): "\(Self.headline(for: step.result)): \(positionText)"
+    case .overtaken:
+      "someone else changed \(path) since; their content stays, and the other steps are dropped"
+    }
+  }
+
+  private static func headline(for result: EditOutcome.Result) -> String {
+    if case .rolledBack = result { "the step was rolled back" } else { "the outcome is uncertain" }
+  }
+
+  private var positionText: String { Self.positionText(outcome.position, of: count, path) }
+
+  private static func positionText(_ position: Int, of count: Int, _ path: String) -> String {
+    position == 0
+      ? "no step is made, and \(path) is as it was"
+      : "step \(position) of \(count) is made"
+        + (position == count ? "" : ", and the cluster runs it")
+  }
+
+  /// The message if the program ends before a step.
+  static func finalLines(before step: SeriesStep, _ path: String) -> [String] {
+    let position = step.isUndone ? step.number : step.number - 1
+    return ["stopped: \(positionText(position, of: step.count, path))"] + advice
+  }
+
+  var advice: [String] {
+    switch outcome.ending {
+    case .completed, .unconfirmed, .dryRun, .dropped, .overtaken: []
+    case .stopped(let error): Self.advice(overriding: forced.union(error.forcible))
+    case .paused, .failed: Self.advice(overriding: forced)
+    }
+  }
+
+  static let advice = advice(overriding: [])
+
+  /// The commands to type next, with the checks that they have to override.
+  private static func advice(overriding checks: Set<String>) -> [String] {
+    let force = checks.sorted().flatMap { ["--force", $0] }
+    let recover: ShellCommand = "corosync-edit recover"
+    return [
+      "to go on: \(here: recover.appending(force))",
+      "to go back: \(here: recover.appending(["--back"] + force))",
+      "to leave it as it is: \(here: recover.appending(["--keep"]))",
+    ]
+  }
+
+  /// The reason why a step could not begin, with all objections.
+  static func explanation(of error: SafeEditError, _ path: String) -> [String] {
+    let details =
+      switch error {
+      case .refused(let edit): EditText(edit: edit, path: path).objections
+      case .unfinished(_, let recovery): recovery.result.reasons.map { "error: \($0)" }
+      default: error.details
+      }
+    return details + ["error: \(error)"]
+  }
+
+}
+
+extension SafeEditError {
+  /// The names of the failed cluster checks; empty unless `--force` can override all objections and
+  /// they all come from these checks.
+  fileprivate var forcible: [String] {
+    guard case .refused(let edit) = self, edit.objections.findings.isEmpty,
+      edit.objections.hazards.isEmpty, edit.objections.preflight.allSatisfy(\.isForcible)
+    else { return [] }
+    return edit.objections.preflight.map(\.check.rawValue)
+  }
+}
