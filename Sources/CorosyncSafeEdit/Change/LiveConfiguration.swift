@@ -6,15 +6,7 @@ package import SystemPackage
 
 /// A file to change, with the running corosync that uses it, if there is one.
 package struct LiveConfiguration: Sendable {
-  /// The time limit of each question to the daemon.
-  package static let askLimit = Duration.seconds(10)
-
-  /// False in a build without the trait `Runtime`.
-  #if Runtime
-  static let canAskDaemons = true
-  #else
-  static let canAskDaemons = false
-  #endif
+  package static let askLimit = Daemon.askLimit
 
   package let store: ConfigurationStore
 

@@ -14,7 +14,7 @@ extension ClusterRuntime {
   /// The daemon's working directory, which no reload changes; nil if the daemon does not answer.
   fileprivate var stateDirectory: String? {
     do {
-      let written = try value(of: "system.state_dir", within: LiveConfiguration.askLimit)
+      let written = try value(of: "system.state_dir", within: Daemon.askLimit)
       return written?.stringBytes.map { String(decoding: $0, as: UTF8.self) }
         ?? Configuration.usualStateDirectory
     } catch {

@@ -59,6 +59,7 @@ extension Objection {
 extension Objection: Codable {
   private enum CodingKeys: CodingKey { case node, id, message, advice, isForcible }
 
+  /// Reads an objection; a missing `node` is empty.
   public init(from decoder: any Decoder) throws {
     let fields = try decoder.container(keyedBy: CodingKeys.self)
     self.init(
@@ -69,6 +70,7 @@ extension Objection: Codable {
       isForcible: try fields.decode(Bool.self, forKey: .isForcible))
   }
 
+  /// Writes the objection, without an empty `node`.
   public func encode(to encoder: any Encoder) throws {
     var fields = encoder.container(keyedBy: CodingKeys.self)
     if !node.isEmpty { try fields.encode(node, forKey: .node) }

@@ -87,15 +87,15 @@ package struct MachineReport: Codable, Sendable, Hashable {
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
       needsSudo: MachineShell.here.needsSudo, isJoining: EntryClaim.isOpen,
-      pacemaker: .here(), cannotAsk: !LiveConfiguration.canAskDaemons,
+      pacemaker: .here(), cannotAsk: !Daemon.canBeAsked,
       program: MachineShell.here.program)
   }
 
   private static func runningCluster() -> Cluster? {
     #if Runtime
     let cluster = LocalCluster()
-    guard let state = try? cluster.state(within: LiveConfiguration.askLimit) else { return nil }
-    let name = try? cluster.value(of: "totem.cluster_name", within: LiveConfiguration.askLimit)
+    guard let state = try? cluster.state(within: Daemon.askLimit) else { return nil }
+    let name = try? cluster.value(of: "totem.cluster_name", within: Daemon.askLimit)
     return Cluster(
       name: name?.stringBytes.map { String(decoding: $0, as: UTF8.self) },
       node: state.localNode.rawValue, version: state.loadedVersion,
