@@ -35,7 +35,11 @@ let package = Package(
 
     // MARK: What people are told of it
 
-    .target(name: "CorosyncReport", dependencies: ["CorosyncConf"]),
+    .target(
+      name: "CorosyncReport",
+      dependencies: [
+        "CorosyncConf", "CorosyncStore", .product(name: "SystemPackage", package: "swift-system"),
+      ]),
     .testTarget(
       name: "CorosyncReportTests",
       dependencies: [

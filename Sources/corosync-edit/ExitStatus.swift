@@ -1,4 +1,5 @@
 import ArgumentParser
+import CorosyncReport
 import CorosyncRuntime
 import CorosyncSafeEdit
 import CorosyncStore
@@ -39,6 +40,7 @@ struct Failure: Error, CustomStringConvertible {
     switch error {
     case let failure as Failure: self = failure
     case let error as SafeEditError: self.init(error.exitStatus, error.description)
+    case let error as InputError: self.init(.files, error.description)
     case let error as StoreError: self.init(.files, error.description)
     case let error as RuntimeError: self.init(.daemon, error.description)
     default: return nil

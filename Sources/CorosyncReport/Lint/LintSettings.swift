@@ -60,12 +60,16 @@ extension LintSettings {
   /// The items of a list are separated by blanks or commas. A list may have several lines, whose
   /// items are joined; any other key may only have one line.
   public init(parsing bytes: [UInt8]) throws(LintSettingsError) {
+    try self.init(parsing: bytes, RuleNames())
+  }
+
+  init(parsing bytes: [UInt8], _ names: RuleNames) throws(LintSettingsError) {
     self.init()
     let lines = bytes.split(separator: .lineFeed, omittingEmptySubsequences: false)
     var seen: Set<String> = []
     for (index, line) in lines.enumerated() {
       do throws(Fault) {
-        try read(line, &seen)
+        try read(line, &seen, names)
       } catch {
         throw LintSettingsError(line: index + 1, description: error.text)
       }
@@ -74,7 +78,9 @@ extension LintSettings {
 
   private struct Fault: Error { let text: String }
 
-  private mutating func read(_ line: ArraySlice<UInt8>, _ seen: inout Set<String>) throws(Fault) {
+  private mutating func read(
+    _ line: ArraySlice<UInt8>, _ seen: inout Set<String>, _ names: RuleNames
+  ) throws(Fault) {
     let content = Self.trimmed(line)
     guard let first = content.first, first != .numberSign else { return }
     guard let colon = content.firstIndex(of: .colon) else {
@@ -87,13 +93,13 @@ extension LintSettings {
       throw Fault(text: "\"\(escaped(key))\" is given twice")
     }
     if value.isEmpty, Self.keys.contains(key) { throw Fault(text: "\"\(key)\" has no value") }
-    try set(key, value)
+    try set(key, value, names)
   }
 
-  private mutating func set(_ key: String, _ value: String) throws(Fault) {
+  private mutating func set(_ key: String, _ value: String, _ names: RuleNames) throws(Fault) {
     switch key {
-    case "select": selected = (selected ?? []).union(try Self.rules(value))
-    case "ignore": ignored = (ignored ?? []).union(try Self.rules(value))
+    case "select": selected = (selected ?? []).union(try Self.rules(value, names))
+    case "ignore": ignored = (ignored ?? []).union(try Self.rules(value, names))
     case "files": files += Self.items(value).map { GlobPattern($0) }
     case "severity": severity = try Self.word(key, value, Diagnostic.Severity.self)
     case "for": profile = try Self.word(key, value, Profile.self)
@@ -107,19 +113,9 @@ extension LintSettings {
     }
   }
 
-  private static func rules(_ value: String) throws(Fault) -> Set<RuleID> {
-    var rules: Set<RuleID> = []
-    for name in items(value) {
-      let rule = RuleID(rawValue: name)
-      guard LintRules.isKnown(rule) else {
-        let nearest = LintRules.nearest(to: name).first
-        throw Fault(
-          text: "there is no rule \"\(escaped(name))\""
-            + (nearest.map { "; did you mean \"\($0)\"?" } ?? ""))
-      }
-      rules.insert(rule)
-    }
-    return rules
+  private static func rules(_ value: String, _ names: RuleNames) throws(Fault) -> [RuleID] {
+    if let mistake = names.mistake(among: items(value)) { throw Fault(text: mistake) }
+    return items(value).map { RuleID(rawValue: $0) }
   }
 
   private static func word<Word: RawRepresentable<String> & CaseIterable>(

@@ -1,17 +1,50 @@
 public import CorosyncConf
 
-/// Lints files one by one, from any thread.
+/// Lints single files or whole folders, from any thread.
 public struct Linter: Sendable {
   /// The options for the rules and for the findings that are shown.
-  public let options: LintOptions
+  public internal(set) var options: LintOptions
 
   /// The known findings that are not shown again; nil if there are none.
-  public let baseline: Baseline?
+  public internal(set) var baseline: Baseline?
 
-  /// Creates a linter that leaves out the findings of a baseline.
-  public init(_ options: LintOptions, baseline: Baseline? = nil) {
+  /// The standard rules, followed by the program's own.
+  private let rules: RuleSet
+  let ruleNames: RuleNames
+
+  /// Creates a linter.
+  ///
+  /// - Parameters:
+  ///   - options: The options; a folder's settings file overrides them.
+  ///   - baseline: The findings to leave out.
+  ///   - ownRules: Rules to check besides the standard ones. Settings files and comments can name
+  ///     them like any other.
+  public init(
+    _ options: LintOptions = LintOptions(), baseline: Baseline? = nil,
+    ownRules: [any Rule.Type] = []
+  ) {
     self.options = options
     self.baseline = baseline
+    rules = RuleSet(RuleSet.standard.rules + ownRules)
+    ruleNames = RuleNames(own: RuleSet(ownRules))
+  }
+
+  /// Lints files, and the configuration files in folders, as `corosync-edit lint` does.
+  ///
+  /// Settings files and suppressions apply, and the files are compared with each other. A file that
+  /// can't be read is in ``LintResult/failures``; the others are still linted.
+  ///
+  /// - Parameters:
+  ///   - paths: Files and folders; `-` is the standard input.
+  ///   - base: A revision of git, or a file, with the older content: `config_version` must rise.
+  ///   - baselineFile: A file with known findings, instead of ``baseline``. If it does not exist, it
+  ///     is created with all current findings.
+  /// - Returns: The reports about all files.
+  /// - Throws: ``InputError`` if the base or the baseline can't be used.
+  public func lint(
+    paths: [String], base: String? = nil, baselineFile: String? = nil
+  ) throws -> LintResult {
+    try LintRun(self, base: base, baselineFile: baselineFile).lint(paths)
   }
 
   /// Returns the report about a file.
@@ -45,7 +78,7 @@ public struct Linter: Sendable {
   /// Checks a file that was already read as a configuration.
   func check(_ configuration: Configuration, _ source: LintSource) -> CheckedFile {
     let base = source.base.map { Configuration(Document($0, release: options.release)) }
-    let rules = options.daemonOnly ? RuleSet.daemonOnly : .standard
+    let rules = options.daemonOnly ? RuleSet.daemonOnly : rules
     let all = rules.check(configuration, replacing: base, options: options.rules)
     let isDraft = all.contains(where: \.rule.isAboutWholeText)
     var suppressions = SuppressionList(configuration.document)
@@ -56,7 +89,7 @@ public struct Linter: Sendable {
       }
     }
     if !options.daemonOnly, !isDraft {
-      kept += suppressions.complaints(idle: idleRules(hasBase: base != nil))
+      kept += suppressions.complaints(idle: idleRules(hasBase: base != nil), ruleNames)
         .withRepairsThatFit(configuration.document).withAllowedRepairs(in: configuration.document)
       kept = kept.sortedByPosition()
     }

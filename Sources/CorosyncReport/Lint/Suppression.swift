@@ -94,13 +94,15 @@ struct SuppressionList: Sendable {
   /// nothing.
   ///
   /// Rules that did not run are left out: those between files, and those in `idle`.
-  func complaints(idle: @autoclosure () -> Set<RuleID>) -> [Diagnostic] {
+  func complaints(idle: @autoclosure () -> Set<RuleID>, _ names: RuleNames) -> [Diagnostic] {
     if suppressions.isEmpty { return [] }
     let idle = idle().union(CrossFileRules.ids)
-    return suppressions.flatMap { complaints(about: $0, idle: idle) }
+    return suppressions.flatMap { complaints(about: $0, idle: idle, names) }
   }
 
-  private func complaints(about suppression: Suppression, idle: Set<RuleID>) -> [Diagnostic] {
+  private func complaints(about suppression: Suppression, idle: Set<RuleID>, _ names: RuleNames)
+    -> [Diagnostic]
+  {
     if suppression.targets.isEmpty {
       return [
         complaint(
@@ -110,19 +112,17 @@ struct SuppressionList: Sendable {
     }
     let unused = suppression.targets.filter { !$0.isUsed && !idle.contains($0.rule) }
     let isWholeUnused = unused.count == suppression.targets.count
-    return unused.map { complaint(about: $0, in: suppression, isWholeUnused: isWholeUnused) }
+    return unused.map { complaint(about: $0, in: suppression, isWholeUnused: isWholeUnused, names) }
   }
 
   private func complaint(
-    about target: Suppression.Target, in suppression: Suppression, isWholeUnused: Bool
+    about target: Suppression.Target, in suppression: Suppression, isWholeUnused: Bool,
+    _ names: RuleNames
   ) -> Diagnostic {
     let name = redacted(target.rule.rawValue)
-    guard LintRules.isKnown(target.rule) else {
-      let nearest = LintRules.nearest(to: target.rule.rawValue).first
-      return complaint(
-        target.range,
-        "there is no rule \"\(name)\" to suppress"
-          + (nearest.map { "; did you mean \"\($0)\"?" } ?? ""))
+    guard names.contains(target.rule) else {
+      let suggestion = names.suggestion(for: target.rule.rawValue)
+      return complaint(target.range, "there is no rule \"\(name)\" to suppress\(suggestion)")
     }
     let removal = Diagnostic.FixIt(
       "remove the comment", isSafe: true, changesMap: false, edits: [.remove(suppression.lineRange)]

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 import CorosyncRuntime
 import CorosyncSafeEdit
 import CorosyncStore

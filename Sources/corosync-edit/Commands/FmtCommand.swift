@@ -1,5 +1,6 @@
 public import ArgumentParser
 public import CorosyncConf
+import CorosyncReport
 import CorosyncSafeEdit
 import CorosyncStore
 import SystemPackage

@@ -90,13 +90,15 @@ struct EditorFiles {
 
   private func linter(_ path: FilePath?) -> Linter {
     var options = LintOptions()
-    options.release = release
-    if let path {
-      let entry = SettingsFinder().entry(for: path.removingLastComponent().string)
-      if let failure = entry.failure { Console().complain("warning: \(failure)") }
-      options.apply(entry.settings)
+    options.release = given ?? release
+    guard let path else { return Linter(options) }
+    do {
+      var run = try LintRun(Linter(options))
+      run.overrides.release = given
+      return try run.linter(for: path.string)
+    } catch {
+      Console().complain("warning: \(error)")
+      return Linter(options)
     }
-    if let given { options.release = given }
-    return Linter(options)
   }
 }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 import CorosyncSafeEdit
 import CorosyncStore
 import Glibc

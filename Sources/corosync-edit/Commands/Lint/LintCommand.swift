@@ -1,5 +1,7 @@
 import ArgumentParser
 import CorosyncConf
+import CorosyncReport
+import CorosyncSafeEdit
 
 struct LintCommand: PrintingCommand {
   static let configuration = CommandConfiguration(
@@ -63,12 +65,45 @@ struct LintCommand: PrintingCommand {
   private var paths: [String] { input.all }
 
   func run() throws {
-    var job = LintJob(paths, console)
-    job.selection = selection.selection
-    (job.fix, job.unsafe, job.diff, job.base) = (fix, unsafe, diff, base)
-    (job.baseline, job.updateBaseline) = (baseline, updateBaseline)
-    job.format = output.format
-    try job.run()
+    var run = try LintRun(
+      Linter(options), base: base, baselineFile: baseline, updatesBaseline: updateBaseline)
+    run.overrides = selection.overrides
+    if fix || diff {
+      run.repair = FileRepair.Request(
+        isUnsafe: unsafe, isWritten: !diff, daemonFile: diff ? nil : Daemon.find()?.realPath)
+    }
+    // The user may type the input at the terminal, so the "working" notice must not appear.
+    if paths.contains("-") { WorkingNotice.end() }
+    let reporter = LintReporter(format: output.format, console: console)
+    let result: LintResult
+    do {
+      result = try run.lint(paths, progress: reporter.showProgress)
+    } catch let error as InputError where error.isWrongUsage {
+      throw ValidationError(error.description)
+    }
+    if selection.target.corosync == nil { result.oldestRelease?.warnIfTooOld(console) }
+    try reporter.print(result, baseline: baseline, isFix: fix, isDiff: diff)
+    let refusals = result.repairs.compactMap(\.refusal)
+    if !result.failures.isEmpty || refusals.contains(where: \.isFailure) {
+      throw ExitStatus.files.code
+    }
+    let hasDifference = diff && result.repairs.contains { !$0.applied.isEmpty }
+    if !result.isClean || !refusals.isEmpty || hasDifference { throw ExitStatus.refused.code }
+  }
+
+  /// The options that apply unless a settings file changes them.
+  private var options: LintOptions {
+    var options = LintOptions()
+    options.release = selection.target.corosync ?? .ofThisMachine()
+    options.daemonOnly = selection.daemonOnly
+    if paths.count == 1 { options.rules.machine = .here(startingWith: paths[0]) }
+    guard selection.resolve else { return options }
+    #if Runtime
+    options.rules.resolver = SystemResolver().resolver
+    #else
+    console.complain("note: host names were not checked: this program can't look them up")
+    #endif
+    return options
   }
 
   func validate() throws {

@@ -32,45 +32,22 @@ struct LintSelectionOptions: ParsableArguments {
 
   func validate() throws {
     if !select.isEmpty, names(select).isEmpty { throw ValidationError("--select names no rule") }
-    for name in names(select) + names(ignore) where !LintRules.isKnown(RuleID(rawValue: name)) {
-      let nearest = LintRules.nearest(to: name).first.map { "; did you mean \"\($0)\"?" }
-      throw ValidationError("there is no rule \"\(escaped(name))\"\(nearest ?? "")")
+    if let mistake = RuleNames().mistake(among: names(select + ignore)) {
+      throw ValidationError(mistake)
     }
   }
 
-  var selection: LintSelection {
-    LintSelection(
-      select: select.isEmpty ? nil : names(select), ignore: ignore.isEmpty ? nil : names(ignore),
-      severity: severity, daemonOnly: daemonOnly,
-      release: target.corosync, profile: profile, resolve: resolve)
+  /// The choices that override those of settings files.
+  var overrides: LintSettings {
+    var settings = LintSettings()
+    if !select.isEmpty { settings.selected = Set(names(select).map { RuleID(rawValue: $0) }) }
+    if !ignore.isEmpty { settings.ignored = Set(names(ignore).map { RuleID(rawValue: $0) }) }
+    (settings.severity, settings.release, settings.profile) = (severity, target.corosync, profile)
+    return settings
   }
 
   private func names(_ lists: [String]) -> [String] {
     lists.flatMap { $0.split { $0 == "," || $0 == " " }.map(String.init) }
-  }
-}
-
-/// The findings to show, and the release of corosync.
-struct LintSelection {
-  /// The names of rules; nil for those of the settings file.
-  var select: [String]?
-  var ignore: [String]?
-  var severity: Diagnostic.Severity?
-  var daemonOnly = false
-
-  /// Nil for the installed release.
-  var release: Release?
-  var profile: Profile?
-  var resolve = false
-
-  /// Overrides options with those of the command line.
-  func apply(to options: inout LintOptions) {
-    if let select { options.selected = Set(select.map { RuleID(rawValue: $0) }) }
-    if let ignore { options.ignored = Set(ignore.map { RuleID(rawValue: $0) }) }
-    if let severity { options.severity = severity }
-    if let release { options.release = release }
-    if let profile { options.rules.profile = profile }
-    options.daemonOnly = daemonOnly
   }
 }
 

@@ -1,24 +1,55 @@
 import CorosyncConf
 import CorosyncReport
 
+/// Prints the result of `lint`.
 struct LintReporter {
-  /// The highest number of findings that are printed for one file.
-  static let limit = 1000
-
   let format: LintOutputOptions.Format
   let console: Console
+
+  func showProgress(_ done: Int, of count: Int) {
+    guard count > LintRun.batch else { return }
+    console.progress("\(done) of \(counted(count, "file"))")
+    if done == count { console.endProgress() }
+  }
+
+  func print(_ result: LintResult, baseline: String?, isFix: Bool, isDiff: Bool) throws {
+    complain(ofFailures: result.unsearched)
+    console.complain(result.warnings.map { "warning: \($0)" })
+    if let baseline, let count = result.recordedCount {
+      let findings = counted(count, "finding is", "findings are")
+      console.note("\(findings) on record in \(escaped(baseline))")
+    }
+    console.complain(result.repairs.compactMap(\.refusal).map { "error: \($0.reason)" })
+    if isDiff {
+      for repair in result.repairs {
+        guard let (old, new) = repair.contents, old != new else { continue }
+        let lines = LineDifference(from: old, to: new).unified(path: repair.file)
+        console.output(bytes: lines.flatMap { Array("\($0)\n".utf8) })
+      }
+    } else if let repaired = result.repairs.first?.contents?.new {
+      // The standard output is for the repaired text alone.
+      console.output(bytes: repaired)
+      let findings = result.files.flatMap { $0.first(LintResult.shownLimit).findings }
+      console.complain(findings.flatMap(TextRenderer().lines))
+    } else {
+      try printFindings(result)
+    }
+    complain(ofFailures: result.files)
+    if isFix || isDiff { printRepairs(result.repairs, isDiff: isDiff) }
+    console.note("\(isDiff ? "left: " : "")\(summary(result.files))")
+  }
 
   /// Prints the findings in the chosen format.
   ///
   /// Only the first findings of each file are printed; the number of the others goes to the error
-  /// output. The reports in `unsearched` were already printed there, and are repeated in the
-  /// formats that list unreadable files.
-  func print(_ all: [FileReport], _ unsearched: [FileReport] = []) throws {
-    let reports = all.map { $0.first(Self.limit) }
+  /// output.
+  private func printFindings(_ result: LintResult) throws {
+    let (all, unsearched) = (result.files, result.unsearched)
+    let reports = all.map { $0.first(LintResult.shownLimit) }
     let findings = reports.lazy.flatMap(\.findings)
     switch format {
     case .text: printText(findings)
-    case .json: try console.output(json: findings.map { LintFindingJSON($0) })
+    case .json: try console.output(json: result)
     case .sarif:
       try console.output(json: SarifLog(reports + unsearched, version: CorosyncEditCommand.release))
     case .gitlab: try console.output(json: findings.map { GitLabIssue($0) })
@@ -31,22 +62,43 @@ struct LintReporter {
         "\(escaped(report.file)): "
           + "\(counted(others, "more finding is", "more findings are")) not shown")
     }
+  }
+
+  private func complain(ofFailures reports: [FileReport]) {
     console.complain(reports.compactMap(\.failure).map { "error: \($0)" })
   }
 
-  func complain(_ reports: [FileReport]) {
-    let renderer = TextRenderer()
-    console.complain(reports.flatMap { $0.first(Self.limit).findings }.flatMap(renderer.lines))
-    console.complain(reports.compactMap(\.failure).map { "error: \($0)" })
+  /// Lists the repairs that were made; with `--diff` the difference already shows them.
+  private func printRepairs(_ files: [FileRepair], isDiff: Bool) {
+    for file in files {
+      if let reason = file.objection {
+        console.note("\(escaped(file.file)): not repaired: \(reason)")
+      }
+    }
+    for file in files where !isDiff {
+      for repair in file.applied {
+        console.note(
+          "\(escaped(file.file)):\(repair.line): repaired (\(repair.title)): "
+            + "\(repair.message) [\(repair.rule)]")
+      }
+    }
+    let repairs = files.flatMap(\.applied)
+    let changes = repairs.count { $0.changesMap }
+    let effect =
+      changes == 0
+      ? "" : "; \(changes) of them \(changes == 1 ? "changes" : "change") what the daemon loads"
+    console.note(
+      "\(counted(repairs.count, "repair")) \(isDiff ? "possible" : "made") in "
+        + counted(files.count { !$0.applied.isEmpty }, "file") + effect)
   }
 
   /// The totals in one line: `2 errors, 1 warning in 2 of 5 files`.
-  func summary(_ reports: [FileReport]) -> String {
+  private func summary(_ reports: [FileReport]) -> String {
     let errors = reports.reduce(0) { $0 + $1.count(of: .error) }
     let warnings = reports.reduce(0) { $0 + $1.count(of: .warning) }
     let faulty = reports.count { !$0.findings.isEmpty }
     let unread = reports.count { $0.failure != nil }
-    let files = count(reports.count, "file")
+    let files = counted(reports.count, "file")
     let clean =
       unread == reports.count
       ? "no file was checked"
@@ -54,7 +106,7 @@ struct LintReporter {
     let text =
       errors + warnings == 0
       ? clean
-      : "\(count(errors, "error")), \(count(warnings, "warning")) in \(faulty) of \(files)"
+      : "\(counted(errors, "error")), \(counted(warnings, "warning")) in \(faulty) of \(files)"
     let known = reports.reduce(0) { $0 + $1.knownCount }
     return text + (known == 0 ? "" : "; \(known) known from the baseline")
       + (unread == 0 ? "" : "; \(unread) not read")
@@ -77,9 +129,5 @@ struct LintReporter {
         console.output(GitHubCommands.line(file: report.file, failure: failure))
       }
     }
-  }
-
-  func count(_ number: Int, _ word: String) -> String {
-    counted(number, word)
   }
 }

@@ -1,5 +1,4 @@
 import CorosyncConf
-import CorosyncReport
 import CorosyncStore
 import Glibc
 import Synchronization
@@ -25,27 +24,19 @@ final class SettingsFinder: Sendable {
     }
   }
 
-  /// The patterns for other configuration files in a folder.
-  struct Patterns {
-    let patterns: [GlobPattern]
-    let home: FilePath
-
-    /// True if a file's path below ``home`` fits one of the patterns.
-    func match(_ path: FilePath) -> Bool {
-      var relative = SettingsFinder.absolute(path)
-      guard relative.removePrefix(home) else { return false }
-      return patterns.contains { $0.matches(relative.string) }
-    }
-  }
-
   /// The cached entries by folder; each is stored under the given path and under the absolute path.
   private let known = Mutex<[String: Entry]>([:])
+
+  private let workingDirectory = (try? BoundedFileSystem().resolve(".")) ?? "/"
+  private let ruleNames: RuleNames
+
+  init(_ ruleNames: RuleNames) { self.ruleNames = ruleNames }
 
   func entry(for folder: String) -> Entry {
     if let entry = known.withLock({ $0[folder] }) { return entry }
     var passed = [folder]
     var entry = Entry()
-    var current = Self.absolute(FilePath(folder)).string
+    var current = absolute(FilePath(folder)).string
     while true {
       if let found = known.withLock({ $0[current] }) {
         entry = found
@@ -71,18 +62,11 @@ final class SettingsFinder: Sendable {
     return slash == path.startIndex ? "/" : String(path[..<slash])
   }
 
-  /// The patterns for the files of a folder; nil if there are none.
-  func patterns(for folder: FilePath) -> Patterns? {
-    let entry = entry(for: folder.string)
-    guard let home = entry.home, !entry.settings.files.isEmpty else { return nil }
-    return Patterns(patterns: entry.settings.files, home: home)
-  }
-
   private func read(in folder: String) -> Entry? {
     let path = folder == "/" ? "/\(LintSettings.fileName)" : "\(folder)/\(LintSettings.fileName)"
     do {
       guard let bytes = try InputFile.readIfPresent(path) else { return nil }
-      return Entry(settings: try LintSettings(parsing: bytes), home: FilePath(folder))
+      return Entry(settings: try LintSettings(parsing: bytes, ruleNames), home: FilePath(folder))
     } catch let error as LintSettingsError {
       return Entry(home: FilePath(folder), failure: "\(escaped(path)):\(error.line): \(error)")
     } catch {
@@ -96,9 +80,7 @@ final class SettingsFinder: Sendable {
   }
 
   /// A path from the root, without `.` and `..`.
-  static func absolute(_ path: FilePath) -> FilePath {
+  func absolute(_ path: FilePath) -> FilePath {
     (path.isAbsolute ? path : workingDirectory.pushing(path)).lexicallyNormalized()
   }
-
-  private static let workingDirectory = (try? BoundedFileSystem().resolve(".")) ?? "/"
 }

@@ -1,5 +1,4 @@
 import CorosyncConf
-import CorosyncReport
 import CorosyncStore
 import SystemPackage
 
@@ -19,10 +18,12 @@ struct ConfigurationSearch {
   private var hasLinks = false
 
   private let fileSystem = BoundedFileSystem()
+  private let settings: SettingsFinder
 
   /// Finds the files at the paths; a file that is given directly, not through its folder, may have
   /// any name.
   init(_ paths: [String], settings: SettingsFinder) {
+    self.settings = settings
     var found: Set<String> = []
     for path in paths {
       guard path != "-", let kind = kind(of: FilePath(path)) else {
@@ -33,7 +34,7 @@ struct ConfigurationSearch {
         found.insert(path)
         continue
       }
-      let inside = search(FilePath(path), settings)
+      let inside = search(FilePath(path))
       if inside.isEmpty { emptyFolders.append(path) }
       found.formUnion(inside)
     }
@@ -53,7 +54,7 @@ struct ConfigurationSearch {
   private func distinct(_ paths: [String]) -> [String] {
     var files: [FilePath: (path: String, isPlain: Bool)] = [:]
     for path in paths {
-      let named = SettingsFinder.absolute(FilePath(path))
+      let named = settings.absolute(FilePath(path))
       let real = path == "-" ? "-" : (try? fileSystem.resolve(FilePath(path))) ?? named
       let isBetter = files[real].map { !$0.isPlain && named == real } ?? true
       if isBetter { files[real] = (path, named == real) }
@@ -82,7 +83,7 @@ struct ConfigurationSearch {
     return try? fileSystem.status(at: real).kind
   }
 
-  private mutating func search(_ top: FilePath, _ settings: SettingsFinder) -> [String] {
+  private mutating func search(_ top: FilePath) -> [String] {
     var found: [String] = []
     var waiting = [top]
     while let folder = waiting.popLast() {
@@ -93,16 +94,16 @@ struct ConfigurationSearch {
         failures.append((folder.string, error.description))
         continue
       }
-      let patterns = settings.patterns(for: folder)
+      let entry = settings.entry(for: folder.string)
       for name in names {
         let path = folder == "." ? FilePath(root: nil, components: name) : folder.appending(name)
         guard let status = try? fileSystem.status(at: path) else { continue }
         switch status.kind {
         // Links to folders are not followed, because they may lead in a circle.
         case .directory where !name.string.hasPrefix("."): waiting.append(path)
-        case .regular where isWanted(path, name, patterns): found.append(path.string)
+        case .regular where isWanted(path, name, entry): found.append(path.string)
         // A link that leads nowhere is reported as a file that can't be read.
-        case .symbolicLink where isWanted(path, name, patterns):
+        case .symbolicLink where isWanted(path, name, entry):
           hasLinks = true
           if kind(of: path) ?? .regular == .regular { found.append(path.string) }
         default: break
@@ -126,10 +127,13 @@ struct ConfigurationSearch {
   ]
 
   private func isWanted(
-    _ path: FilePath, _ name: FilePath.Component, _ patterns: SettingsFinder.Patterns?
+    _ path: FilePath, _ name: FilePath.Component, _ entry: SettingsFinder.Entry
   ) -> Bool {
     let name = Self.made(of: name)
     if name == "corosync.conf" || name.hasSuffix(".corosync.conf") { return true }
-    return patterns?.match(path) ?? false
+    guard let home = entry.home, !entry.settings.files.isEmpty else { return false }
+    var relative = settings.absolute(path)
+    return relative.removePrefix(home)
+      && entry.settings.files.contains { $0.matches(relative.string) }
   }
 }

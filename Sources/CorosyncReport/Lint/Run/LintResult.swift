@@ -1,0 +1,40 @@
+package import CorosyncConf
+
+/// The result of linting files and folders; it is encoded as `lint --format json` prints it.
+public struct LintResult: Sendable, Encodable {
+  /// The highest number of findings of one file that are encoded or printed.
+  package static let shownLimit = 1000
+
+  /// A report for each file, sorted by path.
+  public internal(set) var files: [FileReport] = []
+
+  /// The folders that have no configuration file or can't be searched.
+  package internal(set) var unsearched: [FileReport] = []
+
+  /// The repairs of each file, if repairs were requested.
+  package internal(set) var repairs: [FileRepair] = []
+
+  /// The problems with files that were written nevertheless.
+  package internal(set) var warnings: [String] = []
+
+  /// The number of findings that were written to the baseline; nil if it was not written.
+  package internal(set) var recordedCount: Int?
+
+  /// The oldest release of corosync for which a file was checked.
+  package internal(set) var oldestRelease: Release?
+
+  /// The findings of all files, by file and position.
+  public var findings: [LintFinding] { files.flatMap(\.findings) }
+
+  /// The reasons why files or folders were not checked, one clause for each.
+  public var failures: [String] { (unsearched + files).compactMap(\.failure) }
+
+  /// True if every file was checked and nothing was found.
+  public var isClean: Bool { failures.isEmpty && files.allSatisfy(\.findings.isEmpty) }
+
+  /// Encodes an array of the findings, at most 1000 of each file, without ``failures``.
+  public func encode(to encoder: any Encoder) throws {
+    try files.flatMap { $0.findings.prefix(Self.shownLimit) }.map { LintFindingJSON($0) }
+      .encode(to: encoder)
+  }
+}

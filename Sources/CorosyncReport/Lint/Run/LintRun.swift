@@ -1,0 +1,144 @@
+import CorosyncConf
+import CorosyncStore
+import Dispatch
+import Synchronization
+import SystemPackage
+
+/// Finds the files at some paths, checks them in parallel, and repairs them if that is requested.
+package struct LintRun: Sendable {
+  /// The highest number of files that are in memory at the same time.
+  package static let batch = 256
+
+  /// The choices of the command line, which override those of settings files.
+  package var overrides = LintSettings()
+  package var repair: FileRepair.Request?
+
+  /// The linter whose options apply unless a settings file changes them.
+  private var standard: Linter
+  private let settings: SettingsFinder
+  private let base: LintBase?
+
+  /// The baseline that has to be written; nil if there is none, or if it stays.
+  private var newBaselineFile: String?
+
+  /// The folder to which the paths in fingerprints are relative.
+  private let home: FilePath
+
+  /// Reads the base and the baseline; throws if they can't be used.
+  package init(
+    _ linter: Linter, base: String? = nil, baselineFile: String? = nil,
+    updatesBaseline: Bool = false
+  ) throws {
+    standard = linter
+    settings = SettingsFinder(linter.ruleNames)
+    home = settings.absolute(baselineFile.map { FilePath($0).removingLastComponent() } ?? ".")
+    if let baselineFile {
+      let stored = try Baseline(file: baselineFile)
+      standard.baseline = updatesBaseline ? nil : stored
+      if standard.baseline == nil { newBaselineFile = baselineFile }
+    }
+    self.base = try base.map { try LintBase($0) }
+  }
+
+  /// Lints the files at the paths; calls `progress` with the numbers of finished and of all files.
+  package func lint(
+    _ paths: [String], progress: (_ done: Int, _ count: Int) -> Void = { _, _ in }
+  ) throws -> LintResult {
+    let search = ConfigurationSearch(paths, settings: settings)
+    let files = search.files
+    try base?.requireFitting(files)
+    var result = LintResult()
+    result.unsearched = search.unsearched
+    result.oldestRelease = files.compactMap { try? linter(for: $0).options.release }.min()
+    for start in stride(from: 0, to: files.count, by: Self.batch) {
+      let count = min(Self.batch, files.count - start)
+      let slots = Mutex([(FileReport, FileRepair?)?](repeating: nil, count: count))
+      DispatchQueue.concurrentPerform(iterations: count) { offset in
+        let checked = check(files[start + offset])
+        slots.withLock { $0[offset] = checked }
+      }
+      let checked = slots.withLock { $0.compactMap { $0 } }
+      result.files += checked.map(\.0)
+      result.repairs += checked.compactMap(\.1)
+      progress(start + count, files.count)
+    }
+    result.warnings = result.repairs.flatMap(\.warnings)
+    completeAcrossFiles(&result.files)
+    if let newBaselineFile, repair?.isWritten != false {
+      let found = Baseline(result.files)
+      result.warnings += try found.write(to: newBaselineFile)
+      result.recordedCount = found.count
+      result.files = result.files.map(\.withoutFindings)
+    }
+    return result
+  }
+
+  /// The linter for a file, with the settings of its folder; throws if these can't be used.
+  package func linter(for file: String) throws -> Linter {
+    let entry = settings.entry(for: SettingsFinder.folder(of: FilePath(file).string))
+    if let failure = entry.failure { throw InputError(failure) }
+    var linter = standard
+    linter.options.apply(entry.settings)
+    linter.options.apply(overrides)
+    return linter
+  }
+
+  private func source(_ file: String) throws -> LintSource {
+    var path = settings.absolute(FilePath(file))
+    _ = path.removePrefix(home)
+    return LintSource(
+      name: file, identity: file == "-" ? file : path.string,
+      bytes: try InputFile.content(of: file), base: try base?.content(for: file))
+  }
+
+  private func check(_ file: String) -> (FileReport, FileRepair?) {
+    do {
+      let linter = try linter(for: file)
+      var source = try source(file)
+      let made = repair.map { FileRepair(&source, with: linter, $0) }
+      return (linter.lint(source), made)
+    } catch {
+      return (FileReport(file: file, failure: "\(error)"), nil)
+    }
+  }
+
+  private func completeAcrossFiles(_ reports: inout [FileReport]) {
+    let files = reports.map(\.file)
+    CrossFileCheck(reports).complete(&reports) { index in
+      // The standard input can't be read a second time.
+      files[index] == "-" ? nil : try? source(files[index])
+    } linter: { index in
+      (try? linter(for: files[index])) ?? standard
+    }
+  }
+}
+
+extension Baseline {
+  /// Reads the baseline in a file; nil if there is no such file.
+  fileprivate init?(file path: String) throws {
+    guard let bytes = try InputFile.readIfPresent(path) else { return nil }
+    do {
+      try self.init(parsing: String(decoding: bytes, as: UTF8.self))
+    } catch {
+      throw InputError("\(escaped(path)):\(error.line): \(error)")
+    }
+  }
+
+  /// Makes or replaces a file; returns the problems that remain although it is written.
+  fileprivate func write(to path: String) throws(InputError) -> [String] {
+    let bytes = Array(text.utf8)
+    do throws(StoreError) {
+      do throws(StoreError) {
+        let file = try ConfigurationFile(path: FilePath(path))
+        return try file.replace(with: bytes, over: file.read()).map(\.description)
+      } catch .call(let error) where error.errno == .noSuchFileOrDirectory {
+        try ConfigurationFile.make(FilePath(path), with: bytes, permissions: 0o644)
+        return []
+      }
+    } catch .call(let error) {
+      throw InputError("cannot write \"\(escaped(path))\": \(error.errno)")
+    } catch {
+      throw InputError(error.description)
+    }
+  }
+}
