@@ -51,6 +51,14 @@ extension PlainClusterTests {
       }
     }
 
+    @Test func aProgramThatLinksTheLibraryChangesAllNodes() throws {
+      let program = try CommandProcess.path(ofProduct: "unchecked-edit")
+      let script = "PATH=$0/bin:$PATH exec $1 totem.token 4800 live"
+      let result = try lab.run(["sh", "-c", script, try lab.labFolder, program])
+      #expect(result.lines == ["verified"], "\(result)")
+      #expect(try lab.commonFile().contains("token: 4800"))
+    }
+
     @Test func aNodeWithoutTheProgramGetsOneAndKeepsIt() throws {
       let link = "\(try lab.labFolder)/bin/corosync-edit"
       #expect(try CommandProcess.run(["rm", link]).status == 0)

@@ -1,6 +1,7 @@
 // Changes one key of the running daemon's file without the rule that would refuse it. So a test can
 // see how the workflow reacts when the daemons themselves refuse the file. With "die" the program
 // kills itself when the new content is in place. Usage: unchecked-edit PATH VALUE [die]
+// "unchecked-edit PATH VALUE live" instead makes the change as the page about the libraries shows.
 #if Runtime
 import CorosyncConf
 import CorosyncSafeEdit
@@ -55,6 +56,12 @@ func edit(_ path: String, _ value: String) throws -> Int32 {
 
 guard CommandLine.arguments.count > 2 else { exit(64) }
 do {
+  if CommandLine.arguments.last == "live" {
+    let path = try ConfigurationPath(parsing: CommandLine.arguments[1])
+    let editor = try SafeEditor.live(command: "my-tool")
+    print(try editor.change(SetKey(path, to: CommandLine.arguments[2])).result)
+    exit(0)
+  }
   exit(try edit(CommandLine.arguments[1], CommandLine.arguments[2]))
 } catch {
   print("error: \(error)")

@@ -38,6 +38,9 @@ public struct EditOutcome: Sendable {
   /// node's file was.
   public var nodes: [String] = []
 
+  /// Those of ``nodes`` that were lost during a rollback, which their guards complete.
+  package var lostNodes: [String] = []
+
   /// The state of the cluster after the change; nil if no daemon uses the file or answers.
   public let state: ClusterState?
 

@@ -20,6 +20,9 @@ struct OutcomeText {
     case .unconfirmed(let seconds):
       "\(nodes) run config_version \(version); it is taken back in \(seconds) s unless you run "
         + "\"\(here: "corosync-edit confirm")\" on this node"
+    case .rolledBack where !outcome.lostNodes.isEmpty:
+      "rolled back: the content from before is on \(nodes), config_version \(version); "
+        + "\(list(outcome.lostNodes.map { escaped($0) })) can't be asked, and will roll back alone"
     case .rolledBack where !outcome.nodes.isEmpty:
       "rolled back: \(nodes) have the content from before, config_version \(version)"
     case .rolledBack:
@@ -85,7 +88,9 @@ struct OutcomeText {
     } + advice
   }
 
-  private var nodes: String { list(outcome.nodes.map { escaped($0) }) }
+  private var nodes: String {
+    list(outcome.nodes.filter { !outcome.lostNodes.contains($0) }.map { escaped($0) })
+  }
 
   private var members: String {
     let count = outcome.state?.joined.count ?? 0

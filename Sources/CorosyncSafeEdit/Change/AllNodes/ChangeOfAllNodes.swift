@@ -163,7 +163,9 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
     }
     _ = group.ask(.close, within: Self.stepLimit)
     warnings += lost.map(\.description)
-    return outcome(.rolledBack(reasons: reasons), version)
+    var outcome = outcome(.rolledBack(reasons: reasons), version)
+    outcome.lostNodes = lost.map(\.node)
+    return outcome
   }
 
   /// Restores the exact old content; returns false unless all nodes have it and run it.
