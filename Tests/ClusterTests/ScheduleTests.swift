@@ -120,6 +120,12 @@ struct ScheduleTests {
       try startDaemon { _ = try lab.run(["setsid", "--fork"] + command, on: "dos") }
     }
     try lab.waitForMembership()
+    guard fault == .cutCable else { return }
+    // The guard of dos learns only now what the others run.
+    _ = try poll(within: .seconds(30)) { () -> Bool? in
+      let versions = try ["uno", "dos"].map { try lab.value("totem.config_version", on: $0) }
+      return versions[0] == versions[1] ? true : nil
+    }
   }
 
   /// Starts the daemon of dos; if the others send it away, follows the advice of the program.
