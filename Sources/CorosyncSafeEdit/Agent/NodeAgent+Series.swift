@@ -2,25 +2,6 @@ import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 
-/// A series of changes as a node sends it to the others, which all record it until it ends.
-struct NodeSeries: Codable, Hashable, Sendable {
-  let id: String
-
-  /// The content of the record.
-  let record: Data
-
-  init(_ series: ChangeSeries) { (id, record) = ("\(series.id)", Data(series.text)) }
-}
-
-/// An unfinished series of changes, as one node reports it.
-struct NodeOpenSeries: Codable, Hashable, Sendable {
-  let id: String
-  let purpose: String
-
-  /// True if a program on that node is working on the series.
-  let isHeld: Bool
-}
-
 extension NodeAgent {
   func openSeries() throws -> NodeOpenSeries? {
     let editor = editor([], proof: LiveConfiguration.askLimit)

@@ -11,6 +11,11 @@ extension Resolver {
     nil
     #endif
   }
+
+  /// True if the text is a host name, and this program can look it up.
+  package static func canLookUp(_ host: String) -> Bool {
+    system != nil && !host.isEmpty && IPAddress(host.prefix { $0 != "%" }) == nil
+  }
 }
 
 #if Runtime

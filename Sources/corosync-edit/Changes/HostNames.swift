@@ -5,20 +5,7 @@ import CorosyncSafeEdit
 enum HostNames {
   /// The addresses of a host; empty for an unknown name, and if this program can't look names up.
   static func addresses(of host: String) -> [IPAddress] {
-    #if Runtime
-    return canLookUp(host) ? SystemResolver().resolver.addresses(of: host) : []
-    #else
-    return []
-    #endif
-  }
-
-  /// True if the text is a host name, and this program can look it up.
-  static func canLookUp(_ host: String) -> Bool {
-    #if Runtime
-    !host.isEmpty && IPAddress(host.prefix { $0 != "%" }) == nil
-    #else
-    false
-    #endif
+    Resolver.canLookUp(host) ? Resolver.system?.addresses(of: host) ?? [] : []
   }
 
   /// The address of a host name; any other text is returned unchanged.

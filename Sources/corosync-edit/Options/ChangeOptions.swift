@@ -101,7 +101,7 @@ struct ForceOptions: ParsableArguments {
   }
 
   static var ofChanges: Set<String> {
-    EditOptions.forcibleNames.union(DeviceChecks.Name.allCases.map(\.rawValue))
+    EditOptions.forcibleNames.union(DevicePreflight.Name.allCases.map(\.rawValue))
   }
 }
 

@@ -61,9 +61,9 @@ struct QuorumAnswerTests {
     let drawing = Drawing(configuration)
     let drawn = try #require(drawing.quorum)
     let isStarting = !RuleSet.quorumOnly.check(configuration).contains { $0.severity == .error }
-    let report = QuorumShowReport(configuration, running: .unknown, reason: nil, file: "")
+    let report = QuorumShowReport(configuration, running: nil, reason: nil, file: "")
     let shown = try printed(Printed.self, report.json)
-    let device = configuration.quorum.device.map { DeviceReport.Device($0, in: configuration) }
+    let device = configuration.quorum.device.map { EffectiveDevice($0, in: configuration) }
     let simulated = try #require(QuorumCluster.running(settings).verdicts.first)
     // The state that a cluster reports if it runs as simulated.
     let state = ClusterState(

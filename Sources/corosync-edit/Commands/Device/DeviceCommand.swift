@@ -145,14 +145,15 @@ struct DeviceRemoveCommand: ChangingCommand {
     // An interrupted run may have removed the device from the file, but not stopped the services.
     let isGone = try withService && workspace.configuration().quorum.device == nil
     let removal = isGone ? [] : [RemoveDevice(restoringTwoNode: twoNode)]
-    let left = TwoNodesLeft(after: removal, workspace)
+    let left = try TwoNodesLeft(
+      after: removal, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
     var runner = ChangeRunner(workspace, change, output)
-    runner.beforehand = left.notes
+    runner.beforehand = left?.notes ?? []
     try runner.run(.operations(removal))
     if let services {
       try services.remove()
     } else if change.output == nil, !withService {
-      console.note(steps.afterRemoving(twoNode: left.getsTwoNode, isDone: !change.dryRun))
+      console.note(steps.afterRemoving(twoNode: left == .getTwoNode, isDone: !change.dryRun))
     }
   }
 }
@@ -216,7 +217,7 @@ struct DeviceSteps {
     [
       "\(Self.start(isDone)): systemctl disable --now corosync-qdevice",
       twoNode ? "two_node comes into effect on a node when corosync-qdevice has ended there" : nil,
-      "not needed any more: \(DeviceChecks.database) on every node"
+      "not needed any more: \(DeviceTool.certificateFolder) on every node"
         + (host.map { ", and the certificate of \(redacted(cluster)) on \($0)" } ?? ""),
     ].compactMap(\.self)
   }

@@ -7,7 +7,7 @@ import CorosyncStore
 /// JSON.
 struct DeviceReport {
   private let file: String
-  private let device: Device?
+  private let device: EffectiveDevice?
 
   /// The quorum status of the daemon.
   ///
@@ -22,33 +22,12 @@ struct DeviceReport {
   private var tool: DeviceStatus?
   private var toolReason: String?
 
-  /// The settings in effect, with their defaults.
-  struct Device: Encodable {
-    let model: String
-    let host: String?
-    let port: String
-    let algorithm: String
-    let tieBreaker: String
-    let tls: String
-
-    /// The votes as written, or else as the daemon computes them; nil if the daemon refuses to
-    /// compute them.
-    let votes: UInt32?
-    let timeout: UInt32
-    let syncTimeout: UInt32
-    let heuristics: String
-    let commands: [String: String]
-  }
-
   init(_ workspace: Workspace) throws {
     file = workspace.path
     let configuration = try workspace.configuration().withoutSecrets
-    device = configuration.quorum.device.map { Device($0, in: configuration) }
-    if case .status(let status) = try workspace.runningQuorum() {
-      (running, reason) = (status, nil)
-    } else {
-      (running, reason) = (nil, workspace.reasonForNoCluster ?? "corosync counts no votes")
-    }
+    device = configuration.quorum.device.map { EffectiveDevice($0, in: configuration) }
+    running = try workspace.cluster?.runningQuorum()
+    reason = running == nil ? workspace.reasonForNoCluster ?? "corosync counts no votes" : nil
     guard workspace.cluster != nil else { return }
     do {
       tool = try DeviceTool.status()
@@ -58,22 +37,7 @@ struct DeviceReport {
   }
 }
 
-extension DeviceReport.Device {
-  init(_ device: QuorumDevice, in configuration: Configuration) {
-    let net = device.net
-    model = device.model.value
-    host = net.host?.value
-    port = net.port?.value ?? "5403"
-    algorithm = net.algorithm?.value ?? "ffsplit"
-    tieBreaker = net.tieBreaker?.value ?? "lowest"
-    tls = net.tls?.value ?? "on"
-    votes = QuorumSettings(configuration).votesOfDevice
-    timeout = device.timeout?.value.rawValue ?? 10_000
-    syncTimeout = device.syncTimeout?.value.rawValue ?? 30_000
-    heuristics = device.heuristics.mode?.value ?? "off"
-    commands = device.heuristics.commands.mapValues(\.value)
-  }
-
+extension EffectiveDevice {
   fileprivate var lines: [String] {
     [
       "device:     model \(redacted(model)), host \(host.map { redacted($0) } ?? "missing"), "
@@ -85,33 +49,6 @@ extension DeviceReport.Device {
     ] + commands.keys.sorted().map { "  \(redacted($0)): \(redacted(commands[$0] ?? ""))" }
   }
 
-  /// The settings of the running corosync-qdevice that differ from the file.
-  fileprivate func differences(
-    from status: DeviceStatus
-  ) -> [(key: String, running: String, file: String)] {
-    let pairs: [(String, String?, String?)] = [
-      ("host", status.host, host), ("port", status.port.map { "\($0)" }, port),
-      ("algorithm", status.algorithm, algorithm), ("tie_breaker", status.tieBreaker, tieBreaker),
-      ("tls", status.tls, Self.plain(tls)),
-      ("timeout", status.timeout.map { "\($0)" }, "\(timeout)"),
-      ("sync_timeout", status.syncTimeout.map { "\($0)" }, "\(syncTimeout)"),
-      // Without a command corosync-qdevice switches heuristics off.
-      ("heuristics", status.heuristics, commands.isEmpty ? "off" : Self.plain(heuristics)),
-    ]
-    return pairs.compactMap { key, running, file in
-      guard let running, let file, running != file else { return nil }
-      return (key, running, file)
-    }
-  }
-
-  /// Converts a value such as `yes` or `0` to its spelling in corosync-qdevice(8): `on` or `off`.
-  private static func plain(_ word: String) -> String {
-    switch word.lowercased() {
-    case "yes", "1": "on"
-    case "no", "0": "off"
-    case let other: other
-    }
-  }
 }
 
 // MARK: JSON

@@ -2,6 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
+import CorosyncStore
 
 struct NodeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -68,7 +69,9 @@ struct NodeRemoveCommand: ChangingCommand {
     }
     runner.beforehand =
       (ProxmoxNodes(workspace)?.beforeRemoving(labels) ?? [])
-      + TwoNodesLeft(after: removals, workspace).notes
+      + (try TwoNodesLeft(
+        after: removals, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)?
+        .notes ?? [])
     let machines = withFiles ? RemovedMachines(node, workspace, change, output) : nil
     try runner.run(.operations(removals))
     steps.printAfterRemoving(labels, withoutFiles: machines?.putFilesAside() ?? [])

@@ -1,6 +1,5 @@
 import ArgumentParser
 import CorosyncConf
-import CorosyncRuntime
 import CorosyncSafeEdit
 
 struct QuorumCommand: ParsableCommand {
@@ -30,7 +29,8 @@ struct QuorumShowCommand: ResultCommand, LookingCommand {
     let configuration = try workspace.configuration()
     try configuration.checkNodeCount(at: workspace.path)
     let report = QuorumShowReport(
-      configuration, running: try workspace.runningQuorum(), reason: workspace.reasonForNoCluster,
+      configuration, running: try workspace.cluster?.runningQuorum(),
+      reason: workspace.reasonForNoCluster ?? "corosync runs without a quorum provider",
       file: workspace.path)
     try output.print(report.json, console.fitted(report.lines))
   }
@@ -47,21 +47,5 @@ extension Configuration {
         .refused,
         "\(path) has \(counted(nodes.count, "node")), and corosync takes \(Node.highestCount)")
     }
-  }
-}
-
-/// The quorum status of the running daemon.
-enum RunningQuorum {
-  /// No running corosync uses the file.
-  case unknown
-  /// Corosync runs without a quorum provider.
-  case noProvider
-  case status(QuorumStatus)
-}
-
-extension Workspace {
-  func runningQuorum() throws -> RunningQuorum {
-    guard let runtime = cluster as? any QuorumRuntime else { return .unknown }
-    return try runtime.quorumStatus(within: Self.askLimit).map { .status($0) } ?? .noProvider
   }
 }

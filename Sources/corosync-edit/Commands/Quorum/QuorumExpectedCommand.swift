@@ -42,13 +42,15 @@ struct QuorumExpectedCommand: ResultCommand {
   func run() throws {
     outliveTerminal()
     let workspace = try Workspace(files)
-    guard let runtime = workspace.cluster as? any QuorumRuntime, let cluster = workspace.cluster
-    else {
+    guard let cluster = workspace.cluster as? any QuorumRuntime & ClusterRuntime else {
       throw Failure(
         .daemon, "no quorum to change: \(workspace.reasonForNoCluster ?? "no cluster")")
     }
-    let change = try ExpectedVotesChange(
-      to: votes, configuration: workspace.configuration(), runtime: runtime, cluster: cluster)
+    let file = try workspace.configuration()
+    guard let change = try ExpectedVotesChange(to: votes, configuration: file, on: cluster) else {
+      throw Failure(
+        .refused, "corosync runs without a quorum provider: there are no expected votes to set")
+    }
     let risks = change.check.risks
     func json(
       _ result: String, _ reasons: [String] = [], forcible: [String] = [],
@@ -89,8 +91,15 @@ struct QuorumExpectedCommand: ResultCommand {
           ? "nothing was changed" : "not confirmed; give --yes to set it without being asked")
     }
     if yes, output.format == .text { console.note(risks.dropFirst().map { "note: \($0)" }) }
-    let after = try change.carryOut()
-    guard let status = after, status.isQuorate else {
+    switch try carryOut(change) {
+    case .done(let status):
+      try output.print(json("done", after: status), ["done: \(status.summary)"])
+    case .refused:
+      throw Failure(
+        .refused,
+        "corosync refused \(counted(change.votes, "expected vote")); "
+          + "\"corosync-edit quorum show\" tells what is there now")
+    case .uncertain(let after):
       let reason =
         "corosync took the number, but after 10 seconds this node "
         + (after == nil ? "still expects another one" : "has no quorum")
@@ -98,7 +107,14 @@ struct QuorumExpectedCommand: ResultCommand {
       try console.output(json: json("uncertain", [reason], after: after))
       throw ExitStatus.uncertain.code
     }
-    try output.print(json("done", after: status), ["done: \(status.summary)"])
+  }
+
+  private func carryOut(_ change: ExpectedVotesChange) throws -> ExpectedVotesChange.Outcome {
+    do {
+      return try change.carryOut()
+    } catch {
+      throw Failure(error.outcomeIsUnknown ? .uncertain : .daemon, error.description)
+    }
   }
 
   /// Shows the consequences, and asks if there is a terminal.

@@ -106,10 +106,11 @@ struct QuorumSimulateCommand: ResultCommand, LookingCommand {
   }
 
   private func answer(_ settings: QuorumSettings, _ path: String) throws {
-    let cluster = try QuorumQuestion(
-      settings, fail: fail, partition: partition, device: device, coldStart: coldStart
-    ).cluster
-    let verdicts = cluster.verdicts
+    let nodes = QuorumNodeList(settings: settings)
+    let verdicts = try QuorumCluster.after(
+      fail.map(nodes.ids), splitInto: partition.map(nodes.groups),
+      device: device.map { $0 == "none" ? [] : try nodes.ids($0) }, coldStart: coldStart, settings
+    ).verdicts
     let names = QuorumNames(settings)
     let quorateParts = verdicts.count { !$0.quorate.isEmpty }
     var lines = verdicts.isEmpty ? ["no node is left"] : verdicts.map { Self.line($0, names) }
@@ -134,118 +135,5 @@ struct QuorumSimulateCommand: ResultCommand, LookingCommand {
     }
     let waiting = verdict.waitsForAll && !verdict.isQuorate ? ", waits for all nodes" : ""
     return "\(head): \(verdict.isQuorate ? "quorate" : "NOT quorate"), \(votes)\(device)\(waiting)"
-  }
-}
-
-extension JSONObject {
-  fileprivate init(_ verdict: QuorumVerdict, _ names: QuorumNames) {
-    self = [
-      "nodes": verdict.nodes.map { names.name($0) }, "quorate": verdict.isQuorate,
-      // All nodes or none, unless a device votes only for some of them.
-      "quorateNodes": verdict.quorate.map { names.name($0) }, "votes": verdict.votes,
-      "expectedVotes": verdict.expectedVotes, "needed": verdict.quorum,
-      "deviceVotes": verdict.hasDeviceVotes, "waitsForAll": verdict.waitsForAll,
-    ]
-  }
-
-  fileprivate init(_ survey: QuorumSurvey, _ warnings: [String], file: String) {
-    let names = QuorumNames(survey.settings)
-    let roles = survey.roles.map { role -> JSONObject in
-      [
-        "nodes": role.nodes.map { names.name($0.id) }, "votes": role.votes,
-        "breaksTies": role.breaksTies,
-      ]
-    }
-    let splits = survey.splits.map { split -> JSONObject in
-      [
-        "groups": split.verdicts.map { JSONObject($0, names) }, "splitBrain": split.isSplitBrain,
-      ]
-    }
-    self = [
-      "file": file, "complete": survey.isComplete, "roles": roles, "votes": survey.whole.votes,
-      "expectedVotes": survey.whole.expectedVotes, "needed": survey.whole.quorum,
-      "options": survey.settings.optionsInEffect, "device": survey.settings.deviceJSON,
-      "survivedAtOnce": survey.survivedAtOnce, "survivedInARow": survey.survivedInARow,
-      "neededToStart": survey.neededToStart,
-      "failures": survey.failures.map { JSONObject($0, names) },
-      "smallestLosses": survey.smallestLosses.map { JSONObject($0, names) }, "splits": splits,
-      "warnings": warnings,
-    ]
-  }
-
-  /// Describes a failure of several nodes at once; the listed nodes are one example of all
-  /// equivalent failures.
-  private init(_ failure: QuorumSurvey.Failure, _ names: QuorumNames) {
-    self = [
-      "nodes": failure.nodes.map { names.name($0) }, "count": failure.nodes.count,
-      "device": failure.isDeviceLost, "survived": failure.isSurvived,
-      "votes": failure.verdict?.votes, "needed": failure.verdict?.quorum,
-    ]
-  }
-}
-
-/// One case that the user asks about.
-struct QuorumQuestion {
-  let cluster: QuorumCluster
-
-  init(
-    _ settings: QuorumSettings, fail: [String], partition: String?, device: String?,
-    coldStart: Bool
-  ) throws {
-    let nodes = QuorumNodeList(settings: settings)
-    let failures = try fail.map { try nodes.ids($0) }
-    let groups = try partition.map { try Self.groups($0, nodes) }
-    let reach = try device.map { $0 == "none" ? [] : try nodes.ids($0) }
-    var cluster = coldStart ? QuorumCluster(settings) : .running(settings)
-    var left = settings.ids
-    for failure in failures {
-      left.subtract(failure)
-      // With a cold start the failed nodes have never run, so there is nothing to wait for.
-      if coldStart { continue }
-      cluster.form([left], device: reach)
-      if failure != failures.last || groups != nil { cluster.passWindow() }
-    }
-    if let groups {
-      cluster.form(groups.map { $0.intersection(left) }, device: reach)
-    } else if coldStart {
-      cluster.form([left], device: reach)
-    }
-    self.cluster = cluster
-  }
-
-  private static func groups(_ text: String, _ nodes: QuorumNodeList) throws -> [Set<NodeID>] {
-    var seen: Set<NodeID> = []
-    return try text.split(separator: "/", omittingEmptySubsequences: false).map { part in
-      let group = try nodes.ids(String(part))
-      guard seen.isDisjoint(with: group) else {
-        throw ValidationError("--partition \(text): a node can be in one group only")
-      }
-      seen.formUnion(group)
-      return group
-    }
-  }
-}
-
-/// Reads lists of nodes: names or ids, separated by commas.
-struct QuorumNodeList {
-  let settings: QuorumSettings
-
-  func ids(_ text: String) throws -> Set<NodeID> {
-    Set(try text.split(separator: ",", omittingEmptySubsequences: false).map { try id(String($0)) })
-  }
-
-  func id(_ text: String) throws -> NodeID {
-    let member =
-      settings.members.first { $0.label == text }
-      ?? settings.members.first { UInt32(text) == $0.id.rawValue }
-    guard let member else {
-      throw Failure(.refused, "no node has the name or nodeid \"\(escaped(text))\"; \(known)")
-    }
-    return member.id
-  }
-
-  private var known: String {
-    if settings.members.isEmpty { return "the file lists no nodes" }
-    return "the nodes are " + settings.members.map { escaped($0.label) }.joined(separator: ", ")
   }
 }

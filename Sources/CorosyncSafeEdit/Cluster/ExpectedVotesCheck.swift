@@ -1,87 +1,21 @@
 import CorosyncConf
 import CorosyncReport
 import CorosyncRuntime
-import CorosyncSafeEdit
-import Glibc
 
-/// A change of the votes that the running cluster expects.
-struct ExpectedVotesChange {
+/// The check of a new number of expected votes against the running cluster.
+package struct ExpectedVotesCheck {
+  package static let otherPartition = "other-partition"
 
-  private static let limit = Duration.seconds(10)
-
-  /// The number to set: the one that the user gave, or more if the daemon would raise it anyway.
-  let votes: UInt32
-  let before: QuorumStatus
-  let check: ExpectedVotesCheck
-  private let runtime: any QuorumRuntime
-
-  init(
-    to votes: UInt32, configuration: Configuration, runtime: any QuorumRuntime,
-    cluster: any ClusterRuntime
-  ) throws {
-    self.runtime = runtime
-    guard let status = try runtime.quorumStatus(within: Self.limit) else {
-      throw Failure(
-        .refused, "corosync runs without a quorum provider: there are no expected votes to set")
-    }
-    before = status
-    self.votes = votes < status.totalVotes ? votes : max(votes, status.rescue.leastExpected)
-    let members = try cluster.state(within: Self.limit).joined.map(\.id)
-    check = ExpectedVotesCheck(
-      self.votes, status: status, members: Set(members), settings: QuorumSettings(configuration))
-  }
-
-  var isDone: Bool {
-    before.isQuorate && before.highestExpectedVotes == votes && before.expectedVotes == votes
-  }
-
-  /// Sets the number; returns this node's status once it uses the number, or nil if that was not
-  /// seen.
-  func carryOut() throws -> QuorumStatus? {
-    do throws(RuntimeError) {
-      if try runtime.setExpectedVotes(votes, within: Self.limit) { return try waitUntilSeen() }
-    } catch {
-      throw Failure(error.outcomeIsUnknown ? .uncertain : .daemon, error.description)
-    }
-    throw Failure(
-      .refused,
-      "corosync refused \(counted(votes, "expected vote")); \"corosync-edit quorum show\" tells what is there "
-        + "now")
-  }
-
-  /// Waits until this node has the new expected votes, and the quorum that follows from them.
-  ///
-  /// The quorum changes a moment later, on all nodes together. If the time is up before that, the
-  /// result is the last status with the new expected votes, or nil if there was none.
-  private func waitUntilSeen() throws(RuntimeError) -> QuorumStatus? {
-    let deadline = ContinuousClock.now + Self.limit
-    var seen: QuorumStatus?
-    while ContinuousClock.now < deadline {
-      if let status = try runtime.quorumStatus(within: Self.limit),
-        status.expectedVotes == votes, status.highestExpectedVotes == votes
-      {
-        if status.quorum == check.shownQuorum, status.isQuorate { return status }
-        seen = status
-      }
-      usleep(50_000)
-    }
-    return seen
-  }
-}
-
-struct ExpectedVotesCheck {
-  static let otherPartition = "other-partition"
-
-  let objections: [Objection]
+  package let objections: [Objection]
 
   /// The steps that have to come first, one line each; empty if none help.
-  let advice: [String]
+  package let advice: [String]
 
   /// The number of needed votes afterwards, as votequorum stores it in 8 bits.
   let shownQuorum: UInt32
 
   /// The consequences that the change has even if there are no objections, one clause each.
-  let risks: [String]
+  package let risks: [String]
 
   init(
     _ votes: UInt32, status: QuorumStatus, members: Set<NodeID>, settings: QuorumSettings
@@ -174,7 +108,7 @@ struct ExpectedVotesCheck {
 }
 
 extension QuorumStatus {
-  fileprivate var rescue: QuorumRescue {
+  var rescue: QuorumRescue {
     QuorumRescue(votes: totalVotes, uncastVotes: flags.contains(.deviceCastsVote) ? 0 : deviceVotes)
   }
 }

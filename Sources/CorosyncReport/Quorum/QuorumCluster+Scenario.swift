@@ -1,0 +1,28 @@
+package import CorosyncConf
+
+extension QuorumCluster {
+  /// Simulates one case: `failures` one after another, and then a split into `groups`.
+  ///
+  /// `reach` has the nodes that see the quorum device; nil for all. With `coldStart` all nodes were
+  /// off before.
+  package static func after(
+    _ failures: [Set<NodeID>], splitInto groups: [Set<NodeID>]?, device reach: Set<NodeID>?,
+    coldStart: Bool, _ settings: QuorumSettings
+  ) -> QuorumCluster {
+    var cluster = coldStart ? QuorumCluster(settings) : .running(settings)
+    var left = settings.ids
+    for failure in failures {
+      left.subtract(failure)
+      // With a cold start the failed nodes have never run, so there is nothing to wait for.
+      if coldStart { continue }
+      cluster.form([left], device: reach)
+      if failure != failures.last || groups != nil { cluster.passWindow() }
+    }
+    if let groups {
+      cluster.form(groups.map { $0.intersection(left) }, device: reach)
+    } else if coldStart {
+      cluster.form([left], device: reach)
+    }
+    return cluster
+  }
+}

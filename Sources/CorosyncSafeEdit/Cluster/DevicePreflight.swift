@@ -1,0 +1,104 @@
+package import CorosyncConf
+package import CorosyncRuntime
+import Glibc
+
+/// Checks on this node before a quorum device is added to the running cluster, or its settings are
+/// changed.
+package enum DevicePreflight {
+  /// The names of the checks, for `--force`.
+  package enum Name: String, CaseIterable {
+    case certificates = "device-certificates"
+    /// The running daemon has an option in effect that excludes a device.
+    case runningOption = "device-option-running"
+    case host = "device-host-unknown"
+    case program = "device-program-missing"
+  }
+
+  /// Returns the objections to settings, all of which `--force` can override.
+  ///
+  /// `cluster` is the running cluster if it gets its first device, else nil. `getsCertificates` is
+  /// true if the caller makes missing certificates.
+  package static func objections(
+    to settings: DeviceSettings, addedTo cluster: (any ClusterRuntime)? = nil,
+    getsCertificates: Bool = false
+  ) throws(RuntimeError) -> [Objection] {
+    let ofSettings = host(settings) + programs(settings)
+    guard let cluster else { return ofSettings }
+    return try (getsCertificates ? [] : certificates(settings)) + runningOption(cluster)
+      + ofSettings
+  }
+
+  private static func host(_ settings: DeviceSettings) -> [Objection] {
+    guard let host = settings.host, settings.hostAddresses.isEmpty, Resolver.canLookUp(host)
+    else { return [] }
+    return [
+      Objection(
+        id: Name.host.rawValue,
+        message:
+          "the host \"\(redacted(host))\" is not known on this machine, and corosync-qdevice would "
+          + "not reach it",
+        advice: "give its address, or a name that every node can look up", isForcible: true)
+    ]
+  }
+
+  private static func programs(_ settings: DeviceSettings) -> [Objection] {
+    settings.heuristics.commands.compactMap { command in
+      let words = HeuristicsCommand(command.line.utf8)
+      guard words.flaw == nil,
+        let path = words.words.first.map({ String(decoding: $0, as: UTF8.self) }),
+        access(path, X_OK) != 0
+      else { return nil }
+      return Objection(
+        id: Name.program.rawValue,
+        message: "the program \"\(escaped(path))\" of exec_\(escaped(command.name)) "
+          + (access(path, F_OK) == 0 ? "can't be run" : "is not there")
+          + " on this machine, and a command that fails counts against its node",
+        advice: "install it on every node first, or give its right path", isForcible: true)
+    }
+  }
+
+  private static func certificates(_ settings: DeviceSettings) -> [Objection] {
+    let database = DeviceTool.certificateFolder
+    // NSS has two formats of its database.
+    let files = ["cert9.db", "cert8.db"].map { "\(database)/\($0)" }
+    if settings.encryption == .off || files.contains(where: { access($0, R_OK) == 0 }) { return [] }
+    return [
+      Objection(
+        id: Name.certificates.rawValue,
+        message:
+          "there are no certificates in \(database), so corosync-qdevice does not "
+          + "start on this node",
+        advice: "make them with corosync-qdevice-net-certutil, or give --tls off", isForcible: true)
+    ]
+  }
+
+  /// Returns an objection if corosync runs with an option that excludes a device.
+  ///
+  /// votequorum keeps such an option from its start, even if the file no longer has it.
+  private static func runningOption(_ cluster: any ClusterRuntime) throws(RuntimeError)
+    -> [Objection]
+  {
+    guard let status = try cluster.runningQuorum() else { return [] }
+    let options: [(QuorumStatus.Flags, String)] = [
+      (.autoTieBreaker, "auto_tie_breaker"), (.lastManStanding, "last_man_standing"),
+      (.allowDownscale, "allow_downscale"),
+    ]
+    guard let option = options.first(where: { status.flags.contains($0.0) })?.1 else { return [] }
+    return [
+      Objection(
+        id: Name.runningOption.rawValue,
+        message:
+          "corosync runs with \(option), which excludes a quorum device, and keeps it until it "
+          + "is restarted",
+        advice: "remove quorum.\(option) and restart corosync on all nodes, one after the other",
+        isForcible: true)
+    ]
+  }
+}
+
+extension ClusterRuntime {
+  /// Returns the daemon's quorum status; nil if it has no quorum provider or can't report on it.
+  package func runningQuorum() throws(RuntimeError) -> QuorumStatus? {
+    try (self as? any QuorumRuntime)?.quorumStatus(within: Daemon.askLimit)
+  }
+}
