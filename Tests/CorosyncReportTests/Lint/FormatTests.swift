@@ -93,7 +93,8 @@ struct FormatTests {
     let report = try bench.folder.write("report.xml", result.outputBytes)
     let check = try CommandProcess.run(
       [
-        "xmllint", "--noout", "--schema", Repository.path("Tests/CorosyncReportTests/Lint/Schemas/junit-10.xsd"),
+        "xmllint", "--noout", "--schema",
+        Repository.path("Tests/CorosyncReportTests/Lint/Schemas/junit-10.xsd"),
         report,
       ])
     #expect(check.status == 0, "\(check)")

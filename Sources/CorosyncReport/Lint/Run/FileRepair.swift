@@ -9,8 +9,7 @@ package struct FileRepair: Sendable {
     let isUnsafe: Bool
     let isWritten: Bool
 
-    /// The file that the running corosync uses. Only commands that load and verify a change may
-    /// write it.
+    /// The file of the running corosync, which only commands that verify a change may write.
     let daemonFile: FilePath?
 
     package init(isUnsafe: Bool, isWritten: Bool, daemonFile: FilePath?) {
