@@ -199,7 +199,8 @@ extension World.State {
     guard !nodes[node].isUp else { return }
     nodes[node].isUp = true
     tell("node \(node + 1) starts")
-    startCorosync(node)
+    if nodes[node].isEnabled { startCorosync(node) }
+    nodes[node].device.isRunning = nodes[node].device.isEnabled
     if nodes[node].hasService { startService(on: node) }
   }
 

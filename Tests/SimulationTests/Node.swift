@@ -9,6 +9,7 @@ import TestSupport
 /// A simulated machine that is a node of the cluster.
 struct Node {
   static let file: FilePath = "/etc/corosync/corosync.conf"
+  static let key: FilePath = "/etc/corosync/authkey"
   static let state: FilePath = "/var/lib/corosync-edit"
 
   /// From 0; the nodeid is one more.
@@ -34,6 +35,11 @@ struct Node {
 
   /// True if `corosync-edit guard` is started with the machine.
   var hasService = true
+
+  /// True if corosync is started with the machine.
+  var isEnabled = true
+
+  var device = Device()
 
   /// The number of faults that have killed programs on it.
   var kills = 0
@@ -66,6 +72,9 @@ struct Corosync {
 
   /// The content that it runs.
   var loaded: Loaded?
+
+  /// The key with which it encrypts; nil for none.
+  var key: [UInt8]?
 
   /// The content before the last reload, whose token gives the timers of the pings.
   var pings: Loaded?
@@ -107,8 +116,13 @@ final class Loaded: Sendable {
   let map: [CmapKey: CmapValue]
   let lines: Set<String>
 
-  /// The votes of each node.
-  let votes: [UInt32]
+  /// The votes of each node, by its number, and those of the quorum device.
+  let votes: [Int: UInt32]
+  let deviceVotes: UInt32
+  let hasTwoNode: Bool
+
+  let name: String?
+  let keyPath: FilePath?
 
   /// The timers of the pings of link 0.
   let pings: [CmapKey: CmapValue]
@@ -120,7 +134,16 @@ final class Loaded: Sendable {
     self.version = version
     let text = String(decoding: bytes, as: UTF8.self)
     lines = Set(text.split(separator: "\n").map { String($0.drop(while: \.isWhitespace)) })
-    votes = QuorumSettings(configuration).members.map(\.votes)
+    votes = Dictionary(
+      uniqueKeysWithValues: configuration.nodes.compactMap { node in
+        node.id.map { (Int($0.value.rawValue) - 1, node.votes?.value ?? 1) }
+      })
+    let isOfLastNode = lines.contains("algorithm: lms")
+    deviceVotes =
+      configuration.quorum.device == nil ? 0 : isOfLastNode ? UInt32(votes.count - 1) : 1
+    hasTwoNode = lines.contains("two_node: 1")
+    name = configuration.totem.clusterName?.value
+    keyPath = configuration.keyPath.map { FilePath($0) }
     map = Dictionary(
       configuration.projection.entries.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
     let prefix = "runtime.config.totem.interface.0.knet_ping_"
@@ -167,19 +190,23 @@ extension World.State {
     var (votes, expected) = (UInt32(0), UInt32(0))
     for member in nodes[node].corosync.members {
       guard let loaded = nodes[member].corosync.loaded else { continue }
-      votes += loaded.votes[member]
-      expected = max(expected, loaded.votes.reduce(0, +))
+      votes += loaded.votes[member] ?? 0
+      expected = max(expected, loaded.votes.values.reduce(loaded.deviceVotes, +))
     }
+    if hasVotingDevice(node) { votes += nodes[node].corosync.loaded?.deviceVotes ?? 0 }
+    let needed = nodes[node].corosync.loaded?.hasTwoNode == true ? 1 : expected / 2 + 1
     return ClusterState.QuorumState(
-      isQuorate: votes > expected / 2, totalVotes: votes, expectedVotes: expected,
-      quorum: expected / 2 + 1)
+      isQuorate: votes >= needed, totalVotes: votes, expectedVotes: expected, quorum: needed)
   }
 
   /// Records it if two parts that don't see each other have quorum.
   private mutating func checkMajorities() {
     guard nodes.contains(where: { $0.corosync.members.count < nodes.count }) else { return }
-    let parts = nodes.filter { $0.corosync.isRunning && quorum(seenBy: $0.number).isQuorate }
-      .map(\.corosync.members)
+    // With two_node both halves have quorum, and a machine of another cluster has its own.
+    let parts = nodes.filter { node in
+      node.corosync.isRunning && quorum(seenBy: node.number).isQuorate
+        && node.corosync.loaded.map { $0.name == "demo" && !$0.hasTwoNode } == true
+    }.map(\.corosync.members)
     guard parts.contains(where: { part in parts.contains { $0.isDisjoint(with: part) } })
     else { return }
     tell("two parts have quorum")
@@ -193,7 +220,23 @@ extension World.State {
 
   /// The nodes whose corosync could be members together with that of a node.
   private func reachable(from node: Int) -> Set<Int> {
-    Set(nodes.indices.filter { nodes[$0].corosync.isRunning && areConnected(node, $0) })
+    var group: Set = [node]
+    for other in nodes.indices where nodes[other].corosync.isRunning && areConnected(node, other) {
+      if group.allSatisfy({ accepts($0, other) && accepts(other, $0) }) { group.insert(other) }
+    }
+    return group
+  }
+
+  /// True if the corosync of a node knows another node, and can read its messages.
+  private func accepts(_ node: Int, _ other: Int) -> Bool {
+    let (own, theirs) = (nodes[node].corosync, nodes[other].corosync)
+    return own.loaded?.votes[other] != nil && own.loaded?.name == theirs.loaded?.name
+      && own.key == theirs.key
+  }
+
+  /// The key that a node reads with a content; empty if its key file is missing.
+  private func key(of node: Int, for loaded: Loaded?) -> [UInt8]? {
+    loaded?.keyPath.map { nodes[node].files.bytes(at: $0) ?? [] }
   }
 
   /// True if the members of a node are those that it can speak to, so that messages go around.
@@ -204,9 +247,11 @@ extension World.State {
   }
 
   mutating func startCorosync(_ node: Int) {
-    guard nodes[node].isUp, !nodes[node].corosync.isRunning, let loaded = load(nodes[node].content)
+    guard nodes[node].isUp, !nodes[node].corosync.isRunning, let loaded = load(nodes[node].content),
+      loaded.votes[node] != nil, key(of: node, for: loaded) != []
     else { return }
     var corosync = Corosync()
+    corosync.key = key(of: node, for: loaded)
     corosync.isRunning = true
     (corosync.loaded, corosync.pings) = (loaded, loaded)
     corosync.members = [node]
@@ -232,7 +277,7 @@ extension World.State {
     defer { checkMajorities() }
     var isDone: Set<Int> = []
     for node in nodes.indices where nodes[node].corosync.isRunning && !isDone.contains(node) {
-      let group = reachable(from: node)
+      let group = reachable(from: node).subtracting(isDone)
       isDone.formUnion(group)
       let highest = group.map { nodes[$0].corosync.version }.max() ?? 0
       for member in group {
@@ -278,11 +323,20 @@ extension World.State {
       nodes[node].corosync.refuses = false
       nodes[node].corosync.refused = bytes
     }
-    nodes[node].corosync.wasRefused = new == nil || bytes == nodes[node].corosync.refused
+    let key = key(of: node, for: new)
+    nodes[node].corosync.wasRefused =
+      new == nil || bytes == nodes[node].corosync.refused || key == []
     guard let new, !nodes[node].corosync.wasRefused else {
       tell("corosync refuses the file on \(node + 1)")
       return
     }
+    // Nodes with different keys stay members until the token is lost.
+    if key != nodes[node].corosync.key {
+      schedule(.gather, after: random.number(.seconds(6)...(.seconds(9))))
+    } else if Set(new.votes.keys) != current.map({ Set($0.votes.keys) }) {
+      schedule(.gather, after: random.number(.milliseconds(100)...(.seconds(2))))
+    }
+    nodes[node].corosync.key = key
     nodes[node].corosync.pings = current
     nodes[node].corosync.loaded = new
     if isNew { nodes[node].contentsRun.append(new) }

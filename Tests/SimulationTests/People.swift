@@ -154,7 +154,7 @@ extension World.State {
 }
 
 /// A user who confirms everything, and may type Ctrl-C.
-private struct Person: EditObserver {
+struct Person: EditObserver {
   let world: World
 
   func confirm(_ edit: PreparedEdit) -> Bool { true }

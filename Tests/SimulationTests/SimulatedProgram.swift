@@ -18,10 +18,9 @@ struct SimulatedProgram: Sendable {
   /// Its process id on the node, which no other program has.
   var process: Int32 { Int32(100 + number) }
 
-  func live(command: String, needsCluster: Bool = false) throws -> LiveConfiguration {
+  func live(command: String, needsCluster: Bool = false) throws(StoreError) -> LiveConfiguration {
     let store = try ConfigurationStore(
-      path: Node.file,
-      state: StateDirectory(path: Node.state, user: 0, fileSystem: SimulatedFiles(program: self)),
+      path: Node.file, state: stateDirectory(at: nil),
       process: ProcessFacts(id: process, command: command, node: "node\(node + 1)"),
       backend: .directory, clock: self)
     let isRunning = world.state.withLock { $0.nodes[node].corosync.isRunning }
@@ -71,12 +70,14 @@ extension SimulatedProgram: StoreClock {
 
 extension SimulatedProgram: Machine {
   var clock: any StoreClock { self }
-  var addresses: [IPAddress] { [] }
+  var addresses: [IPAddress] { [1, 31].compactMap { IPAddress("10.0.0.\(node + $0)") } }
   var loginFolder: FilePath? { nil }
 
   func hostKeys(of node: String) -> [String] { [] }
 
-  func startAgent(of node: NodeID?, by command: () -> AgentCommand) throws -> NodeProcess {
+  func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
+    -> NodeProcess
+  {
     let target = Int((node?.rawValue ?? 1) - 1)
     guard world.step(number, "start an agent") else { throw Errno.noSuchProcess }
     let pipe = world.state.withLock { state in
@@ -87,7 +88,7 @@ extension SimulatedProgram: Machine {
       let agent = state.start("agent", on: target, after: delay) { [world] agent in
         let program = SimulatedProgram(world: world, number: agent, node: target)
         guard isReached, let pipe = world.state.withLock({ $0.pipe(to: agent) }) else { return }
-        program.answer(SimulatedStream(program: program, pipe: pipe, side: .answering))
+        program.answer(SimulatedStream(program: program, pipe: pipe, side: .answering), as: role)
       }
       let pipe = state.openPipe(from: number, to: agent)
       if !isReached { state.closePipe(pipe, .answering) }
@@ -97,8 +98,12 @@ extension SimulatedProgram: Machine {
       NodeChannel(SimulatedStream(program: self, pipe: pipe, side: .asking), on: self))
   }
 
-  private func answer(_ stream: SimulatedStream) {
+  private func answer(_ stream: SimulatedStream, as role: AgentRole) {
     let channel = NodeChannel(stream, on: self)
+    guard role == .node else {
+      try? MachineAgent(on: self, state: nil).serve(channel)
+      return
+    }
     do {
       let live = try live(command: NodeAgent.command, needsCluster: true)
       try NodeAgent.run(for: live, channel, { _ in nil })

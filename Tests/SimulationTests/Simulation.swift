@@ -179,7 +179,8 @@ extension Simulation {
 
   /// Starts corosync where it does not run, as a person would, and gives the file of the others to a node
   /// that they have sent away.
-  func bringBack(_ director: Int) {
+  func bringBack(_ director: Int, among members: Range<Int> = 0..<Int.max) {
+    var stoppedNodes: [Int] { self.stoppedNodes.filter(members.contains) }
     for isSecond in [false, true] {
       let stopped = stoppedNodes
       if stopped.isEmpty { return }
@@ -202,8 +203,8 @@ extension Simulation {
   /// The file comes from the node that runs the highest `config_version`.
   private func copyFile(to node: Int) {
     let bytes = world.state.withLock { state in
-      state.nodes.filter(\.corosync.isRunning).max { $0.corosync.version < $1.corosync.version }?
-        .content
+      state.nodes.filter { $0.corosync.isRunning && $0.corosync.loaded?.name == "demo" }
+        .max { $0.corosync.version < $1.corosync.version }?.content
     }
     guard let bytes else { return }
     world.start("sync", on: node) { [world] number in

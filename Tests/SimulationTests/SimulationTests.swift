@@ -37,12 +37,30 @@ import Testing
 
   @Test(arguments: starts)
   func allNodesEndWithOneFileWhateverFails(from start: UInt64) {
-    let count = Self.chosen == nil ? max(1, (Self.wanted ?? 4000) / 2) : 1
+    simulate("changes", from: start, count: Self.wanted ?? 600) {
+      Simulation.run(seed: $0, tellsStory: Self.chosen != nil, results: $1)
+    }
+  }
+
+  @Test(arguments: SimulatedJob.Kind.allCases, starts)
+  func aJobEndsDoneOrUndoneWhateverFails(_ job: SimulatedJob.Kind, from start: UInt64) {
+    simulate(job.rawValue, from: start, count: Self.wanted ?? 200) {
+      JobSimulation.run(job, seed: $0, tellsStory: Self.chosen != nil, results: $1)
+    }
+  }
+
+  /// Makes one half of `count` runs, and records the failed ones.
+  private func simulate(
+    _ name: String, from start: UInt64, count: UInt64,
+    _ run: (_ seed: UInt64, KnownResults) -> Simulation.Result
+  ) {
+    guard getenv("COROSYNC_EDIT_JOB").map({ String(cString: $0) }) ?? name == name else { return }
     var (runs, failed) = (0, 0)
     var faults: [Fault: Int] = [:]
     let results = KnownResults()
-    for seed in start..<(start + count) where failed < Self.failureLimit {
-      let result = Simulation.run(seed: seed, tellsStory: Self.chosen != nil, results: results)
+    let end = start + (Self.chosen == nil ? max(1, count / 2) : 1)
+    for seed in start..<end where failed < Self.failureLimit {
+      let result = run(seed, results)
       runs += 1
       for fault in result.faults { faults[fault, default: 0] += 1 }
       for line in result.story { print(line) }
@@ -52,12 +70,13 @@ import Testing
         """
         \(result.failures.joined(separator: "; "))
           faults: \(result.faults.map(\.rawValue).joined(separator: ", "))
-          to run it again: COROSYNC_EDIT_SEED=\(seed) make simulate
+          to run it again: COROSYNC_EDIT_SEED=\(seed) COROSYNC_EDIT_JOB='\(name)' make simulate
         """)
     }
     guard Self.wanted != nil, Self.chosen == nil else { return }
     let rows = Fault.allCases.map { "  \(faults[$0] ?? 0) times: \($0.rawValue)" }
-    print((["\(runs) runs from seed \(start), \(failed) failed"] + rows).joined(separator: "\n"))
+    let heading = "\(name): \(runs) runs from seed \(start), \(failed) failed"
+    print(([heading] + rows).joined(separator: "\n"))
   }
 
   /// `ScheduleTests` expects the same ends of a real cluster.

@@ -64,6 +64,9 @@ final class World: Sendable {
     /// This world while it is in use, for programs that start by themselves.
     var world: World?
 
+    /// The number of random values that programs have asked for.
+    var randomValues: UInt32 = 0
+
     /// The number of calls so far.
     var steps = 0
 

@@ -19,7 +19,8 @@ extension NodeAgent {
     let change = Change(
       command: staging.command, oldVersion: old.versionText, newVersion: new.versionText,
       wayBackVersion: wayBack.versionText, user: staging.user, login: staging.login,
-      members: staging.members)
+      members: staging.members
+    ).inJob(staging.job)
     let lock = try live.store.lock(waiting: editor.options.lockLimit)
     defer { lock.release() }
     if let open = try editor.openEntries().first { throw SafeEditError.busy(open) }

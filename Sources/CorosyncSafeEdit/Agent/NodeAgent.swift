@@ -57,7 +57,6 @@ package final class NodeAgent {
         for: try LiveConfiguration(path: nil, state: state, command: Self.command), channel, advice)
     } catch {
       try? channel.send(NodeGreeting(version: NodeProtocol.version, node: nil, problem: "\(error)"))
-      OutsideMachine(state: state, problem: "\(error)").serve(channel)
     }
   }
 
@@ -148,11 +147,7 @@ package final class NodeAgent {
         throw NodeRefusal("no corosync runs there")
       }
       return .sight(NodeSight(proof))
-    case .join(let files):
-      let state = live.store.journal.directory.path
-      return .done(doubts: try OutsideMachine.take(files, state: state))
-    case .leave: throw NodeRefusal("corosync runs there")
-    case .machine(let task): return try task.perform()
+    case .join, .leave, .machine: throw NodeRefusal("it was asked as a node, not as a machine")
     case .check(let candidate): return try check(candidate)
     case .stage(let staging): try stage(staging)
     case .endSeries(let id): try endSeries(id)

@@ -73,6 +73,9 @@ public struct EditOptions: Sendable {
   /// The rules for hazards, which check the effect on a running cluster.
   public var hazardRules: HazardRuleSet = .standard
 
+  /// The id of the job to which the changes belong; nil for none.
+  var job: String?
+
   /// The reason why the daemon that uses the file can't be asked; nil if it can, or if there is none.
   var unaskedDaemon: String?
 

@@ -37,17 +37,9 @@ package struct LiveConfiguration: Sendable {
   /// - Throws: `StoreError` if the file or the folder can't be used.
   package init(path: String?, state: FilePath? = nil, command: String) throws(StoreError) {
     let daemon = Daemon.find()
-    let user = geteuid()
-    let folder: FilePath
-    if let state {
-      folder = state
-    } else {
-      folder = try StateDirectory.defaultPath(
-        user: user, stateHome: variable("XDG_STATE_HOME"), home: variable("HOME"))
-    }
     let store = try ConfigurationStore(
       path: FilePath(path ?? Daemon.file(of: daemon)),
-      state: StateDirectory(path: folder, user: user, fileSystem: BoundedFileSystem()),
+      state: StateDirectory(ofThisUserAt: state),
       process: ProcessFacts(id: getpid(), command: command, node: hostName()))
     self.store = Daemon.isStopped(daemon) ? store.forNextStart : store
     machine = ThisMachine()

@@ -4,7 +4,7 @@ package import CorosyncStore
 /// The changes of a file that one command made, which are one change for the user.
 ///
 /// These are the steps of a series, a change of the encryption with the removal of its short
-/// timers, or the removal and the addition of a replaced node.
+/// timers, or the changes of a job.
 package struct RecordedChange {
   /// The entry that has the content from before the command.
   package let first: JournalEntry
@@ -26,13 +26,30 @@ package struct RecordedChange {
     return changes
   }
 
+  /// Returns the changes of entries, the newest first; only those of one job are joined.
+  package static func byJob(_ newestFirst: [JournalEntry]) -> [RecordedChange] {
+    var changes: [RecordedChange] = []
+    for entry in newestFirst.reversed() {
+      if let job = entry.change.job, changes.last?.first.change.job == job {
+        changes[changes.count - 1].rest.append(entry)
+      } else {
+        changes.append(RecordedChange(entry))
+      }
+    }
+    return changes.reversed()
+  }
+
   /// Creates a change that has one entry.
   package init(_ entry: JournalEntry) { first = entry }
 
   private func isContinued(by entry: JournalEntry, in journal: Journal) -> Bool {
+    if let job = entry.change.job ?? first.change.job {
+      return entry.change.job == job && first.change.job == job
+    }
     let (former, next) = (StepCommand(first.change.command), StepCommand(entry.change.command))
     if let next { return former?.purpose == next.purpose && !next.isFirst }
     guard entry.change.command == command else { return false }
+    // Earlier builds recorded no jobs.
     return command.contains(" node replace ") || journal.ends(entry, rest.last ?? first)
   }
 
@@ -53,10 +70,16 @@ package struct RecordedChange {
     entries.last { $0.stage == .verified || $0.stage == .completed }
   }
 
+  /// True if the change has replaced the key, which is not in the file and is not kept.
+  package func renewsKey(in journal: Journal) -> Bool {
+    guard let last, let old = try? journal.oldBytes(of: last.id) else { return false }
+    return Configuration(Document(old)).namesNewKeyFile
+  }
+
   /// True if something of the change was left in place when its command ended.
   package func stands(in journal: Journal) -> Bool {
     guard let last else { return false }
-    guard !rest.isEmpty, let old = try? journal.oldBytes(of: first.id),
+    guard !rest.isEmpty, !renewsKey(in: journal), let old = try? journal.oldBytes(of: first.id),
       let new = try? journal.newBytes(of: last.id)
     else { return true }
     return Document(old).unversionedBytes != Document(new).unversionedBytes

@@ -55,36 +55,45 @@ public enum SafeEditError: Error, Sendable, CustomStringConvertible {
   /// The error as one clause, without a full stop.
   public var description: String {
     switch self {
+    case .store, .cluster, .edit, .seriesNeedsCluster, .declined: problem
+    case .unfinished: "\(problem); this change was not made"
+    default: "\(problem); nothing was written"
+    }
+  }
+
+  /// The error without its result, which is not that of a job that it is a part of.
+  private var problem: String {
+    switch self {
     case .store(let error): error.description
     case .cluster(let error): error.description
     case .edit(let error): error.description
-    case .migration(let error): "\(error); nothing was written"
-    case .unfinishedSeries, .seriesElsewhere: "\(seriesProgress); nothing was written"
+    case .migration(let error): error.description
+    case .unfinishedSeries, .seriesElsewhere: seriesProgress
     case .seriesBusy(let series):
-      "process \(series.process.id) is working on \"\(series.plan.purpose)\"; nothing was written"
+      "process \(series.process.id) is working on \"\(series.plan.purpose)\""
     case .seriesNeedsCluster(let series):
       "start corosync first: \"\(series.plan.purpose)\" can go on only with a running corosync; "
         + "if other nodes went on meanwhile, fetch their file first: "
         + "\(here: "corosync-edit sync --from NODE")"
-    case .refused, .objected: "the change is refused; nothing was written"
-    case .staleCandidate(_, _, let reason): "\(reason); nothing was written"
+    case .refused, .objected: "the change is refused"
+    case .staleCandidate(_, _, let reason): reason
     case .unreachable(let nodes, _):
       "\(list(nodes.map { escaped($0.label) })) can't be "
-        + "\(nodes.contains(where: \.isReached) ? "used" : "reached"); nothing was written"
+        + "\(nodes.contains(where: \.isReached) ? "used" : "reached")"
     case .differentFiles(let files):
       "\(list(files.map { escaped($0.label) })) \(files.count == 1 ? "has" : "have") another file than "
-        + "this node; nothing was written"
-    case .nodeRefused(let node, let reason): "\(escaped(node)): \(reason); nothing was written"
+        + "this node"
+    case .nodeRefused(let node, let reason): "\(escaped(node)): \(reason)"
     case .awaitsWord(let entry, let seconds):
-      "change \(entry) waits \(seconds) s more to be confirmed; nothing was written"
+      "change \(entry) waits \(seconds) s more to be confirmed"
     case .declined: "nothing was written"
-    case .interrupted(let reason): "\(reason); nothing was written"
+    case .interrupted(let reason): reason
     case .outrun(let tries):
-      "the file was changed by others \(tries) times in a row; nothing was written"
+      "the file was changed by others \(tries) times in a row"
     case .busy(let entry):
-      "process \(entry.process.id) is working on change \(entry.id); nothing was written"
+      "process \(entry.process.id) is working on change \(entry.id)"
     case .unfinished(let entry, _):
-      "change \(entry.id) was left unfinished, and could not be finished or undone; this change was not made"
+      "change \(entry.id) was left unfinished, and could not be finished or undone"
     }
   }
 
@@ -120,13 +129,23 @@ public struct DifferentFile: Sendable, Hashable {
 }
 
 extension SafeEditError {
-  /// The objections to the change, one clause each.
-  package var objections: [String] {
+  /// The reasons of the error, without its result; never empty.
+  package var reasons: [Objection] {
     switch self {
     case .refused(let edit):
-      edit.objections.findings.map(\.message) + edit.objections.hazards.map(\.message)
-        + edit.objections.preflight.map(\.message)
-    case .objected(let findings): findings.map(\.description)
+      edit.objections.findings.map { Objection(id: $0.rule.rawValue, message: $0.message) }
+        + edit.objections.hazards.map { Objection($0) }
+        + edit.objections.preflight.map { Objection($0) }
+    case .objected(let objections): objections
+    case .unreachable(let nodes, _): nodes.map { Objection(unreachable: $0) }
+    default: [Objection(message: problem)]
+    }
+  }
+
+  /// The objections to the change, one clause each; empty for other errors.
+  package var objections: [String] {
+    switch self {
+    case .refused, .objected: reasons.map(\.description)
     default: []
     }
   }

@@ -65,7 +65,10 @@ extension SafeEditor {
   public func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
     // A node that missed steps of a series gets its file from the others, even if the series is
     // unfinished.
-    if !options.isDryRun, !options.unifiesFiles { try refuseDuringSeries() }
+    if !options.isDryRun, !options.unifiesFiles {
+      try refuseDuringJob()
+      try refuseDuringSeries()
+    }
     return try EncryptionChange(context: context, mode: mode).run(request)
   }
 
@@ -89,7 +92,8 @@ extension SafeEditor {
   /// An unfinished series with the same result is continued. Throws ``SafeEditError`` if nothing
   /// was written.
   public func runInSteps(_ request: EditRequest) throws(SafeEditError) -> SeriesOutcome? {
-    try ChangeInSteps(context: context, mode: mode).run(request)
+    if !options.isDryRun { try refuseDuringJob() }
+    return try ChangeInSteps(context: context, mode: mode).run(request)
   }
 
   /// Makes all members load their current files, and waits until the cluster runs them.
@@ -167,6 +171,27 @@ extension SafeEditor {
     try SeriesRecords(context: context).refuseDuringSeries()
   }
 
+  /// Returns the job that has begun on this machine and has not ended; nil if there is none.
+  ///
+  /// Throws ``SafeEditError/objected(_:)`` if its record can't be read.
+  public func unfinishedJob() throws(SafeEditError) -> UnfinishedJob? {
+    guard context.daemon != nil else { return nil }
+    do {
+      return try jobFolder.unfinishedJob(besides: liveConfiguration())
+    } catch {
+      throw error as? SafeEditError ?? .objected([Objection(error)])
+    }
+  }
+
+  private var jobFolder: JobFolder { JobFolder(in: store.journal.directory, clock: clock) }
+
+  /// Throws if a job is on record to which the changes of this editor don't belong.
+  private func refuseDuringJob() throws(SafeEditError) {
+    guard context.daemon != nil, let record = try? jobFolder.record(), record.id != options.job
+    else { return }
+    throw .objected([UnfinishedJob(record, isRunning: jobFolder.hasRunner).objection])
+  }
+
   /// Returns the change of this file that waits for the user's confirmation; nil if there is none.
   public func unconfirmedEntry() throws(SafeEditError) -> JournalEntry? {
     try Confirmation(context: context).waitingEntry()
@@ -179,7 +204,8 @@ extension SafeEditor {
   /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` if a node does not follow the decision. The
   ///   reason says what becomes of the change.
   public func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
-    try Confirmation(context: context).decide(decision)
+    try refuseDuringJob()
+    return try Confirmation(context: context).decide(decision)
   }
 
   /// The former name of ``unconfirmedEntry()``.
@@ -273,8 +299,8 @@ extension SafeEditor {
   /// Waits until the nodes have completed an interrupted change of all nodes, or undone it.
   ///
   /// Throws ``SafeEditError/awaitsWord(_:secondsLeft:)`` if the change waits for a confirmation.
-  package func awaitOpenChange(in state: ClusterState) throws(SafeEditError) {
-    try OpenChangeWait(context: context).run(in: state)
+  func awaitOpenChange() throws(SafeEditError) {
+    try OpenChangeWait(context: context).run()
   }
 
   /// Throws if a running daemon uses the file, and this program can't ask it.
@@ -294,28 +320,6 @@ extension SafeEditor {
     EncryptionChange(context: context, mode: mode).interrupted(leaving: live)
   }
 
-  /// Removes the short timers after a change of the encryption; returns the outcome of both changes.
-  func ending(_ protection: SlowNodeProtection, after first: EditOutcome, _ request: EditRequest)
-    -> EditOutcome
-  {
-    EncryptionChange(context: context, mode: mode).removeTimers(
-      of: protection, after: first, request)
-  }
-
   /// Returns a function that gives the identity of a node of the live file.
   func identities() -> (Node) -> NodeIdentity { OtherMembers(context: context).identities() }
-
-  /// Returns an editor that reports to another observer.
-  func observed(by observer: any EditObserver) -> SafeEditor {
-    var editor = self
-    editor.context.observer = observer
-    return editor
-  }
-
-  /// Returns an editor that overrides more checks.
-  func forcing(_ names: Set<String>) -> SafeEditor {
-    var editor = self
-    editor.context.options.forced.formUnion(names)
-    return editor
-  }
 }

@@ -16,6 +16,8 @@ public struct VerifyReport: Sendable, Encodable {
       case runningState
       /// A node has another file or key file.
       case otherFile
+      /// A job has begun and has not ended.
+      case unfinishedJob
     }
 
     /// The kind of the problem.
@@ -89,6 +91,9 @@ extension SafeEditor {
     let own = running.messages
     let node = own.isEmpty ? nil : running.configuration.node(running.state.localNode)
     var problems = node.map { MachineReport.here().addressProblems(of: $0) } ?? []
+    if let job = try unfinishedJob() {
+      problems.append(Problem(kind: .unfinishedJob, description: job.description))
+    }
     problems += absences(in: running)
     problems += own.dropFirst(running.away.count).map {
       Problem(kind: .runningState, description: $0)

@@ -4,7 +4,7 @@ import FoundationEssentials
 /// A script for `sh` that root runs on a machine, for the tools of other packages.
 ///
 /// Secrets must be passed only through its input and output, never in its text.
-struct MachineScript: Codable, Hashable, Sendable {
+struct MachineScript {
   /// The first lines of every script, which set the search path and English messages.
   static let start = "exec 2>&1; PATH=$PATH:/usr/local/sbin:/usr/sbin; export PATH LC_ALL=C\n"
 

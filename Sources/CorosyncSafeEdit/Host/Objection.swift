@@ -48,10 +48,20 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
 }
 
 extension Objection {
+  /// Describes any error.
+  init(_ error: any Error) { self = error as? Objection ?? Objection(message: "\(error)") }
+
   package init(_ hazard: Hazard) {
     self.init(
       id: hazard.id.rawValue, message: hazard.message, advice: hazard.advice,
       isForcible: hazard.kind == .accepted)
+  }
+}
+
+extension Array {
+  /// Returns the errors of results.
+  func failures<Value>() -> [Objection] where Element == Result<Value, Objection> {
+    compactMap { if case .failure(let objection) = $0 { objection } else { nil } }
   }
 }
 

@@ -67,6 +67,24 @@ package struct Pacemaker: Codable, Sendable, Hashable {
     }
   }
 
+  /// The key file by which Pacemaker reaches its remote nodes.
+  static let keyPath: FilePath = "/etc/pacemaker/authkey"
+
+  /// Writes the key file if it is missing; a machine without Pacemaker gets none.
+  ///
+  /// The file is given to the user `hacluster`, because Pacemaker reads it as that user.
+  static func putKey(_ key: [UInt8]) throws {
+    guard access(keyPath.removingLastComponent().string, F_OK) == 0,
+      access(keyPath.string, F_OK) != 0
+    else { return }
+    try BoundedFileSystem().putWhole(key, at: keyPath, permissions: 0o400)
+    if let user = getpwnam("hacluster"), let group = getgrnam("haclient"),
+      chown(keyPath.string, user.pointee.pw_uid, group.pointee.gr_gid) != 0
+    {
+      throw Errno(rawValue: errno)
+    }
+  }
+
   /// The command that puts the configuration aside; Pacemaker makes a new folder when it starts.
   package static let commandToPutAside: ShellCommand =
     "mv -T --backup=numbered \(folder) \(folder + ".removed")"

@@ -1,29 +1,27 @@
-package import CorosyncConf
+import CorosyncConf
 import CorosyncStore
+import FoundationEssentials
+import SystemPackage
 
 /// A node that is not a member while the key is renewed.
-package struct AbsentNode {
-  package let node: Node
+struct AbsentNode {
+  let node: Node
 
   /// The reason why the node does not get the new key, as one clause; nil if it gets the key.
-  package let obstacle: String?
+  let obstacle: String?
 
   /// The machine that was recognized as the node; nil if none was.
-  fileprivate let machine: ReachedMachine?
+  private let machine: ReachedMachine?
 
-  /// The machine that gets the new key and the file; nil if none does.
-  var recipient: ReachedMachine? { obstacle == nil ? machine : nil }
-}
-
-extension SafeEditor {
-  /// Connects to nodes that are not members, and decides which of them get a new key.
+  /// Connects to the nodes that are not members, and decides which of them get a new key.
   ///
   /// `keys` are the checksums of the cluster's key files; no other key is replaced.
-  func absentNodes(_ nodes: [Node], from live: Configuration, keys: Set<String>) -> [AbsentNode] {
-    guard let reach = options.reach else {
-      return nodes.map { AbsentNode(node: $0, obstacle: "it was not asked", machine: nil) }
-    }
-    let (machines, missing) = machines(of: nodes, from: nil, by: reach)
+  static func all(
+    in live: Configuration, _ state: ClusterState, keys: Set<String>, _ context: JobContext
+  ) -> [AbsentNode] {
+    let nodes = live.nodes(awayFrom: state)
+    guard !nodes.isEmpty, let editor = try? context.editor() else { return [] }
+    let (machines, missing) = editor.machines(of: nodes, from: nil, by: context.runner.reach)
     return nodes.map { node in
       guard let machine = machines.first(where: { $0.label == node.label }) else {
         let reason = missing.first { $0.label == node.label }?.reason
@@ -40,15 +38,41 @@ extension SafeEditor {
     }
   }
 
-  /// Returns the reasons why a node can't join now; nil if its machine was not recognized, or does
-  /// not answer any more.
-  ///
-  /// `member` is the name of this node.
-  package func joinCheck(of absent: AbsentNode, besides member: String) -> JoinCheck? {
-    guard var reach = options.reach, let target = absent.machine?.target else { return nil }
-    // Its other addresses may lead to other machines.
-    reach.targets = [absent.node.label: target]
-    let report = try? reach.reports(of: [reach.destination(of: absent.node)]).first?.get()
-    return report.map { JoinCheck($0, others: [(member, .here())], isHere: false) }
+  /// The line that tells the user what the node gets.
+  var note: String {
+    let label = escaped(node.label)
+    guard let obstacle else {
+      return "\(label) is away; it gets the new key and the file for its next start"
+    }
+    return "\(label) is away, and does not get the key that it needs to join again: "
+      + escaped(obstacle)
+  }
+
+  /// Copies the key and the file to the node, if the user was told so; returns what keeps it away.
+  func give(
+    keyAt path: String, with live: Configuration, if isAnnounced: Bool, _ context: JobContext
+  ) -> Objection? {
+    let runner = context.runner
+    if isAnnounced, obstacle == nil, let machine,
+      let key = try? runner.state.fileSystem.contentIfPresent(of: FilePath(path))
+    {
+      let files = NodeFiles(
+        configuration: Data(live.document.bytes), key: nil, command: runner.command)
+      for task in [NodeTask.machine(.putKey(Data(key), path: path)), .join(files)] {
+        guard (try? machine.answer(to: task)) != nil else { break }
+      }
+    }
+    guard case .machine(let state)? = try? machine?.answer(to: .machine(.look())) else {
+      return Objection(
+        node: node.label, message: "it can't join without the new key",
+        advice: "when ssh reaches that node, this says what to type: "
+          + "\(here: "corosync-edit doctor \(node.label)")")
+    }
+    let own = runner.machine.report()
+    let member = live.nodes.first { $0.id?.value.rawValue == own.cluster?.node }?.label
+    let check = JoinCheck(state.report, others: [(member ?? own.hostName, own)], isHere: false)
+    return Objection(
+      node: node.label, message: "it is away: \(check.problems.joined(separator: "; "))",
+      advice: check.commands.isEmpty ? "" : "run there: \(ShellCommand(inOrder: check.commands))")
   }
 }

@@ -23,17 +23,17 @@ package struct NewcomerCheck {
   ///   - addresses: The addresses of the node in the file.
   ///   - key: The cluster's key file, if it will be copied to the machine; nil otherwise.
   ///   - forced: The checks that the user overrides.
-  ///   - isStarted: True if this command will also start corosync there, and stop a cluster in
-  ///     which the machine is alone.
+  ///   - service: The state of corosync there, if a job will start it and stop a cluster in which
+  ///     the machine is alone; nil otherwise.
   ///   - cluster: The cluster's file, which the machine may already run after an interrupted
   ///     command.
   package init(
     _ machine: ReachedMachine, name: String, addresses: [String], key: KeyFileReport?,
-    forced: Set<String>, isStarted: Bool = false, cluster: Configuration? = nil
+    forced: Set<String>, service: ServiceControl.State? = nil, cluster: Configuration? = nil
   ) {
     (self.machine, self.name, self.forced) = (machine, name, forced)
-    let report = machine.report
-    if !report.hasCorosync {
+    let (report, isStarted) = (machine.report, service != nil)
+    if !report.hasCorosync || service?.isInstalled == false {
       add(
         "corosync-missing", "corosync is not installed there",
         isStarted
@@ -48,10 +48,15 @@ package struct NewcomerCheck {
         "use the program of the package or of \"make install\"")
       return
     }
-    let isMember = cluster.map { report.runs($0, as: name) } ?? false
+    let isMember = cluster.map { report.runs($0) && report.isNode(name) } ?? false
     let isLeftOver = report.isAlone(withKey: key?.checksum) && report.isNode(name)
     let canStop = isStarted && (report.isAloneInCluster || isLeftOver)
     if report.isRunning, !isMember, !canStop { addCluster() }
+    if service?.isMasked == true {
+      add(
+        "service-masked", "its service corosync is masked",
+        "\(machine.line("systemctl unmask corosync"))")
+    }
     if let fault = report.diskFault {
       add("disk-unusable", "it can't store the file: \(escaped(fault))", "solve that first")
     }
@@ -123,6 +128,35 @@ package struct NewcomerCheck {
       "add the address to an interface first, or use an existing one: "
         + list(usable.map(\.description), "or"),
       isForcible: true)
+  }
+}
+
+extension MachineReport {
+  /// True if corosync runs a cluster that no other machine can join.
+  fileprivate var isAloneInCluster: Bool {
+    cluster?.members.count == 1 && (runsExample || configuration?.nodes.count == 1)
+  }
+
+  /// True if corosync runs alone and without quorum, and its key file has this checksum.
+  ///
+  /// This happens if the machine failed while it was joining. A machine with quorum does not count,
+  /// because it may be the last node that runs the cluster's services.
+  fileprivate func isAlone(withKey checksum: String?) -> Bool {
+    cluster?.members.count == 1 && cluster?.isQuorate == false && checksum != nil
+      && keyFile?.checksum == checksum
+  }
+
+  /// True if the machine has this file, and its corosync has loaded it.
+  func runs(_ wanted: Configuration) -> Bool {
+    guard let cluster, bytes == wanted.document.bytes else { return false }
+    return cluster.name == wanted.totem.clusterName?.value
+      && cluster.version == wanted.configVersion
+  }
+
+  /// True if corosync runs as the node that has this name in the machine's file.
+  fileprivate func isNode(_ name: String) -> Bool {
+    guard let cluster else { return false }
+    return configuration?.nodes.first { $0.id?.value.rawValue == cluster.node }?.label == name
   }
 }
 

@@ -22,7 +22,8 @@ protocol Machine: Sendable {
   /// Starts the agent of a node by running a command on this machine.
   ///
   /// For another node, the command is ssh.
-  func startAgent(of node: NodeID?, by command: () -> AgentCommand) throws -> NodeProcess
+  func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
+    -> NodeProcess
 
   /// Starts a program that completes a change if this program dies.
   func startGuard(of id: EntryID, state: FilePath) -> any ChangeWatcher
@@ -57,7 +58,9 @@ struct ThisMachine: Machine {
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
 
-  func startAgent(of node: NodeID?, by command: () -> AgentCommand) throws -> NodeProcess {
+  func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
+    -> NodeProcess
+  {
     let (executable, arguments) = command()
     return try NodeProcess(executable, arguments)
   }

@@ -55,9 +55,8 @@ package struct MachineReport: Codable, Sendable, Hashable {
   /// True if the program was started with sudo, and so commands for this machine need it too.
   package let needsSudo: Bool
 
-  /// True if a command has begun to make the machine a node, and has not finished; nil if the
-  /// program there is too old to say so.
-  package var isJoining: Bool?
+  /// The job that has begun on the machine and has not ended; nil if there is none.
+  var job: UnfinishedJob?
 
   /// The state of Pacemaker; nil if it neither runs nor has a configuration.
   package var pacemaker: Pacemaker?
@@ -75,7 +74,9 @@ package struct MachineReport: Codable, Sendable, Hashable {
     let daemon = Daemon.find()
     let path = daemon?.configurationFile ?? Daemon.defaultFile
     let bytes = try? FileContent.read(path)
-    let keyPath = bytes.flatMap { configuration(in: $0, .newest) }?.keyPath
+    let configuration = bytes.flatMap { Self.configuration(in: $0, .newest) }
+    let keyPath = configuration?.keyPath
+    let jobs = try? JobFolder(in: StateDirectory(ofThisUserAt: nil), clock: SystemClock())
     return MachineReport(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterfaces.addresses().map(\.description),
@@ -86,7 +87,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
       hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
-      needsSudo: MachineShell.here.needsSudo, isJoining: EntryClaim.isOpen,
+      needsSudo: MachineShell.here.needsSudo, job: try? jobs?.unfinishedJob(besides: configuration),
       pacemaker: .here(), cannotAsk: !Daemon.canBeAsked,
       program: MachineShell.here.program)
   }

@@ -1,29 +1,29 @@
-import CorosyncStore
 import FoundationEssentials
-import SystemPackage
 
-/// A request that any machine can carry out, even if it is not a node.
+/// A request that any machine can carry out, even if it is not a node; keys are never printed.
 enum MachineTask: Codable, Hashable, Sendable {
-  /// Return the state of a service.
-  case look(ServiceControl)
+  /// Return the ``ParticipantState``, with these services and key files.
+  case look(services: [ServiceControl] = [], keys: [String] = [])
+
+  /// Write the record of a job, if the machine has none, an older one of it, or that of `replaced`.
+  case record(JobRecord, replaced: String?)
+  /// Remove the record of the job with this id.
+  case closeRecord(String)
+
   /// Start or stop a service, or enable it for the start of the machine.
   case service(ServiceControl, ServiceControl.Action)
-  /// Do a step of a renewal of the encryption key.
-  case key(KeyTask)
-  /// Do a step of joining a cluster; refused on a connection to a node of the cluster.
-  case entry(EntryTask)
-  /// Run a script, and return its output.
-  case run(MachineScript)
+  case device(DeviceTask)
 
-  /// Carries out the request on this machine; throws the reason if it can't.
-  func perform() throws -> NodeAnswer {
-    switch self {
-    case .look(let service): return .service(try service.state())
-    case .service(let service, let action): try service.perform(action)
-    case .key(let task): try task.perform()
-    case .entry: throw NodeRefusal("its corosync is in a cluster")
-    case .run(let script): return .output(Data(try script.run()))
-    }
-    return .done(doubts: [])
-  }
+  case readKey(path: String)
+  /// Write a key file, even if one already exists.
+  case putKey(Data, path: String)
+  /// Remove all temporary key files of this final path, unless corosync may still read one.
+  case dropNewKeys(of: String)
+  /// Write the key by which Pacemaker reaches its remote nodes, if the machine has none.
+  case putPacemakerKey(Data)
+
+  /// Write the files of a cluster, and keep the former ones until the record is closed.
+  case replaceFiles(NodeFiles)
+  /// Stop corosync and bring the former files back, if they were replaced.
+  case restoreFiles
 }

@@ -65,7 +65,7 @@ final class NodeConnection: Sendable {
     identity = destination.identity
     let process: NodeProcess
     do {
-      process = try reach.machine.startAgent(of: destination.id, by: command)
+      process = try reach.machine.startAgent(of: destination.id, as: destination.role, by: command)
     } catch {
       throw Failure(reason: "\(error)")
     }
@@ -167,7 +167,9 @@ extension NodeConnection {
     _ destination: NodeDestination, state: FilePath, by reach: NodeReach
   ) throws(Failure) -> NodeConnection {
     try NodeConnection(destination, nil, by: reach) {
-      (.path(ProgramFile.path), [command, "\(NodeProtocol.version)", "--state-dir", state.string])
+      let role = destination.role.rawValue.split(separator: " ").map(String.init)
+      let words = [command, "\(NodeProtocol.version)", "--state-dir", state.string] + role
+      return (.path(ProgramFile.path), words)
     }
   }
 
@@ -211,8 +213,9 @@ extension NodeConnection {
     if case .machine(let report) = greeting, let mismatch = identity?.mismatch(with: report) {
       throw Failure(reason: mismatch, kind: .stranger)
     }
-    guard case .node(let node) = greeting, let expected else { return }
+    guard case .node(let node) = greeting else { return }
     if let problem = node.problem { throw Failure(reason: problem) }
+    guard let expected else { return }
     guard let id = node.node.map({ NodeID(rawValue: $0) }) else {
       throw Failure(reason: "the machine is not a node of a running cluster", kind: .stranger)
     }

@@ -7,7 +7,7 @@ import FoundationEssentials
 /// Each message is a line of JSON. Each request has a number, which its reply repeats.
 enum NodeProtocol {
   /// The version of the protocol, which increases with every incompatible change.
-  static let version = 2
+  static let version = 3
 
   /// The length limit of a line in bytes, enough for two files in base64.
   static let lineLimit = 4 * ConfigurationFile.sizeLimit
@@ -50,8 +50,8 @@ enum NodeTask: Codable, Hashable, Sendable {
   case endSeries(String)
   /// Pass the user's decision to the guard of a change.
   case word(UserDecision, entry: String)
-  /// Carry out a request that has nothing to do with the file.
-  case machine(MachineTask)
+  /// Carry out a request as a machine; as part of a job, only if no later program has taken it over.
+  case machine(MachineTask, of: JobRecord.Run? = nil)
 }
 
 struct NodeRequest: Codable, Hashable, Sendable {
@@ -74,8 +74,8 @@ enum NodeAnswer: Codable, Hashable, Sendable {
   /// The request was carried out, with warnings.
   case done(doubts: [String])
   case proof(NodeLoadResult)
-  case service(ServiceControl.State)
-  /// The output of a script.
+  case machine(ParticipantState)
+  /// The output of a script, or the content of a file.
   case output(Data)
   /// The request was refused, for this reason.
   case refused(String)
@@ -207,6 +207,9 @@ struct NodeStaging: Codable, Hashable, Sendable {
 
   /// The series to which the change belongs; nil if it is a single change.
   var series: NodeSeries?
+
+  /// The id of the job to which the change belongs; nil for none.
+  var job: String?
 }
 
 /// A series of changes as a node sends it to the others, which all record it until it ends.

@@ -147,23 +147,6 @@ extension ConfigurationFile {
     _ path: FilePath, with bytes: [UInt8], permissions: UInt32,
     fileSystem: any FileSystem = BoundedFileSystem()
   ) throws(StoreError) {
-    try make(path, with: bytes, permissions, replacesOther: false, fileSystem)
-  }
-
-  /// Makes a file, and replaces any other file at that path without keeping its owner and
-  /// permissions.
-  ///
-  /// Throws as ``make(_:with:permissions:fileSystem:)`` does.
-  package static func put(
-    _ path: FilePath, with bytes: [UInt8], permissions: UInt32
-  ) throws(StoreError) {
-    try make(path, with: bytes, permissions, replacesOther: true, BoundedFileSystem())
-  }
-
-  private static func make(
-    _ path: FilePath, with bytes: [UInt8], _ permissions: UInt32, replacesOther: Bool,
-    _ fileSystem: any FileSystem
-  ) throws(StoreError) {
     let name = try unrecordedName(for: path)
     let parent = path.removingLastComponent()
     let folder = try calling(
@@ -177,11 +160,7 @@ extension ConfigurationFile {
       let prepared = try replacement.prepare(
         bytes, like: nil, for: .making(permissions: permissions))
       defer { fileSystem.close(prepared.file) }
-      if replacesOther {
-        try replacement.swap()
-      } else {
-        try replacement.fileSystem.place(replacement.temporary, at: target)
-      }
+      try replacement.fileSystem.place(replacement.temporary, at: target)
     } catch {
       _ = replacement.discard()
       throw .call(error)

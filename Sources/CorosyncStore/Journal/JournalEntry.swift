@@ -64,6 +64,7 @@ extension JournalEntry {
     text.append("user", String(change.user).utf8)
     text.append("login", change.login?.utf8)
     text.append("undoes", change.undoes?.description.utf8)
+    text.append("job", change.job?.utf8)
     text.append("members", change.members?.map { String($0) }.joined(separator: " ").utf8)
     text.append("deadline", deadline?.description.utf8)
     process.append(to: &text)
@@ -114,6 +115,7 @@ extension Change {
         let ids = words.compactMap { UInt32($0) }
         return ids.count == words.count ? ids : nil
       })
+    job = text.text("job")
   }
 }
 
@@ -151,6 +153,16 @@ public struct Change: Hashable, Sendable {
   ///
   /// Nil if no daemon had to load the change.
   public var members: [UInt32]?
+
+  /// The id of the job to which the change belongs; nil for none.
+  package var job: String?
+
+  /// Returns this change as a part of a job, or of none.
+  package func inJob(_ job: String?) -> Change {
+    var change = self
+    change.job = job
+    return change
+  }
 
   /// Makes the description of a change.
   public init(

@@ -1,3 +1,4 @@
+import Glibc
 import Synchronization
 public import SystemPackage
 
@@ -5,12 +6,13 @@ public import SystemPackage
 ///
 /// Its mode is 0700. It contains the file `lock`, the directory `entries` with one directory for
 /// each change, and the directory `series` with one file for each unfinished series of changes.
+/// The directory `job` belongs to the runner of jobs.
 public struct StateDirectory: Sendable {
   /// The path of the directory.
   public let path: FilePath
 
-  private let user: UInt32
-  let fileSystem: any FileSystem
+  package let user: UInt32
+  package let fileSystem: any FileSystem
 
   /// Makes a value for a state directory, which does not have to exist yet.
   ///
@@ -23,6 +25,17 @@ public struct StateDirectory: Sendable {
     self.path = path
     self.user = user
     self.fileSystem = fileSystem
+  }
+
+  /// Makes a value for a state directory of the user of this process; nil is the default path.
+  package init(ofThisUserAt path: FilePath?) throws(StoreError) {
+    let (user, stateHome, home) = (geteuid(), variable("XDG_STATE_HOME"), variable("HOME"))
+    if let path {
+      self.init(path: path, user: user)
+    } else {
+      self.init(
+        path: try Self.defaultPath(user: user, stateHome: stateHome, home: home), user: user)
+    }
   }
 
   /// The default path of the state directory.

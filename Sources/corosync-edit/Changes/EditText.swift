@@ -98,8 +98,7 @@ extension SafeEditError {
           + "\(command: "--theirs \(conflict.path)")"
       }
     case .unreachable(let nodes, let edit):
-      // The new key file of a renewal is removed when the renewal fails.
-      nodes.contains(where: \.isReached) || edit.candidate.namesNewKeyFile ? [] : Self.byHand(edit)
+      nodes.contains(where: \.isReached) ? [] : Self.byHand(edit)
     case .differentFiles:
       ["to copy one node's file to all nodes: \(here: "corosync-edit sync --from NODE")"]
     case .awaitsWord:

@@ -31,13 +31,11 @@ final class StopSignals: Sendable {
   ///
   /// If a signal arrives before anything is written, the program prints `finalLines` and exits with
   /// `status`.
-  init(
+  convenience init(
     _ workspace: Workspace, _ console: Console, finalLines: [String], status: ExitStatus = .refused
   ) {
-    state = Mutex(State(finalLines: finalLines, status: status))
-    self.console = console
     let (store, path, release) = (workspace.store, workspace.path, workspace.release)
-    fileState = {
+    self.init(console, State(finalLines: finalLines, status: status)) {
       let bytes = try? store.read().bytes
       let live = bytes.map { Configuration(Document($0, release: release)) }
       let version = live?.totem.configVersion.map { String($0.value) } ?? "unknown"
@@ -45,6 +43,18 @@ final class StopSignals: Sendable {
         "ended at once: \(path) has config_version \(version), and it is not known if the cluster "
         + "runs it; to find out: \(here: "corosync-edit recover")"
     }
+  }
+
+  /// Handles the signals during a job.
+  convenience init(ofJob console: Console) {
+    self.init(console, State(finalLines: ["nothing was changed"], status: .refused)) {
+      "ended at once: the job is not finished; to finish it: \(here: "corosync-edit recover")"
+    }
+  }
+
+  private init(_ console: Console, _ state: State, fileState: @escaping @Sendable () -> String) {
+    self.state = Mutex(state)
+    (self.console, self.fileState) = (console, fileState)
     watch()
   }
 

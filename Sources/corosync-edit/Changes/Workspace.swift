@@ -81,7 +81,11 @@ struct Inspection {
   init(_ files: FileOptions, _ console: Console) throws {
     workspace = try Workspace(files)
     self.console = console
-    try warnOfOpenEntries()
+    if let job = try editor().unfinishedJob() {
+      console.complain(["warning: \(job)", "  \(job.objection.advice)"])
+    } else {
+      try warnOfOpenEntries()
+    }
     if let objection = workspace.store.objection { console.complain("warning: \(objection)") }
     try warnOfOpenSeries()
   }

@@ -51,7 +51,7 @@ struct AgentCommand: ParsableCommand {
     outliveTerminal()
     let state = stateDir.map { FilePath($0) }
     if machine, health { return MachineState.tell() }
-    if machine { return OutsideMachine.run(state: state) }
+    if machine { return MachineAgent.run(state: state) }
     NodeAgent.run(state: state) { DaemonMessage.advice(for: $0) }
   }
 }

@@ -77,6 +77,9 @@ struct CreateCommand: PrintingCommand {
   @Flag(name: .shortAndLong, help: "With --start, don't ask for confirmation.")
   var yes = false
 
+  @Flag(help: "With --start, reach and check all machines, and show the steps; change nothing.")
+  var dryRun = false
+
   @OptionGroup var ssh: SSHOptions
   @OptionGroup var proof: ProofOptions
   @OptionGroup var target: ReleaseOptions
@@ -89,59 +92,63 @@ struct CreateCommand: PrintingCommand {
     let document = Document(new.bytes, release: target.release)
     try refuse(
       RuleSet.standard.check(Configuration(document), options: RuleOptions(profile: profile)))
-    let cluster = start ? try cluster(Configuration(document)) : nil
+    if start { return try start(new) }
+    try writingFiles(of: new, key: ClusterJob.makeKey()) {
+      guard shown.format == .json else { return }
+      try console.output(json: json(new))
+      try StandardOutput.check()
+    }
+    if let key { NewFile.tell(key, console) }
+    console.note(nextSteps)
+  }
+
+  /// Writes the files that the user has asked for; if that or `body` fails, none of them is kept, so
+  /// that the user can repeat the command.
+  private func writingFiles(of new: NewConfiguration, key bytes: [UInt8], _ body: () throws -> Void)
+    throws
+  {
     var made: [String] = []
     do {
       if let key {
-        try NewFile.make(key, of: cluster?.key ?? KeyRenewal.makeKey(), .ownerRead)
+        try NewFile.make(key, of: bytes, .ownerRead)
         made.append(key)
       }
       if let path = output ?? (shown.format == .text && !start ? "-" : nil) {
         try NewFile.write(new.bytes, to: path, console)
         if path != "-" { made.append(path) }
       }
-      if let reasons = cluster?.run(within: proof.limit), !reasons.isEmpty {
-        try job.fail("rolled back: all machines are as before", reasons, .rolledBack)
-      }
-      // A running cluster needs its files, so they are kept even if the result can't be printed.
-      if cluster != nil { made = [] }
-      if shown.format == .json {
-        try console.output(json: json(new))
-        try StandardOutput.check()
-      }
+      try body()
     } catch {
-      // If not all files can be written, none is kept, so that the user can repeat the command.
       for path in made { unlink(path) }
       throw error
     }
-    if let key { NewFile.tell(key, console) }
-    if let cluster {
-      if shown.format == .text { console.output(cluster.result) }
-    } else {
-      console.note(nextSteps)
-    }
   }
 
-  private var job: Job { Job(of: output ?? Daemon.defaultFile, shown) }
-
-  /// Checks the machines of the new cluster, and returns the prepared start after the user has
-  /// agreed.
-  private func cluster(_ configuration: Configuration) throws -> ClusterStart {
-    outliveTerminal()
+  private func start(_ new: NewConfiguration) throws {
     if profile == .proxmox || Daemon.file().hasPrefix("/etc/pve/") {
       throw Failure(
         .refused,
         "on Proxmox VE a cluster is made by its own command; on the first machine: "
           + "\(command: "pvecm create \(name)"); then on each other one: pvecm add ADDRESS")
     }
-    do {
-      let cluster = try ClusterStart(
-        configuration, by: ssh.reach(for: console), forced: Set(force), console)
-      try job.ask("Start the cluster?", after: cluster.plan, isConfirmed: yes)
-      return cluster
-    } catch let error as SafeEditError {
-      return try job.reportingErrors { () throws(SafeEditError) in throw error }
+    var options = EditOptions()
+    (options.forced, options.isDryRun) = (Set(force), dryRun)
+    (options.proofLimit, options.reach) = (proof.limit, ssh.reach(for: console))
+    let reporter = try JobReporter(options, nil, shown, asks: !yes && !dryRun)
+    let job = try reporter.prepare(.createCluster(new), asking: "Start the cluster?")
+    if dryRun { return try reporter.show(try reporter.run(job), adding: [json(new)]) }
+    // The files are made first, so that no cluster starts if one of them can't be written.
+    var outcome: JobOutcome?
+    try writingFiles(of: new, key: []) { outcome = try reporter.run(job) }
+    if let key {
+      unlink(key)
+      guard let bytes = job.clusterKey else {
+        throw Failure(.files, "the cluster runs, but its key could not be fetched from a machine")
+      }
+      try NewFile.make(key, of: bytes, .ownerRead)
+      NewFile.tell(key, console)
     }
+    if let outcome { try reporter.show(outcome, adding: [json(new)]) }
   }
 
   func validate() throws {
@@ -154,7 +161,9 @@ struct CreateCommand: PrintingCommand {
       throw ValidationError(
         "--force \(rule): there is no rule of this name; \"corosync-edit explain\" lists all")
     }
-    if yes, !start { throw ValidationError("--yes needs --start") }
+    if yes || dryRun, !start {
+      throw ValidationError("\(yes ? "--yes" : "--dry-run") needs --start")
+    }
     if nodes.isEmpty { throw ValidationError("name the nodes with --node NAME=ADDRESS") }
   }
 

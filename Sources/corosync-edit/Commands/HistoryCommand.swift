@@ -27,8 +27,8 @@ struct HistoryCommand: ResultCommand {
     try output.print(
       entries.map { EntryJSON($0) },
       console.fitted { limit in
-        let list = FoldedList(entries, limit: limit) { _ in "older" }
-        return list.shown.map { EntryJSON($0).line } + list.rest
+        let list = FoldedList(RecordedChange.byJob(entries), limit: limit) { _ in "older" }
+        return list.shown.map(\.line) + list.rest
       })
     if output.format == .json { return }
     if entries.isEmpty { console.note("no changes of \(workspace.path) are on record") }
@@ -39,17 +39,19 @@ struct HistoryCommand: ResultCommand {
     let journal = workspace.store.journal
     try output.print(
       EntryJSON(entry),
-      [EntryJSON(entry).line]
+      [RecordedChange(entry).line]
         + LineDifference(from: journal.oldBytes(of: id), to: journal.newBytes(of: id)).lines)
   }
 }
 
-extension EntryJSON {
-  var line: String {
-    let versions = [oldVersion, newVersion].map { $0.map { String($0) } ?? "none" }
+extension RecordedChange {
+  /// The id of the first entry, the stage of the last one, and the versions before and after all.
+  fileprivate var line: String {
+    let (begin, end) = (EntryJSON(first), EntryJSON(entries.last ?? first))
+    let versions = [begin.oldVersion, end.newVersion].map { $0.map { String($0) } ?? "none" }
       .joined(separator: " -> ")
-    return "\(id)  \(stage)  \(versions)  \(login.map { escaped($0) } ?? "uid \(user)")  "
-      + escaped(command)
+    let user = begin.login.map { escaped($0) } ?? "uid \(begin.user)"
+    return "\(begin.id)  \(end.stage)  \(versions)  \(user)  \(escaped(begin.command))"
   }
 }
 

@@ -2,10 +2,11 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
+import SystemPackage
 
 struct RecoverCommand: ResultCommand {
   static let configuration = CommandConfiguration(
-    commandName: "recover", abstract: "Finish or undo a change that was interrupted.",
+    commandName: "recover", abstract: "Finish or undo a change or a job that was interrupted.",
     discussion: """
       If the new content of a change is in the file, it is loaded and verified; if that fails, the \
       change is undone. If the new content was never written, the change is closed. Temporary \
@@ -14,17 +15,20 @@ struct RecoverCommand: ResultCommand {
       Then an unfinished change in steps continues. With --back, its finished steps are undone \
       instead. With --keep, the file stays as it is.
 
+      A job, such as "key renew" or "node add --start", is finished, undone or left in the same way. \
+      You can type this on any member.
+
       If corosync does not run, nothing can be verified. Then the old content is written to the \
       file for the next start, and the change stays open. Start corosync, and type "recover" \
       again. With --keep, the change is closed, and the file stays as it is.
       """)
 
-  @Flag(help: "Undo the finished steps of a change in steps, instead of continuing it.")
+  @Flag(help: "Undo the finished steps of a job or a change in steps, instead of continuing it.")
   var back = false
 
   @Flag(
     help: """
-      Leave the file as it is: cancel the remaining steps of a change in steps, and close a change \
+      Leave the file as it is: cancel the remaining steps of a job or a change in steps, and close a change \
       that can't be verified now.
       """)
   var keep = false
@@ -46,6 +50,9 @@ struct RecoverCommand: ResultCommand {
     options.forced = Set(overridden.force)
     options.proofLimit = proof.limit
     options.reach = nodes.reach(for: output.console)
+    if JobRunner.hasWork(path: files.file, state: files.stateDir.map { FilePath($0) }, direction) {
+      return try endJob(options)
+    }
     let workspace = try Workspace(files)
     let signals = StopSignals(
       workspace, output.console,
@@ -84,6 +91,18 @@ struct RecoverCommand: ResultCommand {
     if worst != 0 {
       if series != nil { console.complain(SeriesText.advice) }
       throw ExitCode(worst)
+    }
+  }
+
+  private func endJob(_ options: EditOptions) throws {
+    let reporter = try JobReporter(options, files, output, asks: false)
+    let outcome = try reporter.resume(direction)
+    let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "job": outcome]
+    if output.format == .json { try console.output(json: json) }
+    guard let outcome else { return }
+    reporter.showText(outcome)
+    if outcome.exitStatus != .done, !(back && outcome.result == .rolledBack) {
+      throw outcome.exitStatus.code
     }
   }
 

@@ -62,9 +62,7 @@ struct RestoreCommand: ChangingCommand {
         "the first step of \"\(escaped(change.command))\" is not on record here; take the change "
           + "back on the node where it began")
     }
-    if let old = try? workspace.store.journal.oldBytes(of: id),
-      Configuration(Document(old)).namesNewKeyFile
-    {
+    if change.renewsKey(in: workspace.store.journal) {
       throw Failure(
         .refused,
         "change \(id) renewed the key, and the old key is gone; to take back another change, find "

@@ -41,7 +41,7 @@ struct SyncCommand: ChangingCommand {
       ?? editor.files(of: from, by: reach, withKey: withKey && isForStart)
     if let key {
       do {
-        let path = try OutsideMachine.put(key: key, for: Configuration(Document(bytes)))
+        let path = try MachineAgent.put(key: key, for: Configuration(Document(bytes)))
         if let path { console.note("\(escaped(path)) made, mode 0400") }
       } catch {
         throw Failure(.files, "\(error)")

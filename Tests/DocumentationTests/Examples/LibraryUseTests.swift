@@ -75,6 +75,17 @@ struct LibraryUseTests {
     }
   }
 
+  /// Compiled but never called, because it changes the cluster of this machine.
+  private func runJobs() throws {
+    let jobs = try JobRunner(command: "my-tool")
+    let node = AddNode(name: "cuatro", id: nil, addresses: [0: "10.10.0.4"])
+    for job in [ClusterJob.addNode(node), .renewKey] {
+      let outcome = try jobs.run(job)
+      print(outcome.summary, outcome.reasons)
+      guard outcome.result == .done else { break }
+    }
+  }
+
   /// Compiled but never called, because it asks the cluster of this machine.
   private func examineCluster() throws {
     let report = try Doctor().examine()

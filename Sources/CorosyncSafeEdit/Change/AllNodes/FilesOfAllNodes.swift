@@ -140,7 +140,8 @@ final class FilesOfAllNodes: ChangedFiles, EditPart {
       command: request.command, user: request.user, login: request.login,
       forced: mode.namesForNodes, proofSeconds: Int(options.proofLimit.components.seconds),
       starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
-      needsWord: mode.confirmWithin != nil, series: mode.series.map { NodeSeries($0) })
+      needsWord: mode.confirmWithin != nil, series: mode.series.map { NodeSeries($0) },
+      job: options.job)
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {
       for (node, answer) in Array(part).ask(.stage(staging), within: limit) where !answer.isDone {

@@ -9,12 +9,16 @@ struct OpenChangeWait: EditPart {
   private var members: OtherMembers { OtherMembers(context: context) }
 
   /// Waits for an interrupted change of all nodes, if this node has a record of one.
-  func run(in state: ClusterState) throws(SafeEditError) {
-    guard try rethrowing(store.openEntries()).contains(where: \.isOfAllNodes),
-      let (group, missing) = try members.connect(in: state)
-    else { return }
+  func run() throws(SafeEditError) {
+    if try rethrowing(store.openEntries()).contains(where: \.isOfAllNodes) { try runOnAllMembers() }
+  }
+
+  /// Waits for interrupted changes of all nodes, of which this node may have no record.
+  func runOnAllMembers() throws(SafeEditError) {
+    guard let (group, missing) = try members.connect(in: clusterState()) else { return }
     if !missing.isEmpty { throw .objected(missing.map { Objection(unreachable: $0) }) }
     _ = try states(of: group)
+    options.reach?.keep(group)
   }
 
   /// Waits until the nodes have completed earlier changes, and returns their files and records.

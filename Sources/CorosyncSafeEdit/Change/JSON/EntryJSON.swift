@@ -14,6 +14,7 @@ package struct EntryJSON: Encodable {
   package let login: String?
   package let undoes: String?
   package let note: String?
+  package let job: String?
 
   package init(_ entry: JournalEntry) {
     id = entry.id.description
@@ -27,5 +28,6 @@ package struct EntryJSON: Encodable {
     login = entry.change.login
     undoes = entry.change.undoes?.description
     note = entry.note
+    job = entry.change.job
   }
 }

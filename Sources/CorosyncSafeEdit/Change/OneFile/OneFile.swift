@@ -32,7 +32,8 @@ struct OneFile: ChangedFiles, EditPart {
     let change = Change(
       command: request.command, oldVersion: edit.live.versionText,
       newVersion: edit.candidate.versionText, user: request.user, login: request.login,
-      members: edit.state?.joined.map(\.id.rawValue).sorted())
+      members: edit.state?.joined.map(\.id.rawValue).sorted()
+    ).inJob(options.job)
     do throws(StoreError) {
       let lock = try store.lock(waiting: options.lockLimit)
       defer { lock.release() }

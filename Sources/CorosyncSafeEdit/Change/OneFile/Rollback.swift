@@ -226,7 +226,8 @@ struct Rollback: EditPart {
     let change = Change(
       command: "undo \(entry.change.command)", oldVersion: new.versionText,
       newVersion: content.versionText, user: entry.change.user, login: entry.change.login,
-      undoes: entry.id, members: entry.change.members)
+      undoes: entry.id, members: entry.change.members
+    ).inJob(entry.change.job)
     return try store.write(
       content.document.bytes, over: snapshot, as: change, under: lock,
       allowingHardLinks: mode.forced.contains("hard-links"), keepingBackup: true)

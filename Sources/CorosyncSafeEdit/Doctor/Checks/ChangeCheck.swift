@@ -17,12 +17,28 @@ enum ChangeCheck: MachineCheck {
           advice: "repair that disk, and the nodes end the change by themselves")
       ]
     }
+    if let cause = job(machine) { return [cause] }
     guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return [] }
     return [
       Cause(
         kind: .changeUnfinished, message: "change \(open.id) was left unfinished\(open.place)",
         commands: ["corosync-edit recover"], place: open.node)
     ]
+  }
+
+  /// Returns the cause for a job that is unfinished on one of the machines.
+  private static func job(_ machine: Examination) -> Cause? {
+    let jobs = ([(nil, machine.state)] + machine.others.map { ($0.label, $0.state) })
+      .compactMap { node, state in state?.report.job.map { (node: node, job: $0) } }
+    if let job = jobs.first(where: { $0.job.process != nil })?.job {
+      return Cause(
+        kind: .changeUnfinished, message: "\(job)", advice: "ask again when it has ended")
+    }
+    return jobs.first.map { node, job in
+      Cause(
+        kind: .changeUnfinished, message: "\(job)", commands: ["corosync-edit recover"], place: node
+      )
+    }
   }
 
   /// Returns the cause of differences between files while a program works on a change.

@@ -24,7 +24,7 @@ struct DeviceServices {
   /// Stops and disables the services, and removes their certificates; throws an exit code if that
   /// fails on a node.
   func remove() throws {
-    let failures = DeviceMachines.remove(from: nodes)
+    let failures = nodes.removeDevice()
     let labels = nodes.map(\.label).filter { label in !failures.contains { $0.node == label } }
     if !labels.isEmpty {
       console.note(

@@ -2,7 +2,6 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncRuntime
 import CorosyncSafeEdit
-import CorosyncStore
 
 struct NodeAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
@@ -60,7 +59,11 @@ struct NodeAddCommand: ChangingCommand {
 
   func validate() throws {
     if addresses.isEmpty { throw ValidationError("give the node's address with --addr") }
-    if start { try NodeAdmission.check(change) }
+    if start {
+      try FormerJobOptions.refuse(
+        noReload: change.noReload, output: change.output != nil,
+        confirmWithin: change.confirmWithin != nil, here: change.nodes.here)
+    }
     _ = try Self.pairs(addresses)
     try MisplacedFile.refuseConfiguration(among: [name])
   }
@@ -77,26 +80,14 @@ struct NodeAddCommand: ChangingCommand {
     if change.output == nil, let proxmox = ProxmoxNodes(workspace) {
       throw proxmox.refusalToAdd(addition)
     }
-    try refuseKnown(at: addresses, in: workspace)
-    if workspace.cluster != nil { try refuseTaken(addresses, in: workspace.configuration()) }
     let steps = NodeSteps(workspace, change, output)
+    if start { return try join(addition, workspace, steps) }
+    if workspace.cluster != nil { try refuseKnown(addition, in: workspace.configuration()) }
     var runner = ChangeRunner(workspace, change, output)
     runner.beforehand = steps.beforeAdding(addition)
-    if start {
-      try NodeAdmission.requireCluster(workspace)
-      let machine = try NodeAdmission.reach(addition, workspace, change, output)
-      if !change.dryRun {
-        try awaitOpenChange(workspace, runner.editor, at: addresses)
-        let isListed = try workspace.configuration().hasNode(name, at: addresses)
-        try NodeAdmission(machine, as: name, workspace, change, output).run(
-          isListed ? nil : [addition], beforehand: runner.beforehand)
-        return steps.printAfterJoining(name)
-      }
-    }
     let files: NewcomerFiles?
     do throws(SafeEditError) {
-      files =
-        start ? nil : try NewcomerFiles(addition, workspace, change, output, withKey: withKey)
+      files = try NewcomerFiles(addition, workspace, change, output, withKey: withKey)
     } catch {
       try runner.show(error, workspace.path)
       throw error.exitStatus.code
@@ -111,34 +102,15 @@ struct NodeAddCommand: ChangingCommand {
     if isGiven == false { throw ExitStatus.refused.code }
   }
 
-  /// Waits until the nodes have finished or undone an interrupted change.
-  ///
-  /// The exception is an open change that added the new node: it waits for the node's machine to
-  /// join, so it stays open and this returns.
-  private func awaitOpenChange(
-    _ workspace: Workspace, _ editor: SafeEditor, at addresses: [LinkNumber: String]
-  ) throws {
-    guard let state = try workspace.clusterState() else { return }
-    try Job(workspace, output).reportingErrors { () throws(SafeEditError) in
-      do throws(SafeEditError) {
-        try editor.awaitOpenChange(in: state)
-      } catch {
-        if case .awaitsWord(let id, _) = error, hasAdded(id, at: addresses, workspace) { return }
-        throw error
-      }
-    }
-  }
-
-  /// True if the recorded change `id` added the new node.
-  private func hasAdded(
-    _ id: String, at addresses: [LinkNumber: String], _ workspace: Workspace
-  ) -> Bool {
-    let journal = workspace.store.journal
-    guard let id = EntryID(id), let old = try? journal.oldBytes(of: id),
-      let new = try? journal.newBytes(of: id)
-    else { return false }
-    return [old, new].map { Configuration(Document($0)).hasNode(name, at: addresses) }
-      == [false, true]
+  private func join(_ node: AddNode, _ workspace: Workspace, _ steps: NodeSteps) throws {
+    let job = JobOptions(
+      dryRun: change.dryRun, yes: change.yes, ssh: change.nodes.ssh, force: change.overridden,
+      proof: change.proof)
+    let reporter = try JobReporter(job, workspace, files, output)
+    let prepared = try reporter.prepare(
+      .addNode(node), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(node))
+    try reporter.show(try reporter.run(prepared))
+    steps.printAfterJoining(name)
   }
 
   /// The ids of all nodes that the running cluster has seen.
@@ -146,35 +118,17 @@ struct NodeAddCommand: ChangingCommand {
     Set(try workspace.clusterState()?.members.map(\.id) ?? [])
   }
 
-  /// Refuses a name that the running cluster's file already has.
-  ///
-  /// With `--start` the name is accepted if an interrupted run has added the node, and only the
-  /// start of its machine remains.
-  private func refuseKnown(
-    at addresses: [LinkNumber: String], in workspace: Workspace
-  ) throws {
-    let live = try workspace.configuration()
-    guard let state = try workspace.clusterState(),
-      let node = live.nodes.first(where: { $0.name?.value == name }), let id = node.id?.value
-    else { return }
-    if start, live.hasNode(name, at: addresses) {
-      if !state.joinedIDs.contains(id) { return }
-      let open = try workspace.editor(EditOptions(), console: output.console).unconfirmedEntry()
-      if let open, hasAdded(open.id.description, at: addresses, workspace) { return }
-      if NodeAdmission.isUnfinished(node, workspace, change, output.console) { return }
-    }
-    throw Failure(
-      .refused,
-      "\(escaped(name)) is already a node of this cluster; for a reinstalled or new machine: "
-        + "\(command: "corosync-edit node replace \(name)")")
-  }
-
-  /// Refuses the address of another node, because that node's machine would be mistaken for the new
+  /// Refuses the name or the address of another node, whose machine would be mistaken for the new
   /// one.
-  private func refuseTaken(_ addresses: [LinkNumber: String], in live: Configuration) throws {
-    for node in live.nodes where node.name?.value != name {
+  private func refuseKnown(_ new: AddNode, in live: Configuration) throws {
+    if live.nodes.contains(where: { $0.name?.value == name }) {
+      throw Failure(.refused, "\(new.refusalAsKnown)")
+    }
+    for node in live.nodes {
       let taken = node.addresses.values.map(\.value)
-      guard let address = addresses.values.sorted().first(where: taken.contains) else { continue }
+      guard let address = new.addresses.values.sorted().first(where: taken.contains) else {
+        continue
+      }
       throw Failure(
         .refused,
         "\"\(escaped(address))\" is the address of node \(escaped(node.label)); give every node an "

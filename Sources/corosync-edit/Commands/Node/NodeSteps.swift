@@ -10,13 +10,16 @@ struct NodeSteps {
   private let console: Console
 
   /// The heading of the steps; nil with `--output`, for which no steps are printed.
-  private let occasion: String?
+  private var occasion: String?
 
   init(_ workspace: Workspace, _ change: ChangeOptions, _ output: OutputOptions) {
-    self.workspace = workspace
-    console = output.console
-    occasion =
-      change.output != nil ? nil : change.dryRun ? "to do after the change" : "left to do"
+    self.init(workspace, output, isDryRun: change.dryRun)
+    if change.output != nil { occasion = nil }
+  }
+
+  init(_ workspace: Workspace, _ output: OutputOptions, isDryRun: Bool) {
+    (self.workspace, console) = (workspace, output.console)
+    occasion = isDryRun ? "to do after the change" : "left to do"
   }
 
   var isProxmox: Bool { workspace.store.isOfProxmox }

@@ -46,7 +46,7 @@ struct NewcomerFiles {
 
   /// Puts the files in place; if that fails, shows the error and returns false.
   func give() -> Bool {
-    do throws(SafeEditError) {
+    do {
       try editor.give(newcomer, withKey: withKey, command: Person.command)
       return true
     } catch {
@@ -59,7 +59,6 @@ struct NewcomerFiles {
 /// Puts the files of removed nodes aside, if each node has its own configuration file.
 struct RemovedMachines {
   private let machines: [ReachedMachine]
-  private let editor: SafeEditor
   private let console: Console
 
   /// Connects to the machines before anything is written, because only the old file has their
@@ -81,8 +80,7 @@ struct RemovedMachines {
       found.missing.map {
         "note: \(escaped($0.label)) \($0.problem), so it keeps its files: \(escaped($0.reason))"
       })
-    machines = found.machines
-    (self.editor, self.console) = (editor, console)
+    (machines, self.console) = (found.machines, console)
   }
 
   /// Puts the files aside and shows what failed; returns the labels of the nodes for which it
@@ -91,8 +89,8 @@ struct RemovedMachines {
     var done: Set<String> = []
     for machine in machines {
       let label = machine.label
-      do throws(SafeEditError) {
-        let paths = try editor.putFilesAside(on: machine)
+      do {
+        let paths = try machine.putFilesAside()
         if !paths.isEmpty {
           console.note("put aside on \(escaped(label)): \(escaped(paths.joined(separator: ", ")))")
         }

@@ -1,0 +1,252 @@
+package import CorosyncConf
+package import CorosyncStore
+import FoundationEssentials
+package import SystemPackage
+
+/// The program that carries out the requests of jobs on a machine, whatever cluster that is in.
+///
+/// It keeps nothing in memory: all that a later program needs is in the ``JobFolder``.
+package struct MachineAgent {
+  /// The permissions of key files, strict because anyone with the key can read and forge all
+  /// traffic.
+  private static let keyPermissions: UInt32 = 0o400
+
+  private let machine: any JobMachine
+  private let state: StateDirectory
+  private var files: any FileSystem { state.fileSystem }
+  private var folder: JobFolder { JobFolder(in: state, clock: machine.clock) }
+
+  init(on machine: any JobMachine, state: FilePath?) throws(StoreError) {
+    (self.machine, self.state) = (machine, try machine.stateDirectory(at: state))
+  }
+
+  /// Sends the report of this machine and answers requests on the standard input until it ends.
+  ///
+  /// - Parameter state: The folder of the lock and the journal; nil for the default one.
+  package static func run(state: FilePath?) {
+    defer { ProgramCopy.remove() }
+    try? MachineAgent(on: ThisMachine(), state: state)
+      .serve(NodeChannel(reading: .standardInput, writing: .standardOutput))
+  }
+
+  /// Sends the report of the machine, and answers the requests of a channel until it ends.
+  func serve(_ channel: NodeChannel) throws {
+    try channel.send(machine.report())
+    while let request = try channel.message(NodeRequest.self, within: .seconds(3600)) {
+      let answer: NodeAnswer
+      do {
+        answer = try self.answer(to: request.task) ?? .done(doubts: [])
+      } catch {
+        answer = .refused("\(error)")
+      }
+      try channel.send(NodeReply(number: request.number, answer: answer))
+    }
+  }
+
+  private func answer(to task: NodeTask) throws -> NodeAnswer? {
+    switch task {
+    case .join(let new):
+      _ = try machine.putPacemakerAside()
+      return .done(doubts: try take(new))
+    case .leave: return .done(doubts: try putFilesAside())
+    case .machine(let task, let run):
+      let isRecord = if case .record = task { true } else { false }
+      return try folder.exclusively(makingFolder: isRecord) {
+        if case .closeRecord(let id) = task, try folder.record()?.id != id { return nil }
+        if let run { try require(run) }
+        return try perform(task)
+      }
+    default: throw NodeRefusal("it was asked as a machine, not as a node")
+    }
+  }
+
+  /// Throws if the machine is not in this job, or if a later program has taken the job over.
+  private func require(_ run: JobRecord.Run) throws {
+    guard let own = try folder.record()?.run, own.job == run.job else {
+      throw NodeRefusal("it has no record of this job")
+    }
+    guard own.number < run.number || own == run else {
+      throw NodeRefusal("process \(own.process) on \(escaped(own.node)) has taken the job over")
+    }
+  }
+
+  private func perform(_ task: MachineTask) throws -> NodeAnswer? {
+    switch task {
+    case .look(let services, let keys): return .machine(try look(services, keys))
+    case .record(let record, let replaced):
+      if let own = try folder.record(), own.id != replaced || own.id == record.id {
+        try require(record.run)
+      } else {
+        try folder.clear()
+      }
+      try folder.write(record)
+    case .closeRecord: try folder.clear()
+    case .service(let service, let action): try perform(action, service)
+    case .device(let task): return .output(Data(try machine.perform(task)))
+    case .readKey(let path):
+      guard let key = try files.contentIfPresent(of: FilePath(path)) else {
+        throw NodeRefusal("it has no key file \(redacted(path))")
+      }
+      return .output(Data(key))
+    case .putKey(let key, let path):
+      try files.putWhole(Array(key), at: FilePath(path), permissions: Self.keyPermissions)
+    case .dropNewKeys(let place): try dropNewKeys(of: place)
+    case .putPacemakerKey(let key): try Pacemaker.putKey(Array(key))
+    case .replaceFiles(let new): return .done(doubts: try replaceFiles(with: new))
+    case .restoreFiles: try restoreFiles()
+    }
+    return nil
+  }
+
+  private func live(_ path: String? = nil) throws(StoreError) -> LiveConfiguration {
+    try machine.live(path: path, state: state.path, command: NodeAgent.command)
+  }
+
+  private var hasOpenChange: Bool {
+    (try? live().store.journal.list().openEntries.isEmpty) == false
+  }
+
+  private func look(_ services: [ServiceControl], _ keys: [String]) throws -> ParticipantState {
+    var (states, checksums) = ([String: ServiceControl.State](), [String: String]())
+    for service in services { states[service.name] = try machine.state(of: service) }
+    for path in keys {
+      checksums[path] = try files.contentIfPresent(of: FilePath(path)).map { Checksum($0).text }
+    }
+    // A change that ends between the two looks must not hide that the report is out of date.
+    let hadOpenChange = hasOpenChange
+    return ParticipantState(
+      report: machine.report(), record: try folder.record(), hasRunner: folder.hasRunner,
+      hasReplacedFiles: try folder.replacedFiles() != nil, hasOpenChange: hadOpenChange,
+      services: states, keys: checksums)
+  }
+
+  /// Carries out an action; if corosync does not start, throws the reason that it gives.
+  private func perform(_ action: ServiceControl.Action, _ service: ServiceControl) throws {
+    do {
+      try machine.perform(action, service)
+    } catch  where service == .corosync && action == .start {
+      let objection = machine.objection(to: machine.report().bytes, in: state.path) { _ in nil }
+      throw objection.map { NodeRefusal($0.message) } ?? error
+    }
+  }
+
+  private func dropNewKeys(of place: String) throws {
+    let directory = FilePath(place).removingLastComponent()
+    let paths = try files.names(in: directory).map { name in
+      directory.appending(name.extension == "part" ? name.stem : name.string).string
+    }.filter { NewKeyFile(path: $0)?.place == place }
+    if paths.isEmpty { return }
+    guard !hasOpenChange, machine.report().configuration?.namesNewKeyFile != true else {
+      throw NodeRefusal("it may still need the new key file")
+    }
+    for path in paths { try files.removeWhole(FilePath(path)) }
+  }
+}
+
+// MARK: The files of a cluster
+
+extension MachineAgent {
+  /// Writes the key file that a configuration uses, readable only for its owner.
+  ///
+  /// Returns its path; nil if the configuration uses no key or if the file already holds this key.
+  /// Throws if it holds another key.
+  @discardableResult
+  package static func put(
+    key: [UInt8], for configuration: Configuration, in files: any FileSystem = BoundedFileSystem()
+  ) throws -> String? {
+    guard let path = configuration.keyPath, try !holds(key, path, files) else { return nil }
+    try files.putWhole(key, at: FilePath(path), permissions: keyPermissions)
+    return path
+  }
+
+  /// Returns true if a file holds this key, and false if there is none; throws if it holds another.
+  private static func holds(_ key: [UInt8], _ path: String, _ files: any FileSystem) throws -> Bool
+  {
+    guard let own = try files.contentIfPresent(of: FilePath(path)) else { return false }
+    guard own == key else {
+      throw NodeRefusal("\(escaped(path)) holds a different key; move it away first")
+    }
+    return true
+  }
+
+  private func replaceFiles(with new: NodeFiles) throws -> [String] {
+    let path = FilePath(Daemon.defaultFile)
+    var replaced = try folder.replacedFiles() ?? formerFiles(at: path, besides: new)
+    try folder.write(replaced)
+    if let aside = try machine.putPacemakerAside(), replaced.pacemakerFolder == nil {
+      replaced.pacemakerFolder = aside
+      try folder.write(replaced)
+    }
+    return try take(new)
+  }
+
+  private func formerFiles(at path: FilePath, besides new: NodeFiles) throws
+    -> JobFolder.ReplacedFiles
+  {
+    var keyPath = Configuration(Document(Array(new.configuration))).keyPath
+    if let path = keyPath, try Self.holds(Array(new.key ?? Data()), path, files) { keyPath = nil }
+    return JobFolder.ReplacedFiles(
+      configuration: try files.contentIfPresent(of: path).map { Data($0) },
+      permissions: (try? files.status(at: files.resolve(path)).permissions) ?? 0o644,
+      newKey: keyPath)
+  }
+
+  private func restoreFiles() throws {
+    guard let replaced = try folder.replacedFiles() else { return }
+    if machine.report().isRunning { try machine.perform(.stop, .corosync) }
+    let path = (try? files.resolve(FilePath(Daemon.defaultFile))) ?? FilePath(Daemon.defaultFile)
+    if let bytes = replaced.configuration.map({ Array($0) }) {
+      // A change that was cut short would otherwise be finished later.
+      _ = try? live(path.string).editor(EditOptions(), observer: SilentObserver()).recover(
+        isKeeping: true)
+      if try files.contentIfPresent(of: path) != bytes {
+        try files.putWhole(bytes, at: path, permissions: replaced.permissions)
+      }
+    } else {
+      try files.removeWhole(path)
+    }
+    if let key = replaced.newKey { try files.removeWhole(FilePath(key)) }
+    if let aside = replaced.pacemakerFolder { try machine.restorePacemaker(from: aside) }
+    try folder.removeReplacedFiles()
+  }
+
+  /// Writes the files of a cluster if no corosync runs; returns warnings.
+  private func take(_ new: NodeFiles) throws -> [String] {
+    guard !machine.report().isRunning else { throw NodeRefusal("corosync runs there") }
+    let bytes = Array(new.configuration)
+    let configuration = Configuration(Document(bytes))
+    let hasKey = configuration.totem.crypto.key != nil
+    if let key = new.key { try Self.put(key: Array(key), for: configuration, in: files) }
+    guard let path = try? files.resolve(FilePath(Daemon.defaultFile)) else {
+      try files.putWhole(
+        bytes, at: FilePath(Daemon.defaultFile), permissions: hasKey ? 0o600 : 0o644)
+      return []
+    }
+    if hasKey {
+      // The file is made readable only for its owner before it contains a secret.
+      let file = try files.open(path, for: .reading)
+      defer { files.close(file) }
+      try files.setPermissions(of: file, to: 0o600)
+    }
+    let editor = try live(Daemon.defaultFile).editor(EditOptions(), observer: SilentObserver())
+    try editor.leaveToOthers()
+    do {
+      return try editor.run(EditRequest(.copy(bytes), command: new.command, user: state.user))
+        .warnings
+    } catch {
+      throw error.reasons.first ?? Objection(error)
+    }
+  }
+
+  /// Renames the configuration and its key file, so that corosync can't start; returns the new
+  /// paths.
+  private func putFilesAside() throws -> [String] {
+    let report = machine.report()
+    guard !report.isRunning else { throw NodeRefusal("corosync runs there") }
+    guard let file = try? files.resolve(FilePath(report.path)) else { return [] }
+    return try [report.configuration?.keyPath, file.string].compactMap(\.self).compactMap { path in
+      try putAside(path) { name throws(FileSystemError) in try files.place(FilePath(path), at: name)
+      }
+    }
+  }
+}

@@ -1,0 +1,151 @@
+import CorosyncConf
+import FoundationEssentials
+
+/// A request about the quorum device, which the tools of its two programs carry out.
+///
+/// All nodes have the same certificate, which has the cluster's name and is signed by the host of
+/// corosync-qnetd. Private keys are sent only as input and output, never as arguments of a command.
+/// Source: corosync-qdevice-net-certutil(8), corosync-qnetd-certutil(8).
+enum DeviceTask: Codable, Hashable, Sendable {
+  /// On a node: print `missing COMMAND` without the package, and `closed` without a connection.
+  case checkNode(server: String, port: UInt16)
+  /// On the host: print `missing COMMAND`, `uncertified` or `stopped`, if that is so.
+  case checkHost
+  /// On the host: print the certificate that signs all others.
+  case readAuthority
+  /// Print the authority and the node's certificate, if that is valid for this cluster.
+  case readCertificates(cluster: String)
+  /// Put the certificates aside, and begin new ones that trust this authority.
+  case begin(authority: Data)
+  /// Print a request for the cluster's certificate.
+  case request(cluster: String)
+  /// On the host: print the certificate for a request.
+  case sign(cluster: String, request: Data)
+  /// Take the signed certificate, and print it with its private key.
+  case takeCertificate(Data)
+  /// Take a certificate with its private key.
+  case takePair(Data)
+  /// Print something unless the certificates are final.
+  case readUnverified
+  /// Bring back the certificates from before ``begin(authority:)``.
+  case restore
+  /// Remove the certificates from before ``begin(authority:)``.
+  case keep
+  /// Remove all certificates.
+  case remove
+  /// Print the reason why the device does not vote; nothing if it does.
+  case readVote
+
+  private static let authority = "/etc/corosync/qnetd/nssdb/qnetd-cacert.crt"
+
+  /// The first lines of every script.
+  private static let start = """
+    d=\(DeviceTool.certificateFolder)
+    has_key() { certutil -K -d "$d" -f "$d/pwdfile.txt" 2>/dev/null | grep -q "Cluster Cert"; }
+    # Prints what a tool said where it failed, and no secret: the tools print none.
+    quietly() { o=$("$@" 2>&1) || { echo "$o"; exit 1; }; }
+    # Has a tool read a file with the input, which only root can read meanwhile.
+    reading() {
+      i=$(mktemp) && cat >"$i" || exit 1
+      o=$("$@" -c "$i" 2>&1); r=$?
+      rm -f "$i"
+      [ "$r" = 0 ] || { echo "$o"; exit 1; }
+    }
+    missing() {
+      for t in apt-get dnf zypper; do
+        command -v $t >/dev/null && { echo "missing $t install -y $1"; return; }
+      done
+      echo "missing install $1"
+    }
+    tidy() { rmdir /etc/corosync/qdevice/net /etc/corosync/qdevice 2>/dev/null || :; }
+
+    """
+
+  var script: MachineScript { MachineScript(text: Self.start + text, input: input, limit: 60) }
+
+  private var input: Data {
+    switch self {
+    case .begin(let data), .sign(_, let data), .takeCertificate(let data), .takePair(let data): data
+    default: Data()
+    }
+  }
+
+  private var text: String {
+    switch self {
+    case .checkNode(let server, let port):
+      // A firewall may drop packets without an answer.
+      """
+      command -v corosync-qdevice-net-certutil >/dev/null || missing corosync-qdevice
+      timeout 5 bash -c 'exec 3<>/dev/tcp/$0/$1' \(command: "\(server)") \(port) 2>/dev/null ||
+      echo closed
+      """
+    case .checkHost:
+      """
+      command -v corosync-qnetd-certutil >/dev/null || { missing corosync-qnetd; exit 0; }
+      [ -s \(Self.authority) ] || echo uncertified
+      corosync-qnetd-tool -s >/dev/null 2>&1 || echo stopped
+      """
+    case .readAuthority: "sed -n \"/BEGIN/,\\$p\" \(Self.authority)"
+    case .readCertificates(let cluster):
+      """
+      n=\(command: "\(cluster)")
+      has_key && certutil -V -u C -d "$d" -n "Cluster Cert" >/dev/null 2>&1 || exit 0
+      certutil -L -d "$d" -n "Cluster Cert" | grep -qxF "        Subject: \\"CN=$n\\"" || exit 0
+      certutil -L -d "$d" -n "QNet CA" -a; certutil -L -d "$d" -n "Cluster Cert" -a
+      """
+    case .begin:
+      // Certificates that an earlier call left unfinished are deleted, not kept as a backup.
+      """
+      if [ -e "$d" ] && [ ! -e "$d/unproved" ]; then
+        rm -rf "$d.before" && mv "$d" "$d.before" || exit 1
+      fi
+      rm -rf "$d" && mkdir -p -m 0770 "$d" && : >"$d/unproved" || exit 1
+      reading corosync-qdevice-net-certutil -i
+      quietly certutil -L -d "$d" -n "QNet CA"
+      """
+    case .request(let cluster):
+      """
+      quietly corosync-qdevice-net-certutil -r -n \(command: "\(cluster)")
+      cat "$d/qdevice-net-node.crq"
+      """
+    case .sign(let cluster, _):
+      // The tool exits with 0 even if it could not sign.
+      """
+      c=/etc/corosync/qnetd/nssdb/cluster-\(command: "\(cluster)").crt
+      [ ! -e "$c" ] || mv "$c" "$c.before" || exit 1
+      reading corosync-qnetd-certutil -s -n \(command: "\(cluster)")
+      [ -s "$c" ] || { [ ! -e "$c.before" ] || mv "$c.before" "$c"; echo "$o"; exit 1; }
+      rm -f "$c.before"
+      cat "$c"
+      """
+    case .takeCertificate:
+      """
+      reading corosync-qdevice-net-certutil -M
+      cat "$d/qdevice-net-node.p12"
+      """
+    case .takePair:
+      """
+      umask 077
+      cat >"$d/qdevice-net-node.p12"
+      quietly corosync-qdevice-net-certutil -m -c "$d/qdevice-net-node.p12"
+      has_key || { echo "$o"; exit 1; }
+      """
+    case .readUnverified: "ls -d \"$d.before\" \"$d/unproved\" 2>/dev/null || :"
+    case .restore:
+      """
+      [ -e "$d/unproved" ] || [ ! -e "$d" ] || exit 0
+      rm -rf "$d" || exit 1
+      if [ -e "$d.before" ]; then mv "$d.before" "$d"; else tidy; fi
+      """
+    case .keep: "rm -rf \"$d.before\" \"$d/unproved\""
+    case .remove: "rm -rf \"$d\" \"$d.before\" || exit 1; tidy"
+    case .readVote:
+      // "A" tells that the device of a node reports, and "V" that it votes.
+      """
+      corosync-quorumtool -s 2>/dev/null | grep -q " A,V,.*(local)" && exit 0
+      s=$(corosync-qdevice-tool -s 2>&1 | sed -n "s/^State:[[:space:]]*//p")
+      echo "${s:-corosync-qdevice does not run}"
+      """
+    }
+  }
+}

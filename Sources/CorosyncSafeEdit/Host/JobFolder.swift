@@ -1,0 +1,114 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+import SystemPackage
+
+/// The folder `job` in the state folder, with this machine's part of an unfinished job.
+///
+/// It has the `record`, the files that the job has `replaced`, and the lock of the `runner`.
+struct JobFolder: Sendable {
+  /// The files that a machine had before a job gave it those of a cluster.
+  struct ReplacedFiles: Codable {
+    /// The content of `corosync.conf`; nil if there was none.
+    let configuration: Data?
+    let permissions: UInt32
+
+    /// The path of the key file that the job makes; nil if it makes none.
+    let newKey: String?
+
+    /// The path to which Pacemaker's configuration was moved; nil if there was none.
+    var pacemakerFolder: String?
+  }
+
+  private let state: StateDirectory
+  private let clock: any StoreClock
+  private var files: any FileSystem { state.fileSystem }
+  private var path: FilePath { state.path.appending("job") }
+
+  init(in state: StateDirectory, clock: any StoreClock) {
+    (self.state, self.clock) = (state, clock)
+  }
+
+  // MARK: Contents
+
+  func record() throws -> JobRecord? { try read("record") }
+  func replacedFiles() throws -> ReplacedFiles? { try read("replaced") }
+
+  func write(_ record: JobRecord) throws { try write(record, "record") }
+  func write(_ replaced: ReplacedFiles) throws { try write(replaced, "replaced") }
+
+  func removeReplacedFiles() throws { try files.removeWhole(path.appending("replaced")) }
+
+  /// Removes the record, and then all else that belongs to its job.
+  func clear() throws {
+    try files.removeWhole(path.appending("record"))
+    try removeReplacedFiles()
+  }
+
+  /// Returns the job that the folder has, or that has left its mark in `configuration`.
+  func unfinishedJob(besides configuration: Configuration?) throws -> UnfinishedJob? {
+    try record().map { UnfinishedJob($0, isRunning: hasRunner) }
+      ?? UnfinishedJob(keyRenewalIn: configuration)
+  }
+
+  private func read<Value: Decodable>(_ name: String) throws -> Value? {
+    let file = path.appending(name)
+    guard let bytes = try files.contentIfPresent(of: file) else { return nil }
+    guard let value = try? JSONDecoder().decode(Value.self, from: Data(bytes)) else {
+      throw Objection(
+        id: UnfinishedJob.objectionID,
+        message: "the record of a job is damaged: \(escaped(file.string))",
+        advice: "remove it: \(command: "rm \(file.string)")")
+    }
+    return value
+  }
+
+  private func write(_ value: some Encodable, _ name: String) throws {
+    let bytes = Array(try JSONEncoder().encode(value))
+    try files.putWhole(bytes, at: path.appending(name), permissions: 0o600)
+  }
+
+  // MARK: Locks
+
+  /// True if a program on this machine runs a job.
+  var hasRunner: Bool {
+    guard let file = try? files.open(path.appending("runner"), for: .reading) else { return false }
+    defer { files.close(file) }
+    return (try? files.tryLock(file, shared: true)) == false
+  }
+
+  /// Runs `body` as the only runner of jobs on this machine; returns nil if there is another one.
+  func asRunner<Value>(_ body: () throws -> Value) throws -> Value? {
+    try prepare()
+    // Programs that ask for the runner have the lock for a moment.
+    return try locking(path.appending("runner"), for: .locking, within: .seconds(1), body)
+  }
+
+  /// Runs `body` when no other request of a job is carried out on this machine.
+  ///
+  /// The agent of a runner that has died completes its last request, which takes a while.
+  func exclusively<Value>(makingFolder: Bool, _ body: () throws -> Value) throws -> Value {
+    if makingFolder { try prepare() }
+    guard (try? files.status(at: path)) != nil else { return try body() }
+    guard let value = try locking(path, for: .directory, within: .seconds(30), body) else {
+      throw Objection(message: "another program is working on a job there")
+    }
+    return value
+  }
+
+  private func prepare() throws {
+    try state.prepare()
+    try StateDirectory(path: path, user: state.user, fileSystem: files).prepare()
+  }
+
+  private func locking<Value>(
+    _ path: FilePath, for purpose: OpenPurpose, within limit: Duration, _ body: () throws -> Value
+  ) throws -> Value? {
+    let file = try files.open(path, for: purpose)
+    defer { files.close(file) }
+    let isLocked: Bool? = try clock.poll(every: .milliseconds(50), within: limit) {
+      try files.tryLock(file, shared: false) ? true : nil
+    }
+    return isLocked == nil ? nil : try body()
+  }
+}

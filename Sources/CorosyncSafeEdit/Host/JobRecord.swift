@@ -1,0 +1,54 @@
+import CorosyncConf
+import FoundationEssentials
+
+/// The record of an unfinished job, of which every machine of the job has a copy.
+///
+/// All machines get the record before the first step, and lose it after the last one. So if one of
+/// them lacks it, the job has not begun or is over.
+struct JobRecord: Codable, Hashable, Sendable {
+  /// A machine on which a job works.
+  struct Participant: Codable, Hashable, Sendable {
+    let name: String
+    let id: UInt32
+    let addresses: [String]
+
+    /// True if the machine was a member of the cluster when the job began.
+    let isMember: Bool
+
+    init(_ node: Node, isMember: Bool) {
+      (name, id, self.isMember) = (node.label, node.id?.value.rawValue ?? 0, isMember)
+      addresses = node.addresses.sorted { $0.key < $1.key }.map(\.value.value)
+    }
+  }
+
+  /// One program's work on a job.
+  struct Run: Codable, Hashable, Sendable {
+    let job: String
+
+    /// The number of the run, from 1; a machine takes no more requests from earlier runs.
+    var number = 1
+
+    /// The name of the machine on which the program runs.
+    var node: String
+    var process: Int32
+  }
+
+  var run: Run
+
+  /// The name of the job's type, and the job as JSON.
+  let kind: String
+  let details: Data
+
+  /// The request in a form that is equal if the same is asked for again; never printed.
+  let subject: String
+  let command: String
+  let machines: [Participant]
+
+  /// The checks that the user has overridden for the job.
+  let forced: Set<String>
+
+  /// True once the job can no longer be undone.
+  var isPastReturn = false
+
+  var id: String { run.job }
+}

@@ -1,0 +1,55 @@
+import CorosyncConf
+
+/// A job that has begun on a machine and has not ended.
+///
+/// Until it ends, other changes of the cluster are refused. ``JobRunner/resume(_:)`` ends it.
+public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertible {
+  /// The command that began the job.
+  public let command: String
+
+  /// The name of the machine that worked on the job last; nil if that is not known.
+  public let node: String?
+
+  /// The process that works on the job; nil unless it is known to be running.
+  public let process: Int32?
+
+  /// The state of the job, as one clause.
+  public var description: String {
+    let place = node.map { " on \(escaped($0))" } ?? ""
+    return "\"\(escaped(command))\" "
+      + (process.map { "is running\(place), as process \($0)" }
+        ?? "was begun\(place) and is not finished")
+  }
+
+  /// The objection to other changes.
+  package var objection: Objection {
+    Objection(
+      id: Self.objectionID, message: description,
+      advice: process != nil
+        ? "wait until it has ended"
+        : "unless it still runs, finish it: \(here: "corosync-edit recover"); or undo it: "
+          + "\(here: "corosync-edit recover --back")")
+  }
+
+  package static let objectionID = "job-unfinished"
+}
+
+extension UnfinishedJob {
+  init(_ record: JobRecord, isRunning: Bool) {
+    self.init(
+      command: record.command, node: record.run.node, process: isRunning ? record.run.process : nil)
+  }
+
+  /// Recognizes a renewal of the key that has no record, by the name of its temporary key file.
+  ///
+  /// Earlier builds of this program recorded no jobs.
+  init?(keyRenewalIn configuration: Configuration?) {
+    guard configuration?.namesNewKeyFile == true else { return nil }
+    self.init(command: "corosync-edit key renew", node: nil, process: nil)
+  }
+}
+
+extension Configuration {
+  /// True if the file names the temporary key file of a renewal, which is removed at its end.
+  var namesNewKeyFile: Bool { keyPath.flatMap { NewKeyFile(path: $0) } != nil }
+}

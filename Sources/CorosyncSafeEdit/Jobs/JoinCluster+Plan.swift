@@ -1,0 +1,212 @@
+public import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+extension ClusterJob {
+  /// Adds a node to the file, gives its machine the file and the key, and starts corosync there, now
+  /// and at every boot.
+  ///
+  /// If the machine runs a cluster without other nodes, that is stopped first. If the node has no
+  /// id, it gets one that the running cluster has never seen.
+  public static func addNode(_ node: AddNode) -> ClusterJob {
+    ClusterJob(subject: "add \(node.name) \(sorted(node.addresses))") {
+      context throws(StepFailure) in try JoinCluster.plan(adding: node, context)
+    }
+  }
+
+  /// Makes a new or reinstalled machine the node with this name or nodeid, which must be away.
+  ///
+  /// `addresses` has those of its addresses that are new.
+  public static func replaceNode(_ node: String, addresses: [LinkNumber: String] = [:])
+    -> ClusterJob
+  {
+    ClusterJob(subject: "replace \(node) \(sorted(addresses))") {
+      context throws(StepFailure) in try JoinCluster.plan(replacing: node, addresses, context)
+    }
+  }
+
+  /// Starts a new cluster with a new key on the machines of a file, now and at every boot.
+  ///
+  /// This program can run on one of these machines or on any other.
+  public static func createCluster(_ configuration: NewConfiguration) -> ClusterJob {
+    let file = Configuration(Document(configuration.bytes))
+    let machines = file.nodes.map { JobRecord.Participant($0, isMember: false) }
+    return ClusterJob(subject: "create \(Checksum(configuration.bytes).text)", machines: machines) {
+      context throws(StepFailure) in try JoinCluster.plan(creating: file, machines, context)
+    }
+  }
+
+  private static func sorted(_ addresses: [LinkNumber: String]) -> String {
+    addresses.map { "\($0)=\($1)" }.sorted().joined(separator: " ")
+  }
+}
+
+extension JoinCluster {
+  fileprivate static func plan(
+    adding node: AddNode, _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    let (live, state) = try settledCluster(context)
+    if let known = live.nodes.first(where: { $0.name?.value == node.name }) {
+      // The file has the node if its machine was not started when it was added.
+      guard live.hasNode(node.name, at: node.addresses), known.isAway(from: state) else {
+        throw StepFailure(refused: .edit(node.refusalAsKnown))
+      }
+      return try plan(joining: node.name, to: live, state, by: [], context)
+    }
+    let addition = AddNode(
+      name: node.name, id: node.id, addresses: node.addresses, votes: node.votes,
+      formerIDs: node.formerIDs.union(state.members.map(\.id)),
+      allowsHostNames: node.allowsHostNames)
+    return try plan(joining: node.name, to: live, state, by: [addition], context)
+  }
+
+  fileprivate static func plan(
+    replacing label: String, _ addresses: [LinkNumber: String], _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    let (live, state) = try settledCluster(context)
+    let old = try formerNode(label, in: live, context)
+    guard let name = old.name?.value, let id = old.id?.value else {
+      throw StepFailure("\(escaped(old.label)) has no name or no nodeid in the file")
+    }
+    guard old.isAway(from: state) else {
+      throw StepFailure("\(escaped(name)) is a member; first stop corosync on the old machine")
+    }
+    let places = old.addresses.mapValues(\.value).merging(addresses) { $1 }
+    let addition = AddNode(
+      name: name, id: id, addresses: places, votes: old.votes?.value, allowsHostNames: true)
+    // Corosync can't change the address of a node that it has loaded, so the old node is removed
+    // first.
+    let removal = live.nodes(in: [id]).map { _ in RemoveNode(id, settingTwoNode: false) }
+    let operations: [any EditOperation] = live.hasNode(name, at: places) ? [] : removal + [addition]
+    var plan = try plan(joining: name, to: live, state, by: operations, context)
+    let moved = operations.count > 1 ? "; its node is removed and added again" : ""
+    plan.notes.insert("\(escaped(name)) is a reinstalled or new machine\(moved)", at: 0)
+    return plan
+  }
+
+  /// Returns the cluster after the nodes have finished or undone an interrupted change.
+  private static func settledCluster(
+    _ context: JobContext
+  ) throws(StepFailure) -> (live: Configuration, state: ClusterState) {
+    let editor = try context.editor()
+    guard !editor.store.isOfProxmox else {
+      throw StepFailure("on Proxmox VE a machine joins by itself, with \"pvecm add\"")
+    }
+    try refusing(editor.awaitOpenChange())
+    try refusing(editor.refuseDuringSeries())
+    return try context.cluster()
+  }
+
+  /// Returns a node from the file, or from the journal if the same command has removed the node and
+  /// left no record.
+  private static func formerNode(
+    _ label: String, in live: Configuration, _ context: JobContext
+  ) throws(StepFailure) -> Node {
+    let store = try context.editor().store
+    let entries = ((try? store.journal.list().entries) ?? [])
+      .filter { $0.file == store.file.realPath }.prefix {
+        $0.change.command == context.runner.command
+      }
+    let former = entries.compactMap { try? store.journal.oldBytes(of: $0.id) }
+    for file in [live] + former.map({ Configuration(Document($0)) }) {
+      if let id = try? file.nodeID(of: label), let node = file.nodes(in: [id]).first { return node }
+    }
+    let names = live.nodes.map { escaped($0.label) }
+    throw StepFailure(
+      "the file has no node \(redacted(label))\(names.isEmpty ? "" : ", only \(list(names))"); "
+        + "\"corosync-edit node add\" adds a new one")
+  }
+
+  /// Plans that a machine joins the running cluster, after one change of the file for each operation.
+  private static func plan(
+    joining name: String, to live: Configuration, _ state: ClusterState,
+    by operations: [any EditOperation], _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    var documents = [live.document]
+    for operation in operations {
+      let last = documents[documents.count - 1]
+      documents.append(try refusing(rethrowing(last.applying([operation]), as: SafeEditError.edit)))
+    }
+    let wanted = Configuration(documents[documents.count - 1])
+    let change = operations.isEmpty ? nil : try context.dryRun(Array(operations.prefix(1)))
+    let newcomer = wanted.nodes.filter { $0.name?.value == name }
+      .map { JobRecord.Participant($0, isMember: false) }
+    let members = live.nodes(in: state.joinedIDs).map { JobRecord.Participant($0, isMember: true) }
+    try context.reach(newcomer)
+    if let edit = change?.edit, case let missing = context.connect(members), !missing.isEmpty {
+      throw StepFailure(refused: .unreachable(missing, edit))
+    }
+    try context.reach(members + newcomer)
+    var plan = try plan(documents, newcomer: name, cluster: live, context)
+    if operations.count == 1 { plan.change = change }
+    return plan
+  }
+
+  fileprivate static func plan(
+    creating file: Configuration, _ machines: [JobRecord.Participant], _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    try context.reach(machines)
+    return try plan([file.document], newcomer: nil, cluster: file, context)
+  }
+
+  /// Checks the new machines, and says what happens to them.
+  private static func plan(
+    _ documents: [Document], newcomer: String?, cluster: Configuration, _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    let states = try context.states(of: context.newcomers, services: services)
+    let job = JoinCluster(
+      contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
+      former: FormerServices(states),
+      newKey: context.runner.machine.randomBytes(RenewKey.size))
+    let key = try job.files(context).key
+    var (objections, notes) = ([Objection](), [String]())
+    for (participant, state) in states {
+      guard let machine = context[participant] else { continue }
+      let (name, report) = (participant.name, state.report)
+      objections +=
+        NewcomerCheck(
+          machine, name: name, addresses: participant.addresses,
+          key: cluster.keyPath.map { KeyFileReport($0, bytes: key ?? []) },
+          forced: context.runner.options.forced, service: state[.corosync], cluster: cluster
+        ).findings
+      if report.runs(cluster) { continue }
+      if report.isRunning {
+        notes.append("\(escaped(name)) runs \(report.clusterText), which is stopped first")
+      }
+      if report.pacemaker != nil { notes.append(Pacemaker.announcement(for: name)) }
+    }
+    guard objections.isEmpty else { throw StepFailure(objections) }
+    let names = context.newcomers.map { escaped($0.name) }
+    notes.append(
+      "\(list(names)) \(names.count == 1 ? "gets" : "get") the file and the key, and corosync is "
+        + "started there, now and at boot")
+    return JobPlan(job: job, notes: notes)
+  }
+}
+
+extension AddNode {
+  /// The refusal if the cluster has a node of this name.
+  package var refusalAsKnown: EditError {
+    .refused(
+      "\(escaped(name)) is already a node of this cluster",
+      instead: "for a reinstalled or new machine: \(command: "corosync-edit node replace \(name)")")
+  }
+}
+
+extension Node {
+  fileprivate func isAway(from state: ClusterState) -> Bool {
+    id.map { !state.joinedIDs.contains($0.value) } ?? true
+  }
+}
+
+extension Configuration {
+  /// True if the file has a node with this name and exactly these addresses.
+  fileprivate func hasNode(_ name: String, at addresses: [LinkNumber: String]) -> Bool {
+    nodes.contains { $0.name?.value == name && $0.addresses.mapValues(\.value) == addresses }
+  }
+}
+
+extension PreparedJob {
+  /// The key of the cluster that this job has made; nil if it can't be read.
+  package var clusterKey: [UInt8]? { try? (job as? JoinCluster)?.files(context).key }
+}

@@ -1,0 +1,207 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+/// The job that makes machines members of a cluster: a running one, or a new one of them alone.
+struct JoinCluster: Job {
+  static let name = "join"
+
+  /// The services that are stopped on a machine, in this order.
+  static let services = [.device, ServiceControl("pacemaker"), .corosync]
+
+  /// The members' file before the job and after each of its changes, or the file of a new cluster.
+  let contents: [Data]
+
+  /// The name of the machine that joins a running cluster; nil for a new cluster.
+  let newcomer: String?
+  let former: FormerServices
+
+  /// The key that a new cluster gets unless a machine has one already; it is not recorded.
+  var newKey: [UInt8]?
+
+  private enum CodingKeys: CodingKey { case contents, newcomer, former }
+
+  var steps: [any JobStep] {
+    let joining: [any JobStep] = [StopServices(job: self), GiveFiles(job: self), StartCorosync()]
+    let enabling = EnableService(service: .corosync, machines: \.newcomers, former: former)
+    guard let name = newcomer.map({ escaped($0) }), contents.count > 1 else {
+      return joining + [enabling]
+    }
+    // If this program dies, the members don't keep the vote of a machine that has not joined.
+    let adding = ChangeFile(title: "add \(name) to the file", contents: contents, isGuarded: true)
+    return [adding] + joining + [ConfirmChange(title: "keep \(name) in the file"), enabling]
+  }
+
+  func summary(on names: [String]) -> String {
+    if let newcomer {
+      return "\(escaped(newcomer)) is a member, and all \(names.count) run the file"
+    }
+    let name = configuration.totem.clusterName.map { " \"\(redacted($0.value))\"" } ?? ""
+    return "cluster\(name) runs on \(list(names)), and has quorum"
+  }
+
+  func finish(_ context: JobContext) -> [Objection] {
+    guard newcomer != nil,
+      let key = try? context.runner.state.fileSystem.contentIfPresent(of: Pacemaker.keyPath)
+    else { return [] }
+    return context.answers(of: context.newcomers, to: .putPacemakerKey(Data(key))).failures().map {
+      Objection(node: $0.node, message: "it lacks the key of Pacemaker: \($0.message)")
+    }
+  }
+
+  private var configuration: Configuration {
+    Configuration(Document(Array(contents.last ?? Data())))
+  }
+
+  /// Returns the file and the key that the machines get; the key is nil if it is not made yet.
+  func files(_ context: JobContext) throws(StepFailure) -> (file: Configuration, key: [UInt8]?) {
+    let file = newcomer == nil ? configuration : try context.cluster().live
+    guard let path = file.keyPath else { return (file, nil) }
+    var holders = context.members.filter { context[$0]?.isHere == true }
+    if newcomer == nil {
+      let states = try context.states(of: context.machines, keys: [path])
+      holders = states.filter { $0.state.hasReplacedFiles && !$0.state.keys.isEmpty }.map(\.machine)
+      holders += Self.holders(ofUnrecorded: file, states)
+    }
+    let key = try context.outputs(of: .readKey(path: path), on: Array(holders.prefix(1))).first
+    return (file, key ?? newKey)
+  }
+
+  /// Returns the machines that have this file with a key from a job that has no record.
+  static func holders(
+    ofUnrecorded file: Configuration,
+    _ states: [(machine: JobRecord.Participant, state: ParticipantState)]
+  ) -> [JobRecord.Participant] {
+    // If a machine has the same key with another file, the key belongs to a cluster that was
+    // changed since.
+    func same(_ state: ParticipantState) -> Bool { state.report.bytes == file.document.bytes }
+    let used = states.map(\.state).filter { !same($0) }.map(\.report.keyFile?.checksum)
+    return states.filter { _, state in
+      guard same(state), let key = state.report.keyFile, key.checksum != nil else { return false }
+      return key.permissions & 0o077 == 0 && !used.contains(key.checksum)
+    }.map(\.machine)
+  }
+
+  /// Returns the states of the new machines.
+  fileprivate func newcomers(
+    _ context: JobContext, services: [ServiceControl] = []
+  ) throws(StepFailure) -> [Newcomer] {
+    let (file, key) = try files(context)
+    let checksum = key.map { Checksum($0).text }
+    return try context.states(of: context.newcomers, services: services).map { machine, state in
+      let report = state.report
+      let hasKey = file.keyPath == nil || checksum != nil && checksum == report.keyFile?.checksum
+      let hasFiles = hasKey && report.bytes == file.document.bytes
+      return Newcomer(
+        machine: machine, state: state, hasFiles: hasFiles, runsFiles: hasFiles && report.runs(file)
+      )
+    }
+  }
+}
+
+/// A machine that joins a cluster.
+private struct Newcomer {
+  let machine: JobRecord.Participant
+  let state: ParticipantState
+
+  /// True if it has the cluster's file and key, and if its corosync also runs them.
+  let hasFiles: Bool
+  let runsFiles: Bool
+}
+
+/// The step that stops a cluster in which a new machine is alone, and the services that need it.
+private struct StopServices: JobStep {
+  let job: JoinCluster
+  let title = "stop what runs there alone"
+
+  private func running(_ context: JobContext) throws(StepFailure) -> [Newcomer] {
+    try job.newcomers(context, services: JoinCluster.services).filter { newcomer in
+      !newcomer.runsFiles
+        && (newcomer.state.report.isRunning
+          || newcomer.state.services.values.contains(where: \.isRunning))
+    }
+  }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try running(context).isEmpty }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let running = try running(context)
+    for newcomer in running where !newcomer.state.hasReplacedFiles {
+      let (report, name) = (newcomer.state.report, newcomer.machine.name)
+      guard report.cluster?.members.count ?? 0 > 1 else { continue }
+      throw StepFailure([Objection(node: name, message: "it runs \(report.clusterText)")])
+    }
+    for service in JoinCluster.services {
+      let machines = running.filter { $0.state[service].isRunning || service == .corosync }
+      try context.perform(.service(service, .stop), on: machines.map(\.machine))
+    }
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    // A machine that still has the cluster's files must not start with them.
+    let answers = context.look(at: context.newcomers)
+    let restored = zip(context.newcomers, answers)
+      .filter { (try? $1.get())?.hasReplacedFiles == false }.map(\.0)
+    let starts = JoinCluster.services.reversed().flatMap { service in
+      context.answers(
+        of: job.former.machines(restored, where: service, \.isRunning),
+        to: .service(service, .start))
+    }
+    let failures = answers.failures() + starts.failures()
+    if !failures.isEmpty { throw StepFailure(failures) }
+  }
+}
+
+private struct GiveFiles: JobStep {
+  let job: JoinCluster
+  let title = "copy the file and the key"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try job.newcomers(context).allSatisfy {
+      $0.runsFiles || $0.hasFiles && $0.state.hasReplacedFiles
+    }
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let (file, key) = try job.files(context)
+    let files = NodeFiles(
+      configuration: Data(file.document.bytes),
+      key: file.keyPath.map { _ in Data(key ?? context.runner.machine.randomBytes(RenewKey.size)) },
+      command: context.runner.command)
+    let machines = try job.newcomers(context).filter { !$0.runsFiles }.map(\.machine)
+    try context.perform(.replaceFiles(files), on: machines)
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.restoreFiles, on: context.newcomers)
+  }
+}
+
+/// The step that starts corosync on the new machines, and waits until they see all members.
+///
+/// It is undone with ``GiveFiles``.
+private struct StartCorosync: JobStep {
+  let title = "start corosync, and wait until all are members"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try problems(context).isEmpty }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.service(.corosync, .start), on: context.newcomers)
+    try context.wait { () throws(StepFailure) in try problems(context) }
+  }
+
+  private func problems(_ context: JobContext) throws(StepFailure) -> [Objection] {
+    try context.states(of: context.newcomers).compactMap { machine, state in
+      problem(of: state.report, context).map { Objection(node: machine.name, message: $0) }
+    }
+  }
+
+  private func problem(of report: MachineReport, _ context: JobContext) -> String? {
+    guard let cluster = report.cluster else { return "no corosync runs there" }
+    let absent = context.machines.filter { !cluster.members.contains($0.id) }
+    if !absent.isEmpty {
+      return "its corosync runs, and does not reach \(list(absent.map { escaped($0.name) }))"
+    }
+    return cluster.isQuorate == false ? "it has no quorum" : nil
+  }
+}

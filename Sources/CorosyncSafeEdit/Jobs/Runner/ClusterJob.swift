@@ -1,0 +1,25 @@
+/// A job that you can ask a ``JobRunner`` for.
+public struct ClusterJob: Sendable {
+  /// The request in a form that is equal if the same is asked for again.
+  let subject: String
+
+  /// The machines, if they are known without a running cluster.
+  var machines: [JobRecord.Participant] = []
+
+  /// Connects to the machines, checks them and returns the plan; changes nothing.
+  let plan: @Sendable (JobContext) throws(StepFailure) -> JobPlan
+}
+
+/// A job that has passed its checks.
+struct JobPlan {
+  let job: any Job
+
+  /// The effects of the job that the user should know, one clause each.
+  var notes: [String] = []
+
+  /// The dry run of the job's change of the file; nil if there is none.
+  var change: EditOutcome?
+
+  /// True if the steps that can be undone were made by a program that left no record.
+  var isPastReturn = false
+}

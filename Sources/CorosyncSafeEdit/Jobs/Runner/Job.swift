@@ -1,0 +1,59 @@
+import FoundationEssentials
+
+/// Work on several machines, as a list of steps.
+///
+/// A job is stored in its record, so it has all that another program needs to finish or undo it.
+protocol Job: Codable, Sendable {
+  /// The name of the type in records and in JSON.
+  static var name: String { get }
+
+  /// The steps that are undone, the last one first, if one of them fails.
+  var steps: [any JobStep] { get }
+
+  /// The steps that follow; from the first of them on, the job only goes forward.
+  var finalSteps: [any JobStep] { get }
+
+  /// Does what may fail without harm for the job, after the last step; returns warnings.
+  func finish(_ context: JobContext) -> [Objection]
+
+  /// Returns the result of the finished job as one clause; `names` are those of its machines.
+  func summary(on names: [String]) -> String
+}
+
+extension Job {
+  var finalSteps: [any JobStep] { [] }
+  func finish(_ context: JobContext) -> [Objection] { [] }
+}
+
+/// A step of a job.
+///
+/// A program can die at any moment, so `run` and `undo` must work from any state in between.
+protocol JobStep {
+  /// The title, in the imperative.
+  var title: String { get }
+
+  /// Returns true if nothing of the step is left to do; asks the machines, not the record.
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool
+
+  func run(_ context: JobContext) throws(StepFailure)
+
+  /// Returns only when nothing of the step is left on any machine.
+  func undo(_ context: JobContext) throws(StepFailure)
+}
+
+extension JobStep {
+  /// Does nothing, for final steps and those that are undone with an earlier one.
+  func undo(_ context: JobContext) throws(StepFailure) {}
+}
+
+extension JobRecord {
+  /// All kinds of jobs.
+  private static var kinds: [any Job.Type] {
+    [JoinCluster.self, RenewKey.self, SetUpDevice.self]
+  }
+
+  /// The job of the record; nil if this program does not know its kind.
+  var job: (any Job)? {
+    Self.kinds.first { $0.name == kind }.flatMap { try? JSONDecoder().decode($0, from: details) }
+  }
+}

@@ -1,0 +1,199 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// The machines of a job, and the editor of their file, as the steps use them.
+final class JobContext {
+  typealias Participant = JobRecord.Participant
+
+  let runner: JobRunner
+  let folder: JobFolder
+
+  /// The machines on which the job works.
+  var machines: [Participant] = []
+
+  /// This program's work on the job; nil until the job is on record.
+  var run: JobRecord.Run?
+
+  /// False while the job is undone or only goes forward.
+  var isInterruptible = true
+
+  /// The changes of the file that this program has made or rolled back.
+  var changes: [EditOutcome] = []
+
+  /// True if an earlier program has worked on the job.
+  var isResumed = false
+
+  /// The checks that were overridden when the job began.
+  var forced: Set<String> = []
+
+  /// The services that this program has started anew.
+  var restarted: Set<ServiceControl> = []
+
+  private var connections: [String: ReachedMachine] = [:]
+
+  init(_ runner: JobRunner) {
+    self.runner = runner
+    folder = JobFolder(in: runner.state, clock: runner.machine.clock)
+  }
+
+  var members: [Participant] { machines.filter(\.isMember) }
+  var newcomers: [Participant] { machines.filter { !$0.isMember } }
+  var interruption: String? { isInterruptible ? runner.observer.interruption : nil }
+
+  // MARK: This machine
+
+  /// Returns an editor for changes that belong to the job, about which nobody is asked.
+  func editor(_ adjust: (inout EditOptions) -> Void = { _ in }) throws(StepFailure) -> SafeEditor {
+    var options = runner.options
+    (options.job, options.isDryRun, options.confirmWithin) = (run?.job, false, nil)
+    options.forced.formUnion(forced)
+    adjust(&options)
+    let observer = StepObserver(base: runner.observer, isInterruptible: isInterruptible)
+    return try refusing(rethrowing(runner.live())).editor(options, observer: observer)
+  }
+
+  /// Returns this node's file and its cluster; throws if no corosync runs here.
+  func cluster() throws(StepFailure) -> (live: Configuration, state: ClusterState) {
+    let editor = try editor()
+    guard let state = try refusing(editor.clusterState()) else {
+      throw StepFailure(
+        refused: .edit(.refused("no corosync runs here", instead: "run this on a member")))
+    }
+    return (editor.configuration(try refusing(rethrowing(editor.store.read())).bytes), state)
+  }
+
+  /// Checks a change of the file without making it.
+  func dryRun(_ operations: [any EditOperation]) throws(StepFailure) -> EditOutcome {
+    let editor = try editor { $0.isDryRun = true }
+    return try refusing(editor.run(runner.request(.operations(operations))))
+  }
+
+  /// Repeats `problems` until it returns none; throws the last ones after the time limit.
+  func wait(for problems: () throws(StepFailure) -> [Objection]) throws(StepFailure) {
+    var last: [Objection] = []
+    let isOver: Bool? = try runner.machine.clock.poll(
+      every: .milliseconds(300), within: runner.options.proofLimit
+    ) { () throws(StepFailure) in
+      if let interruption { throw StepFailure(interruption) }
+      last = try problems()
+      return last.isEmpty ? true : nil
+    }
+    if isOver == nil { throw StepFailure(last) }
+  }
+
+  // MARK: All machines
+
+  /// Connects to machines that have no working connection; returns those that can't be reached.
+  @discardableResult
+  func connect(_ machines: [Participant]) -> [UnreachableNode] {
+    let lost = machines.filter { connections[$0.name]?.isAlive != true }
+    if lost.isEmpty { return [] }
+    let (reach, editor) = (runner.reach, lost.contains(where: \.isMember) ? try? editor() : nil)
+    let live = (try? editor?.store.read()).flatMap { editor?.configuration($0.bytes) }
+    let (identity, local) = (editor?.identities(), (try? editor?.clusterState())?.localNode)
+    let destinations = lost.map { machine in
+      let id = NodeID(rawValue: machine.id)
+      var destination = reach.destination(
+        label: machine.name, id: id, name: machine.name, addresses: machine.addresses)
+      if machine.isMember {
+        destination.identity = live?.nodes(in: [id]).first.flatMap { identity?($0) }
+      }
+      return destination
+    }
+    let own = runner.machine.addresses.filter { !$0.isLoopback }
+    let here = lost.first { machine in
+      machine.isMember && machine.id == local?.rawValue
+        || machine.addresses.contains { IPAddress($0).map(own.contains) ?? false }
+    }
+    let (reached, missing) = reach.machines(
+      at: destinations, from: here.map { NodeID(rawValue: $0.id) }, state: runner.state.path)
+    for machine in lost { connections[machine.name] = reached.first { $0.label == machine.name } }
+    return missing
+  }
+
+  /// Makes these the machines of the job, and connects to them; throws if one can't be reached.
+  func reach(_ machines: [Participant]) throws(StepFailure) {
+    self.machines = machines
+    let missing = connect(machines)
+    if !missing.isEmpty { throw StepFailure(missing.map { Objection(unreachable: $0) }) }
+  }
+
+  /// The connection to a machine; nil if there is none.
+  subscript(machine: Participant) -> ReachedMachine? { connections[machine.name] }
+
+  /// Sends a request to machines at the same time; returns the answers in their order.
+  func answers(
+    of machines: [Participant], to task: MachineTask
+  ) -> [Result<NodeAnswer, Objection>] {
+    let missing = connect(machines)
+    var answers = machines.compactMap { self[$0] }.answers(to: .machine(task, of: run))[...]
+    return machines.map { machine in
+      missing.first { $0.label == machine.name }.map { .failure(Objection(unreachable: $0)) }
+        ?? answers.removeFirst()
+    }
+  }
+
+  /// Makes machines carry out a request; waits for all of them, and throws all failures.
+  @discardableResult
+  func perform(_ task: MachineTask, on machines: [Participant]) throws(StepFailure) -> [NodeAnswer]
+  {
+    try answers(of: machines, to: task).all()
+  }
+
+  /// Makes machines carry out a request; returns what each has printed or read.
+  func outputs(of task: MachineTask, on machines: [Participant]) throws(StepFailure) -> [[UInt8]] {
+    try perform(task, on: machines).map {
+      if case .output(let data) = $0 { Array(data) } else { [] }
+    }
+  }
+
+  /// Returns the state of each machine, or the reason why it can't be asked.
+  func look(
+    at machines: [Participant], services: [ServiceControl] = [], keys: [String] = []
+  ) -> [Result<ParticipantState, Objection>] {
+    zip(machines, answers(of: machines, to: .look(services: services, keys: keys))).map {
+      machine, answer in
+      answer.flatMap { answer in
+        if case .machine(let state) = answer { return .success(state) }
+        return .failure(Objection(node: machine.name, message: NodeAnswer.makesNoSense))
+      }
+    }
+  }
+
+  /// Returns machines with their states; throws if one can't be asked.
+  func states(
+    of machines: [Participant], services: [ServiceControl] = [], keys: [String] = []
+  ) throws(StepFailure) -> [(machine: Participant, state: ParticipantState)] {
+    Array(zip(machines, try look(at: machines, services: services, keys: keys).all()))
+  }
+}
+
+extension Array {
+  /// Returns the values of results; throws all errors.
+  func all<Value>() throws(StepFailure) -> [Value] where Element == Result<Value, Objection> {
+    let failures = failures()
+    guard failures.isEmpty else { throw StepFailure(failures) }
+    return compactMap { try? $0.get() }
+  }
+}
+
+/// The observer of a change that is a step of a job, which the user has confirmed as a whole.
+private struct StepObserver: EditObserver {
+  let base: any EditObserver
+  let isInterruptible: Bool
+
+  var interruption: String? { isInterruptible ? base.interruption : nil }
+
+  func confirm(_ edit: PreparedEdit) -> Bool { true }
+  func confirm(_ migration: PreparedMigration) -> Bool { true }
+  func goOn(with step: SeriesStep) -> Bool { true }
+
+  func report(_ event: EditEvent) {
+    switch event {
+    // These speak of the change as if it were all that the program does.
+    case .reached, .recovering, .startingOver, .rollingBack: break
+    default: base.report(event)
+    }
+  }
+}

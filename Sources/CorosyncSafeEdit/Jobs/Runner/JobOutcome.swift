@@ -1,0 +1,88 @@
+import CorosyncConf
+
+/// The result of a job, from a look at its machines after the last step.
+///
+/// Its JSON is that of the commands; `corosync-edit-json(8)` describes it.
+public struct JobOutcome: Sendable {
+  /// The result of a job.
+  public enum Result: String, Encodable, Sendable {
+    /// All steps were seen to be done.
+    case done
+    /// Everything was checked, and nothing was changed.
+    case dryRun = "dry-run"
+    /// All steps were undone, and the machines are as before.
+    case rolledBack = "rolled-back"
+    /// The job is unfinished; ``JobRunner/resume(_:)`` finishes or undoes it.
+    case uncertain
+    /// The record of the job was removed, and the machines stay as they are.
+    case closed
+  }
+
+  /// A step of a job.
+  public struct Step: Encodable, Sendable {
+    /// The title, in the imperative.
+    public let title: String
+
+    /// True if the step is done; nil if a machine could not be asked.
+    public let isDone: Bool?
+  }
+
+  /// A machine of a job.
+  public struct Machine: Encodable, Sendable {
+    /// The name of its node.
+    public let name: String
+
+    /// True if the machine answered.
+    public let isReached: Bool
+
+    /// The `config_version` that its corosync runs; nil if none runs or the machine did not answer.
+    public let configVersion: UInt64?
+  }
+
+  /// The result of the job.
+  public let result: Result
+
+  /// The result as one clause.
+  public let summary: String
+
+  /// The steps, in their order.
+  public let steps: [Step]
+
+  /// The machines on which the job works.
+  public let machines: [Machine]
+
+  /// The reasons why the job, or its undoing, failed; empty if nothing failed.
+  public let reasons: [Objection]
+
+  /// The problems that did not change the result.
+  public let warnings: [Objection]
+
+  /// The path of the configuration file.
+  package let file: String
+
+  /// True if the job can no longer be undone.
+  package let isPastReturn: Bool
+
+  /// The last change of the file, or its dry run; nil if there was none.
+  package let change: EditOutcome?
+
+  /// The error with which the job was refused after its checks, before any file was changed.
+  package let refusal: SafeEditError?
+}
+
+extension JobOutcome: Encodable {
+  private enum CodingKeys: CodingKey {
+    case result, summary, file, steps, machines, reasons, warnings
+  }
+
+  public func encode(to encoder: any Encoder) throws {
+    var fields = encoder.container(keyedBy: CodingKeys.self)
+    try fields.encode(result, forKey: .result)
+    try fields.encode(summary, forKey: .summary)
+    try fields.encode(file, forKey: .file)
+    try fields.encode(steps, forKey: .steps)
+    try fields.encode(machines, forKey: .machines)
+    try fields.encode(reasons.map(\.description), forKey: .reasons)
+    try fields.encode(warnings.map(\.description), forKey: .warnings)
+  }
+}

@@ -1,0 +1,150 @@
+import CorosyncConf
+public import CorosyncStore
+import FoundationEssentials
+import Glibc
+package import SystemPackage
+
+/// Runs jobs on the machines of a cluster: adds a node, renews the key, and so on.
+///
+/// A job ends with all of its steps done, or with all of them undone. If neither is possible, or if
+/// the program dies, the job stays on record on all of its machines, and ``resume(_:)`` ends it.
+public struct JobRunner: Sendable {
+  let machine: any JobMachine
+  let state: StateDirectory
+  let options: EditOptions
+  let observer: any EditObserver
+  let reach: NodeReach
+
+  /// The path of the file; nil for the one that the running corosync uses.
+  let path: String?
+
+  /// The command and the user, for the journal.
+  private let origin: EditRequest
+
+  /// Creates a runner for the cluster of this machine; reads nothing yet.
+  ///
+  /// - Parameters:
+  ///   - command: The name of the program that runs the jobs, for the journal and for messages.
+  ///   - options: The options of all jobs. Other machines are reached with ssh, as
+  ///     ``EditOptions/reach`` says if you set it.
+  ///   - observer: The receiver of events; it can interrupt a job, and is asked no questions.
+  /// - Throws: `StoreError` if this user has no state folder.
+  public init(
+    command: String, options: EditOptions = EditOptions(),
+    observer: any EditObserver = SilentObserver()
+  ) throws(StoreError) {
+    let origin = EditRequest(.operations([]), command: command, user: geteuid())
+    try self.init(for: origin, path: nil, state: nil, options: options, observer: observer)
+  }
+
+  package init(
+    for origin: EditRequest, path: String?, state: FilePath?, options: EditOptions,
+    observer: any EditObserver
+  ) throws(StoreError) {
+    try self.init(on: ThisMachine(), for: origin, path: path, state: state, options, observer)
+  }
+
+  init(
+    on machine: any JobMachine, for origin: EditRequest, path: String? = nil,
+    state: FilePath? = nil, _ options: EditOptions, _ observer: any EditObserver
+  ) throws(StoreError) {
+    (self.machine, self.origin, self.path, self.observer) = (machine, origin, path, observer)
+    self.state = try machine.stateDirectory(at: state)
+    var (options, reach) = (options, options.reach ?? NodeReach())
+    reach.machine = machine
+    options.reach = reach
+    (self.options, self.reach) = (options, reach)
+  }
+
+  func live() throws(StoreError) -> LiveConfiguration {
+    try machine.live(path: path, state: state.path, command: origin.command)
+  }
+
+  var command: String { origin.command }
+
+  func request(_ content: EditRequest.Content) -> EditRequest { origin.with(content) }
+
+  /// Runs a job; if the same job was interrupted, it is continued.
+  ///
+  /// - Throws: ``SafeEditError`` if the job is refused, and nothing was changed.
+  public func run(_ job: ClusterJob) throws(SafeEditError) -> JobOutcome { try prepare(job).run() }
+
+  /// Connects to the machines of a job and checks them, without changing anything.
+  package func prepare(_ job: ClusterJob) throws(SafeEditError) -> PreparedJob {
+    do throws(StepFailure) {
+      let context = JobContext(self)
+      let record =
+        try storedRecord(context)
+        ?? context.look(at: job.machines).compactMap { try? $0.get().record }.first
+      if let record, case let survey = JobSurvey(of: record.machines, context),
+        !survey.isOver(record)
+      {
+        try survey.refuseIfRunning()
+        guard record.subject == job.subject else {
+          throw StepFailure([UnfinishedJob(record, isRunning: false).objection])
+        }
+        return try PreparedJob(resuming: record, .onward, context)
+      }
+      let plan = try job.plan(context)
+      return PreparedJob(plan, try newRecord(of: plan, job.subject, context), context)
+    } catch {
+      throw error.error
+    }
+  }
+
+  /// Finishes the job that is on record on this machine, undoes it, or only removes its record.
+  ///
+  /// - Returns: The result; nil if no job is unfinished.
+  /// - Throws: ``SafeEditError`` if the job is still running, or if it can't go this way.
+  public func resume(_ direction: SeriesDirection = .onward) throws(SafeEditError) -> JobOutcome? {
+    let context = JobContext(self)
+    let prepared: PreparedJob?
+    do throws(StepFailure) {
+      prepared = try storedRecord(context).map { record throws(StepFailure) in
+        try PreparedJob(resuming: record, direction, context)
+      }
+    } catch {
+      throw error.error
+    }
+    if let prepared { return try prepared.run() }
+    guard direction == .onward, (try? context.cluster())?.live.namesNewKeyFile == true else {
+      return nil
+    }
+    return try run(.renewKey)
+  }
+
+  /// True if ``resume(_:)`` has something to do for a file; nil is that of the running corosync.
+  package static func hasWork(path: String?, state: FilePath?, _ direction: SeriesDirection) -> Bool
+  {
+    let live = try? LiveConfiguration(path: path, state: state, command: "")
+    guard path == nil || live?.cluster != nil, let state = try? StateDirectory(ofThisUserAt: state)
+    else { return false }
+    let bytes = live?.cluster != nil && direction == .onward ? try? live?.store.read().bytes : nil
+    let job = Result {
+      try JobFolder(in: state, clock: SystemClock())
+        .unfinishedJob(besides: bytes.map { Configuration(Document($0)) })
+    }
+    return if case .success(nil) = job { false } else { true }
+  }
+
+  private func storedRecord(_ context: JobContext) throws(StepFailure) -> JobRecord? {
+    do {
+      return try context.folder.record()
+    } catch {
+      throw StepFailure([Objection(error)])
+    }
+  }
+
+  private func newRecord(
+    of plan: JobPlan, _ subject: String, _ context: JobContext
+  ) throws(StepFailure) -> JobRecord {
+    guard let details = try? JSONEncoder().encode(plan.job) else {
+      throw StepFailure("the job can't be recorded")
+    }
+    let id = String(machine.randomBytes(6).reduce(UInt64(1)) { $0 << 8 | UInt64($1) }, radix: 36)
+    return JobRecord(
+      run: JobRecord.Run(job: id, number: 0, node: "", process: 0), kind: type(of: plan.job).name,
+      details: details, subject: subject, command: origin.command, machines: context.machines,
+      forced: options.forced, isPastReturn: plan.isPastReturn)
+  }
+}

@@ -1,0 +1,257 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// A job that is ready to run, with the one order in which every job is recorded, done and undone.
+package struct PreparedJob {
+  /// The number of times that a step is tried if the job can't be undone.
+  private static let tries = 3
+
+  private let plan: JobPlan
+  let context: JobContext
+  private let direction: SeriesDirection
+  private var record: JobRecord
+  var job: any Job { plan.job }
+
+  /// The effects of the job that the user should know, one clause each.
+  package var notes: [String] { plan.notes }
+
+  /// The change of the file; nil if the job has no single one.
+  package var edit: PreparedEdit? { plan.change?.edit }
+
+  /// The titles of the steps, in the imperative.
+  package var titles: [String] { (job.steps + job.finalSteps).map(\.title) }
+
+  init(_ plan: JobPlan, _ record: JobRecord, _ context: JobContext) {
+    (self.plan, self.record, self.context, direction) = (plan, record, context, .onward)
+  }
+
+  init(
+    resuming record: JobRecord, _ direction: SeriesDirection, _ context: JobContext
+  ) throws(StepFailure) {
+    let unfinished = UnfinishedJob(record, isRunning: false)
+    guard let job = record.job else {
+      throw StepFailure("\(unfinished); that was another version of this program")
+    }
+    plan = JobPlan(job: job, notes: ["\(unfinished); it is continued"])
+    (self.record, self.context, self.direction) = (record, context, direction)
+    (context.machines, context.forced, context.isResumed) = (record.machines, record.forced, true)
+  }
+
+  /// Runs the job; throws if it is refused, and nothing was changed.
+  package func run() throws(SafeEditError) -> JobOutcome {
+    if context.runner.options.isDryRun { return outcome(.dryRun) }
+    var run = self
+    do {
+      if let outcome = try context.folder.asRunner({ try run.runAlone() }) { return outcome }
+      let other = try context.folder.record().map { UnfinishedJob($0, isRunning: true) }
+      throw other?.objection ?? JobSurvey.otherRunner
+    } catch {
+      throw (error as? StepFailure)?.error ?? .objected([Objection(error)])
+    }
+  }
+
+  private mutating func runAlone() throws(StepFailure) -> JobOutcome {
+    // 1. See that nobody else works on the machines. Of two runners at least one sees the other,
+    // because each has taken the lock of its machine first.
+    let survey = JobSurvey(of: record.machines, context)
+    try survey.refuseIfRunning(isRunner: true)
+    if context.isResumed, direction == .stay || survey.isOver(record) { return closing(.closed) }
+
+    // 2. Record the job on all of them.
+    try claim(survey)
+
+    // 3. Make the steps, or undo them.
+    if direction == .back { return undo(job.steps.count, for: nil) }
+    if !record.isPastReturn {
+      var count = context.isResumed ? job.steps.count : 0
+      do {
+        try make(job.steps, from: 0) { count = max(count, $0) }
+      } catch {
+        return undo(count, for: error)
+      }
+    }
+
+    // 4. Pass the point of no return, and make the other steps.
+    (record.isPastReturn, context.isInterruptible) = (true, false)
+    var failure: StepFailure?
+    for _ in 1...Self.tries {
+      do {
+        try context.perform(.record(record, replaced: nil), on: context.machines)
+        try make(job.finalSteps, from: job.steps.count) { _ in }
+        return closing(.done, warnings: job.finish(context))
+      } catch {
+        failure = error
+        context.runner.machine.clock.sleep(for: .seconds(3))
+      }
+    }
+    return outcome(.uncertain, for: failure)
+  }
+
+  /// Writes the record with this program as its runner; throws if the job can't begin or go on.
+  private mutating func claim(_ survey: JobSurvey) throws(StepFailure) {
+    for other in survey.records where other.id != record.id && !survey.isOver(other) {
+      throw StepFailure([UnfinishedJob(other, isRunning: false).objection])
+    }
+    let own = survey.records.filter { $0.id == record.id }
+    record.isPastReturn = record.isPastReturn || own.contains(where: \.isPastReturn)
+    try requireMachines(survey)
+    let (host, process) = context.runner.machine.identity
+    record.run = JobRecord.Run(
+      job: record.id, number: (own.map(\.run.number).max() ?? 0) + 1,
+      node: context.machines.first { context[$0]?.isHere == true }?.name ?? host, process: process)
+    context.runner.observer.willWrite()
+    var failures: [Objection] = []
+    for (machine, state) in survey.reached where failures.isEmpty || direction == .back {
+      failures += context.answers(of: [machine], to: .record(record, replaced: state.record?.id))
+        .failures()
+    }
+    // A full disk does not keep a job from being undone.
+    guard failures.isEmpty || direction == .back else {
+      if !context.isResumed {
+        _ = context.answers(of: context.machines, to: .closeRecord(record.id))
+      }
+      throw StepFailure(failures)
+    }
+    context.run = record.run
+  }
+
+  /// Throws if the job can't go in its direction with the machines that answer.
+  private func requireMachines(_ survey: JobSurvey) throws(StepFailure) {
+    if direction == .back, record.isPastReturn {
+      throw StepFailure([
+        Objection(
+          message: "\"\(escaped(record.command))\" can no longer be undone",
+          advice: "finish it: \(here: "corosync-edit recover")")
+      ])
+    }
+    if let member = context.members.first, context.isResumed,
+      !context.members.contains(where: { context[$0]?.isHere == true })
+    {
+      throw StepFailure([
+        Objection(
+          message: "only a member can end \"\(escaped(record.command))\"",
+          advice: "run on \(escaped(member.name)): corosync-edit recover")
+      ])
+    }
+    if !context.members.isEmpty { _ = try context.cluster() }
+    if context.runner.options.forced.contains(Preflight.Check.members.rawValue), context.isResumed {
+      context.machines.removeAll { machine in
+        machine.isMember && survey.lost.contains { $0.machine == machine }
+      }
+    }
+    let lost = survey.lost.filter { context.machines.contains($0.machine) }
+    // Only a machine that does not answer may know that the job has passed the point of no return.
+    let needed =
+      direction == .back && job.finalSteps.isEmpty ? lost.filter(\.machine.isMember) : lost
+    if needed.isEmpty { return }
+    let without = Objection(
+      id: Preflight.Check.members.rawValue, message: "the job needs all of its members",
+      advice: "bring them back; one that is left out needs \"corosync-edit sync\" before it starts",
+      isForcible: true)
+    let isForcible = context.isResumed && needed.allSatisfy(\.machine.isMember)
+    throw StepFailure(needed.map(\.reason) + (isForcible ? [without] : []))
+  }
+
+  /// Makes the steps that are not done, and checks that all are done in the end.
+  ///
+  /// `willRun` gets the number of steps that must be undone from then on.
+  private func make(
+    _ steps: [any JobStep], from offset: Int, willRun: (Int) -> Void
+  ) throws(StepFailure) {
+    for (index, step) in steps.enumerated() {
+      if let reason = context.interruption { throw StepFailure(reason) }
+      if try step.isDone(context) { continue }
+      announce(offset + index, isUndone: false)
+      willRun(index + 1)
+      try step.run(context)
+    }
+    for step in steps where try !step.isDone(context) {
+      throw StepFailure("a later look shows that this step is not done: \(step.title)")
+    }
+  }
+
+  /// Undoes the first steps, the last of them first, as far as possible.
+  private func undo(_ count: Int, for failure: StepFailure?) -> JobOutcome {
+    context.isInterruptible = false
+    var problems: [Objection] = []
+    for (index, step) in job.steps.enumerated().prefix(count).reversed() {
+      announce(index, isUndone: true)
+      do {
+        try step.undo(context)
+      } catch {
+        problems += error.reasons
+      }
+    }
+    if problems.isEmpty { return closing(.rolledBack, for: failure) }
+    return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + problems))
+  }
+
+  private func announce(_ index: Int, isUndone: Bool) {
+    context.runner.observer.report(
+      .step(
+        SeriesStep(number: index + 1, count: titles.count, title: titles[index], isUndone: isUndone)
+      )
+    )
+  }
+
+  // MARK: The end
+
+  /// Removes the record from all machines, and returns the outcome.
+  private func closing(
+    _ result: JobOutcome.Result, for failure: StepFailure? = nil, warnings: [Objection] = []
+  ) -> JobOutcome {
+    let open = context.answers(of: record.machines, to: .closeRecord(record.id)).failures().map {
+      Objection(
+        node: $0.node, message: "it still has the record of the job: \($0.message)",
+        advice: "run there: corosync-edit recover")
+    }
+    context.run = nil
+    return outcome(result, for: failure, warnings: warnings + open)
+  }
+
+  /// Looks at the machines, and returns what it sees.
+  private func outcome(
+    _ result: JobOutcome.Result, for failure: StepFailure? = nil, warnings: [Objection] = []
+  ) -> JobOutcome {
+    let steps = (job.steps + job.finalSteps).enumerated().map { index, step in
+      let isDone: Bool? =
+        switch result {
+        case .done: true
+        case .rolledBack, .dryRun: false
+        case .uncertain, .closed:
+          record.isPastReturn && index < job.steps.count ? true : try? step.isDone(context)
+        }
+      return JobOutcome.Step(title: step.title, isDone: isDone)
+    }
+    let machines = zip(record.machines, context.look(at: record.machines)).map { machine, answer in
+      let report = try? answer.get().report
+      return JobOutcome.Machine(
+        name: machine.name, isReached: report != nil, configVersion: report?.cluster?.version)
+    }
+    var seen: Set<Objection> = []
+    let ofChanges = result == .done ? context.changes.last?.warnings ?? [] : []
+    return JobOutcome(
+      result: result, summary: summary(of: result, machines), steps: steps, machines: machines,
+      reasons: failure?.reasons.filter { seen.insert($0).inserted } ?? [],
+      warnings: ofChanges.map { Objection(message: $0) } + warnings,
+      file: (try? context.runner.live())?.store.file.path.string ?? Daemon.defaultFile,
+      isPastReturn: record.isPastReturn, change: context.changes.last ?? plan.change,
+      refusal: result == .rolledBack && context.changes.isEmpty && !context.isResumed
+        ? failure?.refusal : nil)
+  }
+
+  private func summary(of result: JobOutcome.Result, _ machines: [JobOutcome.Machine]) -> String {
+    let command = "\"\(escaped(record.command))\""
+    switch result {
+    case .done:
+      let version = machines.lazy.compactMap(\.configVersion).first
+      return "done: \(job.summary(on: context.machines.map { escaped($0.name) }))"
+        + (version.map { ", config_version \($0)" } ?? "")
+    case .dryRun: return "dry run: nothing was changed"
+    case .rolledBack: return "rolled back: all machines are as before"
+    case .uncertain: return "uncertain: \(command) is not finished"
+    case .closed: return "the record of \(command) is closed, and the machines stay as they are"
+    }
+  }
+}

@@ -1,0 +1,30 @@
+/// The reasons why a step of a job failed.
+struct StepFailure: Error {
+  let reasons: [Objection]
+
+  /// The error if the step was refused before it changed anything that corosync reads.
+  private(set) var refusal: SafeEditError?
+
+  init(_ reasons: [Objection]) { self.reasons = reasons }
+
+  init(_ message: String) { self.init([Objection(message: message)]) }
+
+  init(refused error: SafeEditError) {
+    self.init(error.reasons)
+    refusal = error
+  }
+
+  /// The failure as an error of a job that has not begun.
+  var error: SafeEditError { refusal ?? .objected(reasons) }
+}
+
+/// Calls a function that changes nothing if it fails, as part of a step.
+func refusing<Value>(
+  _ body: @autoclosure () throws(SafeEditError) -> Value
+) throws(StepFailure) -> Value {
+  do {
+    return try body()
+  } catch {
+    throw StepFailure(refused: error)
+  }
+}

@@ -1,0 +1,168 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+/// The step that takes the file of all members through a list of contents, one change for each.
+struct ChangeFile: JobStep {
+  let title: String
+
+  /// The content before the step, and those after its changes.
+  let contents: [Data]
+
+  /// The checks that don't apply to these changes.
+  var forced: Set<String> = []
+
+  /// True if the members undo the last change unless ``ConfirmChange`` follows in time.
+  var isGuarded = false
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    let (live, _) = try context.cluster()
+    guard next(after: live, through: contents) == nil else { return false }
+    return try problems(context, allowsOpenChange: hasTimeLeft(context)).isEmpty
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) { try walk(contents, isUndo: false, context) }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    guard context.isResumed || !context.changes.isEmpty else { return }
+    try walk(contents.reversed(), isUndo: true, context)
+  }
+
+  private func walk(_ contents: [Data], isUndo: Bool, _ context: JobContext) throws(StepFailure) {
+    try settle(context)
+    for _ in contents {
+      let (live, state) = try context.cluster()
+      guard let (operation, isLast) = next(after: live, through: contents) else { break }
+      let waits = isGuarded && isLast && !isUndo && state.joined.count > 1
+      let editor = try context.editor { options in
+        options.forced.formUnion(forced)
+        options.confirmWithin = waits ? Self.patience(context) : nil
+      }
+      // The contents on the way forward have the short timers that a new encryption needs.
+      let request = context.runner.request(.operations([operation]))
+      let outcome = try refusing(isUndo ? editor.run(request) : editor.runOnce(request))
+      context.changes.append(outcome)
+      switch outcome.result {
+      case .rolledBack(let reasons), .uncertain(let reasons):
+        throw StepFailure(reasons.map { Objection(message: $0) })
+      default: break
+      }
+    }
+    guard next(after: try context.cluster().live, through: contents) == nil else {
+      throw StepFailure("the file has not got the content of this step: \(title)")
+    }
+    try context.wait { () throws(StepFailure) in
+      try problems(context, allowsOpenChange: isGuarded && !isUndo)
+    }
+  }
+
+  /// Waits until all members of the job are in the cluster, and earlier changes have ended.
+  ///
+  /// A change without one of them would leave it with a file that it can't start with.
+  private func settle(_ context: JobContext) throws(StepFailure) {
+    // The machines refuse this if another program has taken the job over.
+    _ = try context.look(at: context.members.filter { context[$0]?.isHere == true }).all()
+    if context.isResumed || !context.changes.isEmpty { _ = try? context.editor().decide(.back) }
+    try context.wait { () throws(StepFailure) in
+      let joined = try context.cluster().state.joinedIDs
+      return context.members.filter { !joined.contains(NodeID(rawValue: $0.id)) }.map {
+        Objection(
+          node: $0.name, message: "it has left the cluster",
+          advice: "find out why: \(here: "corosync-edit doctor \($0.name)")")
+      }
+    }
+    guard context.isResumed || !context.changes.isEmpty else { return }
+    let editor = try context.editor { $0.forced.formUnion(forced) }
+    _ = try refusing(editor.recover())
+    try refusing(OpenChangeWait(context: editor.context).runOnAllMembers())
+    // A change of votes takes steps by itself.
+    if let series = try refusing(editor.openSeries()).first {
+      _ = try refusing(editor.resume(series, .back))
+    }
+  }
+
+  /// Returns the change that leads to the next content; nil if the file has the last one.
+  private func next(
+    after live: Configuration, through contents: [Data]
+  ) -> (operation: any EditOperation, isLast: Bool)? {
+    let documents = contents.map { Document(Array($0), release: live.document.release) }
+    guard let first = documents.first, let last = documents.last else { return nil }
+    let own = live.document.unversionedBytes
+    if let index = documents.lastIndex(where: { $0.unversionedBytes == own }) {
+      guard index + 1 < documents.count else { return nil }
+      return (Rewrite(live.document, to: documents[index + 1]), index + 2 == documents.count)
+    }
+    // A change of the encryption that was rolled back leaves its short timers.
+    if documents.contains(where: {
+      SlowNodeProtection(insteadOf: Configuration($0)).isOnlyDifference(in: live)
+    }) {
+      return (Rewrite(live.document, to: last), true)
+    }
+    // Somebody has edited the file meanwhile, and that is kept.
+    let merge = MergeChanges(from: first, to: last)
+    return (try? merge.apply(to: live.document))?.unversionedBytes == own ? nil : (merge, true)
+  }
+
+  /// Returns the reasons why not all members run this node's file.
+  private func problems(
+    _ context: JobContext, allowsOpenChange: Bool
+  ) throws(StepFailure) -> [Objection] {
+    let (live, _) = try context.cluster()
+    return try context.states(of: context.members).compactMap { machine, state in
+      let problem =
+        if state.hasOpenChange, !allowsOpenChange {
+          "a change of its file is unfinished"
+        } else {
+          state.report.runs(live) ? nil : "it does not run the file of this node"
+        }
+      return problem.map { Objection(node: machine.name, message: $0) }
+    }
+  }
+
+  /// The number of seconds after which the members undo a guarded change.
+  private static func patience(_ context: JobContext) -> Int {
+    150 + Int(context.runner.options.proofLimit.components.seconds)
+  }
+
+  /// True if a guarded change waits, and for long enough to make the other steps.
+  private func hasTimeLeft(_ context: JobContext) throws(StepFailure) -> Bool {
+    guard isGuarded else { return false }
+    let editor = try context.editor()
+    let seconds = try refusing(editor.unconfirmedEntry())?.secondsForWord(at: editor.clock.now())
+    return seconds ?? 0 > 60
+  }
+}
+
+/// The step that makes a guarded change final.
+struct ConfirmChange: JobStep {
+  let title: String
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try !context.states(of: context.members).contains(where: \.state.hasOpenChange)
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let editor = try context.editor()
+    guard try refusing(editor.decide(.confirmed)) != nil else {
+      throw StepFailure("the job took too long, and the members have undone its change")
+    }
+    try context.wait { () throws(StepFailure) in
+      try isDone(context) ? [] : [Objection(message: "not all members have closed the change")]
+    }
+  }
+}
+
+/// Gives a file another content, with the `config_version` that it has now.
+private struct Rewrite: EditOperation {
+  private let merge: MergeChanges
+
+  init(_ live: Document, to wanted: Document) {
+    let version = Configuration(live).configVersion
+    let numbered = version.flatMap { try? SetConfigVersion($0).apply(to: wanted) }
+    merge = MergeChanges(from: live, to: numbered ?? wanted)
+  }
+
+  func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
+    try merge.edits(in: index)
+  }
+}

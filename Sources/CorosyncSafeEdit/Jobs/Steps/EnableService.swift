@@ -1,0 +1,39 @@
+/// The states of services on machines before a job, by the names of machine and service.
+struct FormerServices: Codable {
+  private let states: [String: [String: ServiceControl.State]]
+
+  init(_ machines: [(machine: JobRecord.Participant, state: ParticipantState)]) {
+    states = Dictionary(machines.map { ($0.machine.name, $0.state.services) }) { first, _ in first }
+  }
+
+  /// Returns those of the machines on which a service met a condition.
+  func machines(
+    _ machines: [JobRecord.Participant], where service: ServiceControl,
+    _ condition: (ServiceControl.State) -> Bool
+  ) -> [JobRecord.Participant] {
+    machines.filter { states[$0.name]?[service.name].map(condition) ?? false }
+  }
+}
+
+/// The step that makes machines start a service when they boot.
+struct EnableService: JobStep {
+  let service: ServiceControl
+  let machines: KeyPath<JobContext, [JobRecord.Participant]>
+  let former: FormerServices
+
+  var title: String { "start \(service) at every boot" }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.states(of: context[keyPath: machines], services: [service])
+      .allSatisfy { $0.state[service].isEnabled }
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.service(service, .enable), on: context[keyPath: machines])
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    let machines = former.machines(context[keyPath: machines], where: service) { !$0.isEnabled }
+    try context.perform(.service(service, .disable), on: machines)
+  }
+}

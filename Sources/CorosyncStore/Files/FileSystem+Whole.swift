@@ -1,0 +1,45 @@
+package import SystemPackage
+
+/// Files that only one program writes at a time, and that exist with all of their content or not at
+/// all.
+///
+/// The temporary file always has the same name, so the next call removes what a crash has left.
+extension FileSystem {
+  /// Returns the content of a file; nil if there is none.
+  package func contentIfPresent(of path: FilePath) throws(FileSystemError) -> [UInt8]? {
+    do throws(FileSystemError) {
+      guard let bytes = try content(of: resolve(path), limit: 8 * ConfigurationFile.sizeLimit)
+      else { throw FileSystemError(call: "read", path: path, errno: .fileTooLarge) }
+      return bytes
+    } catch {
+      guard error.errno == .noSuchFileOrDirectory else { throw error }
+      return nil
+    }
+  }
+
+  /// Makes or replaces a file, and waits until it is on disk.
+  package func putWhole(
+    _ bytes: [UInt8], at path: FilePath, permissions: UInt32
+  ) throws(FileSystemError) {
+    let temporary = temporary(for: path)
+    try removeIfPresent(temporary)
+    do throws(FileSystemError) {
+      try writeFile(temporary, bytes, for: .making(permissions: permissions))
+      try rename(temporary, to: path)
+    } catch {
+      try? removeFile(temporary)
+      throw error
+    }
+    try synchronizeDirectory(path.removingLastComponent())
+  }
+
+  /// Removes a file if it is there, and waits until that is on disk.
+  package func removeWhole(_ path: FilePath) throws(FileSystemError) {
+    let hadTemporary = try removeIfPresent(temporary(for: path))
+    if try removeIfPresent(path) || hadTemporary {
+      try synchronizeDirectory(path.removingLastComponent())
+    }
+  }
+
+  private func temporary(for path: FilePath) -> FilePath { FilePath(path.string + ".part") }
+}

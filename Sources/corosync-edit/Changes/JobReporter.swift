@@ -1,0 +1,177 @@
+import ArgumentParser
+import CorosyncConf
+import CorosyncSafeEdit
+import CorosyncStore
+import SystemPackage
+
+/// Asks the user about a job, and shows its progress and its result.
+struct JobReporter {
+  private let runner: JobRunner
+  private let path: String
+  private let output: OutputOptions
+  private let asks: Bool
+  private var console: Console { output.console }
+
+  /// Sets up the runner.
+  init(
+    _ options: EditOptions, _ files: FileOptions?, _ output: OutputOptions, asks: Bool
+  ) throws {
+    outliveTerminal()
+    var options = options
+    if let release = files?.target.corosync { options.release = release }
+    (path, self.output, self.asks) = (files?.file ?? Daemon.file(), output, asks)
+    let signals = StopSignals(ofJob: output.console)
+    runner = try JobRunner(
+      for: EditRequest(.operations([])), path: files?.file,
+      state: files?.stateDir.map { FilePath($0) }, options: options,
+      observer: JobProgress(
+        base: ChangeReporter(path: path, isConfirmed: true, console: output.console),
+        signals: signals))
+  }
+
+  /// Sets up the runner of a job that changes the running cluster of a workspace.
+  init(
+    _ job: JobOptions, _ workspace: Workspace, _ files: FileOptions, _ output: OutputOptions,
+    isHere: Bool = false
+  ) throws {
+    if let reason = workspace.reasonForNoCluster {
+      throw Failure(.daemon, "\(reason); run this on a member of the cluster")
+    }
+    if isHere || variable("COROSYNC_EDIT_HERE") ?? "" != "",
+      try workspace.configuration().nodes.count > 1
+    {
+      throw Failure(
+        .refused, "this command needs all nodes; leave out --here and COROSYNC_EDIT_HERE")
+    }
+    try self.init(EditOptions(job, output.console), files, output, asks: !job.yes && !job.dryRun)
+  }
+
+  /// Checks a job, shows what it will do and asks; ends the command if it must not run.
+  func prepare(_ job: ClusterJob, asking question: String, notes: [String] = []) throws
+    -> PreparedJob
+  {
+    let prepared = try refusing { () throws(SafeEditError) in try runner.prepare(job) }
+    let text = prepared.edit.map { EditText(edit: $0, path: path) }
+    let lines = (text.map { $0.difference + $0.plan + $0.warnings } ?? []) + notes + prepared.notes
+    guard asks else {
+      console.note(lines)
+      return prepared
+    }
+    console.complain(lines)
+    guard console.isInteractive else {
+      let reason = "not confirmed; give --yes to begin without being asked"
+      try output.printFailure(path, [reason])
+      throw Failure(.refused, reason)
+    }
+    guard console.ask("\(question) [y/N]")?.hasPrefix("y") ?? false else {
+      throw Failure(.refused, "nothing was changed")
+    }
+    return prepared
+  }
+
+  /// Runs a job; if it does not succeed, shows that and ends the command.
+  ///
+  /// With `refusesLate`, a job whose first change is refused counts as refused, not as rolled back.
+  func run(_ job: PreparedJob, refusesLate: Bool = true) throws -> JobOutcome {
+    let outcome = try refusing { () throws(SafeEditError) in
+      let outcome = try job.run()
+      if refusesLate, let refusal = outcome.refusal { throw refusal }
+      return outcome
+    }
+    guard outcome.exitStatus == .done else {
+      try show(outcome)
+      throw outcome.exitStatus.code
+    }
+    return outcome
+  }
+
+  /// Ends the unfinished job of this machine; returns nil if there is none.
+  func resume(_ direction: SeriesDirection) throws -> JobOutcome? {
+    try refusing { () throws(SafeEditError) in try runner.resume(direction) }
+  }
+
+  /// Prints a result; in JSON, `more` adds fields to it or replaces them.
+  func show(_ outcome: JobOutcome, adding more: [any Encodable] = []) throws {
+    if output.format == .json { try console.output(json: MergedJSON(parts: [outcome] + more)) }
+    showText(outcome)
+  }
+
+  /// Prints a result for people; if the output is JSON, only its errors and advice.
+  func showText(_ outcome: JobOutcome) {
+    if output.format == .text { console.output(Self.steps(of: outcome) + [outcome.summary]) }
+    console.note(
+      outcome.warnings.flatMap {
+        ["warning: \($0)"] + ($0.advice.isEmpty ? [] : ["  \($0.advice)"])
+      })
+    console.complain(outcome.reasons.flatMap(\.lines))
+    guard outcome.result == .uncertain else { return }
+    let back = outcome.isPastReturn ? [] : ["to undo it: \(here: "corosync-edit recover --back")"]
+    console.complain(
+      ["to finish it: \(here: "corosync-edit recover")"] + back
+        + ["to leave the machines as they are: \(here: "corosync-edit recover --keep")"])
+  }
+
+  private static func steps(of outcome: JobOutcome) -> [String] {
+    if outcome.result == .done || outcome.result == .rolledBack { return [] }
+    return outcome.steps.enumerated().map { index, step in
+      let state = step.isDone.map { $0 ? " (done)" : " (not done)" } ?? " (unknown)"
+      return "step \(index + 1) of \(outcome.steps.count): \(step.title)"
+        + (outcome.result == .dryRun ? "" : state)
+    }
+  }
+
+  private func refusing<Value>(_ body: () throws(SafeEditError) -> Value) throws -> Value {
+    do throws(SafeEditError) {
+      return try body()
+    } catch {
+      if output.format == .json, case .refused(let edit) = error {
+        try console.output(json: JSONObject("refused", edit))
+      } else {
+        try output.printFailure(path, error.reasons.map(\.description))
+      }
+      console.complain(SeriesText.explanation(of: error, path))
+      // A job is more than its file, so copying that by hand does not help.
+      if case .unreachable = error {} else { console.complain(error.advice) }
+      throw error.exitStatus.code
+    }
+  }
+}
+
+extension EditOptions {
+  init(_ job: JobOptions, _ console: Console) {
+    self.init()
+    (forced, isDryRun) = (Set(job.overridden.force), job.dryRun)
+    (proofLimit, reach) = (job.proof.limit, job.ssh.reach(for: console))
+  }
+}
+
+extension JobOutcome {
+  var exitStatus: ExitStatus {
+    switch result {
+    case .done, .dryRun, .closed: .done
+    case .rolledBack: .rolledBack
+    case .uncertain: .uncertain
+    }
+  }
+}
+
+/// Shows the progress of a job; from its first step on, a signal never ends the program at once.
+private struct JobProgress: EditObserver {
+  let base: ChangeReporter
+  let signals: StopSignals
+
+  var interruption: String? { signals.reason }
+
+  func willWrite() { signals.willWrite() }
+  func report(_ event: EditEvent) { base.report(event) }
+  func confirm(_ edit: PreparedEdit) -> Bool { true }
+  func confirm(_ migration: PreparedMigration) -> Bool { true }
+  func goOn(with step: SeriesStep) -> Bool { true }
+}
+
+/// One JSON object with the fields of several; of equal fields the last one counts.
+private struct MergedJSON: Encodable {
+  let parts: [any Encodable]
+
+  func encode(to encoder: any Encoder) throws { for part in parts { try part.encode(to: encoder) } }
+}

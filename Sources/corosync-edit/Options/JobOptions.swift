@@ -1,0 +1,48 @@
+import ArgumentParser
+import CorosyncSafeEdit
+
+/// The options of all commands that run a job.
+struct JobOptions: ParsableArguments {
+  @Flag(help: "Reach and check all machines, and show the steps; change nothing.")
+  var dryRun = false
+
+  @Flag(name: .shortAndLong, help: "Don't ask before the first step.")
+  var yes = false
+
+  @OptionGroup var ssh: SSHOptions
+  @OptionGroup var overridden: ForceOptions
+  @OptionGroup var proof: ProofOptions
+}
+
+/// The options of single changes, which commands that run a job once listed and still parse.
+struct FormerJobOptions: ParsableArguments {
+  @Flag var noReload = false
+  @Flag var inSteps = false
+  @Flag var oneStepAtATime = false
+  @Flag var here = false
+  @Option(name: .shortAndLong) var output: String?
+  @Option var confirmWithin: String?
+
+  func validate() throws {
+    try Self.refuse(
+      noReload: noReload, output: output != nil, confirmWithin: confirmWithin != nil, here: here)
+  }
+
+  /// Refuses options that would keep a job from changing all machines.
+  static func refuse(noReload: Bool, output: Bool, confirmWithin: Bool, here: Bool) throws {
+    let options = [
+      ("--no-reload", noReload), ("--output", output), ("--confirm-within", confirmWithin),
+      ("--here", here),
+    ]
+    if let (option, _) = options.first(where: \.1) {
+      throw ValidationError("this command changes all machines at once, and takes no \(option)")
+    }
+  }
+}
+
+extension JobOptions {
+  init(dryRun: Bool, yes: Bool, ssh: SSHOptions, force: ForceOptions, proof: ProofOptions) {
+    self.init()
+    (self.dryRun, self.yes, self.ssh, overridden, self.proof) = (dryRun, yes, ssh, force, proof)
+  }
+}

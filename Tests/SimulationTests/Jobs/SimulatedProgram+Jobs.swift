@@ -1,0 +1,179 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+import MemoryFiles
+import Synchronization
+import SystemPackage
+import TestSupport
+
+@testable import CorosyncSafeEdit
+
+/// The corosync-qdevice of a node, with its certificates.
+struct Device: Equatable {
+  static let authority = "authority"
+
+  var isRunning = false
+  var isEnabled = false
+
+  /// The certificates: nil for none, and only ``authority`` while they are being made.
+  var certificates: String?
+
+  /// The certificates that were put aside, and true while they may be needed again.
+  var former: String?
+  var isUnverified = false
+}
+
+extension World.State {
+  /// True if a node's device runs with valid certificates, in the part that has most nodes.
+  func hasVotingDevice(_ node: Int) -> Bool {
+    let (device, corosync) = (nodes[node].device, nodes[node].corosync)
+    return device.isRunning && corosync.isRunning && corosync.loaded?.deviceVotes ?? 0 > 0
+      && device.certificates?.hasPrefix("\(Device.authority) demo") == true
+      && corosync.members.count * 2 > nodes.count
+  }
+}
+
+extension SimulatedProgram: JobMachine {
+  var identity: (host: String, process: Int32) { ("node\(node + 1)", process) }
+
+  func stateDirectory(at path: FilePath?) -> StateDirectory {
+    StateDirectory(path: Node.state, user: 0, fileSystem: SimulatedFiles(program: self))
+  }
+
+  func live(path: String?, state: FilePath?, command: String) throws(StoreError)
+    -> LiveConfiguration
+  {
+    try live(command: command, needsCluster: true)
+  }
+
+  func report() -> MachineReport {
+    let state = try? self.state(within: .seconds(10))
+    return world.state.withLock { world in
+      let own = world.nodes[node]
+      let path = world.load(own.content)?.keyPath ?? Node.key
+      let cluster = state.map { state in
+        MachineReport.Cluster(
+          name: own.corosync.loaded?.name, node: state.localNode.rawValue,
+          version: state.loadedVersion, members: state.joined.map(\.id.rawValue),
+          isQuorate: state.quorum?.isQuorate)
+      }
+      return MachineReport(
+        hostName: identity.host, addresses: addresses.map(\.description), unplugged: [],
+        path: Node.file.string, file: own.files.bytes(at: Node.file).map { Data($0) },
+        keyFile: own.files.bytes(at: path).map { KeyFileReport(path.string, bytes: $0) },
+        hasCorosync: true, isRunning: own.corosync.isRunning, cluster: cluster, diskFault: nil,
+        needsSudo: false)
+    }
+  }
+
+  /// Returns bytes that no earlier call of the run has returned, and that repeat in other runs.
+  func randomBytes(_ count: Int) -> [UInt8] {
+    let value = world.state.withLock { state in
+      state.randomValues += 1
+      return state.randomValues
+    }
+    return (0..<count).map { UInt8(truncatingIfNeeded: value >> ($0 % 4 * 8)) }
+  }
+
+  /// Makes a call that takes a while, unless the program is dead or a needed disk does not work.
+  private func call<Value>(
+    _ name: String, writes: Bool, _ body: (inout World.State) throws -> Value
+  ) throws -> Value {
+    guard world.step(number, name) else { throw Errno.noSuchProcess }
+    let end = world.state.withLock { $0.now + $0.random.number(1000...200_000) }
+    world.wait(number, for: .time(end))
+    return try world.state.withLock { state in
+      if state.programs[number].isDead { throw Errno.noSuchProcess }
+      if writes, let fault = state.nodes[node].diskFault { throw fault }
+      state.noteChange()
+      return try body(&state)
+    }
+  }
+
+  func state(of service: ServiceControl) -> ServiceControl.State {
+    let own = world.state.withLock { $0.nodes[node] }
+    return switch service {
+    case .corosync:
+      .init(isInstalled: true, isRunning: own.corosync.isRunning, isEnabled: own.isEnabled)
+    case .device:
+      .init(isInstalled: true, isRunning: own.device.isRunning, isEnabled: own.device.isEnabled)
+    default: .init()
+    }
+  }
+
+  func perform(_ action: ServiceControl.Action, _ service: ServiceControl) throws {
+    try call("systemctl", writes: action == .enable || action == .disable) { state in
+      state.tell("\(action) \(service) on \(node + 1)")
+      switch (service, action) {
+      case (.corosync, .enable), (.corosync, .disable):
+        state.nodes[node].isEnabled = action == .enable
+      case (.corosync, .stop): state.stopCorosync(node, "stopped")
+      case (.corosync, _):
+        state.startCorosync(node)
+        guard state.nodes[node].corosync.isRunning else { throw NodeRefusal("it did not start") }
+      case (_, .enable), (_, .disable): state.nodes[node].device.isEnabled = action == .enable
+      default: state.nodes[node].device.isRunning = action != .stop
+      }
+    }
+  }
+
+  func perform(_ task: DeviceTask) throws -> [UInt8] {
+    let reads =
+      switch task {
+      case .checkNode, .readCertificates, .readUnverified, .readVote: true
+      default: false
+      }
+    return try call("certutil", writes: !reads) { state in
+      if case .readVote = task { return state.hasVotingDevice(node) ? [] : Array("no vote".utf8) }
+      return Array(try state.nodes[node].device.perform(task).utf8)
+    }
+  }
+
+  func deviceHost(_ name: String, by reach: NodeReach) -> any DeviceHost {
+    SimulatedHost(program: self)
+  }
+
+  func putPacemakerAside() -> String? { nil }
+  func restorePacemaker(from folder: String) {}
+}
+
+extension Device {
+  /// Does what the script of a request does.
+  fileprivate mutating func perform(_ task: DeviceTask) throws -> String {
+    switch task {
+    case .readCertificates(let cluster):
+      return certificates.flatMap { $0.contains(" \(cluster) ") ? $0 : nil } ?? ""
+    case .begin(let authority):
+      if certificates != nil, !isUnverified { former = certificates }
+      (certificates, isUnverified) = (String(decoding: authority, as: UTF8.self), true)
+    case .takeCertificate(let data), .takePair(let data):
+      guard certificates == Self.authority else { throw NodeRefusal("no new certificates") }
+      certificates = String(decoding: data, as: UTF8.self)
+      return certificates ?? ""
+    case .readUnverified: return isUnverified || former != nil ? "unverified" : ""
+    case .restore: if isUnverified { (certificates, former, isUnverified) = (former, nil, false) }
+    case .keep: (former, isUnverified) = (nil, false)
+    default: break
+    }
+    return ""
+  }
+}
+
+/// The host of corosync-qnetd, which a node reaches while its ssh works.
+private struct SimulatedHost: DeviceHost {
+  let program: SimulatedProgram
+
+  func line(_ command: ShellCommand) -> ShellCommand { command }
+
+  func perform(_ task: DeviceTask) throws(Objection) -> [UInt8] {
+    guard program.world.step(program.number, "ssh"),
+      program.world.state.withLock({ $0.nodes[program.node].hasSSH })
+    else { throw Objection(node: "qnetd", message: "it can't be reached") }
+    switch task {
+    case .readAuthority: return Array(Device.authority.utf8)
+    case .sign(let cluster, _):
+      return Array("\(Device.authority) \(cluster) \(program.randomBytes(1)[0])".utf8)
+    default: return []
+    }
+  }
+}
