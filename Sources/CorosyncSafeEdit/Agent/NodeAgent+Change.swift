@@ -5,7 +5,7 @@ import FoundationEssentials
 
 /// The steps of a change on this node.
 extension NodeAgent {
-  func stage(_ staging: NodeStaging) throws {
+  func stage(_ staging: StagedChange) throws {
     guard staged == nil else { throw NodeRefusal("a change is already in progress") }
     guard let snapshot, let id = EntryID(staging.entry) else {
       throw NodeRefusal("it got an unexpected request")

@@ -195,7 +195,7 @@ package final class NodeAgent {
 // MARK: Before anything is written
 
 extension NodeAgent {
-  private func look() throws -> NodeView {
+  private func look() throws -> NodeFileState {
     let editor = editor([], proof: .seconds(30))
     let open = try editor.openEntries().first(where: \.isOfAllNodes)
     if let open {
@@ -211,7 +211,7 @@ extension NodeAgent {
     // free.
     let versions = entries.filter { $0.file == live.store.file.realPath && $0.stage != .verified }
       .compactMap { $0.change.wayBackVersion.flatMap { UInt64($0) } }
-    return NodeView(
+    return NodeFileState(
       file: Data(snapshot.bytes), addresses: live.machine.addresses.map { "\($0)" },
       keyFile: editor.options.host?.keyDigest(of: editor.configuration(snapshot.bytes)),
       nextNumber: (entries.first?.id.number ?? 0) + 1, highestVersion: versions.max() ?? 0,
@@ -258,7 +258,7 @@ extension NodeAgent {
     }
     var objections =
       edit.objections.hazards.map(Objection.init) + edit.objections.preflight.map(Objection.init)
-    if !candidate.forced.contains(DaemonTrial.name),
+    if !candidate.forced.contains(DaemonFileCheck.name),
       let objection = live.machine.objection(
         to: bytes, in: live.store.journal.directory.path, advice: advice)
     {

@@ -45,7 +45,7 @@ extension ChangeMode {
       acceptsDeadLinks: names.contains(Self.deadLinks))
   }
 
-  /// The mode as ``NodeStaging`` sends it.
+  /// The mode as ``StagedChange`` sends it.
   var namesForNodes: [String] {
     forced.subtracting([Self.deadLinks]).union(acceptsDeadLinks ? [Self.deadLinks] : []).sorted()
   }

@@ -102,6 +102,6 @@ public struct EditOptions: Sendable {
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue)).union(
-        ["base", "hard-links", DaemonTrial.name])
+        ["base", "hard-links", DaemonFileCheck.name])
   }
 }

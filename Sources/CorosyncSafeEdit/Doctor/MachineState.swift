@@ -204,7 +204,7 @@ extension MachineState {
 
   /// Returns corosync's own reason to refuse the file; the rules describe most errors better.
   private static func refusal(of file: Configuration) -> String? {
-    DaemonTrial.refusal(of: file.document.bytes, in: "/run")
+    DaemonFileCheck.refusal(of: file.document.bytes, in: "/run")
   }
 
   private static func folderFaults(_ file: Configuration?) -> [FolderFault] {

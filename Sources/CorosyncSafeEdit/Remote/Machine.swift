@@ -84,7 +84,7 @@ struct ThisMachine: Machine {
   func objection(
     to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
   ) -> Objection? {
-    DaemonTrial.objection(to: bytes, in: folder, advice: advice)
+    DaemonFileCheck.objection(to: bytes, in: folder, advice: advice)
   }
 
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String] {

@@ -66,7 +66,7 @@ final class FilesOfAllNodes: ChangedFiles, EditPart {
   ///
   /// That happens if this node was not a member when the series started.
   private func refuseDuringSeries(
-    of views: some Sequence<(NodeConnection, NodeView)>
+    of views: some Sequence<(NodeConnection, NodeFileState)>
   ) throws(SafeEditError) {
     if options.unifiesFiles { return }
     for (node, view) in views {
@@ -135,7 +135,7 @@ final class FilesOfAllNodes: ChangedFiles, EditPart {
     _ edit: PreparedEdit, as id: EntryID, wayBackVersion: UInt64
   ) throws(SafeEditError) -> Bool {
     let limit = ChangeOfAllNodes.stepLimit
-    let staging = NodeStaging(
+    let staging = StagedChange(
       entry: id.description, bytes: Data(edit.bytes), wayBackVersion: wayBackVersion,
       command: request.command, user: request.user, login: request.login,
       forced: mode.namesForNodes, proofSeconds: Int(options.proofLimit.components.seconds),

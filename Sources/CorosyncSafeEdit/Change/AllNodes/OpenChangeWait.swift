@@ -22,7 +22,7 @@ struct OpenChangeWait: EditPart {
   }
 
   /// Waits until the nodes have completed earlier changes, and returns their files and records.
-  func states(of group: [NodeConnection]) throws(SafeEditError) -> [NodeView] {
+  func states(of group: [NodeConnection]) throws(SafeEditError) -> [NodeFileState] {
     let deadline = clock.uptime() + options.lockLimit + options.proofLimit
     var isTold = false
     while true {
@@ -54,13 +54,13 @@ struct OpenChangeWait: EditPart {
     }
   }
 
-  private func notSettled(_ group: [NodeConnection], _ views: [NodeView]) -> SafeEditError {
+  private func notSettled(_ group: [NodeConnection], _ views: [NodeFileState]) -> SafeEditError {
     .notSettled(
       zip(group, views).compactMap { node, view in view.open.map { (node.label, $0) } })
   }
 
   /// True if all nodes have the same file and no program is working on a change.
-  private func isAtRest(_ views: [NodeView]) -> Bool {
+  private func isAtRest(_ views: [NodeFileState]) -> Bool {
     views.allSatisfy { view in
       view.file == views.first?.file && view.open.map { $0.isGuarded && $0.isAtRest } ?? true
     }
@@ -68,8 +68,8 @@ struct OpenChangeWait: EditPart {
 
   /// Returns the files and records of the nodes; throws if their files or key files prevent a
   /// change.
-  private func look(at group: [NodeConnection]) throws(SafeEditError) -> [NodeView] {
-    var views: [(node: NodeConnection, view: NodeView)] = []
+  private func look(at group: [NodeConnection]) throws(SafeEditError) -> [NodeFileState] {
+    var views: [(node: NodeConnection, view: NodeFileState)] = []
     let limit = options.lockLimit + options.proofLimit + .seconds(10)
     for (node, answer) in group.ask(.look, within: limit) {
       guard case .view(let view) = answer else {
@@ -101,7 +101,7 @@ struct OpenChangeWait: EditPart {
   ///
   /// It would otherwise get this cluster's file, which may contain the key.
   private func refuseStrangers(
-    among views: [(node: NodeConnection, view: NodeView)]
+    among views: [(node: NodeConnection, view: NodeFileState)]
   ) throws(SafeEditError) {
     let live = try liveConfiguration()
     let identity = members.identities()

@@ -4,7 +4,7 @@ import Testing
 
 @testable import CorosyncSafeEdit
 
-struct DaemonTrialTests {
+struct DaemonFileCheckTests {
   /// The output of corosync when it refuses a file, and the reason that is found in it.
   @Test(
     arguments: [
@@ -22,7 +22,7 @@ struct DaemonTrialTests {
       ("", nil),
     ] as [(String, String?)])
   func theReasonIsTheOneBeforeTheEnd(output: String, reason: String?) {
-    #expect(DaemonTrial.reason(in: output) == reason)
+    #expect(DaemonFileCheck.reason(in: output) == reason)
   }
 
   @Test(arguments: [

@@ -5,7 +5,7 @@ import SystemPackage
 /// A test of a content with the corosync of this machine: `corosync -t`.
 ///
 /// The nodes of a cluster can have releases that the rules don't know.
-enum DaemonTrial {
+enum DaemonFileCheck {
   /// The name with which `--force` overrides the test.
   static let name = "daemon-refuses"
 

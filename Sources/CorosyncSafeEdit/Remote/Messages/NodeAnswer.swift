@@ -1,0 +1,43 @@
+import FoundationEssentials
+
+/// The answer of a node to a request.
+///
+/// The names of the cases and of their values are part of the protocol.
+enum NodeAnswer: Codable, Hashable, Sendable {
+  case view(NodeFileState)
+  /// The objections to a content, with the checksum of the key file that it would use.
+  case objections([Objection], keyFile: String?)
+  case key(Data)
+  case sight(NodeSight)
+  /// The request was carried out, with warnings.
+  case done(doubts: [String])
+  case proof(NodeLoadResult)
+  case machine(ParticipantState)
+  /// The output of a script, or the content of a file.
+  case output(Data)
+  /// The request was refused, for this reason.
+  case refused(String)
+  /// The request was refused because another program is working on the file.
+  case busy
+
+  /// The reason of a refusal; nil for other answers.
+  var refusal: String? { if case .refused(let reason) = self { reason } else { nil } }
+
+  /// The node's file and records; nil for other answers.
+  var view: NodeFileState? { if case .view(let view) = self { view } else { nil } }
+
+  /// True if the request was carried out.
+  var isDone: Bool { if case .done = self { true } else { false } }
+
+  /// The message for an answer that does not fit the request.
+  static let makesNoSense = "it gave an unexpected answer"
+}
+
+struct NodeLoadResult: Codable, Hashable, Sendable {
+  /// The reasons why the cluster does not run the content; empty if it does.
+  var reasons: [String]
+
+  /// True if one more reload is needed, because the pings still follow the old token timeout.
+  var needsReload: Bool
+  var doubts: [String]
+}

@@ -1,0 +1,15 @@
+/// The state of the running cluster as one node reports it.
+public struct NodeSight: Codable, Hashable, Sendable {
+  /// The `config_version` that the node's corosync has loaded; nil if its configuration has none.
+  public let version: UInt64?
+
+  /// True if the node sees a quorum; nil if no quorum provider is loaded.
+  public let isQuorate: Bool?
+
+  /// The nodeids of the members that the node sees, including its own, in ascending order.
+  public let members: [UInt32]
+
+  /// The differences between the node's file and its running configuration, one clause each; empty
+  /// if there are none.
+  public internal(set) var messages: [String]
+}

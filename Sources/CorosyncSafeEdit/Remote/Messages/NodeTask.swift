@@ -1,0 +1,61 @@
+import CorosyncStore
+import FoundationEssentials
+
+/// A request to a node.
+///
+/// The names of the cases and of their values are part of the protocol.
+enum NodeTask: Codable, Hashable, Sendable {
+  /// Send the node's file, with its record of changes.
+  case look
+  /// Send the key file that the node's configuration uses.
+  case sendKey
+  /// Compare the running cluster, as the node sees it, with the node's file.
+  case verify
+  /// Write the files of a cluster, which the machine will join.
+  case join(NodeFiles)
+  /// Rename the configuration and key file of a node that was removed.
+  case leave
+  /// Check a content on the node.
+  case check(NodeCandidate)
+  /// Record a change with all its contents, without changing the file.
+  case stage(StagedChange)
+  /// Write the new content, which every node has recorded.
+  case place
+  /// Make all nodes of the cluster load their files.
+  case reload
+  /// Check that the cluster, as the node sees it, runs the current content of the file.
+  case prove
+  /// Write the old content back.
+  ///
+  /// If `isPlaced` is true, it gets a higher `config_version`, because a node may have loaded the
+  /// new content.
+  case goBack(isPlaced: Bool)
+  /// Record that the change is final.
+  case stand
+  /// Let the node's guard wait this long for the user's confirmation.
+  case awaitWord(seconds: Int)
+  /// Close the change, whose result every node knows.
+  case close
+  /// Close the record of a series of changes that has ended.
+  case endSeries(String)
+  /// Pass the user's decision to the guard of a change.
+  case word(UserDecision, entry: String)
+  /// Carry out a request as a machine; as part of a job, only if no later program has taken it over.
+  case machine(MachineTask, of: JobRecord.Run? = nil)
+}
+
+/// The files that a machine needs to join a cluster.
+struct NodeFiles: Codable, Hashable, Sendable {
+  let configuration: Data
+
+  /// The content of the key file; nil if it is copied in another way or not used.
+  let key: Data?
+
+  /// The command that adds the node, for the journal of the machine.
+  let command: String
+}
+
+struct NodeCandidate: Codable, Hashable, Sendable {
+  let bytes: Data
+  let forced: [String]
+}
