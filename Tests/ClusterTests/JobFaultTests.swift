@@ -49,7 +49,8 @@ extension JobTests {
       let before = try lab.marks()
       let path = "/etc/corosync/authkey.new-1a2b3c4d"
       let script = """
-        umask 277; head -c 256 /dev/urandom >\(path); for n in dos tres; do scp -p \(path) $n:\(path); done
+        umask 277; head -c 256 /dev/urandom >\(path)
+        for n in dos tres; do ssh $n "umask 277; cat >\(path)" <\(path); done
         """
       try #require(try lab.run(["sh", "-ec", script]).status == 0)
       let link = "totem.interface[linknumber=0]"

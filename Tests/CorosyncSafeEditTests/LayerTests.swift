@@ -35,9 +35,7 @@ struct LayerTests {
         }
       }
     }
-    withKnownIssue {
-      for violation in violations { Issue.record("\(violation)") }
-    }
+    for violation in violations { Issue.record("\(violation)") }
   }
 
   /// Returns the name of the type that a line declares for the whole module; nil for other lines.

@@ -31,7 +31,7 @@ struct JobReporter {
 
   /// Sets up the runner of a job that changes the running cluster of a workspace.
   init(
-    _ job: JobOptions, _ workspace: Workspace, _ files: FileOptions, _ output: OutputOptions,
+    _ job: some JobSettings, _ workspace: Workspace, _ files: FileOptions, _ output: OutputOptions,
     isHere: Bool = false
   ) throws {
     if let reason = workspace.reasonForNoCluster {
@@ -138,7 +138,7 @@ struct JobReporter {
 }
 
 extension EditOptions {
-  init(_ job: JobOptions, _ console: Console) {
+  init(_ job: some JobSettings, _ console: Console) {
     self.init()
     (forced, isDryRun) = (Set(job.overridden.force), job.dryRun)
     (proofLimit, reach) = (job.proof.limit, job.ssh.reach(for: console))

@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncSafeEdit
 
 /// The options of all commands that run a job.
-struct JobOptions: ParsableArguments {
+struct JobOptions: ParsableArguments, JobSettings {
   @Flag(help: "Reach and check all machines, and show the steps; change nothing.")
   var dryRun = false
 
@@ -40,9 +40,16 @@ struct FormerJobOptions: ParsableArguments {
   }
 }
 
-extension JobOptions {
-  init(dryRun: Bool, yes: Bool, ssh: SSHOptions, force: ForceOptions, proof: ProofOptions) {
-    self.init()
-    (self.dryRun, self.yes, self.ssh, overridden, self.proof) = (dryRun, yes, ssh, force, proof)
-  }
+/// The options with which a job is run.
+protocol JobSettings {
+  var dryRun: Bool { get }
+  var yes: Bool { get }
+  var ssh: SSHOptions { get }
+  var overridden: ForceOptions { get }
+  var proof: ProofOptions { get }
+}
+
+/// `node add` is a job only with `--start`.
+extension ChangeOptions: JobSettings {
+  var ssh: SSHOptions { nodes.ssh }
 }

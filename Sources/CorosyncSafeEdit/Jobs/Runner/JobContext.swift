@@ -32,6 +32,9 @@ final class JobContext {
 
   private var connections: [String: ReachedMachine] = [:]
 
+  /// The machines that could not be reached, with the time before which they are not tried again.
+  private var unreachable: [String: (node: UnreachableNode, until: Duration)] = [:]
+
   init(_ runner: JobRunner) {
     self.runner = runner
     folder = JobFolder(in: runner.state, clock: runner.machine.clock)
@@ -87,8 +90,20 @@ final class JobContext {
   /// Connects to machines that have no working connection; returns those that can't be reached.
   @discardableResult
   func connect(_ machines: [Participant]) -> [UnreachableNode] {
-    let lost = machines.filter { connections[$0.name]?.isAlive != true }
-    if lost.isEmpty { return [] }
+    let clock = runner.machine.clock
+    let start = clock.uptime()
+    unreachable = unreachable.filter { $0.value.until > start }
+    let lost = machines.filter {
+      connections[$0.name]?.isAlive != true && unreachable[$0.name] == nil
+    }
+    // A machine that is off takes seconds for each attempt, and every step would wait for it.
+    for node in lost.isEmpty ? [] : open(lost) {
+      unreachable[node.label] = (node, start + (clock.uptime() - start) * 3)
+    }
+    return machines.compactMap { unreachable[$0.name]?.node }
+  }
+
+  private func open(_ lost: [Participant]) -> [UnreachableNode] {
     let (reach, editor) = (runner.reach, lost.contains(where: \.isMember) ? try? editor() : nil)
     let live = (try? editor?.store.read()).flatMap { editor?.configuration($0.bytes) }
     let (identity, local) = (editor?.identities(), (try? editor?.clusterState())?.localNode)

@@ -103,10 +103,7 @@ struct NodeAddCommand: ChangingCommand {
   }
 
   private func join(_ node: AddNode, _ workspace: Workspace, _ steps: NodeSteps) throws {
-    let job = JobOptions(
-      dryRun: change.dryRun, yes: change.yes, ssh: change.nodes.ssh, force: change.overridden,
-      proof: change.proof)
-    let reporter = try JobReporter(job, workspace, files, output)
+    let reporter = try JobReporter(change, workspace, files, output)
     let prepared = try reporter.prepare(
       .addNode(node), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(node))
     try reporter.show(try reporter.run(prepared))
