@@ -179,7 +179,7 @@ extension Simulation {
 
   /// Starts corosync where it does not run, as a person would, and gives the file of the others to a node
   /// that they have sent away.
-  func bringBack(_ director: Int, among members: Range<Int> = 0..<Int.max) {
+  func bringBack(_ director: Int, among members: Range<Int> = 0..<Int.max, patience: Int = 7200) {
     var stoppedNodes: [Int] { self.stoppedNodes.filter(members.contains) }
     for isSecond in [false, true] {
       let stopped = stoppedNodes
@@ -190,7 +190,7 @@ extension Simulation {
       }
       world.state.withLock { state in for node in stopped { state.startCorosync(node) } }
       world.wait(director, for: .time(world.now + .seconds(30)))
-      if stoppedNodes.isEmpty { wait(director, most: .seconds(7200)) }
+      if stoppedNodes.isEmpty { wait(director, most: .seconds(patience)) }
     }
   }
 
@@ -201,7 +201,7 @@ extension Simulation {
   /// Does the work of `corosync-edit sync --from NODE` on a node whose corosync does not run.
   ///
   /// The file comes from the node that runs the highest `config_version`.
-  private func copyFile(to node: Int) {
+  func copyFile(to node: Int) {
     let bytes = world.state.withLock { state in
       state.nodes.filter { $0.corosync.isRunning && $0.corosync.loaded?.name == "demo" }
         .max { $0.corosync.version < $1.corosync.version }?.content

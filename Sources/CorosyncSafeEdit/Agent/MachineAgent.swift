@@ -92,6 +92,7 @@ package struct MachineAgent {
       try files.putWhole(Array(key), at: FilePath(path), permissions: Self.keyPermissions)
     case .dropNewKeys(let place): try dropNewKeys(of: place)
     case .putPacemakerKey(let key): try Pacemaker.putKey(Array(key))
+    case .putFile(let new): return .done(doubts: try take(new))
     case .replaceFiles(let new): return .done(doubts: try replaceFiles(with: new))
     case .restoreFiles: try restoreFiles()
     }

@@ -3,8 +3,9 @@ import FoundationEssentials
 
 /// The record of an unfinished job, of which every machine of the job has a copy.
 ///
-/// All machines get the record before the first step, and lose it after the last one. So if one of
-/// them lacks it, the job has not begun or is over.
+/// All machines get the record before the first step, and lose it after the last one. The members
+/// are the last to get it and the first to lose it, so if one of them lacks it, the job has not
+/// begun or is over.
 struct JobRecord: Codable, Hashable, Sendable {
   /// A machine on which a job works.
   struct Participant: Codable, Hashable, Sendable {
@@ -51,4 +52,9 @@ struct JobRecord: Codable, Hashable, Sendable {
   var isPastReturn = false
 
   var id: String { run.job }
+
+  /// The machines that show if the job is over: the members, or all machines of a new cluster.
+  var witnesses: [Participant] {
+    machines.contains(where: \.isMember) ? machines.filter(\.isMember) : machines
+  }
 }

@@ -21,14 +21,25 @@ public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertibl
         ?? "was begun\(place) and is not finished")
   }
 
+  /// True if the job may still be undone.
+  let canBeUndone: Bool
+
   /// The objection to other changes.
-  package var objection: Objection {
-    Objection(
+  package var objection: Objection { objection(on: nil) }
+
+  /// Returns the objection to other changes; `machine` has the record, and is nil for this one.
+  func objection(on machine: String?) -> Objection {
+    let commands = [("finish", "recover")] + (canBeUndone ? [("undo", "recover --back")] : [])
+    let ways = commands.map { verb, words in
+      let command = ShellCommand(
+        words: ["corosync-edit"] + words.split(separator: " ").map { "\($0)" })
+      return machine.map { "\(verb) it on \(escaped($0)): \(command)" }
+        ?? "\(verb) it: \(here: command)"
+    }
+    return Objection(
       id: Self.objectionID, message: description,
       advice: process != nil
-        ? "wait until it has ended"
-        : "unless it still runs, finish it: \(here: "corosync-edit recover"); or undo it: "
-          + "\(here: "corosync-edit recover --back")")
+        ? "wait until it has ended" : "unless it still runs, \(ways.joined(separator: "; or "))")
   }
 
   package static let objectionID = "job-unfinished"
@@ -37,7 +48,8 @@ public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertibl
 extension UnfinishedJob {
   init(_ record: JobRecord, isRunning: Bool) {
     self.init(
-      command: record.command, node: record.run.node, process: isRunning ? record.run.process : nil)
+      command: record.command, node: record.run.node, process: isRunning ? record.run.process : nil,
+      canBeUndone: !record.isPastReturn)
   }
 
   /// Recognizes a renewal of the key that has no record, by the name of its temporary key file.
@@ -45,7 +57,7 @@ extension UnfinishedJob {
   /// Earlier builds of this program recorded no jobs.
   init?(keyRenewalIn configuration: Configuration?) {
     guard configuration?.namesNewKeyFile == true else { return nil }
-    self.init(command: "corosync-edit key renew", node: nil, process: nil)
+    self.init(command: "corosync-edit key renew", node: nil, process: nil, canBeUndone: false)
   }
 }
 

@@ -58,8 +58,8 @@ struct AbsentNode {
     {
       let files = NodeFiles(
         configuration: Data(live.document.bytes), key: nil, command: runner.command)
-      for task in [NodeTask.machine(.putKey(Data(key), path: path)), .join(files)] {
-        guard (try? machine.answer(to: task)) != nil else { break }
+      for task in [MachineTask.putKey(Data(key), path: path), .putFile(files)] {
+        guard (try? machine.answer(to: .machine(task))) != nil else { break }
       }
     }
     guard case .machine(let state)? = try? machine?.answer(to: .machine(.look())) else {

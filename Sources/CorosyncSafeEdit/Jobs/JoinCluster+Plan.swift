@@ -156,8 +156,7 @@ extension JoinCluster {
     let states = try context.states(of: context.newcomers, services: services)
     let job = JoinCluster(
       contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
-      former: FormerServices(states),
-      newKey: context.runner.machine.randomBytes(RenewKey.size))
+      former: FormerServices(states))
     let key = try job.files(context).key
     var (objections, notes) = ([Objection](), [String]())
     for (participant, state) in states {
@@ -207,6 +206,6 @@ extension Configuration {
 }
 
 extension PreparedJob {
-  /// The key of the cluster that this job has made; nil if it can't be read.
+  /// The key that this job gives to a new cluster; nil if it can't be read.
   package var clusterKey: [UInt8]? { try? (job as? JoinCluster)?.files(context).key }
 }

@@ -16,11 +16,6 @@ struct JoinCluster: Job {
   let newcomer: String?
   let former: FormerServices
 
-  /// The key that a new cluster gets unless a machine has one already; it is not recorded.
-  var newKey: [UInt8]?
-
-  private enum CodingKeys: CodingKey { case contents, newcomer, former }
-
   var steps: [any JobStep] {
     let joining: [any JobStep] = [StopServices(job: self), GiveFiles(job: self), StartCorosync()]
     let enabling = EnableService(service: .corosync, machines: \.newcomers, former: former)
@@ -53,18 +48,18 @@ struct JoinCluster: Job {
     Configuration(Document(Array(contents.last ?? Data())))
   }
 
-  /// Returns the file and the key that the machines get; the key is nil if it is not made yet.
+  /// Returns the file and the key that the machines get; the key is nil if the file uses none.
   func files(_ context: JobContext) throws(StepFailure) -> (file: Configuration, key: [UInt8]?) {
     let file = newcomer == nil ? configuration : try context.cluster().live
     guard let path = file.keyPath else { return (file, nil) }
-    var holders = context.members.filter { context[$0]?.isHere == true }
+    var holders = context.here.map { [$0] } ?? []
     if newcomer == nil {
       let states = try context.states(of: context.machines, keys: [path])
       holders = states.filter { $0.state.hasReplacedFiles && !$0.state.keys.isEmpty }.map(\.machine)
       holders += Self.holders(ofUnrecorded: file, states)
     }
     let key = try context.outputs(of: .readKey(path: path), on: Array(holders.prefix(1))).first
-    return (file, key ?? newKey)
+    return (file, key ?? context.newKey)
   }
 
   /// Returns the machines that have this file with a key from a job that has no record.
@@ -90,7 +85,7 @@ struct JoinCluster: Job {
     let checksum = key.map { Checksum($0).text }
     return try context.states(of: context.newcomers, services: services).map { machine, state in
       let report = state.report
-      let hasKey = file.keyPath == nil || checksum != nil && checksum == report.keyFile?.checksum
+      let hasKey = checksum == nil || checksum == report.keyFile?.checksum
       let hasFiles = hasKey && report.bytes == file.document.bytes
       return Newcomer(
         machine: machine, state: state, hasFiles: hasFiles, runsFiles: hasFiles && report.runs(file)
@@ -166,7 +161,7 @@ private struct GiveFiles: JobStep {
     let (file, key) = try job.files(context)
     let files = NodeFiles(
       configuration: Data(file.document.bytes),
-      key: file.keyPath.map { _ in Data(key ?? context.runner.machine.randomBytes(RenewKey.size)) },
+      key: key.map { Data($0) },
       command: context.runner.command)
     let machines = try job.newcomers(context).filter { !$0.runsFiles }.map(\.machine)
     try context.perform(.replaceFiles(files), on: machines)

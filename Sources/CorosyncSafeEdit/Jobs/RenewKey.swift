@@ -77,7 +77,7 @@ extension RenewKey {
     try refusing(editor.awaitOpenChange())
     let (live, state) = try context.cluster()
     try refusing(check(live, state, editor))
-    try context.reach(live.nodes(in: state.joinedIDs).map { .init($0, isMember: true) })
+    try context.reachMembers()
 
     let crypto = live.totem.crypto
     let begun = crypto.isOn ? crypto.keyFile.flatMap { NewKeyFile(path: $0.value) } : nil
@@ -91,7 +91,7 @@ extension RenewKey {
     let states = try context.states(of: context.members, keys: paths)
     try PutKey.requireUsualKey(of: live, states, context)
     let keys = Set(
-      states.filter { context[$0.machine]?.isHere == true }.flatMap(\.state.keys.values))
+      states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
     let away = AbsentNode.all(in: live, state, keys: keys, context)
     var forced = Set(Hazard.ID.harmlessTogether.map(\.rawValue))
     if !away.isEmpty, !editor.store.backend.distributes {
@@ -171,20 +171,31 @@ private struct PutKey: JobStep {
   func run(_ context: JobContext) throws(StepFailure) {
     do throws(StepFailure) {
       // The next reload would disconnect a member that has lost its key file, or has another one.
-      if let path = try context.cluster().live.keyPath {
-        try context.copyKey(from: path, of: context.members.filter { context[$0]?.isHere == true })
+      let (live, _) = try context.cluster()
+      if let path = live.keyPath {
+        try Self.requireUsualKey(
+          of: live, context.states(of: context.members, keys: [path]), context)
+        try context.copyKey(from: path, of: context.here.map { [$0] } ?? [])
       }
       let holders = try context.states(of: context.members, keys: [job.path])
         .filter { !$0.state.keys.isEmpty }.map(\.machine)
       guard holders.isEmpty else { return try context.copyKey(from: job.path, of: holders) }
-      let key = Data(context.runner.machine.randomBytes(RenewKey.size))
-      try context.perform(.putKey(key, path: job.path), on: context.members)
+      try context.perform(.putKey(Data(context.newKey), path: job.path), on: context.members)
     } catch {
       throw StepFailure(refused: error.error)
     }
   }
 
-  func undo(_ context: JobContext) throws(StepFailure) { try DropKey(job: job).run(context) }
+  func undo(_ context: JobContext) throws(StepFailure) {
+    // A member of Proxmox VE that is cut off does not see that the shared file names the new key.
+    for (machine, state) in context.mayHaveChangedFile
+      ? try context.states(of: context.members) : []
+    where state.report.configuration?.namesNewKeyFile == true {
+      throw StepFailure([Objection(node: machine.name, message: "its file still names the new key")]
+      )
+    }
+    try DropKey(job: job).run(context)
+  }
 
   /// Throws if this node's key file is not that of most members, which would be replaced by it.
   static func requireUsualKey(
@@ -192,7 +203,7 @@ private struct PutKey: JobStep {
     _ context: JobContext
   ) throws(StepFailure) {
     guard let path = live.keyPath,
-      let own = states.first(where: { context[$0.machine]?.isHere == true })
+      let own = states.first(where: { $0.machine == context.here })
     else { return }
     let checksums = states.compactMap { $0.state.keys[path] }
     let count = checksums.count { $0 == own.state.keys[path] }

@@ -92,7 +92,7 @@ extension SetUpDevice {
     guard objections.isEmpty else { throw StepFailure(objections) }
     // Objections to the new file are shown before any other machine is contacted.
     let change = try context.dryRun(try operations(host: host, settings, for: live))
-    try context.reach(live.nodes.map { .init($0, isMember: true) })
+    try context.reachMembers()
     let net = change.edit.candidate.quorum.device?.net
     let isPlain = ["off", "no", "0"].contains(net?.tls?.value.lowercased())
     let unversioned = live.configVersion.flatMap {

@@ -22,6 +22,8 @@ enum MachineTask: Codable, Hashable, Sendable {
   /// Write the key by which Pacemaker reaches its remote nodes, if the machine has none.
   case putPacemakerKey(Data)
 
+  /// Write a newer file of the cluster that the machine is a node of; corosync must be stopped.
+  case putFile(NodeFiles)
   /// Write the files of a cluster, and keep the former ones until the record is closed.
   case replaceFiles(NodeFiles)
   /// Stop corosync and bring the former files back, if they were replaced.

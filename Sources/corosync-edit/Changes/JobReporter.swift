@@ -105,10 +105,13 @@ struct JobReporter {
       })
     console.complain(outcome.reasons.flatMap(\.lines))
     guard outcome.result == .uncertain else { return }
-    let back = outcome.isPastReturn ? [] : ["to undo it: \(here: "corosync-edit recover --back")"]
-    console.complain(
-      ["to finish it: \(here: "corosync-edit recover")"] + back
-        + ["to leave the machines as they are: \(here: "corosync-edit recover --keep")"])
+    let ways = [("finish it", []), ("undo it", ["--back"]), ("leave all as it is", ["--keep"])]
+    for (way, options) in ways where options != ["--back"] || !outcome.isPastReturn {
+      let command = ShellCommand(words: ["corosync-edit", "recover"] + options)
+      console.complain(
+        outcome.place.map { "to \(way), on \(escaped($0)): \(command)" }
+          ?? "to \(way): \(here: command)")
+    }
   }
 
   private static func steps(of outcome: JobOutcome) -> [String] {

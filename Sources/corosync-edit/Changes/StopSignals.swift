@@ -48,7 +48,7 @@ final class StopSignals: Sendable {
   /// Handles the signals during a job.
   convenience init(ofJob console: Console) {
     self.init(console, State(finalLines: ["nothing was changed"], status: .refused)) {
-      "ended at once: the job is not finished; to finish it: \(here: "corosync-edit recover")"
+      "ended at once: the job is not finished; to finish it, type the same command again"
     }
   }
 

@@ -67,6 +67,9 @@ extension DecidingCommand {
     let entry: JournalEntry?
     do throws(SafeEditError) {
       entry = try editor.decide(word)
+    } catch .objected(let objections) {
+      console.complain(objections.flatMap(\.lines))
+      throw ExitStatus.refused.code
     } catch .nodeRefused(let node, let reason) {
       throw Failure(.refused, "\(escaped(node)): \(escaped(reason))")
     }

@@ -119,7 +119,8 @@ struct CreateCommand: PrintingCommand {
       }
       try body()
     } catch {
-      for path in made { unlink(path) }
+      // An unfinished job may still make a cluster that needs them.
+      for path in made where error as? ExitCode != ExitStatus.uncertain.code { unlink(path) }
       throw error
     }
   }
@@ -137,17 +138,10 @@ struct CreateCommand: PrintingCommand {
     let reporter = try JobReporter(options, nil, shown, asks: !yes && !dryRun)
     let job = try reporter.prepare(.createCluster(new), asking: "Start the cluster?")
     if dryRun { return try reporter.show(try reporter.run(job), adding: [json(new)]) }
-    // The files are made first, so that no cluster starts if one of them can't be written.
+    guard let bytes = job.clusterKey else { throw Failure(.files, "the key can't be read") }
     var outcome: JobOutcome?
-    try writingFiles(of: new, key: []) { outcome = try reporter.run(job) }
-    if let key {
-      unlink(key)
-      guard let bytes = job.clusterKey else {
-        throw Failure(.files, "the cluster runs, but its key could not be fetched from a machine")
-      }
-      try NewFile.make(key, of: bytes, .ownerRead)
-      NewFile.tell(key, console)
-    }
+    try writingFiles(of: new, key: bytes) { outcome = try reporter.run(job) }
+    if let key { NewFile.tell(key, console) }
     if let outcome { try reporter.show(outcome, adding: [json(new)]) }
   }
 

@@ -95,6 +95,11 @@ struct RecoverCommand: ResultCommand {
   }
 
   private func endJob(_ options: EditOptions) throws {
+    guard options.reach != nil else {
+      throw Failure(
+        .refused,
+        "a job is unfinished, and needs all nodes; leave out --here and COROSYNC_EDIT_HERE")
+    }
     let reporter = try JobReporter(options, files, output, asks: false)
     let outcome = try reporter.resume(direction)
     let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "job": outcome]

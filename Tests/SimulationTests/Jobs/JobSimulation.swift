@@ -102,16 +102,31 @@ final class JobSimulation: Sendable {
   /// Starts corosync on the members, and types `recover` wherever the job is on record.
   private func followAdvice(_ director: Int) {
     for round in 0..<3 {
-      simulation.bringBack(director, among: job.members)
-      simulation.wait(director, most: .seconds(4000))
+      simulation.bringBack(director, among: job.members, patience: 300)
+      simulation.wait(director, most: .seconds(300))
       pause(director, 20)
+      replaceOlderFiles(director)
       let open = nodes.filter(\.hasJobRecord).map(\.number)
       if open.isEmpty { return }
       for node in open where nodes[node].hasJobRecord {
         let isBack = round == 0 && world.state.withLock { $0.random.chance(50) }
         start(isBack ? .recoverBack : .recover, on: node)
-        simulation.wait(director, most: .seconds(4000))
+        simulation.wait(director, most: .seconds(600))
       }
+    }
+  }
+
+  /// Does what the job advises for a member that can't hear the others, because it has missed a change
+  /// of the key.
+  private func replaceOlderFiles(_ director: Int) {
+    guard let newest = nodes[job.members].map(\.corosync).max(by: { $0.version < $1.version })
+    else { return }
+    for node in nodes[job.members]
+    where node.corosync.version < newest.version && node.corosync.key != newest.key {
+      world.state.withLock { $0.stopCorosync(node.number, "stopped to fetch the file") }
+      simulation.copyFile(to: node.number)
+      pause(director, 60)
+      simulation.bringBack(director, among: job.members, patience: 300)
     }
   }
 

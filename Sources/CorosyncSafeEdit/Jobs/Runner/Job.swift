@@ -33,6 +33,9 @@ protocol JobStep {
   var title: String { get }
 
   /// Returns true if nothing of the step is left to do; asks the machines, not the record.
+  ///
+  /// This must stay true through the later steps of the same list, because the runner asks all of
+  /// them again at its end, and after an interruption.
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool
 
   func run(_ context: JobContext) throws(StepFailure)
@@ -52,7 +55,7 @@ extension JobRecord {
     [JoinCluster.self, RenewKey.self, SetUpDevice.self]
   }
 
-  /// The job of the record; nil if this program does not know its kind.
+  /// The job of the record; nil if another version of this program has written it.
   var job: (any Job)? {
     Self.kinds.first { $0.name == kind }.flatMap { try? JSONDecoder().decode($0, from: details) }
   }

@@ -30,6 +30,9 @@ final class JobContext {
   /// The services that this program has started anew.
   var restarted: Set<ServiceControl> = []
 
+  /// The key that this program gives to machines if the job has given none yet; never recorded.
+  lazy var newKey = runner.machine.randomBytes(RenewKey.size)
+
   private var connections: [String: ReachedMachine] = [:]
 
   /// The machines that could not be reached, with the time before which they are not tried again.
@@ -44,25 +47,35 @@ final class JobContext {
   var newcomers: [Participant] { machines.filter { !$0.isMember } }
   var interruption: String? { isInterruptible ? runner.observer.interruption : nil }
 
+  /// The machine of the job on which this program runs; nil if it runs on none of them.
+  var here: Participant? { machines.first { self[$0]?.isHere == true } }
+
+  /// False if the members' file is known to be as it was before the job.
+  var mayHaveChangedFile: Bool { isResumed || !changes.isEmpty }
+
   // MARK: This machine
 
   /// Returns an editor for changes that belong to the job, about which nobody is asked.
+  ///
+  /// Throws if no corosync runs here, because the editor would change only this node's file then.
   func editor(_ adjust: (inout EditOptions) -> Void = { _ in }) throws(StepFailure) -> SafeEditor {
     var options = runner.options
     (options.job, options.isDryRun, options.confirmWithin) = (run?.job, false, nil)
     options.forced.formUnion(forced)
     adjust(&options)
     let observer = StepObserver(base: runner.observer, isInterruptible: isInterruptible)
-    return try refusing(rethrowing(runner.live())).editor(options, observer: observer)
+    let live = try refusing(rethrowing(runner.live()))
+    guard live.cluster != nil else { throw Self.noCluster }
+    return live.editor(options, observer: observer)
   }
+
+  private static let noCluster = StepFailure(
+    refused: .edit(.refused("no corosync runs here", instead: "start it, or run this on a member")))
 
   /// Returns this node's file and its cluster; throws if no corosync runs here.
   func cluster() throws(StepFailure) -> (live: Configuration, state: ClusterState) {
     let editor = try editor()
-    guard let state = try refusing(editor.clusterState()) else {
-      throw StepFailure(
-        refused: .edit(.refused("no corosync runs here", instead: "run this on a member")))
-    }
+    guard let state = try refusing(editor.clusterState()) else { throw Self.noCluster }
     return (editor.configuration(try refusing(rethrowing(editor.store.read())).bytes), state)
   }
 
@@ -104,7 +117,8 @@ final class JobContext {
   }
 
   private func open(_ lost: [Participant]) -> [UnreachableNode] {
-    let (reach, editor) = (runner.reach, lost.contains(where: \.isMember) ? try? editor() : nil)
+    let (reach, file) = (runner.reach, lost.contains(where: \.isMember) ? try? runner.live() : nil)
+    let editor = file?.editor(runner.options, observer: SilentObserver())
     let live = (try? editor?.store.read()).flatMap { editor?.configuration($0.bytes) }
     let (identity, local) = (editor?.identities(), (try? editor?.clusterState())?.localNode)
     let destinations = lost.map { machine in
@@ -133,6 +147,15 @@ final class JobContext {
     let missing = connect(machines)
     if !missing.isEmpty { throw StepFailure(missing.map { Objection(unreachable: $0) }) }
   }
+
+  /// Makes the members of the cluster the machines of the job, and connects to them.
+  func reachMembers() throws(StepFailure) {
+    let (live, state) = try cluster()
+    try reach(live.nodes(in: state.joinedIDs).map { Participant($0, isMember: true) })
+  }
+
+  /// Lets the next request try the machines again that could not be reached.
+  func forgetUnreachable() { unreachable = [:] }
 
   /// The connection to a machine; nil if there is none.
   subscript(machine: Participant) -> ReachedMachine? { connections[machine.name] }

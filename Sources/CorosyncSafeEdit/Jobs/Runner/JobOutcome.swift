@@ -63,6 +63,9 @@ public struct JobOutcome: Sendable {
   /// True if the job can no longer be undone.
   package let isPastReturn: Bool
 
+  /// The machine on which an unfinished job must be ended; nil if this one has its record.
+  package let place: String?
+
   /// The last change of the file, or its dry run; nil if there was none.
   package let change: EditOutcome?
 

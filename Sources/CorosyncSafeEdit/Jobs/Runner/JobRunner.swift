@@ -81,7 +81,8 @@ public struct JobRunner: Sendable {
       {
         try survey.refuseIfRunning()
         guard record.subject == job.subject else {
-          throw StepFailure([UnfinishedJob(record, isRunning: false).objection])
+          let place = context.here == nil ? record.machines.first?.name : nil
+          throw StepFailure([UnfinishedJob(record, isRunning: false).objection(on: place)])
         }
         return try PreparedJob(resuming: record, .onward, context)
       }
@@ -119,6 +120,13 @@ public struct JobRunner: Sendable {
     let live = try? LiveConfiguration(path: path, state: state, command: "")
     guard path == nil || live?.cluster != nil, let state = try? StateDirectory(ofThisUserAt: state)
     else { return false }
+    // Without corosync, only an interrupted change of the file can be dealt with.
+    if live?.cluster == nil, direction == .onward,
+      (try? live?.store.openEntries().isEmpty) == false,
+      (try? JobFolder(in: state, clock: SystemClock()).replacedFiles()) == nil
+    {
+      return false
+    }
     let bytes = live?.cluster != nil && direction == .onward ? try? live?.store.read().bytes : nil
     let job = Result {
       try JobFolder(in: state, clock: SystemClock())

@@ -20,10 +20,10 @@ struct JobSurvey {
 
   var records: [JobRecord] { reached.compactMap(\.state.record) }
 
-  /// True if one of a job's machines lacks its record, so that it has not begun or has ended.
+  /// True if one of a job's witnesses lacks its record, so that it has not begun or has ended.
   func isOver(_ record: JobRecord) -> Bool {
     reached.contains { machine, state in
-      state.record?.id != record.id && record.machines.contains { $0.name == machine.name }
+      state.record?.id != record.id && record.witnesses.contains { $0.name == machine.name }
     }
   }
 

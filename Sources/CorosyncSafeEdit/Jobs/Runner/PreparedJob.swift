@@ -30,8 +30,13 @@ package struct PreparedJob {
     resuming record: JobRecord, _ direction: SeriesDirection, _ context: JobContext
   ) throws(StepFailure) {
     let unfinished = UnfinishedJob(record, isRunning: false)
-    guard let job = record.job else {
-      throw StepFailure("\(unfinished); that was another version of this program")
+    guard let job = record.job ?? (direction == .stay ? UnknownJob() : nil) else {
+      throw StepFailure([
+        Objection(
+          message: "\(unfinished), and another version of this program has recorded it",
+          advice:
+            "use that version, or only close the record: \(here: "corosync-edit recover --keep")")
+      ])
     }
     plan = JobPlan(job: job, notes: ["\(unfinished); it is continued"])
     (self.record, self.context, self.direction) = (record, context, direction)
@@ -56,7 +61,9 @@ package struct PreparedJob {
     // because each has taken the lock of its machine first.
     let survey = JobSurvey(of: record.machines, context)
     try survey.refuseIfRunning(isRunner: true)
-    if context.isResumed, direction == .stay || survey.isOver(record) { return closing(.closed) }
+    if context.isResumed, direction == .stay || survey.isOver(record) {
+      return closing(.closed, warnings: unconfirmedChange)
+    }
 
     // 2. Record the job on all of them.
     try claim(survey)
@@ -82,6 +89,7 @@ package struct PreparedJob {
         return closing(.done, warnings: job.finish(context))
       } catch {
         failure = error
+        context.forgetUnreachable()
         context.runner.machine.clock.sleep(for: .seconds(3))
       }
     }
@@ -91,7 +99,9 @@ package struct PreparedJob {
   /// Writes the record with this program as its runner; throws if the job can't begin or go on.
   private mutating func claim(_ survey: JobSurvey) throws(StepFailure) {
     for other in survey.records where other.id != record.id && !survey.isOver(other) {
-      throw StepFailure([UnfinishedJob(other, isRunning: false).objection])
+      let place = survey.reached.first { $0.state.record == other }?.machine
+      let job = UnfinishedJob(other, isRunning: false)
+      throw StepFailure([job.objection(on: place == context.here ? nil : place?.name)])
     }
     let own = survey.records.filter { $0.id == record.id }
     record.isPastReturn = record.isPastReturn || own.contains(where: \.isPastReturn)
@@ -99,10 +109,12 @@ package struct PreparedJob {
     let (host, process) = context.runner.machine.identity
     record.run = JobRecord.Run(
       job: record.id, number: (own.map(\.run.number).max() ?? 0) + 1,
-      node: context.machines.first { context[$0]?.isHere == true }?.name ?? host, process: process)
+      node: context.here?.name ?? host, process: process)
     context.runner.observer.willWrite()
     var failures: [Objection] = []
-    for (machine, state) in survey.reached where failures.isEmpty || direction == .back {
+    let ordered =
+      survey.reached.filter { !$0.machine.isMember } + survey.reached.filter(\.machine.isMember)
+    for (machine, state) in ordered where failures.isEmpty || direction == .back {
       failures += context.answers(of: [machine], to: .record(record, replaced: state.record?.id))
         .failures()
     }
@@ -125,16 +137,26 @@ package struct PreparedJob {
           advice: "finish it: \(here: "corosync-edit recover")")
       ])
     }
-    if let member = context.members.first, context.isResumed,
-      !context.members.contains(where: { context[$0]?.isHere == true })
-    {
+    if let member = context.members.first, context.here?.isMember != true {
       throw StepFailure([
         Objection(
           message: "only a member can end \"\(escaped(record.command))\"",
-          advice: "run on \(escaped(member.name)): corosync-edit recover")
+          advice: "run on \(escaped(member.name)): corosync-edit recover"
+            + (direction == .back ? " --back" : ""))
       ])
     }
     if !context.members.isEmpty { _ = try context.cluster() }
+    // A machine that was installed anew, or another one, has not been checked.
+    for (machine, state) in survey.reached
+    where context.isResumed && direction == .onward && !record.isPastReturn
+      && state.record?.id != record.id
+    {
+      throw StepFailure([
+        Objection(
+          node: machine.name, message: "it has no record of the job",
+          advice: "undo the job: \(here: "corosync-edit recover --back")")
+      ])
+    }
     if context.runner.options.forced.contains(Preflight.Check.members.rawValue), context.isResumed {
       context.machines.removeAll { machine in
         machine.isMember && survey.lost.contains { $0.machine == machine }
@@ -174,6 +196,7 @@ package struct PreparedJob {
   /// Undoes the first steps, the last of them first, as far as possible.
   private func undo(_ count: Int, for failure: StepFailure?) -> JobOutcome {
     context.isInterruptible = false
+    context.forgetUnreachable()
     var problems: [Objection] = []
     for (index, step) in job.steps.enumerated().prefix(count).reversed() {
       announce(index, isUndone: true)
@@ -197,17 +220,34 @@ package struct PreparedJob {
 
   // MARK: The end
 
+  /// A warning if the members will undo a change of the job by themselves.
+  private var unconfirmedChange: [Objection] {
+    guard let entry = try? context.editor().unconfirmedEntry() else { return [] }
+    return [
+      Objection(
+        message: "the members undo change \(entry.id) within minutes, unless it is confirmed",
+        advice: "to keep it: \(here: "corosync-edit confirm")")
+    ]
+  }
+
   /// Removes the record from all machines, and returns the outcome.
   private func closing(
     _ result: JobOutcome.Result, for failure: StepFailure? = nil, warnings: [Objection] = []
   ) -> JobOutcome {
-    let open = context.answers(of: record.machines, to: .closeRecord(record.id)).failures().map {
+    var open = context.answers(of: record.witnesses, to: .closeRecord(record.id)).failures()
+    // If all witnesses keep the record, the next program would take the job up again.
+    guard open.count < record.witnesses.count else {
+      return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + open))
+    }
+    let others = record.machines.filter { !record.witnesses.contains($0) }
+    open += context.answers(of: others, to: .closeRecord(record.id)).failures()
+    context.run = nil
+    let left = open.map {
       Objection(
         node: $0.node, message: "it still has the record of the job: \($0.message)",
         advice: "run there: corosync-edit recover")
     }
-    context.run = nil
-    return outcome(result, for: failure, warnings: warnings + open)
+    return outcome(result, for: failure, warnings: warnings + left)
   }
 
   /// Looks at the machines, and returns what it sees.
@@ -236,7 +276,9 @@ package struct PreparedJob {
       reasons: failure?.reasons.filter { seen.insert($0).inserted } ?? [],
       warnings: ofChanges.map { Objection(message: $0) } + warnings,
       file: (try? context.runner.live())?.store.file.path.string ?? Daemon.defaultFile,
-      isPastReturn: record.isPastReturn, change: context.changes.last ?? plan.change,
+      isPastReturn: record.isPastReturn,
+      place: context.here == nil ? machines.first(where: \.isReached)?.name : nil,
+      change: context.changes.last ?? plan.change,
       refusal: result == .rolledBack && context.changes.isEmpty && !context.isResumed
         ? failure?.refusal : nil)
   }
@@ -249,9 +291,19 @@ package struct PreparedJob {
       return "done: \(job.summary(on: context.machines.map { escaped($0.name) }))"
         + (version.map { ", config_version \($0)" } ?? "")
     case .dryRun: return "dry run: nothing was changed"
+    case .rolledBack where context.machines != record.machines:
+      return "rolled back: \(list(context.machines.map { escaped($0.name) })) are as before"
     case .rolledBack: return "rolled back: all machines are as before"
     case .uncertain: return "uncertain: \(command) is not finished"
     case .closed: return "the record of \(command) is closed, and the machines stay as they are"
     }
   }
+}
+
+/// A job of another version of this program, whose record can only be closed.
+private struct UnknownJob: Job {
+  static let name = "unknown"
+  var steps: [any JobStep] { [] }
+
+  func summary(on names: [String]) -> String { "" }
 }

@@ -24,7 +24,7 @@ struct ChangeFile: JobStep {
   func run(_ context: JobContext) throws(StepFailure) { try walk(contents, isUndo: false, context) }
 
   func undo(_ context: JobContext) throws(StepFailure) {
-    guard context.isResumed || !context.changes.isEmpty else { return }
+    guard context.mayHaveChangedFile else { return }
     try walk(contents.reversed(), isUndo: true, context)
   }
 
@@ -61,17 +61,16 @@ struct ChangeFile: JobStep {
   /// A change without one of them would leave it with a file that it can't start with.
   private func settle(_ context: JobContext) throws(StepFailure) {
     // The machines refuse this if another program has taken the job over.
-    _ = try context.look(at: context.members.filter { context[$0]?.isHere == true }).all()
-    if context.isResumed || !context.changes.isEmpty { _ = try? context.editor().decide(.back) }
+    _ = try context.look(at: context.here.map { [$0] } ?? []).all()
+    if context.mayHaveChangedFile { _ = try? context.editor().decide(.back) }
     try context.wait { () throws(StepFailure) in
-      let joined = try context.cluster().state.joinedIDs
-      return context.members.filter { !joined.contains(NodeID(rawValue: $0.id)) }.map {
+      let (live, state) = try context.cluster()
+      return context.members.filter { !state.joinedIDs.contains(NodeID(rawValue: $0.id)) }.map {
         Objection(
-          node: $0.name, message: "it has left the cluster",
-          advice: "find out why: \(here: "corosync-edit doctor \($0.name)")")
+          node: $0.name, message: "it has left the cluster", advice: advice($0, live, context))
       }
     }
-    guard context.isResumed || !context.changes.isEmpty else { return }
+    guard context.mayHaveChangedFile else { return }
     let editor = try context.editor { $0.forced.formUnion(forced) }
     _ = try refusing(editor.recover())
     try refusing(OpenChangeWait(context: editor.context).runOnAllMembers())
@@ -79,6 +78,23 @@ struct ChangeFile: JobStep {
     if let series = try refusing(editor.openSeries()).first {
       _ = try refusing(editor.resume(series, .back))
     }
+  }
+
+  /// Returns the way to bring a member back.
+  private func advice(
+    _ machine: JobRecord.Participant, _ live: Configuration, _ context: JobContext
+  ) -> String {
+    // A node that has missed a change of the key can't hear the others, so its guard can't follow.
+    let file = try? context.states(of: [machine]).first?.state.report.configuration
+    guard let version = file?.configVersion, version < live.configVersion ?? 0,
+      let own = context.here, let reached = context[machine]
+    else { return "find out why: \(here: "corosync-edit doctor \(machine.name)")" }
+    let commands: [ShellCommand] = [
+      "systemctl stop corosync", "corosync-edit sync --from \(own.name) --yes",
+      "systemctl start corosync",
+    ]
+    return
+      "it has an older file; run there: \(ShellCommand(inOrder: commands.map(reached.report.line)))"
   }
 
   /// Returns the change that leads to the next content; nil if the file has the last one.

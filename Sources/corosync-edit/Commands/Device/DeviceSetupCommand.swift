@@ -47,7 +47,9 @@ struct DeviceSetupCommand: ResultCommand {
     let prepared = try reporter.prepare(.setUpDevice(host: host, settings), asking: "Set it up?")
     let outcome = try reporter.run(prepared, refusesLate: false)
     // Programs read the fields of the change, too.
-    let change = try outcome.change ?? workspace.editor(EditOptions(), console: console).change()
+    var options = EditOptions()
+    options.isDryRun = job.dryRun
+    let change = try outcome.change ?? workspace.editor(options, console: console).change()
     let device: JSONObject = [
       "host": host, "votesOn": outcome.machines.map(\.name),
       "hasNewCertificates": prepared.makesCertificates,
