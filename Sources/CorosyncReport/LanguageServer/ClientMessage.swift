@@ -1,5 +1,3 @@
-import FoundationEssentials
-
 /// A request or notification from an editor, in JSON-RPC 2.0.
 struct ClientMessage: Decodable {
   /// The id of a request; nil for a notification, which gets no answer.

@@ -37,19 +37,18 @@ final class EditorFile {
 
   // MARK: Findings
 
-  var notice: FindingsNotification {
-    FindingsNotification(uri, version: version, findings.map(shown))
-  }
+  var notice: JSONObject { ServerMessage.findings(findings.map(shown), of: uri, version: version) }
 
-  private func shown(_ finding: Diagnostic) -> EditorFinding {
-    EditorFinding(
-      range: text.range(finding.range), severity: finding.severity == .error ? 1 : 2,
-      code: finding.rule.rawValue,
-      codeDescription: RulePage.url(of: finding.rule).map { ["href": $0] },
-      message: finding.message,
-      relatedInformation: finding.notes.map {
-        EditorFinding.Note(location: place($0.range), message: $0.message)
-      })
+  private func shown(_ finding: Diagnostic) -> JSONObject {
+    let notes = finding.notes.map { note -> JSONObject in
+      ["location": place(note.range), "message": note.message]
+    }
+    let severity = finding.severity == .error ? 1 : 2
+    return [
+      "range": text.range(finding.range), "severity": severity, "code": finding.rule.rawValue,
+      "codeDescription": RulePage.url(of: finding.rule).map { ["href": $0] },
+      "source": "corosync-edit", "message": finding.message, "relatedInformation": notes,
+    ]
   }
 
   private func place(_ range: Range<Int>) -> EditorPlace {
@@ -80,23 +79,34 @@ final class EditorFile {
 
   // MARK: Repairs
 
+  static let fixKind = "quickfix"
+
   /// Returns the repairs for findings in the lines of a range, without those whose text would show
   /// a secret.
-  func fixes(in range: EditorRange, versioned isVersioned: Bool) -> [EditorFix] {
+  func fixes(in range: EditorRange, versioned isVersioned: Bool) -> [JSONObject] {
     findings(in: range).flatMap { finding in
       let best = finding.fixIts.firstIndex(where: \.isSafe)
-      return finding.fixIts.enumerated().compactMap { index, fix -> EditorFix? in
+      return finding.fixIts.enumerated().compactMap { index, fix -> JSONObject? in
         if secrets.areTold(by: fix.edits) { return nil }
-        let edits = shown(fix.edits)
-        return EditorFix(
-          title: fix.title + (fix.isSafe ? "" : loss(by: fix)), diagnostics: [shown(finding)],
-          isPreferred: index == best,
-          edit: isVersioned
-            ? .init(documentChanges: [
-              .init(textDocument: .init(uri: uri, version: version), edits: edits)
-            ]) : .init(changes: [uri: edits]))
+        let title = fix.title + (fix.isSafe ? "" : loss(by: fix))
+        return [
+          "title": title, "kind": Self.fixKind, "diagnostics": [shown(finding)],
+          "isPreferred": index == best, "edit": change(shown(fix.edits), versioned: isVersioned),
+        ]
       }
     }
+  }
+
+  /// Returns the edits of a repair.
+  ///
+  /// If the editor supports it, they name the version of the text, so that the editor doesn't apply
+  /// them to another version.
+  private func change(_ edits: [EditorEdit], versioned isVersioned: Bool) -> JSONObject {
+    guard isVersioned else { return ["changes": [uri: edits]] }
+    // The protocol requires null for an unknown version, not a missing member.
+    let file: JSONObject = ["uri": uri, "version": OrNull(version)]
+    let change: JSONObject = ["textDocument": file, "edits": edits]
+    return ["documentChanges": [change]]
   }
 
   /// Returns a remark for the title of an unsafe repair, which quotes the text that it removes.
@@ -117,7 +127,7 @@ final class EditorFile {
 /// Information about the file: the explanation of a line, and the outline.
 extension EditorFile {
   /// Returns the explanation of the key or section in a line; nil for other lines.
-  func hover(at position: EditorPosition) -> EditorHover? {
+  func hover(at position: EditorPosition) -> JSONObject? {
     let offset = text.offset(of: position)
     guard let line = document.lineIndex(at: offset).map({ document.lines[$0] }),
       offset <= line.contentEnd
@@ -133,8 +143,8 @@ extension EditorFile {
         inEffect: valueInEffect(key, line).map { redacted($0) })
     }
     if lines.isEmpty { return nil }
-    let words = lines.joined(separator: "\n")
-    return EditorHover(contents: .init(value: words), range: text.range(line.name))
+    let contents = ["kind": "plaintext", "value": lines.joined(separator: "\n")]
+    return ["contents": contents, "range": text.range(line.name)]
   }
 
   /// Returns the value that corosync uses for a key, or nil if this program can't compute it.

@@ -49,7 +49,7 @@ package struct LanguageServer {
         answers += answer(try read(message.get()))
       } catch {
         if error.code == .tooLong { answers += forget() }
-        answers += Self.framed(ServerResponse(id: nil, result: .failure(error)))
+        answers += Self.framed(ServerMessage.response(to: nil, error: error))
       }
     }
     return answers
@@ -72,7 +72,7 @@ package struct LanguageServer {
     }
   }
 
-  private static func framed(_ message: some Encodable) -> [UInt8] {
+  private static func framed(_ message: JSONObject) -> [UInt8] {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
     guard let content = try? encoder.encode(message) else { return [] }
@@ -85,12 +85,12 @@ package struct LanguageServer {
     do throws(RequestError) {
       let call = try message.call.get()
       guard let id = message.id else { return take(call) }
-      return Self.framed(ServerResponse(id: id, result: .success(try result(of: call))))
+      return Self.framed(ServerMessage.response(to: id, result: try result(of: call)))
     } catch {
       let lost = error.code == .changeLost ? forget() : []
       // A notification gets no answer.
       return lost
-        + (message.id.map { Self.framed(ServerResponse(id: $0, result: .failure(error))) } ?? [])
+        + (message.id.map { Self.framed(ServerMessage.response(to: $0, error: error)) } ?? [])
     }
   }
 
@@ -108,7 +108,7 @@ package struct LanguageServer {
       set(old.changed(by: change.contentChanges, version: file.version))
     case .close(let file):
       guard files.removeValue(forKey: file.textDocument.uri) != nil else { break }
-      return Self.framed(FindingsNotification(file.textDocument.uri))
+      return Self.framed(ServerMessage.findings([], of: file.textDocument.uri))
     default: break
     }
     return []
@@ -122,7 +122,7 @@ package struct LanguageServer {
   /// Closes all texts after a change of one of them was lost, since findings would be in wrong
   /// places.
   private mutating func forget() -> [UInt8] {
-    let notices = files.keys.sorted().flatMap { Self.framed(FindingsNotification($0)) }
+    let notices = files.keys.sorted().flatMap { Self.framed(ServerMessage.findings([], of: $0)) }
     files = [:]
     return notices
   }
@@ -131,7 +131,7 @@ package struct LanguageServer {
   {
     if case .initialize(let abilities) = call, self.abilities == nil {
       self.abilities = abilities
-      return ServerAbilities(abilities.encoding)
+      return ServerMessage.abilities(abilities.encoding)
     }
     guard let abilities else { throw RequestError(.notInitialized, "\"initialize\" comes first") }
     if isShutDown { throw RequestError(.invalidRequest, "the server was shut down") }
@@ -141,7 +141,7 @@ package struct LanguageServer {
       return nil
     case .fixes(let wanted):
       let file = try file(wanted.textDocument)
-      let isWanted = wanted.context.only?.contains { EditorFix.kind.hasPrefix($0) } ?? true
+      let isWanted = wanted.context.only?.contains { EditorFile.fixKind.hasPrefix($0) } ?? true
       return isWanted ? file.fixes(in: wanted.range, versioned: abilities.takesVersions) : []
     case .hover(let place): return try file(place.textDocument).hover(at: place.position)
     case .complete(let place):

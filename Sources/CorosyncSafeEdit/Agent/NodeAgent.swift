@@ -68,7 +68,7 @@ package final class NodeAgent {
     guard let cluster = live.cluster else {
       throw NodeRefusal(live.reasonForNoCluster ?? "no cluster")
     }
-    let node = try cluster.state(within: LiveConfiguration.askLimit).localNode
+    let node = try cluster.state(within: Daemon.askLimit).localNode
     try channel.send(NodeGreeting(version: NodeProtocol.version, node: node.rawValue, problem: nil))
     NodeAgent(live, cluster, channel, advice).serve()
   }
@@ -143,7 +143,7 @@ package final class NodeAgent {
       }
       return .key(Data(try FileContent.read(path)))
     case .verify:
-      guard let proof = try editor([], proof: LiveConfiguration.askLimit).runningProof() else {
+      guard let proof = try editor([], proof: Daemon.askLimit).runningProof() else {
         throw NodeRefusal("no corosync runs there")
       }
       return .sight(NodeSight(proof))
@@ -233,7 +233,7 @@ extension NodeAgent {
 
   private func describe(_ entry: JournalEntry) throws -> NodeOpenChange {
     let content = try live.store.liveContent(of: entry).content
-    let state = try cluster.state(within: LiveConfiguration.askLimit)
+    let state = try cluster.state(within: Daemon.askLimit)
     let action = content.map { GuardRule(entry, file: $0, state).action }
     // A node that has recorded the change as final waits for no decision.
     let seconds = entry.stage == .stands ? nil : entry.secondsForWord(at: clock.now())
@@ -247,7 +247,7 @@ extension NodeAgent {
   ///
   /// The content itself has already been checked.
   private func check(_ candidate: NodeCandidate) throws -> NodeAnswer {
-    let editor = editor(candidate.forced, proof: LiveConfiguration.askLimit)
+    let editor = editor(candidate.forced, proof: Daemon.askLimit)
     let bytes = Array(candidate.bytes)
     let base = try live.store.read().bytes
     let request = EditRequest(.candidate(bytes, base: base), command: "", user: 0)

@@ -6,8 +6,6 @@ package import SystemPackage
 
 /// A file to change, with the running corosync that uses it, if there is one.
 package struct LiveConfiguration: Sendable {
-  package static let askLimit = Daemon.askLimit
-
   package let store: ConfigurationStore
 
   /// The running daemon; nil if it does not use this file.
@@ -86,7 +84,7 @@ package struct LiveConfiguration: Sendable {
     options.release = options.chosenRelease ?? release()
     options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
     options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
-      (try? cluster?.state(within: Self.askLimit))?.localNode
+      (try? cluster?.state(within: Daemon.askLimit))?.localNode
     }
     return SafeEditor(store: store, cluster: cluster, options: options, observer: observer)
   }

@@ -1,5 +1,4 @@
 public import CorosyncConf
-import CorosyncRuntime
 public import CorosyncStore
 import Glibc
 

@@ -32,7 +32,7 @@ struct UnloadedChange: EditPart {
     }
     let isAllWanted = wanted.map { isSame($0, edit.live) } ?? false
     guard isAllWanted || mode.forced.contains(Preflight.Check.version.rawValue) else {
-      throw .refused(notLoaded(edit, state))
+      throw .refused(notLoaded(edit))
     }
     return try load(edit, request, running, state, isConfirmed: isConfirmed)
   }
@@ -49,7 +49,7 @@ struct UnloadedChange: EditPart {
 
   /// Returns the change with the objection that its reload would bring other changes into effect
   /// too.
-  private func notLoaded(_ edit: PreparedEdit, _ state: ClusterState) -> PreparedEdit {
+  private func notLoaded(_ edit: PreparedEdit) -> PreparedEdit {
     let known = edit.preflight.first { $0.check == .version }
     let finding =
       known

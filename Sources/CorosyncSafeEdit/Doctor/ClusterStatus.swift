@@ -189,7 +189,7 @@ extension SafeEditor {
       }
     }
     if missing.isEmpty { return names }
-    if let map = try? cluster?.configuration(within: LiveConfiguration.askLimit) {
+    if let map = try? cluster?.configuration(within: Daemon.askLimit) {
       search(Configuration(RunningDocument(map, release: options.release).document))
     }
     for entry in (try? store.journal.list().entries) ?? []

@@ -273,7 +273,7 @@ extension MachineState.DaemonState {
   fileprivate static func ofDaemon() -> Self? {
     #if Runtime
     let cluster = LocalCluster()
-    let limit = LiveConfiguration.askLimit
+    let limit = Daemon.askLimit
     guard let state = try? cluster.state(within: limit) else { return nil }
     let status = try? cluster.quorumStatus(within: limit)
     return Self(

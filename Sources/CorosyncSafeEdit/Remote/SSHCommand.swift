@@ -1,6 +1,5 @@
 import CorosyncStore
 import Glibc
-import SystemPackage
 
 /// The ssh command lines that start this program on another node.
 package enum SSHCommand {

@@ -10,9 +10,6 @@ struct ChangeReporter: EditObserver {
   let isConfirmed: Bool
   let console: Console
 
-  /// True if the user has already seen the change.
-  var isKnown = false
-
   /// True if the user is asked before each step of a change in steps.
   var asksAtEachStep = false
 
@@ -67,7 +64,7 @@ struct ChangeReporter: EditObserver {
     }
     let text = EditText(edit: edit, path: path)
     if isConfirmed {
-      guard !console.isForPrograms, !isKnown else { return true }
+      guard !console.isForPrograms else { return true }
       console.output(text.difference + text.plan)
       console.note(text.warningsOnCluster)
       return true

@@ -13,7 +13,7 @@ struct ChangeRunner {
   /// Notes for the user about a change that passes all checks.
   ///
   /// They are shown before the change is made, and before the question if there is one.
-  var beforehand: [String] = []
+  var beforehand: [String]
 
   /// More advice if the change would end quorum; nil for none.
   var adviceWithoutQuorum: String?
@@ -32,21 +32,24 @@ struct ChangeRunner {
 
   private var console: Console { output.console }
 
-  init(_ workspace: Workspace, _ options: ChangeOptions, _ output: OutputOptions) {
+  init(
+    _ workspace: Workspace, _ options: ChangeOptions, _ output: OutputOptions,
+    beforehand: [String] = []
+  ) {
     self.workspace = workspace
     self.options = options
     self.output = output
+    self.beforehand = beforehand
   }
 
   /// The editor of the file; it does not use the daemon if `--no-reload` is given.
   var editor: SafeEditor { editor(stoppedBy: nil) }
 
   private func editor(stoppedBy signals: StopSignals?) -> SafeEditor {
-    var editOptions = EditOptions()
-    editOptions.forced = Set(options.overridden.force)
+    var editOptions = EditOptions(
+      reach: options.nodes.reach(for: console), forced: options.overridden.force,
+      limit: options.proof.limit)
     editOptions.isDryRun = options.dryRun || options.output != nil
-    editOptions.proofLimit = options.proof.limit
-    editOptions.reach = options.nodes.reach(for: console)
     editOptions.confirmWithin = options.confirmWithin
     editOptions.leavesOthers = options.nodes.here
     editOptions.unifiesFiles = unifiesFiles

@@ -108,7 +108,7 @@ struct LiveState {
     #if Runtime
     guard let daemon, path != "-", Self.isOwn(path, daemon) else { return nil }
     do {
-      state = try LocalCluster().state(within: Workspace.askLimit)
+      state = try LocalCluster().state(within: Daemon.askLimit)
     } catch {
       throw Failure(.daemon, "\(error); \"--offline\" draws the file alone")
     }
@@ -128,7 +128,7 @@ struct LiveState {
     #if Runtime
     guard let daemon, path != "-", isOwn(path, daemon) else { return false }
     do {
-      let transport = try LocalCluster().value(of: "totem.transport", within: Workspace.askLimit)
+      let transport = try LocalCluster().value(of: "totem.transport", within: Daemon.askLimit)
       return transport == nil || transport == .text("knet")
     } catch {
       throw Failure(.daemon, "\(error); copy the file, and convert the copy")

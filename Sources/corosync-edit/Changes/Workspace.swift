@@ -7,9 +7,6 @@ import SystemPackage
 
 /// The configuration file that a command works on, with its store and the cluster that runs it.
 struct Workspace {
-  /// The time limit for a question to the daemon.
-  static let askLimit = LiveConfiguration.askLimit
-
   private let live: LiveConfiguration
   let release: Release
 
@@ -36,7 +33,7 @@ struct Workspace {
   }
 
   /// The current state of the cluster; nil if no running daemon uses the file.
-  func clusterState() throws -> ClusterState? { try cluster?.state(within: Self.askLimit) }
+  func clusterState() throws -> ClusterState? { try cluster?.state(within: Daemon.askLimit) }
 
   /// The recorded change with this id; throws if there is none.
   func entry(_ id: EntryID) throws -> JournalEntry {
@@ -48,11 +45,8 @@ struct Workspace {
   }
 
   /// Returns the editor that changes the file, with the rules of the corosync release in use.
-  ///
-  /// `isKnown` means that the user has already seen the change: the editor neither shows it nor
-  /// asks.
   func editor(
-    _ options: EditOptions, console: Console, isConfirmed: Bool = false, isKnown: Bool = false,
+    _ options: EditOptions, console: Console, isConfirmed: Bool = false,
     usesCluster: Bool = true, asksAtEachStep: Bool = false, beforehand: [String] = [],
     signals: StopSignals? = nil
   ) -> SafeEditor {
@@ -62,8 +56,7 @@ struct Workspace {
     return live.editor(
       options,
       observer: ChangeReporter(
-        path: path, isConfirmed: isConfirmed || isKnown, console: console, isKnown: isKnown,
-        asksAtEachStep: asksAtEachStep,
+        path: path, isConfirmed: isConfirmed, console: console, asksAtEachStep: asksAtEachStep,
         beforehand: beforehand, mayWait: options.reach != nil && options.confirmWithin == nil,
         signals: signals))
   }
@@ -93,10 +86,8 @@ struct Inspection {
   /// Returns an editor for dry runs; it connects to other nodes only if `nodes` is given and allows
   /// that.
   func editor(reaching nodes: NodeOptions? = nil) -> SafeEditor {
-    var options = EditOptions()
+    var options = EditOptions(reach: nodes?.reach(for: console), limit: .seconds(10))
     options.isDryRun = true
-    options.reach = nodes?.reach(for: console)
-    options.proofLimit = .seconds(10)
     return workspace.editor(options, console: console)
   }
 

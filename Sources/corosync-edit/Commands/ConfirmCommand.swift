@@ -24,7 +24,7 @@ struct ConfirmCommand: DecidingCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let entry = try say(more.map { UserDecision.wait(seconds: $0) } ?? .confirmed)
+    let entry = try decide(more.map { UserDecision.wait(seconds: $0) } ?? .confirmed)
     let json: JSONObject = [
       "result": more == nil ? "confirmed" : "waiting", "entry": "\(entry)", "seconds": more,
     ]
@@ -43,7 +43,7 @@ struct RollbackCommand: DecidingCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let entry = try say(.back)
+    let entry = try decide(.back)
     let json: JSONObject = ["result": "rolling-back", "entry": "\(entry)"]
     let line =
       "change \(entry) is being taken back on all nodes; to see when it is done: "
@@ -60,13 +60,12 @@ protocol DecidingCommand: ResultCommand {
 
 extension DecidingCommand {
   /// Sends the decision to all nodes; returns the id of the change.
-  fileprivate func say(_ word: UserDecision) throws -> EntryID {
-    var options = EditOptions()
-    options.reach = nodes.reach(for: console)
+  fileprivate func decide(_ decision: UserDecision) throws -> EntryID {
+    let options = EditOptions(reach: nodes.reach(for: console))
     let editor = try Workspace(files).editor(options, console: console)
     let entry: JournalEntry?
     do throws(SafeEditError) {
-      entry = try editor.decide(word)
+      entry = try editor.decide(decision)
     } catch .objected(let objections) {
       console.complain(objections.flatMap(\.lines))
       throw ExitStatus.refused.code

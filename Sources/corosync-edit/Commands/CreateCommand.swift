@@ -81,7 +81,7 @@ struct CreateCommand: PrintingCommand {
   var dryRun = false
 
   @OptionGroup var ssh: SSHOptions
-  @OptionGroup var proof: ProofOptions
+  @OptionGroup var proof: TimeoutOptions
   @OptionGroup var target: ReleaseOptions
   @OptionGroup var shown: OutputOptions
 
@@ -132,9 +132,8 @@ struct CreateCommand: PrintingCommand {
         "on Proxmox VE a cluster is made by its own command; on the first machine: "
           + "\(command: "pvecm create \(name)"); then on each other one: pvecm add ADDRESS")
     }
-    var options = EditOptions()
-    (options.forced, options.isDryRun) = (Set(force), dryRun)
-    (options.proofLimit, options.reach) = (proof.limit, ssh.reach(for: console))
+    var options = EditOptions(reach: ssh.reach(for: console), forced: force, limit: proof.limit)
+    options.isDryRun = dryRun
     let reporter = try JobReporter(options, nil, shown, asks: !yes && !dryRun)
     let job = try reporter.prepare(.createCluster(new), asking: "Start the cluster?")
     if dryRun { return try reporter.show(try reporter.run(job), adding: [json(new)]) }

@@ -229,9 +229,9 @@ struct DiffSide {
     #if Runtime
     let cluster = LocalCluster()
     do {
-      let map = try cluster.configuration(within: Workspace.askLimit)
+      let map = try cluster.configuration(within: Daemon.askLimit)
       let document = RunningDocument(map, release: release, besides: other).document
-      return (Configuration(document), try cluster.state(within: Workspace.askLimit))
+      return (Configuration(document), try cluster.state(within: Daemon.askLimit))
     } catch {
       throw Failure(.daemon, "cannot read what the running corosync has loaded: \(error)")
     }

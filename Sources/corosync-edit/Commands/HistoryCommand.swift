@@ -25,7 +25,7 @@ struct HistoryCommand: ResultCommand {
     let entries = listing.entries.filter { $0.file == workspace.store.file.realPath }
     for damaged in listing.damaged { console.complain("warning: \(damaged.error)") }
     try output.print(
-      entries.map { EntryJSON($0) },
+      entries.map { JSONObject($0) },
       console.fitted { limit in
         let list = FoldedList(RecordedChange.byJob(entries), limit: limit) { _ in "older" }
         return list.shown.map(\.line) + list.rest
@@ -38,7 +38,7 @@ struct HistoryCommand: ResultCommand {
     let entry = try workspace.entry(id)
     let journal = workspace.store.journal
     try output.print(
-      EntryJSON(entry),
+      JSONObject(entry),
       [RecordedChange(entry).line]
         + LineDifference(from: journal.oldBytes(of: id), to: journal.newBytes(of: id)).lines)
   }
@@ -47,11 +47,11 @@ struct HistoryCommand: ResultCommand {
 extension RecordedChange {
   /// The id of the first entry, the stage of the last one, and the versions before and after all.
   fileprivate var line: String {
-    let (begin, end) = (EntryJSON(first), EntryJSON(entries.last ?? first))
-    let versions = [begin.oldVersion, end.newVersion].map { $0.map { String($0) } ?? "none" }
-      .joined(separator: " -> ")
+    let (begin, end) = (first.change, entries.last ?? first)
+    let versions = [begin.oldVersion, end.change.newVersion]
+      .map { text in text.flatMap { UInt64($0) }?.description ?? "none" }.joined(separator: " -> ")
     let user = begin.login.map { escaped($0) } ?? "uid \(begin.user)"
-    return "\(begin.id)  \(end.stage)  \(versions)  \(user)  \(escaped(begin.command))"
+    return "\(first.id)  \(end.stage.rawValue)  \(versions)  \(user)  \(escaped(begin.command))"
   }
 }
 

@@ -34,7 +34,7 @@ struct RecoverCommand: ResultCommand {
   var keep = false
 
   @OptionGroup var overridden: ForceOptions
-  @OptionGroup var proof: ProofOptions
+  @OptionGroup var proof: TimeoutOptions
   @OptionGroup var nodes: NodeOptions
   @OptionGroup var files: FileOptions
   @OptionGroup var output: OutputOptions
@@ -46,10 +46,8 @@ struct RecoverCommand: ResultCommand {
 
   func run() throws {
     outliveTerminal()
-    var options = EditOptions()
-    options.forced = Set(overridden.force)
-    options.proofLimit = proof.limit
-    options.reach = nodes.reach(for: output.console)
+    let options = EditOptions(
+      reach: nodes.reach(for: console), forced: overridden.force, limit: proof.limit)
     if JobRunner.hasWork(path: files.file, state: files.stateDir.map { FilePath($0) }, direction) {
       return try endJob(options)
     }

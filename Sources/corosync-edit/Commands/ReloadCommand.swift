@@ -20,7 +20,7 @@ struct ReloadCommand: ResultCommand {
   var yes = false
 
   @OptionGroup var overridden: ForceOptions
-  @OptionGroup var proof: ProofOptions
+  @OptionGroup var proof: TimeoutOptions
   @OptionGroup var nodes: NodeOptions
   @OptionGroup var files: FileOptions
   @OptionGroup var output: OutputOptions
@@ -68,10 +68,8 @@ struct ReloadCommand: ResultCommand {
   private func reload(
     _ workspace: Workspace, _ signals: StopSignals
   ) throws -> ReloadOutcome? {
-    var options = EditOptions()
-    options.forced = Set(overridden.force)
-    options.proofLimit = proof.limit
-    options.reach = nodes.reach(for: output.console)
+    let options = EditOptions(
+      reach: nodes.reach(for: console), forced: overridden.force, limit: proof.limit)
     do {
       let editor = workspace.editor(options, console: output.console, signals: signals)
       if options.reach == nil {

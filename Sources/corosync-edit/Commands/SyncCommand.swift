@@ -2,7 +2,6 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
-import SystemPackage
 
 struct SyncCommand: ChangingCommand {
   static let configuration = CommandConfiguration(

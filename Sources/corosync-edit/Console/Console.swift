@@ -1,6 +1,5 @@
 import ArgumentParser
 import CorosyncConf
-import CorosyncSafeEdit
 import CorosyncStore
 import Glibc
 import SystemPackage

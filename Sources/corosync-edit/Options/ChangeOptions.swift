@@ -56,7 +56,7 @@ struct ChangeOptions: ParsableArguments {
 
   @OptionGroup var nodes: NodeOptions
   @OptionGroup var overridden: ForceOptions
-  @OptionGroup var proof: ProofOptions
+  @OptionGroup var proof: TimeoutOptions
 
   func validate() throws {
     try overridden.check(against: ForceOptions.ofChanges)
@@ -105,7 +105,7 @@ struct ForceOptions: ParsableArguments {
   }
 }
 
-struct ProofOptions: ParsableArguments {
+struct TimeoutOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       "The time in which the cluster must load the new configuration.",
@@ -188,4 +188,12 @@ func seconds(of text: String) throws -> Int {
 func nameAndValue(_ text: String) -> (name: String, value: String)? {
   guard let sign = text.firstIndex(of: "="), sign != text.startIndex else { return nil }
   return (String(text[..<sign]), String(text[text.index(after: sign)...]))
+}
+
+extension EditOptions {
+  /// Creates the options for the values of `--ssh`, `--force` and `--timeout`.
+  init(reach: NodeReach?, forced: [String] = [], limit: Duration? = nil) {
+    self.init()
+    (self.reach, self.forced, proofLimit) = (reach, Set(forced), limit ?? proofLimit)
+  }
 }

@@ -11,7 +11,7 @@ struct JobOptions: ParsableArguments, JobSettings {
 
   @OptionGroup var ssh: SSHOptions
   @OptionGroup var overridden: ForceOptions
-  @OptionGroup var proof: ProofOptions
+  @OptionGroup var proof: TimeoutOptions
 }
 
 /// The options of single changes, which commands that run a job once listed and still parse.
@@ -46,7 +46,7 @@ protocol JobSettings {
   var yes: Bool { get }
   var ssh: SSHOptions { get }
   var overridden: ForceOptions { get }
-  var proof: ProofOptions { get }
+  var proof: TimeoutOptions { get }
 }
 
 /// `node add` is a job only with `--start`.

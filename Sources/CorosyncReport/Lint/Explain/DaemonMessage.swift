@@ -52,16 +52,13 @@ public struct DaemonMessage: Sendable, Hashable {
 }
 
 extension DaemonMessage: Encodable {
-  private enum CodingKeys: String, CodingKey { case message, severity, meaning, advice, rules }
-
   /// Encodes the message, with its pattern as `message` and the names of its rules.
   public func encode(to encoder: any Encoder) throws {
-    var container = encoder.container(keyedBy: CodingKeys.self)
-    try container.encode(pattern, forKey: .message)
-    try container.encode(severity.rawValue, forKey: .severity)
-    try container.encode(meaning, forKey: .meaning)
-    try container.encode(advice, forKey: .advice)
-    try container.encode(rules.map(\.rawValue), forKey: .rules)
+    let json: JSONObject = [
+      "message": pattern, "severity": severity.rawValue, "meaning": meaning, "advice": advice,
+      "rules": rules.map(\.rawValue),
+    ]
+    try json.encode(to: encoder)
   }
 
   /// The message and its explanation as lines of text.

@@ -83,17 +83,13 @@ public struct LogSummary: Sendable {
 }
 
 extension LogSummary.Entry: Encodable {
-  private enum CodingKeys: String, CodingKey { case text, line, count, first, last }
-
   /// Encodes the fields of the message and those of the entry side by side.
   public func encode(to encoder: any Encoder) throws {
     try message.encode(to: encoder)
-    var container = encoder.container(keyedBy: CodingKeys.self)
-    try container.encode(text, forKey: .text)
-    try container.encode(line, forKey: .line)
-    try container.encode(count, forKey: .count)
-    try container.encodeIfPresent(first, forKey: .first)
-    try container.encodeIfPresent(last, forKey: .last)
+    let json: JSONObject = [
+      "text": text, "line": line, "count": count, "first": first, "last": last,
+    ]
+    try json.encode(to: encoder)
   }
 
   /// The entry as lines of text.

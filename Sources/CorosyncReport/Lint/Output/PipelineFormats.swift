@@ -55,40 +55,24 @@ public enum GitHubCommands {
 ///
 /// Source: GitLab's documentation, "Code Quality report format".
 public struct GitLabIssue: Encodable, Sendable {
-  struct Location: Encodable {
-    struct Lines: Encodable {
-      let begin: Int
-      let end: Int
-    }
-
-    let path: String
-    let lines: Lines
-  }
-
-  let description: String
-  let checkName: String
-  let fingerprint: String
-  let severity: String
-  let location: Location
-
-  private enum CodingKeys: String, CodingKey {
-    case description, fingerprint, severity, location
-    case checkName = "check_name"
-  }
+  private let finding: LintFinding
 
   /// Creates the entry for a finding.
-  public init(_ finding: LintFinding) {
-    description = finding.message
-    checkName = finding.rule.rawValue
-    fingerprint = finding.fingerprint.description
-    location = Location(
-      path: LintPath.relative(finding.file),
-      lines: Location.Lines(begin: finding.span.start.line, end: finding.span.end.line))
-    severity =
+  public init(_ finding: LintFinding) { self.finding = finding }
+
+  public func encode(to encoder: any Encoder) throws {
+    let severity =
       switch finding.severity {
       case .error: finding.stage == nil ? "major" : "critical"
       case .warning: "minor"
       }
+    let lines = ["begin": finding.span.start.line, "end": finding.span.end.line]
+    let location: JSONObject = ["path": LintPath.relative(finding.file), "lines": lines]
+    let issue: JSONObject = [
+      "description": finding.message, "check_name": finding.rule.rawValue,
+      "fingerprint": finding.fingerprint.description, "severity": severity, "location": location,
+    ]
+    try issue.encode(to: encoder)
   }
 }
 

@@ -4,14 +4,8 @@ import CorosyncConf
 ///
 /// Source: the OASIS standard of that name.
 public struct SarifLog: Encodable, Sendable {
-  let schema = "https://json.schemastore.org/sarif-2.1.0.json"
-  let version = "2.1.0"
-  let runs: [SarifRun]
-
-  private enum CodingKeys: String, CodingKey {
-    case version, runs
-    case schema = "$schema"
-  }
+  private let reports: [FileReport]
+  private let version: String
 
   /// Creates the log of one run.
   ///
@@ -19,162 +13,94 @@ public struct SarifLog: Encodable, Sendable {
   ///   - reports: The reports, by path.
   ///   - version: The version of this program.
   public init(_ reports: [FileReport], version: String) {
-    runs = [SarifRun(reports, version: version)]
-  }
-}
-
-struct SarifRun: Encodable {
-  struct Driver: Encodable {
-    let name = "corosync-edit"
-    let version: String
-    let rules: [SarifRule]
+    (self.reports, self.version) = (reports, version)
   }
 
-  struct Invocation: Encodable {
-    struct Notification: Encodable {
-      let level = "error"
-      let message: SarifMessage
-      let locations: [SarifLocation]
-    }
-
-    let executionSuccessful: Bool
-    let toolExecutionNotifications: [Notification]
+  public func encode(to encoder: any Encoder) throws {
+    let log: JSONObject = [
+      "$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": [run],
+    ]
+    try log.encode(to: encoder)
   }
 
-  let tool: [String: Driver]
-  let invocations: [Invocation]
-  let columnKind = "unicodeCodePoints"
-  let results: [SarifResult]
-
-  init(_ reports: [FileReport], version: String) {
+  private var run: JSONObject {
     let findings = reports.flatMap(\.findings)
     let names = Set(findings.map(\.rule)).sorted { $0.rawValue < $1.rawValue }
     let indices = Dictionary(uniqueKeysWithValues: zip(names, 0...))
-    tool = ["driver": Driver(version: version, rules: names.map { SarifRule($0) })]
-    let failures = reports.compactMap { report in
-      report.failure.map {
-        Invocation.Notification(message: SarifMessage($0), locations: [SarifLocation(report.file)])
-      }
-    }
-    invocations = [
-      Invocation(executionSuccessful: failures.isEmpty, toolExecutionNotifications: failures)
+    let driver: JSONObject = [
+      "name": "corosync-edit", "version": version, "rules": names.map(rule),
     ]
-    results = findings.map { SarifResult($0, ruleIndex: indices[$0.rule] ?? -1) }
+    let failures = reports.compactMap { report -> JSONObject? in
+      guard let failure = report.failure else { return nil }
+      return ["level": "error", "message": message(failure), "locations": [location(report.file)]]
+    }
+    let invocation: JSONObject = [
+      "executionSuccessful": failures.isEmpty, "toolExecutionNotifications": failures,
+    ]
+    let results = findings.map { result($0, ruleIndex: indices[$0.rule] ?? -1) }
+    return [
+      "tool": ["driver": driver], "invocations": [invocation], "columnKind": "unicodeCodePoints",
+      "results": results,
+    ]
   }
-}
 
-struct SarifMessage: Encodable {
-  let text: String
+  private func rule(_ id: RuleID) -> JSONObject {
+    let rule: JSONObject = ["id": id.rawValue, "helpUri": RulePage.url(of: id)]
+    guard let description = RuleDescription(id) else { return rule }
+    let full = [description.finds, description.why].compactMap(\.self).joined(separator: " ")
+    return rule.adding([
+      "shortDescription": message(description.finds), "fullDescription": message(full),
+      "help": description.fix.map(message),
+      "defaultConfiguration": description.severity.map { ["level": $0] },
+      "properties": description.daemon.map { ["daemon": $0] },
+    ])
+  }
 
-  /// Creates a message; braces are doubled, since single ones stand for arguments.
-  init(_ text: String) {
-    self.text = text.split(separator: "{", omittingEmptySubsequences: false).joined(separator: "{{")
+  private func result(_ finding: LintFinding, ruleIndex: Int) -> JSONObject {
+    let notes = finding.notes.enumerated().map { index, note in
+      location(note.file, note.span).adding(["id": index, "message": message(note.message)])
+    }
+    return [
+      "ruleId": finding.rule.rawValue, "ruleIndex": ruleIndex, "level": finding.severity.rawValue,
+      "message": message(finding.message), "locations": [location(finding.file, finding.span)],
+      "relatedLocations": notes, "fixes": finding.fixes.map { fix($0, file: finding.file) },
+      "partialFingerprints": ["corosyncEdit/v1": finding.fingerprint.description],
+    ]
+  }
+
+  private func fix(_ fix: LintFinding.Fix, file: String) -> JSONObject {
+    let replacements = fix.edits.map { edit -> JSONObject in
+      ["deletedRegion": region(edit.span), "insertedContent": ["text": edit.text]]
+    }
+    let change: JSONObject = [
+      "artifactLocation": ["uri": LintPath.uri(file)], "replacements": replacements,
+    ]
+    return [
+      "description": message(fix.title), "artifactChanges": [change],
+      "properties": ["safe": fix.isSafe, "changesMap": fix.changesMap],
+    ]
+  }
+
+  /// Returns a message; braces are doubled, since single ones stand for arguments.
+  private func message(_ text: String) -> JSONObject {
+    let text = text.split(separator: "{", omittingEmptySubsequences: false).joined(separator: "{{")
       .split(separator: "}", omittingEmptySubsequences: false).joined(separator: "}}")
-  }
-}
-
-struct SarifResult: Encodable {
-  let ruleId: String
-  let ruleIndex: Int
-  let level: String
-  let message: SarifMessage
-  let locations: [SarifLocation]
-  let relatedLocations: [SarifLocation]
-  let fixes: [SarifFix]
-  let partialFingerprints: [String: String]
-
-  init(_ finding: LintFinding, ruleIndex: Int) {
-    ruleId = finding.rule.rawValue
-    self.ruleIndex = ruleIndex
-    level = finding.severity.rawValue
-    message = SarifMessage(finding.message)
-    locations = [SarifLocation(finding.file, finding.span)]
-    relatedLocations = finding.notes.enumerated().map { index, note in
-      SarifLocation(note.file, note.span, id: index, message: SarifMessage(note.message))
-    }
-    fixes = finding.fixes.map { SarifFix($0, file: finding.file) }
-    partialFingerprints = ["corosyncEdit/v1": finding.fingerprint.description]
-  }
-}
-
-struct SarifLocation: Encodable {
-  struct Physical: Encodable {
-    let artifactLocation: [String: String]
-    let region: SarifRegion?
+    return ["text": text]
   }
 
-  let id: Int?
-  let message: SarifMessage?
-  let physicalLocation: Physical
-
-  init(_ file: String, _ span: SourceSpan? = nil, id: Int? = nil, message: SarifMessage? = nil) {
-    self.id = id
-    self.message = message
-    physicalLocation = Physical(
-      artifactLocation: ["uri": LintPath.uri(file)], region: span.map { SarifRegion($0) })
-  }
-}
-
-/// A range in a file; columns count Unicode code points, as `columnKind` of the run says.
-struct SarifRegion: Encodable {
-  let startLine: Int
-  let startColumn: Int
-  let endLine: Int
-  let endColumn: Int
-
-  init(_ span: SourceSpan) {
-    (startLine, startColumn) = (span.start.line, span.start.character)
-    (endLine, endColumn) = (span.end.line, span.end.character)
-  }
-}
-
-struct SarifFix: Encodable {
-  struct Change: Encodable {
-    let artifactLocation: [String: String]
-    let replacements: [Replacement]
-  }
-
-  struct Replacement: Encodable {
-    let deletedRegion: SarifRegion
-    let insertedContent: [String: String]
-  }
-
-  let description: SarifMessage
-  let artifactChanges: [Change]
-  let properties: [String: Bool]
-
-  init(_ fix: LintFinding.Fix, file: String) {
-    description = SarifMessage(fix.title)
-    properties = ["safe": fix.isSafe, "changesMap": fix.changesMap]
-    let replacements = fix.edits.map {
-      Replacement(deletedRegion: SarifRegion($0.span), insertedContent: ["text": $0.text])
-    }
-    artifactChanges = [
-      Change(artifactLocation: ["uri": LintPath.uri(file)], replacements: replacements)
+  private func location(_ file: String, _ span: SourceSpan? = nil) -> JSONObject {
+    let physical: JSONObject = [
+      "artifactLocation": ["uri": LintPath.uri(file)], "region": span.map(region),
     ]
+    return ["physicalLocation": physical]
   }
-}
 
-struct SarifRule: Encodable {
-  let id: String
-  let shortDescription: SarifMessage?
-  let fullDescription: SarifMessage?
-  let help: SarifMessage?
-  let helpUri: String?
-  let defaultConfiguration: [String: String]?
-  let properties: [String: String]?
-
-  init(_ id: RuleID) {
-    self.id = id.rawValue
-    let description = RuleDescription(id)
-    shortDescription = description.map { SarifMessage($0.finds) }
-    fullDescription = description.map {
-      SarifMessage([$0.finds, $0.why].compactMap(\.self).joined(separator: " "))
-    }
-    help = description?.fix.map { SarifMessage($0) }
-    helpUri = RulePage.url(of: id)
-    defaultConfiguration = description?.severity.map { ["level": $0] }
-    properties = description?.daemon.map { ["daemon": $0] }
+  /// Returns a range in a file; columns count Unicode code points, as `columnKind` of the run says.
+  private func region(_ span: SourceSpan) -> JSONObject {
+    [
+      "startLine": span.start.line, "startColumn": span.start.character, "endLine": span.end.line,
+      "endColumn": span.end.character,
+    ]
   }
 }
 

@@ -81,63 +81,26 @@ public struct LintFindingJSON: Encodable, Sendable {
   /// Creates the JSON form of a finding.
   public init(_ finding: LintFinding) { self.finding = finding }
 
-  private enum CodingKeys: String, CodingKey {
-    case file, severity, rule, message, notes, fixes, daemon, url
-  }
-
   public func encode(to encoder: any Encoder) throws {
-    try Place(finding.span).encode(to: encoder)
-    var container = encoder.container(keyedBy: CodingKeys.self)
-    try container.encode(finding.file, forKey: .file)
-    try container.encode(finding.severity.rawValue, forKey: .severity)
-    try container.encode(finding.rule.rawValue, forKey: .rule)
-    try container.encode(finding.message, forKey: .message)
     let notes = finding.notes.map {
-      TextAtPlace($0.span, ["file": $0.file, "message": $0.message])
+      place($0.span).adding(["file": $0.file, "message": $0.message])
     }
-    try container.encode(notes, forKey: .notes)
-    try container.encode(finding.fixes.map { Fix($0) }, forKey: .fixes)
-    // A missing value is null here; the member always exists.
-    try container.encode(finding.stage?.daemonField, forKey: .daemon)
-    try container.encode(RulePage.url(of: finding.rule), forKey: .url)
+    let fixes = finding.fixes.map { fix -> JSONObject in
+      let edits = fix.edits.map { place($0.span).adding(["text": $0.text]) }
+      return ["title": fix.title, "safe": fix.isSafe, "changesMap": fix.changesMap, "edits": edits]
+    }
+    let json: JSONObject = [
+      "file": finding.file, "severity": finding.severity.rawValue, "rule": finding.rule.rawValue,
+      "message": finding.message, "notes": notes, "fixes": fixes,
+      "daemon": OrNull(finding.stage?.daemonField), "url": OrNull(RulePage.url(of: finding.rule)),
+    ]
+    try place(finding.span).adding(json).encode(to: encoder)
   }
 
-  private struct Place: Encodable {
-    let line: Int
-    let column: Int
-    let endLine: Int
-    let endColumn: Int
-
-    init(_ span: SourceSpan) {
-      (line, column) = (span.start.line, span.start.column)
-      (endLine, endColumn) = (span.end.line, span.end.column)
-    }
-  }
-
-  /// Texts that are encoded side by side with the members of a place.
-  private struct TextAtPlace: Encodable {
-    let place: Place
-    let texts: [String: String]
-
-    init(_ span: SourceSpan, _ texts: [String: String]) {
-      (place, self.texts) = (Place(span), texts)
-    }
-
-    func encode(to encoder: any Encoder) throws {
-      try place.encode(to: encoder)
-      try texts.encode(to: encoder)
-    }
-  }
-
-  private struct Fix: Encodable {
-    let title: String
-    let safe: Bool
-    let changesMap: Bool
-    let edits: [TextAtPlace]
-
-    init(_ fix: LintFinding.Fix) {
-      (title, safe, changesMap) = (fix.title, fix.isSafe, fix.changesMap)
-      edits = fix.edits.map { TextAtPlace($0.span, ["text": $0.text]) }
-    }
+  private func place(_ span: SourceSpan) -> JSONObject {
+    [
+      "line": span.start.line, "column": span.start.column, "endLine": span.end.line,
+      "endColumn": span.end.column,
+    ]
   }
 }

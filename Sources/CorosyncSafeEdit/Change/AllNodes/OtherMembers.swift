@@ -65,7 +65,7 @@ struct OtherMembers: EditPart {
     let live = configuration((try? store.read().bytes) ?? [])
     let state = (try? clusterState()) ?? nil
     let key = options.host?.keyDigest(of: live)
-    let running = try? cluster?.value(of: "totem.cluster_name", within: LiveConfiguration.askLimit)
+    let running = try? cluster?.value(of: "totem.cluster_name", within: Daemon.askLimit)
     var names: Set<String?> = [live.totem.clusterName?.value]
     if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
     return { [names] in NodeIdentity(of: $0, in: live, state, key: key, clusterNames: names) }

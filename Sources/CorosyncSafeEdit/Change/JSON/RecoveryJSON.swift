@@ -5,7 +5,7 @@ extension Recovery: Encodable {
   /// Encodes the result as the commands print it with `--format json`.
   public func encode(to encoder: any Encoder) throws {
     let json: JSONObject = [
-      "entry": EntryJSON(entry), "result": result.nameAndText.0, "summary": summary,
+      "entry": JSONObject(entry), "result": result.nameAndText.0, "summary": summary,
       "reasons": result.reasons, "removedFiles": removedFiles, "warnings": warnings,
     ]
     try json.encode(to: encoder)

@@ -1,6 +1,5 @@
 import CorosyncConf
 import CorosyncStore
-import SystemPackage
 
 /// The checks of other nodes before a change that only this node makes.
 ///

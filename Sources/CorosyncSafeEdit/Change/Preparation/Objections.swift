@@ -9,10 +9,6 @@ public struct Objections: Sendable, Hashable {
   /// The failed checks of the running cluster.
   public let preflight: [Preflight.Finding]
 
-  init(findings: [Diagnostic], hazards: [Hazard], preflight: [Preflight.Finding]) {
-    (self.findings, self.hazards, self.preflight) = (findings, hazards, preflight)
-  }
-
   /// True if there are no objections.
   public var isEmpty: Bool { findings.isEmpty && hazards.isEmpty && preflight.isEmpty }
 

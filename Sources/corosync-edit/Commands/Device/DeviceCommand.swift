@@ -57,10 +57,9 @@ struct DeviceAddCommand: ChangingCommand {
     let warnings = try DeviceChecks(workspace: workspace, output: output)
       .require(settings, isNew: true, change)
     let steps = DeviceSteps(workspace)
-    var runner = ChangeRunner(workspace, change, output)
-    runner.beforehand =
-      steps.beforeAdding(host, usesCertificates: settings.encryption != .off) + warnings
-    try runner.run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
+    let notes = steps.beforeAdding(host, usesCertificates: settings.encryption != .off) + warnings
+    try ChangeRunner(workspace, change, output, beforehand: notes)
+      .run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
     if change.output == nil { console.note(steps.afterAdding(isDone: !change.dryRun)) }
   }
 }
@@ -104,9 +103,8 @@ struct DeviceSetCommand: ChangingCommand {
     settings.hostAddresses = host.map { HostNames.addresses(of: $0) } ?? []
     let warnings = try DeviceChecks(workspace: workspace, output: output).require(settings, change)
     let steps = DeviceSteps(workspace)
-    var runner = ChangeRunner(workspace, change, output)
-    runner.beforehand = warnings
-    try runner.run(.operations([SetDevice(settings)]))
+    try ChangeRunner(workspace, change, output, beforehand: warnings).run(
+      .operations([SetDevice(settings)]))
     if change.output == nil { console.note(steps.afterChanging(settings, isDone: !change.dryRun)) }
   }
 }
@@ -147,9 +145,8 @@ struct DeviceRemoveCommand: ChangingCommand {
     let removal = isGone ? [] : [RemoveDevice(restoringTwoNode: twoNode)]
     let left = try TwoNodesLeft(
       after: removal, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
-    var runner = ChangeRunner(workspace, change, output)
-    runner.beforehand = left?.notes ?? []
-    try runner.run(.operations(removal))
+    try ChangeRunner(workspace, change, output, beforehand: left?.notes ?? []).run(
+      .operations(removal))
     if let services {
       try services.remove()
     } else if change.output == nil, !withService {

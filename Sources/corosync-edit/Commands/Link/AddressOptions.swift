@@ -75,9 +75,7 @@ struct AddressOptions: ParsableArguments {
     in network: IPNetwork, _ workspace: Workspace, _ reach: NodeReach, _ console: Console
   ) throws -> [NodeID: String] {
     guard let state = try workspace.clusterState(), state.joined.count > 1 else { return [:] }
-    var options = EditOptions()
-    options.reach = reach
-    let others = try workspace.editor(options, console: console)
+    let others = try workspace.editor(EditOptions(reach: reach), console: console)
       .otherNodes(seesCluster: false).nodes
     let machines =
       others.map { ($0.id, $0.addresses) } + [(state.localNode, NetworkInterfaces.addresses())]
@@ -112,9 +110,4 @@ struct AddressOptions: ParsableArguments {
   }
 }
 
-extension LinkNumber: ExpressibleByArgument {
-  public init?(argument: String) {
-    guard let number = UInt8(argument) else { return nil }
-    self.init(rawValue: number)
-  }
-}
+extension LinkNumber: ExpressibleByArgument {}

@@ -78,9 +78,7 @@ struct LinkAddCommand: ChangingCommand {
         allowsHostNames: keepNames
       ).edits(in: index)
     }
-    var runner = ChangeRunner(workspace, change, output)
-    runner.beforehand = notes
-    try runner.run(.operations([addition]))
+    try ChangeRunner(workspace, change, output, beforehand: notes).run(.operations([addition]))
   }
 }
 

@@ -1,6 +1,5 @@
 import ArgumentParser
 import CorosyncConf
-import CorosyncRuntime
 import CorosyncSafeEdit
 
 struct NodeAddCommand: ChangingCommand {

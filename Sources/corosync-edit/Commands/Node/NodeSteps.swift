@@ -170,10 +170,10 @@ struct NodeSteps {
   /// The host name of a node's machine; nil if the machine can't be asked.
   func hostName(of id: NodeID?, by nodes: NodeOptions) -> String? {
     // A file that no daemon here uses may have the addresses of another network.
-    guard workspace.cluster != nil else { return nil }
-    var options = EditOptions()
-    options.reach = nodes.reach(for: console)
-    guard occasion != nil, let node = configuration.node(id) else { return nil }
+    guard workspace.cluster != nil, occasion != nil, let node = configuration.node(id) else {
+      return nil
+    }
+    let options = EditOptions(reach: nodes.reach(for: console))
     let report = workspace.editor(options, console: console).reports(of: [node]).first
     return try? report?.get().hostName
   }
