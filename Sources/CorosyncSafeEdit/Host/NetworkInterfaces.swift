@@ -22,13 +22,13 @@ package enum NetworkInterfaces {
 /// Returns the IP addresses of sockets in their order, without duplicates.
 func distinctAddresses(of sockets: [UnsafeMutablePointer<sockaddr>?]) -> [IPAddress] {
   sockets.reduce(into: []) { found, socket in
-    if let address = socket.flatMap({ address($0) }), !found.contains(address) {
+    if let address = socket.flatMap(ipAddress(of:)), !found.contains(address) {
       found.append(address)
     }
   }
 }
 
-private func address(_ socket: UnsafeMutablePointer<sockaddr>) -> IPAddress? {
+func ipAddress(of socket: UnsafeMutablePointer<sockaddr>) -> IPAddress? {
   switch Int32(socket.pointee.sa_family) {
   case AF_INET:
     socket.withMemoryRebound(to: sockaddr_in.self, capacity: 1) {

@@ -42,10 +42,7 @@ public struct SSHTarget: Hashable, Sendable, CustomStringConvertible {
 
   private static func isPlain(_ text: some StringProtocol, besides others: String) -> Bool {
     !text.isEmpty && !text.hasPrefix("-")
-      && text.utf8.allSatisfy { byte in
-        (0x30...0x39).contains(byte) || (0x41...0x5A).contains(byte & ~0x20)
-          || others.utf8.contains(byte)
-      }
+      && text.utf8.allSatisfy { $0.isAlphanumeric || others.utf8.contains($0) }
   }
 
   public var description: String {

@@ -78,17 +78,10 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
   }
 
   private static func prefixLength(_ mask: UnsafeMutablePointer<sockaddr>?) -> Int {
-    guard let mask else { return 0 }
-    switch Int32(mask.pointee.sa_family) {
-    case AF_INET:
-      return mask.withMemoryRebound(to: sockaddr_in.self, capacity: 1) {
-        $0.pointee.sin_addr.s_addr.nonzeroBitCount
-      }
-    case AF_INET6:
-      return mask.withMemoryRebound(to: sockaddr_in6.self, capacity: 1) {
-        withUnsafeBytes(of: $0.pointee.sin6_addr) { $0.reduce(0) { $0 + $1.nonzeroBitCount } }
-      }
-    default: return 0
+    switch mask.flatMap(ipAddress(of:)) {
+    case .v4(let bits): bits.nonzeroBitCount
+    case .v6(let bits): bits.nonzeroBitCount
+    case nil: 0
     }
   }
 }
