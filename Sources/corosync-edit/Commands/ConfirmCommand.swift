@@ -66,11 +66,16 @@ extension DecidingCommand {
     let entry: JournalEntry?
     do throws(SafeEditError) {
       entry = try editor.decide(decision)
-    } catch .objected(let objections) {
-      console.complain(objections.flatMap(\.lines))
-      throw ExitStatus.refused.code
-    } catch .nodeRefused(let node, let reason) {
-      throw Failure(.refused, "\(escaped(node)): \(escaped(reason))")
+    } catch {
+      // Swift 6.3 crashes on two `catch` clauses with these patterns.
+      switch error {
+      case .objected(let objections):
+        console.complain(objections.flatMap(\.lines))
+        throw ExitStatus.refused.code
+      case .nodeRefused(let node, let reason):
+        throw Failure(.refused, "\(escaped(node)): \(escaped(reason))")
+      default: throw error
+      }
     }
     guard let entry else {
       throw Failure(
