@@ -19,7 +19,7 @@ extension JobTests {
       try lab.install()
     }
 
-    @Test(arguments: LabJob.allCases, Interruption.allCases)
+    @Test(arguments: LabJob.chosen, Interruption.allCases)
     func theSameCommandCompletesIt(_ job: LabJob, by interruption: Interruption) throws {
       var step = 1
       while try isInterrupted(job, at: step, interruption) { step += 1 }

@@ -11,6 +11,12 @@ enum LabJob: String, CaseIterable, Sendable {
   case create =
     "create demo --node uno=10.10.0.1 --node dos=10.10.0.2 --node tres=10.10.0.3 --start"
 
+  /// All jobs, or those whose command begins with `COROSYNC_EDIT_JOB`.
+  static var chosen: [LabJob] {
+    let start = getenv("COROSYNC_EDIT_JOB").map { String(cString: $0) } ?? ""
+    return allCases.filter { $0.rawValue.hasPrefix(start) }
+  }
+
   var words: [String] { rawValue.split(separator: " ").map(String.init) + ["--yes"] }
 
   /// The nodes that are a cluster before the job.
