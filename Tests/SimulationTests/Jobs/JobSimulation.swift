@@ -24,6 +24,9 @@ final class JobSimulation: Sendable {
 
     /// The number of commands that may have worked on the job.
     var runners = 0
+
+    /// The nodes that were away when the job began, and so took no part in it.
+    var absent: [Int] = []
     var failures: [String] = []
   }
 
@@ -157,7 +160,12 @@ final class JobSimulation: Sendable {
       return live.cluster == nil ? nil : live.editor(options, observer: Person(world: world))
     }
     switch command {
-    case .job: return try runner().run(job.request)
+    case .job:
+      let prepared = try runner().prepare(job.request)
+      let ids = prepared.context.machines.map { Int($0.id) - 1 }
+      let absent = (0..<job.count).filter { !ids.contains($0) }
+      knowledge.withLock { $0.absent = Array(Set($0.absent + absent)).sorted() }
+      return try prepared.run()
     case .recover: return try runner().resume()
     case .recoverBack: return try runner().resume(.back)
     case .set: _ = try editor()?.run(request)
@@ -184,11 +192,26 @@ final class JobSimulation: Sendable {
     }
   }
 
+  /// The machines that take part in the job.
+  private var present: [Node] {
+    let absent = knowledge.withLock { $0.absent }
+    return nodes.filter { !absent.contains($0.number) }
+  }
+
+  /// Gives the key and the file to the nodes that were away, as the job advises.
+  private func supplyAbsentNodes() {
+    guard let source = present.first else { return }
+    for node in knowledge.withLock({ $0.absent }) {
+      nodes[node].files.put(Node.file, source.content)
+      nodes[node].files.put(Node.key, source.files.bytes(at: Node.key) ?? [])
+    }
+  }
+
   private func untruth(of result: JobOutcome.Result?) -> String? {
     switch result {
     case .done:
       // A service that was running ends with the power of its machine.
-      nodes.allSatisfy(\.isUp) ? job.missingPart(on: nodes) : nil
+      nodes.allSatisfy(\.isUp) ? job.missingPart(on: present) : nil
     case .rolledBack, nil: changedMachine
     case .uncertain, .closed, .dryRun: nil
     }
@@ -206,6 +229,7 @@ final class JobSimulation: Sendable {
     // An idle agent whose node was forgotten ends after an hour.
     simulation.wait(director, most: .seconds(4000))
     for node in nodes where isSynchronized { node.files.losePower(keepingNames: false) }
+    supplyAbsentNodes()
     var (failures, results) = knowledge.withLock { ($0.failures, $0.results) }
     let missing = job.missingPart(on: nodes)
     if let missing, results.contains(.done) { failures.append("\"done\" was told, and \(missing)") }
