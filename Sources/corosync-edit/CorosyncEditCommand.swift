@@ -52,7 +52,7 @@ struct CorosyncEditCommand: ParsableCommand {
   /// If the results can't be written, the code is at least 2, the one for file errors.
   static func main() {
     StandardOutput.reserveNumbers()
-    ProgramFile.useThisProcess()
+    OwnExecutable.useThisProcess()
     Signals.begin()
     // Swift needs /proc: it reads the arguments there, and its threads end the program if they
     // can't read their state there.
@@ -80,7 +80,7 @@ struct CorosyncEditCommand: ParsableCommand {
         console.output(bytes: Array(script.utf8))
         return ExitStatus.done.rawValue
       }
-      try MemberCommand.relay(arguments)
+      try RunOnMember.relay(arguments)
       var command = try parsed(arguments)
       if let command = command as? any PrintingCommand {
         console = command.console
@@ -91,7 +91,7 @@ struct CorosyncEditCommand: ParsableCommand {
           }
         }
       }
-      if command is any LookingCommand { WorkingNotice.begin(console) }
+      if command is any ReadOnlyCommand { WorkingNotice.begin(console) }
       do {
         try command.run()
       } catch let error as ValidationError {

@@ -16,7 +16,7 @@ struct CallThreadTests {
   @Test("a caller whose deadline passes goes on, and so does the next operation")
   func abandoned() throws {
     let thread = CallThread()
-    let release = try Signal()
+    let release = try ThreadWakeup()
     #expect(throws: RuntimeError.deadlinePassed(site: reload, wasSent: true)) {
       try thread.perform(within: short) { [reload] (_, policy) throws(RuntimeError) in
         try policy.run(reload) {
@@ -33,8 +33,8 @@ struct CallThreadTests {
   @Test("nothing is begun for a caller who has given up")
   func notBegun() throws {
     let thread = CallThread()
-    let release = try Signal()
-    let isOver = try Signal()
+    let release = try ThreadWakeup()
+    let isOver = try ThreadWakeup()
     let wasCalled = Mutex(false)
     #expect(throws: RuntimeError.self) {
       try thread.perform(within: short) { [reload] (_, policy) throws(RuntimeError) in
@@ -57,7 +57,7 @@ struct CallThreadTests {
   @Test("an operation waits behind a connection that is being opened, and is then carried out")
   func behindConnection() throws {
     let thread = CallThread()
-    let release = try Signal()
+    let release = try ThreadWakeup()
     let site = CallSite(.cmapInitialize)
     #expect(throws: RuntimeError.deadlinePassed(site: site, wasSent: true)) {
       try thread.perform(within: short) { (_, policy) throws(RuntimeError) in

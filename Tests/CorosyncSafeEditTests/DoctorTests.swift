@@ -43,11 +43,12 @@ struct DoctorTests {
   private static func causes(_ machine: MachineState) -> [Cause] {
     let others = (1...2).map { (number: UInt32) in
       let state = Self.state(number, file: machine.report.file)
-      return Examination.Other(
+      return MachineCheckInput.Other(
         label: state.report.hostName, report: state.report, state: state, asked: 999...1001)
     }
     return Diagnosis(
-      Examination(machine.report, state: machine, asked: 999...1001, others: others, isHere: true)
+      MachineCheckInput(
+        machine.report, state: machine, asked: 999...1001, others: others, isHere: true)
     ).causes
   }
 
@@ -209,18 +210,18 @@ struct DoctorTests {
   @Test(arguments: 0..<3) func theKeyOfMostMembersIsRight(index: Int) {
     var members = ["a", "b", "a"].enumerated().map { index, key in
       let report = Self.state(UInt32(index + 1), key: key).report
-      return Examination.Other(label: report.hostName, report: report)
+      return MachineCheckInput.Other(label: report.hostName, report: report)
     }
     let machine = members.remove(at: index).report
-    let causes = Diagnosis(Examination(machine, others: members, isHere: true)).causes
+    let causes = Diagnosis(MachineCheckInput(machine, others: members, isHere: true)).causes
     #expect(causes.map(\.kind) == (index == 1 ? [.keyDiffers] : []), "\(causes)")
     #expect(causes.flatMap(\.commands) == (index == 1 ? ["corosync-edit key renew"] : []))
   }
 
   /// Diagnoses tres beside uno, a member with the usual file.
   private static func causes(besideUno machine: MachineReport) -> [Cause] {
-    let uno = Examination.Other(label: "uno", report: state(1).report)
-    return Diagnosis(Examination(machine, others: [uno], isHere: true)).causes
+    let uno = MachineCheckInput.Other(label: "uno", report: state(1).report)
+    return Diagnosis(MachineCheckInput(machine, others: [uno], isHere: true)).causes
   }
 
   @Test func aWorkingMemberIsNeverToldToStop() {
@@ -299,7 +300,7 @@ struct DoctorTests {
        3: 00000000:151E 00000000:0000 07 00000000:00000000 00:00000000 00000000     0        0 13 2 0
        4: 00000000:0035 00000000:0000 07 00000000:00000000 00:00000000 00000000     0        0 14 2 0
       """
-    let sockets = PortHolder.sockets(
+    let sockets = ProgramOnPort.sockets(
       in: table, at: [5405, 5406], on: [IPAddress("10.0.0.3")].compactMap(\.self))
     #expect(sockets.map(\.port) == [5405, 5406])
     #expect(sockets.map(\.inode) == [11, 13])

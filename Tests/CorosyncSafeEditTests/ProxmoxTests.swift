@@ -261,7 +261,7 @@ import Testing
 
   @Test func aNodeWhoseCopyCannotBeReadIsNamed() throws {
     var bench = try Bench(onPmxcfs: true)
-    bench.options.copyReader = NodeCopyReader { _, nodes, _ in
+    bench.options.copyReader = ProxmoxCopyReader { _, nodes, _ in
       nodes.map { .failure(UnreachableNode(label: $0.label, reason: "no route", advice: nil)) }
     }
     #expect(

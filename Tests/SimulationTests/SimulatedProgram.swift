@@ -18,13 +18,13 @@ struct SimulatedProgram: Sendable {
   /// Its process id on the node, which no other program has.
   var process: Int32 { Int32(100 + number) }
 
-  func live(command: String, needsCluster: Bool = false) throws(StoreError) -> LiveConfiguration {
+  func live(command: String, needsCluster: Bool = false) throws(StoreError) -> StoreAndDaemon {
     let store = try ConfigurationStore(
       path: Node.file, state: stateDirectory(at: nil),
       process: ProcessFacts(id: process, command: command, node: "node\(node + 1)"),
       backend: .directory, clock: self)
     let isRunning = world.state.withLock { $0.nodes[node].corosync.isRunning }
-    return LiveConfiguration(store, isRunning || !needsCluster ? self : nil, on: self)
+    return StoreAndDaemon(store, isRunning || !needsCluster ? self : nil, on: self)
   }
 
   func guardChange(_ id: EntryID?) -> Bool {
@@ -76,7 +76,7 @@ extension SimulatedProgram: Machine {
   func hostKeys(of node: String) -> [String] { [] }
 
   func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
-    -> NodeProcess
+    -> PipedProcess
   {
     let target = Int((node?.rawValue ?? 1) - 1)
     guard world.step(number, "start an agent") else { throw Errno.noSuchProcess }
@@ -94,7 +94,7 @@ extension SimulatedProgram: Machine {
       if !isReached { state.closePipe(pipe, .answering) }
       return pipe
     }
-    return NodeProcess(
+    return PipedProcess(
       NodeChannel(SimulatedStream(program: self, pipe: pipe, side: .asking), on: self))
   }
 
@@ -112,7 +112,7 @@ extension SimulatedProgram: Machine {
     }
   }
 
-  func startGuard(of id: EntryID, state: FilePath) -> any ChangeWatcher {
+  func startGuard(of id: EntryID, state: FilePath) -> any RunningGuard {
     world.state.withLock { state in
       // Only after another change has had a guard can two changes be open.
       guard state.watchers.contains(where: { $0.id != id }), !state.programs[number].isDead,
@@ -154,7 +154,7 @@ extension SimulatedProgram: Machine {
 }
 
 /// The guard of a change, started again when it is killed, as long as the program that started it lives.
-private struct SimulatedWatcher: ChangeWatcher {
+private struct SimulatedWatcher: RunningGuard {
   let program: SimulatedProgram
   let index: Int
 

@@ -149,7 +149,7 @@ extension Catalogue {
 
   private static let addedLimit = "if there was none, it counts from the next start on"
 
-  private static func pollPeriod() -> CatalogueEntry {
+  private static func pollPeriod() -> CatalogueKeyDefinition {
     entry("poll_period", .uint64, "Interval of the check.")
       .since(1, 99, 0)
       .wanted(.string)
@@ -160,7 +160,7 @@ extension Catalogue {
       .source("mon.c mon_config_changed; wd.c wd_resource_create")
   }
 
-  private static func recovery() -> CatalogueEntry {
+  private static func recovery() -> CatalogueKeyDefinition {
     entry("recovery", .string, "What to do when the resource has failed.")
       .accepts(.words("watchdog", "quit", "reboot", "shutdown", "none"), else: .unchecked)
       .live()

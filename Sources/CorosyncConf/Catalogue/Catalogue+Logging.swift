@@ -79,7 +79,7 @@ extension Catalogue {
   /// The keys that `logging` and its subsections share.
   private static func destinations(
     _ section: String, prefix: String, defaults: KeyPath<Absence, CatalogueKey.DefaultValue>
-  ) -> [CatalogueEntry] {
+  ) -> [CatalogueKeyDefinition] {
     func absent(_ value: String) -> CatalogueKey.DefaultValue {
       Absence(own: .literal(value))[keyPath: defaults]
     }
@@ -140,8 +140,8 @@ extension Catalogue {
   /// In `logging` itself the old name has no effect since 2.3.6, because the daemon overrides it
   /// with the value or the default of the new key.
   private static func former(
-    _ entry: CatalogueEntry, of name: String, in section: String
-  ) -> CatalogueEntry {
+    _ entry: CatalogueKeyDefinition, of name: String, in section: String
+  ) -> CatalogueKeyDefinition {
     let replacement = "\(section).\(name)"
     guard section == "logging" else {
       return entry.deprecated(nil, use: replacement, "works, with a warning")
@@ -152,14 +152,14 @@ extension Catalogue {
     .effect(.live, .since(2, 3, 6, .none))
   }
 
-  private static func destination(_ name: String, _ summary: String) -> CatalogueEntry {
+  private static func destination(_ name: String, _ summary: String) -> CatalogueKeyDefinition {
     entry(name, .string, summary)
       .accepts(.words("yes", "no", "on", "off"), else: .refusedAtStart)
       .live()
       .source("logconfig.c corosync_main_config_log_destination_set")
   }
 
-  private static func threshold(_ name: String, _ summary: String) -> CatalogueEntry {
+  private static func threshold(_ name: String, _ summary: String) -> CatalogueKeyDefinition {
     entry(name, .string, summary)
       .accepts(.words(priorities, ignoringCase: true), else: .refusedAtStart)
       .live()
@@ -300,7 +300,7 @@ extension Catalogue {
     }
 }
 
-extension CatalogueEntry {
+extension CatalogueKeyDefinition {
   /// Marks a key that no release of corosync has read.
   fileprivate consuming func ofOpenAIS() -> Self {
     sinceUnnumbered("openais 0.80")

@@ -7,7 +7,7 @@ public enum Catalogue {
   public static let keys: [CatalogueKey] = tables.joined().enumerated()
     .map { CatalogueKey($1, number: $0) }
 
-  private static var tables: [[CatalogueEntry]] {
+  private static var tables: [[CatalogueKeyDefinition]] {
     [
       totem, totemCrypto, totemTimers, totemKnet, totemLegacy, interface, member, nodelist, node,
       quorum, device, deviceNet, heuristics, deviceDisk, logging, subsystem, loggingDaemon, uidgid,
@@ -34,7 +34,7 @@ public enum Catalogue {
   /// - Returns: nil if the section does not accept the name.
   public static func key(_ name: String, inSection path: String) -> CatalogueKey? {
     let name = name.utf8
-    return FileSection.named(path)?.key(name.span)
+    return SectionPathFacts.named(path)?.key(name.span)
   }
 
   /// The entry for a name in the daemon's map; nil if no key of a file is stored under this name.

@@ -4,13 +4,13 @@
 /// see ``origin`` and ``retirement``. Source: the daemon's parser and the functions named in
 /// ``source``, corosync.conf(5), votequorum(5), corosync-qdevice(8), cmap_keys(7).
 public final class CatalogueKey: Sendable {
-  private let entry: CatalogueEntry
+  private let entry: CatalogueKeyDefinition
   let number: Int
 
   /// The marks that every line with this key gets; a rule skips a file that lacks its mark.
   let marks: KeyFeatures
 
-  init(_ entry: CatalogueEntry, number: Int) {
+  init(_ entry: CatalogueKeyDefinition, number: Int) {
     self.entry = entry
     self.number = number
     marks = KeyFeatures(entry)

@@ -88,7 +88,9 @@ extension Catalogue {
   ]
 
   /// The section with a path; nil if the catalogue does not have it.
-  public static func section(_ path: String) -> CatalogueSection? { FileSection.named(path)?.known }
+  public static func section(_ path: String) -> CatalogueSection? {
+    SectionPathFacts.named(path)?.known
+  }
 }
 
 /// The rules by which the daemon's parser stores the keys of a section.
@@ -137,13 +139,13 @@ enum ParserSectionKind: Int, Sendable, CaseIterable {
   }
 
   /// The rules for the keys whose values the parser checks or converts.
-  var valueRules: ValueRules { Self.valueRules[rawValue] }
+  var valueRules: SectionValueReaders { Self.valueRules[rawValue] }
 
-  private static let valueRules: [ValueRules] = {
+  private static let valueRules: [SectionValueReaders] = {
     var keys: [[CatalogueKey]] = allCases.map { _ in [] }
     for key in Catalogue.keys {
       if let handler = byPath[key.section] { keys[handler.rawValue].append(key) }
     }
-    return keys.map { ValueRules($0) }
+    return keys.map { SectionValueReaders($0) }
   }()
 }

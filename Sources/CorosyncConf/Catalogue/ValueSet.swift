@@ -45,9 +45,9 @@ public indirect enum ValueSet: Sendable, Hashable {
     switch self {
     case .anything: true
     case .number(let min, let max):
-      WholeNumber(text.utf8).map { $0.isWithin(min, max) } ?? false
+      CIntegerParser(text.utf8).map { $0.isWithin(min, max) } ?? false
     case .anyBaseNumber(let min, let max):
-      WholeNumber(anyBase: text.utf8).map { $0.isWithin(min, max) } ?? false
+      CIntegerParser(anyBase: text.utf8).map { $0.isWithin(min, max) } ?? false
     case .fraction: Double(text) != nil
     case .words(let words, let ignoringCase):
       ignoringCase
@@ -86,7 +86,7 @@ public indirect enum ValueSet: Sendable, Hashable {
   private static func areNodeIDs(_ text: String) -> Bool {
     let parts = text.split(separator: " ")
     return !parts.isEmpty
-      && parts.allSatisfy { WholeNumber($0.utf8)?.isWithin(1, UInt64(UInt32.max)) ?? false }
+      && parts.allSatisfy { CIntegerParser($0.utf8)?.isWithin(1, UInt64(UInt32.max)) ?? false }
   }
 
   private static func isHardwareAddress(_ text: String) -> Bool {
@@ -110,7 +110,7 @@ enum DSCPValue {
   /// The code point that a number or name stands for; nil if there is none.
   static func read(_ text: ArraySlice<UInt8>) -> UInt8? {
     if let number = names[text] { return named[number].value }
-    guard let number = WholeNumber(anyBase: text), number.isWithin(0, limit) else { return nil }
+    guard let number = CIntegerParser(anyBase: text), number.isWithin(0, limit) else { return nil }
     return UInt8(number.magnitude)
   }
 
@@ -127,7 +127,7 @@ enum DSCPValue {
 ///
 /// The number has to be the whole text. There can be blanks (vertical tab and form feed included)
 /// and one sign before the digits, but nothing behind them.
-struct WholeNumber: Sendable, Hashable {
+struct CIntegerParser: Sendable, Hashable {
   let isNegative: Bool
   let magnitude: UInt64
 

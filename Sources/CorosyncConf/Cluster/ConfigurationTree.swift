@@ -48,7 +48,7 @@ public enum ConfigurationTree: Sendable, Hashable {
 }
 
 /// The name of a member in a JSON object.
-struct MemberName: CodingKey {
+struct JSONMemberName: CodingKey {
   let stringValue: String
   var intValue: Int? { nil }
 
@@ -72,9 +72,9 @@ extension ConfigurationTree: Encodable {
       for element in elements { try container.encode(element) }
     case .section(let members):
       // The depth is limited by the parts that a name in the map can have: 127.
-      var container = encoder.container(keyedBy: MemberName.self)
+      var container = encoder.container(keyedBy: JSONMemberName.self)
       for member in members {
-        try container.encode(member.tree, forKey: MemberName(stringValue: member.name))
+        try container.encode(member.tree, forKey: JSONMemberName(stringValue: member.name))
       }
     }
   }

@@ -30,7 +30,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
   private func writing(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     guard path.last.selector == nil else { throw .notAKey(path) }
     let sections = index.sections(path.parent)
-    if let collected = CollectedKey(names: path.names) {
+    if let collected = MultiValueKey(names: path.names) {
       let lines = index.pairs(path)
       if lines.contains(where: { index.document[$0.value].elementsEqual(value.utf8) }) { return [] }
       if lines.count > 1 {
@@ -56,7 +56,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
   /// Throws if corosync ignores the new value because it uses another line of the same key: a line
   /// in a second node list, or a line with dots in the key's name.
   package func requireEffect(in candidate: Configuration) throws(EditError) {
-    guard CollectedKey(names: path.names) == nil, let line = candidate.index.pair(path) else {
+    guard MultiValueKey(names: path.names) == nil, let line = candidate.index.pair(path) else {
       return
     }
     let projection = candidate.projection

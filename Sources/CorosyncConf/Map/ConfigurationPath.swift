@@ -282,7 +282,7 @@ extension ConfigurationPath {
 }
 
 /// A key that can have several values, one in each line, such as `uidgid.uid`.
-package struct CollectedKey {
+package struct MultiValueKey {
   private let name: String
 
   /// Finds a key by its path without selectors; nil if the key has only one value.

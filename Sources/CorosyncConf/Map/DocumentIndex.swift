@@ -24,7 +24,7 @@ public struct DocumentIndex: Sendable {
   public init(_ document: Document) { self.init(document, document.fileSections) }
 
   /// Indexes a document whose sections were already looked up in the catalogue.
-  init(_ document: Document, _ sections: [FileSection]) {
+  init(_ document: Document, _ sections: [SectionPathFacts]) {
     self.document = document
     var pairs = [[Int]](repeating: [], count: document.sections.count)
     for (index, line) in document.lines.enumerated() where line.kind == .pair {
@@ -123,7 +123,7 @@ public struct DocumentIndex: Sendable {
   /// If the daemon merges several sections, the last one with the key counts.
   public func pair(_ path: ConfigurationPath) -> Line? {
     guard path.last.selector == nil else { return nil }
-    if CollectedKey(names: path.names) != nil { return pairs(path).last }
+    if MultiValueKey(names: path.names) != nil { return pairs(path).last }
     for section in sections(path.parent).reversed() {
       if let line = pair(path.last.name, inSection: section) { return line }
     }
@@ -134,7 +134,7 @@ public struct DocumentIndex: Sendable {
   public func pairs(_ path: ConfigurationPath) -> [Line] {
     guard path.last.selector == nil else { return [] }
     let lines = sections(path.parent).flatMap { pairs(path.last.name, inSection: $0) }
-    guard let chosen = CollectedKey(names: path.names)?.value(chosenBy: path) else { return lines }
+    guard let chosen = MultiValueKey(names: path.names)?.value(chosenBy: path) else { return lines }
     return lines.filter { document[$0.value].elementsEqual(chosen.utf8) }
   }
 
@@ -148,7 +148,7 @@ public struct DocumentIndex: Sendable {
     switch selector {
     case .position(let position):
       sections.indices.contains(position) ? [sections[position]] : []
-    case .value(let key, let value) where CollectedKey(names: "\(names).\(key)") != nil:
+    case .value(let key, let value) where MultiValueKey(names: "\(names).\(key)") != nil:
       sections.filter { section in
         pairs(key, inSection: section).contains { document[$0.value].elementsEqual(value.utf8) }
       }
@@ -207,7 +207,7 @@ public struct DocumentIndex: Sendable {
     while let (section, path) = open.popLast() {
       let names = path.names
       let lines = countingPairs(inSection: section) {
-        CollectedKey(names: "\(names).\(document.text($0))") != nil
+        MultiValueKey(names: "\(names).\(document.text($0))") != nil
       }
       for line in lines {
         let key = document.text(line.name)
@@ -226,7 +226,7 @@ public struct DocumentIndex: Sendable {
   fileprivate func values(ofKey path: ConfigurationPath) -> [FoundValue] {
     guard path.last.selector == nil else { return [] }
     let key = path.last.name
-    if let collected = CollectedKey(names: path.names) {
+    if let collected = MultiValueKey(names: path.names) {
       let lines = pairs(path)
       return lines.map { line in
         let chosen = lines.count == 1 ? path : collected.path(of: document.text(line.value), path)

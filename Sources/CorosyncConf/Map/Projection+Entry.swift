@@ -120,7 +120,7 @@ extension Projection.Entry: CustomStringConvertible {
 }
 
 /// The keys and problems that a reader has found so far.
-struct EntryStore {
+struct PartialProjection {
   /// The most bytes in a name that the daemon builds itself; it cuts off the rest.
   static let builtNameLimit = 254
 

@@ -25,7 +25,7 @@ public struct Projection: Sendable {
   let release: Release
 
   /// The path and catalogue entry of each section, by its index in ``Document/sections``.
-  let sections: [FileSection]
+  let sections: [SectionPathFacts]
 
   /// The index in ``entries`` of each key of the catalogue.
   ///
@@ -44,7 +44,7 @@ public struct Projection: Sendable {
     _ document: Document, uidgidFiles: [UidgidFile] = [], users: UserLookup = .unchecked,
     knet: KnetLibrary = .debian12
   ) {
-    var reader = ConfigurationReader(document, users: users, knet: knet)
+    var reader = ProjectionBuilder(document, users: users, knet: knet)
     reader.run()
     var store = reader.store
     var refusal = Refusal.first(in: document, values: store.problems, source: .main)

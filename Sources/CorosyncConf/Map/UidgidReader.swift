@@ -5,9 +5,9 @@ struct UidgidReader {
   private let document: Document
   private let source: Projection.Source
   private let users: UserLookup
-  private(set) var store: EntryStore
+  private(set) var store: PartialProjection
 
-  init(_ document: Document, file: Int, users: UserLookup, store: EntryStore) {
+  init(_ document: Document, file: Int, users: UserLookup, store: PartialProjection) {
     self.document = document
     source = .uidgidFile(file)
     self.users = users
@@ -68,13 +68,14 @@ extension Item {
   /// Stores the user or group from a line of a `uidgid` section as allowed to connect.
   ///
   /// `name` is the key without the path of its section.
-  func storeAccess(_ name: ArraySlice<UInt8>, _ users: UserLookup, _ store: inout EntryStore) {
+  func storeAccess(_ name: ArraySlice<UInt8>, _ users: UserLookup, _ store: inout PartialProjection)
+  {
     let isUser = name.elementsEqual("uid".utf8)
     guard isUser || name.elementsEqual("gid".utf8) else {
       return store.report(problem(.uidgidItem, key: path, isAboutKey: true))
     }
     // A number is used as it is, even if no user or group has it. Anything else is a name.
-    let number = WholeNumber(value)?.signed.flatMap { UInt32(exactly: $0) }
+    let number = CIntegerParser(value)?.signed.flatMap { UInt32(exactly: $0) }
     switch number.map({ .id($0) }) ?? (isUser ? users.user : users.group)(Array(value)) {
     case .id(UInt32.max):
       store.report(problem(isUser ? .reservedUserID : .reservedGroupID, key: path))

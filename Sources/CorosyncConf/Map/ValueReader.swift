@@ -1,5 +1,5 @@
 /// The rules for those keys of a section whose values the daemon's parser checks or converts.
-final class ValueRules: Sendable {
+final class SectionValueReaders: Sendable {
   private let names: NameTable
   private let readers: [ValueReader]
 
@@ -43,7 +43,7 @@ struct ValueReader: Sendable {
       }
       return .string(Array(value))
     case (.uint64, _):
-      if let number = WholeNumber(value) { return .uint64(number.unsigned) }
+      if let number = CIntegerParser(value) { return .uint64(number.unsigned) }
       throw release.refusesBadUnsigned ? .unsignedInteger : .unsignedAborts
     case (_, .some):
       // The DSCP is the only number for which the parser checks more than the type.
@@ -59,7 +59,7 @@ struct ValueReader: Sendable {
   private static func integer<Number: FixedWidthInteger>(
     _ value: ArraySlice<UInt8>
   ) throws(ValueProblem.Kind) -> Number {
-    if let number = WholeNumber(value)?.signed.flatMap({ Number(exactly: $0) }) { return number }
+    if let number = CIntegerParser(value)?.signed.flatMap({ Number(exactly: $0) }) { return number }
     throw .integerRange(
       min: Int64(truncatingIfNeeded: Number.min), max: Int64(truncatingIfNeeded: Number.max))
   }

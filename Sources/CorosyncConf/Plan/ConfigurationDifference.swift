@@ -48,7 +48,7 @@ public struct ConfigurationDifference: Sendable {
 
   /// Compares two configurations; with `sections`, only in these top-level sections.
   public init(from old: Configuration, to new: Configuration, in sections: Set<String>? = nil) {
-    let (before, after) = (NamedEntries(old, sections), NamedEntries(new, sections))
+    let (before, after) = (ValuesByPath(old, sections), ValuesByPath(new, sections))
     lazy var secrets = new.secrets.including(old.secrets)
     var changes: [Change] = []
     for (name, entry) in after.entries where before.entries[name]?.value != entry.value {
@@ -68,12 +68,12 @@ public struct ConfigurationDifference: Sendable {
 }
 
 /// The entries of a configuration by readable names, such as `nodelist.node[nodeid=2].ring0_addr`.
-private struct NamedEntries {
-  let names: NodeNames
+private struct ValuesByPath {
+  let names: NodeKeyNamer
   let entries: [String: Projection.Entry]
 
   init(_ configuration: Configuration, _ sections: Set<String>?) {
-    let names = NodeNames(configuration)
+    let names = NodeKeyNamer(configuration)
     self.names = names
     let compared = configuration.projection.entries.filter { entry in
       let section = entry.key.description.prefix { $0 != "." }
@@ -123,15 +123,17 @@ struct DifferenceGrouper {
     case link(LinkNumber)
   }
 
-  private let before: NodeNames
-  private let after: NodeNames
+  private let before: NodeKeyNamer
+  private let after: NodeKeyNamer
 
   /// The group of each node that is added, removed or renumbered, by its selector, such as
   /// `nodeid=2`.
   private var nodes: [String: Group] = [:]
   private var kinds: [Group: Kind] = [:]
 
-  init(from old: Configuration, _ before: NodeNames, to new: Configuration, _ after: NodeNames) {
+  init(
+    from old: Configuration, _ before: NodeKeyNamer, to new: Configuration, _ after: NodeKeyNamer
+  ) {
     (self.before, self.after) = (before, after)
     findNodes(former: NodeMatcher(old.nodes))
     findLinks(from: old, to: new)
@@ -195,7 +197,7 @@ struct DifferenceGrouper {
 
   private func group(of change: Change) -> Group? {
     let parts = change.name.split(separator: ".")
-    if let selector = NodeNames.selector(in: change.name) {
+    if let selector = NodeKeyNamer.selector(in: change.name) {
       if let group = nodes[selector] { return group }
       guard let key = parts.last, key.hasPrefix("ring"), key.hasSuffix("_addr") else { return nil }
       return group(ofLink: key.dropFirst(4).dropLast(5))
@@ -223,7 +225,7 @@ struct DifferenceGrouper {
 }
 
 /// Names keys of nodes by the node's id instead of its position in the file.
-struct NodeNames {
+struct NodeKeyNamer {
   private static let prefix = "nodelist.node."
   private let selectors: [String: String]
 

@@ -14,7 +14,7 @@ struct VoteMigration {
 
   /// Returns the steps; empty if none are needed, or if none help.
   func steps() throws(MigrationError) -> [Migration.Step] {
-    var list = StepList(old.document)
+    var list = MigrationStepList(old.document)
     for (before, after) in zip([QuorumSettings(old)] + stages, stages) {
       let changes = changes(from: before, to: after)
       try list.add(CorosyncConf.list(changes.compactMap(\.title)), changes.map(\.operation))

@@ -12,13 +12,13 @@ public struct QuorumCluster: Sendable {
   /// The settings with which the nodes start.
   public let settings: QuorumSettings
 
-  private(set) var nodes: RunningNodes
+  private(set) var nodes: SimulatedNodeStates
 
   /// The groups of running nodes that see each other; empty if no node runs.
   ///
   /// A node is given by its place, which is its index in `settings.members`.
   private(set) var groups: [[Int]] = []
-  var device: QuorumDeviceServer?
+  var device: QnetdModel?
 
   /// The settings that the nodes read at their last start or reload.
   private var current: QuorumSettings
@@ -27,8 +27,8 @@ public struct QuorumCluster: Sendable {
   public init(_ settings: QuorumSettings) {
     self.settings = settings
     current = settings
-    nodes = RunningNodes(count: settings.members.count)
-    device = settings.deviceFault == nil ? settings.device.map { _ in QuorumDeviceServer() } : nil
+    nodes = SimulatedNodeStates(count: settings.members.count)
+    device = settings.deviceFault == nil ? settings.device.map { _ in QnetdModel() } : nil
   }
 
   /// Makes a cluster in which all nodes run, and see each other and the device.
@@ -162,7 +162,7 @@ extension QuorumCluster {
 
   /// Starts nodes of one group; `areAlone` is true if no other node of the group runs.
   private mutating func start(_ places: [Int], areAlone: Bool) {
-    let listed = Set(VotequorumRules(settings).listed.compactMap(\.self))
+    let listed = Set(VotequorumSettings(settings).listed.compactMap(\.self))
     let alike = Dictionary(grouping: places) { place in
       StartKind(votes: settings.members[place].votes, listed: listed.contains(place) ? place : nil)
     }
@@ -220,7 +220,7 @@ extension QuorumCluster {
 
   private mutating func askDevice(_ connected: Set<Int>, changed: Set<Int>) {
     guard let settings = current.device, var server = device else { return }
-    let view = QuorumDeviceServer.View(
+    let view = QnetdModel.View(
       groups: groups, connected: connected, changed: changed,
       quorate: Set(nodes.places.filter { nodes[$0]?.isQuorate == true }),
       ids: self.settings.members.map(\.id), waitsForAll: self.settings.waitForAll ?? false)

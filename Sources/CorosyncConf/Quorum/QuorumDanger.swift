@@ -89,7 +89,7 @@ extension QuorumSettings {
     guard isVoting, !isTwoNodeInEffect, effectiveTieBreaker == .off, device == nil else {
       return false
     }
-    let needed = QuorumCount.majority(of: VotequorumRules(self).expected)
+    let needed = QuorumCount.majority(of: VotequorumSettings(self).expected)
     let most = QuorumCount.majority(of: max(votesOfNodes, expectedVotes ?? 0))
     return most <= UInt32(UInt8.max) && 2 * needed > votesOfNodes
   }
@@ -103,7 +103,7 @@ extension QuorumSettings {
     let limit = QuorumSurvey.caseLimit(nodes: members.count, roles: roles.count)
     let sizes = 1...(members.count / 2)
     for size in sizes {
-      for kind in RoleCount.all(of: roles, total: size, limit: max(limit / sizes.count, 1)) {
+      for kind in NodeCountsByRole.all(of: roles, total: size, limit: max(limit / sizes.count, 1)) {
         let part = kind.nodes(of: roles)
         for (history, whole) in clusters {
           var cluster = whole

@@ -160,7 +160,7 @@ extension QuorumSettings {
 }
 
 /// A number of nodes for each role.
-struct RoleCount: Sendable, Hashable {
+struct NodeCountsByRole: Sendable, Hashable {
   var counts: [Int]
 
   var total: Int { counts.reduce(0, +) }
@@ -171,7 +171,7 @@ struct RoleCount: Sendable, Hashable {
   }
 
   /// Returns all combinations with `total` nodes, but at most `limit` of them.
-  static func all(of roles: [QuorumRole], total: Int, limit: Int) -> [RoleCount] {
+  static func all(of roles: [QuorumRole], total: Int, limit: Int) -> [NodeCountsByRole] {
     var partial: [(counts: [Int], left: Int)] = [([], total)]
     var room = roles.reduce(0) { $0 + $1.nodes.count }
     for role in roles {
@@ -185,6 +185,6 @@ struct RoleCount: Sendable, Hashable {
       }
       partial = next
     }
-    return partial.prefix(limit).map { RoleCount(counts: $0.counts) }
+    return partial.prefix(limit).map { NodeCountsByRole(counts: $0.counts) }
   }
 }

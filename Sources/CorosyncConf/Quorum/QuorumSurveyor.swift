@@ -26,7 +26,7 @@ struct QuorumSurveyor {
   mutating func failures() -> ([QuorumSurvey.Failure], lookedAt: Int) {
     var failures: [QuorumSurvey.Failure] = []
     for total in 0..<max(count, 1) {
-      let kinds = RoleCount.all(of: roles, total: total, limit: limit)
+      let kinds = NodeCountsByRole.all(of: roles, total: total, limit: limit)
       if failures.count + kinds.count > limit {
         isComplete = false
         return (failures, total - 1)
@@ -39,7 +39,7 @@ struct QuorumSurveyor {
     return (failures, max(count - 1, 0))
   }
 
-  private func failure(_ kind: RoleCount, losesDevice: Bool) -> QuorumSurvey.Failure {
+  private func failure(_ kind: NodeCountsByRole, losesDevice: Bool) -> QuorumSurvey.Failure {
     let lost = kind.nodes(of: roles)
     var cluster = running
     cluster.form([settings.ids.subtracting(lost)], device: losesDevice ? [] : nil)
@@ -53,9 +53,9 @@ struct QuorumSurveyor {
     var splits: [QuorumSurvey.Split] = []
     guard count > 1 else { return [] }
     for size in 1...(count / 2) {
-      var seen: Set<RoleCount> = []
-      for kind in RoleCount.all(of: roles, total: size, limit: limit) {
-        let mirrored = RoleCount(counts: zip(roles, kind.counts).map { $0.nodes.count - $1 })
+      var seen: Set<NodeCountsByRole> = []
+      for kind in NodeCountsByRole.all(of: roles, total: size, limit: limit) {
+        let mirrored = NodeCountsByRole(counts: zip(roles, kind.counts).map { $0.nodes.count - $1 })
         guard !(2 * size == count && seen.contains(mirrored)) else { continue }
         guard splits.count < limit else {
           isComplete = false
@@ -68,7 +68,7 @@ struct QuorumSurveyor {
     return splits
   }
 
-  private func split(_ kind: RoleCount) -> QuorumSurvey.Split {
+  private func split(_ kind: NodeCountsByRole) -> QuorumSurvey.Split {
     let small = kind.nodes(of: roles)
     let groups = [settings.ids.subtracting(small), small]
     var cluster = running
@@ -83,7 +83,7 @@ struct QuorumSurveyor {
     if roles.count == 1 && !settings.twoNode { return survivedOfEqualNodes() }
     var tried = 0
     for total in 1..<max(count, 1) {
-      for kind in RoleCount.all(of: roles, total: total, limit: limit) {
+      for kind in NodeCountsByRole.all(of: roles, total: total, limit: limit) {
         tried += 1
         guard tried < limit else {
           isComplete = false
@@ -97,7 +97,7 @@ struct QuorumSurveyor {
 
   func survivesSomeNode() -> Bool {
     count > 1
-      && RoleCount.all(of: roles, total: 1, limit: limit).contains {
+      && NodeCountsByRole.all(of: roles, total: 1, limit: limit).contains {
         failure($0, losesDevice: false).isSurvived
       }
   }
@@ -109,7 +109,7 @@ struct QuorumSurveyor {
     var (survived, lost) = (0, count)
     while lost - survived > 1 {
       let middle = (survived + lost) / 2
-      if failure(RoleCount(counts: [middle]), losesDevice: false).isSurvived {
+      if failure(NodeCountsByRole(counts: [middle]), losesDevice: false).isSurvived {
         survived = middle
       } else {
         lost = middle
@@ -123,10 +123,10 @@ struct QuorumSurveyor {
   /// Orders that lose the same number of nodes of each role are checked only once.
   mutating func survivedInARow() -> Int {
     guard running.hasQuorum else { return 0 }
-    var level = [RoleCount(counts: roles.map { _ in 0 }): running]
+    var level = [NodeCountsByRole(counts: roles.map { _ in 0 }): running]
     var tried = 0
     for survived in 0..<max(count - 1, 0) {
-      var next: [RoleCount: QuorumCluster] = [:]
+      var next: [NodeCountsByRole: QuorumCluster] = [:]
       for (lost, cluster) in level {
         for role in roles.indices where lost.counts[role] < roles[role].nodes.count {
           var kind = lost
@@ -154,7 +154,7 @@ struct QuorumSurveyor {
     guard count > 0 else { return nil }
     var tried = 0
     for total in 1...count {
-      for kind in RoleCount.all(of: roles, total: total, limit: limit) {
+      for kind in NodeCountsByRole.all(of: roles, total: total, limit: limit) {
         tried += 1
         guard tried <= limit else {
           isComplete = false

@@ -103,7 +103,7 @@ extension Votequorum {
       new.twoNode = false
     }
     let id = start.members[own].id
-    rules = VotequorumRules(
+    rules = VotequorumSettings(
       new, running: rules, startedWith: start, trackingBarrier: trackingBarrier,
       oldDeviceVotes: deviceVotes)
     let (votes, newExpected) = configured(of: new, id)

@@ -35,7 +35,7 @@ struct Votequorum: Sendable, Hashable {
   }
 
   private(set) var own: Int
-  var rules: VotequorumRules
+  var rules: VotequorumSettings
 
   /// The state of each node, by place; change everything but flags only through ``update(_:_:)``.
   private(set) var peers: [Peer]
@@ -55,7 +55,7 @@ struct Votequorum: Sendable, Hashable {
 
   init(own: Int, of settings: QuorumSettings) {
     self.own = own
-    rules = VotequorumRules(settings)
+    rules = VotequorumSettings(settings)
     peers = Array(repeating: Peer(), count: settings.members.count)
     deviceVotes = rules.deviceVotes
     isWaiting = rules.waitsForAll
@@ -142,7 +142,7 @@ struct Votequorum: Sendable, Hashable {
 /// The rules that the votequorum of a node follows after it has read its configuration.
 ///
 /// Source: the daemon's `votequorum_readconfig`.
-struct VotequorumRules: Sendable, Hashable {
+struct VotequorumSettings: Sendable, Hashable {
   let expected: UInt32
   let deviceVotes: UInt32
   let twoNode: Bool
@@ -163,7 +163,7 @@ struct VotequorumRules: Sendable, Hashable {
 
   /// The rules after a reload; options that are read only at a start keep their values.
   init(
-    _ settings: QuorumSettings, running: VotequorumRules, startedWith start: QuorumSettings,
+    _ settings: QuorumSettings, running: VotequorumSettings, startedWith start: QuorumSettings,
     trackingBarrier: UInt32, oldDeviceVotes: UInt32
   ) {
     var settings = settings

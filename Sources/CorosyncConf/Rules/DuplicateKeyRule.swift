@@ -44,7 +44,7 @@ enum DuplicateKeyRule: Rule {
     let path: String
     let name: String
 
-    init(_ key: FileKey, subsystem: ArraySlice<UInt8>?) {
+    init(_ key: KeyInSection, subsystem: ArraySlice<UInt8>?) {
       let isMerged = subsystem != nil || key.home.isMerged
       section = isMerged ? nil : key.section
       self.subsystem = subsystem
@@ -54,19 +54,21 @@ enum DuplicateKeyRule: Rule {
   }
 
   private static func subsystems(
-    _ keys: [FileKey], _ subject: RuleSubject
+    _ keys: [KeyInSection], _ subject: RuleSubject
   ) -> [Int: ArraySlice<UInt8>] {
     let names = keys.filter { $0.path == "logging.logger_subsys" && $0.name == "subsys" }
     let document = subject.document
     return Dictionary(names.map { ($0.section, document[$0.valueRange]) }) { $1 }
   }
 
-  private static func isReadBackwards(_ key: FileKey) -> Bool {
+  private static func isReadBackwards(_ key: KeyInSection) -> Bool {
     ["logging.logger_subsys", "logging.logging_daemon"].contains(key.path)
       && key.name != "subsys" && key.name != "name"
   }
 
-  private static func isSame(_ key: FileKey, _ other: FileKey, _ subject: RuleSubject) -> Bool {
+  private static func isSame(_ key: KeyInSection, _ other: KeyInSection, _ subject: RuleSubject)
+    -> Bool
+  {
     let document = subject.document
     return document[key.valueRange].elementsEqual(document[other.valueRange])
   }
@@ -76,7 +78,7 @@ enum DuplicateKeyRule: Rule {
   /// There is no repair if the daemon refuses the line that counts: the lost line is then surely
   /// the one that was meant.
   private static func finding(
-    _ pair: (lost: FileKey, counted: FileKey), isGood: Bool, _ subject: RuleSubject
+    _ pair: (lost: KeyInSection, counted: KeyInSection), isGood: Bool, _ subject: RuleSubject
   ) -> Diagnostic {
     let fixIts = subject.removingLines(
       [pair.lost.line], changesMap: false, "remove the line that does not count")

@@ -34,7 +34,7 @@ enum KeyOfOtherTransportRule: Rule {
 
   /// Returns true if another rule says more about the value.
   private static func isInvalid(
-    _ key: FileKey, _ known: CatalogueKey, _ subject: RuleSubject
+    _ key: KeyInSection, _ known: CatalogueKey, _ subject: RuleSubject
   ) -> Bool {
     let value = subject.document.text(key.valueRange)
     return known.constraints(in: subject.release).contains { $0.values.contains(value) == false }

@@ -8,7 +8,7 @@ enum KeyRenewalUnfinishedRule: Rule {
     fix: "Run \"corosync-edit recover\" on a member of the cluster.", source: "corosync-edit(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard let file = subject.totem.crypto.keyFile, NewKeyFile(path: file.value) != nil else {
+    guard let file = subject.totem.crypto.keyFile, TemporaryKeyFile(path: file.value) != nil else {
       return []
     }
     return oneFinding(

@@ -23,7 +23,7 @@ enum MisplacedKeyRule: Rule {
 
   /// Returns the sections that a key belongs to; nil if it belongs to none, or if more than two
   /// sections have a key with its name.
-  static func homes(of key: FileKey) -> [String]? {
+  static func homes(of key: KeyInSection) -> [String]? {
     if key.home.isFree { return nil }
     let known = key.path.isEmpty ? outermost[key.name] : sections[key.name]
     guard let homes = known ?? (isAddress(key.name) ? ["nodelist.node"] : nil),

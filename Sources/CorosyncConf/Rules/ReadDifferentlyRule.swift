@@ -14,7 +14,7 @@ enum ReadDifferentlyRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard let profile = subject.options.profile, profile.guide == nil else { return [] }
-    if profile == .proxmox { return ProxmoxReader.findings(in: subject.configuration) }
+    if profile == .proxmox { return ProxmoxMisreadLineFinder.findings(in: subject.configuration) }
     let document = subject.document
     let faults =
       [firstLineWithoutUTF8(in: document)].compactMap(\.self)

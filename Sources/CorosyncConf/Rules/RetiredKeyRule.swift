@@ -35,7 +35,7 @@ enum RetiredKeyRule: Rule {
   /// Returns false if the value only switches off something that no longer exists, or if another
   /// rule reports the key.
   private static func isWorthSaying(
-    _ known: CatalogueKey, _ key: FileKey, _ subject: RuleSubject
+    _ known: CatalogueKey, _ key: KeyInSection, _ subject: RuleSubject
   ) -> Bool {
     let value = subject.document.text(key.valueRange)
     // Other rules report these keys.
@@ -48,7 +48,7 @@ enum RetiredKeyRule: Rule {
   /// A key is renamed if the successor accepts the value in the same sense and is not set already.
   /// A `ringnumber` that can't be renamed gets no repair unless the section has a `linknumber`.
   private static func fixIts(
-    _ retirement: CatalogueKey.Retirement, _ known: CatalogueKey, _ key: FileKey,
+    _ retirement: CatalogueKey.Retirement, _ known: CatalogueKey, _ key: KeyInSection,
     _ places: KeysBySection, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
     let name = retirement.replacement?.split(separator: ".").last.map(String.init)
@@ -71,7 +71,7 @@ enum RetiredKeyRule: Rule {
 
   /// Returns true if a key that nothing reads can be renamed to its successor, with the same value.
   private static func saysTheSame(
-    _ known: CatalogueKey, _ key: FileKey, _ subject: RuleSubject
+    _ known: CatalogueKey, _ key: KeyInSection, _ subject: RuleSubject
   ) -> Bool {
     switch known.name {
     case "retransmits_before_loss", "fail_to_recv_const": return true

@@ -61,7 +61,7 @@ struct SectionsGrownTogether {
   let noun: String
 
   /// The keys of each original section; at least two lists with at least one key.
-  let parts: [[FileKey]]
+  let parts: [[KeyInSection]]
 
   /// True if there is only one way to split the section, and no other reason for the repeated keys.
   let isCertain: Bool
@@ -77,11 +77,11 @@ struct SectionsGrownTogether {
     }
   }
 
-  private init?(_ section: Int, _ keys: [FileKey], _ subject: RuleSubject) {
+  private init?(_ section: Int, _ keys: [KeyInSection], _ subject: RuleSubject) {
     let parts = Self.parts(keys)
     guard parts.count > 1, let kind = Self.kinds[keys[0].path] else { return nil }
     let document = subject.configuration.document
-    let differ = { (name: String, parts: [[FileKey]]) in
+    let differ = { (name: String, parts: [[KeyInSection]]) in
       let values = parts.flatMap { $0 }.filter { $0.name == name }.map { document[$0.valueRange] }
       return Set(values).count == values.count
     }
@@ -107,8 +107,8 @@ struct SectionsGrownTogether {
   }
 
   /// Splits the keys into lists; a new list begins at each key whose name the current list has.
-  private static func parts(_ keys: [FileKey]) -> [[FileKey]] {
-    var parts: [[FileKey]] = []
+  private static func parts(_ keys: [KeyInSection]) -> [[KeyInSection]] {
+    var parts: [[KeyInSection]] = []
     var names: Set<String> = []
     for key in keys {
       if parts.isEmpty || names.contains(key.name) {

@@ -1,7 +1,7 @@
 /// Finds lines that the daemon's parser refuses, and files that are no configuration yet.
 package enum SyntaxRule: Rule {
   package static let ids =
-    SyntaxProblem.Kind.allCases.map { id(of: $0) } + UnfinishedFile.Kind.allCases.map(\.id)
+    SyntaxProblem.Kind.allCases.map { id(of: $0) } + TemplateOrConflictFile.Kind.allCases.map(\.id)
   package static let stage = RuleStage.parse
   package static let explanation = RuleExplanation(
     finds: "Lines that the daemon's reader refuses.",
@@ -14,7 +14,7 @@ package enum SyntaxRule: Rule {
   package static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let document = subject.document
     guard document.isWellFormed else {
-      return UnfinishedFile(document).map { [finding($0)] }
+      return TemplateOrConflictFile(document).map { [finding($0)] }
         ?? problems(in: document, subject.secrets)
     }
     // A template can consist of lines that corosync reads, with values that it refuses.
@@ -22,7 +22,7 @@ package enum SyntaxRule: Rule {
       signs.contains(where: {
         document.bytes.firstIndex(of: $0, in: 0..<document.bytes.count) != nil
       }),
-      let draft = UnfinishedFile(document), !others.check(subject).isEmpty
+      let draft = TemplateOrConflictFile(document), !others.check(subject).isEmpty
     else { return [] }
     return [finding(draft)]
   }
@@ -34,7 +34,7 @@ package enum SyntaxRule: Rule {
   package static func findings(in document: Document) -> [Diagnostic] {
     if let copied = CopiedText(document) { return [copied.finding] }
     if document.isWellFormed { return unreadNames(in: document) }
-    if let draft = UnfinishedFile(document) { return [finding(draft)] }
+    if let draft = TemplateOrConflictFile(document) { return [finding(draft)] }
     let secrets = Secrets(in: document)
     let steps = [CorrectedLayout.Step.surroundings, .characters, .statements]
     guard let layout = steps.lazy.compactMap({ CorrectedLayout(document, $0) }).first else {
@@ -88,7 +88,7 @@ package enum SyntaxRule: Rule {
 
   /// Returns true if findings with this name are about the whole text.
   package static func isAboutWholeText(_ rule: RuleID) -> Bool {
-    UnfinishedFile.Kind(rawValue: rule.rawValue) != nil
+    TemplateOrConflictFile.Kind(rawValue: rule.rawValue) != nil
       || CopiedText.Kind(rawValue: rule.rawValue) != nil
   }
 
@@ -103,7 +103,7 @@ package enum SyntaxRule: Rule {
 
   private static let others = RuleSet(RuleSet.daemonOnly.rules.filter { !($0 is SyntaxRule.Type) })
 
-  private static func finding(_ draft: UnfinishedFile) -> Diagnostic {
+  private static func finding(_ draft: TemplateOrConflictFile) -> Diagnostic {
     let message =
       switch draft.kind {
       case .template: "this is a template; lint what it makes"

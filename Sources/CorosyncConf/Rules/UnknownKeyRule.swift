@@ -43,7 +43,7 @@ enum UnknownKeyRule: Rule {
   ///
   /// Empty if the daemon refuses the value there.
   private static func fixIts(
-    _ name: String, _ key: FileKey, _ places: KeysBySection, _ subject: RuleSubject
+    _ name: String, _ key: KeyInSection, _ places: KeysBySection, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
     if places.has(name, besides: key) { return subject.moving(key, to: "\(key.path).\(name)") }
     let value = subject.document.text(key.valueRange)
@@ -57,7 +57,7 @@ extension RuleSubject {
   /// Returns a repair that gives the value of a key to another one and removes its line.
   ///
   /// Empty if that is impossible, or if the daemon refuses the value there.
-  func moving(_ key: FileKey, to path: String) -> [Diagnostic.FixIt] {
+  func moving(_ key: KeyInSection, to path: String) -> [Diagnostic.FixIt] {
     let value = document.text(key.valueRange)
     guard let path = try? ConfigurationPath(parsing: path),
       Catalogue.key(path.last.name, inSection: path.parent?.names ?? "")?
@@ -72,7 +72,7 @@ extension RuleSubject {
   }
 }
 
-extension FileKey {
+extension KeyInSection {
   /// Keys that only tools for managing clusters read: pcs identifies a cluster by `cluster_uuid`.
   private static let ofTools: Set<String> = ["totem.cluster_uuid"]
 

@@ -69,7 +69,7 @@ enum ValueIgnoredRule: Rule {
   /// Returns a repair for an on/off value in a spelling that the key doesn't accept, such as
   /// `true`.
   private static func fixIts(
-    _ value: String, _ values: ValueSet, _ key: FileKey, _ subject: RuleSubject
+    _ value: String, _ values: ValueSet, _ key: KeyInSection, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
     guard let word = OnOffWord(value)?.spelling(in: values.words), !key.valueRange.isEmpty else {
       return []

@@ -25,7 +25,7 @@ extension Drawing {
       LineWrapping.words(style.text($0), width: width, indentation: "  ")
     }
     let meanings = Dictionary(uniqueKeysWithValues: legendEntries.map { ($0.state, $0.meaning) })
-    let nodes = FoldedList(nodes, limit: limit) { node in
+    let nodes = ShortenedList(nodes, limit: limit) { node in
       node.stations.compactMap { meanings[$0.state] }.joined(separator: "; ")
     }
     var picture = self

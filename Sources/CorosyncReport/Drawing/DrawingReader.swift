@@ -1,6 +1,6 @@
 import CorosyncConf
 
-struct NodeReader {
+struct DrawnNodeBuilder {
   private let plan: LinkOverview
   private let state: ClusterState?
 

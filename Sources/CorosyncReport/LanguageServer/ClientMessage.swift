@@ -4,21 +4,21 @@ struct ClientMessage: Decodable {
   let id: MessageID?
 
   /// The call, or an error if the message can't be understood.
-  let call: Result<Call, RequestError>
+  let call: Result<Call, LanguageServerError>
 
   enum Call {
     case initialize(ClientAbilities)
     case shutDown
     case exit
-    case open(OpenParameters)
-    case change(ChangeParameters)
-    case close(FileParameters)
-    case fixes(FixesParameters)
-    case hover(PlaceParameters)
-    case complete(PlaceParameters)
-    case define(PlaceParameters)
-    case format(FileParameters)
-    case outline(FileParameters)
+    case open(FileOpenedParameters)
+    case change(FileChangedParameters)
+    case close(FileRequestParameters)
+    case fixes(FixRequestParameters)
+    case hover(PositionRequestParameters)
+    case complete(PositionRequestParameters)
+    case define(PositionRequestParameters)
+    case format(FileRequestParameters)
+    case outline(FileRequestParameters)
     /// An answer from the editor; the server asks nothing.
     case answer
     case unknown(method: String)
@@ -34,7 +34,7 @@ struct ClientMessage: Decodable {
       return
     }
     guard let method = try? fields.decode(String.self, forKey: .method) else {
-      let error = RequestError(.invalidRequest, "the message names no method")
+      let error = LanguageServerError(.invalidRequest, "the message names no method")
       if id == nil { throw error }
       call = .failure(error)
       return
@@ -44,7 +44,7 @@ struct ClientMessage: Decodable {
     } catch {
       let isChange = method == "textDocument/didChange"
       call = .failure(
-        RequestError(
+        LanguageServerError(
           isChange ? .changeLost : .invalidParameters,
           "the parameters of \"\(method)\" are not those of the protocol"))
     }
@@ -130,18 +130,18 @@ struct ClientAbilities: Decodable {
 
 // MARK: Parameters
 
-struct FileParameters: Decodable {
+struct FileRequestParameters: Decodable {
   struct File: Decodable { let uri: String }
 
   let textDocument: File
 }
 
-struct PlaceParameters: Decodable {
-  let textDocument: FileParameters.File
+struct PositionRequestParameters: Decodable {
+  let textDocument: FileRequestParameters.File
   let position: EditorPosition
 }
 
-struct OpenParameters: Decodable {
+struct FileOpenedParameters: Decodable {
   struct File: Decodable {
     let uri: String
     let version: Int?
@@ -151,7 +151,7 @@ struct OpenParameters: Decodable {
   let textDocument: File
 }
 
-struct ChangeParameters: Decodable {
+struct FileChangedParameters: Decodable {
   struct File: Decodable {
     let uri: String
     let version: Int?
@@ -169,10 +169,10 @@ struct ChangeParameters: Decodable {
   let contentChanges: [Change]
 }
 
-struct FixesParameters: Decodable {
+struct FixRequestParameters: Decodable {
   struct Context: Decodable { let only: [String]? }
 
-  let textDocument: FileParameters.File
+  let textDocument: FileRequestParameters.File
   let range: EditorRange
   let context: Context
 }

@@ -112,5 +112,5 @@ extension EditorFile {
 
 extension CatalogueKey {
   /// True if the daemon uses every line with the key, not only the last one.
-  fileprivate var isCollected: Bool { CollectedKey(names: "\(section).\(name)") != nil }
+  fileprivate var isCollected: Bool { MultiValueKey(names: "\(section).\(name)") != nil }
 }

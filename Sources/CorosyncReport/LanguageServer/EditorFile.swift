@@ -7,7 +7,7 @@ final class EditorFile {
   let text: EditorText
   private let standard: EditorChecks
 
-  private(set) lazy var isTooLarge = TextLimit.isExceeded(by: text.bytes)
+  private(set) lazy var isTooLarge = FileSizeLimit.isExceeded(by: text.bytes)
 
   /// The meaning of the text; that of an empty file if the text is too large.
   private(set) lazy var configuration = Configuration(
@@ -16,7 +16,7 @@ final class EditorFile {
     isTooLarge ? [Self.tooLarge] : standard.findings(in: configuration)
 
   private static let tooLarge = Diagnostic(
-    "file-too-large", .error, at: 0..<0, "the file has \(TextLimit.excess), and is not checked")
+    "file-too-large", .error, at: 0..<0, "the file has \(FileSizeLimit.excess), and is not checked")
 
   var secrets: Secrets { configuration.secrets }
   var document: Document { configuration.document }
@@ -29,7 +29,7 @@ final class EditorFile {
   }
 
   /// Returns the file after some changes.
-  func changed(by changes: [ChangeParameters.Change], version: Int?) -> EditorFile {
+  func changed(by changes: [FileChangedParameters.Change], version: Int?) -> EditorFile {
     var text = text
     for change in changes { text.replace(change.range, with: change.text) }
     return EditorFile(uri, version: version, text, standard)

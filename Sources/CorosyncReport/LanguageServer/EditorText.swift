@@ -151,7 +151,7 @@ struct MessageBuffer {
   }
 
   /// Returns the next message, or its fault; nil if it is still incomplete.
-  mutating func next() -> Result<ArraySlice<UInt8>, RequestError>? {
+  mutating func next() -> Result<ArraySlice<UInt8>, LanguageServerError>? {
     while !isInMessage {
       guard let end = bytes.firstIndex(of: .lineFeed) else {
         if bytes.count <= Self.lineLimit { return nil }
@@ -169,11 +169,11 @@ struct MessageBuffer {
     return .success(message)
   }
 
-  private static let noHeader = RequestError(
+  private static let noHeader = LanguageServerError(
     .parseError, "expected the header \"Content-Length: BYTES\" before a message")
 
   /// Reads a line of a header, given without blanks; returns its fault or nil.
-  private mutating func read(_ line: String) -> RequestError? {
+  private mutating func read(_ line: String) -> LanguageServerError? {
     let parts = line.split(separator: ":", omittingEmptySubsequences: false)
     // If a message was longer than its header said, its end is on the same line as the next header.
     if parts.count > 1, parts[parts.count - 2].hasSuffix("content-length") {
@@ -190,11 +190,11 @@ struct MessageBuffer {
     return nil
   }
 
-  private mutating func skip(_ count: Int) -> RequestError {
+  private mutating func skip(_ count: Int) -> LanguageServerError {
     skipped = max(count - bytes.count, 0)
     bytes = bytes.dropFirst(count)
     length = nil
-    return RequestError(
+    return LanguageServerError(
       .tooLong,
       "the message has \(counted(count, "byte")), and \(Self.limit) is the most that is read")
   }

@@ -45,7 +45,7 @@ package struct LanguageServer {
     messages.append(bytes)
     var answers: [UInt8] = []
     while !hasEnded, let message = messages.next() {
-      do throws(RequestError) {
+      do throws(LanguageServerError) {
         answers += answer(try read(message.get()))
       } catch {
         if error.code == .tooLong { answers += forget() }
@@ -62,13 +62,13 @@ package struct LanguageServer {
     return files[uri].map { Self.framed($0.notice) } ?? []
   }
 
-  private func read(_ message: ArraySlice<UInt8>) throws(RequestError) -> ClientMessage {
+  private func read(_ message: ArraySlice<UInt8>) throws(LanguageServerError) -> ClientMessage {
     do {
       return try JSONDecoder().decode(ClientMessage.self, from: Data(message))
     } catch DecodingError.dataCorrupted {
-      throw RequestError(.parseError, "the message is no JSON")
+      throw LanguageServerError(.parseError, "the message is no JSON")
     } catch {
-      throw RequestError(.invalidRequest, "the message is none of JSON-RPC 2.0")
+      throw LanguageServerError(.invalidRequest, "the message is none of JSON-RPC 2.0")
     }
   }
 
@@ -82,7 +82,7 @@ package struct LanguageServer {
   // MARK: Answers
 
   private mutating func answer(_ message: ClientMessage) -> [UInt8] {
-    do throws(RequestError) {
+    do throws(LanguageServerError) {
       let call = try message.call.get()
       guard let id = message.id else { return take(call) }
       return Self.framed(ServerMessage.response(to: id, result: try result(of: call)))
@@ -127,14 +127,17 @@ package struct LanguageServer {
     return notices
   }
 
-  private mutating func result(of call: ClientMessage.Call) throws(RequestError) -> (any Encodable)?
-  {
+  private mutating func result(of call: ClientMessage.Call) throws(LanguageServerError) -> (
+    any Encodable
+  )? {
     if case .initialize(let abilities) = call, self.abilities == nil {
       self.abilities = abilities
       return ServerMessage.abilities(abilities.encoding)
     }
-    guard let abilities else { throw RequestError(.notInitialized, "\"initialize\" comes first") }
-    if isShutDown { throw RequestError(.invalidRequest, "the server was shut down") }
+    guard let abilities else {
+      throw LanguageServerError(.notInitialized, "\"initialize\" comes first")
+    }
+    if isShutDown { throw LanguageServerError(.invalidRequest, "the server was shut down") }
     switch call {
     case .shutDown:
       isShutDown = true
@@ -150,26 +153,27 @@ package struct LanguageServer {
     case .define(let place): return try file(place.textDocument).otherPlaces(at: place.position)
     case .format(let wanted): return try formatted(try file(wanted.textDocument))
     case .outline(let wanted): return try file(wanted.textDocument).outline
-    case .unknown(let method): throw RequestError(.unknownMethod, "there is no \"\(method)\" here")
+    case .unknown(let method):
+      throw LanguageServerError(.unknownMethod, "there is no \"\(method)\" here")
     case .initialize, .exit, .open, .change, .close, .answer:
-      throw RequestError(.invalidRequest, "this is nothing to ask for now")
+      throw LanguageServerError(.invalidRequest, "this is nothing to ask for now")
     }
   }
 
-  private func file(_ file: FileParameters.File) throws(RequestError) -> EditorFile {
+  private func file(_ file: FileRequestParameters.File) throws(LanguageServerError) -> EditorFile {
     guard let open = files[file.uri] else {
-      throw RequestError(.invalidParameters, "\"\(file.uri)\" is not open")
+      throw LanguageServerError(.invalidParameters, "\"\(file.uri)\" is not open")
     }
     return open
   }
 
   /// Returns the edits that `fmt` would make.
-  private func formatted(_ file: EditorFile) throws(RequestError) -> [EditorEdit] {
+  private func formatted(_ file: EditorFile) throws(LanguageServerError) -> [EditorEdit] {
     do throws(EditError) {
       if let objection = file.document.objection(to: .rewrite) { throw objection }
       return file.shown(try FormatDocument(layout).edits(in: file.configuration.index))
     } catch {
-      throw RequestError(.failed, error.description)
+      throw LanguageServerError(.failed, error.description)
     }
   }
 

@@ -1,7 +1,7 @@
 import CorosyncConf
 
 /// The reason why a message can't be answered, with the protocol's number for it.
-struct RequestError: Error {
+struct LanguageServerError: Error {
   enum Code {
     case parseError, invalidRequest, unknownMethod, invalidParameters, notInitialized, failed
     /// A message was skipped because it is too long.
@@ -37,7 +37,7 @@ enum ServerMessage {
     ["jsonrpc": "2.0", "id": OrNull(id), "result": result ?? OrNull<Bool>(nil)]
   }
 
-  static func response(to id: MessageID?, error: RequestError) -> JSONObject {
+  static func response(to id: MessageID?, error: LanguageServerError) -> JSONObject {
     let error: JSONObject = ["code": error.code.number, "message": error.message]
     return ["jsonrpc": "2.0", "id": OrNull(id), "error": error]
   }

@@ -61,7 +61,7 @@ public struct FixRun: Sendable {
         now, without: futile, harmful, atMost: most, allowingUnsafe: isUnsafeAllowed)
       // If this content was there before, the repairs would repeat forever.
       guard !round.applied.isEmpty, let next = try? round.edits.apply(to: bytes),
-        !seen.contains(next), !TextLimit.isExceeded(by: next)
+        !seen.contains(next), !FileSizeLimit.isExceeded(by: next)
       else { return }
       let afterwards = linter.refusals(source.replacing(next))
       if round.isHarmful(refusals, afterwards) {

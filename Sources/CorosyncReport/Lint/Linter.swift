@@ -83,9 +83,9 @@ public struct Linter: Sendable {
     let isDraft = all.contains(where: \.rule.isAboutWholeText)
     var suppressions = SuppressionList(configuration.document)
     var kept = all.filter { !suppressions.suppress($0, in: configuration.document) }
-    if !options.daemonOnly, options.shows(OldReleaseFile.id) {
-      kept = OldReleaseFile.joined(kept, in: configuration).filter {
-        $0.rule != OldReleaseFile.id || !suppressions.suppress($0, in: configuration.document)
+    if !options.daemonOnly, options.shows(OldReleaseFinding.id) {
+      kept = OldReleaseFinding.joined(kept, in: configuration).filter {
+        $0.rule != OldReleaseFinding.id || !suppressions.suppress($0, in: configuration.document)
       }
     }
     if !options.daemonOnly, !isDraft {
@@ -203,7 +203,7 @@ public enum LintRules {
 
   /// All names: those of the rules for one file, of the rules between files, and of linting itself.
   public static let ids: [RuleID] =
-    RuleSet.standard.ids + CrossFileRules.ids + [OldReleaseFile.id, unusedSuppression]
+    RuleSet.standard.ids + CrossFileRules.ids + [OldReleaseFinding.id, unusedSuppression]
 
   /// Returns true if a finding can have this name.
   public static func isKnown(_ id: RuleID) -> Bool { known.contains(id) }

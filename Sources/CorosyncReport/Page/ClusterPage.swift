@@ -88,10 +88,10 @@ public struct ClusterPage: Sendable {
 
   private var sections: [HTML] {
     [
-      change.map { ChangeSection(change: $0, file: report.file).html },
-      PictureSection(drawing).html,
-      SurvivalSection(configuration).html,
-      TimerSection(configuration).html,
+      change.map { ChangePageSection(change: $0, file: report.file).html },
+      PicturePageSection(drawing).html,
+      FailuresPageSection(configuration).html,
+      TimerPageSection(configuration).html,
       section(
         "findings", "Findings", FindingList(report.findings).html,
         look: report.findings.isEmpty ? "" : "wide"),
@@ -101,7 +101,7 @@ public struct ClusterPage: Sendable {
   /// The most important answers, each with a link to its section.
   private var summary: HTML {
     let settings = QuorumSettings(configuration)
-    let isRefused = SurvivalSection.isRefused(configuration)
+    let isRefused = FailuresPageSection.isRefused(configuration)
     let quorum =
       isRefused
       ? "corosync refuses the file" : QuorumEffect(from: settings, to: settings).after.description

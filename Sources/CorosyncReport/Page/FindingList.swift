@@ -53,7 +53,7 @@ struct FindingList {
 }
 
 /// The section about the effects of a change, in the words of its plan.
-struct ChangeSection {
+struct ChangePageSection {
   let change: ClusterPage.Change
 
   /// The file that would be replaced.

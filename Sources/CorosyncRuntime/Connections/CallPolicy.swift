@@ -7,7 +7,7 @@ struct CallPolicy: Sendable {
   private static let shortestPause = Duration.milliseconds(10)
   private static let longestPause = Duration.milliseconds(250)
 
-  let ticket: Ticket
+  let ticket: CallProgress
   let deadline: ContinuousClock.Instant
 
   func run(_ site: CallSite, _ call: () -> cs_error_t) throws(RuntimeError) {

@@ -6,7 +6,7 @@ import Synchronization
 /// The client libraries wait for the daemon without a limit. If a caller's deadline passes, the
 /// thread is left behind with its connections, and the next operation gets a new thread.
 final class CallThread: Sendable {
-  private let worker = Mutex<Worker?>(nil)
+  private let worker = Mutex<CallWorker?>(nil)
 
   deinit {
     worker.withLock { _ = $0?.close() }
@@ -17,12 +17,13 @@ final class CallThread: Sendable {
   /// If the wait takes long, the user gets a notice, unless `isQuiet` is true.
   func perform<Value: Sendable>(
     within limit: Duration, isQuiet: Bool = false,
-    _ operation: @escaping @Sendable (inout Session, CallPolicy) throws(RuntimeError) -> Value
+    _ operation:
+      @escaping @Sendable (inout ThreadConnections, CallPolicy) throws(RuntimeError) -> Value
   ) throws(RuntimeError) -> Value {
     let deadline = ContinuousClock.Instant.after(limit)
     let reply = try Reply<Value>()
-    let policy = CallPolicy(ticket: Ticket(), deadline: deadline)
-    let job = Worker.Job(ticket: policy.ticket) { session in
+    let policy = CallPolicy(ticket: CallProgress(), deadline: deadline)
+    let job = CallWorker.Job(ticket: policy.ticket) { session in
       do throws(RuntimeError) {
         reply.deliver(.success(try operation(&session, policy)))
       } catch {
@@ -43,10 +44,10 @@ final class CallThread: Sendable {
     throw .deadlinePassed(site: progress.site, wasSent: progress.wasSent)
   }
 
-  private func submit(_ job: Worker.Job) throws(RuntimeError) -> Worker {
-    try worker.withLock { (current) throws(RuntimeError) -> Worker in
+  private func submit(_ job: CallWorker.Job) throws(RuntimeError) -> CallWorker {
+    try worker.withLock { (current) throws(RuntimeError) -> CallWorker in
       if let existing = current, existing.submit(job) { return existing }
-      let fresh = try Worker()
+      let fresh = try CallWorker()
       _ = fresh.submit(job)
       current = fresh
       return fresh
@@ -55,8 +56,8 @@ final class CallThread: Sendable {
 
   /// Abandons the thread of `hanging`; the waiting operations of other callers move to a new
   /// thread.
-  private func replace(_ hanging: Worker) throws(RuntimeError) {
-    let stranded = worker.withLock { current -> [Worker.Job] in
+  private func replace(_ hanging: CallWorker) throws(RuntimeError) {
+    let stranded = worker.withLock { current -> [CallWorker.Job] in
       if current === hanging { current = nil }
       return hanging.close()
     }
@@ -65,11 +66,11 @@ final class CallThread: Sendable {
 }
 
 /// A thread with its own connections, which runs one job after another.
-final class Worker: Sendable {
+final class CallWorker: Sendable {
   /// One operation, with the ticket that it shares with its caller.
   struct Job: Sendable {
-    let ticket: Ticket
-    let body: @Sendable (inout Session) -> Void
+    let ticket: CallProgress
+    let body: @Sendable (inout ThreadConnections) -> Void
   }
 
   private struct Inbox {
@@ -78,10 +79,10 @@ final class Worker: Sendable {
   }
 
   private let inbox = Mutex(Inbox())
-  private let hasMail: Signal
+  private let hasMail: ThreadWakeup
 
   init() throws(RuntimeError) {
-    hasMail = try Signal()
+    hasMail = try ThreadWakeup()
     try DetachedThread.start { [self] in work() }
   }
 
@@ -111,7 +112,7 @@ final class Worker: Sendable {
   }
 
   private func work() {
-    var session = Session()
+    var session = ThreadConnections()
     while let job = nextJob() {
       if !job.ticket.isAbandoned { job.body(&session) }
     }
@@ -134,7 +135,7 @@ final class Worker: Sendable {
 ///
 /// No call is started after the caller has given up, and the caller can find out which call was
 /// under way.
-final class Ticket: Sendable {
+final class CallProgress: Sendable {
   /// The progress of an operation.
   struct Progress {
     var site: CallSite?
@@ -174,10 +175,10 @@ final class Ticket: Sendable {
 /// Passes the result of an operation from its thread to its caller.
 final class Reply<Value: Sendable>: Sendable {
   private let result = Mutex<Result<Value, RuntimeError>?>(nil)
-  private let isReady: Signal
+  private let isReady: ThreadWakeup
 
   init() throws(RuntimeError) {
-    isReady = try Signal()
+    isReady = try ThreadWakeup()
   }
 
   func deliver(_ value: Result<Value, RuntimeError>) {

@@ -121,7 +121,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
     // closing.
     let receiver = Unmanaged.passUnretained(log).toOpaque()
     try policy.run(CallSite(.cmapTrack, .prefix(prefix))) {
-      ConnectionGate.pass {
+      ConnectionLock.pass {
         cmap_track_add(handle, prefix, kinds, Self.note, receiver, &tracker)
       }
     }

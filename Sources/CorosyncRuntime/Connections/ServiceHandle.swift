@@ -14,7 +14,7 @@ struct ServiceHandle: DaemonHandle, ~Copyable {
     descriptor: (UInt64, inout Int32) -> cs_error_t, close: @escaping (UInt64) -> cs_error_t
   ) throws(RuntimeError) {
     var number: UInt64 = 0
-    try policy.run(CallSite(call)) { ConnectionGate.pass { open(&number) } }
+    try policy.run(CallSite(call)) { ConnectionLock.pass { open(&number) } }
     self.number = number
     var file: Int32 = -1
     _ = descriptor(number, &file)
@@ -24,7 +24,7 @@ struct ServiceHandle: DaemonHandle, ~Copyable {
 
   deinit {
     let (number, close) = (self.number, self.close)
-    _ = ConnectionGate.pass { close(number) }
+    _ = ConnectionLock.pass { close(number) }
   }
 
   /// Connects to the configuration service.

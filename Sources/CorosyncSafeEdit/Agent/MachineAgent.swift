@@ -99,7 +99,7 @@ package struct MachineAgent {
     return nil
   }
 
-  private func live(_ path: String? = nil) throws(StoreError) -> LiveConfiguration {
+  private func live(_ path: String? = nil) throws(StoreError) -> StoreAndDaemon {
     try machine.live(path: path, state: state.path, command: NodeAgent.command)
   }
 
@@ -107,7 +107,7 @@ package struct MachineAgent {
     (try? live().store.journal.list().openEntries.isEmpty) == false
   }
 
-  private func look(_ services: [ServiceControl], _ keys: [String]) throws -> ParticipantState {
+  private func look(_ services: [ServiceControl], _ keys: [String]) throws -> JobMachineState {
     var (states, checksums) = ([String: ServiceControl.State](), [String: String]())
     for service in services { states[service.name] = try machine.state(of: service) }
     for path in keys {
@@ -115,7 +115,7 @@ package struct MachineAgent {
     }
     // A change that ends between the two looks must not hide that the report is out of date.
     let hadOpenChange = hasOpenChange
-    return ParticipantState(
+    return JobMachineState(
       report: machine.report(), record: try folder.record(), hasRunner: folder.hasRunner,
       hasReplacedFiles: try folder.replacedFiles() != nil, hasOpenChange: hadOpenChange,
       services: states, keys: checksums)
@@ -135,7 +135,7 @@ package struct MachineAgent {
     let directory = FilePath(place).removingLastComponent()
     let paths = try files.names(in: directory).map { name in
       directory.appending(name.extension == "part" ? name.stem : name.string).string
-    }.filter { NewKeyFile(path: $0)?.place == place }
+    }.filter { TemporaryKeyFile(path: $0)?.place == place }
     if paths.isEmpty { return }
     guard !hasOpenChange, machine.report().configuration?.namesNewKeyFile != true else {
       throw NodeRefusal("it may still need the new key file")

@@ -49,8 +49,8 @@ extension NodeAgent {
   ) throws(EditError) -> Document {
     // A rollback changes the encryption again, and so needs the short timers, too.
     let timers =
-      SlowNodeProtection.isAdded(from: old, to: new)
-      ? SlowNodeProtection(insteadOf: old).beginning : []
+      ShortTimers.isAdded(from: old, to: new)
+      ? ShortTimers(insteadOf: old).beginning : []
     let document = try SetConfigVersion(version).apply(to: old.document.applying(timers))
     // If corosync can't parse the old content, setting `config_version` may not change it. The
     // guard must still tell the rollback content from the old content, so a line end is added.

@@ -19,7 +19,7 @@ package final class NodeAgent {
   struct Staged {
     let held: HeldEntry
     let loader: ContentLoader
-    let watcher: any ChangeWatcher
+    let watcher: any RunningGuard
     let old: Configuration
     let new: Configuration
     let wayBack: Configuration
@@ -33,7 +33,7 @@ package final class NodeAgent {
   /// Returns the solution for an error message of corosync; nil if the message is unknown.
   package typealias MessageAdvice = @Sendable (_ message: String) -> String?
 
-  let live: LiveConfiguration
+  let live: StoreAndDaemon
   let cluster: any ClusterRuntime
   let channel: NodeChannel
   var clock: any StoreClock { live.store.clock }
@@ -54,7 +54,7 @@ package final class NodeAgent {
     defer { ProgramCopy.remove() }
     do {
       try run(
-        for: try LiveConfiguration(path: nil, state: state, command: Self.command), channel, advice)
+        for: try StoreAndDaemon(path: nil, state: state, command: Self.command), channel, advice)
     } catch {
       try? channel.send(NodeGreeting(version: NodeProtocol.version, node: nil, problem: "\(error)"))
     }
@@ -63,7 +63,7 @@ package final class NodeAgent {
   /// Answers the requests of a channel until it ends; throws if no corosync runs or answers on this
   /// node.
   static func run(
-    for live: LiveConfiguration, _ channel: NodeChannel, _ advice: @escaping MessageAdvice
+    for live: StoreAndDaemon, _ channel: NodeChannel, _ advice: @escaping MessageAdvice
   ) throws {
     guard let cluster = live.cluster else {
       throw NodeRefusal(live.reasonForNoCluster ?? "no cluster")
@@ -74,7 +74,7 @@ package final class NodeAgent {
   }
 
   private init(
-    _ live: LiveConfiguration, _ cluster: any ClusterRuntime, _ channel: NodeChannel,
+    _ live: StoreAndDaemon, _ cluster: any ClusterRuntime, _ channel: NodeChannel,
     _ advice: @escaping MessageAdvice
   ) {
     (self.live, self.cluster, self.channel, self.advice) = (live, cluster, channel, advice)
@@ -253,7 +253,7 @@ extension NodeAgent {
     let request = EditRequest(.candidate(bytes, base: base), command: "", user: 0)
     var edit = try editor.prepare(request)
     if edit.objections.preflight.contains(where: { $0.check == .links }) {
-      Preparation(context: editor.context, mode: editor.mode).waitForLinks()
+      ChangePreparation(context: editor.context, mode: editor.mode).waitForLinks()
       edit = try editor.prepare(request)
     }
     var objections =

@@ -112,7 +112,8 @@ struct ChangeRecovery: EditPart {
 
   /// Makes all nodes complete their unfinished changes; returns false if only this node can do it.
   private func recoverOnAllNodes() throws(SafeEditError) -> Bool {
-    guard let (group, missing) = try OtherMembers(context: context).connect(in: clusterState()),
+    guard
+      let (group, missing) = try OtherMemberReader(context: context).connect(in: clusterState()),
       missing.isEmpty
     else {
       return false

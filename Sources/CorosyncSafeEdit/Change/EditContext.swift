@@ -62,7 +62,7 @@ extension EditPart {
       cluster.configuration(within: options.proofLimit), as: SafeEditError.cluster)
     // If the daemon runs the file already, the file is returned, because the daemon's map has no
     // layout.
-    if ExpectedMap(reloading: file, over: file).differences(in: map).isEmpty { return file }
+    if ExpectedCmap(reloading: file, over: file).differences(in: map).isEmpty { return file }
     return Configuration(RunningDocument(map, release: options.release, besides: file).document)
   }
 

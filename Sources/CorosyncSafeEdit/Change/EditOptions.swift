@@ -55,7 +55,7 @@ public struct EditOptions: Sendable {
   public var reach: NodeReach?
 
   /// The reader of the copies that other nodes have of a shared file.
-  package var copyReader = NodeCopyReader.ssh
+  package var copyReader = ProxmoxCopyReader.ssh
 
   /// The log for changes of a shared file.
   package var clusterLog = ProxmoxLog.perl

@@ -1,7 +1,7 @@
 import CorosyncConf
 import CorosyncStore
 
-/// Adds the short timers of ``SlowNodeProtection`` to a change of the encryption, and removes them
+/// Adds the short timers of ``ShortTimers`` to a change of the encryption, and removes them
 /// afterwards.
 struct EncryptionChange: EditPart {
   let context: EditContext
@@ -13,7 +13,7 @@ struct EncryptionChange: EditPart {
   /// encryption changes.
   ///
   /// A change of the encryption is followed by a second change, which removes the timers of
-  /// ``SlowNodeProtection``.
+  /// ``ShortTimers``.
   func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
     guard let (protection, protected) = try protecting(request) else {
       return try single.run(request, isConfirmed: false)
@@ -32,7 +32,7 @@ struct EncryptionChange: EditPart {
   /// none.
   private func protecting(
     _ request: EditRequest
-  ) throws(SafeEditError) -> (SlowNodeProtection, EditRequest)? {
+  ) throws(SafeEditError) -> (ShortTimers, EditRequest)? {
     // A change that waits for confirmation ends with the user's decision, so no second change could
     // follow.
     guard cluster != nil, !options.isDryRun, mode.confirmWithin == nil else { return nil }
@@ -42,15 +42,15 @@ struct EncryptionChange: EditPart {
       command == request.command,
       let wanted = try? before.document.applying(operations)
     {
-      return (SlowNodeProtection(insteadOf: Configuration(wanted)), request)
+      return (ShortTimers(insteadOf: Configuration(wanted)), request)
     }
     // Most changes don't touch the encryption, and the first test shows that without asking the
     // cluster.
     guard concernsEncryption(request, live),
-      let edit = try? Preparation(context: context, mode: mode).prepare(request),
+      let edit = try? ChangePreparation(context: context, mode: mode).prepare(request),
       edit.objections.isEmpty, edit.changesEncryptionOfMembers
     else { return nil }
-    let protection = SlowNodeProtection(insteadOf: edit.candidate)
+    let protection = ShortTimers(insteadOf: edit.candidate)
     if protection.beginning.isEmpty { return nil }
     return extended(request, edit, by: protection.beginning).map { (protection, $0) }
   }
@@ -67,7 +67,7 @@ struct EncryptionChange: EditPart {
         let new = (try? journal.newBytes(of: entry.id)).map(configuration)
       else { return nil }
       if old.hasShortTimers { continue }
-      return SlowNodeProtection.isAdded(from: old, to: new) ? (entry.change.command, old) : nil
+      return ShortTimers.isAdded(from: old, to: new) ? (entry.change.command, old) : nil
     }
     return nil
   }
@@ -76,7 +76,7 @@ struct EncryptionChange: EditPart {
   ///
   /// - Returns: The outcome of both changes together; a failure of the second one is a warning.
   func removeTimers(
-    of protection: SlowNodeProtection, after first: EditOutcome, _ request: EditRequest
+    of protection: ShortTimers, after first: EditOutcome, _ request: EditRequest
   ) -> EditOutcome {
     if case .uncertain = first.result { return first }
     guard let live = try? liveConfiguration(),

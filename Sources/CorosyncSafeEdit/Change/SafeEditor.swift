@@ -82,7 +82,7 @@ extension SafeEditor {
   public func prepare(
     _ request: EditRequest, above usedVersion: UInt64 = 0
   ) throws(SafeEditError) -> PreparedEdit {
-    try Preparation(context: context, mode: mode).prepare(request, above: usedVersion)
+    try ChangePreparation(context: context, mode: mode).prepare(request, above: usedVersion)
   }
 
   /// Makes a change in steps, each only after the cluster runs the one before.
@@ -92,7 +92,7 @@ extension SafeEditor {
   /// was written.
   public func runInSteps(_ request: EditRequest) throws(SafeEditError) -> SeriesOutcome? {
     if !options.isDryRun { try refuseDuringJob() }
-    return try ChangeInSteps(context: context, mode: mode).run(request)
+    return try SeriesStarter(context: context, mode: mode).run(request)
   }
 
   /// Makes all members load their current files, and waits until the cluster runs them.
@@ -159,7 +159,7 @@ extension SafeEditor {
   public func resume(
     _ series: ChangeSeries, _ direction: SeriesDirection
   ) throws(SafeEditError) -> SeriesOutcome {
-    try ChangeInSteps(context: context, mode: mode).resume(series, direction)
+    try SeriesStarter(context: context, mode: mode).resume(series, direction)
   }
 
   /// Throws if a series of changes is unfinished.
@@ -248,7 +248,7 @@ extension SafeEditor {
   public func otherNodes(
     seesCluster: Bool = true
   ) throws(SafeEditError) -> (nodes: [OtherNode], missing: [UnreachableNode]) {
-    try OtherMembers(context: context).states(seesCluster: seesCluster)
+    try OtherMemberReader(context: context).states(seesCluster: seesCluster)
   }
 
   /// Returns the file of one node, and the key file that it uses.
@@ -263,7 +263,7 @@ extension SafeEditor {
   public func files(
     of name: String, by reach: NodeReach, withKey: Bool = false
   ) throws(SafeEditError) -> (configuration: [UInt8], key: [UInt8]?) {
-    try OtherMembers(context: context).files(of: name, by: reach, withKey: withKey)
+    try OtherMemberReader(context: context).files(of: name, by: reach, withKey: withKey)
   }
 
   /// Returns the file with which the corosync of a node starts on Proxmox VE; it can differ from
@@ -305,7 +305,7 @@ extension SafeEditor {
   /// Throws if a running daemon uses the file, and this program can't ask it.
   package func refuseIfDaemonCannotBeAsked() throws(SafeEditError) { try requireAskableDaemon() }
 
-  /// Makes a change that the user has confirmed, without the timers of ``SlowNodeProtection``.
+  /// Makes a change that the user has confirmed, without the timers of ``ShortTimers``.
   func runOnce(_ request: EditRequest, isConfirmed: Bool = true) throws(SafeEditError)
     -> EditOutcome
   {
@@ -320,5 +320,5 @@ extension SafeEditor {
   }
 
   /// Returns a function that gives the identity of a node of the live file.
-  func identities() -> (Node) -> NodeIdentity { OtherMembers(context: context).identities() }
+  func identities() -> (Node) -> NodeIdentity { OtherMemberReader(context: context).identities() }
 }

@@ -28,12 +28,13 @@ struct SingleChange: EditPart {
   private func runSteps(
     _ request: EditRequest, isConfirmed: Bool
   ) throws(SafeEditError) -> EditOutcome {
-    let votes = VoteSteps(context: context, mode: mode)
+    let votes = VoteChangeSeries(context: context, mode: mode)
     var confirmedNodes: [String]?
     var warnings: [String] = []
     for attempt in 1...Self.tries {
       // 1. Make the new content, and check it on this node.
-      let draft = try Preparation(context: context, mode: mode).prepareAfterOpenChanges(request)
+      let draft = try ChangePreparation(context: context, mode: mode).prepareAfterOpenChanges(
+        request)
       if draft.isUnchanged, !options.unifiesFiles || store.backend.distributes {
         return try UnloadedChange(context: context, mode: mode)
           .finish(draft, request, isConfirmed: isConfirmed)
@@ -87,7 +88,7 @@ struct SingleChange: EditPart {
 
   private func files(
     for draft: PreparedEdit, _ request: EditRequest, isRepeated: Bool
-  ) throws(SafeEditError) -> any ChangedFiles {
+  ) throws(SafeEditError) -> any FilesToChange {
     if let files = try FilesOfAllNodes(for: draft, request, context, mode, isRepeated: isRepeated) {
       return files
     }

@@ -20,7 +20,7 @@ package struct ExpectedVotesCheck {
   init(
     _ votes: UInt32, status: QuorumStatus, members: Set<NodeID>, settings: QuorumSettings
   ) {
-    let names = QuorumNames(settings)
+    let names = NodeAndGroupNames(settings)
     let away = settings.ids.subtracting(members).sorted()
     var objections: [Objection] = []
     let isTwoNode = status.flags.contains(.twoNode) && members.count <= 2

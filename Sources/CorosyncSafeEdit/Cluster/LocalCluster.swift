@@ -35,7 +35,7 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
   public func configuration(within limit: Duration) throws(RuntimeError) -> [CmapKey: CmapValue] {
     let deadline = ContinuousClock.now + limit
     var map: [CmapKey: CmapValue] = [:]
-    for section in ExpectedMap.sections {
+    for section in ExpectedCmap.sections {
       for entry in try daemon.entries(prefix: section, within: deadline.remaining) {
         map[entry.key] = entry.value
       }

@@ -18,7 +18,7 @@ package struct RunningDocument {
   /// it overwrites get the values of `file`.
   package init(_ map: [CmapKey: CmapValue], release: Release, besides file: Configuration? = nil) {
     var sections: [String: [(name: String, value: CmapValue)]] = [:]
-    let own = DaemonKeys(map)
+    let own = DaemonCreatedKeys(map)
     // These keys may come from files in `uidgid.d`, which are not available here.
     for key in map.keys.sorted() where !key.hasPrefix("uidgid.") {
       if let file, file.projection[key] == nil, own.isFilledIn(key) { continue }

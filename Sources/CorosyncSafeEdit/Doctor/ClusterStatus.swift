@@ -4,7 +4,7 @@ import CorosyncStore
 
 /// The file and the running cluster side by side; the result of `corosync-edit status`.
 package struct ClusterStatus {
-  package let cluster: ConfiguredCluster
+  package let cluster: FileAndCluster
 
   /// Nil if no running daemon uses the file.
   package let running: Running?
@@ -26,7 +26,7 @@ package struct ClusterStatus {
   /// `asksMembers` asks the other members for their states. `explainsStop` looks for the reason
   /// why no corosync runs here.
   package init(
-    of cluster: ConfiguredCluster, by editor: SafeEditor, asksMembers: Bool, explainsStop: Bool
+    of cluster: FileAndCluster, by editor: SafeEditor, asksMembers: Bool, explainsStop: Bool
   ) throws(SafeEditError) {
     self.cluster = cluster
     running = cluster.state.map { Running($0, cluster.configuration) }
@@ -177,7 +177,7 @@ extension ClusterStatus {
 extension SafeEditor {
   /// Searches for the names of removed nodes in the running configuration, then in the former
   /// contents of the file, the newest first.
-  fileprivate func removedNames(in current: ConfiguredCluster) -> [NodeID: String] {
+  fileprivate func removedNames(in current: FileAndCluster) -> [NodeID: String] {
     var names: [NodeID: String] = [:]
     var missing = Set(current.state?.members.map(\.id) ?? [])
       .subtracting(current.configuration.nodes.compactMap(\.id?.value))

@@ -4,9 +4,10 @@ import CorosyncConf
 package struct Diagnosis: Sendable {
   /// The checks, in the order in which reports list their subjects.
   static let checks: [any MachineCheck.Type] = [
-    InstallationCheck.self, ServiceCheck.self, ProcessCheck.self, FolderCheck.self,
-    ChangeCheck.self, FileCheck.self,
-    KeyCheck.self, NameCheck.self, AddressCheck.self, PortCheck.self, LinkCheck.self, LogCheck.self,
+    InstallationCheck.self, ServiceCheck.self, HungDaemonCheck.self, FolderCheck.self,
+    UnfinishedChangeCheck.self, FileCheck.self,
+    KeyFileCheck.self, HostNameCheck.self, AddressCheck.self, PortCheck.self, LinkCheck.self,
+    LogCheck.self,
     ProxmoxCheck.self, DeviceCheck.self, QuorumCheck.self, PacemakerCheck.self, ClockCheck.self,
     MTUCheck.self, ReleaseCheck.self,
   ]
@@ -23,9 +24,9 @@ package struct Diagnosis: Sendable {
   /// Creates a diagnosis from problems that are known without checks of the machine.
   init(_ causes: [Cause]) { self.causes = causes }
 
-  init(_ machine: Examination) {
+  init(_ machine: MachineCheckInput) {
     // After these, all other checks would only give wrong advice.
-    if let cause = ProcessCheck.missingAnswer(machine) ?? SeparationCheck.cause(machine) {
+    if let cause = HungDaemonCheck.missingAnswer(machine) ?? LeftClusterCheck.cause(machine) {
       causes = [cause]
       return
     }
@@ -35,11 +36,11 @@ package struct Diagnosis: Sendable {
       causes += found
     }
     if causes.contains(where: \.kind.isDifferenceOfFiles),
-      let progress = ChangeCheck.progress(machine)
+      let progress = UnfinishedChangeCheck.progress(machine)
     {
       causes.removeAll(where: \.kind.isDifferenceOfFiles)
       if !causes.contains(where: { $0.kind == .changeUnfinished }) { causes.append(progress) }
-      sound.removeAll { $0 == ChangeCheck.subject }
+      sound.removeAll { $0 == UnfinishedChangeCheck.subject }
     }
     causes.sort { $0.kind < $1.kind }
     // Problems that only follow from another one are left out.
@@ -68,7 +69,7 @@ package struct Diagnosis: Sendable {
   }
 
   /// Adds the command that starts corosync, after all commands that must run before the start.
-  private mutating func start(_ machine: Examination) {
+  private mutating func start(_ machine: MachineCheckInput) {
     let service = machine.manager
     let blocking = causes.indices.filter {
       causes[$0].kind.isBlocking && !causes[$0].isMendedAbove

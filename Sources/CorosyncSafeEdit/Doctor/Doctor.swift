@@ -20,7 +20,7 @@ public struct Doctor: Sendable {
       switch self {
       case .notRoot: "only root may look at keys, logs and ports"
       case .fileTooLarge(let path):
-        "\"\(escaped(path))\" has \(TextLimit.excess), which is too much for a configuration"
+        "\"\(escaped(path))\" has \(FileSizeLimit.excess), which is too much for a configuration"
       case .invalidNode(let name): "\"\(escaped(name))\" is not a valid name or address of a node"
       }
     }
@@ -39,9 +39,9 @@ public struct Doctor: Sendable {
 
     /// The node in the file; nil if the machine is not in it.
     let node: Node?
-    let answer: Result<Examination.Other, UnreachableNode>
+    let answer: Result<MachineCheckInput.Other, UnreachableNode>
 
-    var other: Examination.Other? { try? answer.get() }
+    var other: MachineCheckInput.Other? { try? answer.get() }
   }
 
   /// Looks for the problems of a node, or of the whole cluster.
@@ -53,7 +53,7 @@ public struct Doctor: Sendable {
   public func examine(_ name: String? = nil) throws(Failure) -> DoctorReport {
     guard geteuid() == 0 else { throw .notRoot }
     let path = Daemon.file()
-    if let bytes = try? FileContent.readInTime(path), TextLimit.isExceeded(by: bytes) {
+    if let bytes = try? FileContent.readInTime(path), FileSizeLimit.isExceeded(by: bytes) {
       throw .fileTooLarge(path)
     }
     if let name, SSHTarget(name) == nil { throw .invalidNode(name) }
@@ -78,7 +78,7 @@ public struct Doctor: Sendable {
       ExaminedMachine(
         label: wanted.0, node: wanted.1,
         answer: pending.flatMap { $0.answer() }.map {
-          Examination.Other(label: wanted.0, report: $0.report, state: $0, asked: $1)
+          MachineCheckInput.Other(label: wanted.0, report: $0.report, state: $0, asked: $1)
         })
     }.filter { examined in
       // If this machine has another name in the file, it was also asked over ssh; that answer is
@@ -120,7 +120,7 @@ public struct Doctor: Sendable {
 
     /// Returns the problems of this machine, and those of the others if this one is a member.
     func report(withOthers: Bool) -> DoctorReport {
-      let examination = Examination(
+      let examination = MachineCheckInput(
         here.report, state: here, others: machines.compactMap(\.other), isHere: true)
       var own = Diagnosis(examination)
       if let cause = isolation { own.add(cause) }
@@ -155,10 +155,10 @@ public struct Doctor: Sendable {
       switch examined.answer {
       case .success(let machine):
         let others = machines.filter { $0.label != examined.label }.compactMap(\.other)
-        let own = Examination.Other(
+        let own = MachineCheckInput.Other(
           label: label, report: here.report, state: here, asked: nil)
         return Diagnosis(
-          Examination(
+          MachineCheckInput(
             machine.report, state: machine.state, asked: machine.asked, others: [own] + others,
             isHere: false))
       case .failure(let failure):

@@ -5,5 +5,5 @@ protocol MachineCheck: Sendable {
 
   /// Returns the problems; empty if there are none, nil if the check does not apply or is not
   /// possible.
-  static func causes(_ machine: Examination) -> [Cause]?
+  static func causes(_ machine: MachineCheckInput) -> [Cause]?
 }

@@ -87,7 +87,7 @@ package struct MachineState: Codable, Sendable {
   var isStopped: Bool
 
   var folderFaults: [FolderFault]
-  var portHolders: [PortHolder]
+  var portHolders: [ProgramOnPort]
 
   /// The state that corosync reports; nil if it does not run or answer.
   var daemon: DaemonState?
@@ -133,7 +133,7 @@ extension MachineState {
   /// Returns the state of this machine.
   static func here() -> MachineState {
     let process = DaemonProcess.running()?.processID
-    let isStopped = process.map { StoppedHolder.state(of: $0) == UInt8(ascii: "T") } ?? false
+    let isStopped = process.map { SuspendedLockHolder.state(of: $0) == UInt8(ascii: "T") } ?? false
     let machine = MachineReport.here(askingDaemon: !isStopped)
     let file = machine.configuration
     let services = ServiceState.all()
@@ -163,7 +163,7 @@ extension MachineState {
   }
 
   private static func openChange() -> OpenChange? {
-    guard let store = try? LiveConfiguration(path: nil, command: "corosync-edit doctor").store,
+    guard let store = try? StoreAndDaemon(path: nil, command: "corosync-edit doctor").store,
       let entry = try? store.journal.list().openEntries.first(where: {
         $0.file == store.file.realPath
       })
@@ -175,13 +175,13 @@ extension MachineState {
   /// Returns the programs that use a port of a link at this node's address on that link.
   private static func portHolders(
     _ file: Configuration, _ machine: MachineReport, _ names: [String: [String]]?
-  ) -> [PortHolder] {
+  ) -> [ProgramOnPort] {
     let own = machine.facts(names: names).node(in: file)
     let usable = machine.addresses.compactMap { IPAddress($0) }.filter { !$0.isLoopback }
     return file.links.flatMap { link in
       let text = own?.addresses[link]?.value
       let address = text.flatMap { IPAddress(names?[$0]?.first ?? $0) }
-      return PortHolder.others(at: [file.port(of: link)], on: address.map { [$0] } ?? usable)
+      return ProgramOnPort.others(at: [file.port(of: link)], on: address.map { [$0] } ?? usable)
     }
   }
 

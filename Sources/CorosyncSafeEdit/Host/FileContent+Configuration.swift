@@ -3,10 +3,10 @@ package import CorosyncStore
 import SystemPackage
 
 extension FileContent {
-  /// Returns the bytes of a configuration; throws `Errno`, which is `EFBIG` beyond `TextLimit`.
+  /// Returns the bytes of a configuration; throws `Errno`, which is `EFBIG` beyond `FileSizeLimit`.
   package static func readConfiguration(_ path: String) throws -> [UInt8] {
-    let bytes = try read(path, limit: TextLimit.bytes)
-    if TextLimit.isExceeded(by: bytes) { throw Errno.fileTooLarge }
+    let bytes = try read(path, limit: FileSizeLimit.bytes)
+    if FileSizeLimit.isExceeded(by: bytes) { throw Errno.fileTooLarge }
     return bytes
   }
 }

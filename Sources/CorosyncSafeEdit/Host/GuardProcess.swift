@@ -5,7 +5,7 @@ import SystemPackage
 
 /// A separate program that takes over a change if this program dies; it is restarted if it is
 /// killed.
-final class GuardProcess: ChangeWatcher {
+final class GuardProcess: RunningGuard {
   static let command = "guard"
 
   /// The number of failures in a row after which the program is not restarted.
@@ -26,7 +26,7 @@ final class GuardProcess: ChangeWatcher {
 
   /// Starts the program; `executable` is `corosync-edit`, except in tests.
   init(
-    for id: EntryID, state folder: FilePath, executable: FilePath = ProgramFile.path,
+    for id: EntryID, state folder: FilePath, executable: FilePath = OwnExecutable.path,
     release: @escaping @Sendable (Int32) async -> Void = LoginSession.release
   ) {
     self.release = release
@@ -74,7 +74,7 @@ final class GuardProcess: ChangeWatcher {
 }
 
 /// A separate program that takes over a change if this program dies.
-protocol ChangeWatcher: Sendable {
+protocol RunningGuard: Sendable {
   /// Returns true if the program runs now or starts within the limit.
   func isRunning(within limit: Duration) -> Bool
 

@@ -17,7 +17,8 @@ package struct MachineShell: Codable, Hashable, Sendable {
   /// The shell from which this program was started.
   package static let here = MachineShell(
     needsSudo: variable("SUDO_USER") != nil,
-    program: ProgramFile.runningCopy?.removingLastComponent().appending(ProgramFile.linkName).string
+    program: OwnExecutable.runningCopy?.removingLastComponent().appending(OwnExecutable.linkName)
+      .string
   )
 
   /// The subcommands that appear in advice and take `--ssh`.

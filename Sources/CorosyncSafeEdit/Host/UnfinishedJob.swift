@@ -63,5 +63,5 @@ extension UnfinishedJob {
 
 extension Configuration {
   /// True if the file names the temporary key file of a renewal, which is removed at its end.
-  var namesNewKeyFile: Bool { keyPath.flatMap { NewKeyFile(path: $0) } != nil }
+  var namesNewKeyFile: Bool { keyPath.flatMap { TemporaryKeyFile(path: $0) } != nil }
 }

@@ -156,7 +156,7 @@ extension JoinCluster {
     let states = try context.states(of: context.newcomers, services: services)
     let job = JoinCluster(
       contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
-      former: FormerServices(states))
+      former: ServiceStatesBeforeJob(states))
     let key = try job.files(context).key
     var (objections, notes) = ([Objection](), [String]())
     for (participant, state) in states {

@@ -14,10 +14,12 @@ struct JoinCluster: Job {
 
   /// The name of the machine that joins a running cluster; nil for a new cluster.
   let newcomer: String?
-  let former: FormerServices
+  let former: ServiceStatesBeforeJob
 
   var steps: [any JobStep] {
-    let joining: [any JobStep] = [StopServices(job: self), GiveFiles(job: self), StartCorosync()]
+    let joining: [any JobStep] = [
+      StopServices(job: self), SendFilesToNewcomers(job: self), StartCorosync(),
+    ]
     let enabling = EnableService(service: .corosync, machines: \.newcomers, former: former)
     guard let name = newcomer.map({ escaped($0) }), contents.count > 1 else {
       return joining + [enabling]
@@ -65,11 +67,11 @@ struct JoinCluster: Job {
   /// Returns the machines that have this file with a key from a job that has no record.
   static func holders(
     ofUnrecorded file: Configuration,
-    _ states: [(machine: JobRecord.Participant, state: ParticipantState)]
+    _ states: [(machine: JobRecord.Participant, state: JobMachineState)]
   ) -> [JobRecord.Participant] {
     // If a machine has the same key with another file, the key belongs to a cluster that was
     // changed since.
-    func same(_ state: ParticipantState) -> Bool { state.report.bytes == file.document.bytes }
+    func same(_ state: JobMachineState) -> Bool { state.report.bytes == file.document.bytes }
     let used = states.map(\.state).filter { !same($0) }.map(\.report.keyFile?.checksum)
     return states.filter { _, state in
       guard same(state), let key = state.report.keyFile, key.checksum != nil else { return false }
@@ -97,7 +99,7 @@ struct JoinCluster: Job {
 /// A machine that joins a cluster.
 private struct Newcomer {
   let machine: JobRecord.Participant
-  let state: ParticipantState
+  let state: JobMachineState
 
   /// True if it has the cluster's file and key, and if its corosync also runs them.
   let hasFiles: Bool
@@ -147,7 +149,7 @@ private struct StopServices: JobStep {
   }
 }
 
-private struct GiveFiles: JobStep {
+private struct SendFilesToNewcomers: JobStep {
   let job: JoinCluster
   let title = "copy the file and the key"
 
@@ -174,7 +176,7 @@ private struct GiveFiles: JobStep {
 
 /// The step that starts corosync on the new machines, and waits until they see all members.
 ///
-/// It is undone with ``GiveFiles``.
+/// It is undone with ``SendFilesToNewcomers``.
 private struct StartCorosync: JobStep {
   let title = "start corosync, and wait until all are members"
 

@@ -43,17 +43,17 @@ struct RenewKey: Job {
 
   var steps: [any JobStep] {
     [
-      PutKey(job: self),
+      WriteTemporaryKey(job: self),
       ChangeFile(title: "use the new key", contents: Array(contents.prefix(2)), forced: forced),
     ]
   }
 
   var finalSteps: [any JobStep] {
     [
-      SettleKey(job: self),
+      ReplaceOldKey(job: self),
       ChangeFile(
         title: "read the key from its usual file", contents: contents.suffix(2), forced: forced),
-      DropKey(job: self),
+      RemoveTemporaryKey(job: self),
     ]
   }
 
@@ -80,16 +80,16 @@ extension RenewKey {
     try context.reachMembers()
 
     let crypto = live.totem.crypto
-    let begun = crypto.isOn ? crypto.keyFile.flatMap { NewKeyFile(path: $0.value) } : nil
+    let begun = crypto.isOn ? crypto.keyFile.flatMap { TemporaryKeyFile(path: $0.value) } : nil
     let number = context.runner.machine.randomBytes(4).reduce(0) { $0 << 8 | UInt32($1) }
     let key =
       begun
-      ?? NewKeyFile(
+      ?? TemporaryKeyFile(
         for: live.namedKeyPath() ?? Configuration.usualKeyPath, number: number | 1 << 28)
     // During a renewal, nodes that are away still have the key at its final path.
     let paths = [live.keyPath, key.place].compactMap(\.self)
     let states = try context.states(of: context.members, keys: paths)
-    try PutKey.requireUsualKey(of: live, states, context)
+    try WriteTemporaryKey.requireUsualKey(of: live, states, context)
     let keys = Set(
       states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
     let away = AbsentNode.all(in: live, state, keys: keys, context)
@@ -140,10 +140,10 @@ extension RenewKey {
   }
 
   private static func contents(
-    of live: Configuration, _ key: NewKeyFile, _ editor: SafeEditor
+    of live: Configuration, _ key: TemporaryKeyFile, _ editor: SafeEditor
   ) throws(EditError) -> [Data] {
     let before = editor.interruptedEncryptionChange(leaving: live)?.before
-    let protection = SlowNodeProtection(insteadOf: before ?? live)
+    let protection = ShortTimers(insteadOf: before ?? live)
     let former = live.totem.crypto.keyFile?.value
     let during =
       former == key.path
@@ -159,7 +159,7 @@ extension RenewKey {
 // MARK: The steps
 
 /// The step that gives all members the new key in a file of its own, which no daemon reads yet.
-private struct PutKey: JobStep {
+private struct WriteTemporaryKey: JobStep {
   let job: RenewKey
   let title = "give all members a new key"
 
@@ -194,12 +194,12 @@ private struct PutKey: JobStep {
       throw StepFailure([Objection(node: machine.name, message: "its file still names the new key")]
       )
     }
-    try DropKey(job: job).run(context)
+    try RemoveTemporaryKey(job: job).run(context)
   }
 
   /// Throws if this node's key file is not that of most members, which would be replaced by it.
   static func requireUsualKey(
-    of live: Configuration, _ states: [(machine: JobRecord.Participant, state: ParticipantState)],
+    of live: Configuration, _ states: [(machine: JobRecord.Participant, state: JobMachineState)],
     _ context: JobContext
   ) throws(StepFailure) {
     guard let path = live.keyPath,
@@ -217,7 +217,7 @@ private struct PutKey: JobStep {
 }
 
 /// The step that replaces the old key, which no daemon uses any more, with the new one.
-private struct SettleKey: JobStep {
+private struct ReplaceOldKey: JobStep {
   let job: RenewKey
   let title = "replace the old key"
 
@@ -239,7 +239,7 @@ private struct SettleKey: JobStep {
   }
 }
 
-private struct DropKey: JobStep {
+private struct RemoveTemporaryKey: JobStep {
   let job: RenewKey
   let title = "remove the temporary key file"
 

@@ -32,7 +32,7 @@ struct SetUpDevice: Job {
 
   /// The file before and after the job.
   let contents: [Data]
-  let former: FormerServices
+  let former: ServiceStatesBeforeJob
 
   /// True if the nodes had no valid certificates when the job began.
   var makesCertificates = true
@@ -49,7 +49,7 @@ struct SetUpDevice: Job {
     ]
   }
 
-  var finalSteps: [any JobStep] { [KeepCertificates()] }
+  var finalSteps: [any JobStep] { [RemoveOldCertificates()] }
 
   func summary(on names: [String]) -> String {
     "the device at \(redacted(host)) votes on \(list(names))"
@@ -101,7 +101,7 @@ extension SetUpDevice {
     var job = SetUpDevice(
       host: host, cluster: isPlain ? nil : live.totem.clusterName?.value ?? "",
       contents: [live.document.bytes, unversioned?.bytes ?? change.edit.bytes].map { Data($0) },
-      former: FormerServices(try context.states(of: context.members, services: [.device])))
+      former: ServiceStatesBeforeJob(try context.states(of: context.members, services: [.device])))
     try job.checkMachines(port: net?.port.flatMap { UInt16($0.value) } ?? 5403, context)
     let needsCertificates = try !MakeCertificates(job: job).isDone(context)
     job.makesCertificates = needsCertificates
@@ -266,7 +266,7 @@ private struct StartDevice: JobStep {
   }
 }
 
-private struct KeepCertificates: JobStep {
+private struct RemoveOldCertificates: JobStep {
   let title = "remove the old certificates"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {

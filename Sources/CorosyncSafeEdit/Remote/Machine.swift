@@ -23,10 +23,10 @@ protocol Machine: Sendable {
   ///
   /// For another node, the command is ssh.
   func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
-    -> NodeProcess
+    -> PipedProcess
 
   /// Starts a program that completes a change if this program dies.
-  func startGuard(of id: EntryID, state: FilePath) -> any ChangeWatcher
+  func startGuard(of id: EntryID, state: FilePath) -> any RunningGuard
 
   /// Returns the process that holds a change but is stopped or hangs; nil if there is no such
   /// process.
@@ -59,20 +59,20 @@ struct ThisMachine: Machine {
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
 
   func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
-    -> NodeProcess
+    -> PipedProcess
   {
     let (executable, arguments) = command()
-    return try NodeProcess(executable, arguments)
+    return try PipedProcess(executable, arguments)
   }
 
-  func startGuard(of id: EntryID, state: FilePath) -> any ChangeWatcher {
+  func startGuard(of id: EntryID, state: FilePath) -> any RunningGuard {
     GuardProcess(for: id, state: state)
   }
 
   func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
     -> Int32?
   {
-    StoppedHolder(of: id, in: journal, isLeftBehind: isLeftBehind)?.process
+    SuspendedLockHolder(of: id, in: journal, isLeftBehind: isLeftBehind)?.process
   }
 
   func end(_ process: Int32) { kill(process, SIGKILL) }

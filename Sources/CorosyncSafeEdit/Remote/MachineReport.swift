@@ -130,7 +130,7 @@ extension MachineReport {
   }
 
   private static func configuration(in bytes: [UInt8], _ release: Release) -> Configuration? {
-    TextLimit.isExceeded(by: bytes) ? nil : Configuration(Document(bytes, release: release))
+    FileSizeLimit.isExceeded(by: bytes) ? nil : Configuration(Document(bytes, release: release))
   }
 
   /// The machine's cluster for messages, such as `cluster "heath" with 3 members`.

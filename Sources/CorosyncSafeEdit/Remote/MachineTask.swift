@@ -2,7 +2,7 @@ import FoundationEssentials
 
 /// A request that any machine can carry out, even if it is not a node; keys are never printed.
 enum MachineTask: Codable, Hashable, Sendable {
-  /// Return the ``ParticipantState``, with these services and key files.
+  /// Return the ``JobMachineState``, with these services and key files.
   case look(services: [ServiceControl] = [], keys: [String] = [])
 
   /// Write the record of a job, if the machine has none, an older one of it, or that of `replaced`.

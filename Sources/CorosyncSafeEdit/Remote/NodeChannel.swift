@@ -47,7 +47,7 @@ final class NodeChannel: Sendable {
   }
 
   convenience init(reading input: FileDescriptor, writing output: FileDescriptor) {
-    self.init(Descriptors(input: input, output: output))
+    self.init(FileDescriptorStream(input: input, output: output))
   }
 
   /// True once the other side has sent anything.
@@ -153,7 +153,7 @@ final class NodeChannel: Sendable {
 }
 
 /// A stream over pipes or a socket.
-private struct Descriptors: ByteStream {
+private struct FileDescriptorStream: ByteStream {
   let input: FileDescriptor
   let output: FileDescriptor
 

@@ -17,7 +17,7 @@ final class NodeConnection: Sendable {
 
   /// The node that the report of the machine must fit; nil if any machine may answer.
   private let identity: NodeIdentity?
-  private let process: NodeProcess
+  private let process: PipedProcess
 
   /// The ssh target that was used; nil for this machine.
   let target: SSHTarget?
@@ -63,7 +63,7 @@ final class NodeConnection: Sendable {
   ) throws(Failure) {
     (label, expected, self.target) = (destination.label, destination.id, target)
     identity = destination.identity
-    let process: NodeProcess
+    let process: PipedProcess
     do {
       process = try reach.machine.startAgent(of: destination.id, as: destination.role, by: command)
     } catch {
@@ -169,7 +169,7 @@ extension NodeConnection {
     try NodeConnection(destination, nil, by: reach) {
       let role = destination.role.rawValue.split(separator: " ").map(String.init)
       let words = [command, "\(NodeProtocol.version)", "--state-dir", state.string] + role
-      return (.path(ProgramFile.path), words)
+      return (.path(OwnExecutable.path), words)
     }
   }
 

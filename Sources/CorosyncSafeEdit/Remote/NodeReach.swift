@@ -21,7 +21,7 @@ public struct NodeReach: Sendable {
   var machine: any Machine = ThisMachine()
 
   /// The connections that earlier changes left open.
-  private let kept = KeptConnections()
+  private let kept = ConnectionPool()
 
   /// Creates the way to reach nodes by their names and addresses, with the user's ssh
   /// configuration.
@@ -233,7 +233,7 @@ extension NodeReach.Connecting {
 }
 
 /// The open connections that wait for their next use.
-private final class KeptConnections: Sendable {
+private final class ConnectionPool: Sendable {
   private let connections = Mutex<[NodeConnection]>([])
 
   func put(_ new: [NodeConnection]) { connections.withLock { $0 = new } }

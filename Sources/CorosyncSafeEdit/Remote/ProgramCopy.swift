@@ -18,7 +18,7 @@ struct ProgramCopy: Sendable {
 
   /// The program without compression.
   static let plain = ProgramCopy(
-    bytes: (try? FileContent.read(ProgramFile.path.string, limit: 1 << 30)) ?? [], filter: "cat")
+    bytes: (try? FileContent.read(OwnExecutable.path.string, limit: 1 << 30)) ?? [], filter: "cat")
 
   /// The program compressed to a third of its size; ``plain`` if zstd is missing or fails here.
   static let compressed: ProgramCopy = {
@@ -41,7 +41,7 @@ struct ProgramCopy: Sendable {
   static let version: String = {
     // In timeout(1), /proc/self is not this process.
     let own = try? LocalFileSystem().resolve("/proc/self")
-    let file = ProgramFile.path.string.replacing("/proc/self", with: own?.string ?? "/proc/self")
+    let file = OwnExecutable.path.string.replacing("/proc/self", with: own?.string ?? "/proc/self")
     return ((try? Program(file, ["--version"], limit: 60).run())?.text ?? "").filter {
       $0.isLetter || $0.isNumber || " .,()+-_".contains($0)
     }
@@ -58,7 +58,7 @@ struct ProgramCopy: Sendable {
 
   /// Runs a program with the executable of `corosync-edit` as its input; returns nil if that fails.
   private static func output(of name: String, _ arguments: [String]) -> [UInt8]? {
-    guard let file = try? FileDescriptor.open(ProgramFile.path, .readOnly, options: .closeOnExec)
+    guard let file = try? FileDescriptor.open(OwnExecutable.path, .readOnly, options: .closeOnExec)
     else { return nil }
     defer { try? file.close() }
     var program = Program(name, arguments, input: .file(file), limit: 120)
@@ -72,10 +72,10 @@ struct ProgramCopy: Sendable {
   /// A node that has only lost its corosync.conf keeps the copy, with which it can fetch the file.
   /// The process keeps running.
   static func remove() {
-    guard let path = ProgramFile.runningCopy, access(Daemon.defaultFile, F_OK) != 0,
+    guard let path = OwnExecutable.runningCopy, access(Daemon.defaultFile, F_OK) != 0,
       access(Daemon.defaultFile + ".removed", F_OK) == 0 || !isInstalled("corosync")
     else { return }
-    for path in [path, path.removingLastComponent().appending(ProgramFile.linkName)] {
+    for path in [path, path.removingLastComponent().appending(OwnExecutable.linkName)] {
       try? LocalFileSystem().removeFile(path)
     }
   }

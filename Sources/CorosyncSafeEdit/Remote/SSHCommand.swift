@@ -61,7 +61,7 @@ package enum SSHCommand {
   }
 
   private static func isReadable(_ path: String) -> Bool {
-    LimitedCall.run(within: .seconds(5)) { access(path, R_OK) == 0 } == true
+    TimeLimitedCall.run(within: .seconds(5)) { access(path, R_OK) == 0 } == true
   }
 
   /// Returns a command that runs a script of `sh` as root on another machine, for any login shell.
@@ -87,7 +87,7 @@ package enum SSHCommand {
   /// The command contains no text of the user or of a file.
   static func script(
     _ arguments: String, version: String = ProgramCopy.version,
-    in folders: [String] = ProgramFile.copyFolders
+    in folders: [String] = OwnExecutable.copyFolders
   ) -> String {
     let copies = folders.map { "\($0)/[0-9a-f]*" }.joined(separator: " ")
     let processor = ProgramCopy.processor
@@ -117,7 +117,7 @@ package enum SSHCommand {
       o=$(echo "$o" | sed -e "s#.*$t: ##" -e "s# (required by.*##" -e q);
       unfit "this program does not start there: $o" ", built on that system"; };
       mv "$t" "$d/$h" || exit 1; fi;
-      l=$d/\(ProgramFile.linkName);
+      l=$d/\(OwnExecutable.linkName);
       for t in \(copies); do [ "$t" = "$d/$h" ] || [ "$t" = "$l" ] || rm -f "$t"; done;
       [ -e "$l" ] || ln -sf "$h" "$l";
       echo there; umask "$u"; exec "$d/$h" \(arguments)

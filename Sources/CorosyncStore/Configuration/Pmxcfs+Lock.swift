@@ -107,7 +107,7 @@ extension Pmxcfs {
   private func record(
     _ process: ProcessFacts, in fileSystem: any FileSystem
   ) throws(FileSystemError) {
-    var text = KeyedText()
+    var text = KeyValueText()
     process.append(to: &text)
     text.append("taken", String(try lockTime(in: fileSystem)).utf8)
     try makeIfMissing(sharedRecords, in: fileSystem)
@@ -117,7 +117,7 @@ extension Pmxcfs {
   /// The program that has the lock; nil if it is unknown or a program of Proxmox.
   private func holder(in fileSystem: any FileSystem) -> ProcessFacts? {
     guard let bytes = try? fileSystem.content(of: holderFile, limit: 1 << 16),
-      let text = KeyedText(bytes), let time = try? lockTime(in: fileSystem),
+      let text = KeyValueText(bytes), let time = try? lockTime(in: fileSystem),
       text.text("taken") == String(time)
     else { return nil }
     return try? ProcessFacts(text)

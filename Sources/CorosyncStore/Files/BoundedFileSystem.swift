@@ -34,7 +34,7 @@ public struct BoundedFileSystem: FileSystem {
   ) throws(FileSystemError) -> Value {
     guard path.starts(with: root) else { return try body(base) }
     let base = base
-    let result = LimitedCall.run(within: changes ? changeLimit : lookLimit) {
+    let result = TimeLimitedCall.run(within: changes ? changeLimit : lookLimit) {
       Result { () throws(FileSystemError) in try body(base) }
     }
     guard let result else {

@@ -43,7 +43,7 @@ struct Replacement {
       while !rest.isEmpty { rest = try retry.run(fileSystem.writeSome(rest, to: file)) }
       var lost: [LostAttribute] = []
       if let live {
-        lost = try AttributeKeeper(live: live, file: file, fileSystem: fileSystem).keep()
+        lost = try FileAttributeCopier(live: live, file: file, fileSystem: fileSystem).keep()
       }
       try retry.run(fileSystem.synchronize(file))
       return Prepared(file: file, lost: lost)
@@ -92,7 +92,7 @@ struct Replacement {
 /// Gives a new file the owner, mode, ACL and label of the file that it replaces.
 ///
 /// Attributes that the user is not allowed to set are left out.
-struct AttributeKeeper {
+struct FileAttributeCopier {
   let live: LiveFile
 
   let file: OpenFile

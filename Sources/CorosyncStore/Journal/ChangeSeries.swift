@@ -59,7 +59,7 @@ public struct ChangeSeries: Hashable, Sendable {
 extension ChangeSeries {
   /// The text of the series' record.
   package var text: [UInt8] {
-    var text = KeyedText()
+    var text = KeyValueText()
     text.append("corosync-edit-series", String(Self.formatVersion).utf8)
     text.append("id", id.description.utf8)
     text.append("file", file.bytes)
@@ -85,7 +85,7 @@ extension ChangeSeries {
     text bytes: [UInt8], at path: FilePath, contents: [[UInt8]]? = nil
   ) throws(StoreError) {
     do throws(EntryDamage) {
-      guard let text = KeyedText(bytes) else { throw .brokenLine }
+      guard let text = KeyValueText(bytes) else { throw .brokenLine }
       let version = try text.required("corosync-edit-series") { $0 }
       guard version == String(contents == nil ? Self.formatVersion : 1) else {
         throw .unknownFormat(version)
@@ -102,7 +102,7 @@ extension ChangeSeries {
 }
 
 extension ChangeSeries.Plan {
-  fileprivate init(_ text: KeyedText, _ files: [[UInt8]]?) throws(EntryDamage) {
+  fileprivate init(_ text: KeyValueText, _ files: [[UInt8]]?) throws(EntryDamage) {
     let count = try text.required("changes") { Int($0) }
     guard (1...ChangeSeries.limit).contains(count) else { throw .badValue(key: "changes") }
     var titles: [String] = []

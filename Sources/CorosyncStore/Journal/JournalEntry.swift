@@ -50,7 +50,7 @@ public struct JournalEntry: Hashable, Sendable {
 /// The content of the entry's file: `key: value` lines in a fixed order, without missing values.
 extension JournalEntry {
   var text: [UInt8] {
-    var text = KeyedText()
+    var text = KeyValueText()
     text.append("corosync-edit-entry", String(Self.formatVersion).utf8)
     text.append("id", id.description.utf8)
     text.append("time", id.time.description.utf8)
@@ -79,7 +79,7 @@ extension JournalEntry {
   ///
   /// Unknown keys are ignored; other format versions are refused.
   init(text bytes: [UInt8]) throws(EntryDamage) {
-    guard let text = KeyedText(bytes) else { throw .brokenLine }
+    guard let text = KeyValueText(bytes) else { throw .brokenLine }
     let version = try text.required("corosync-edit-entry") { $0 }
     guard version == String(Self.formatVersion) else { throw .unknownFormat(version) }
     let id = try text.required("id") { EntryID($0) }
@@ -101,7 +101,7 @@ extension JournalEntry {
 }
 
 extension Change {
-  fileprivate init(text: KeyedText) throws(EntryDamage) {
+  fileprivate init(text: KeyValueText) throws(EntryDamage) {
     self.init(
       command: try text.required("command") { $0 },
       oldVersion: text.text("old-version"),

@@ -146,7 +146,7 @@ public struct StateDirectory: Sendable {
       return nil
     }
     guard isTaken != nil else { throw .locked(lock, waited: limit, by: holder()) }
-    var text = KeyedText()
+    var text = KeyValueText()
     process.append(to: &text)
     // This is one write that ends with an empty line, so readers ignore what is left of a longer,
     // older text after it. A failure is ignored: the name of the holder only helps users, and a
@@ -159,7 +159,7 @@ public struct StateDirectory: Sendable {
     guard let bytes = try? fileSystem.content(of: lock, limit: 1 << 20) else { return nil }
     let ends = zip(bytes, bytes.dropFirst()).enumerated()
     guard let end = ends.first(where: { $0.element == (0x0A, 0x0A) })?.offset,
-      let text = KeyedText(Array(bytes[...end]))
+      let text = KeyValueText(Array(bytes[...end]))
     else { return nil }
     return try? ProcessFacts(text)
   }
@@ -232,13 +232,13 @@ public struct ProcessFacts: Hashable, Sendable {
   }
 
   /// Adds the lines that describe the program to a record.
-  func append(to text: inout KeyedText) {
+  func append(to text: inout KeyValueText) {
     text.append("pid", String(id).utf8)
     text.append("program", command.utf8)
     text.append("node", node?.utf8)
   }
 
-  init(_ text: KeyedText) throws(EntryDamage) {
+  init(_ text: KeyValueText) throws(EntryDamage) {
     self.init(
       id: try text.required("pid") { Int32($0) },
       command: try text.required("program") { $0 }, node: text.text("node"))

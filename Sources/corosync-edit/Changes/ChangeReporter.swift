@@ -28,7 +28,7 @@ struct ChangeReporter: EditObserver {
 
   func confirm(_ migration: PreparedMigration) -> Bool {
     console.note(beforehand + connectionAdvice(migration.edit))
-    let text = EditText(edit: migration.edit, path: path)
+    let text = PreparedChangeText(edit: migration.edit, path: path)
     let lines = text.difference + SeriesText.steps(migration.migration.steps.map(\.title))
     if isConfirmed {
       console.note(lines)
@@ -62,7 +62,7 @@ struct ChangeReporter: EditObserver {
         "note: short timers keep slow nodes in the cluster while the encryption changes; they are "
           + "removed afterwards")
     }
-    let text = EditText(edit: edit, path: path)
+    let text = PreparedChangeText(edit: edit, path: path)
     if isConfirmed {
       guard !console.isForPrograms else { return true }
       console.output(text.difference + text.plan)
@@ -75,7 +75,7 @@ struct ChangeReporter: EditObserver {
   }
 
   private func connectionAdvice(_ edit: PreparedEdit) -> [String] {
-    mayWait ? SSHConnection()?.advice(before: edit) ?? [] : []
+    mayWait ? UserSSHSession()?.advice(before: edit) ?? [] : []
   }
 
   func confirm(_ edit: PreparedEdit, on nodes: [String]) -> Bool {
@@ -139,7 +139,7 @@ struct ChangeReporter: EditObserver {
 }
 
 /// The ssh connection in which the user works.
-struct SSHConnection {
+struct UserSSHSession {
   private let address: IPAddress
 
   /// Nil if there is no ssh connection, or if `sudo` removed the variable `SSH_CONNECTION`.

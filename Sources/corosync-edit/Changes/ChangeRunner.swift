@@ -96,7 +96,7 @@ struct ChangeRunner {
     }
     if outcome.result == .dryRun { console.note(beforehand) }
     if let path = options.output {
-      try NewFile.write(
+      try NewFileWriter.write(
         outcome.edit.bytes, to: path, console, note: "; the live file is as it was",
         permissions: FilePermissions(
           rawValue: CModeT(outcome.edit.snapshot.status.permissions)))
@@ -105,7 +105,7 @@ struct ChangeRunner {
       try console.output(json: outcome)
     } else if let path = options.output {
       // The file is not in place yet, so its warnings are shown now.
-      let text = EditText(edit: outcome.edit, path: path == "-" ? "<stdout>" : path)
+      let text = PreparedChangeText(edit: outcome.edit, path: path == "-" ? "<stdout>" : path)
       console.note(text.warnings + outcome.warnings.map { "warning: \($0)" })
     } else {
       show(outcome, source)
@@ -127,8 +127,8 @@ struct ChangeRunner {
     }
   }
 
-  private func text(_ edit: PreparedEdit, _ source: String) -> EditText {
-    EditText(edit: edit, path: source, isOwnText: source != workspace.path)
+  private func text(_ edit: PreparedEdit, _ source: String) -> PreparedChangeText {
+    PreparedChangeText(edit: edit, path: source, isOwnText: source != workspace.path)
   }
 
   private func show(_ outcome: EditOutcome, _ source: String) {

@@ -51,7 +51,7 @@ struct JobReporter {
     -> PreparedJob
   {
     let prepared = try refusing { () throws(SafeEditError) in try runner.prepare(job) }
-    let text = prepared.edit.map { EditText(edit: $0, path: path) }
+    let text = prepared.edit.map { PreparedChangeText(edit: $0, path: path) }
     let lines = (text.map { $0.difference + $0.plan + $0.warnings } ?? []) + notes + prepared.notes
     guard asks else {
       console.note(lines)

@@ -22,7 +22,7 @@ struct LoadedConfiguration {
   /// Throws ``Failure`` if the text was saved or copied in a form that hides its sections.
   init(_ path: String, for release: Release) throws {
     self.path = path == "-" ? "<stdin>" : path
-    let document = Document(try InputFile.read(path), release: release)
+    let document = Document(try InputReader.read(path), release: release)
     try document.requireSections(in: self.path)
     folder = path == "-" ? nil : UidgidFolder(beside: path)
     uidgidFiles = folder?.files(for: release) ?? []
@@ -100,7 +100,7 @@ extension Document {
 }
 
 /// The state of the running corosync, if it uses a given file.
-struct LiveState {
+struct LiveClusterState {
   let state: ClusterState
 
   /// Nil if no running corosync uses the file; throws if corosync can't be asked.

@@ -93,7 +93,7 @@ struct SeriesText {
   static func explanation(of error: SafeEditError, _ path: String) -> [String] {
     let details =
       switch error {
-      case .refused(let edit): EditText(edit: edit, path: path).objections
+      case .refused(let edit): PreparedChangeText(edit: edit, path: path).objections
       case .unfinished(_, let recovery): recovery.result.reasons.map { "error: \($0)" }
       default: error.details
       }

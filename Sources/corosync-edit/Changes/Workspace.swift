@@ -7,7 +7,7 @@ import SystemPackage
 
 /// The configuration file that a command works on, with its store and the cluster that runs it.
 struct Workspace {
-  private let live: LiveConfiguration
+  private let live: StoreAndDaemon
   let release: Release
 
   var store: ConfigurationStore { live.store }
@@ -22,10 +22,10 @@ struct Workspace {
 
   /// Finds the file and its daemon; throws if the file can't be used.
   init(_ options: FileOptions) throws {
-    live = try LiveConfiguration(
+    live = try StoreAndDaemon(
       path: options.file, state: options.stateDir.map { FilePath($0) }, command: Person.command)
     release = options.target.corosync ?? live.release()
-    try InputFile.withinLimit(try live.store.read().bytes, of: path)
+    try InputReader.withinLimit(try live.store.read().bytes, of: path)
   }
 
   func configuration() throws -> Configuration {
@@ -63,7 +63,7 @@ struct Workspace {
 }
 
 /// The parts of the workflow that commands without changes need.
-struct Inspection {
+struct ReadOnlyWorkspace {
   let workspace: Workspace
   let console: Console
 
@@ -85,7 +85,7 @@ struct Inspection {
 
   /// Returns an editor for dry runs; it connects to other nodes only if `nodes` is given and allows
   /// that.
-  func editor(reaching nodes: NodeOptions? = nil) -> SafeEditor {
+  func editor(reaching nodes: NodeReachOptions? = nil) -> SafeEditor {
     var options = EditOptions(reach: nodes?.reach(for: console), limit: .seconds(10))
     options.isDryRun = true
     return workspace.editor(options, console: console)
@@ -119,12 +119,12 @@ struct Inspection {
     }
   }
 
-  func view() throws -> ConfiguredCluster {
+  func view() throws -> FileAndCluster {
     let state = try workspace.clusterState()
     let configuration = try workspace.configuration()
     // The running state is shown even if the file can't be read.
     if state == nil { try configuration.document.requireSections(in: workspace.path) }
-    return ConfiguredCluster(
+    return FileAndCluster(
       path: workspace.path, configuration: configuration.withoutSecrets, state: state,
       reason: workspace.reasonForNoCluster)
   }

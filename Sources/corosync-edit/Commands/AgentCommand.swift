@@ -80,7 +80,7 @@ struct GuardCommand: ParsableCommand {
 
 /// Runs the whole command on a member of the cluster, for a machine outside of it: `--cluster
 /// HOST`.
-enum MemberCommand {
+enum RunOnMember {
   static let option = "--cluster"
 
   /// Replaces this program with ssh, which runs the command on the member; returns if `--cluster`
@@ -129,7 +129,7 @@ enum MemberCommand {
   }
 }
 
-/// Runs a command that was sent by a machine outside of the cluster: see ``MemberCommand``.
+/// Runs a command that was sent by a machine outside of the cluster: see ``RunOnMember``.
 struct RelayCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "relay", abstract: "Run a command that another machine has sent.",
@@ -143,7 +143,7 @@ struct RelayCommand: ParsableCommand {
       guard let word = Self.decoded(digits) else { throw ValidationError("no hexadecimal digits") }
       return word
     }
-    try MemberCommand.replaceProgram("/proc/self/exe", ["corosync-edit"] + words)
+    try RunOnMember.replaceProgram("/proc/self/exe", ["corosync-edit"] + words)
   }
 
   /// The arguments as words without special characters for a shell; an empty one is `_`.

@@ -46,7 +46,7 @@ struct ApplyCommand: ChangingCommand {
     transform: { try ConfigurationPath(parsing: $0) })
   var theirs: [ConfigurationPath] = []
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
     if !merge, !(mine + theirs).isEmpty {
@@ -61,7 +61,7 @@ struct ApplyCommand: ChangingCommand {
     let workspace = try Workspace(files)
     var runner = ChangeRunner(workspace, change, output)
     runner.throwsStaleCandidates = true
-    let bytes = try InputFile.read(candidate)
+    let bytes = try InputReader.read(candidate)
     let base = try baseBytes(workspace)
     let source = candidate == "-" ? "standard input" : candidate
     do {
@@ -86,9 +86,9 @@ struct ApplyCommand: ChangingCommand {
 
   /// Removes the candidate if it is a copy that `edit` kept, with no unsaved text beside it.
   private func removeKeptCopy(_ workspace: Workspace) {
-    for copy in KeptCopy.all(in: workspace, files)
+    for copy in UnfinishedEditCopy.all(in: workspace, files)
     where copy.path == candidate && copy.unsaved.isEmpty {
-      KeptCopy.remove(FilePath(candidate).removingLastComponent())
+      UnfinishedEditCopy.remove(FilePath(candidate).removingLastComponent())
     }
   }
 
@@ -110,11 +110,11 @@ struct ApplyCommand: ChangingCommand {
     guard let base else {
       return candidate == "-"
         ? nil
-        : try InputFile.readIfPresent("\(candidate).base").map {
-          try InputFile.withinLimit($0, of: "\(candidate).base")
+        : try InputReader.readIfPresent("\(candidate).base").map {
+          try InputReader.withinLimit($0, of: "\(candidate).base")
         }
     }
-    guard let id = EntryID(base), access(base, F_OK) != 0 else { return try InputFile.read(base) }
+    guard let id = EntryID(base), access(base, F_OK) != 0 else { return try InputReader.read(base) }
     return try workspace.store.journal.oldBytes(of: id)
   }
 

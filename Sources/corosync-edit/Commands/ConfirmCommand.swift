@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
-struct ConfirmCommand: DecidingCommand {
+struct ConfirmCommand: ConfirmOrRollbackCommand {
   static let configuration = CommandConfiguration(
     commandName: "confirm",
     abstract: "Keep a change that was made with --confirm-within.",
@@ -19,7 +19,7 @@ struct ConfirmCommand: DecidingCommand {
     transform: seconds(of:))
   var more: Int?
 
-  @OptionGroup var nodes: NodeOptions
+  @OptionGroup var nodes: NodeReachOptions
   @OptionGroup var files: FileOptions
   @OptionGroup var output: OutputOptions
 
@@ -33,12 +33,12 @@ struct ConfirmCommand: DecidingCommand {
   }
 }
 
-struct RollbackCommand: DecidingCommand {
+struct RollbackCommand: ConfirmOrRollbackCommand {
   static let configuration = CommandConfiguration(
     commandName: "rollback",
     abstract: "Undo a change that waits for confirmation, at once.")
 
-  @OptionGroup var nodes: NodeOptions
+  @OptionGroup var nodes: NodeReachOptions
   @OptionGroup var files: FileOptions
   @OptionGroup var output: OutputOptions
 
@@ -53,12 +53,12 @@ struct RollbackCommand: DecidingCommand {
 }
 
 /// A command that decides about a change which waits for a confirmation.
-protocol DecidingCommand: ResultCommand {
-  var nodes: NodeOptions { get }
+protocol ConfirmOrRollbackCommand: ResultCommand {
+  var nodes: NodeReachOptions { get }
   var files: FileOptions { get }
 }
 
-extension DecidingCommand {
+extension ConfirmOrRollbackCommand {
   /// Sends the decision to all nodes; returns the id of the change.
   fileprivate func decide(_ decision: UserDecision) throws -> EntryID {
     let options = EditOptions(reach: nodes.reach(for: console))

@@ -61,10 +61,10 @@ struct ConvertCommand: ResultCommand {
     let files = input.files
     let workspace = inPlace ? try Workspace(files) : nil
     let path = workspace?.path ?? files.file ?? Daemon.file()
-    let bytes = try InputFile.read(path)
+    let bytes = try InputReader.read(path)
     let release = workspace?.release ?? files.target.release
     let old = DocumentIndex(Document(bytes, release: release))
-    let runsKnet = try LiveState.runsKnet(path, Daemon.find())
+    let runsKnet = try LiveClusterState.runsKnet(path, Daemon.find())
     let operation = try operation(runsKnet: runsKnet)
     let conversion: Conversion
     let new: Document
@@ -158,7 +158,7 @@ struct ConvertCommand: ResultCommand {
 
   private func write(_ new: Document, _ report: ConversionReport) throws {
     if let path = change.output, path != "-", !change.dryRun {
-      try NewFile.write(new.bytes, to: path, console)
+      try NewFileWriter.write(new.bytes, to: path, console)
     }
     if output.format == .json { return try console.output(json: report.json) }
     let isPrinted = (change.output ?? "-") == "-" && !change.dryRun

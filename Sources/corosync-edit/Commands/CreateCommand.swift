@@ -98,7 +98,7 @@ struct CreateCommand: PrintingCommand {
       try console.output(json: json(new))
       try StandardOutput.check()
     }
-    if let key { NewFile.tell(key, console) }
+    if let key { NewFileWriter.tell(key, console) }
     console.note(nextSteps)
   }
 
@@ -110,11 +110,11 @@ struct CreateCommand: PrintingCommand {
     var made: [String] = []
     do {
       if let key {
-        try NewFile.make(key, of: bytes, .ownerRead)
+        try NewFileWriter.make(key, of: bytes, .ownerRead)
         made.append(key)
       }
       if let path = output ?? (shown.format == .text && !start ? "-" : nil) {
-        try NewFile.write(new.bytes, to: path, console)
+        try NewFileWriter.write(new.bytes, to: path, console)
         if path != "-" { made.append(path) }
       }
       try body()
@@ -140,7 +140,7 @@ struct CreateCommand: PrintingCommand {
     guard let bytes = job.clusterKey else { throw Failure(.files, "the key can't be read") }
     var outcome: JobOutcome?
     try writingFiles(of: new, key: bytes) { outcome = try reporter.run(job) }
-    if let key { NewFile.tell(key, console) }
+    if let key { NewFileWriter.tell(key, console) }
     if let outcome { try reporter.show(outcome, adding: [json(new)]) }
   }
 
@@ -175,7 +175,7 @@ struct CreateCommand: PrintingCommand {
       let node = try NewNode(option: text)
       if keepNames { return node }
       return NewNode(
-        name: node.name, addresses: try node.addresses.map { try HostNames.address(of: $0) })
+        name: node.name, addresses: try node.addresses.map { try HostNameLookup.address(of: $0) })
     }
     let links = try links.map { text in
       guard let link = NewLink(text) else {

@@ -6,7 +6,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 import SystemPackage
 
-struct DiffCommand: ResultCommand, LookingCommand {
+struct DiffCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "diff", abstract: "Compare the meaning of two files, and predict the effect.",
     discussion: """
@@ -201,7 +201,7 @@ struct DiffSide {
       return
     }
     do {
-      let document = Document(try InputFile.read(name), release: release)
+      let document = Document(try InputReader.read(name), release: release)
       try document.requireSections(in: self.name)
       configuration = Configuration(document)
     } catch {
@@ -245,6 +245,6 @@ struct DiffSide {
   /// A daemon that can't be asked gives nil and no error, because a comparison of files needs no
   /// daemon.
   private static func state(ifDaemonUses path: String) -> ClusterState? {
-    (try? LiveState(of: path, Daemon.find()))?.state
+    (try? LiveClusterState(of: path, Daemon.find()))?.state
   }
 }

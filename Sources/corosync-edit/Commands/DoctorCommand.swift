@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 
-struct DoctorCommand: ResultCommand, LookingCommand {
+struct DoctorCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor",
     abstract: "Find out why corosync does not start here, or why a node does not join.",
@@ -23,7 +23,7 @@ struct DoctorCommand: ResultCommand, LookingCommand {
       valueName: "node"))
   var node: String?
 
-  @OptionGroup var nodes: NodeOptions
+  @OptionGroup var nodes: NodeReachOptions
   @OptionGroup var output: OutputOptions
 
   func validate() throws {

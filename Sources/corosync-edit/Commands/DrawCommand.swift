@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
 
-struct DrawCommand: PrintingCommand, LookingCommand {
+struct DrawCommand: PrintingCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "draw", abstract: "Draw the nodes and the links between them.",
     discussion: """
@@ -62,10 +62,10 @@ struct DrawCommand: PrintingCommand, LookingCommand {
     let daemon = Daemon.find()
     let path = input.files.file ?? Daemon.file(of: daemon)
     let loaded = try LoadedConfiguration(path, for: input.named.target.release)
-    let live = offline ? nil : try LiveState(of: path, daemon)
+    let live = offline ? nil : try LiveClusterState(of: path, daemon)
     live?.warnOfOtherVersion(than: loaded.configuration, console)
     let drawing = Drawing(loaded.configuration, state: live?.state)
-    try NewFile.write(try content(drawing, console), to: output ?? "-", console)
+    try NewFileWriter.write(try content(drawing, console), to: output ?? "-", console)
     try loaded.report(to: console)
   }
 

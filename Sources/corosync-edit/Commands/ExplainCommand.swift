@@ -50,7 +50,7 @@ struct ExplainCommand: ResultCommand {
 
   private func explainLog() throws {
     var log = LogSummary()
-    try InputFile.readPieces { log.read($0) }
+    try InputReader.readPieces { log.read($0) }
     log.finish()
     let entries = log.entries
     try output.print(entries, Self.blocks(entries.map(\.lines)))

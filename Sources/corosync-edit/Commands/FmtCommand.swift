@@ -56,7 +56,7 @@ struct FmtCommand: PrintingCommand {
     let file = path == "-" ? nil : try ConfigurationFile(path: FilePath(path))
     let snapshot = try file?.read()
     let old =
-      try snapshot.map { try InputFile.withinLimit($0.bytes, of: path) } ?? InputFile.read(path)
+      try snapshot.map { try InputReader.withinLimit($0.bytes, of: path) } ?? InputReader.read(path)
     let document = Document(old, release: release)
     let new: [UInt8]
     do {

@@ -25,7 +25,7 @@ struct GetCommand: ResultCommand {
   func run() throws {
     let file = input.files.file ?? Daemon.file()
     let release = input.files.target.corosync ?? .newest
-    let document = Document(try InputFile.read(file), release: release)
+    let document = Document(try InputReader.read(file), release: release)
     let showsSecrets = secretOptions.showSecrets
     let values = DocumentIndex(document).values(at: path)
     lazy var secrets = Secrets(in: document)

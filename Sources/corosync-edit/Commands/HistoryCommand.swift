@@ -27,7 +27,7 @@ struct HistoryCommand: ResultCommand {
     try output.print(
       entries.map { JSONObject($0) },
       console.fitted { limit in
-        let list = FoldedList(RecordedChange.byJob(entries), limit: limit) { _ in "older" }
+        let list = ShortenedList(ChangesOfOneCommand.byJob(entries), limit: limit) { _ in "older" }
         return list.shown.map(\.line) + list.rest
       })
     if output.format == .json { return }
@@ -39,12 +39,12 @@ struct HistoryCommand: ResultCommand {
     let journal = workspace.store.journal
     try output.print(
       JSONObject(entry),
-      [RecordedChange(entry).line]
+      [ChangesOfOneCommand(entry).line]
         + LineDifference(from: journal.oldBytes(of: id), to: journal.newBytes(of: id)).lines)
   }
 }
 
-extension RecordedChange {
+extension ChangesOfOneCommand {
   /// The id of the first entry, the stage of the last one, and the versions before and after all.
   fileprivate var line: String {
     let (begin, end) = (first.change, entries.last ?? first)

@@ -34,7 +34,7 @@ struct LanguageServerCommand: ParsableCommand {
   }
 
   func run() throws {
-    let files = EditorFiles(given: target.corosync, release: target.release)
+    let files = EditorCheckChooser(given: target.corosync, release: target.release)
     var server = LanguageServer(layout: layout.layout) { files.standard(for: $0) }
     var piece = [UInt8](repeating: 0, count: 1 << 16)
     while !server.hasEnded {
@@ -61,7 +61,7 @@ struct LanguageServerCommand: ParsableCommand {
 }
 
 /// Chooses the checks for files that an editor opens.
-struct EditorFiles {
+struct EditorCheckChooser {
   /// The corosync release that was given as an option; nil for none.
   let given: Release?
 
@@ -76,10 +76,10 @@ struct EditorFiles {
 
   /// The checks for a copy of a live file that ``WorkingCopy`` made; nil for other files.
   private func replacement(_ copy: FilePath) -> EditorChecks? {
-    let origin = copy.removingLastComponent().appending(KeptCopy.originName)
-    guard let base = try? InputFile.readIfPresent("\(copy).base"),
-      let path = try? InputFile.readIfPresent(origin.string),
-      let live = try? LiveConfiguration(
+    let origin = copy.removingLastComponent().appending(UnfinishedEditCopy.originName)
+    guard let base = try? InputReader.readIfPresent("\(copy).base"),
+      let path = try? InputReader.readIfPresent(origin.string),
+      let live = try? StoreAndDaemon(
         path: String(decoding: path, as: UTF8.self), command: Person.command)
     else { return nil }
     return .replacement(

@@ -35,7 +35,7 @@ struct RecoverCommand: ResultCommand {
 
   @OptionGroup var overridden: ForceOptions
   @OptionGroup var proof: TimeoutOptions
-  @OptionGroup var nodes: NodeOptions
+  @OptionGroup var nodes: NodeReachOptions
   @OptionGroup var files: FileOptions
   @OptionGroup var output: OutputOptions
 
@@ -62,7 +62,7 @@ struct RecoverCommand: ResultCommand {
     }
     let recoveries = try editor.recover(isKeeping: keep)
     let series = try editor.openSeries().first
-    let copies = KeptCopy.all(in: workspace, files)
+    let copies = UnfinishedEditCopy.all(in: workspace, files)
     if output.format == .text {
       for recovery in recoveries { show(recovery) }
       // Only the first advice is printed, because a rollback and the change that it undoes need the

@@ -21,7 +21,7 @@ struct ReloadCommand: ResultCommand {
 
   @OptionGroup var overridden: ForceOptions
   @OptionGroup var proof: TimeoutOptions
-  @OptionGroup var nodes: NodeOptions
+  @OptionGroup var nodes: NodeReachOptions
   @OptionGroup var files: FileOptions
   @OptionGroup var output: OutputOptions
 
@@ -86,7 +86,7 @@ struct ReloadCommand: ResultCommand {
         if output.format == .json {
           try console.output(json: JSONObject("refused", edit))
         }
-        console.complain(EditText(edit: edit, path: workspace.path).objections)
+        console.complain(PreparedChangeText(edit: edit, path: workspace.path).objections)
         throw Failure(.refused, "nothing was loaded")
       }
       console.complain(error.details)

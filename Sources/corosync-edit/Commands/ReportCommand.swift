@@ -4,7 +4,7 @@ import CorosyncReport
 import CorosyncSafeEdit
 import CorosyncStore
 
-struct ReportCommand: PrintingCommand, LookingCommand {
+struct ReportCommand: PrintingCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "report",
     abstract: "Write a page about a cluster's links, fault tolerance and mistakes.",
@@ -50,14 +50,14 @@ struct ReportCommand: PrintingCommand, LookingCommand {
     let path = input.files.file ?? Daemon.file(of: daemon)
     let release = input.named.target.release
     let loaded = try LoadedConfiguration(path, for: release)
-    let live = offline ? nil : try LiveState(of: path, daemon)
+    let live = offline ? nil : try LiveClusterState(of: path, daemon)
     live?.warnOfOtherVersion(than: loaded.configuration, console)
     let report = findings(loaded.configuration, at: loaded.path)
     let page = ClusterPage(
       loaded.configuration, report: report, state: live?.state,
       change: try candidate.map { try change(to: $0, from: path, report, for: release) },
       time: "\(SystemClock().now())".prefix(16).replacing("T", with: " ") + " UTC")
-    try NewFile.write(Array(page.html.utf8), to: html, console)
+    try NewFileWriter.write(Array(page.html.utf8), to: html, console)
     try loaded.report(to: console)
   }
 

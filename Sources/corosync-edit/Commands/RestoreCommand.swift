@@ -17,17 +17,17 @@ struct RestoreCommand: ChangingCommand {
     help: ArgumentHelp(
       "The change whose old content is restored; \"last\" is the newest one that was not undone.",
       valueName: "id"),
-    transform: { try EntryChoice($0) })
-  var choice: EntryChoice
+    transform: { try JournalEntryArgument($0) })
+  var choice: JournalEntryArgument
 
   @Flag(help: "Undo only this change, and keep later ones.")
   var onlyThis = false
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
     let workspace = try Workspace(files)
-    let changes = try RecordedChange.all(in: workspace.store)
+    let changes = try ChangesOfOneCommand.all(in: workspace.store)
     let chosen = try choice.change(among: changes, in: workspace)
     try refuseImpossible(chosen, workspace)
     let id = chosen.first.id
@@ -51,7 +51,7 @@ struct RestoreCommand: ChangingCommand {
     }
   }
 
-  private func refuseImpossible(_ change: RecordedChange, _ workspace: Workspace) throws {
+  private func refuseImpossible(_ change: ChangesOfOneCommand, _ workspace: Workspace) throws {
     let (id, file) = (change.first.id, change.first.file)
     guard file == workspace.store.file.realPath else {
       throw Failure(.refused, "change \(id) belongs to \"\(file)\", not to this file")
@@ -71,7 +71,8 @@ struct RestoreCommand: ChangingCommand {
   }
 
   /// The operation that undoes one change in the current file.
-  private func undoing(_ change: RecordedChange, _ workspace: Workspace) throws -> MergeChanges {
+  private func undoing(_ change: ChangesOfOneCommand, _ workspace: Workspace) throws -> MergeChanges
+  {
     let (old, new) = try change.documents(in: workspace)
     let undo = MergeChanges(from: new, to: old)
     do {
@@ -99,7 +100,9 @@ struct LaterChanges {
   /// The heading is the command, or says that the change was made without this program.
   private var changes: [(heading: String, differences: [String])] = []
 
-  init(than change: RecordedChange, among all: [RecordedChange], _ workspace: Workspace) throws {
+  init(than change: ChangesOfOneCommand, among all: [ChangesOfOneCommand], _ workspace: Workspace)
+    throws
+  {
     id = change.first.id
     let journal = workspace.store.journal
     // Each node of Proxmox VE has only its own records.
@@ -138,7 +141,7 @@ struct LaterChanges {
   }
 }
 
-extension RecordedChange {
+extension ChangesOfOneCommand {
   /// Returns the contents before and after the change.
   fileprivate func documents(in workspace: Workspace) throws -> (old: Document, new: Document) {
     let journal = workspace.store.journal
@@ -150,7 +153,7 @@ extension RecordedChange {
 }
 
 /// A change as the user names it.
-enum EntryChoice: Sendable, Equatable {
+enum JournalEntryArgument: Sendable, Equatable {
   /// The change to which the entry with this id belongs.
   case id(EntryID)
   /// The newest change whose new content got into place and was not rolled back.
@@ -160,10 +163,12 @@ enum EntryChoice: Sendable, Equatable {
     self = text == "last" ? .last : .id(try EntryID(named: text))
   }
 
-  func change(among changes: [RecordedChange], in workspace: Workspace) throws -> RecordedChange {
+  func change(among changes: [ChangesOfOneCommand], in workspace: Workspace) throws
+    -> ChangesOfOneCommand
+  {
     if case .id(let id) = self {
       let change = changes.first { $0.entries.contains { $0.id == id } }
-      return try change ?? RecordedChange(workspace.entry(id))
+      return try change ?? ChangesOfOneCommand(workspace.entry(id))
     }
     guard let last = changes.last(where: { $0.stands(in: workspace.store.journal) }) else {
       throw Failure(.refused, "there is no change of \(workspace.path) to take back")

@@ -20,7 +20,7 @@ struct SetCommand: ChangingCommand {
       "A path and its value, or several PATH=VALUE.", valueName: "path=value"))
   var arguments: [String]
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
     let operations = try assignments()
@@ -60,7 +60,7 @@ struct SetCommand: ChangingCommand {
 
   private func assignments() throws -> [SetKey] {
     if let first = arguments.first, Self.split(first) == nil {
-      try MisplacedFile.refuseConfiguration(among: arguments)
+      try MisplacedFileCheck.refuseConfiguration(among: arguments)
       guard arguments.count > 1 else {
         throw ValidationError("the new value is missing; write it after \"\(redacted(first))\"")
       }
@@ -70,7 +70,7 @@ struct SetCommand: ChangingCommand {
             + "several keys, write each as PATH=VALUE; to mean that value, put it in quotes")
       }
       // The word is not shown, because it may be a part of a secret.
-      if arguments.dropFirst(2).contains(where: MisplacedFile.mayBeFile) {
+      if arguments.dropFirst(2).contains(where: MisplacedFileCheck.mayBeFile) {
         throw ValidationError(
           "a word after the value looks like a file; to change that file, write --file before it; "
             + "for a value of several words, put it in quotes")
@@ -129,7 +129,7 @@ struct UnsetCommand: ChangingCommand {
     transform: { try ConfigurationPath(parsing: $0) })
   var paths: [ConfigurationPath]
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
     let workspace = try Workspace(files)
@@ -149,9 +149,11 @@ struct UnsetCommand: ChangingCommand {
 
   /// Throws if a path that the file does not have was probably meant as a file.
   private func refuseFiles(among paths: [ConfigurationPath]) throws {
-    try MisplacedFile.refuseConfiguration(among: paths.map(\.description))
+    try MisplacedFileCheck.refuseConfiguration(among: paths.map(\.description))
     for path in paths
-    where Catalogue.section(path.components[0].name) == nil && MisplacedFile.mayBeFile("\(path)") {
+    where Catalogue.section(path.components[0].name) == nil
+      && MisplacedFileCheck.mayBeFile("\(path)")
+    {
       throw ValidationError(
         "\"\(escaped(path.label))\" is no key of corosync, and looks like a file; to change that file, "
           + "write --file before it")

@@ -24,7 +24,7 @@ struct SyncCommand: ChangingCommand {
   @Flag(help: "If corosync does not run here, also copy the key file, with mode 0400.")
   var withKey = false
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
     let workspace = try Workspace(files)

@@ -95,7 +95,7 @@ extension CompletionValues {
     if isElsewhere { return [] }
     let entries = try? Self.read {
       let state = state.map { FilePath($0) }
-      let store = try LiveConfiguration(path: file, state: state, command: "").store
+      let store = try StoreAndDaemon(path: file, state: state, command: "").store
       return try store.journal.list().entries.filter { $0.file == store.file.realPath }
     }
     return (entries ?? []).map {

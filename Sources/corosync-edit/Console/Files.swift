@@ -2,7 +2,7 @@ import CorosyncReport
 import CorosyncStore
 import SystemPackage
 
-extension InputFile {
+extension InputReader {
   /// The content of a configuration file, or of the standard input for `-`.
   static func read(_ path: String) throws -> [UInt8] {
     // The user may type the input at the terminal, so the "working" notice must not appear.
@@ -12,7 +12,7 @@ extension InputFile {
 }
 
 /// Writes files that a command creates.
-enum NewFile {
+enum NewFileWriter {
   /// Writes bytes to a new file and synchronizes it, or writes them to the standard output for `-`.
   ///
   /// The file must not exist.

@@ -62,7 +62,7 @@ enum StandardOutput {
 }
 
 /// A command that changes nothing and asks no questions.
-protocol LookingCommand: PrintingCommand {}
+protocol ReadOnlyCommand: PrintingCommand {}
 
 /// Tells the user that a command is working if it has printed nothing for a second.
 enum WorkingNotice {

@@ -3,14 +3,14 @@ import CorosyncSafeEdit
 import CorosyncStore
 
 /// The options of all commands that change the file.
-struct ChangingOptions: ParsableArguments {
+struct CommonChangeOptions: ParsableArguments {
   @OptionGroup var files: FileOptions
   @OptionGroup var change: ChangeOptions
   @OptionGroup var output: OutputOptions
 }
 
 protocol ChangingCommand: ResultCommand {
-  var options: ChangingOptions { get }
+  var options: CommonChangeOptions { get }
 }
 
 extension ChangingCommand {
@@ -54,7 +54,7 @@ struct ChangeOptions: ParsableArguments {
     transform: seconds(of:))
   var confirmWithin: Int?
 
-  @OptionGroup var nodes: NodeOptions
+  @OptionGroup var nodes: NodeReachOptions
   @OptionGroup var overridden: ForceOptions
   @OptionGroup var proof: TimeoutOptions
 
@@ -122,7 +122,7 @@ struct TimeoutOptions: ParsableArguments {
 }
 
 /// The options for reaching the other nodes if each has its own file.
-struct NodeOptions: ParsableArguments {
+struct NodeReachOptions: ParsableArguments {
   @Flag(
     help: ArgumentHelp(
       "Change only this node's file.",

@@ -25,7 +25,7 @@ struct FileOptions: ParsableArguments {
     completion: .directory)
   var stateDir: String?
 
-  /// This option is read before all others: see ``MemberCommand``.
+  /// This option is read before all others: see ``RunOnMember``.
   @Option(
     help: ArgumentHelp(
       "Run the whole command on this member of a cluster, with ssh.",

@@ -63,7 +63,7 @@ struct QuorumAnswerTests {
     let isStarting = !RuleSet.quorumOnly.check(configuration).contains { $0.severity == .error }
     let report = QuorumShowReport(configuration, running: nil, reason: nil, file: "")
     let shown = try printed(Printed.self, report.json)
-    let device = configuration.quorum.device.map { EffectiveDevice($0, in: configuration) }
+    let device = configuration.quorum.device.map { EffectiveDeviceSettings($0, in: configuration) }
     let simulated = try #require(QuorumCluster.running(settings).verdicts.first)
     // The state that a cluster reports if it runs as simulated.
     let state = ClusterState(

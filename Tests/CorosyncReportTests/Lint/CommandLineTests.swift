@@ -174,7 +174,7 @@ struct CommandLineTests {
     let bench = try LintBench()
     let contents: [[UInt8]] = [
       [], [0x0A], [0], [0xFF, 0xFE], Array(repeating: 0x7B, count: 10_000),
-      Array(repeating: 0x0A, count: TextLimit.lines), Array("a: b".utf8), Array("}\r\n".utf8),
+      Array(repeating: 0x0A, count: FileSizeLimit.lines), Array("a: b".utf8), Array("}\r\n".utf8),
       Array(String(repeating: "x {\n", count: 5000).utf8), Array("é: \u{85}é\r".utf8),
       Array("a\0b\nkey: \0\nkey:".utf8),
     ]

@@ -136,7 +136,7 @@ struct LanguageServerTests {
 
   @Test func `a text with too many lines is not checked`() throws {
     var editor = try EditorSession()
-    try editor.open(String(repeating: "a\n", count: TextLimit.lines + 1))
+    try editor.open(String(repeating: "a\n", count: FileSizeLimit.lines + 1))
     #expect(try editor.notices().first?.diagnostics.map(\.code) == ["file-too-large"])
     #expect(try editor.ask([Place].self, "completion", line: 100, 1).isEmpty)
   }

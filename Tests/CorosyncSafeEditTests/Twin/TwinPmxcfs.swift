@@ -81,8 +81,8 @@ final class TwinPmxcfs: Sendable {
   }
 
   /// A reader that returns the copies of other nodes as if by ssh.
-  var reader: NodeCopyReader {
-    NodeCopyReader { _, nodes, _ in
+  var reader: ProxmoxCopyReader {
+    ProxmoxCopyReader { _, nodes, _ in
       nodes.map { node in
         .success(self.copies[node.id?.value.rawValue ?? 0])
       }

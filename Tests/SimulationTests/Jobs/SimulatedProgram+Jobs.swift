@@ -41,7 +41,7 @@ extension SimulatedProgram: JobMachine {
   }
 
   func live(path: String?, state: FilePath?, command: String) throws(StoreError)
-    -> LiveConfiguration
+    -> StoreAndDaemon
   {
     try live(command: command, needsCluster: true)
   }

@@ -4,14 +4,14 @@ extension ConversionDraft {
   /// Returns the number of links.
   mutating func convertNodes(_ interfaces: OldInterfaces, _ operation: ConvertToKnet) -> Int {
     var names = Dictionary(
-      operation.names.map { (OldAddress($0.key), $0.value) },
+      operation.names.map { (ComparableAddress($0.key), $0.value) },
       uniquingKeysWith: { first, _ in first })
-    let nodes: [OldNode]
+    let nodes: [NodeBeingConverted]
     if configuration.nodes.isEmpty {
       nodes = listedNodes(interfaces, operation.nodes)
     } else {
       if !operation.nodes.isEmpty { miss("the file has a node list already; leave --node out") }
-      nodes = configuration.nodes.map { OldNode($0) }
+      nodes = configuration.nodes.map { NodeBeingConverted($0) }
     }
     nodeCount = nodes.count
     let links = Set(nodes.flatMap(\.addresses.keys)).sorted()
@@ -32,22 +32,22 @@ extension ConversionDraft {
   /// Returns the nodes of a file without a node list.
   private mutating func listedNodes(
     _ interfaces: OldInterfaces, _ given: [NewNode]
-  ) -> [OldNode] {
-    let members = interfaces.members.mapValues { $0.map { OldAddress($0) } }
+  ) -> [NodeBeingConverted] {
+    let members = interfaces.members.mapValues { $0.map { ComparableAddress($0) } }
     guard !given.isEmpty else {
       if members.isEmpty {
         miss(
           "the file does not say which nodes there are: they found each other by multicast; give "
             + "each with --node NAME=ADDRESS,... and its address on every ring")
       }
-      if let nodes = OldNode.pairing(members) { return nodes }
+      if let nodes = NodeBeingConverted.pairing(members) { return nodes }
       miss(
         "the sections \"member\" don't say which addresses on the rings belong to one node; give "
           + "each with --node NAME=ADDRESS,ADDRESS")
       return []
     }
-    let nodes = given.map { OldNode($0) }
-    let known = Set(nodes.flatMap(\.addresses.values).map { OldAddress($0) })
+    let nodes = given.map { NodeBeingConverted($0) }
+    let known = Set(nodes.flatMap(\.addresses.values).map { ComparableAddress($0) })
     for address in members.sorted(by: { $0.key < $1.key }).flatMap(\.value)
     where !known.contains(address) {
       miss("the member \(quoted(address.text)) is in none of the nodes that were given")
@@ -56,7 +56,7 @@ extension ConversionDraft {
   }
 
   private mutating func check(
-    _ nodes: [OldNode], _ links: [LinkNumber], _ interfaces: OldInterfaces
+    _ nodes: [NodeBeingConverted], _ links: [LinkNumber], _ interfaces: OldInterfaces
   ) {
     for node in nodes {
       for link in links where node.addresses[link] == nil {
@@ -82,11 +82,13 @@ extension ConversionDraft {
   /// Reports members of old `interface` sections that are in no node of the node list.
   ///
   /// Corosync uses the node list instead of the members, so these members would be lost.
-  private mutating func refuseLostMembers(_ nodes: [OldNode], _ interfaces: OldInterfaces) {
+  private mutating func refuseLostMembers(
+    _ nodes: [NodeBeingConverted], _ interfaces: OldInterfaces
+  ) {
     guard !configuration.nodes.isEmpty else { return }
-    let known = Set(nodes.flatMap(\.addresses.values).map { OldAddress($0) })
+    let known = Set(nodes.flatMap(\.addresses.values).map { ComparableAddress($0) })
     for (_, members) in interfaces.members.sorted(by: { $0.key < $1.key }) {
-      for member in members where !known.contains(OldAddress(member)) {
+      for member in members where !known.contains(ComparableAddress(member)) {
         miss("the member \(quoted(member)) is in no node of the node list")
       }
     }
@@ -95,16 +97,16 @@ extension ConversionDraft {
   /// Returns the nodes with their ids and the names from `names`; reports a missing name that is
   /// needed.
   private mutating func complete(
-    _ nodes: [OldNode], _ links: [LinkNumber], _ names: inout [OldAddress: String]
-  ) -> [OldNode] {
+    _ nodes: [NodeBeingConverted], _ links: [LinkNumber], _ names: inout [ComparableAddress: String]
+  ) -> [NodeBeingConverted] {
     refuseRepeatedNumbers(nodes)
     let used = nodes.compactMap(\.id).filter { $0.rawValue <= NodeNumbering.highest }
     var numbering = NodeNumbering(used: used)
-    var complete: [OldNode] = []
+    var complete: [NodeBeingConverted] = []
     for node in nodes {
       var node = node
       let given = node.addresses.values.reduce(String?.none) { given, address in
-        names.removeValue(forKey: OldAddress(address)) ?? given
+        names.removeValue(forKey: ComparableAddress(address)) ?? given
       }
       if let name = node.name, let given, name != given {
         miss("node \(quoted(name)) was given another name, \"\(given)\"")
@@ -128,7 +130,7 @@ extension ConversionDraft {
   /// Reports names that several nodes would have.
   ///
   /// A name that was already repeated before the conversion is not reported here; a rule finds it.
-  private mutating func refuseRepeatedNames(_ nodes: [OldNode]) {
+  private mutating func refuseRepeatedNames(_ nodes: [NodeBeingConverted]) {
     let old = configuration.nodes.compactMap(\.name?.value)
     let owners = Dictionary(grouping: nodes.filter { $0.name != nil }) { $0.name ?? "" }
     for (name, nodes) in owners.sorted(by: { $0.key < $1.key })
@@ -137,14 +139,14 @@ extension ConversionDraft {
     }
   }
 
-  private mutating func refuseRepeatedNumbers(_ nodes: [OldNode]) {
+  private mutating func refuseRepeatedNumbers(_ nodes: [NodeBeingConverted]) {
     let owners = Dictionary(grouping: nodes.filter { $0.id != nil }) { $0.id?.rawValue ?? 0 }
     for (id, nodes) in owners.sorted(by: { $0.key < $1.key }) where nodes.count > 1 {
       miss("\(nodes.map(\.label).joined(separator: " and ")) have one nodeid, \(id)")
     }
   }
 
-  private mutating func write(_ new: OldNode, over old: OldNode) {
+  private mutating func write(_ new: NodeBeingConverted, over old: NodeBeingConverted) {
     guard let position = old.position, let section = configuration.nodeSections[position]?.last
     else { return }
     var added: [KeyValue] = []
@@ -168,7 +170,7 @@ extension ConversionDraft {
   }
 
   /// Adds a node list behind the section `totem`, or fills an empty one.
-  private mutating func writeList(_ nodes: [OldNode]) {
+  private mutating func writeList(_ nodes: [NodeBeingConverted]) {
     guard !nodes.isEmpty else { return }
     note(
       "added a node list with \(counted(nodes.count, "node")), numbered from 1", at: nil,
@@ -199,7 +201,7 @@ extension ConversionDraft {
 }
 
 /// The name, id and addresses of a node during a conversion.
-struct OldNode {
+struct NodeBeingConverted {
   /// The node's position in the file's node list; nil if the node is not from that list.
   let position: Int?
 
@@ -238,14 +240,14 @@ struct OldNode {
 }
 
 /// An address that equals any other notation of the same address.
-struct OldAddress: Hashable {
+struct ComparableAddress: Hashable {
   let text: String
 
   init(_ text: String) { self.text = text }
 
   private var value: IPAddress? { IPAddress(text) }
 
-  static func == (left: OldAddress, right: OldAddress) -> Bool {
+  static func == (left: ComparableAddress, right: ComparableAddress) -> Bool {
     left.value.map { $0 == right.value } ?? (right.value == nil && left.text == right.text)
   }
 
@@ -254,13 +256,13 @@ struct OldAddress: Hashable {
   }
 }
 
-extension OldNode {
+extension NodeBeingConverted {
   /// Returns the nodes with their addresses on all rings; nil if the file doesn't say which
   /// addresses belong together.
   ///
   /// With several rings, the last byte of the IPv4 addresses must be different for each node and
   /// the same on every ring.
-  static func pairing(_ members: [LinkNumber: [OldAddress]]) -> [OldNode]? {
+  static func pairing(_ members: [LinkNumber: [ComparableAddress]]) -> [NodeBeingConverted]? {
     let links = members.keys.sorted()
     guard let first = links.first, let list = members[first] else { return [] }
     var rows = list.map { [first: $0.text] }
@@ -270,12 +272,12 @@ extension OldNode {
       else { return nil }
       for (host, place) in others { rows[places[host] ?? 0][link] = members[link]?[place].text }
     }
-    return rows.map { OldNode(addresses: $0) }
+    return rows.map { NodeBeingConverted(addresses: $0) }
   }
 
   /// Returns the index of each address, by its last byte; nil if two addresses have the same last
   /// byte, or if one is not an IPv4 address.
-  private static func places(_ addresses: [OldAddress]) -> [UInt32: Int]? {
+  private static func places(_ addresses: [ComparableAddress]) -> [UInt32: Int]? {
     var places: [UInt32: Int] = [:]
     for (place, address) in addresses.enumerated() {
       guard case .v4(let number) = IPAddress(address.text),

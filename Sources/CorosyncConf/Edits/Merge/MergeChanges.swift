@@ -44,7 +44,7 @@ public struct MergeChanges: EditOperation {
     where !document.isWellFormed {
       throw .notMergeable("\(name) has lines that corosync can't read")
     }
-    let tables = (base: KeyTable(base), theirs: KeyTable(document), mine: KeyTable(mine))
+    let tables = (base: MergeIndex(base), theirs: MergeIndex(document), mine: MergeIndex(mine))
     let plan = MergePlan(
       base: tables.base, theirs: tables.theirs, mine: tables.mine, choices: choices)
     guard plan.conflicts.isEmpty else { throw .conflicts(plan.conflicts) }
@@ -56,12 +56,12 @@ public struct MergeChanges: EditOperation {
       let reduced = Document(
         try writer.reductions(of: tables.theirs).apply(to: document.bytes),
         release: document.release)
-      result = try writer.additions(to: KeyTable(reduced)).apply(to: reduced.bytes)
+      result = try writer.additions(to: MergeIndex(reduced)).apply(to: reduced.bytes)
     } catch {
       throw .notMergeable("\(error)")
     }
     // The result must have exactly the planned values; otherwise nothing is changed.
-    let check = KeyTable(Document(result, release: document.release))
+    let check = MergeIndex(Document(result, release: document.release))
     guard check.document.isWellFormed, check.keys.mapValues(\.value) == plan.values else {
       throw .notMergeable("corosync would not read the result as it is meant")
     }
@@ -115,7 +115,7 @@ extension MergeConflict: CustomStringConvertible {
 ///
 /// A node is identified by its `nodeid` and a link by its number. Sections that the daemon merges
 /// have one path. The document is read once.
-struct KeyTable {
+struct MergeIndex {
   struct Key {
     /// The path of the key's section; nil for the top level.
     let section: ConfigurationPath?
@@ -175,7 +175,7 @@ struct KeyTable {
     let (around, document) = (paths[section], document)
     func path(_ line: Line) -> ConfigurationPath {
       let path = ConfigurationPath(document.text(line.name), in: around)
-      return CollectedKey(names: path.names)?.path(of: document.text(line.value), path) ?? path
+      return MultiValueKey(names: path.names)?.path(of: document.text(line.value), path) ?? path
     }
     for line in index.pairs[section].map({ document.lines[$0] }) {
       let path = path(line)

@@ -12,16 +12,16 @@ struct MergePlan {
   /// The new values of keys in sections that stay, in the order of the file; nil removes a key.
   private(set) var changes: [(path: ConfigurationPath, value: [UInt8]?)] = []
 
-  private let base: KeyTable
-  private let theirs: KeyTable
-  private let mine: KeyTable
+  private let base: MergeIndex
+  private let theirs: MergeIndex
+  private let mine: MergeIndex
   private let choices: [ConfigurationPath: MergeChanges.Side]
 
   /// The sections that are added, removed or kept as a whole.
   private(set) var settled: Set<ConfigurationPath> = []
 
   init(
-    base: KeyTable, theirs: KeyTable, mine: KeyTable,
+    base: MergeIndex, theirs: MergeIndex, mine: MergeIndex,
     choices: [ConfigurationPath: MergeChanges.Side]
   ) {
     (self.base, self.theirs, self.mine, self.choices) = (base, theirs, mine, choices)
@@ -31,12 +31,12 @@ struct MergePlan {
   }
 
   /// Returns the sections in which any key differs, and those around them.
-  private static func changed(_ old: KeyTable, _ new: KeyTable) -> Set<ConfigurationPath> {
+  private static func changed(_ old: MergeIndex, _ new: MergeIndex) -> Set<ConfigurationPath> {
     var changed: Set<ConfigurationPath> = []
     for path in union(old.keyOrder, new.keyOrder)
     where old.keys[path]?.value != new.keys[path]?.value {
       let section = new.keys[path]?.section ?? old.keys[path]?.section
-      for around in KeyTable.chain(from: section) {
+      for around in MergeIndex.chain(from: section) {
         guard changed.insert(around).inserted else { break }
       }
     }
@@ -111,8 +111,8 @@ struct MergePlan {
   /// The values of all keys in the merged file.
   var values: [ConfigurationPath: [UInt8]] {
     let (removed, added) = (Set(removed), Set(added))
-    func isIn(_ sections: Set<ConfigurationPath>, _ key: KeyTable.Key) -> Bool {
-      !sections.isEmpty && KeyTable.chain(from: key.section).contains(where: sections.contains)
+    func isIn(_ sections: Set<ConfigurationPath>, _ key: MergeIndex.Key) -> Bool {
+      !sections.isEmpty && MergeIndex.chain(from: key.section).contains(where: sections.contains)
     }
     var values = theirs.keys.filter { !isIn(removed, $0.value) }.mapValues(\.value)
     for (path, key) in mine.keys where isIn(added, key) { values[path] = key.value }
@@ -147,9 +147,9 @@ struct MergeComments {
   /// Compares the comments outside of the sections in `settled`, which are added, removed or kept
   /// as a whole.
   init(
-    base: KeyTable, theirs: KeyTable, mine: KeyTable, without settled: Set<ConfigurationPath>
+    base: MergeIndex, theirs: MergeIndex, mine: MergeIndex, without settled: Set<ConfigurationPath>
   ) {
-    func counts(_ line: Line, in table: KeyTable) -> Bool {
+    func counts(_ line: Line, in table: MergeIndex) -> Bool {
       line.kind == .comment && !(table.paths[line.section].map(settled.contains) ?? false)
     }
     let (old, others, own) = (Self.count(base), Self.count(theirs), Self.count(mine))
@@ -197,7 +197,7 @@ struct MergeComments {
     added[place, default: []] += lines
   }
 
-  private static func count(_ table: KeyTable) -> [Comment: Int] {
+  private static func count(_ table: MergeIndex) -> [Comment: Int] {
     table.document.lines.reduce(into: [:]) { counts, line in
       guard line.kind == .comment else { return }
       let comment = Comment(section: table.paths[line.section], text: text(line, in: table))
@@ -205,7 +205,7 @@ struct MergeComments {
     }
   }
 
-  private static func text(_ line: Line, in table: KeyTable) -> [UInt8] {
+  private static func text(_ line: Line, in table: MergeIndex) -> [UInt8] {
     Array(table.document[line.content].drop(while: \.isBlank))
   }
 }
@@ -216,10 +216,10 @@ struct MergeWriter {
   let comments: MergeComments
 
   /// The source of the new keys and sections.
-  let mine: KeyTable
+  let mine: MergeIndex
 
   /// Returns the edits that remove lines and give keys their new values.
-  func reductions(of theirs: KeyTable) -> [SourceEdit] {
+  func reductions(of theirs: MergeIndex) -> [SourceEdit] {
     var removal = SectionRemoval(from: theirs.document)
     for path in plan.removed {
       for section in theirs.sections[path] ?? [] { removal.add(section: section) }
@@ -241,7 +241,7 @@ struct MergeWriter {
   }
 
   /// Returns the edits that add the new keys, sections and comments.
-  func additions(to theirs: KeyTable) -> [SourceEdit] {
+  func additions(to theirs: MergeIndex) -> [SourceEdit] {
     var left = comments.added
     func lines(before path: ConfigurationPath) -> [UInt8] {
       self.lines(left.removeValue(forKey: .before(path)) ?? [], in: theirs.document)
@@ -270,7 +270,7 @@ struct MergeWriter {
 
   /// Returns the new keys for existing sections of the file, by section.
   private func newKeys(
-    in theirs: KeyTable
+    in theirs: MergeIndex
   ) -> [Int: [(path: ConfigurationPath, value: [UInt8])]] {
     plan.changes.reduce(into: [:]) { keys, change in
       guard let value = change.value, theirs.keys[change.path] == nil else { return }
@@ -280,7 +280,7 @@ struct MergeWriter {
   }
 
   /// Returns the lines of a section with everything in it, as written in ``mine``.
-  private func section(_ path: ConfigurationPath, in theirs: KeyTable) -> [UInt8] {
+  private func section(_ path: ConfigurationPath, in theirs: MergeIndex) -> [UInt8] {
     let document = mine.document
     return (mine.sections[path] ?? []).flatMap { section -> [UInt8] in
       guard let open = document.sections[section].openLine,
@@ -292,7 +292,7 @@ struct MergeWriter {
   }
 
   /// Returns a line end if the section had a blank line before it.
-  private func blankLine(before path: ConfigurationPath, in theirs: KeyTable) -> [UInt8] {
+  private func blankLine(before path: ConfigurationPath, in theirs: MergeIndex) -> [UInt8] {
     guard let section = mine.sections[path]?.first,
       let open = mine.document.sections[section].openLine
     else { return [] }
@@ -305,7 +305,7 @@ struct MergeWriter {
   }
 
   /// Returns the place for a comment: before the same key or section, or at the end of the section.
-  private func point(for place: MergeComments.Place, in theirs: KeyTable) -> InsertionPoint {
+  private func point(for place: MergeComments.Place, in theirs: MergeIndex) -> InsertionPoint {
     let around: ConfigurationPath?
     switch place {
     case .end(let section): around = section

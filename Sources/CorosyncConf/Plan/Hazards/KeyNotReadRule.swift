@@ -44,14 +44,14 @@ package struct UnreadKey: Sendable {
     return found.filter { !known.contains($0.fullPath) }.compactMap { UnreadKey($0, new.secrets) }
   }
 
-  private init?(_ key: FileKey, _ secrets: Secrets) {
+  private init?(_ key: KeyInSection, _ secrets: Secrets) {
     meant = key.home.known == nil ? Self.meant(inUnknownSection: key) : Self.meant(by: key)
     if meant.isEmpty { return nil }
     (names, range) = (key.fullPath, key.nameRange)
     message = "nothing reads a key \"\(secrets.redacted(key.name))\" \(key.place(secrets))"
   }
 
-  private static func meant(by key: FileKey) -> [String] {
+  private static func meant(by key: KeyInSection) -> [String] {
     guard key.isUnknown else { return [] }
     if let homes = MisplacedKeyRule.homes(of: key) { return homes.map { "\($0).\(key.name)" } }
     if !key.path.isEmpty {
@@ -64,7 +64,7 @@ package struct UnreadKey: Sendable {
   /// Returns the keys that were probably meant by a key in an unknown section.
   ///
   /// They are looked for in known sections with the same or nearly the same name.
-  private static func meant(inUnknownSection key: FileKey) -> [String] {
+  private static func meant(inUnknownSection key: KeyInSection) -> [String] {
     if key.isReserved { return [] }
     func last(_ path: String) -> String { String(path.split(separator: ".").last ?? "") }
     return UnknownSectionRule.proposals(for: key.path).filter { section in
@@ -76,14 +76,14 @@ package struct UnreadKey: Sendable {
 
 extension Configuration {
   /// The keys that have no entry in the catalogue, or only match an entry for any name (`*`).
-  fileprivate var keysWithoutEntry: [FileKey] {
+  fileprivate var keysWithoutEntry: [KeyInSection] {
     document.lines.enumerated().compactMap { index, line in
       guard line.kind == .pair else { return nil }
       let home = projection.sections[line.section]
       let name = document[line.name]
       let known = home.key(name.span)
       guard known?.isWildcard ?? true else { return nil }
-      return FileKey(
+      return KeyInSection(
         line: index, section: line.section, home: home, name: document.text(line.name),
         known: known, nameRange: line.name, valueRange: line.value)
     }

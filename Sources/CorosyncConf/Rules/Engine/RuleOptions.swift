@@ -61,7 +61,7 @@ public struct RuleOptions: Sendable {
     /// Returns the node that the machine's daemon recognises as itself; nil if it finds none and so
     /// does not start.
     public func node(in configuration: Configuration) -> Node? {
-      LocalNode.find(
+      LocalNodeFinder.find(
         in: configuration.nodes.inMapOrder,
         RuleOptions(resolver: resolver, localNode: hostName, localAddresses: addresses))
     }

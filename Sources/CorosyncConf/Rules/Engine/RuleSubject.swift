@@ -18,7 +18,7 @@ public struct RuleSubject: Sendable {
   private var originals: [Configuration] = []
 
   private let madeSecrets = LazyValue<Secrets>()
-  private let madeKeys = LazyValue<[FileKey]>()
+  private let madeKeys = LazyValue<[KeyInSection]>()
 
   /// The marks that at least one key has.
   let marks: KeyFeatures
@@ -106,21 +106,21 @@ public struct RuleSubject: Sendable {
   }
 
   /// The keys of the file, line by line.
-  var keys: [FileKey] {
+  var keys: [KeyInSection] {
     madeKeys {
       let document = configuration.document
       return document.lines.enumerated().compactMap { index, line in
         guard line.kind == .pair else { return nil }
         let home = sections[line.section]
         let name = document[line.name]
-        return FileKey(
+        return KeyInSection(
           line: index, section: line.section, home: home, name: document.text(line.name),
           known: home.key(name.span), nameRange: line.name, valueRange: line.value)
       }
     }
   }
 
-  var sections: [FileSection] { configuration.projection.sections }
+  var sections: [SectionPathFacts] { configuration.projection.sections }
 
   func hasSection(_ path: String) -> Bool { sections.contains { $0.path == path } }
 

@@ -38,8 +38,8 @@ struct CopiedText {
           ?? Self.lineNumbers(document))
     guard let found else { return nil }
     self = found
-    if found.repair?.edits.count ?? 0 > TextLimit.edits
-      || document.lines.contains(where: { $0.range.count > TextLimit.correctedLine })
+    if found.repair?.edits.count ?? 0 > FileSizeLimit.edits
+      || document.lines.contains(where: { $0.range.count > FileSizeLimit.correctedLine })
     {
       repair = nil
     }
@@ -62,7 +62,7 @@ struct CopiedText {
     for _ in 0..<3 {
       guard let copied = CopiedText(text) else { break }
       guard let edits = copied.repair?.edits, let bytes = try? edits.apply(to: text.bytes),
-        !TextLimit.isExceeded(by: bytes)
+        !FileSizeLimit.isExceeded(by: bytes)
       else { return (text, copied) }
       text = Document(bytes, release: document.release)
     }

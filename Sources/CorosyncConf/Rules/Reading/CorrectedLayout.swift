@@ -60,16 +60,16 @@ struct CorrectedLayout {
   init?(_ document: Document, _ step: Step) {
     faults =
       switch step {
-      case .surroundings: SurroundingLines.faults(in: document)
-      case .characters: ForeignCharacters.faults(in: document)
-      case .statements: StatementLines.faults(in: document)
+      case .surroundings: StrayLineFinder.faults(in: document)
+      case .characters: LookalikeCharacterFinder.faults(in: document)
+      case .statements: CrowdedLineFinder.faults(in: document)
       case .values: document.lines.compactMap { Fault(valueOf: $0, document) }
       }
     if faults.isEmpty { return nil }
     let edits = faults.flatMap(\.edits).sorted { $0.range.lowerBound < $1.range.lowerBound }
     // Splitting lines can make many more of them than the file has.
     guard let bytes = try? edits.apply(to: document.bytes),
-      step != .statements || !TextLimit.isExceeded(by: bytes)
+      step != .statements || !FileSizeLimit.isExceeded(by: bytes)
     else { return nil }
     self.document = Document(bytes, release: document.release)
     var growth = 0

@@ -41,7 +41,7 @@ struct DaemonLinks: Sendable {
     nodes = configuration.nodes
     families = Self.families(configuration)
     let inMapOrder = nodes.inMapOrder
-    local = LocalNode.find(in: inMapOrder, options)
+    local = LocalNodeFinder.find(in: inMapOrder, options)
     ignoresBindAddress =
       nodes.first.map { $0.position == 0 && $0.addresses[.lowest] != nil } ?? false
       || projection["totem.interface.0.bindnetaddr"] == nil
@@ -160,7 +160,7 @@ extension [Node] {
 /// Finds the daemon's own node.
 ///
 /// Source: totemconfig.c find_local_node. Names are looked up if the options have a resolver.
-enum LocalNode {
+enum LocalNodeFinder {
   /// Returns the daemon's own node from nodes in the order of the map; nil if the host is unknown
   /// or not in the list.
   static func find(in nodes: [Node], _ options: RuleOptions) -> Node? {

@@ -89,5 +89,5 @@ extension Document {
 extension EditError {
   /// The error for a file that belongs to another program.
   package static let foreignFile = EditError.refused(
-    ForeignContent.otherProgram(ForeignContent.noSections))
+    NonCorosyncContent.otherProgram(NonCorosyncContent.noSections))
 }

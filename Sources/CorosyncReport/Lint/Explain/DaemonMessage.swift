@@ -39,7 +39,7 @@ public struct DaemonMessage: Sendable, Hashable {
   let cause: Int
 
   /// All known messages, starting with those about reading the file.
-  public static var all: [DaemonMessage] { MessageTable.messages }
+  public static var all: [DaemonMessage] { KnownLogMessages.messages }
 
   /// Returns the known messages in a line of a log, the best match first and one for each cause;
   /// may be empty.
@@ -47,7 +47,7 @@ public struct DaemonMessage: Sendable, Hashable {
   /// The line may have a time, a host and tags before the message, and may be cut off within it.
   /// The best match is the one that matches the most fixed text, not counting `*`.
   public static func find(_ line: String) -> [DaemonMessage] {
-    MessageFinder.standard.messages(in: LogLine(Array(line.utf8.prefix(LogLine.limit))))
+    LogMessageFinder.standard.messages(in: LogLine(Array(line.utf8.prefix(LogLine.limit))))
   }
 }
 
@@ -78,7 +78,7 @@ extension DaemonMessage: Encodable {
 /// meaning (`critical:` to `notice:`), the advice (`do:`), and the rules of `lint` that find the
 /// cause (`rules:`). `== PROGRAM ...` names the programs that print the messages below it, or none
 /// for any program.
-enum MessageTable {
+enum KnownLogMessages {
   /// All messages, each with the explanation of its cause.
   static let messages = parse(
     [configuration, running, links, device, proxmox, joining].joined(separator: "\n"))

@@ -106,7 +106,7 @@ public struct RuleDescription: Sendable, Encodable {
       (why, example, fix) = (explanation.why, explanation.example, explanation.fix)
       source = explanation.source
       repair = (RuleSet.repair(of: id) ?? .byHand).rawValue
-    } else if id == OldReleaseFile.id {
+    } else if id == OldReleaseFinding.id {
       let explanation = RuleExplanation.oldReleaseFile
       severity = "error"
       finds = explanation.finds
@@ -138,7 +138,7 @@ public struct RuleDescription: Sendable, Encodable {
   /// True if `--fix` repairs the fault of the example without `--unsafe`.
   private var hasSafeRepair: Bool {
     guard let example, let rule = RuleSet.rule(RuleID(rawValue: rule)) else {
-      return rule != OldReleaseFile.id.rawValue
+      return rule != OldReleaseFinding.id.rawValue
     }
     let configuration = Configuration(Document(Array(example.utf8)))
     return rule.check(RuleSubject(configuration)).contains { $0.fixIts.contains(where: \.isSafe) }

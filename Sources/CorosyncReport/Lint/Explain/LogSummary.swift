@@ -69,7 +69,7 @@ public struct LogSummary: Sendable {
     pending.removeAll(keepingCapacity: true)
     isWithinLine = false
     lineCount += 1
-    guard let message = MessageFinder.standard.message(inLog: line) else { return }
+    guard let message = LogMessageFinder.standard.message(inLog: line) else { return }
     let time = line.time.map { String(decoding: $0, as: UTF8.self) }
     if found[message.cause] == nil {
       let text = String(decoding: line.message, as: UTF8.self)

@@ -16,7 +16,7 @@ package struct LintRun: Sendable {
   /// The linter whose options apply unless a settings file changes them.
   private var standard: Linter
   private let settings: SettingsFinder
-  private let base: LintBase?
+  private let base: FormerFileContents?
 
   /// The baseline that has to be written; nil if there is none, or if it stays.
   private var newBaselineFile: String?
@@ -37,7 +37,7 @@ package struct LintRun: Sendable {
       standard.baseline = updatesBaseline ? nil : stored
       if standard.baseline == nil { newBaselineFile = baselineFile }
     }
-    self.base = try base.map { try LintBase($0) }
+    self.base = try base.map { try FormerFileContents($0) }
   }
 
   /// Lints the files at the paths; calls `progress` with the numbers of finished and of all files.
@@ -88,7 +88,7 @@ package struct LintRun: Sendable {
     _ = path.removePrefix(home)
     return LintSource(
       name: file, identity: file == "-" ? file : path.string,
-      bytes: try InputFile.content(of: file), base: try base?.content(for: file))
+      bytes: try InputReader.content(of: file), base: try base?.content(for: file))
   }
 
   private func check(_ file: String) -> (FileReport, FileRepair?) {
@@ -116,7 +116,7 @@ package struct LintRun: Sendable {
 extension Baseline {
   /// Reads the baseline in a file; nil if there is no such file.
   fileprivate init?(file path: String) throws {
-    guard let bytes = try InputFile.readIfPresent(path) else { return nil }
+    guard let bytes = try InputReader.readIfPresent(path) else { return nil }
     do {
       try self.init(parsing: String(decoding: bytes, as: UTF8.self))
     } catch {

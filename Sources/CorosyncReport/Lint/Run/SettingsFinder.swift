@@ -65,7 +65,7 @@ final class SettingsFinder: Sendable {
   private func read(in folder: String) -> Entry? {
     let path = folder == "/" ? "/\(LintSettings.fileName)" : "\(folder)/\(LintSettings.fileName)"
     do {
-      guard let bytes = try InputFile.readIfPresent(path) else { return nil }
+      guard let bytes = try InputReader.readIfPresent(path) else { return nil }
       return Entry(settings: try LintSettings(parsing: bytes, ruleNames), home: FilePath(folder))
     } catch let error as LintSettingsError {
       return Entry(home: FilePath(folder), failure: "\(escaped(path)):\(error.line): \(error)")

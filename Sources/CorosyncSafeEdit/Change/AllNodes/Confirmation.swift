@@ -15,7 +15,7 @@ struct Confirmation: EditPart {
     guard let entry = try waitingEntry() else { return nil }
     let (id, members) = (entry.id.description, entry.change.members ?? [])
     guard
-      let (group, missing) = try OtherMembers(context: context).connect(
+      let (group, missing) = try OtherMemberReader(context: context).connect(
         in: clusterState(), among: Set(members.map { NodeID(rawValue: $0) }))
     else {
       throw .nodeRefused(

@@ -3,7 +3,7 @@ import CorosyncStore
 import FoundationEssentials
 
 /// The files of all members, each of which the ``NodeAgent`` of its node replaces.
-final class FilesOfAllNodes: ChangedFiles, EditPart {
+final class FilesOfAllNodes: FilesToChange, EditPart {
   let context: EditContext
   private let mode: ChangeMode
   private let request: EditRequest
@@ -20,7 +20,7 @@ final class FilesOfAllNodes: ChangedFiles, EditPart {
     for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext, _ mode: ChangeMode,
     isRepeated: Bool
   ) throws(SafeEditError) {
-    let members = OtherMembers(context: context)
+    let members = OtherMemberReader(context: context)
     let nodes = members.nodes(changedBy: draft)
     guard !nodes.isEmpty, let reach = context.options.reach, let local = draft.state?.localNode
     else { return nil }
@@ -31,7 +31,7 @@ final class FilesOfAllNodes: ChangedFiles, EditPart {
     self.isRepeated = isRepeated
   }
 
-  private var preparation: Preparation { Preparation(context: context, mode: mode) }
+  private var preparation: ChangePreparation { ChangePreparation(context: context, mode: mode) }
   private var wait: OpenChangeWait { OpenChangeWait(context: context) }
 
   var nodes: [String] { group.map(\.label) }

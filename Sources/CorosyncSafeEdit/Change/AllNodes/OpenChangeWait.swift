@@ -6,7 +6,7 @@ import FoundationEssentials
 struct OpenChangeWait: EditPart {
   let context: EditContext
 
-  private var members: OtherMembers { OtherMembers(context: context) }
+  private var members: OtherMemberReader { OtherMemberReader(context: context) }
 
   /// Waits for an interrupted change of all nodes, if this node has a record of one.
   func run() throws(SafeEditError) {

@@ -39,10 +39,10 @@ package struct ChangeGuard: EditPart {
   /// A program that is alive but stopped is killed, because the other nodes can't wait for it.
   /// Throws if the change is no longer recorded.
   package static func watch(over id: EntryID, state: FilePath?) throws {
-    try watch(over: id, in: LiveConfiguration(path: nil, state: state, command: command))
+    try watch(over: id, in: StoreAndDaemon(path: nil, state: state, command: command))
   }
 
-  static func watch(over id: EntryID, in live: LiveConfiguration) throws {
+  static func watch(over id: EntryID, in live: StoreAndDaemon) throws {
     let journal = live.store.journal
     var timesStopped = 0
     while true {
@@ -70,7 +70,7 @@ package struct ChangeGuard: EditPart {
         ChangeGuard(context: editor.context, held: held, cluster: cluster).run()
       }
       held.release()
-      UnconfirmedSteps(after: held.entry, result, in: live)?.undo()
+      UnconfirmedSeriesUndo(after: held.entry, result, in: live)?.undo()
       return
     }
   }
@@ -79,7 +79,7 @@ package struct ChangeGuard: EditPart {
   ///
   /// The other nodes don't notice that a guard is missing.
   private static func watched(
-    by next: any ChangeWatcher, _ work: () -> Recovery.Result
+    by next: any RunningGuard, _ work: () -> Recovery.Result
   ) -> Recovery.Result {
     _ = next.isRunning(within: .seconds(5))
     defer { next.dismiss() }
@@ -89,10 +89,10 @@ package struct ChangeGuard: EditPart {
   /// Returns the change of all nodes that is not complete on this node, for example after a restart
   /// of the machine; nil if there is none.
   package static func openChange(state: FilePath?) throws -> EntryID? {
-    try openChange(in: LiveConfiguration(path: nil, state: state, command: command))
+    try openChange(in: StoreAndDaemon(path: nil, state: state, command: command))
   }
 
-  static func openChange(in live: LiveConfiguration) throws -> EntryID? {
+  static func openChange(in live: StoreAndDaemon) throws -> EntryID? {
     try live.store.openEntries().first(where: \.isOfAllNodes)?.id
   }
 
@@ -161,7 +161,8 @@ package struct ChangeGuard: EditPart {
   /// Tells the other members to undo the change, because they may have closed it as complete.
   private func recallMembers() {
     guard let state = try? cluster.state(within: .seconds(5)),
-      let others = try? OtherMembers(context: context).connect(in: state, besides: state.localNode)
+      let others = try? OtherMemberReader(context: context).connect(
+        in: state, besides: state.localNode)
     else { return }
     _ = others.group.refusals(of: .back, about: entry.id.description)
   }
@@ -219,7 +220,7 @@ package struct ChangeGuard: EditPart {
   /// token timeout.
   private func setPings(_ content: RecordedContent) {
     guard content != .old, let bytes = try? store.read().bytes else { return }
-    let failures = try? RunningPings.failures(
+    let failures = try? RunningPingTimers.failures(
       of: configuration(bytes), on: cluster, within: .seconds(5))
     if failures?.isEmpty == false { _ = try? cluster.reload(within: .seconds(10)) }
   }
@@ -288,7 +289,7 @@ extension UserDecision {
   }
 }
 
-extension LiveConfiguration {
+extension StoreAndDaemon {
   /// The seconds that must pass after the file was replaced before an agent can count as hanging.
   private static let usualTime = 10
 

@@ -49,11 +49,11 @@ struct ClusterComparison: EditPart {
     guard let cluster, let state = try clusterState() else { return nil }
     let configuration = try liveConfiguration()
     let version = configuration.configVersion ?? 0
-    let expected = ExpectedMap(reloading: configuration, over: configuration)
+    let expected = ExpectedCmap(reloading: configuration, over: configuration)
     let failures = try rethrowing(
       Verification.failures(of: configuration, version: version, in: state, before: nil)
         + expected.failures(on: cluster, within: options.proofLimit, isStrict: true)
-        + RunningPings.failures(of: configuration, on: cluster, within: options.proofLimit),
+        + RunningPingTimers.failures(of: configuration, on: cluster, within: options.proofLimit),
       as: SafeEditError.cluster)
     let fault = try copies.ownFault(besides: configuration)
     return RunningProof(

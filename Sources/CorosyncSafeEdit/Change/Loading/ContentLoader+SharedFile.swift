@@ -3,7 +3,7 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// A shared file that someone else changed while the cluster was loading an earlier change.
-private struct LaterFile {
+private struct FileChangedMeanwhile {
   /// The current configuration of the file.
   let configuration: Configuration
 
@@ -24,7 +24,7 @@ extension ContentLoader {
     guard store.backend.distributes else {
       return try verify(configuration, over: former, before: before, whenSeen: whenSeen)
     }
-    var later: LaterFile?
+    var later: FileChangedMeanwhile?
     var lastReload = clock.uptime()
     let result = try verify(configuration, over: former, before: before) { state in
       if let reason = whenSeen(state) { return reason }
@@ -51,7 +51,7 @@ extension ContentLoader {
   /// Returns the file if someone else changed it after the change from `former` to `configuration`;
   /// nil otherwise.
   private func laterFile(than configuration: Configuration, over former: Configuration)
-    -> LaterFile?
+    -> FileChangedMeanwhile?
   {
     guard store.backend.distributes, let bytes = try? store.read().bytes,
       bytes != configuration.document.bytes
@@ -63,7 +63,7 @@ extension ContentLoader {
         .subtracting([ConfigurationPath.configVersion.names])
     }
     let theirs = names(configuration, now)
-    return LaterFile(
+    return FileChangedMeanwhile(
       configuration: now, hasChange: names(former, configuration).isDisjoint(with: theirs))
   }
 }

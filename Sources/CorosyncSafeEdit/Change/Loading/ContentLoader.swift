@@ -126,7 +126,7 @@ struct ContentLoader: EditPart {
   func oldPings(
     _ configuration: Configuration
   ) throws(RuntimeError) -> [String] {
-    try RunningPings.failures(of: configuration, on: cluster, within: options.proofLimit).map {
+    try RunningPingTimers.failures(of: configuration, on: cluster, within: options.proofLimit).map {
       $0.message(in: configuration, version: configuration.configVersion ?? 0)
     }
   }
@@ -152,7 +152,7 @@ struct ContentLoader: EditPart {
   ) throws(RuntimeError) -> LoadResult {
     let version = configuration.configVersion ?? 0
     observer.report(.proving(version: version))
-    let expected = ExpectedMap(reloading: configuration, over: former)
+    let expected = ExpectedCmap(reloading: configuration, over: former)
     var failures: [Verification.Failure] = []
     var last: ClusterState?
     var end: String?

@@ -21,7 +21,7 @@ struct Reload: EditPart {
   /// Reloads and verifies; returns nil if no running daemon uses the file.
   func run() throws(SafeEditError) -> ReloadOutcome? {
     guard let cluster, let before = try clusterState() else { return nil }
-    if let (group, _) = try OtherMembers(context: context).connect(in: before) {
+    if let (group, _) = try OtherMemberReader(context: context).connect(in: before) {
       _ = try OpenChangeWait(context: context).states(of: group)
     }
     let snapshot = try rethrowing(store.read())

@@ -5,7 +5,7 @@ import CorosyncStore
 ///
 /// It is the file of a single node or of one that is changed alone (`--here`), the file that all
 /// nodes share on Proxmox VE, or a file that no daemon uses.
-struct OneFile: ChangedFiles, EditPart {
+struct OneFile: FilesToChange, EditPart {
   /// The warning for a change that the cluster runs, but whose record could not be closed.
   static let staysOpen =
     "the next change checks this one again, and undoes it if that fails; "

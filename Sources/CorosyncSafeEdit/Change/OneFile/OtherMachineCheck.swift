@@ -13,7 +13,7 @@ struct OtherMachineCheck: EditPart {
   /// Returns the newer copies that other nodes would keep in place of the shared file.
   ///
   /// - Returns: The copies, and a warning for each node that could not be asked.
-  func newerCopies() throws(SafeEditError) -> (copies: [NodeCopyFault], warnings: [String]) {
+  func newerCopies() throws(SafeEditError) -> (copies: [ProxmoxCopyFault], warnings: [String]) {
     guard store.backend.distributes, options.reach != nil, let state = try clusterState() else {
       return ([], [])
     }

@@ -3,7 +3,7 @@ import CorosyncStore
 import SystemPackage
 
 /// A problem of the file that this node's daemon reads in place of the shared one.
-struct NodeCopyFault {
+struct ProxmoxCopyFault {
   /// The name of the node.
   let node: String
 
@@ -99,7 +99,7 @@ struct ProxmoxCopies: EditPart {
   ///
   /// A node without quorum does not get the others' changes of the shared file, so on that node the
   /// copy and the shared file may differ.
-  func ownFault(besides file: Configuration) throws(SafeEditError) -> NodeCopyFault? {
+  func ownFault(besides file: Configuration) throws(SafeEditError) -> ProxmoxCopyFault? {
     guard let path = store.backend.pmxcfs?.nodeCopy else { return nil }
     let bytes = try rethrowing(store.nodeCopy())
     guard bytes != file.document.bytes else { return nil }
@@ -114,10 +114,10 @@ struct ProxmoxCopies: EditPart {
   private func fault(
     of copy: [UInt8]?, _ name: String, node: String, besides file: Configuration,
     mayDiffer: Bool = false
-  ) -> NodeCopyFault? {
+  ) -> ProxmoxCopyFault? {
     guard copy != file.document.bytes else { return nil }
     guard let copy else {
-      return NodeCopyFault(
+      return ProxmoxCopyFault(
         node: node, reason: "\(name) is missing, and corosync does not start without it",
         advice: "\"systemctl restart pve-cluster\" on the node writes it", version: 0, copy: nil)
     }
@@ -139,7 +139,7 @@ struct ProxmoxCopies: EditPart {
     let ways =
       (isNewer && startFault.isEmpty ? [toKeepIt] : [])
       + (self.startFault(in: file.document.bytes).isEmpty ? [toLoadTheFile] : [])
-    return NodeCopyFault(
+    return ProxmoxCopyFault(
       node: node, reason: "\(name) \(difference)\(startFault)",
       advice: ways.isEmpty
         ? "correct the file: corosync-edit edit" : ways.joined(separator: "; "),
@@ -163,12 +163,12 @@ struct ProxmoxCopies: EditPart {
   /// Both are empty if ``EditOptions/reach`` is nil.
   func faultsOfOthers(
     besides file: Configuration, of members: Set<NodeID>
-  ) -> (faults: [NodeCopyFault], missing: [UnreachableNode]) {
+  ) -> (faults: [ProxmoxCopyFault], missing: [UnreachableNode]) {
     guard let path = store.backend.pmxcfs?.nodeCopy, let reach = options.reach else {
       return ([], [])
     }
     let nodes = file.nodes(in: members)
-    var faults: [NodeCopyFault] = []
+    var faults: [ProxmoxCopyFault] = []
     var missing: [UnreachableNode] = []
     for (node, copy) in zip(nodes, options.copyReader.copies(path, nodes, reach)) {
       switch copy {
@@ -224,7 +224,7 @@ struct ProxmoxCopies: EditPart {
 
   /// Saves another node's copy on this node, and returns a message with the path; nil without a
   /// copy.
-  func keep(_ fault: NodeCopyFault) -> String? {
+  func keep(_ fault: ProxmoxCopyFault) -> String? {
     guard let path = store.backend.pmxcfs?.nodeCopy, let bytes = fault.copy else { return nil }
     let place = (try? save(bytes, fault.version, beside: path)).map { "; it is kept here as \($0)" }
     return

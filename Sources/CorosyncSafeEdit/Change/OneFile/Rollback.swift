@@ -126,7 +126,7 @@ struct Rollback: EditPart {
   /// `config_version` show.
   private func nodesThatLoaded(
     _ new: Configuration, _ entry: JournalEntry, in state: ClusterState?
-  ) -> LoadedBy {
+  ) -> DaemonsWithNewContent {
     if isShared(entry) || state?.isFollowed(new) == true { return .others }
     guard entry.mayBeLoaded else { return .nobody }
     guard let state, state.loadedVersion == new.configVersion else { return .unseen }
@@ -159,7 +159,7 @@ struct Rollback: EditPart {
   /// `config_version`. If no other node has loaded it, the others still have the old bytes, and so
   /// these are restored exactly.
   func content(
-    of contents: Contents, after loadedBy: LoadedBy, in state: ClusterState?,
+    of contents: Contents, after loadedBy: DaemonsWithNewContent, in state: ClusterState?,
     above kept: [UInt64] = []
   ) -> Configuration {
     switch loadedBy {
@@ -239,7 +239,7 @@ struct Rollback: EditPart {
 /// This type is used for files that only this node changes, and for shared files. If all nodes
 /// change their own files together, ``GuardRule`` decides instead. In both cases
 /// ``CorosyncStore/Stage`` records the progress of the change.
-enum LoadedBy: Hashable {
+enum DaemonsWithNewContent: Hashable {
   /// No daemon was asked to load the content.
   case nobody
   /// All daemons were asked, but none was seen to run the content.

@@ -6,7 +6,7 @@ import SystemPackage
 struct SeriesRecords: EditPart {
   let context: EditContext
 
-  private var members: OtherMembers { OtherMembers(context: context) }
+  private var members: OtherMemberReader { OtherMemberReader(context: context) }
 
   /// Returns the unfinished series of the file; closes those that are over, and moves damaged ones away.
   func open() throws(SafeEditError) -> [ChangeSeries] {
@@ -98,7 +98,7 @@ struct SeriesRecords: EditPart {
       held.series.plan, at: position, ending, of: context,
       warnings: unreached.map {
         "\($0) may still have the steps on record; if so, run there: corosync-edit recover --keep "
-          + "(without the package, the program is in \(ProgramFile.copyFolders[0]))"
+          + "(without the package, the program is in \(OwnExecutable.copyFolders[0]))"
       })
   }
 

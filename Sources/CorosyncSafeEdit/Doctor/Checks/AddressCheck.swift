@@ -4,7 +4,7 @@ import CorosyncConf
 enum AddressCheck: MachineCheck {
   static let subject = "addresses"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard let node = machine.node else { return nil }
     let all = machine.report.addresses.compactMap { IPAddress($0) }
     let out = machine.report.unplugged.compactMap { IPAddress($0) }
@@ -48,7 +48,9 @@ enum AddressCheck: MachineCheck {
   ///
   /// The prefix length and the interface name are taken from another machine in the same network,
   /// because nodes usually have the same interface names.
-  private static func addition(of address: IPAddress, to machine: Examination) -> [ShellCommand] {
+  private static func addition(of address: IPAddress, to machine: MachineCheckInput)
+    -> [ShellCommand]
+  {
     for other in machine.others.lazy.compactMap({ $0.state?.interfaces }).joined() {
       for own in other.addresses {
         guard own.address?.family == address.family, !other.isLoopback, let network = own.network,

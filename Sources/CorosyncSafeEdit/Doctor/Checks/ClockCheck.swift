@@ -7,7 +7,7 @@ enum ClockCheck: MachineCheck {
   /// The largest difference between clocks that is ignored, in seconds.
   private static let tolerance = 10.0
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard let own = machine.state else { return nil }
     let difference = own.difference(machine.asked)
     let differences = machine.others.compactMap { other in

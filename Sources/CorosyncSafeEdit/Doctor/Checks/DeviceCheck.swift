@@ -5,7 +5,7 @@ import CorosyncReport
 enum DeviceCheck: MachineCheck {
   static let subject = "quorum device"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard let device = machine.configuration?.quorum.device, let state = machine.state,
       let vote = state.daemon?.quorum?.device
     else { return nil }

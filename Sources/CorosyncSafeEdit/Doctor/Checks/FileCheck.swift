@@ -5,12 +5,12 @@ import CorosyncReport
 enum FileCheck: MachineCheck {
   static let subject = "file"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard machine.report.hasCorosync else { return nil }
     if machine.configuration == nil, machine.report.file != nil {
       return [
         Cause(
-          kind: .fileRefused, message: "\(machine.own) file has \(TextLimit.excess)",
+          kind: .fileRefused, message: "\(machine.own) file has \(FileSizeLimit.excess)",
           advice: "replace it with the file of another node")
       ]
     }
@@ -39,8 +39,8 @@ enum FileCheck: MachineCheck {
       ]
     }
     // Problems that have their own check are reported there.
-    let hasBadNames = NameCheck.causes(machine)?.isEmpty == false
-    let told = KeyCheck.rules.union(hasBadNames ? NameCheck.rules : [])
+    let hasBadNames = HostNameCheck.causes(machine)?.isEmpty == false
+    let told = KeyFileCheck.rules.union(hasBadNames ? HostNameCheck.rules : [])
     let findings = RuleSet.daemonOnly.check(file, options: RuleOptions(machine: machine.facts))
       .filter { $0.severity == .error && !told.contains($0.rule) }
     if let fault = machine.state?.accessFault {
@@ -50,7 +50,7 @@ enum FileCheck: MachineCheck {
           advice: "correct that file, or move it out of the folder")
       ]
     }
-    if findings.isEmpty, !hasBadNames, KeyCheck.fault(machine) == nil,
+    if findings.isEmpty, !hasBadNames, KeyFileCheck.fault(machine) == nil,
       let refusal = machine.state?.refusal
     {
       let reason = refusal.isEmpty ? "" : ": \(escaped(refusal))"
@@ -75,7 +75,8 @@ enum FileCheck: MachineCheck {
   /// Returns the cause for a machine that is not in the file.
   ///
   /// If only one node of the file was not found on another machine, the advice names that one.
-  private static func unlistedMachine(_ file: Configuration, _ machine: Examination) -> Cause {
+  private static func unlistedMachine(_ file: Configuration, _ machine: MachineCheckInput) -> Cause
+  {
     let taken = machine.others.compactMap { $0.report.facts().node(in: file)?.position }
     let free = file.nodes.filter { !taken.contains($0.position) }.compactMap { $0.name?.value }
     let name = free.count == 1 && file.nodes.count > 1 ? free[0] : nil
@@ -89,7 +90,7 @@ enum FileCheck: MachineCheck {
   }
 
   /// Returns the difference from the members' file; nil if there is none.
-  private static func difference(_ file: Configuration, _ machine: Examination) -> Cause? {
+  private static func difference(_ file: Configuration, _ machine: MachineCheckInput) -> Cause? {
     guard let member = machine.member, let other = member.report.file,
       other != machine.report.file,
       !(machine.isWorkingMember && machine.outweighsMember)
@@ -122,7 +123,7 @@ enum FileCheck: MachineCheck {
 
   /// Returns the cause if corosync runs with another `config_version` than its file has; nil if
   /// not.
-  private static func notLoaded(_ file: Configuration, _ machine: Examination) -> Cause? {
+  private static func notLoaded(_ file: Configuration, _ machine: MachineCheckInput) -> Cause? {
     guard machine.hasOtherVersion, machine.isMember, !machine.report.runsExample else {
       return nil
     }
@@ -134,7 +135,9 @@ enum FileCheck: MachineCheck {
   }
 
   /// Returns the cause if the members have removed the node; nil if they still have it.
-  private static func removal(_ machine: Examination, _ member: Examination.Other) -> Cause? {
+  private static func removal(_ machine: MachineCheckInput, _ member: MachineCheckInput.Other)
+    -> Cause?
+  {
     guard let node = machine.node, let file = member.report.configuration, !file.nodes.isEmpty,
       machine.report.facts().node(in: file) == nil,
       !file.nodes.contains(where: {
@@ -156,11 +159,11 @@ enum FileCheck: MachineCheck {
   private static func text(_ version: UInt64?) -> String { version.map { "\($0)" } ?? "none" }
 }
 
-extension Examination {
+extension MachineCheckInput {
   /// Returns the commands that copy the member's file, and its key file if that is missing or
   /// different.
   fileprivate func bringFiles() -> [ShellCommand] {
-    guard let key = KeyCheck.fault(self), key.place == nil else {
+    guard let key = KeyFileCheck.fault(self), key.place == nil else {
       return bringFiles(withKey: false)
     }
     return key.commands

@@ -4,7 +4,7 @@ import CorosyncConf
 enum FolderCheck: MachineCheck {
   static let subject = "disk"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     machine.state?.folderFaults.map { fault in
       let path = redacted(fault.path)
       return switch fault.kind {

@@ -4,7 +4,7 @@ import CorosyncConf
 enum InstallationCheck: MachineCheck {
   static let subject = "package"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     if machine.report.hasCorosync { return [] }
     return [
       Cause(

@@ -4,7 +4,7 @@ import CorosyncConf
 enum LinkCheck: MachineCheck {
   static let subject = "links"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard let cluster = machine.report.cluster, let daemon = machine.state?.daemon,
       let file = machine.configuration
     else { return nil }
@@ -39,7 +39,7 @@ enum LinkCheck: MachineCheck {
   }
 }
 
-extension Examination.Other {
+extension MachineCheckInput.Other {
   /// True if a working interface has the address.
   fileprivate func has(_ address: IPAddress) -> Bool {
     report.addresses.contains(address.description)

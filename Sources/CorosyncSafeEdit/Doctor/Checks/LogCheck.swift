@@ -5,7 +5,7 @@ import CorosyncReport
 enum LogCheck: MachineCheck {
   static let subject = "log"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard let lines = machine.state?.logged["corosync"] else { return nil }
     if machine.report.isRunning { return [] }
     for line in lines.reversed() {

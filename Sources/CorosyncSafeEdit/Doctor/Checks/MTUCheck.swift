@@ -5,7 +5,7 @@ import CorosyncConf
 enum MTUCheck: MachineCheck {
   static let subject = "MTU"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard let node = machine.node, let state = machine.state,
       machine.others.contains(where: { $0.state != nil })
     else { return nil }

@@ -4,7 +4,7 @@ import CorosyncConf
 enum PacemakerCheck: MachineCheck {
   static let subject = "Pacemaker"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     if let cause = otherCluster(machine) { return [cause] }
     guard machine.report.cluster != nil, let service = machine.state?.services?["pacemaker"],
       service.load == "loaded", service.file == "enabled" || service.active != "inactive"
@@ -20,7 +20,7 @@ enum PacemakerCheck: MachineCheck {
   /// Returns the cause if Pacemaker would start with another cluster's configuration; nil if not.
   ///
   /// The advice is given only while a member runs Pacemaker, which then has the right one.
-  private static func otherCluster(_ machine: Examination) -> Cause? {
+  private static func otherCluster(_ machine: MachineCheckInput) -> Cause? {
     guard let own = machine.report.pacemaker, !own.isRunning, let name = own.clusterName,
       let other = machine.member?.report.pacemaker, other.isRunning,
       other.clusterName ?? name != name

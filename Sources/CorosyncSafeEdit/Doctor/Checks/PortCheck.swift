@@ -4,7 +4,7 @@ import CorosyncConf
 enum PortCheck: MachineCheck {
   static let subject = "ports"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     machine.state?.portHolders.map { holder in
       let program = holder.program.map { "\"\(escaped($0))\"" } ?? "another program"
       let process = holder.process.map { " (process \($0))" } ?? ""

@@ -4,7 +4,7 @@ import CorosyncConf
 enum ProxmoxCheck: MachineCheck {
   static let subject = "/etc/pve"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard let state = machine.state, let proxmox = state.proxmox else { return nil }
     let isService = state.manager == .systemd
     let start: ShellCommand =

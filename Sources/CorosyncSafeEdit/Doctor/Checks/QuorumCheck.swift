@@ -4,7 +4,7 @@ import CorosyncConf
 enum QuorumCheck: MachineCheck {
   static let subject = "quorum"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard let quorum = machine.state?.daemon?.quorum else { return nil }
     if quorum.isQuorate { return [] }
     let ending = machine.state?.proxmox == nil ? "" : ", and /etc/pve is read-only"

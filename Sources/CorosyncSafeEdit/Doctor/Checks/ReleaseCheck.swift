@@ -4,7 +4,7 @@ import CorosyncConf
 enum ReleaseCheck: MachineCheck {
   static let subject = "release"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard let file = machine.configuration, let text = machine.state?.release,
       let own = Release(text)
     else { return nil }

@@ -4,7 +4,7 @@ import CorosyncConf
 enum ServiceCheck: MachineCheck {
   static let subject = "service"
 
-  static func causes(_ machine: Examination) -> [Cause]? {
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     guard let service = machine.state?.services?["corosync"], service.load != "not-found" else {
       return nil
     }
@@ -44,6 +44,6 @@ enum ServiceCheck: MachineCheck {
   }
 }
 
-extension Examination.Other {
+extension MachineCheckInput.Other {
   fileprivate var startsAtBoot: Bool { state?.services?["corosync"]?.file == "enabled" }
 }

@@ -63,7 +63,7 @@ final class JobContext {
     (options.job, options.isDryRun, options.confirmWithin) = (run?.job, false, nil)
     options.forced.formUnion(forced)
     adjust(&options)
-    let observer = StepObserver(base: runner.observer, isInterruptible: isInterruptible)
+    let observer = JobStepObserver(base: runner.observer, isInterruptible: isInterruptible)
     let live = try refusing(rethrowing(runner.live()))
     guard live.cluster != nil else { throw Self.noCluster }
     return live.editor(options, observer: observer)
@@ -189,7 +189,7 @@ final class JobContext {
   /// Returns the state of each machine, or the reason why it can't be asked.
   func look(
     at machines: [Participant], services: [ServiceControl] = [], keys: [String] = []
-  ) -> [Result<ParticipantState, Objection>] {
+  ) -> [Result<JobMachineState, Objection>] {
     zip(machines, answers(of: machines, to: .look(services: services, keys: keys))).map {
       machine, answer in
       answer.flatMap { answer in
@@ -202,7 +202,7 @@ final class JobContext {
   /// Returns machines with their states; throws if one can't be asked.
   func states(
     of machines: [Participant], services: [ServiceControl] = [], keys: [String] = []
-  ) throws(StepFailure) -> [(machine: Participant, state: ParticipantState)] {
+  ) throws(StepFailure) -> [(machine: Participant, state: JobMachineState)] {
     Array(zip(machines, try look(at: machines, services: services, keys: keys).all()))
   }
 }
@@ -217,7 +217,7 @@ extension Array {
 }
 
 /// The observer of a change that is a step of a job, which the user has confirmed as a whole.
-private struct StepObserver: EditObserver {
+private struct JobStepObserver: EditObserver {
   let base: any EditObserver
   let isInterruptible: Bool
 

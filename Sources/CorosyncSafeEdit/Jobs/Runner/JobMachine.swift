@@ -15,7 +15,7 @@ protocol JobMachine: Machine {
 
   /// Finds a file, by default that of the running corosync, with the daemon that uses it.
   func live(path: String?, state: FilePath?, command: String) throws(StoreError)
-    -> LiveConfiguration
+    -> StoreAndDaemon
 
   func report() -> MachineReport
   func randomBytes(_ count: Int) -> [UInt8]
@@ -43,8 +43,8 @@ extension ThisMachine: JobMachine {
 
   func live(
     path: String?, state: FilePath?, command: String
-  ) throws(StoreError) -> LiveConfiguration {
-    try LiveConfiguration(path: path, state: state, command: command)
+  ) throws(StoreError) -> StoreAndDaemon {
+    try StoreAndDaemon(path: path, state: state, command: command)
   }
 
   func report() -> MachineReport { .here() }
@@ -60,7 +60,7 @@ extension ThisMachine: JobMachine {
   func perform(_ task: DeviceTask) throws -> [UInt8] { try task.script.run() }
 
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
-    try PlainHost(name, by: reach)
+    try ShellOnlyHost(name, by: reach)
   }
 
   func putPacemakerAside() throws -> String? { try Pacemaker.putConfigurationAside() }

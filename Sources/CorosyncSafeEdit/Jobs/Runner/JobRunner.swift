@@ -56,7 +56,7 @@ public struct JobRunner: Sendable {
     (self.options, self.reach) = (options, reach)
   }
 
-  func live() throws(StoreError) -> LiveConfiguration {
+  func live() throws(StoreError) -> StoreAndDaemon {
     try machine.live(path: path, state: state.path, command: origin.command)
   }
 
@@ -76,7 +76,7 @@ public struct JobRunner: Sendable {
       let record =
         try storedRecord(context)
         ?? context.look(at: job.machines).compactMap { try? $0.get().record }.first
-      if let record, case let survey = JobSurvey(of: record.machines, context),
+      if let record, case let survey = JobsOnMachines(of: record.machines, context),
         !survey.isOver(record)
       {
         try survey.refuseIfRunning()
@@ -117,7 +117,7 @@ public struct JobRunner: Sendable {
   /// True if ``resume(_:)`` has something to do for a file; nil is that of the running corosync.
   package static func hasWork(path: String?, state: FilePath?, _ direction: SeriesDirection) -> Bool
   {
-    let live = try? LiveConfiguration(path: path, state: state, command: "")
+    let live = try? StoreAndDaemon(path: path, state: state, command: "")
     guard path == nil || live?.cluster != nil, let state = try? StateDirectory(ofThisUserAt: state)
     else { return false }
     // Without corosync, only an interrupted change of the file can be dealt with.

@@ -50,7 +50,7 @@ package struct PreparedJob {
     do {
       if let outcome = try context.folder.asRunner({ try run.runAlone() }) { return outcome }
       let other = try context.folder.record().map { UnfinishedJob($0, isRunning: true) }
-      throw other?.objection ?? JobSurvey.otherRunner
+      throw other?.objection ?? JobsOnMachines.otherRunner
     } catch {
       throw (error as? StepFailure)?.error ?? .objected([Objection(error)])
     }
@@ -59,7 +59,7 @@ package struct PreparedJob {
   private mutating func runAlone() throws(StepFailure) -> JobOutcome {
     // 1. See that nobody else works on the machines. Of two runners at least one sees the other,
     // because each has taken the lock of its machine first.
-    let survey = JobSurvey(of: record.machines, context)
+    let survey = JobsOnMachines(of: record.machines, context)
     try survey.refuseIfRunning(isRunner: true)
     if context.isResumed, direction == .stay || survey.isOver(record) {
       return closing(.closed, warnings: unconfirmedChange)
@@ -97,7 +97,7 @@ package struct PreparedJob {
   }
 
   /// Writes the record with this program as its runner; throws if the job can't begin or go on.
-  private mutating func claim(_ survey: JobSurvey) throws(StepFailure) {
+  private mutating func claim(_ survey: JobsOnMachines) throws(StepFailure) {
     for other in survey.records where other.id != record.id && !survey.isOver(other) {
       let place = survey.reached.first { $0.state.record == other }?.machine
       let job = UnfinishedJob(other, isRunning: false)
@@ -129,7 +129,7 @@ package struct PreparedJob {
   }
 
   /// Throws if the job can't go in its direction with the machines that answer.
-  private func requireMachines(_ survey: JobSurvey) throws(StepFailure) {
+  private func requireMachines(_ survey: JobsOnMachines) throws(StepFailure) {
     if direction == .back, record.isPastReturn {
       throw StepFailure([
         Objection(

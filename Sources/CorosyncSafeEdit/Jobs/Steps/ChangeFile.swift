@@ -106,13 +106,13 @@ struct ChangeFile: JobStep {
     let own = live.document.unversionedBytes
     if let index = documents.lastIndex(where: { $0.unversionedBytes == own }) {
       guard index + 1 < documents.count else { return nil }
-      return (Rewrite(live.document, to: documents[index + 1]), index + 2 == documents.count)
+      return (ReplaceContent(live.document, to: documents[index + 1]), index + 2 == documents.count)
     }
     // A change of the encryption that was rolled back leaves its short timers.
     if documents.contains(where: {
-      SlowNodeProtection(insteadOf: Configuration($0)).isOnlyDifference(in: live)
+      ShortTimers(insteadOf: Configuration($0)).isOnlyDifference(in: live)
     }) {
-      return (Rewrite(live.document, to: last), true)
+      return (ReplaceContent(live.document, to: last), true)
     }
     // Somebody has edited the file meanwhile, and that is kept.
     let merge = MergeChanges(from: first, to: last)
@@ -169,7 +169,7 @@ struct ConfirmChange: JobStep {
 }
 
 /// Gives a file another content, with the `config_version` that it has now.
-private struct Rewrite: EditOperation {
+private struct ReplaceContent: EditOperation {
   private let merge: MergeChanges
 
   init(_ live: Document, to wanted: Document) {

@@ -1,8 +1,8 @@
 /// The states of services on machines before a job, by the names of machine and service.
-struct FormerServices: Codable {
+struct ServiceStatesBeforeJob: Codable {
   private let states: [String: [String: ServiceControl.State]]
 
-  init(_ machines: [(machine: JobRecord.Participant, state: ParticipantState)]) {
+  init(_ machines: [(machine: JobRecord.Participant, state: JobMachineState)]) {
     states = Dictionary(machines.map { ($0.machine.name, $0.state.services) }) { first, _ in first }
   }
 
@@ -19,7 +19,7 @@ struct FormerServices: Codable {
 struct EnableService: JobStep {
   let service: ServiceControl
   let machines: KeyPath<JobContext, [JobRecord.Participant]>
-  let former: FormerServices
+  let former: ServiceStatesBeforeJob
 
   var title: String { "start \(service) at every boot" }
 

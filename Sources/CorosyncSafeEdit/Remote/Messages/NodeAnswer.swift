@@ -12,7 +12,7 @@ enum NodeAnswer: Codable, Hashable, Sendable {
   /// The request was carried out, with warnings.
   case done(doubts: [String])
   case proof(NodeLoadResult)
-  case machine(ParticipantState)
+  case machine(JobMachineState)
   /// The output of a script, or the content of a file.
   case output(Data)
   /// The request was refused, for this reason.

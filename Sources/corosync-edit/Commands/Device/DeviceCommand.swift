@@ -45,18 +45,18 @@ struct DeviceAddCommand: ChangingCommand {
   var algorithm: DeviceAlgorithm
 
   @OptionGroup var device: DeviceOptions
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
-  func validate() throws { try MisplacedFile.refuseConfiguration(among: [host]) }
+  func validate() throws { try MisplacedFileCheck.refuseConfiguration(among: [host]) }
 
   func run() throws {
     let workspace = try Workspace(files)
     var settings = device.settings
     settings.host = host
-    settings.hostAddresses = HostNames.addresses(of: host)
-    let warnings = try DeviceChecks(workspace: workspace, output: output)
+    settings.hostAddresses = HostNameLookup.addresses(of: host)
+    let warnings = try DevicePreflightReporter(workspace: workspace, output: output)
       .require(settings, isNew: true, change)
-    let steps = DeviceSteps(workspace)
+    let steps = DeviceInstructions(workspace)
     let notes = steps.beforeAdding(host, usesCertificates: settings.encryption != .off) + warnings
     try ChangeRunner(workspace, change, output, beforehand: notes)
       .run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
@@ -84,7 +84,7 @@ struct DeviceSetCommand: ChangingCommand {
   var algorithm: DeviceAlgorithm?
 
   @OptionGroup var device: DeviceOptions
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   private var settings: DeviceSettings {
     var settings = device.settings
@@ -100,9 +100,10 @@ struct DeviceSetCommand: ChangingCommand {
   func run() throws {
     let workspace = try Workspace(files)
     var settings = settings
-    settings.hostAddresses = host.map { HostNames.addresses(of: $0) } ?? []
-    let warnings = try DeviceChecks(workspace: workspace, output: output).require(settings, change)
-    let steps = DeviceSteps(workspace)
+    settings.hostAddresses = host.map { HostNameLookup.addresses(of: $0) } ?? []
+    let warnings = try DevicePreflightReporter(workspace: workspace, output: output).require(
+      settings, change)
+    let steps = DeviceInstructions(workspace)
     try ChangeRunner(workspace, change, output, beforehand: warnings).run(
       .operations([SetDevice(settings)]))
     if change.output == nil { console.note(steps.afterChanging(settings, isDone: !change.dryRun)) }
@@ -128,7 +129,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   @Flag(help: "Also stop corosync-qdevice on every node, and remove its certificates.")
   var withService = false
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
     if withService { try change.requireWholeCluster(for: "qdevice remove --with-service") }
@@ -137,7 +138,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   func run() throws {
     let workspace = try Workspace(files)
     // The host is known only while the device is in the file.
-    let steps = DeviceSteps(workspace)
+    let steps = DeviceInstructions(workspace)
     let services =
       withService && !change.dryRun ? try DeviceServices(workspace, change, output) : nil
     // An interrupted run may have removed the device from the file, but not stopped the services.
@@ -155,7 +156,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   }
 }
 
-struct DeviceShowCommand: ResultCommand, LookingCommand {
+struct DeviceShowCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Show the quorum device: its settings, and whether it votes.",
     discussion: """
@@ -168,14 +169,14 @@ struct DeviceShowCommand: ResultCommand, LookingCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let report = try DeviceReport(Inspection(input.files, console).workspace)
+    let report = try DeviceReport(ReadOnlyWorkspace(input.files, console).workspace)
     try output.print(report.json, report.lines)
   }
 }
 
 /// The steps for the user around a change of the device: certificates, and the daemons of every
 /// node.
-struct DeviceSteps {
+struct DeviceInstructions {
   private let nodes: [String]
   private let cluster: String
   private let host: String?

@@ -7,7 +7,7 @@ import CorosyncStore
 /// JSON.
 struct DeviceReport {
   private let file: String
-  private let device: EffectiveDevice?
+  private let device: EffectiveDeviceSettings?
 
   /// The quorum status of the daemon.
   ///
@@ -25,7 +25,7 @@ struct DeviceReport {
   init(_ workspace: Workspace) throws {
     file = workspace.path
     let configuration = try workspace.configuration().withoutSecrets
-    device = configuration.quorum.device.map { EffectiveDevice($0, in: configuration) }
+    device = configuration.quorum.device.map { EffectiveDeviceSettings($0, in: configuration) }
     running = try workspace.cluster?.runningQuorum()
     reason = running == nil ? workspace.reasonForNoCluster ?? "corosync counts no votes" : nil
     guard workspace.cluster != nil else { return }
@@ -37,7 +37,7 @@ struct DeviceReport {
   }
 }
 
-extension EffectiveDevice {
+extension EffectiveDeviceSettings {
   fileprivate var lines: [String] {
     [
       "device:     model \(redacted(model)), host \(host.map { redacted($0) } ?? "missing"), "

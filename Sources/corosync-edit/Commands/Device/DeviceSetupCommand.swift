@@ -35,7 +35,7 @@ struct DeviceSetupCommand: ResultCommand {
   @OptionGroup(visibility: .hidden) var former: FormerJobOptions
 
   func validate() throws {
-    try MisplacedFile.refuseConfiguration(among: [host])
+    try MisplacedFileCheck.refuseConfiguration(among: [host])
     try job.overridden.check(against: ForceOptions.ofChanges)
   }
 

@@ -14,7 +14,7 @@ struct EditCommand: ChangingCommand {
       automatically.
       """)
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
     let workspace = try Workspace(files)
@@ -22,7 +22,7 @@ struct EditCommand: ChangingCommand {
     runner.throwsStaleCandidates = true
     let editor = try Editor()
     try refuseDuringSeries(runner)
-    try mentionKeptCopies(KeptCopy.all(in: workspace, files))
+    try mentionKeptCopies(UnfinishedEditCopy.all(in: workspace, files))
     var copy = try WorkingCopy(of: workspace.store.read().bytes, in: workspace)
     runner.signals = StopSignals(workspace, console, finalLines: finalLines(copy))
     do {
@@ -62,7 +62,7 @@ struct EditCommand: ChangingCommand {
   /// Lists the copies from other edits, and asks before a new edit begins.
   ///
   /// Without the question the user's editor would cover the list at once.
-  private func mentionKeptCopies(_ copies: [KeptCopy]) throws {
+  private func mentionKeptCopies(_ copies: [UnfinishedEditCopy]) throws {
     console.complain(copies.flatMap(\.lines))
     guard !copies.isEmpty, console.isInteractive else { return }
     if console.ask("Edit a new copy? [Y/n]")?.hasPrefix("n") ?? true {
@@ -104,7 +104,7 @@ struct EditCommand: ChangingCommand {
   ) throws -> [String] {
     let request = EditRequest(.candidate(bytes, base: copy.original))
     let edit = try runner.editor.prepare(request)
-    return EditText(edit: edit, path: copy.path.string, isOwnText: true).objections
+    return PreparedChangeText(edit: edit, path: copy.path.string, isOwnText: true).objections
   }
 
   /// Asks the user what to do; returns if the user wants to edit again, and throws to stop and keep

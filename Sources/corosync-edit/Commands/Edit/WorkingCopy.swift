@@ -16,7 +16,7 @@ struct WorkingCopy {
   /// `bytes` is the first content of the copy, if that differs from `original`.
   init(of original: [UInt8], with bytes: [UInt8]? = nil, in workspace: Workspace) throws {
     self.original = original
-    let parent = KeptCopy.folder(in: workspace)
+    let parent = UnfinishedEditCopy.folder(in: workspace)
     let live = workspace.store.file.realPath
     let mark = "\(time(nil))-\(getpid())"
     let names = [mark] + (2...99).map { "\(mark)-\($0)" }
@@ -29,10 +29,10 @@ struct WorkingCopy {
       for folder in [parent, folder] { try Self.makeFolder(folder) }
       do {
         try Self.lock(folder)
-        try NewFile.make(path.string, of: bytes ?? original, .ownerReadWrite)
-        try NewFile.make("\(path).base", of: original, .ownerReadWrite)
-        let origin = folder.appending(KeptCopy.originName).string
-        try NewFile.make(origin, of: Array(live.string.utf8), .ownerReadWrite)
+        try NewFileWriter.make(path.string, of: bytes ?? original, .ownerReadWrite)
+        try NewFileWriter.make("\(path).base", of: original, .ownerReadWrite)
+        let origin = folder.appending(UnfinishedEditCopy.originName).string
+        try NewFileWriter.make(origin, of: Array(live.string.utf8), .ownerReadWrite)
       } catch {
         remove()
         throw error
@@ -44,20 +44,20 @@ struct WorkingCopy {
     }
   }
 
-  func read() throws -> [UInt8] { try InputFile.read(path.string) }
+  func read() throws -> [UInt8] { try InputReader.read(path.string) }
 
   /// Removes the copy, after its content was written to the live file or is no longer needed.
-  func remove() { KeptCopy.remove(folder) }
+  func remove() { UnfinishedEditCopy.remove(folder) }
 
   /// Removes the copy if nothing was typed in it; otherwise says where it is.
   func close(_ console: Console, for files: FileOptions) {
-    if KeptCopy(path, files).hasText { keep(console, for: files) } else { remove() }
+    if UnfinishedEditCopy(path, files).hasText { keep(console, for: files) } else { remove() }
   }
 
   /// Says where the copy is and how to continue with it.
   func keep(_ console: Console, for files: FileOptions) {
     console.complain("what you typed is kept: \(path)")
-    console.complain(KeptCopy(path, files).advice)
+    console.complain(UnfinishedEditCopy(path, files).advice)
   }
 
   private static func makeFolder(_ path: FilePath) throws {
@@ -72,7 +72,7 @@ struct WorkingCopy {
 }
 
 /// A copy of the file that belongs to an unfinished edit.
-struct KeptCopy: Encodable {
+struct UnfinishedEditCopy: Encodable {
   let path: String
 
   /// True if the program that opened the editor is still running.
@@ -99,7 +99,7 @@ struct KeptCopy: Encodable {
   }
 }
 
-extension KeptCopy {
+extension UnfinishedEditCopy {
   /// The name of a file beside each copy; that file contains the path of the live file.
   static let originName = ".live"
 
@@ -109,16 +109,16 @@ extension KeptCopy {
   }
 
   /// The copies of the workspace's file that are being edited or have typed text, oldest first.
-  static func all(in workspace: Workspace, _ files: FileOptions) -> [KeptCopy] {
+  static func all(in workspace: Workspace, _ files: FileOptions) -> [UnfinishedEditCopy] {
     let parent = folder(in: workspace)
     let names = (try? LocalFileSystem().names(in: parent)) ?? []
     return names.map(\.string).sorted().compactMap { name in
       let folder = parent.appending(name)
       let live = workspace.store.file.realPath
-      guard let origin = try? InputFile.read(folder.appending(originName).string),
+      guard let origin = try? InputReader.read(folder.appending(originName).string),
         origin.elementsEqual(live.string.utf8), let file = live.lastComponent
       else { return nil }
-      let copy = KeptCopy(folder.appending(file), files)
+      let copy = UnfinishedEditCopy(folder.appending(file), files)
       return copy.isOpen || copy.hasText ? copy : nil
     }
   }
@@ -146,7 +146,7 @@ extension KeptCopy {
   var hasText: Bool {
     guard unsaved.isEmpty else { return true }
     return access(path, F_OK) == 0
-      && (try? InputFile.read(path)) != (try? InputFile.read("\(path).base"))
+      && (try? InputReader.read(path)) != (try? InputReader.read("\(path).base"))
   }
 
   /// Removes the folder of a copy, with everything that an editor left in it.

@@ -42,11 +42,11 @@ struct AddressOptions: ParsableArguments {
   /// Host names are looked up here, unless `--keep-names` is given. Nodes that can be reached are
   /// asked for their address in the network.
   func source(
-    _ workspace: Workspace, _ nodes: NodeOptions, _ console: Console
+    _ workspace: Workspace, _ nodes: NodeReachOptions, _ console: Console
   ) throws -> (addresses: LinkAddresses, notes: [String]) {
     var given: [String: String] = [:]
     for (node, address) in try pairs() {
-      given[node] = keepNames ? address : try HostNames.address(of: address)
+      given[node] = keepNames ? address : try HostNameLookup.address(of: address)
     }
     var notes: [String] = []
     if let network {

@@ -20,7 +20,7 @@ struct LinkCommand: ParsableCommand {
     ])
 }
 
-struct LinkListCommand: ResultCommand, LookingCommand {
+struct LinkListCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
     abstract: "List the links with their addresses, and which one carries the traffic.")
@@ -29,7 +29,7 @@ struct LinkListCommand: ResultCommand, LookingCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let report = LinkListReport(try Inspection(input.files, console).view())
+    let report = LinkListReport(try ReadOnlyWorkspace(input.files, console).view())
     try output.print(report.json, console.fitted(report.lines))
   }
 }
@@ -54,7 +54,7 @@ struct LinkAddCommand: ChangingCommand {
 
   @OptionGroup var addresses: AddressOptions
   @OptionGroup var settings: LinkSettingsOptions
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
     if addresses.isEmpty {
@@ -89,7 +89,7 @@ struct LinkRemoveCommand: ChangingCommand {
   @Argument(help: "The number of the link.")
   var link: LinkNumber
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
     try ChangeRunner(Workspace(files), change, output).run(.operations([RemoveLink(link)]))
@@ -112,7 +112,7 @@ struct LinkSetCommand: ChangingCommand {
   var link: LinkNumber
 
   @OptionGroup var settings: LinkSettingsOptions
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
     if settings.settings.isEmpty {
@@ -180,7 +180,7 @@ struct LinkMoveCommand: ChangingCommand {
   var swap: LinkNumber?
 
   @OptionGroup var addresses: AddressOptions
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
     switch (swap, addresses.isEmpty) {

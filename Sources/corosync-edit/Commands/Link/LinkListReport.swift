@@ -22,7 +22,7 @@ struct LinkListReport {
     let isActive: Bool
   }
 
-  private let view: ConfiguredCluster
+  private let view: FileAndCluster
 
   /// `link_mode`; nil for other transports than knet.
   private let mode: String?
@@ -35,7 +35,7 @@ struct LinkListReport {
   /// The running links to each other node.
   private let running: [NodeID: [ClusterState.Link]]
 
-  init(_ view: ConfiguredCluster) {
+  init(_ view: FileAndCluster) {
     self.view = view
     let configuration = view.configuration
     mode =
@@ -117,7 +117,7 @@ struct LinkListReport {
     let rows = peers(on: link).map { peer in
       ["", redacted(peer.node.label), redacted(peer.address), Self.state(of: peer, hasAddress)]
     }
-    let list = FoldedList(rows, limit: limit) { $0[3] }
+    let list = ShortenedList(rows, limit: limit) { $0[3] }
     return ["link \(link): \(priority)port \(view.configuration.port(of: link))\(knet)"]
       + TextTable(list.shown).lines + list.rest.map { "  \($0)" }
   }

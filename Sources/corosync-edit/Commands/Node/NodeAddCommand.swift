@@ -54,7 +54,7 @@ struct NodeAddCommand: ChangingCommand {
   @Flag(help: "Write host names to the file, not their addresses.")
   var keepNames = false
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
     if addresses.isEmpty { throw ValidationError("give the node's address with --addr") }
@@ -64,29 +64,29 @@ struct NodeAddCommand: ChangingCommand {
         confirmWithin: change.confirmWithin != nil, here: change.nodes.here)
     }
     _ = try Self.pairs(addresses)
-    try MisplacedFile.refuseConfiguration(among: [name])
+    try MisplacedFileCheck.refuseConfiguration(among: [name])
   }
 
   func run() throws {
     let workspace = try Workspace(files)
     var addresses: [LinkNumber: String] = [:]
     for (link, address) in try Self.pairs(self.addresses) {
-      addresses[link] = keepNames ? address : try HostNames.address(of: address)
+      addresses[link] = keepNames ? address : try HostNameLookup.address(of: address)
     }
     let addition = AddNode(
       name: name, id: nodeid.map { NodeID(rawValue: $0) }, addresses: addresses, votes: votes,
       formerIDs: try former(in: workspace), allowsHostNames: keepNames)
-    if change.output == nil, let proxmox = ProxmoxNodes(workspace) {
+    if change.output == nil, let proxmox = ProxmoxNodeAdvice(workspace) {
       throw proxmox.refusalToAdd(addition)
     }
-    let steps = NodeSteps(workspace, change, output)
+    let steps = NodeInstructions(workspace, change, output)
     if start { return try join(addition, workspace, steps) }
     if workspace.cluster != nil { try refuseKnown(addition, in: workspace.configuration()) }
     var runner = ChangeRunner(workspace, change, output)
     runner.beforehand = steps.beforeAdding(addition)
-    let files: NewcomerFiles?
+    let files: NewcomerFileSender?
     do throws(SafeEditError) {
-      files = try NewcomerFiles(addition, workspace, change, output, withKey: withKey)
+      files = try NewcomerFileSender(addition, workspace, change, output, withKey: withKey)
     } catch {
       try runner.show(error, workspace.path)
       throw error.exitStatus.code
@@ -101,7 +101,7 @@ struct NodeAddCommand: ChangingCommand {
     if isGiven == false { throw ExitStatus.refused.code }
   }
 
-  private func join(_ node: AddNode, _ workspace: Workspace, _ steps: NodeSteps) throws {
+  private func join(_ node: AddNode, _ workspace: Workspace, _ steps: NodeInstructions) throws {
     let reporter = try JobReporter(change, workspace, files, output)
     let prepared = try reporter.prepare(
       .addNode(node), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(node))

@@ -22,7 +22,7 @@ struct NodeCommand: ParsableCommand {
     ])
 }
 
-struct NodeListCommand: ResultCommand, LookingCommand {
+struct NodeListCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List the nodes with their addresses, votes and states.")
 
@@ -30,7 +30,7 @@ struct NodeListCommand: ResultCommand, LookingCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let report = NodeListReport(try Inspection(input.files, console).view())
+    let report = NodeListReport(try ReadOnlyWorkspace(input.files, console).view())
     try output.print(report.json, console.fitted(report.lines))
   }
 }
@@ -53,11 +53,11 @@ struct NodeRemoveCommand: ChangingCommand {
   @Flag(help: "Rename corosync.conf and the key file on the removed machine, to end in .removed.")
   var withFiles = false
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
     let workspace = try Workspace(files)
-    let steps = NodeSteps(workspace, change, output)
+    let steps = NodeInstructions(workspace, change, output)
     let labels = node.map { steps.label(of: $0) }
     var runner = ChangeRunner(workspace, change, output)
     runner.adviceWithoutQuorum = try advice(workspace, besides: labels)
@@ -68,11 +68,11 @@ struct NodeRemoveCommand: ChangingCommand {
       }
     }
     runner.beforehand =
-      (ProxmoxNodes(workspace)?.beforeRemoving(labels) ?? [])
+      (ProxmoxNodeAdvice(workspace)?.beforeRemoving(labels) ?? [])
       + (try TwoNodesLeft(
         after: removals, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)?
         .notes ?? [])
-    let machines = withFiles ? RemovedMachines(node, workspace, change, output) : nil
+    let machines = withFiles ? RemovedNodeCleanup(node, workspace, change, output) : nil
     try runner.run(.operations(removals))
     steps.printAfterRemoving(labels, withoutFiles: machines?.putFilesAside() ?? [])
   }
@@ -110,10 +110,10 @@ struct NodeRenameCommand: ChangingCommand {
   @Argument(help: "The new name: the machine's host name.")
   var name: String
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    try MisplacedFile.refuseConfiguration(among: [name])
+    try MisplacedFileCheck.refuseConfiguration(among: [name])
     let workspace = try Workspace(files)
     let machine = try LocalMachine(workspace)
     let (node, name) = (node, name)
@@ -123,11 +123,11 @@ struct NodeRenameCommand: ChangingCommand {
       try machine?.requireFound(id, as: name, configuration.node(id)?.addresses[.lowest]?.value)
       return try RenameNode(id, to: name).edits(in: index)
     }
-    let steps = NodeSteps(workspace, change, output)
+    let steps = NodeInstructions(workspace, change, output)
     let id = steps.id(of: node)
     let old = steps.label(of: node)
     var runner = ChangeRunner(workspace, change, output)
-    runner.beforehand = ProxmoxNodes(workspace)?.beforeRenaming(old, to: name) ?? []
+    runner.beforehand = ProxmoxNodeAdvice(workspace)?.beforeRenaming(old, to: name) ?? []
     try runner.run(.operations([renaming]))
     // If the name is unchanged, no steps are printed: they would tell the user to remove a name
     // that the node still has.
@@ -140,10 +140,10 @@ struct NodeRenameCommand: ChangingCommand {
 
 /// The nodes of a file and their states, as text and as JSON.
 private struct NodeListReport {
-  private let view: ConfiguredCluster
+  private let view: FileAndCluster
   private let members: [NodeID: ClusterState.Member]
 
-  init(_ view: ConfiguredCluster) {
+  init(_ view: FileAndCluster) {
     self.view = view
     members = Dictionary(
       (view.state?.members ?? []).map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
@@ -169,7 +169,7 @@ private struct NodeListReport {
   func lines(_ limit: Int?) -> [String] {
     if view.configuration.nodes.isEmpty { return ["the file has no node list"] }
     let state = view.reason == nil ? ["state"] : []
-    let list = FoldedList(view.configuration.nodes, limit: limit) { self.state(of: $0) }
+    let list = ShortenedList(view.configuration.nodes, limit: limit) { self.state(of: $0) }
     return TextTable(
       [["nodeid", "name", "votes"] + state + ["addresses"]] + list.shown.map { row(of: $0) },
       rightAligned: [0, 2]

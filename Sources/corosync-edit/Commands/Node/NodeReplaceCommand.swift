@@ -37,11 +37,11 @@ struct NodeReplaceCommand: ResultCommand {
 
   func run() throws {
     let workspace = try Workspace(files)
-    let steps = NodeSteps(workspace, output, isDryRun: job.dryRun)
+    let steps = NodeInstructions(workspace, output, isDryRun: job.dryRun)
     let name = steps.label(of: node)
-    if let proxmox = ProxmoxNodes(workspace) { throw proxmox.refusalToReplace(name) }
+    if let proxmox = ProxmoxNodeAdvice(workspace) { throw proxmox.refusalToReplace(name) }
     let places = try Dictionary(uniqueKeysWithValues: NodeAddCommand.pairs(addresses))
-      .mapValues { try HostNames.address(of: $0) }
+      .mapValues { try HostNameLookup.address(of: $0) }
     let reporter = try JobReporter(job, workspace, files, output)
     let prepared = try reporter.prepare(
       .replaceNode(node, addresses: places), asking: "Replace \(redacted(name))?")

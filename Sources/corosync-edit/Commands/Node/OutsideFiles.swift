@@ -4,7 +4,7 @@ import CorosyncStore
 
 /// Copies the configuration file, and the key file if that is requested, to the machine of a new
 /// node.
-struct NewcomerFiles {
+struct NewcomerFileSender {
   /// The report of the machine before it was given any file.
   var report: MachineReport { newcomer.report }
 
@@ -57,7 +57,7 @@ struct NewcomerFiles {
 }
 
 /// Puts the files of removed nodes aside, if each node has its own configuration file.
-struct RemovedMachines {
+struct RemovedNodeCleanup {
   private let machines: [ReachedMachine]
   private let console: Console
 

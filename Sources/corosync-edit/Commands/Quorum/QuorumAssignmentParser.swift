@@ -5,11 +5,11 @@ import CorosyncSafeEdit
 /// Reads the arguments of `quorum set`.
 struct QuorumAssignmentParser {
   private let configuration: Configuration
-  private let nodes: QuorumNodeList
+  private let nodes: NodeListArgumentParser
 
   init(_ configuration: Configuration) {
     self.configuration = configuration
-    nodes = QuorumNodeList(settings: QuorumSettings(configuration))
+    nodes = NodeListArgumentParser(settings: QuorumSettings(configuration))
   }
 
   /// Reads options of the form `KEY=VALUE`.

@@ -12,7 +12,7 @@ struct QuorumCommand: ParsableCommand {
     ])
 }
 
-struct QuorumShowCommand: ResultCommand, LookingCommand {
+struct QuorumShowCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Show the configured and running votes, options and device.",
     discussion: """

@@ -31,7 +31,7 @@ struct QuorumSetCommand: ChangingCommand {
       valueName: "node=votes"))
   var votes: [String] = []
 
-  @OptionGroup var options: ChangingOptions
+  @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
     if arguments.isEmpty && votes.isEmpty { throw ValidationError("there is nothing to set") }

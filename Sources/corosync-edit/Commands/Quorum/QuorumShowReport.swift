@@ -41,9 +41,9 @@ struct QuorumShowReport {
   func lines(_ limit: Int?) -> [String] {
     func votes(_ count: UInt32) -> String { counted(count, "vote") }
     let width = settings.members.map(\.label.count).max() ?? 0
-    let nodes = FoldedList(settings.members, limit: limit) { votes($0.votes) }
+    let nodes = ShortenedList(settings.members, limit: limit) { votes($0.votes) }
     let list = nodes.shown.map { node in
-      "  \(node.id)  \(QuorumTable.padded(escaped(node.label), width))  \(votes(node.votes))"
+      "  \(node.id)  \(SurvivedFailuresTable.padded(escaped(node.label), width))  \(votes(node.votes))"
     }
     let (count, options) = (settings.count, settings.optionsInEffect)
     return ["file:    \(file)", "nodes:"] + list + nodes.rest.map { "  \($0)" }

@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
 
-struct QuorumSimulateCommand: ResultCommand, LookingCommand {
+struct QuorumSimulateCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "simulate",
     abstract: "Show after which failures and splits a cluster has quorum.",
@@ -87,7 +87,7 @@ struct QuorumSimulateCommand: ResultCommand, LookingCommand {
     let warnings = loaded.configuration.quorumWarnings
     try output.print(
       JSONObject(survey, warnings, file: loaded.path),
-      QuorumReport(survey, warnings: warnings, path: loaded.path).lines)
+      QuorumSimulationReport(survey, warnings: warnings, path: loaded.path).lines)
   }
 
   private func compare(_ old: LoadedConfiguration, _ new: LoadedConfiguration) throws {
@@ -106,12 +106,12 @@ struct QuorumSimulateCommand: ResultCommand, LookingCommand {
   }
 
   private func answer(_ settings: QuorumSettings, _ path: String) throws {
-    let nodes = QuorumNodeList(settings: settings)
+    let nodes = NodeListArgumentParser(settings: settings)
     let verdicts = try QuorumCluster.after(
       fail.map(nodes.ids), splitInto: partition.map(nodes.groups),
       device: device.map { $0 == "none" ? [] : try nodes.ids($0) }, coldStart: coldStart, settings
     ).verdicts
-    let names = QuorumNames(settings)
+    let names = NodeAndGroupNames(settings)
     let quorateParts = verdicts.count { !$0.quorate.isEmpty }
     var lines = verdicts.isEmpty ? ["no node is left"] : verdicts.map { Self.line($0, names) }
     if quorateParts > 1 { lines.append("warning: several parts act at once: split brain") }
@@ -126,7 +126,7 @@ struct QuorumSimulateCommand: ResultCommand, LookingCommand {
     if quorateParts == 0 { throw ExitStatus.refused.code }
   }
 
-  private static func line(_ verdict: QuorumVerdict, _ names: QuorumNames) -> String {
+  private static func line(_ verdict: QuorumVerdict, _ names: NodeAndGroupNames) -> String {
     let head = names.list(verdict.nodes)
     let votes = "\(counted(verdict.votes, "vote")), \(verdict.quorum) needed"
     let device = verdict.hasDeviceVotes ? ", the device votes for it" : ""

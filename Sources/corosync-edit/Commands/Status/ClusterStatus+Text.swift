@@ -6,7 +6,7 @@ extension ClusterStatus {
   /// The report as text, with the most important lines at its end.
   ///
   /// `limit` shortens the lists: see ``Console/fitted(_:)``.
-  func lines(_ limit: Int?, keptCopies: [KeptCopy]) -> [String] {
+  func lines(_ limit: Int?, keptCopies: [UnfinishedEditCopy]) -> [String] {
     func name(_ version: UInt64?) -> String { version.map { "\($0)" } ?? "none" }
     let totem = cluster.configuration.totem
     let crypto = totem.crypto
@@ -18,7 +18,7 @@ extension ClusterStatus {
       "version:   \(name(totem.configVersion?.value)) in the file"
         + (running.map { ", \(name($0.state.loadedVersion)) running" } ?? ""),
     ]
-    let reports = nodes.map { FoldedList($0.map(\.cells), limit: limit) { $0[2] } }
+    let reports = nodes.map { ShortenedList($0.map(\.cells), limit: limit) { $0[2] } }
     return head + (running.map { lists($0, limit) } ?? [])
       + (reports.map {
         $0.shown.isEmpty
@@ -26,15 +26,15 @@ extension ClusterStatus {
       } ?? [])
       + (running.map(sums) ?? ["running:   unknown: \(cluster.reason ?? "no cluster")"])
       + (joinCheck.map { check in
-        check.problems.map { "error: \($0)" } + JoinText(check, on: nil).steps
+        check.problems.map { "error: \($0)" } + JoinProblemText(check, on: nil).steps
       } ?? [])
       + keptCopies.flatMap(\.lines)
       + (cluster.configuration.taskBeforeUpgrade.map { ["warning: \($0)"] } ?? [])
   }
 
   private func lists(_ running: Running, _ limit: Int?) -> [String] {
-    let members = FoldedList(running.members, limit: limit, kind: Self.state(of:))
-    let links = FoldedList(running.links, limit: limit, kind: \.status)
+    let members = ShortenedList(running.members, limit: limit, kind: Self.state(of:))
+    let links = ShortenedList(running.links, limit: limit, kind: \.status)
     return ["members:"] + (members.shown.map(line) + members.rest).map { "  \($0)" }
       + (links.shown.isEmpty ? [] : ["links from this node:"])
       + (links.shown.map(\.line) + links.rest).map { "  \($0)" }

@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncSafeEdit
 import Glibc
 
-struct StatusCommand: ResultCommand, LookingCommand {
+struct StatusCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "status", abstract: "Show the file and the running cluster side by side.")
 
@@ -13,7 +13,7 @@ struct StatusCommand: ResultCommand, LookingCommand {
   @Flag(help: "Keep running, and update the output when something changes; Ctrl-C ends it.")
   var watch = false
 
-  @OptionGroup var nodes: NodeOptions
+  @OptionGroup var nodes: NodeReachOptions
   @OptionGroup var input: InputOptions
   @OptionGroup var output: OutputOptions
 
@@ -35,12 +35,12 @@ struct StatusCommand: ResultCommand, LookingCommand {
   }
 
   private func lines() throws -> [String] {
-    let inspection = try Inspection(input.files, console)
+    let inspection = try ReadOnlyWorkspace(input.files, console)
     let status = try ClusterStatus(
       of: inspection.view(), by: inspection.editor(reaching: nodes), asksMembers: all,
       explainsStop: !watch)
     console.note(status.notAsked.map(\.note))
-    let copies = KeptCopy.all(in: inspection.workspace, input.files)
+    let copies = UnfinishedEditCopy.all(in: inspection.workspace, input.files)
     guard output.format == .json else {
       return console.fitted { status.lines($0, keptCopies: copies) }
     }

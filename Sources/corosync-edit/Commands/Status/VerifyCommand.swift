@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 
-struct VerifyCommand: LookingCommand {
+struct VerifyCommand: ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "verify", abstract: "Check that the cluster runs the file.",
     discussion: """
@@ -24,7 +24,7 @@ struct VerifyCommand: LookingCommand {
     case prometheus
   }
 
-  @OptionGroup var nodes: NodeOptions
+  @OptionGroup var nodes: NodeReachOptions
   @OptionGroup var input: InputOptions
 
   @Option(help: "Print the result as text for people or in the format of a program.")
@@ -63,7 +63,7 @@ struct VerifyCommand: LookingCommand {
   }
 
   private func verify() throws -> VerifyReport {
-    let inspection = try Inspection(input.files, console)
+    let inspection = try ReadOnlyWorkspace(input.files, console)
     do {
       let report = try inspection.editor(reaching: nodes).verify()
       console.note(report.notAsked.map(\.note))
@@ -72,7 +72,8 @@ struct VerifyCommand: LookingCommand {
       console.note(error.notAsked.map(\.note))
       var reasons = [inspection.workspace.reasonForNoCluster ?? "no cluster"]
       if let check = error.joinCheck, format == .text {
-        console.complain(check.problems.map { "error: \($0)" } + JoinText(check, on: nil).steps)
+        console.complain(
+          check.problems.map { "error: \($0)" } + JoinProblemText(check, on: nil).steps)
       } else {
         reasons += error.joinCheck?.problems ?? []
       }
@@ -85,10 +86,10 @@ extension VerifyReport {
   /// The steps that help against the problems, as text.
   fileprivate var steps: [String] {
     problems.flatMap { problem in
-      problem.joinCheck.map { JoinText($0, on: problem.node).steps } ?? []
+      problem.joinCheck.map { JoinProblemText($0, on: problem.node).steps } ?? []
     }
       + (isForDoctor
-        ? [JoinText.more(running.configuration.doctorCommand(for: running.state))] : [])
+        ? [JoinProblemText.more(running.configuration.doctorCommand(for: running.state))] : [])
   }
 
   var summary: String {

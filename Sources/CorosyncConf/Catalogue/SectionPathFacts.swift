@@ -1,0 +1,236 @@
+/// The path of a section in a file, with the catalogue's knowledge about it.
+///
+/// Sections with the same path share one object if the catalogue has the path.
+final class SectionPathFacts: Sendable {
+  let path: String
+
+  /// The start of the names of the section's keys in the map: its path and a dot; empty for the top
+  /// level.
+  let prefix: [UInt8]
+  let known: CatalogueSection?
+
+  /// The parser's rules for this section; nil if the rules of the enclosing section apply.
+  let handler: ParserSectionKind?
+
+  /// True if the daemon merges sections with this path.
+  let isMerged: Bool
+
+  /// True if a key in this section can override the same key in another section with this path.
+  let sharesKeys: Bool
+
+  /// True if the section is in a reserved part of the map, which files should not set.
+  let isReserved: Bool
+
+  /// True if a key with dots in its name can reach a reserved part of the map from this section.
+  ///
+  /// An example is `cfg.shutdown_timeout` at the top level.
+  let canReserve: Bool
+
+  /// A hash of the path.
+  let code: UInt64
+
+  /// The index in ``SectionKeys/all``; nil if the catalogue does not have the path.
+  private let number: Int?
+
+  /// True if programs can keep their own keys in the section.
+  var isFree: Bool { keys?.any != nil }
+
+  private var keys: SectionKeys? { number.map { SectionKeys.all[$0] } }
+
+  private init(_ path: String, prefix: [UInt8], number: Int?, _ handler: ParserSectionKind?) {
+    self.path = path
+    self.prefix = prefix
+    self.number = number
+    self.handler = handler
+    known = number.map { Catalogue.sections[$0] }
+    isMerged = known?.repetition == .merged
+    sharesKeys = isMerged || path == "logging.logger_subsys"
+    isReserved = ReservedNames.contains(path)
+    canReserve = path.isEmpty || path == "uidgid"
+    code = path.utf8.code
+  }
+
+  /// The catalogue's entry for the name of a key, possibly the wildcard `*`; nil if there is none.
+  func key(_ name: Span<UInt8>) -> CatalogueKey? {
+    guard let keys else { return nil }
+    if let number = keys.names.number(of: name) { return keys.keys[number] }
+    if let varying = keys.varying, isVarying(name) { return varying }
+    return keys.any
+  }
+
+  private func isVarying(_ name: Span<UInt8>) -> Bool {
+    if handler != .node { return name.has("exec_") && name.count > 5 }
+    guard let ring = RingNumber(name) else { return false }
+    return ring.magnitude <= UInt32.max && (!ring.isNegative || ring.magnitude == 0)
+  }
+}
+
+/// The keys of a section in the catalogue.
+///
+/// These are not in ``SectionPathFacts`` itself, because finding a place in a file needs no table of
+/// keys.
+private final class SectionKeys: Sendable {
+  let keys: [CatalogueKey]
+  let names: NameTable
+
+  /// The entry for `ringX_addr` or `exec_NAME`, which stands for many names.
+  let varying: CatalogueKey?
+
+  /// The entry for any other name; nil if the section has none.
+  let any: CatalogueKey?
+
+  /// The keys of each section, in the order of ``Catalogue/sections``.
+  static let all: [SectionKeys] = {
+    let keys = Dictionary(grouping: Catalogue.keys, by: \.section)
+    return Catalogue.sections.map { SectionKeys(keys[$0.name] ?? []) }
+  }()
+
+  private init(_ keys: [CatalogueKey]) {
+    self.keys = keys
+    names = NameTable(keys.map(\.name))
+    varying = keys.first { $0.name == "ringX_addr" || $0.name == "exec_NAME" }
+    any = keys.first(where: \.isWildcard)
+  }
+}
+
+extension SectionPathFacts {
+  /// The sections of the catalogue, in the order of ``Catalogue/sections``.
+  private static let all = Catalogue.sections.enumerated().map { number, section in
+    let path = section.name
+    return SectionPathFacts(
+      path, prefix: path.isEmpty ? [] : Array("\(path).".utf8), number: number,
+      ParserSectionKind.ofSection(path))
+  }
+
+  private static let paths = NameTable(Catalogue.sections.map(\.name))
+  static let top = named("") ?? SectionPathFacts("", prefix: [], number: nil, nil)
+
+  /// The section with a path; nil if the catalogue does not have it.
+  static func named(_ path: String) -> SectionPathFacts? { paths[path].map { all[$0] } }
+
+  fileprivate func section(_ name: ArraySlice<UInt8>) -> SectionPathFacts {
+    let inner = prefix + name
+    if !inner.isEmpty, let known = Self.paths[inner[...]] { return Self.all[known] }
+    let text = String(decoding: name, as: UTF8.self)
+    let path = self.path.isEmpty ? text : "\(self.path).\(text)"
+    // For the daemon, a `totem` inside a section without a name is not its section `totem`.
+    return SectionPathFacts(
+      path, prefix: inner + [UInt8(ascii: ".")], number: Self.named(path)?.number, nil)
+  }
+}
+
+extension Document {
+  /// The path and catalogue entry of each section, by its index in ``sections``.
+  ///
+  /// If a section's path is too long for the daemon, the section gets the path and entry of the
+  /// enclosing section.
+  var fileSections: [SectionPathFacts] {
+    var found: [SectionPathFacts] = []
+    found.reserveCapacity(sections.count)
+    for (index, section) in sections.enumerated() {
+      guard let parent = section.parent, section.pathLength < Section.pathLimit else {
+        found.append(section.parent.map { found[$0] } ?? .top)
+        continue
+      }
+      // Most sections of a large file are nodes, one after another, which all have the same path.
+      let last = sections[index - 1]
+      let isSame = last.parent == parent && self[last.name] == self[section.name]
+      found.append(isSame ? found[index - 1] : found[parent].section(self[section.name]))
+    }
+    return found
+  }
+}
+
+/// The number in `ringX_addr`, read like sscanf(3) with `ring%u%s`.
+struct RingNumber {
+  /// The value of the digits, or the highest number if there are too many.
+  let magnitude: UInt64
+  let isNegative: Bool
+
+  /// Reads the name that starts at `start`; nil if it is not a `ringX_addr`.
+  init?(_ text: Span<UInt8>, from start: Int = 0) {
+    let end = text.count - 5
+    guard end - start > 4, text.has("ring", at: start), text.has("_addr", at: end) else {
+      return nil
+    }
+    isNegative = text[start + 4] == UInt8(ascii: "-")
+    let first = isNegative ? start + 5 : start + 4
+    var index = first
+    magnitude = text.number(at: &index)
+    if first == end || index < end { return nil }
+  }
+}
+
+/// A hash table of names and their numbers, with a lookup by bytes that makes no strings.
+struct NameTable: Sendable {
+  /// An entry of the table: the last eight bytes of a name and its number, which is negative in a
+  /// free slot.
+  private struct Slot {
+    var end: UInt64 = 0
+    var number = -1
+  }
+
+  private var slots: [Slot]
+  private let names: [[UInt8]]
+
+  /// Numbers the names by their index; of equal names the first one counts.
+  init(_ names: [String]) {
+    self.names = names.map { Array($0.utf8) }
+    var size = 8
+    while size < 4 * names.count { size *= 2 }
+    slots = Array(repeating: Slot(), count: size)
+    for (number, name) in self.names.enumerated() where self[name[...]] == nil {
+      let end = Self.end(of: name.span)
+      var place = Self.place(end, name.count) & (size - 1)
+      while slots[place].number >= 0 { place = (place + 1) & (size - 1) }
+      slots[place] = Slot(end: end, number: number)
+    }
+  }
+
+  subscript(name: ArraySlice<UInt8>) -> Int? { number(of: name.span) }
+
+  subscript(name: String) -> Int? {
+    let bytes = name.utf8
+    return number(of: bytes.span)
+  }
+
+  func number(of name: Span<UInt8>) -> Int? {
+    let end = Self.end(of: name)
+    var place = Self.place(end, name.count) & (slots.count - 1)
+    while slots[place].number >= 0 {
+      if slots[place].end == end, isName(slots[place].number, name) { return slots[place].number }
+      place = (place + 1) & (slots.count - 1)
+    }
+    return nil
+  }
+
+  private static func end(of name: Span<UInt8>) -> UInt64 {
+    if name.count >= 8 {
+      return name.bytes.unsafeLoadUnaligned(fromByteOffset: name.count - 8, as: UInt64.self)
+    }
+    var end: UInt64 = 0
+    for index in name.indices { end = end << 8 | UInt64(name[index]) }
+    return end
+  }
+
+  private static func place(_ end: UInt64, _ count: Int) -> Int {
+    let mixed = (end &+ UInt64(truncatingIfNeeded: count)) &* 0x9E37_79B9_7F4A_7C15
+    return Int(truncatingIfNeeded: mixed >> 40)
+  }
+
+  /// True if `number` belongs to this name, whose last eight bytes were compared before.
+  private func isName(_ number: Int, _ name: Span<UInt8>) -> Bool {
+    let known = names[number]
+    guard known.count == name.count else { return false }
+    let (left, right) = (known.span.bytes, name.bytes)
+    var index = 0
+    while index < name.count - 8 {
+      guard
+        left.unsafeLoadUnaligned(fromByteOffset: index, as: UInt64.self)
+          == right.unsafeLoadUnaligned(fromByteOffset: index, as: UInt64.self)
+      else { return false }
+      index += 8
+    }
+    return true
+  }
+}

@@ -1,0 +1,292 @@
+/// Turns the lines of a file into keys of the map, as the daemon's `main_config_parser_cb` does.
+///
+/// Unlike the daemon, it continues after an error.
+struct ProjectionBuilder {
+  struct Frame {
+    let section: Int
+    /// The section's path and catalogue entry; nil if the path is too long for the daemon.
+    let home: SectionPathFacts?
+    /// The handler for the section's keys; nil if the section was refused and its keys are ignored.
+    var handler: ParserSectionKind?
+    /// The rules for keys that are not plain strings; nil if there are none.
+    let rules: SectionValueReaders?
+    /// True if the handler belongs to this section, false if it is inherited.
+    var isOwn: Bool
+    /// The section that the handler belongs to: this one or an enclosing one.
+    let owner: Int
+    /// True if the section is inside an `interface` section.
+    let isInInterface: Bool
+
+    var path: [UInt8] { home?.prefix.dropLast() ?? [] }
+  }
+
+  let document: Document
+  let sections: [SectionPathFacts]
+  let users: UserLookup
+  let knet: KnetLibrary
+  var store: PartialProjection
+  var instances: [Projection.SectionInstance] = []
+
+  var frames: [Frame]
+  var link = OpenInterfaceSection()
+  var logger = OpenLoggerSection()
+
+  var nodePosition = 0 {
+    didSet { nodePrefix = Self.nodePrefix(nodePosition) }
+  }
+
+  /// The start of the current node's keys, such as `nodelist.node.0.`.
+  private(set) var nodePrefix = nodePrefix(0)
+
+  private static func nodePrefix(_ position: Int) -> [UInt8] {
+    Array("nodelist.node.\(position).".utf8)
+  }
+
+  /// The node that was last added to ``instances``.
+  var notedNode: Projection.SectionInstance?
+  var hasSeenInterface = false
+
+  var release: Release { document.release }
+
+  init(_ document: Document, users: UserLookup, knet: KnetLibrary) {
+    self.document = document
+    store = PartialProjection(lines: document.lines.count)
+    sections = document.fileSections
+    self.users = users
+    self.knet = knet
+    frames = [
+      Frame(
+        section: 0, home: sections[0], handler: .plain, rules: nil, isOwn: true, owner: 0,
+        isInInterface: false)
+    ]
+  }
+
+  mutating func run() {
+    for (index, line) in document.lines.enumerated() {
+      switch line.kind {
+      case .open: open(line, index)
+      case .pair: read(line, index)
+      case .close: close(line, index)
+      case .blank, .comment, .invalid: break
+      }
+    }
+  }
+
+  private mutating func read(_ line: Line, _ index: Int) {
+    guard let frame = frames.last, frame.handler != nil else { return }
+    if line.name.isEmpty, release.refusesEmptyKeys { return }
+    guard let home = frame.home, fits(line.name, in: home) else { return }
+    read(Item(prefix: home.prefix, line: line, index: index, bytes: document.bytes), frame)
+  }
+
+  private mutating func open(_ line: Line, _ index: Int) {
+    guard let around = frames.last else { return }
+    let fits = around.home.map { self.fits(line.name, in: $0) } ?? false
+    let home = fits ? sections[line.section] : nil
+    let own = home?.handler
+    let handler = home == nil ? nil : own ?? around.handler
+    frames.append(
+      Frame(
+        section: line.section, home: home, handler: handler,
+        rules: own?.valueRules ?? inheritedRules(handler), isOwn: own != nil,
+        owner: own == nil ? around.owner : line.section,
+        isInInterface: around.isInInterface || around.handler == .interface))
+    if own == nil { refuseSubsection(line, index) } else { begin() }
+  }
+
+  /// The value rules for a section that inherits `handler`.
+  private func inheritedRules(_ handler: ParserSectionKind?) -> SectionValueReaders? {
+    guard let handler, handler.reachesSubsections(in: release) else { return nil }
+    return handler.valueRules
+  }
+
+  private mutating func close(_ line: Line, _ index: Int) {
+    guard frames.count > 1, let frame = frames.popLast() else { return }
+    if !frame.isOwn, release.separatesSubsections { return }
+    end(frame, line, index)
+  }
+
+  /// True if the path of a section or key is short enough; a longer one is a syntax problem.
+  private func fits(_ name: Range<Int>, in home: SectionPathFacts) -> Bool {
+    max(home.prefix.count, 1) + name.count < Section.pathLimit
+  }
+
+  /// Refuses a section inside `uidgid` or `member`, as the daemon does from 3.1.10 on.
+  private mutating func refuseSubsection(_ line: Line, _ index: Int) {
+    guard release.separatesSubsections, let frame = frames.last, frame.home != nil else { return }
+    let kind: ValueProblem.Kind
+    switch frame.handler {
+    case .uidgid: kind = .uidgidSubsection
+    case .member: kind = .memberSubsection
+    default: return
+    }
+    frames[frames.count - 1].handler = nil
+    report(kind, key: frame.path, line: index, range: line.name)
+  }
+
+  mutating func report(
+    _ kind: ValueProblem.Kind, key: [UInt8], value: [UInt8] = [], line: Int, range: Range<Int>
+  ) {
+    store.report(
+      ValueProblem(kind: kind, key: key, value: value, line: line, range: range, source: .main))
+  }
+}
+
+/// A key with its value, from one line.
+struct Item {
+  /// The start of the key's full path: the section's path and a dot, or nothing at the top level.
+  let prefix: [UInt8]
+  let key: ArraySlice<UInt8>
+  let value: ArraySlice<UInt8>
+  let line: Int
+  let keyRange: Range<Int>
+  let valueRange: Range<Int>
+  let source: Projection.Source
+
+  init(
+    prefix: [UInt8], line: Line, index: Int, bytes: [UInt8],
+    source: Projection.Source = .main
+  ) {
+    self.prefix = prefix
+    key = bytes[line.name]
+    value = bytes[line.value]
+    self.line = index
+    keyRange = line.name
+    valueRange = line.value
+    self.source = source
+  }
+
+  var path: [UInt8] { prefix + key }
+
+  /// The full path without its first `count` bytes.
+  func path(behind count: Int) -> ArraySlice<UInt8> {
+    count == prefix.count ? key : path.dropFirst(count)
+  }
+
+  var origin: Projection.Origin {
+    Projection.Origin(line: line, range: valueRange, source: source)
+  }
+
+  /// Makes a problem of this item, about its value unless `isAboutKey` is true.
+  func problem(
+    _ kind: ValueProblem.Kind, key name: [UInt8], isAboutKey: Bool = false
+  ) -> ValueProblem {
+    ValueProblem(
+      kind: kind, key: name, value: Array(value), line: line,
+      range: isAboutKey ? keyRange : valueRange, source: source)
+  }
+}
+
+extension ProjectionBuilder {
+  /// Stores the value of a line; some handlers keep the value and store it when the section ends.
+  mutating func read(_ item: Item, _ frame: Frame) {
+    switch frame.handler {
+    case .interface: readInterface(item, frame)
+    case .member: readMember(item, frame)
+    case .node: readNode(item, frame)
+    case .loggerSubsystem: readLogger(item, prefix: "logging.logger_subsys.", hasName: false)
+    case .loggingDaemon: readLogger(item, prefix: "logging.logging_daemon.", hasName: true)
+    case .uidgid: item.storeAccess(item.key, users, &store)
+    default: readPlain(item, frame)
+    }
+  }
+
+  private mutating func readPlain(_ item: Item, _ frame: Frame) {
+    if let value = value(item, frame, key: item.path) { set(item.prefix, item.key, value, item) }
+  }
+
+  /// Converts a value by the rules of its section.
+  ///
+  /// If the daemon refuses the value, reports a problem under the name `key` and returns nil.
+  private mutating func value(
+    _ item: Item, _ frame: Frame, key: @autoclosure () -> [UInt8]
+  ) -> CmapValue? {
+    guard let rule = frame.rules?[item.key] else { return .string(Array(item.value)) }
+    do throws(ValueProblem.Kind) {
+      return try rule.read(item.value, release: release, knet: knet)
+    } catch {
+      store.report(item.problem(error, key: key()))
+      return nil
+    }
+  }
+
+  private mutating func set(
+    _ start: [UInt8], _ end: ArraySlice<UInt8>, _ value: CmapValue, _ item: Item
+  ) {
+    if !store.set(start, end, value, item.origin) {
+      store.report(item.problem(.unstorableName, key: start + end, isAboutKey: true))
+    }
+  }
+
+  // MARK: Links
+
+  private mutating func readInterface(_ item: Item, _ frame: Frame) {
+    guard let value = value(item, frame, key: item.path) else { return }
+    let name = item.path(behind: "totem.interface.".utf8.count)
+    if name.elementsEqual("linknumber".utf8) {
+      if case .uint8(let number) = value { link.number = number }
+      return
+    }
+    guard let field = OpenInterfaceSection.Field(name: name) else {
+      set(item.prefix, item.key, value, item)
+      return
+    }
+    let isDropped = field.isSigned && (value.unsigned ?? 0) > UInt64(Int32.max)
+    link.take(
+      field,
+      isDropped
+        ? nil
+        : OpenInterfaceSection.Held(field: field, name: name, value: value, origin: item.origin))
+  }
+
+  private mutating func readMember(_ item: Item, _ frame: Frame) {
+    guard item.key.elementsEqual("memberaddr".utf8) else {
+      store.report(item.problem(.memberItem, key: item.path, isAboutKey: true))
+      return
+    }
+    guard frame.isInInterface else {
+      // `member` was written with a dot, outside of `interface`: the daemon ignores the address or
+      // crashes.
+      if !release.separatesSubsections, !hasSeenInterface {
+        store.report(item.problem(.memberOutsideInterface, key: item.path, isAboutKey: true))
+      }
+      return
+    }
+    link.members.append(OpenInterfaceSection.Member(value: Array(item.value), origin: item.origin))
+  }
+
+  // MARK: Nodes
+
+  private mutating func readNode(_ item: Item, _ frame: Frame) {
+    noteNode(section: frame.owner)
+    let separates = release.separatesSubsections
+    let key = separates ? item.path(behind: "nodelist.node.".utf8.count) : item.key
+    let prefix = nodePrefix
+    let name = key.prefix(PartialProjection.builtNameLimit - prefix.count)
+    if let value = value(item, frame, key: prefix + name) { set(prefix, name, value, item) }
+  }
+
+  /// Records that `section` is the node at the current position.
+  mutating func noteNode(section: Int) {
+    let node = Projection.SectionInstance(section: section, role: .node(position: nodePosition))
+    if node == notedNode { return }
+    notedNode = node
+    instances.append(node)
+  }
+
+  // MARK: Logging
+
+  private mutating func readLogger(_ item: Item, prefix: String, hasName: Bool) {
+    let separates = release.separatesSubsections
+    let key = separates ? item.path(behind: prefix.utf8.count) : item.key
+    let entry = OpenLoggerSection.Item(
+      key: Array(key), value: Array(item.value), origin: item.origin)
+    if key.elementsEqual("subsys".utf8) {
+      logger.subsystem = entry
+    } else if hasName, key.elementsEqual("name".utf8) {
+      logger.name = entry
+    } else {
+      logger.items.append(entry)
+    }
+  }
+}

@@ -1,0 +1,324 @@
+/// Finds characters that are invisible or look like blanks or ASCII, but are letters to corosync.
+///
+/// They come from web pages, mails, word processors, and keyboards for other scripts.
+struct LookalikeCharacterFinder {
+  private struct Place {
+    let range: Range<Int>
+    let kind: CorrectedLayout.Fault.Kind
+
+    /// The text that was meant.
+    let text: String
+    let message: String
+  }
+
+  private let document: Document
+  private let line: Line
+  private var found: [Place] = []
+
+  /// The start of the value: behind the colon, or behind a character that was meant as one.
+  private var valueStart: Int
+
+  /// True if the value is a command or has a path, so that most characters are allowed in it.
+  private var hasFreeValue = false
+
+  /// True once the line's first equals sign was read; only the first can be meant as the colon.
+  private var isBehindEqualsSign = false
+
+  /// The offset behind the last code of several characters; reading skips the rest of that code.
+  private var codeEnd = 0
+
+  /// Returns the replacements for each line that is no comment, and for the byte order mark of the
+  /// file; none if there are too many.
+  static func faults(in document: Document) -> [CorrectedLayout.Fault] {
+    // A local copy, because each use of a static property checks if it is initialised.
+    let suspicious = suspicious
+    let hasEqualsSign = document.bytes.firstIndex(of: equalsSign, in: document.bytes.indices) != nil
+    guard hasEqualsSign || document.bytes.contains(where: { suspicious[Int($0)] }) else {
+      return []
+    }
+    var faults: [CorrectedLayout.Fault] = []
+    var count = 0
+    for line in document.lines where line.kind != .comment && line.kind != .blank {
+      guard line.range.count <= FileSizeLimit.correctedLine,
+        document[line.content].contains(where: isSuspicious)
+          || hasEqualsSign && document[beforeValue(line)].contains(equalsSign)
+      else { continue }
+      let characters = LookalikeCharacterFinder(in: line, of: document)
+      count += characters.found.count
+      if count > FileSizeLimit.edits { return [] }
+      faults += characters.faults
+    }
+    return faults
+  }
+
+  /// Returns true if a byte can belong to such a character, or start a code of HTML or Markdown.
+  private static func isSuspicious(_ byte: UInt8) -> Bool {
+    let isControl =
+      byte < 0x20 && byte != 0 && byte != .tab && byte != .lineFeed && byte != .carriageReturn
+    return isControl || byte >= 0x7F || "&<\\".utf8.contains(byte)
+  }
+
+  /// The answers of ``isSuspicious(_:)`` for all bytes; most files are searched to their end.
+  private static let suspicious = (UInt8.min...UInt8.max).map(isSuspicious)
+
+  /// The faults of the line: one for each kind, with its replacements in the whole line.
+  private var faults: [CorrectedLayout.Fault] {
+    var kinds: [CorrectedLayout.Fault.Kind] = []
+    for place in found where !kinds.contains(place.kind) { kinds.append(place.kind) }
+    return kinds.compactMap { kind in
+      let places = found.filter { $0.kind == kind }
+      return places.first.map { first in
+        CorrectedLayout.Fault(
+          kind: kind, range: first.range, message: first.message,
+          edits: places.map { SourceEdit(range: $0.range, replacement: $0.text.utf8) })
+      }
+    }
+  }
+}
+
+// MARK: A line
+
+extension LookalikeCharacterFinder {
+  private init(in line: Line, of document: Document) {
+    self.document = document
+    self.line = line
+    valueStart = line.contentEnd
+    if line.kind == .pair { beginValue(at: line.value.lowerBound) }
+    let name = line.kind == .pair ? line.name : line.content
+    let isSecret = Secrets.hides(document.text(name))
+    // A secret may have any character.
+    let end = isSecret && line.kind == .pair ? line.value.lowerBound : line.contentEnd
+    var parser = Unicode.UTF8.ForwardParser()
+    var bytes = document[line.range.lowerBound..<end].makeIterator()
+    var place = line.range.lowerBound
+    while true {
+      switch parser.parseScalar(from: &bytes) {
+      case .valid(let encoded):
+        read(Unicode.UTF8.decode(encoded), at: place..<place + encoded.count)
+        place += encoded.count
+      case .error(let length):
+        // A no-break space of Latin-1, which later releases take for a blank.
+        if length == 1, document.bytes[place] == 0xA0, !document.release.treatsA0AsBlank {
+          read("\u{A0}", at: place..<place + 1)
+        }
+        place += length
+      case .emptyInput: return
+      }
+      // This character was meant as the colon, so the secret begins behind it.
+      if isSecret, found.last?.text == ":" { return }
+    }
+  }
+
+  private mutating func beginValue(at start: Int) {
+    valueStart = start
+    hasFreeValue =
+      isCommand
+      || document.bytes.firstIndex(of: UInt8(ascii: "/"), in: start..<line.contentEnd) != nil
+  }
+
+  private mutating func read(_ character: Unicode.Scalar, at range: Range<Int>) {
+    if range.lowerBound < codeEnd { return }
+    if let end = endOfTerminalCode(at: range.lowerBound) {
+      codeEnd = end
+      let purpose = document.bytes[end - 1] == UInt8(ascii: "~") ? "pasted text" : "a color"
+      add(
+        .invisibleCharacter, range.lowerBound..<end, "",
+        "a terminal's code for \(purpose) stands here, which is text to corosync; remove it")
+    } else if let code = garbledCharacter(at: range.lowerBound) {
+      codeEnd = range.lowerBound + code.text.utf8.count
+      add(.characterLookAlike, range.lowerBound..<codeEnd, code.meant, code.message)
+    } else if Self.isInvisible(character) {
+      let isSpace = character.properties.isWhitespace
+      let endOfMarks = found.last.flatMap { $0.kind == .byteOrderMark ? $0.range.upperBound : nil }
+      if range.lowerBound == endOfMarks ?? 0, character == "\u{FEFF}" {
+        add(
+          .byteOrderMark, range, "",
+          "the file starts with a byte order mark, which makes the first line another one for "
+            + "corosync; save it without")
+      } else {
+        add(
+          .invisibleCharacter, range, isSpace ? " " : "",
+          "\(Self.name(of: character)) stands here, which is a letter to corosync; "
+            + (isSpace ? "write a blank" : "remove it"))
+      }
+    } else if let text = meant(by: character, at: range.lowerBound) {
+      let name = character.properties.name?.lowercased() ?? "another character"
+      add(
+        .characterLookAlike, range, text,
+        "\"\(character)\" (\(name)) is not \"\(text)\" to corosync; write \"\(text)\"")
+    } else if character == "&" || character == "<", !isCommand {
+      readCode(at: range.lowerBound)
+    } else if character == "=", !isBehindEqualsSign {
+      isBehindEqualsSign = true
+      if standsForColon(at: range.lowerBound) {
+        add(
+          .characterLookAlike, range, ":",
+          "\"=\" does not separate a key from its value for corosync; write \":\"")
+      }
+    }
+  }
+
+  private static let equalsSign = UInt8(ascii: "=")
+
+  /// Returns the range of a line that can hold a key's name; the whole line if corosync can't read
+  /// it.
+  private static func beforeValue(_ line: Line) -> Range<Int> {
+    switch line.kind {
+    case .invalid: line.content
+    case .pair: line.name
+    default: line.content.lowerBound..<line.content.lowerBound
+    }
+  }
+
+  /// Returns true if the text before an equals sign is just the name of a key.
+  ///
+  /// With an IPv6 address behind the sign, the line has a colon, and corosync reads
+  /// `ring0_addr = fd00` as the name.
+  private func standsForColon(at place: Int) -> Bool {
+    guard Self.beforeValue(line).contains(place) else { return false }
+    let name = document[line.range.lowerBound..<place].split(whereSeparator: \.isBlank)
+    return name.count == 1 && name[0].allSatisfy { StatementScanner.isLetter($0) }
+  }
+
+  /// Returns the end of a code that sets a terminal's color, such as `ESC [ 0 m`, or marks pasted
+  /// text; nil if there is none.
+  private func endOfTerminalCode(at place: Int) -> Int? {
+    let code = document[place..<line.contentEnd]
+    guard code.starts(with: [0x1B, UInt8(ascii: "[")]) else { return nil }
+    let rest = code.dropFirst(2).drop { $0.isDigit || $0 == .semicolon }
+    return rest.first.flatMap { "mK~".utf8.contains($0) ? rest.startIndex + 1 : nil }
+  }
+
+  private mutating func add(
+    _ kind: CorrectedLayout.Fault.Kind, _ range: Range<Int>, _ text: String, _ message: String
+  ) {
+    found.append(Place(range: range, kind: kind, text: text, message: message))
+    if text == ":", range.lowerBound < valueStart { beginValue(at: range.upperBound) }
+  }
+
+  private var isCommand: Bool {
+    document[line.content].drop(while: \.isBlank).starts(with: "exec_".utf8)
+  }
+}
+
+// MARK: Invisible characters
+
+extension LookalikeCharacterFinder {
+  private static func isInvisible(_ character: Unicode.Scalar) -> Bool {
+    switch character.properties.generalCategory {
+    case .spaceSeparator: character != " "
+    case .control: !["\0", "\t", "\r"].contains(character)
+    case .format, .lineSeparator, .paragraphSeparator: true
+    default: false
+    }
+  }
+
+  private static func name(of character: Unicode.Scalar) -> String {
+    switch character {
+    case "\u{A0}", "\u{202F}": "a no-break space"
+    case "\u{AD}": "a soft hyphen"
+    case "\u{200B}": "a space without width"
+    case "\u{FEFF}": "a byte order mark"
+    default: "an invisible character (U+\(String(character.value, radix: 16, uppercase: true)))"
+    }
+  }
+}
+
+// MARK: Characters that look like others
+
+extension LookalikeCharacterFinder {
+  /// Returns the ASCII character that was meant by one that looks like it; nil for any other
+  /// character.
+  ///
+  /// Names consist of ASCII characters. Values can be any text: in them, only full-width
+  /// characters, ligatures, dashes and the Chinese full stop are corrected. In paths and commands
+  /// nothing is corrected.
+  private func meant(by character: Unicode.Scalar, at place: Int) -> String? {
+    if character.isASCII { return nil }
+    let isInValue = place >= valueStart
+    if isInValue, hasFreeValue { return nil }
+    // Full-width quotation marks around values are corrected by another step.
+    if (0xFF01...0xFF5E).contains(character.value), ![0xFF02, 0xFF07].contains(character.value) {
+      return Unicode.Scalar(character.value - 0xFEE0).map { String($0) }
+    }
+    if character.properties.generalCategory == .dashPunctuation || character == "\u{2212}" {
+      return "-"
+    }
+    return Self.typeset[character] ?? (isInValue ? nil : Self.lookAlikes[character])
+  }
+
+  /// The ligatures of PDF documents, and the full stop of Chinese and Japanese keyboards.
+  private static let typeset: [Unicode.Scalar: String] = [
+    "\u{FB00}": "ff", "\u{FB01}": "fi", "\u{FB02}": "fl", "\u{3002}": ".",
+  ]
+
+  /// A character that has become several when the text was converted.
+  private typealias GarbledCharacter = (text: String, meant: String, message: String)
+
+  private func garbledCharacter(at place: Int) -> GarbledCharacter? {
+    if place >= valueStart, hasFreeValue { return nil }
+    return Self.garbled.first { document[place..<line.contentEnd].starts(with: $0.text.utf8) }
+  }
+
+  private static let garbled: [GarbledCharacter] = [
+    ("ï»¿", "", "\"ï»¿\" is a byte order mark that was read in a wrong encoding; remove it"),
+    ("Â\u{A0}", " ", "\"Â \" is a no-break space that was read in a wrong encoding; write a blank"),
+    ("\\_", "_", "\"\\_\" is how Markdown writes \"_\"; remove the backslash"),
+  ]
+
+  private static let lookAlikes: [Unicode.Scalar: String] = {
+    let sets: KeyValuePairs = [
+      ":": "\u{2236}\u{A789}\u{2D0}\u{FE55}\u{FE13}", "{": "\u{FE5B}\u{2774}",
+      "}": "\u{FE5C}\u{2775}", "_": "\u{2017}\u{FE4D}", "a": "\u{430}\u{3B1}", "c": "\u{441}",
+      "d": "\u{501}", "e": "\u{435}", "h": "\u{4BB}", "i": "\u{456}\u{3B9}\u{131}", "j": "\u{458}",
+      "k": "\u{43A}\u{3BA}", "m": "\u{43C}", "n": "\u{578}", "o": "\u{43E}\u{3BF}", "p": "\u{440}",
+      "s": "\u{455}", "t": "\u{442}", "u": "\u{3C5}", "v": "\u{3BD}", "x": "\u{445}",
+      "y": "\u{443}",
+    ]
+    var lookAlikes: [Unicode.Scalar: String] = [:]
+    for (meant, characters) in sets {
+      for character in characters.unicodeScalars { lookAlikes[character] = meant }
+    }
+    return lookAlikes
+  }()
+}
+
+// MARK: HTML
+
+extension LookalikeCharacterFinder {
+  /// Reads a character reference or a tag that begins at a place, if there is one.
+  private mutating func readCode(at place: Int) {
+    let limit = min(place + 80, line.contentEnd)
+    let isTag = document.bytes[place] == UInt8(ascii: "<")
+    let sign = isTag ? UInt8(ascii: ">") : .semicolon
+    guard let end = document.bytes.firstIndex(of: sign, in: place..<limit) else { return }
+    let code = String(decoding: document.bytes[place + 1..<end], as: UTF8.self).lowercased()
+    guard let text = isTag ? Self.text(ofTag: code) : Self.text(ofReference: code) else { return }
+    add(
+      .htmlCode, place..<end + 1, text,
+      "\"\(redacted(document[place..<end + 1]))\" is code of HTML, which corosync does not read; "
+        + (text.isEmpty ? "remove it" : text == " " ? "write a blank" : "write \"\(text)\""))
+  }
+
+  private static func text(ofReference code: String) -> String? {
+    if let text = references[code] { return text }
+    guard code.first == "#" else { return nil }
+    let digits = code.dropFirst()
+    let number = digits.first == "x" ? UInt32(digits.dropFirst(), radix: 16) : UInt32(digits)
+    guard let number, (0x20..<0x7F).contains(number) || number == 0xA0 else { return nil }
+    return number == 0xA0 ? " " : Unicode.Scalar(number).map { String($0) }
+  }
+
+  private static let references = [
+    "nbsp": " ", "ensp": " ", "emsp": " ", "thinsp": " ", "quot": "\"", "apos": "'", "amp": "&",
+    "lt": "<", "gt": ">", "colon": ":", "lbrace": "{", "lcub": "{", "rbrace": "}", "rcub": "}",
+    "lowbar": "_", "period": ".", "sol": "/", "num": "#",
+  ]
+
+  /// Returns an empty text for a tag that web pages have around lines of text; nil for any other
+  /// tag.
+  private static func text(ofTag code: String) -> String? {
+    let name = code.drop { $0 == "/" }.prefix { $0.isLetter }
+    return ["br", "p", "pre", "code", "div", "span", "li", "td", "tr"].contains(name) ? "" : nil
+  }
+}

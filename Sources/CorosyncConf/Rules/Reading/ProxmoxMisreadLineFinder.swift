@@ -1,0 +1,161 @@
+/// Finds the lines that the tools of Proxmox VE can't read, or read differently than corosync.
+///
+/// Their parser knows no lines. It removes everything behind a `#` and splits the rest into words,
+/// which must be `NAME {`, `KEY: VALUE` or `}`. Source: `parse_conf` in PVE::Corosync.
+struct ProxmoxMisreadLineFinder {
+  /// The way in which Proxmox VE fails at a line, as the end of a sentence.
+  private enum Fault {
+    /// The parser dies, or puts the following lines into other keys or sections.
+    case unreadable(String, instead: String)
+    /// The parser misreads only this line.
+    case misread(String)
+  }
+
+  /// A name in a section; Proxmox VE keeps keys and sections in the same table.
+  private struct Slot: Hashable {
+    let section: Int
+    let name: ArraySlice<UInt8>
+  }
+
+  private let configuration: Configuration
+  private var kinds: [Slot: Line.Kind] = [:]
+
+  private var document: Document { configuration.document }
+
+  /// Returns errors about unreadable lines and warnings about misread ones, in the file's order.
+  ///
+  /// Lines that corosync refuses too are left to other rules.
+  static func findings(in configuration: Configuration) -> [Diagnostic] {
+    let document = configuration.document
+    let refused = Set(document.problems.map(\.line) + configuration.projection.problems.map(\.line))
+    var reader = ProxmoxMisreadLineFinder(configuration: configuration)
+    return document.lines.enumerated().compactMap { index, line in
+      let clash = reader.clash(at: line)
+      guard !refused.contains(index), let fault = reader.fault(of: line, clash) else { return nil }
+      let range =
+        switch line.kind {
+        case .pair: line.name.lowerBound..<line.value.upperBound
+        case .open: line.name
+        default: line.content
+        }
+      return switch fault {
+      case .unreadable(let what, let instead):
+        ReadDifferentlyRule.finding(.error, at: range, "Proxmox VE can't read \(what); \(instead)")
+      case .misread(let how): ReadDifferentlyRule.finding(.warning, at: range, "Proxmox VE \(how)")
+      }
+    }
+  }
+
+  /// Returns the worse of a line's own fault and `clash`, that of its repeated name.
+  private func fault(of line: Line, _ clash: Fault?) -> Fault? {
+    let words = document[line.range].prefix { $0 != .numberSign }.split(whereSeparator: \.endsWord)
+    let own: Fault? =
+      switch line.kind {
+      case .pair: fault(ofKey: line, words)
+      case .open: fault(ofSection: line, words)
+      case .close: words == [[.closeBrace]] ? nil : Self.hiddenCharacter
+      case .blank, .comment: words.isEmpty ? nil : Self.hiddenCharacter
+      case .invalid: nil
+      }
+    if case .unreadable? = own { return own }
+    return clash ?? own
+  }
+
+  private func fault(ofKey line: Line, _ words: [ArraySlice<UInt8>]) -> Fault? {
+    let (name, value) = (document[line.name], document[line.value])
+    guard words.first == name + [.colon] else {
+      let between = document[line.name.upperBound..<line.value.lowerBound]
+      if let fault = Self.fault(ofName: name) { return fault }
+      if between.first?.isBlank == true {
+        return .unreadable("a blank before the colon", instead: "remove it")
+      }
+      return between.count == 1 && !value.isEmpty
+        ? .unreadable("a colon without a blank behind it", instead: "add one")
+        : Self.hiddenCharacter
+    }
+    switch words.count {
+    case 1: return .unreadable("a key without a value", instead: "write one, or remove the key")
+    case 2 where words[1] == value: return nil
+    case 2 where value.contains(.numberSign): return .misread("cuts a value off at \"#\"")
+    case 2: return .misread("reads another value, because of an invisible character")
+    default:
+      let isCommand = name.starts(with: "exec_".utf8)
+      return .unreadable(
+        "a value of several words",
+        instead: isCommand
+          ? "put the command into a script, and write only its path"
+          : "write one word, or remove the key")
+    }
+  }
+
+  private func fault(ofSection line: Line, _ words: [ArraySlice<UInt8>]) -> Fault? {
+    let name = document[line.name]
+    if words == [name, [.openBrace]] {
+      return name.contains(UInt8(ascii: "."))
+        ? .misread("takes a section whose name has a dot for another one") : nil
+    }
+    if let fault = Self.fault(ofName: name) { return fault }
+    let behind = document[line.name.upperBound..<line.contentEnd]
+    if behind.contains(.colon) { return .unreadable("a colon before \"{\"", instead: "remove it") }
+    return behind.first == .openBrace
+      ? .unreadable("a \"{\" without a blank before it", instead: "add one") : Self.hiddenCharacter
+  }
+
+  private static func fault(ofName name: ArraySlice<UInt8>) -> Fault? {
+    name.contains { $0.isBlank || $0 == .numberSign }
+      ? .unreadable("a name with a blank or \"#\" in it", instead: "write one word") : nil
+  }
+
+  private static let hiddenCharacter = Fault.unreadable(
+    "an invisible character in this line", instead: "type the line again")
+
+  /// Records the name of a line, and returns the fault if that name is taken in its section.
+  private mutating func clash(at line: Line) -> Fault? {
+    guard line.kind == .pair || line.kind == .open,
+      let section = line.kind == .pair ? line.section : document.sections[line.section].parent
+    else { return nil }
+    let name = document.text(line.name)
+    let parent = configuration.projection.sections[section].path
+    let path = parent.isEmpty ? name : "\(parent).\(name)"
+    let former = kinds.updateValue(
+      line.kind, forKey: Slot(section: section, name: document[line.name]))
+    switch (former, line.kind) {
+    case (.open?, .open) where !Self.repeatable.contains(name):
+      return .unreadable("a second section of this name", instead: "keep only one")
+    case (.open?, .pair), (.pair?, .open): return Self.keyForSection
+    case (nil, .pair) where Self.expectedSections.contains(path) && !name.contains("."):
+      return Self.keyForSection
+    case (.pair?, .pair) where MultiValueKey(names: path) != nil:
+      return .misread("keeps only the last line of this key")
+    default: return nil
+    }
+  }
+
+  /// The names of the sections that may be repeated, wherever they are.
+  private static let repeatable = ["node", "interface"]
+
+  /// The paths that the parser takes for sections without a check.
+  private static let expectedSections = ["totem", "totem.interface", "nodelist", "nodelist.node"]
+
+  private static let keyForSection = Fault.unreadable(
+    "a key with the name of a section", instead: "remove the key")
+}
+
+extension UInt8 {
+  /// True for the characters that `\s` matches in Perl.
+  fileprivate var endsWord: Bool { self == .space || (0x09...0x0D).contains(self) }
+}
+
+extension Configuration {
+  /// The lines that keep the tools of Proxmox VE from reading the file, one clause each.
+  package var linesUnreadableForProxmox: [String] {
+    ProxmoxMisreadLineFinder.findings(in: self).filter(\.isUnreadableForProxmox).map {
+      "line \(document.position(of: $0.range.lowerBound).line) of the file: \($0.message)"
+    }
+  }
+}
+
+extension Diagnostic {
+  /// True if the finding is about a line that keeps the tools of Proxmox VE from reading the file.
+  package var isUnreadableForProxmox: Bool { rule == ReadDifferentlyRule.id && severity == .error }
+}

@@ -1,0 +1,133 @@
+extension KnownLogMessages {
+  /// The messages of pmxcfs, the file system below `/etc/pve`, and of other programs on a node.
+  static let proxmox = #"""
+    == pmxcfs
+    unable to parse cluster config_version
+      error: pmxcfs found no config_version in the file, and gives it to no node
+      do: add config_version to section totem
+      rules: config-version-missing
+    local corosync.conf is newer
+      error: this node's own /etc/corosync/corosync.conf has a higher config_version than
+        /etc/pve/corosync.conf, and this node takes no change of the cluster's file
+      do: look with "diff /etc/corosync/corosync.conf /etc/pve/corosync.conf" what is to stay; then
+        copy the right one to /etc/pve/corosync.conf.new, give it a config_version above both, and
+        rename it to corosync.conf there
+    unable to read cluster config file
+      error: this node's own /etc/corosync/corosync.conf is there and can't be read
+      do: look at its rights and at the disk with "journalctl -k"
+    corosync-cfgtool -R failed with exit code
+      error: the new corosync.conf is on all nodes, and the daemons were not told or refused it
+      do: run "corosync-edit lint" on the file, then "corosync-edit reload"
+    wrote new corosync config
+      notice: this node has a new corosync.conf
+      do: nothing; "corosync-edit verify" shows whether all nodes run it
+    quorum_initialize failed | quorum_dispatch failed | quorum_trackstart failed
+    quorum_finalize failed | quorum_fd_get failed | quorum_context_
+    quorum_initialize returned wrong quorum_type | cmap_ | confdb_fd_get failed
+    cpg_initialize failed | cpg_dispatch failed | cpg_leave failed | cpg_local_get failed
+    cpg_context_ | cpg_fd_get failed | can't initialize service | qb_loop_poll_add failed
+    leaving CPG group
+      critical: corosync does not run on this node or was restarted: until it is back /etc/pve is
+        read-only here, and if HA runs the node is reset after a minute
+      do: "systemctl status corosync" shows why it is away; when it runs again pmxcfs connects by
+        itself
+    cpg_join failed | cpg_join retry | cpg_leave retry | cpg_dispatch retry | quorum_dispatch retry
+      error: pmxcfs can't join its group again, mostly since corosync has not yet let go of its old
+        connection
+      do: wait a minute; if it goes on run "systemctl restart pve-cluster" on this node: guests run
+        on
+    cpg_send_message failed | cpg_send_message retry | cpg_send_message retried
+      warning: corosync was busy and took no message: the nodes were just finding together, or the
+        network is slow
+      do: look at corosync's own lines of that time, such as "link: host" and "Retransmit List"
+    node lost quorum
+      critical: too few nodes are here: /etc/pve is read-only, guests can't be started or changed,
+        and if HA runs this node is reset after a minute
+      do: "corosync-edit status" shows which nodes are away; bring them or the network back
+    node has quorum | start cluster connection | starting data syncronisation
+    all data is up to date | waiting for updates from leader | data verification successful
+    received sync request | received all states | update cluster info | members: | synced members:
+    leader is | start sending inode updates | sent all (*) updates
+    update complete - trying to commit | resolved node name | skip verification
+    delay verify request | remove message from non-member | queue not emtpy | * queue length
+    we (*) left the process group
+      notice: the nodes of Proxmox VE bring /etc/pve to one state
+      do: nothing
+    detected newer protocol - please update this node | received message with protocol version
+      critical: another node has a newer Proxmox VE, and this one no longer takes part in /etc/pve
+      do: update this node to the release of the others
+    serious internal error - stop cluster connection | dfsm_ | no dfsm_sync_info | wrong checksum
+    unable to compute data checksum | received state for non-member
+    received duplicate state for member | received unknown | ignore sync request from wrong member
+    failed to send | unable to select leader failed
+    received write while not quorate - trigger resync | sending update inode failed
+    can get inode data for inode | received short | received mailformed | received log*
+    received unexpected | * received unexpected update message | unterminated string in log message
+    cpg received verify | cant parse | unable to merge log files | internal error | memdb index
+    wrong lock csum | log pointer is NULL
+      error: this node's copy of /etc/pve and the others' did not fit together, and pmxcfs starts
+        over by itself
+      do: nothing if "all data is up to date" follows; else run "systemctl restart pve-cluster" on
+        this node: guests run on
+    splite3_open_v2 failed | sqlite3_ | unable to set WAL mode | unable to set synchronous mode
+    init database failed | delete_inode | begin transaction failed | commit transaction failed
+    rollback transaction failed | select returned error | chmod failed | memdb_open failed
+    memdb_write failed | DB load failed | Failed to create file | Failed to change * of file
+    Failed to write file | Failed to close file | Failed to rename file | could not create directory
+      critical: pmxcfs can't read or write its database below /var/lib/pve-cluster, or a file in
+        /etc/corosync: the disk is full, read-only or broken
+      do: look at "df -h /" and "journalctl -k"; make room, then "systemctl restart pve-cluster"
+    no such inode | inode has | root inode has unexpected name | directory inode contains data
+    parent is not a directory | found strange placeholder | found entry with duplicate name
+    missing directory inode | new index | cant encode new index | memdb_recreate_vmlist failed
+      critical: the database /var/lib/pve-cluster/config.db is damaged, and /etc/pve is not there on
+        this node
+      do: if the other nodes have quorum, run "systemctl stop pve-cluster" here, move config.db to
+        another folder and keep it, and start pve-cluster: the node gets all from the others; on a
+        node without others ask the makers for help first
+    Unable to resolve node name | Unable to read local node name
+      critical: this machine's name does not resolve to one of its addresses, and /etc/pve is not
+        mounted
+      do: give the name of "uname -n" its address in /etc/hosts, not 127.0.1.1; then "systemctl
+        restart pve-cluster"
+    unable to acquire pmxcfs lock | unable to create lock
+      error: another pmxcfs runs, or /var/lib/pve-cluster can't be written to
+      do: "systemctl restart pve-cluster"; look with "pgrep -a pmxcfs" for one that was started by
+        hand
+    fuse_mount error | fuse_new error | pipe error | failed to daemonize program | read error
+    child failed to send | cant create event loop | qb_ipcs_create failed
+    Unable to get www-data group ID | option parsing failed | too many arguments
+      critical: pmxcfs did not start, and /etc/pve is empty on this node
+      do: check whether something is still in /etc/pve or uses it ("fuser -vm /etc/pve"), then
+        "systemctl restart pve-cluster"
+    detected duplicate VMID
+      error: two nodes have a guest of this number, and /etc/pve can show only one
+      do: find both files with "ls /etc/pve/nodes/*/*/NUMBER.conf"; keep the one whose guest runs,
+        and move the other out of /etc/pve
+    connection from bad user | qb_ipcs_
+      warning: a program without the right to do so, or that ended meanwhile, asked pmxcfs
+      do: nothing for a single line
+    RRD create error | RRD update error | RRDC update error
+      warning: the curves of load in the web interface were not written; nothing else is touched
+      do: if it goes on, look at the clock and at "df -h /var", then "systemctl restart rrdcached"
+    ==
+    cfs-lock * no quorum | * cfs lock * no quorum | * cluster not ready - no quorum
+      critical: this node has no quorum, so that /etc/pve is read-only and nothing can be started,
+        changed or replicated
+      do: "corosync-edit status" shows which nodes are away; bring them or the network back
+    cfs-lock * got lock request timeout | got lock request timeout
+      warning: another program or node held the lock on a file of /etc/pve for too long, or quorum
+        is missing
+      do: try again in two minutes, when a lock that nobody holds has run out
+    * client watchdog expired
+      critical: the HA services could not say in time that this node is healthy, mostly for want of
+        quorum: it is reset within seconds
+      do: when it is back, look at the lines of corosync and "node lost quorum" in the minute before
+    Cannot initialize CMAP service | Cannot initialise CFG service
+    Cannot initialize QUORUM service | Cannot initialise QUORUM service
+    Cannot initialize VOTEQUORUM service | Could not initialize corosync configuration API
+      error: no corosync answers on this machine, or this user may not ask it
+      do: "systemctl status corosync" shows whether it runs and why it ended; run the command as
+        root
+    """#
+}

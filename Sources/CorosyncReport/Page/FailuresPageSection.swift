@@ -1,0 +1,106 @@
+import CorosyncConf
+
+/// The section about the failures that a cluster survives, by the rules of votequorum.
+struct FailuresPageSection {
+  private let configuration: Configuration
+  private let settings: QuorumSettings
+
+  init(_ configuration: Configuration) {
+    self.configuration = configuration
+    settings = QuorumSettings(configuration)
+  }
+
+  var html: HTML { section("survives", "What it survives", content) }
+
+  /// Returns true if corosync refuses the file or does not start with it, so that no failure is
+  /// survived.
+  static func isRefused(_ configuration: Configuration) -> Bool {
+    RuleSet.daemonOnly.check(configuration).contains { $0.severity == .error }
+  }
+
+  private var content: HTML {
+    if Self.isRefused(configuration) {
+      return "<p>Corosync refuses this file; see <a href=\"#findings\">Findings</a>.</p>"
+    }
+    if !settings.isVoting {
+      return "<p>No quorum provider is set: every part of the cluster acts, whoever is away.</p>"
+    }
+    if configuration.nodes.isEmpty { return "<p>The file lists no nodes.</p>" }
+    if configuration.nodes.count > Node.highestCount {
+      return "<p>Corosync does not take so many nodes.</p>"
+    }
+    let table = SurvivedFailuresTable(QuorumSurvey(settings))
+    let groups: [(String, [SurvivedFailuresTable.Row])] = [
+      ("nodes that fail at once", table.failures),
+      ("the quorum device is lost", table.deviceFailures),
+      ("a link fails", LinkFailures(configuration: configuration, settings: settings).rows),
+      ("the cluster splits in two", table.splits),
+    ]
+    return """
+      <table>
+      <thead><tr><th scope="col">What happens</th><th scope="col">Votes left/needed</th>\
+      <th scope="col">Still quorate?</th></tr></thead>
+      \(groups.filter { !$0.1.isEmpty }.map { group($0, SurvivedFailuresTable.merged($1)) })
+      </table>
+      <ul>
+      \((table.sums + QuorumOptionsText(settings).explanations).map { "<li>\($0)</li>" })
+      </ul>
+      """
+  }
+
+  private func group(_ title: String, _ rows: [SurvivedFailuresTable.Row]) -> HTML {
+    """
+    <tbody>
+    <tr><th colspan="3" scope="rowgroup">\(title)</th></tr>
+    \(rows.map { self.row($0) })
+    </tbody>
+    """
+  }
+
+  private func row(_ row: SurvivedFailuresTable.Row) -> HTML {
+    let look = row.result.hasPrefix("quorate") ? "good" : "bad"
+    return """
+      <tr><th scope="row">\(row.what)</th><td>\(row.votes)</td>\
+      <td class="\(look)">\(row.result)</td></tr>
+      """
+  }
+}
+
+/// The effects on a cluster when a whole link fails.
+///
+/// Nodes that have no other link in common don't see each other any more.
+struct LinkFailures {
+  let configuration: Configuration
+  let settings: QuorumSettings
+
+  var rows: [SurvivedFailuresTable.Row] { configuration.links.map { row($0) } }
+
+  private func row(_ link: LinkNumber) -> SurvivedFailuresTable.Row {
+    let groups = groups(without: link)
+    let verdicts = settings.verdicts(of: groups)
+    let acting = verdicts.filter { !$0.quorate.isEmpty }
+    let votes = groups.count == 1 ? verdicts.first.map { "\($0.votes)/\($0.quorum)" } : nil
+    let result =
+      switch acting.count {
+      case 0: "NOT quorate"
+      case 1 where groups.count == 1: "quorate"
+      case 1: "quorate: \(NodeAndGroupNames(settings).list(acting[0].quorate))"
+      default: "\(counted(acting.count, "part")) act: split brain"
+      }
+    return SurvivedFailuresTable.Row(
+      what: "link \(link)", votes: votes ?? "", result: result, key: "link \(link)")
+  }
+
+  /// Returns the groups of nodes that still see each other.
+  private func groups(without link: LinkNumber) -> [Set<NodeID>] {
+    var groups = configuration.nodes.compactMap { $0.id.map { [$0.value] as Set } }
+    for other in configuration.links where other != link {
+      let members = Set(
+        configuration.nodes.filter { $0.addresses[other] != nil }.compactMap(\.id?.value))
+      let joined = groups.filter { !$0.isDisjoint(with: members) }
+      groups.removeAll { !$0.isDisjoint(with: members) }
+      if !joined.isEmpty { groups.append(joined.reduce([]) { $0.union($1) }) }
+    }
+    return groups
+  }
+}

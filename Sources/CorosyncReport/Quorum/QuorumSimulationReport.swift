@@ -1,0 +1,124 @@
+package import CorosyncConf
+
+/// The output of `quorum simulate` for people.
+package struct QuorumSimulationReport {
+  private let survey: QuorumSurvey
+  private let warnings: [String]
+  private let path: String
+  private let options: QuorumOptionsText
+
+  package init(_ survey: QuorumSurvey, warnings: [String], path: String) {
+    self.survey = survey
+    self.warnings = warnings
+    self.path = path
+    options = QuorumOptionsText(survey.settings)
+  }
+
+  package var lines: [String] {
+    ["file:    \(path)"] + options.head(survey.whole)
+      + warnings.flatMap { "warning: \($0)".wrapped() } + tables + words
+  }
+
+  private var tables: [String] {
+    guard survey.settings.isVoting, survey.settings.members.count > 1 else { return [] }
+    let table = SurvivedFailuresTable(survey)
+    return titled("when these fail at once (votes left/needed):", table.failures)
+      + titled("when the device is lost too:", table.deviceFailures)
+      + titled("when the cluster splits in two:", table.splits)
+      + [""] + table.sums.flatMap { $0.wrapped() }
+  }
+
+  private func titled(_ title: String, _ rows: [SurvivedFailuresTable.Row]) -> [String] {
+    rows.isEmpty
+      ? [] : ["", title] + SurvivedFailuresTable.lines(SurvivedFailuresTable.merged(rows))
+  }
+
+  private var words: [String] {
+    let texts = options.explanations
+    return texts.isEmpty ? [] : [""] + texts.flatMap { $0.wrapped() }
+  }
+}
+
+/// The effect of a change on quorum, with the results before and after side by side.
+package struct QuorumComparison {
+  private let effect: QuorumEffect
+  private let warnings: [String]
+  private let before: SurvivedFailuresTable
+  private let after: SurvivedFailuresTable
+
+  package init(
+    _ effect: QuorumEffect, warnings: [String], from before: QuorumSurvey, to after: QuorumSurvey
+  ) {
+    self.effect = effect
+    self.warnings = warnings
+    self.before = SurvivedFailuresTable(before)
+    self.after = SurvivedFailuresTable(after)
+  }
+
+  package var lines: [String] {
+    "\(effect)".wrapped() + warnings.flatMap { "warning: \($0)".wrapped() } + [""] + table
+  }
+
+  private var table: [String] {
+    let old = Self.results(before)
+    let new = Self.results(after)
+    let keys = new.map(\.key) + old.map(\.key).filter { key in !new.contains { $0.key == key } }
+    let width = min(max(keys.map(\.count).max() ?? 0, 12), 36)
+    return [
+      "  \(SurvivedFailuresTable.padded("", width))  \(SurvivedFailuresTable.padded("before", 18))  after"
+    ]
+      + keys.map { key in
+        let was = old.first { $0.key == key }?.result ?? "-"
+        let isNow = new.first { $0.key == key }?.result ?? "-"
+        return
+          "  \(SurvivedFailuresTable.padded(key, width))  \(SurvivedFailuresTable.padded(was, 18))  \(isNow)"
+      }
+  }
+
+  /// Returns one result for each number of failed nodes, and for each split.
+  private static func results(_ table: SurvivedFailuresTable) -> [(key: String, result: String)] {
+    var results: [(key: String, result: String)] = []
+    for row in table.failures + table.deviceFailures + table.splits where row.key != "more" {
+      if let last = results.indices.last, results[last].key == row.key {
+        if results[last].result != row.result { results[last].result = "depends on which" }
+      } else {
+        results.append((row.key, row.result))
+      }
+    }
+    return results
+  }
+}
+
+/// The names of nodes, and of groups of nodes with the same role.
+package struct NodeAndGroupNames {
+  private let labels: [NodeID: String]
+  private let roles: [QuorumRole]
+
+  package init(_ settings: QuorumSettings) {
+    labels = Dictionary(
+      settings.members.map { ($0.id, escaped($0.label)) }, uniquingKeysWith: { first, _ in first })
+    roles = settings.roles
+  }
+
+  package func name(_ id: NodeID) -> String { labels[id] ?? "nodeid \(id)" }
+
+  package func list(_ ids: some Sequence<NodeID>) -> String {
+    ids.map { name($0) }.joined(separator: ", ")
+  }
+
+  /// Describes a group of nodes, given by their number for each role: `uno and 2 of the others`.
+  func kind(_ counts: [Int]) -> String {
+    let parts = zip(roles, counts).filter { $1 > 0 }.map { part($0, $1) }
+    return CorosyncConf.list(parts)
+  }
+
+  func any(_ count: Int) -> String { "any \(DrawingLabels.count(count, "node"))" }
+
+  private func part(_ role: QuorumRole, _ count: Int) -> String {
+    if count == role.nodes.count && count <= 2 { return list(role.nodes.map(\.id)) }
+    if roles.count == 1 { return any(count) }
+    let plain = roles.filter { !$0.breaksTies }
+    if plain.count == 1 { return "\(count) of the others" }
+    return "\(count) of those with \(DrawingLabels.count(Int(role.votes), "vote"))"
+  }
+}

@@ -1,0 +1,258 @@
+import CorosyncConf
+
+/// The failures that a cluster survives, as a table of 80 columns.
+package struct SurvivedFailuresTable {
+  /// A row with an event and its result.
+  struct Row: Hashable {
+    let what: String
+
+    /// The votes that are left and those that are needed; empty if the row covers cases with
+    /// different votes.
+    let votes: String
+    let result: String
+
+    /// The event in general words, by which rows of two configurations are matched.
+    let key: String
+  }
+
+  private static let linesOfOneKind = 6
+
+  private let survey: QuorumSurvey
+  private let names: NodeAndGroupNames
+
+  init(_ survey: QuorumSurvey) {
+    self.survey = survey
+    names = NodeAndGroupNames(survey.settings)
+  }
+
+  // MARK: Failures
+
+  /// The rows about nodes that fail while the device works.
+  var failures: [Row] { rows(losingDevice: false) }
+
+  /// The rows about nodes that fail together with the device; empty if there is no device.
+  var deviceFailures: [Row] { rows(losingDevice: true) }
+
+  private func rows(losingDevice: Bool) -> [Row] {
+    let failures = survey.failures.filter { $0.isDeviceLost == losingDevice }
+    let bySize = Dictionary(grouping: failures) { $0.counts.reduce(0, +) }
+    var rows: [Row] = []
+    for size in bySize.keys.sorted() {
+      let kinds = bySize[size] ?? []
+      rows += self.rows(kinds, size: size, losingDevice: losingDevice)
+      let rest = failures.filter { $0.counts.reduce(0, +) > size }
+      if !kinds.contains(where: \.isSurvived), rest.count > 1, !rest.contains(where: \.isSurvived) {
+        return rows + [row(more: size + 1, losingDevice: losingDevice)]
+      }
+    }
+    return rows
+  }
+
+  private func rows(_ kinds: [QuorumSurvey.Failure], size: Int, losingDevice: Bool) -> [Row] {
+    let key = what(size == 0 ? nil : names.any(size), losingDevice: losingDevice)
+    if Set(kinds.map(\.isSurvived)).count == 1, let example = kinds.first {
+      return [
+        Row(
+          what: key, votes: kinds.count == 1 || sameVotes(kinds) ? votes(example.verdict) : "",
+          result: result(example.verdict), key: key)
+      ]
+    }
+    return Self.shortened(
+      kinds.map {
+        Row(
+          what: what(names.kind($0.counts), losingDevice: losingDevice), votes: votes($0.verdict),
+          result: result($0.verdict), key: key)
+      }
+    ) { rest in "\(rest.count { $0.result == "quorate" }) of them quorate" }
+  }
+
+  private func row(more size: Int, losingDevice: Bool) -> Row {
+    Row(
+      what: what("any \(size) or more nodes", losingDevice: losingDevice), votes: "",
+      result: result(nil), key: "more")
+  }
+
+  private func what(_ nodes: String?, losingDevice: Bool) -> String {
+    guard losingDevice else { return nodes ?? "nothing" }
+    return nodes.map { "the device, \($0)" } ?? "the device alone"
+  }
+
+  private func sameVotes(_ kinds: [QuorumSurvey.Failure]) -> Bool {
+    Set(kinds.map { votes($0.verdict) }).count == 1
+  }
+
+  private func votes(_ verdict: QuorumVerdict?) -> String {
+    verdict.map { "\($0.votes)/\($0.quorum)" } ?? ""
+  }
+
+  private func result(_ verdict: QuorumVerdict?) -> String {
+    guard let verdict else { return "NOT quorate" }
+    if verdict.isDivided { return "only \(names.list(verdict.quorate)) quorate" }
+    return verdict.isQuorate ? "quorate" : "NOT quorate"
+  }
+
+  /// Shortens a long list to its first rows and one row about the rest.
+  ///
+  /// `summary` returns the result to show in that last row.
+  private static func shortened(_ rows: [Row], _ summary: (ArraySlice<Row>) -> String) -> [Row] {
+    guard rows.count > linesOfOneKind + 1, let first = rows.first else { return rows }
+    let rest = rows.dropFirst(linesOfOneKind)
+    return rows.prefix(linesOfOneKind) + [
+      Row(what: "… \(rest.count) other kinds", votes: "", result: summary(rest), key: first.key)
+    ]
+  }
+
+  /// The smallest failure that loses quorum, in words.
+  var smallestLoss: String {
+    let losses = Dictionary(grouping: survey.smallestLosses, by: \.isDeviceLost)
+    let texts = [false, true].compactMap { losses[$0].map { text(ofLosses: $0) } }
+    if !texts.isEmpty { return texts.joined(separator: "; or ") }
+    if survey.lookedAt + 1 < survey.settings.members.count {
+      return "more than \(DrawingLabels.count(survey.lookedAt, "node")); how many was not found out"
+    }
+    return "nothing less than all nodes"
+  }
+
+  /// Describes failures of the same number of nodes; the device fails in all of them or in none.
+  private func text(ofLosses losses: [QuorumSurvey.Failure]) -> String {
+    guard let first = losses.first else { return "" }
+    let size = first.counts.reduce(0, +)
+    if size == 0 { return "the device alone" }
+    let all = survey.failures.count {
+      $0.isDeviceLost == first.isDeviceLost && $0.counts.reduce(0, +) == size
+    }
+    let kinds =
+      losses.count == all ? [names.any(size)] : losses.prefix(3).map { names.kind($0.counts) }
+    let nodes =
+      kinds.joined(separator: ", or ") + (kinds.count > 1 && losses.count > 3 ? ", …" : "")
+    return first.isDeviceLost ? "the device and \(nodes)" : nodes
+  }
+
+  // MARK: Splits
+
+  var splits: [Row] {
+    let bySize = Dictionary(grouping: survey.splits) { $0.groups[1].count }
+    return bySize.keys.sorted().flatMap { size in rows(splits: bySize[size] ?? []) }
+  }
+
+  /// Returns the rows; if there are many, neighbouring sizes with the same result become one row.
+  static func merged(_ rows: [Row]) -> [Row] {
+    guard rows.count > 8 else { return rows }
+    var merged: [[Row]] = []
+    for row in rows {
+      if let last = merged.last?.last, last.kind == row.kind, last.what == last.key,
+        row.what == row.key
+      {
+        merged[merged.count - 1].append(row)
+      } else {
+        merged.append([row])
+      }
+    }
+    return merged.flatMap { group -> [Row] in
+      guard group.count > 2, let first = group.first, let last = group.last else { return group }
+      let what = "\(first.what) … \(last.what.replacing("any ", with: ""))"
+      return [Row(what: what, votes: "", result: first.kind, key: first.key)]
+    }
+  }
+
+  /// Returns one row if all splits of a size have the same result, otherwise one for each split.
+  private func rows(splits: [QuorumSurvey.Split]) -> [Row] {
+    guard let first = splits.first else { return [] }
+    let key = "\(first.groups[0].count) + \(first.groups[1].count)"
+    let results = splits.map(result)
+    if Set(results).count == 1 { return [Row(what: key, votes: "", result: results[0], key: key)] }
+    return Self.shortened(
+      zip(splits, results).map {
+        Row(what: "\(key): \(names.kind($0.counts)) apart", votes: "", result: $1, key: key)
+      }
+    ) { rest in
+      let acting = rest.count { $0.result != Self.none }
+      let both = rest.count { $0.result == Self.bothAct }
+      return "a part is quorate in \(acting)" + (both == 0 ? "" : "; \(Self.bothAct) in \(both)")
+    }
+  }
+
+  private static let bothAct = "BOTH act: split brain"
+  private static let none = "neither is quorate"
+
+  private func result(_ split: QuorumSurvey.Split) -> String {
+    if split.isSplitBrain { return Self.bothAct }
+    if let winner = split.quorate.first {
+      let isHalf = split.groups[0].count == split.groups[1].count
+      return "quorate: the "
+        + (isHalf ? "half with \(mark(of: winner, in: split))" : "\(split.groups[winner].count)")
+    }
+    // A device may vote for only some nodes of a part.
+    let quorate = split.verdicts.flatMap(\.quorate)
+    return quorate.isEmpty ? Self.none : "quorate: \(names.list(quorate.sorted()))"
+  }
+
+  /// Returns words that identify one half: the kinds of nodes that it has more of than the other
+  /// half, or else its first node.
+  private func mark(of half: Int, in split: QuorumSurvey.Split) -> String {
+    let counts = zip(survey.roles, split.counts).map { role, count in
+      half == 1 ? count : role.nodes.count - count
+    }
+    let more = zip(survey.roles, counts).map { role, count in
+      2 * count > role.nodes.count ? count : 0
+    }
+    return more.allSatisfy { $0 == 0 } ? names.name(split.groups[half][0]) : names.kind(more)
+  }
+}
+
+// MARK: Sums
+
+extension SurvivedFailuresTable {
+  /// The conclusions from the table, a sentence each.
+  var sums: [String] { ["quorum is lost by: \(smallestLoss)", inARow, start] + limits }
+
+  private var inARow: String {
+    let count = survey.settings.members.count
+    if survey.survivedInARow == 0 { return "one after another: no node of \(count) can fail" }
+    let nodes = names.any(survey.survivedInARow)
+    let least = survey.isComplete ? "" : "at least "
+    return "one after another: \(least)\(nodes) of \(count) can fail"
+  }
+
+  private var start: String {
+    guard let count = survey.neededToStart else {
+      return "start from nothing: " + (survey.isComplete ? "never quorate" : "not found out")
+    }
+    if count == survey.settings.members.count {
+      return "start from nothing: quorate when all nodes have started and see each other"
+    }
+    let nodes = counted(count, "node has", "nodes have")
+    return "start from nothing: quorate when at least \(nodes) started"
+  }
+
+  private var limits: [String] {
+    if survey.isComplete { return [] }
+    return [
+      "note: there are too many different cases; of nodes that fail at once up to "
+        + "\(survey.lookedAt) were looked at"
+    ]
+  }
+}
+
+extension SurvivedFailuresTable.Row {
+  /// The result without the part that differs between sizes.
+  fileprivate var kind: String {
+    result.hasPrefix("quorate: the ") && result.last?.isNumber == true
+      ? "quorate: the larger part" : result
+  }
+}
+
+extension SurvivedFailuresTable {
+  /// Returns rows as lines; the first column is as wide as needed.
+  static func lines(_ rows: [Row]) -> [String] {
+    let width = min(max(rows.map(\.what.count).max() ?? 0, 20), 44)
+    return rows.map { row in
+      let votes = row.votes.isEmpty ? "" : "\(row.votes)"
+      return "  \(padded(row.what, width))  \(padded(votes, 8))  \(row.result)"
+    }
+  }
+
+  package static func padded(_ text: String, _ width: Int) -> String {
+    text + String(repeating: " ", count: max(0, width - text.count))
+  }
+}

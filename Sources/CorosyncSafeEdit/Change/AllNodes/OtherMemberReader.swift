@@ -1,0 +1,137 @@
+public import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+import FoundationEssentials
+
+/// The state of another member as it reports it.
+public struct OtherNode: Sendable {
+  /// The nodeid.
+  public let id: NodeID
+
+  /// The name of the node for messages.
+  public let label: String
+
+  /// The content of its file.
+  public let file: [UInt8]
+
+  /// The addresses of the machine's network interfaces.
+  public let addresses: [IPAddress]
+
+  /// The state of the cluster as the node sees it; nil if it was not asked or did not answer.
+  public let sight: NodeSight?
+}
+
+/// Connects to the members that have their own files, and reads these.
+struct OtherMemberReader: EditPart {
+  let context: EditContext
+
+  /// Returns the other members' files and states, and the nodes that can't be reached.
+  func states(
+    seesCluster: Bool = true
+  ) throws(SafeEditError) -> (nodes: [OtherNode], missing: [UnreachableNode]) {
+    let state = try clusterState()
+    guard let (group, missing) = try connect(in: state, besides: state?.localNode) else {
+      return ([], [])
+    }
+    let own = try liveConfiguration()
+    let views = group.ask(.look, within: .seconds(30))
+    let sights = seesCluster ? group.ask(.verify, within: .seconds(30)).map(\.answer) : []
+    let nodes = views.enumerated().compactMap { index, view -> OtherNode? in
+      guard case .view(let seen) = view.answer else { return nil }
+      var sight: NodeSight?
+      if seesCluster, case .sight(let told) = sights[index] {
+        sight = told
+        if let host = options.host, seen.keyFile != host.keyDigest(of: own) {
+          sight?.messages.append(KeyComparison.otherKey)
+        }
+      }
+      return OtherNode(
+        id: view.node.node, label: view.node.label, file: Array(seen.file),
+        addresses: seen.addresses.compactMap { IPAddress($0) }, sight: sight)
+    }
+    return (nodes, missing)
+  }
+
+  /// Returns the members whose files a change replaces; empty if it changes only this node's file.
+  func nodes(changedBy edit: PreparedEdit) -> [Node] {
+    guard changesAllNodes(edit.state), let state = edit.state else { return [] }
+    let staying = Set(edit.candidate.nodes.compactMap(\.id?.value)).union([state.localNode])
+    let nodes = edit.live.nodes(in: staying.intersection(state.joinedIDs))
+    return nodes.count > 1 ? nodes : []
+  }
+
+  /// Returns a function that gives the identity of a node of the live file.
+  func identities() -> (Node) -> NodeIdentity {
+    let live = configuration((try? store.read().bytes) ?? [])
+    let state = (try? clusterState()) ?? nil
+    let key = options.host?.keyDigest(of: live)
+    let running = try? cluster?.value(of: "totem.cluster_name", within: Daemon.askLimit)
+    var names: Set<String?> = [live.totem.clusterName?.value]
+    if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
+    return { [names] in NodeIdentity(of: $0, in: live, state, key: key, clusterNames: names) }
+  }
+
+  /// Connects to members that are in the file; nil if there are no others, or if only this node's
+  /// file is changed.
+  func connect(
+    in state: ClusterState?, besides excluded: NodeID? = nil, among members: Set<NodeID>? = nil
+  ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode])? {
+    guard let reach = options.reach, let state, changesAllNodes(state) else { return nil }
+    let wanted = (members ?? state.joinedIDs).subtracting([excluded].compactMap(\.self))
+    let nodes = try liveConfiguration().nodes(in: wanted)
+    return try connect(to: nodes, from: state.localNode, by: reach)
+  }
+
+  /// Starts the agents of nodes; throws if there is no program for them.
+  func connect(
+    to nodes: [Node], from local: NodeID, by reach: NodeReach
+  ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode]) {
+    if options.lacksProgram {
+      throw .edit(
+        .refused(
+          "each node has its own file, and corosync-edit, which changes them, is not installed here",
+          instead: "install it on this node, in /usr/sbin or in a folder of PATH"))
+    }
+    return reach.connect(to: nodes, from: local, state: store.journal.directory.path)
+  }
+
+  /// Returns the file of the node with this name, nodeid or ssh target, and its key file.
+  func files(
+    of name: String, by reach: NodeReach, withKey: Bool = false
+  ) throws(SafeEditError) -> (configuration: [UInt8], key: [UInt8]?) {
+    let live = try rethrowing(store.read())
+    let node = configuration(live.bytes).node(nameOrID: name)
+    if let id = node?.id?.value, try clusterState()?.localNode == id { return (live.bytes, nil) }
+    let connection = try connect(to: name, node, reach)
+    func ask(_ task: NodeTask) throws(SafeEditError) -> NodeAnswer {
+      connection.ask(task)
+      let answer = connection.answer(within: .seconds(60))
+      if let reason = answer.refusal { throw .nodeRefused(name, reason: reason) }
+      return answer
+    }
+    guard case .view(let view) = try ask(.look) else {
+      throw .nodeRefused(name, reason: NodeAnswer.makesNoSense)
+    }
+    guard withKey, case .key(let key) = try ask(.sendKey) else { return (Array(view.file), nil) }
+    return (Array(view.file), Array(key))
+  }
+
+  private func connect(
+    to name: String, _ node: Node?, _ reach: NodeReach
+  ) throws(SafeEditError) -> NodeConnection {
+    let destination: NodeDestination
+    if let node {
+      destination = reach.destination(of: node)
+    } else if let target = reach.targets[name] ?? SSHTarget(name) {
+      // The file of a new machine does not know the cluster yet, so no nodeid is expected.
+      destination = NodeDestination(label: name, id: nil, targets: [target])
+    } else {
+      throw .nodeRefused(name, reason: "this node's file has no node of this name")
+    }
+    return try rethrowing(
+      reach.connect(to: destination, state: store.journal.directory.path),
+      as: { (failure: NodeConnection.Failure) in
+        .nodeRefused(name, reason: UnreachableNode(destination, failure).reasonWithAdvice)
+      })
+  }
+}

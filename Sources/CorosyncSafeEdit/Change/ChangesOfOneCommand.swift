@@ -1,0 +1,123 @@
+import CorosyncConf
+package import CorosyncStore
+
+/// The changes of a file that one command made, which are one change for the user.
+///
+/// These are the steps of a series, a change of the encryption with the removal of its short
+/// timers, or the changes of a job.
+package struct ChangesOfOneCommand {
+  /// The entry that has the content from before the command.
+  package let first: JournalEntry
+
+  /// The entries that followed it, the oldest first.
+  private var rest: [JournalEntry] = []
+
+  /// Returns the changes of a store's file, the oldest first, without rollbacks.
+  package static func all(in store: ConfigurationStore) throws(StoreError) -> [ChangesOfOneCommand]
+  {
+    var changes: [ChangesOfOneCommand] = []
+    for entry in try store.journal.list().entries.reversed()
+    where entry.file == store.file.realPath && entry.change.undoes == nil {
+      if changes.last?.isContinued(by: entry, in: store.journal) == true {
+        changes[changes.count - 1].rest.append(entry)
+      } else {
+        changes.append(ChangesOfOneCommand(entry))
+      }
+    }
+    return changes
+  }
+
+  /// Returns the changes of entries, the newest first; only those of one job are joined.
+  package static func byJob(_ newestFirst: [JournalEntry]) -> [ChangesOfOneCommand] {
+    var changes: [ChangesOfOneCommand] = []
+    for entry in newestFirst.reversed() {
+      if let job = entry.change.job, changes.last?.first.change.job == job {
+        changes[changes.count - 1].rest.append(entry)
+      } else {
+        changes.append(ChangesOfOneCommand(entry))
+      }
+    }
+    return changes.reversed()
+  }
+
+  /// Creates a change that has one entry.
+  package init(_ entry: JournalEntry) { first = entry }
+
+  private func isContinued(by entry: JournalEntry, in journal: Journal) -> Bool {
+    if let job = entry.change.job ?? first.change.job {
+      return entry.change.job == job && first.change.job == job
+    }
+    let (former, next) = (
+      RecordedStepCommand(first.change.command), RecordedStepCommand(entry.change.command)
+    )
+    if let next { return former?.purpose == next.purpose && !next.isFirst }
+    guard entry.change.command == command else { return false }
+    // Earlier builds recorded no jobs.
+    return command.contains(" node replace ") || journal.ends(entry, rest.last ?? first)
+  }
+
+  /// The entries, the oldest first.
+  package var entries: [JournalEntry] { [first] + rest }
+
+  /// The command, without the number of a step.
+  package var command: String {
+    RecordedStepCommand(first.change.command)?.purpose ?? first.change.command
+  }
+
+  /// True if the change was made in steps.
+  package var isInSteps: Bool { RecordedStepCommand(first.change.command) != nil }
+
+  /// True if the first steps are missing, because they were made on another node or are too old.
+  package var lacksFirstStep: Bool { RecordedStepCommand(first.change.command)?.isFirst == false }
+
+  /// The last entry whose content got into place and stayed; nil if there is none.
+  package var last: JournalEntry? {
+    entries.last { $0.stage == .verified || $0.stage == .completed }
+  }
+
+  /// True if the change has replaced the key, which is not in the file and is not kept.
+  package func renewsKey(in journal: Journal) -> Bool {
+    guard let last, let old = try? journal.oldBytes(of: last.id) else { return false }
+    return Configuration(Document(old)).namesNewKeyFile
+  }
+
+  /// True if something of the change was left in place when its command ended.
+  package func stands(in journal: Journal) -> Bool {
+    guard let last else { return false }
+    guard !rest.isEmpty, !renewsKey(in: journal), let old = try? journal.oldBytes(of: first.id),
+      let new = try? journal.newBytes(of: last.id)
+    else { return true }
+    return Document(old).unversionedBytes != Document(new).unversionedBytes
+  }
+}
+
+/// The command that the journal records for a step of a series.
+struct RecordedStepCommand {
+  private static let mark = " (step "
+  private static let undo = "undo \""
+
+  /// The command that began the series.
+  let purpose: String
+
+  /// True if the command makes the first step.
+  let isFirst: Bool
+
+  static func text(for step: SeriesStep, of purpose: String) -> String {
+    let title = step.isUndone ? "\(undo)\(step.title)\"" : step.title
+    return "\(purpose)\(mark)\(step.number) of \(step.count): \(title))"
+  }
+
+  /// Returns nil if the command is not that of a step.
+  init?(_ text: String) {
+    guard text.hasSuffix(")"), let mark = text.ranges(of: Self.mark).last else { return nil }
+    let words = text[mark.upperBound...].split(separator: " ", maxSplits: 3)
+    guard words.count == 4, let number = Int(words[0]), words[1] == "of" else { return nil }
+    purpose = String(text[..<mark.lowerBound])
+    isFirst = number == 1 && !words[3].hasPrefix(Self.undo)
+  }
+}
+
+extension Document {
+  /// The content with `config_version` 0, so that contents can be compared without that number.
+  var unversionedBytes: [UInt8] { (try? SetConfigVersion(0).apply(to: self).bytes) ?? bytes }
+}

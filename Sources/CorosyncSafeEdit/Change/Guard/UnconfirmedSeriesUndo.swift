@@ -1,0 +1,64 @@
+import CorosyncConf
+import CorosyncStore
+
+/// Undoes the earlier steps of a series if nobody confirmed its last step and its program is gone.
+///
+/// The user was promised that all steps are undone. So the guard of a node undoes them.
+struct UnconfirmedSeriesUndo {
+  /// The time without progress after which a node takes over from the node whose turn came before.
+  private static let patience = Duration.seconds(60)
+
+  /// The time after which the steps are left to the user, for example while nodes are away.
+  private static let limit = Duration.seconds(1800)
+
+  private let editor: SafeEditor
+
+  /// The command that began the series.
+  private let purpose: String
+
+  /// Returns nil if the change was not the last step of several, or if it was not undone.
+  init?(after change: JournalEntry, _ result: Recovery.Result, in live: StoreAndDaemon) {
+    switch result {
+    case .rolledBack, .notWritten: break
+    default: return nil
+    }
+    guard change.deadline != nil, let step = RecordedStepCommand(change.change.command) else {
+      return nil
+    }
+    var options = EditOptions(reachingFrom: live.machine)
+    // A node may be missing, and the user can't be asked to override that check.
+    options.forced = [Preflight.Check.members.rawValue]
+    editor = live.editor(options, observer: SilentObserver())
+    purpose = step.purpose
+    if series == nil { return nil }
+  }
+
+  private var series: ChangeSeries? {
+    let open = try? editor.openSeries().first
+    return open.flatMap { $0.plan.purpose == purpose ? $0 : nil }
+  }
+
+  /// Undoes the steps unless another program does; returns when none is left.
+  func undo() {
+    let start = editor.clock.uptime()
+    var (position, since) = (Int?.none, start)
+    while editor.clock.uptime() - start < Self.limit, let series {
+      let now = try? editor.position(in: series)
+      if now != position { (position, since) = (now, editor.clock.uptime()) }
+      if editor.clock.uptime() - since >= Self.patience * turn(in: series) {
+        ClusterComparison(context: editor.context).waitForRest()
+        if case .completed? = try? editor.resume(series, .back).ending { return }
+      }
+      editor.cluster?.rest(for: .seconds(5))
+    }
+  }
+
+  /// Returns the number of nodes whose turn comes before this node's.
+  ///
+  /// The node that started the series comes first, then the members in the order of their ids.
+  private func turn(in series: ChangeSeries) -> Int {
+    if series.process.node == editor.store.journal.process.node { return 0 }
+    guard let state = try? editor.clusterState() else { return 1 }
+    return 1 + state.joined.count { $0.id < state.localNode }
+  }
+}

@@ -1,0 +1,153 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+
+/// Makes the new content of a change from the current file, and finds the objections to it.
+struct ChangePreparation: EditPart {
+  let context: EditContext
+  let mode: ChangeMode
+
+  private var copies: ProxmoxCopies {
+    ProxmoxCopies(context: context, highestOfOthers: mode.highestCopyVersion)
+  }
+  private var contentCheck: ContentCheck { ContentCheck(context: context, mode: mode) }
+
+  /// Makes the new content, with a `config_version` above `usedVersion`, and checks it.
+  func prepare(
+    _ request: EditRequest, above usedVersion: UInt64 = 0
+  ) throws(SafeEditError) -> PreparedEdit {
+    let snapshot = try rethrowing(store.read())
+    let live = configuration(snapshot.bytes)
+    switch request.content {
+    case .operations:
+      if let objection = live.document.objection(to: .edit) { throw .edit(objection) }
+    case .candidate(let bytes, _):
+      if let objection = document(bytes).objection(to: .install) { throw .edit(objection) }
+    case .copy, .restore:
+      if mode.forced.isSuperset(of: request.waivedChecks) { break }
+      return try ChangePreparation(context: context, mode: mode.forcing(request.waivedChecks))
+        .prepare(request, above: usedVersion)
+    }
+    let state = try clusterState()
+    let raw = try content(of: request, from: live, snapshot)
+    let candidate =
+      raw.bytes == snapshot.bytes
+      ? live : Configuration(try raised(raw, over: live, state, by: request, above: usedVersion))
+    if candidate.document.bytes != snapshot.bytes { try copies.refuseIgnored(candidate) }
+    if case .operations(let operations) = request.content {
+      for case let set as SetKey in operations {
+        try rethrowing(set.requireEffect(in: candidate), as: SafeEditError.edit)
+      }
+    }
+    let isLonger = candidate.document.lines.count > raw.lines.count
+    let addedLine = isLonger ? candidate.index.pair(.configVersion)?.number : nil
+    guard let state, state.loadedVersion != live.configVersion else {
+      var edit = contentCheck.check(candidate, over: live, snapshot, state, addedLine: addedLine)
+      if case .copy = request.content {
+        edit.acceptLowerVersion()
+        // A node of Proxmox VE needs the file that the others have, or it can't join them.
+        if !store.backend.distributes { edit.objections.accept(where: \.isUnreadableForProxmox) }
+      }
+      return edit
+    }
+    // The daemons change from their running configuration to the candidate, whatever the file
+    // contains.
+    let running = try running(besides: live)
+    var takesOtherVersion =
+      request.setsVersion || mode.forced.contains("version")
+      || RunningDifference(from: running, to: candidate).isEmpty
+    // If the file has the old content already, loading it is what the user asks for.
+    if case .restore = request.content, RunningDifference(from: live, to: candidate).isEmpty {
+      takesOtherVersion = true
+    }
+    return contentCheck.check(
+      candidate, over: live, snapshot, state, addedLine: addedLine, running: running,
+      accepting: takesOtherVersion ? [.version] : [])
+  }
+
+  /// Prepares a change after the changes of other programs have ended.
+  ///
+  /// The file and the cluster can't be read at the same moment, so another program's change can
+  /// look like a problem of the cluster. Objections are therefore checked twice.
+  func prepareAfterOpenChanges(_ request: EditRequest) throws(SafeEditError) -> PreparedEdit {
+    let recovery = ChangeRecovery(context: context, mode: mode)
+    if !options.isDryRun {
+      if let objection = store.objection { throw .store(objection) }
+      if options.isLoaded || !options.leavesOthers { try requireAskableDaemon() }
+      try recovery.finishOpenChanges()
+    }
+    let edit = try prepare(request)
+    guard edit.objections.concernCluster else { return edit }
+    if !options.isDryRun { try recovery.finishOpenChanges() }
+    if edit.objections.preflight.contains(where: { $0.check == .version }) {
+      waitForOtherNode(edit.live)
+    }
+    if edit.objections.preflight.contains(where: { $0.check == .links }) { waitForLinks() }
+    return try prepare(request)
+  }
+
+  /// Gives links time to connect again, which can take a moment after another change.
+  func waitForLinks() {
+    _ = try? cluster?.wait(within: .seconds(5)) { state in state.links.allSatisfy(\.isConnected) }
+  }
+
+  /// Gives the daemons time to load a shared file that another node has just written.
+  private func waitForOtherNode(_ live: Configuration) {
+    guard store.backend.distributes, let cluster else { return }
+    let version = live.configVersion ?? 0
+    observer.report(.proving(version: version))
+    _ = try? cluster.wait(within: min(options.proofLimit, .seconds(10))) { state in
+      state.joined.allSatisfy { $0.configVersion == version }
+    }
+  }
+
+  private func content(
+    of request: EditRequest, from live: Configuration, _ snapshot: Snapshot
+  ) throws(SafeEditError) -> Document {
+    switch request.content {
+    case .operations(let operations):
+      do {
+        let document = try live.document.applying(operations)
+        if store.backend.distributes || live.document.isInOrderOfProxmox {
+          return try KeepInterfaces(asIn: live).apply(to: document)
+        }
+        return document
+      } catch {
+        throw .edit(error)
+      }
+    case .candidate(let bytes, let base):
+      let document = document(bytes)
+      if !mode.forced.contains("base") {
+        try StaleCandidateCheck(context: context).refuse(document, base: base, live, snapshot)
+      }
+      return document
+    case .copy(let bytes): return document(bytes)
+    case .restore(let id):
+      return document(try rethrowing(store.journal.oldBytes(of: id)))
+    }
+  }
+
+  /// Returns the document with a `config_version` above all in use; unchanged if the user has
+  /// raised it.
+  private func raised(
+    _ document: Document, over live: Configuration, _ state: ClusterState?, by request: EditRequest,
+    above usedVersion: UInt64
+  ) throws(SafeEditError) -> Document {
+    if case .copy = request.content { return document }
+    let own = Configuration(document).configVersion
+    let inUse = try copies.versionsInUse(by: [live], in: state) + [usedVersion]
+    let highest = inUse.max() ?? 0
+    if let own, own > highest || request.setsVersion {
+      guard own <= max(highest, UInt64(Int64.max)) else {
+        throw .edit(
+          .refused(
+            "config_version \(own) is too high to leave room for later changes",
+            instead: "give a number a little above \(highest)"))
+      }
+      return document
+    }
+    // If the value is not a number, the user has to correct it; the rules report it.
+    if own == nil, DocumentIndex(document).pair(.configVersion) != nil { return document }
+    return try rethrowing(SetConfigVersion.after(inUse).apply(to: document), as: SafeEditError.edit)
+  }
+}

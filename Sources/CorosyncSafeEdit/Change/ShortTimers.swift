@@ -1,0 +1,137 @@
+import CorosyncConf
+package import CorosyncStore
+
+/// The timers that keep slow nodes in the cluster while its encryption changes.
+///
+/// Each daemon sends with the new key as soon as it has loaded its own file. A node that is still
+/// loading can't read these packets, and with the usual timers it is lost in three ways:
+///
+/// - It asks for a missing message only after `miss_count_const` tokens. By then the others no
+///   longer accept the old key, which it still uses.
+/// - A lost token is sent again only after `token_retransmit`, about a quarter of the token timeout.
+///   All that time the nodes use different keys, and libknet 1.25 loses the pings between a node
+///   with encryption and one without.
+/// - One lost ping takes a link down, for half of the token timeout.
+///
+/// Source: the daemon's `message_handler_req_exec_cfg_reconfig_crypto`, `orf_token_rtr` and
+/// `calc_knet_ping_timers`.
+struct ShortTimers {
+  private static let retransmit = Milliseconds(rawValue: 100)
+
+  /// The shortest ping interval that libknet can keep to.
+  private static let pingInterval = Milliseconds(rawValue: 200)
+
+  /// The configuration without these timers.
+  private let former: Configuration
+
+  init(insteadOf configuration: Configuration) { former = configuration }
+
+  /// The operations that are made together with the change of the encryption; empty if the file
+  /// has these timers already.
+  var beginning: [any EditOperation] { settings }
+
+  private var settings: [SetKey] {
+    let timers = former.timers
+    var settings = [SetKey("totem.miss_count_const", to: "1")]
+    if timers.tokenRetransmit > Self.retransmit {
+      settings.append(SetKey("totem.token_retransmit", to: "\(Self.retransmit.rawValue)"))
+    }
+    for (link, ping) in timers.pings.sorted(by: { $0.key < $1.key })
+    where ping.interval > Self.pingInterval {
+      let section = ConfigurationPath("totem").appending(
+        "interface", .value(key: "linknumber", value: "\(link)"))
+      let timeout = max(ping.timeout, timers.token)
+      settings += [
+        SetKey(section.appending("knet_ping_interval"), to: "\(Self.pingInterval.rawValue)"),
+        SetKey(section.appending("knet_ping_timeout"), to: "\(timeout.rawValue)"),
+      ]
+    }
+    // A key can't be set in a broken file, or in one with two sections for it; the change must work
+    // without the key.
+    let document = former.document
+    return settings.filter { ((try? $0.apply(to: document)) ?? document).bytes != document.bytes }
+  }
+
+  /// Returns the operations that bring back the former timers afterwards.
+  func ending(in live: Configuration) -> [any EditOperation] {
+    let (restored, removed) = leftovers(in: live)
+    return restored + removed.map { UnsetKey($0) }
+  }
+
+  /// Returns the warning that the file still has these timers, with the commands that remove them.
+  func warning(about live: Configuration) -> String {
+    let (restored, removed) = leftovers(in: live)
+    let commands = [
+      ("set", restored.map { "\($0.path)=\($0.value)" }), ("unset", removed.map { "\($0)" }),
+    ].filter { !$1.isEmpty }.map { command, words -> ShellCommand in
+      "corosync-edit \(command) \(words)"
+    }
+    return "the file still has the short timers of this change, which do no harm; to end them: "
+      + "\(ShellCommand(inOrder: commands))"
+  }
+
+  /// Returns what removes these timers: the former values to restore, and the added settings and
+  /// sections to delete.
+  private func leftovers(
+    in live: Configuration
+  ) -> (restored: [SetKey], removed: [ConfigurationPath]) {
+    var (restored, removed) = ([SetKey](), [ConfigurationPath]())
+    for setting in settings where live.document[setting.path] == setting.value {
+      if let value = former.document[setting.path] {
+        restored.append(SetKey(setting.path, to: value))
+      } else if let section = setting.path.parent, isAdded(section, to: live) {
+        if !removed.contains(section) { removed.append(section) }
+      } else {
+        removed.append(setting.path)
+      }
+    }
+    return (restored, removed)
+  }
+
+  /// True if a section was added for the timers of a link, and has only them and the link's number.
+  private func isAdded(_ section: ConfigurationPath, to live: Configuration) -> Bool {
+    former.index.sections(section).isEmpty && live.index.values(at: section).count == 3
+  }
+
+  /// True if a configuration is the former one with these timers, apart from `config_version`.
+  func isOnlyDifference(in protected: Configuration) -> Bool {
+    guard !settings.isEmpty, let expected = try? former.document.applying(beginning) else {
+      return false
+    }
+    return ConfigurationDifference(from: Configuration(expected), to: protected).changes
+      .allSatisfy { $0.name == ConfigurationPath.configVersion.names }
+  }
+}
+
+extension ShortTimers {
+  /// True if a change adds these timers because it changes the encryption.
+  static func isAdded(from old: Configuration, to new: Configuration) -> Bool {
+    old.encryptsDifferently(than: new) && new.hasShortTimers && !old.hasShortTimers
+  }
+}
+
+extension Configuration {
+  /// True if the file has the timers of ``ShortTimers``.
+  var hasShortTimers: Bool {
+    projection["totem.miss_count_const"]?.value.text == "1"
+      && ShortTimers(insteadOf: self).beginning.isEmpty
+  }
+}
+
+extension PreparedEdit {
+  /// True if the new content has short timers that a second change will remove.
+  package var addsShortTimers: Bool { ShortTimers.isAdded(from: live, to: candidate) }
+}
+
+extension Journal {
+  /// True if a change only removes the short timers of `former`, the change before it.
+  ///
+  /// For the user both are one change.
+  package func ends(_ entry: JournalEntry, _ former: JournalEntry) -> Bool {
+    guard entry.change.command == former.change.command, let old = try? oldBytes(of: entry.id),
+      let new = try? newBytes(of: entry.id)
+    else { return false }
+    return ShortTimers(insteadOf: Configuration(Document(new)))
+      .isOnlyDifference(in: Configuration(Document(old)))
+  }
+}

@@ -1,0 +1,128 @@
+package import CorosyncConf
+import CorosyncRuntime
+public import CorosyncStore
+import Glibc
+package import SystemPackage
+
+/// A file to change, with the running corosync that uses it, if there is one.
+package struct StoreAndDaemon: Sendable {
+  package let store: ConfigurationStore
+
+  /// The running daemon; nil if it does not use this file.
+  package let cluster: (any ClusterRuntime)?
+
+  /// The reason why ``cluster`` is nil, as one clause; nil if there is a cluster.
+  package let reasonForNoCluster: String?
+
+  /// True if a daemon uses the file, or may use it, and this program can't ask it.
+  private var hasUnaskedDaemon = false
+
+  /// The machine that runs the programs of a change.
+  let machine: any Machine
+
+  /// The path from which the running daemon reads its file; the folder `uidgid.d` is beside it.
+  private let daemonFile: String?
+
+  /// Looks up the release of the machine's corosync.
+  package let release: @Sendable () -> Release
+
+  /// Finds the file and the running daemon.
+  ///
+  /// - Parameters:
+  ///   - path: The file; nil for the one that the running daemon uses.
+  ///   - state: The folder of the lock and the journal; nil for the default one.
+  ///   - command: The name of the program that makes the changes, for the journal.
+  /// - Throws: `StoreError` if the file or the folder can't be used.
+  package init(path: String?, state: FilePath? = nil, command: String) throws(StoreError) {
+    let daemon = Daemon.find()
+    let store = try ConfigurationStore(
+      path: FilePath(path ?? Daemon.file(of: daemon)),
+      state: StateDirectory(ofThisUserAt: state),
+      process: ProcessFacts(id: getpid(), command: command, node: hostName()))
+    self.store = Daemon.isStopped(daemon) ? store.forNextStart : store
+    machine = ThisMachine()
+    daemonFile = daemon?.configurationFile
+    release = { .ofThisMachine(running: daemon) }
+    reasonForNoCluster = Self.reasonForNoCluster(daemon, for: store)
+    #if Runtime
+    cluster = reasonForNoCluster == nil ? LocalCluster() : nil
+    #else
+    cluster = nil
+    #endif
+    hasUnaskedDaemon = cluster == nil && Daemon.mayUse(store, daemon)
+  }
+
+  /// Creates the configuration of a file that the corosync of `machine` uses; `cluster` is nil if
+  /// it does not run.
+  init(_ store: ConfigurationStore, _ cluster: (any ClusterRuntime)?, on machine: any Machine) {
+    (self.store, self.cluster, self.machine) = (store, cluster, machine)
+    reasonForNoCluster = cluster == nil ? "no running corosync was found on this machine" : nil
+    daemonFile = nil
+    release = { .newest }
+  }
+
+  private static func reasonForNoCluster(
+    _ daemon: Daemon?, for store: ConfigurationStore
+  ) -> String? {
+    #if Runtime
+    guard let daemon else {
+      return DaemonProcess.isHidden()
+        ? "this user is not allowed to ask the running corosync; root is"
+        : "no running corosync was found on this machine"
+    }
+    return daemon.uses(store)
+      ? nil : "the running corosync uses \(daemon.configurationFile), not this file"
+    #else
+    return "this program was built without the parts that talk to corosync"
+    #endif
+  }
+
+  /// Returns an editor for the file, with access to the files and names that the daemon reads on
+  /// this machine.
+  package func editor(_ options: EditOptions, observer: any EditObserver) -> SafeEditor {
+    var options = options
+    options.release = options.chosenRelease ?? release()
+    options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
+    options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
+      (try? cluster?.state(within: Daemon.askLimit))?.localNode
+    }
+    return SafeEditor(store: store, cluster: cluster, options: options, observer: observer)
+  }
+}
+
+extension SafeEditor {
+  /// Returns an editor for the file of the running corosync, with all checks of the command.
+  ///
+  /// If each node has its own file, the editor changes all of them. For that it starts the
+  /// `corosync-edit` that is installed on this machine, and reaches the other nodes with ssh. Set
+  /// ``EditOptions/leavesOthers`` to change only this node's file.
+  ///
+  /// - Parameters:
+  ///   - path: The path of the file; nil for the one that the running corosync uses.
+  ///   - command: The name of the program that makes the changes, for the journal.
+  ///   - options: The options of the changes; ``EditOptions/host`` is filled in, and so are
+  ///     ``EditOptions/release`` and ``EditOptions/reach`` unless you have set them.
+  ///   - observer: The receiver of questions and events. The default writes every change that
+  ///     passes all checks without a question.
+  /// - Returns: The editor, which has not read the file yet.
+  /// - Throws: `StoreError` if the file can't be used.
+  public static func live(
+    path: String? = nil, command: String, options: EditOptions = EditOptions(),
+    observer: any EditObserver = SilentObserver()
+  ) throws(StoreError) -> SafeEditor {
+    let live = try StoreAndDaemon(path: path, command: command)
+    var options = options
+    options.lacksProgram = access(OwnExecutable.path.string, X_OK) != 0
+    // A shared file reaches all nodes without the program, which only adds checks of these nodes.
+    let needsNoProgram = options.lacksProgram && live.store.backend.distributes
+    if options.reach == nil, !options.leavesOthers, !NodeReach.isSwitchedOff, !needsNoProgram {
+      options.reach = NodeReach()
+    }
+    return live.editor(options, observer: observer)
+  }
+}
+
+extension NodeReach {
+  /// True if the variable `COROSYNC_EDIT_HERE` says that the nodes share one file.
+  package static var isSwitchedOff: Bool { variable("COROSYNC_EDIT_HERE") ?? "" != "" }
+}

@@ -1,0 +1,120 @@
+import CorosyncConf
+import CorosyncRuntime
+
+/// The keys that a daemon's map must have, and must not have, after the reload of a file.
+struct ExpectedCmap {
+  /// The sections in which a reload deletes the keys that the new file does not have.
+  private static let cleared = [
+    "logging.", "totem.", "nodelist.", "quorum.", "uidgid.config.", "nozzle.",
+  ]
+
+  /// The sections of a daemon's map that are compared with a file; the daemon reads no other
+  /// sections.
+  static let sections = [
+    "logging.", "nodelist.", "nozzle.", "quorum.", "resources.", "system.", "totem.", "uidgid.",
+  ]
+
+  let present: [CmapKey: CmapValue]
+
+  /// The keys that the daemon reads only when it starts, with their values in the file.
+  ///
+  /// Until the daemon starts again, its map keeps the values from its last start.
+  let atStart: [CmapKey: CmapValue]
+
+  let absent: Set<CmapKey>
+
+  /// Works out the keys for a daemon that ran `old` and reloads `new`.
+  init(reloading new: Configuration, over old: Configuration) {
+    let release = new.document.release
+    var present: [CmapKey: CmapValue] = [:]
+    var atStart: [CmapKey: CmapValue] = [:]
+    // A starting daemon overwrites these keys with its own addresses in the node list.
+    let overwritten = Set(
+      new.links.map { link -> CmapKey in "totem.interface.\(link).bindnetaddr" })
+    for entry in new.projection.entries
+    where Self.sections.contains(where: { entry.key.hasPrefix($0) })
+      && !overwritten.contains(entry.key)
+    {
+      if Catalogue.key(for: entry.key)?.effect(in: release) == .restartWithNotice {
+        atStart[entry.key] = entry.value
+      } else {
+        present[entry.key] = entry.value
+      }
+    }
+    (self.present, self.atStart) = (present, atStart)
+    let gone = Set(old.projection.entries.map(\.key)).subtracting(new.projection.entries.map(\.key))
+    absent = gone.filter { key in Self.cleared.contains { key.hasPrefix($0) } }
+  }
+
+  /// Returns the differences between the daemon's map and these keys.
+  ///
+  /// `isStrict` includes keys that wait for a restart or that are not in the file; these are not
+  /// the fault of a change.
+  func failures(
+    on cluster: any ClusterRuntime, within limit: Duration, isStrict: Bool = false
+  ) throws(RuntimeError) -> [Verification.Failure] {
+    let map = try cluster.configuration(within: limit)
+    let message = try cluster.reloadErrorMessage(within: limit)
+    return differences(in: map).map { .keyDiffers($0) }
+      + (isStrict
+        ? waiting(in: map).map { .keyWaits($0) }
+          + surplus(in: map).map { .keyNotInFile($0) } : [])
+      + (message.map { [.notApplied($0)] } ?? [])
+  }
+
+  /// Returns the keys of a daemon's map whose values differ from the expected ones, sorted.
+  func differences(in map: [CmapKey: CmapValue]) -> [CmapKey] {
+    let wrong = present.filter { map[$0.key] != $0.value }.map(\.key)
+    return (wrong + absent.filter { map[$0] != nil }).sorted()
+  }
+
+  /// Returns the keys whose new values come into effect only when the daemon starts, sorted.
+  func waiting(in map: [CmapKey: CmapValue]) -> [CmapKey] {
+    atStart.filter { map[$0.key] != $0.value }.map(\.key).sorted()
+  }
+
+  /// Returns the keys that a reload would remove from a daemon's map, sorted.
+  ///
+  /// The file does not have them, and the daemon did not create them. Keys of `uidgid` are left
+  /// out, because they can come from files in `uidgid.d`.
+  func surplus(in map: [CmapKey: CmapValue]) -> [CmapKey] {
+    let own = DaemonCreatedKeys(map)
+    return map.keys.filter { key in
+      present[key] == nil && atStart[key] == nil && !key.hasPrefix("uidgid.")
+        && Self.cleared.contains { key.hasPrefix($0) }
+        && !own.isMade(key) && !own.isFilledIn(key)
+    }.sorted()
+  }
+}
+
+/// Tells the keys that a daemon created itself from the keys that came from its file.
+struct DaemonCreatedKeys {
+  private let transport: CmapValue?
+
+  init(_ map: [CmapKey: CmapValue]) { transport = map["totem.transport"] }
+
+  /// True if the daemon or another program sets the key, whatever the file says.
+  func isMade(_ key: CmapKey) -> Bool {
+    isOfInterface(key, ["bindnetaddr"])
+      || [.daemon, .map].contains(Catalogue.key(for: key)?.origin)
+  }
+
+  /// True if the daemon sets the key when the file does not have it.
+  func isFilledIn(_ key: CmapKey) -> Bool {
+    // The daemon records here which resources it watches.
+    if key.hasPrefix("resources.") { return true }
+    return switch transport {
+    case .text("udp")?: isOfInterface(key, ["mcastaddr", "mcastport"]) || isNodeID(key)
+    case .text("udpu")?: isNodeID(key)
+    default: false
+    }
+  }
+
+  private func isOfInterface(_ key: CmapKey, _ names: [String]) -> Bool {
+    key.hasPrefix("totem.interface.") && names.contains { key.description.hasSuffix(".\($0)") }
+  }
+
+  private func isNodeID(_ key: CmapKey) -> Bool {
+    key.hasPrefix("nodelist.node.") && key.description.hasSuffix(".nodeid")
+  }
+}

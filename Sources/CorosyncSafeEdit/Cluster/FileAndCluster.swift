@@ -1,0 +1,33 @@
+package import CorosyncConf
+
+/// A file, and the cluster that runs it, if there is one.
+package struct FileAndCluster {
+  package let path: String
+
+  /// The configuration without its secrets.
+  package let configuration: Configuration
+  package let state: ClusterState?
+
+  /// The reason why there is no ``state``; nil if there is one.
+  package let reason: String?
+
+  package init(path: String, configuration: Configuration, state: ClusterState?, reason: String?) {
+    (self.path, self.configuration, self.state, self.reason) = (path, configuration, state, reason)
+  }
+
+  /// The links on which this node has an address that no interface of this machine has, sorted.
+  package var linksWithoutAddress: [LinkNumber] {
+    guard let own = configuration.node(state?.localNode) else { return [] }
+    let addresses = NetworkInterfaces.addresses()
+    return own.addresses.filter { _, text in
+      IPAddress(text.value).map { !addresses.contains($0) } ?? false
+    }.map(\.key).sorted()
+  }
+}
+
+extension Configuration {
+  /// The node with this id; nil if there is none, or if `id` is nil.
+  package func node(_ id: NodeID?) -> Node? {
+    id.flatMap { id in nodes.first { $0.id?.value == id } }
+  }
+}

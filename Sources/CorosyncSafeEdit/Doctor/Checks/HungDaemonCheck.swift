@@ -1,0 +1,35 @@
+import CorosyncConf
+
+/// The check for a corosync that runs but does not answer.
+enum HungDaemonCheck: MachineCheck {
+  static let subject = "process"
+
+  /// Returns the cause if the checks need the answer of a corosync that this program can't ask.
+  static func missingAnswer(_ machine: MachineCheckInput) -> Cause? {
+    let other = machine.member == nil ? machine.others.first(where: \.report.isUnasked) : nil
+    guard machine.report.isUnasked || other != nil else { return nil }
+    let place = machine.report.isUnasked ? nil : other.map { " on \(escaped($0.label))" }
+    return Cause(
+      kind: .corosyncNotAsked,
+      message: "corosync runs\(place ?? ""), and this build of the program can't ask it",
+      advice: "use the program of the package or of \"make install\"")
+  }
+
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
+    guard machine.report.isRunning else { return nil }
+    if let state = machine.state, state.isStopped, let process = state.process {
+      return [
+        Cause(
+          kind: .corosyncStopped, message: "a signal has stopped corosync, process \(process)",
+          commands: ["kill -CONT \(process)"])
+      ]
+    }
+    if machine.report.cluster != nil { return [] }
+    return [
+      Cause(
+        kind: .corosyncSilent, message: "corosync gives no answer",
+        commands: [machine.state.flatMap { $0.manager.restart("corosync", $0.process) }]
+          .compactMap(\.self))
+    ]
+  }
+}

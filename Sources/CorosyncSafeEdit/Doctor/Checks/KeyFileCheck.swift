@@ -1,0 +1,57 @@
+import CorosyncConf
+
+/// The check of the key file, which encryption needs and which must be the same on all nodes.
+enum KeyFileCheck: MachineCheck {
+  static let subject = "key file"
+
+  /// The rules of `lint` for key files, whose findings this check replaces.
+  static let rules: Set<RuleID> = ["key-file-missing", "key-file-exposed"]
+
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
+    guard machine.report.hasCorosync, machine.usesKey else { return nil }
+    if let fault = fault(machine) { return [fault] }
+    guard let key = machine.report.keyFile, key.permissions & 0o077 != 0 else { return [] }
+    return [
+      Cause(
+        kind: .keyExposed, message: "others than root can read the key file \(redacted(key.path))",
+        commands: ["chmod 0400 \(key.path)"])
+    ]
+  }
+
+  /// Returns the reason why the machine can't talk to the members with its key file; nil if it can.
+  static func fault(_ machine: MachineCheckInput) -> Cause? {
+    let other = machine.member?.report.keyFile
+    guard let wanted = other ?? machine.report.keyFile, machine.usesKey else { return nil }
+    let path = redacted(wanted.path)
+    // A member's daemon already uses the same key as the others, and only its key file is wrong. A
+    // renewal gives all nodes the same key file again.
+    let place = machine.isMember ? machine.member?.label : nil
+    let fetching = place == nil ? machine.bringFiles(withKey: true) : ["corosync-edit key renew"]
+    let advice = "copy it from another node, mode 0400; for a new cluster: corosync-keygen"
+    let aside: [ShellCommand] = place == nil ? ["mv \(wanted.path) \(wanted.path + ".old")"] : []
+    guard let key = machine.report.keyFile, let checksum = key.checksum else {
+      let fault = machine.report.keyFile?.fault.map { "can't be read: \(escaped($0))" }
+      return Cause(
+        kind: .keyMissing, message: "the key file \(path) \(fault ?? "is missing")",
+        commands: fetching, advice: advice, place: place, needsRestart: true)
+    }
+    if let member = machine.member, let other = other?.checksum, other != checksum {
+      return Cause(
+        kind: .keyDiffers,
+        message: "the key file \(path) differs from that of \(escaped(member.label))",
+        commands: aside + fetching, place: place, needsRestart: true)
+    }
+    guard let fault = key.facts.fault else { return nil }
+    return Cause(
+      kind: .keyMissing, message: "the key file \(path) \(fault)",
+      commands: fetching.isEmpty ? [] : aside + fetching, advice: advice, place: place,
+      needsRestart: true)
+  }
+}
+
+extension MachineCheckInput {
+  /// True if the cluster encrypts with a key file.
+  fileprivate var usesKey: Bool {
+    (member?.report.configuration ?? configuration)?.keyPath != nil
+  }
+}

@@ -1,0 +1,44 @@
+import CorosyncConf
+
+/// The check for a machine that somebody has taken out of its cluster.
+///
+/// Such a machine lacks the cluster's files on purpose, and may run services of its own by now.
+enum LeftClusterCheck {
+  /// Returns the cause if the machine shows signs of a separation; nil if it shows none.
+  static func cause(_ machine: MachineCheckInput) -> Cause? {
+    guard let sign = sign(machine) else { return nil }
+    let isProxmox = machine.state?.proxmox != nil
+    let listed = machine.member?.report.configuration.flatMap { machine.facts.node(in: $0) }
+    guard let listed, let member = machine.member else {
+      return Cause(
+        kind: .nodeSeparated, message: sign,
+        advice: isProxmox
+          ? "to join a cluster, run here: pvecm add ADDRESS"
+          : "to join a cluster, run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
+      )
+    }
+    let name = listed.nameOrID ?? listed.label
+    return Cause(
+      kind: .nodeSeparated, message: "\(sign), and \(escaped(member.label)) still has it as a node",
+      advice: "if it has left on purpose, run on \(escaped(member.label)): "
+        + "\(command: isProxmox ? "pvecm delnode \(name)" : "corosync-edit node remove \(name)")")
+  }
+
+  private static func sign(_ machine: MachineCheckInput) -> String? {
+    let subject = machine.isHere ? "this machine" : "it"
+    guard let file = machine.configuration else {
+      if let proxmox = machine.state?.proxmox, proxmox.isMounted, proxmox.isDead != true,
+        proxmox.file == nil
+      {
+        return "\(subject) is in no cluster: /etc/pve has no corosync.conf"
+      }
+      return machine.state?.hasRemovedFile == true
+        ? "\(subject) is in no cluster: corosync.conf was put aside" : nil
+    }
+    // An empty or damaged file has no nodes, and the example of the package has its own cause.
+    guard let other = machine.member?.report.configuration, !machine.isMember,
+      !file.nodes.isEmpty, !file.isExample, !file.isOfSameCluster(as: other)
+    else { return nil }
+    return "\(subject) has the file of another cluster"
+  }
+}

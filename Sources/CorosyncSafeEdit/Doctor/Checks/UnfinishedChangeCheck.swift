@@ -1,0 +1,80 @@
+import CorosyncConf
+
+/// The check for a change of the cluster that has not ended.
+///
+/// Until it ends, no comparison shows which node has the right file.
+enum UnfinishedChangeCheck: MachineCheck {
+  static let subject = "changes"
+
+  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
+    guard machine.state != nil else { return nil }
+    for open in machine.openChanges {
+      guard let fault = open.diskFault else { continue }
+      return [
+        Cause(
+          kind: .changeUnfinished,
+          message: "change \(open.id) can't end\(open.place): \(escaped(fault))",
+          advice: "repair that disk, and the nodes end the change by themselves")
+      ]
+    }
+    if let cause = job(machine) { return [cause] }
+    guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return [] }
+    return [
+      Cause(
+        kind: .changeUnfinished, message: "change \(open.id) was left unfinished\(open.place)",
+        commands: ["corosync-edit recover"], place: open.node)
+    ]
+  }
+
+  /// Returns the cause for a job that is unfinished on one of the machines.
+  private static func job(_ machine: MachineCheckInput) -> Cause? {
+    let jobs = ([(nil, machine.state)] + machine.others.map { ($0.label, $0.state) })
+      .compactMap { node, state in state?.report.job.map { (node: node, job: $0) } }
+    if let job = jobs.first(where: { $0.job.process != nil })?.job {
+      return Cause(
+        kind: .changeUnfinished, message: "\(job)", advice: "ask again when it has ended")
+    }
+    return jobs.first.map { node, job in
+      Cause(
+        kind: .changeUnfinished, message: "\(job)", commands: ["corosync-edit recover"], place: node
+      )
+    }
+  }
+
+  /// Returns the cause of differences between files while a program works on a change.
+  static func progress(_ machine: MachineCheckInput) -> Cause? {
+    machine.openChanges.first.map { open in
+      Cause(
+        kind: .changeUnfinished, message: "change \(open.id) is in progress\(open.place)",
+        advice:
+          "ask again when it has ended; \"corosync-edit status\" there shows what it waits for")
+    }
+  }
+}
+
+/// An unfinished change on one machine.
+private struct OpenChange {
+  /// The name of the machine; nil for the one that is examined.
+  let node: String?
+  let id: String
+  let isWorkedOn: Bool
+  let diskFault: String?
+
+  var place: String { node.map { " on \(escaped($0))" } ?? "" }
+}
+
+extension MachineCheckInput {
+  /// The unfinished changes of the machines whose corosync runs.
+  ///
+  /// A stopped machine does not count, because it takes the file of the members in any case.
+  fileprivate var openChanges: [OpenChange] {
+    ([(nil, state)] + others.map { ($0.label, $0.state) }).compactMap { node, state in
+      guard let state, state.report.cluster != nil, let change = state.openChange else {
+        return nil
+      }
+      return OpenChange(
+        node: node, id: escaped(change.id), isWorkedOn: change.isWorkedOn,
+        diskFault: state.report.diskFault)
+    }
+  }
+}

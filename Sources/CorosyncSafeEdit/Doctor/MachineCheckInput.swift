@@ -1,0 +1,134 @@
+import CorosyncConf
+import Glibc
+
+/// A machine whose corosync does not start or join, with the known facts about it and the others.
+struct MachineCheckInput {
+  /// Another machine of the cluster.
+  struct Other {
+    let label: String
+    let report: MachineReport
+
+    /// The state of the machine; nil if it sent only the report.
+    var state: MachineState?
+
+    /// The times of the request and the answer, in seconds since 1970.
+    var asked: ClosedRange<Double>?
+  }
+
+  let report: MachineReport
+
+  /// The state of the machine; nil if it sent only the report.
+  let state: MachineState?
+
+  /// The times of the request and the answer, in seconds since 1970; nil for this machine.
+  var asked: ClosedRange<Double>?
+
+  let others: [Other]
+
+  /// A member of the largest cluster, whose files count as correct; nil if there is none.
+  let member: Other?
+
+  /// True if the machine is the one on which this program runs.
+  let isHere: Bool
+
+  /// The word before "file" in messages: "this machine's" or "its".
+  var own: String { isHere ? "this machine's" : "its" }
+
+  /// True if the machine's files count as more correct than those of ``member``.
+  let outweighsMember: Bool
+
+  /// The configuration in the machine's file; nil if there is none.
+  let configuration: Configuration?
+
+  /// The machine's node in this file; nil if it has none.
+  let node: Node?
+
+  init(
+    _ machine: MachineReport, state: MachineState? = nil, asked: ClosedRange<Double>? = nil,
+    others: [Other], isHere: Bool
+  ) {
+    (self.report, self.state, self.asked, self.others) = (machine, state, asked, others)
+    self.isHere = isHere
+    let running = others.filter { $0.report.cluster != nil && $0.report.file != nil }
+    // If one member has another file or key file than the rest, the files of the rest count as
+    // correct; in a tie, the later content does.
+    let reports = running.map(\.report) + (machine.cluster == nil ? [] : [machine])
+    func weight(_ report: MachineReport) -> (Int, Int, UInt64) {
+      let alike = reports.count {
+        $0.file == report.file && $0.keyFile?.checksum == report.keyFile?.checksum
+      }
+      return (report.cluster?.members.count ?? 0, alike, report.cluster?.version ?? 0)
+    }
+    member = running.max { weight($0.report) < weight($1.report) }
+    outweighsMember = member.map { weight(machine) > weight($0.report) } ?? false
+    let release = state?.release.flatMap { Release($0) } ?? .newest
+    let configuration = machine.configuration(for: release)
+    self.configuration = configuration
+    let facts = machine.facts(names: state?.names)
+    node = configuration.flatMap { configuration in
+      machine.cluster.flatMap { cluster in
+        configuration.nodes.first { $0.id?.value.rawValue == cluster.node }
+      } ?? facts.node(in: configuration)
+    }
+  }
+
+  /// The facts about the machine, in the form that the rules need.
+  var facts: RuleOptions.Machine { report.facts(names: state?.names) }
+
+  var manager: ServiceManager { state?.manager ?? .systemd }
+
+  /// Returns the command that copies the member's files; empty if there is no member.
+  func bringFiles(withKey: Bool) -> [ShellCommand] {
+    guard let member else { return [] }
+    let sync: ShellCommand = "corosync-edit sync --from \(member.label)"
+    return [sync.appending(withKey ? ["--with-key"] : [])]
+  }
+
+  /// Returns the commands of a cause as the user has to type them on their machine.
+  func lines(for cause: Cause) -> [ShellCommand] {
+    let place = cause.place.map { place in others.first { $0.label == place }?.report } ?? report
+    return cause.commands.map { place?.line($0) ?? $0 }
+  }
+
+  /// Returns the IP address for a value in the file; a host name is resolved as on that machine.
+  func address(_ text: String) -> IPAddress? {
+    IPAddress(text) ?? state?.names?[text]?.first.flatMap { IPAddress($0) }
+  }
+
+  /// True if the running corosync has loaded another `config_version` than the machine's file has.
+  var hasOtherVersion: Bool {
+    guard let cluster = report.cluster, let configuration else { return false }
+    return cluster.version != configuration.configVersion
+  }
+
+  /// True if the machine is a member that may run services: with other nodes, or with quorum.
+  var isWorkingMember: Bool {
+    guard isMember, !report.runsExample, let cluster = report.cluster else { return false }
+    return cluster.members.count > 1 || cluster.isQuorate == true
+  }
+
+  /// True if the machine is in the largest known part of the cluster.
+  var isMember: Bool {
+    guard let cluster = report.cluster else { return false }
+    guard let member, let other = member.report.cluster else { return true }
+    return cluster.members.contains(other.node) || cluster.members.count > other.members.count
+  }
+}
+
+extension MachineReport {
+  /// Returns the facts about the machine, in the form that the rules need.
+  ///
+  /// `names` has the addresses that host names resolve to on that machine; nil if they are unknown.
+  func facts(names: [String: [String]]? = nil) -> RuleOptions.Machine {
+    let key = keyFile
+    let resolver = names.map { names in
+      Resolver { name in (names[name] ?? []).compactMap { IPAddress($0) } }
+    }
+    return RuleOptions.Machine(
+      hostName: hostName, addresses: addresses.compactMap { IPAddress($0) }, resolver: resolver
+    ) { path in
+      guard let key, key.path == path else { return nil }
+      return key.facts
+    }
+  }
+}

@@ -1,0 +1,26 @@
+/// The state of a machine, from which the steps of a job see if they are done.
+struct JobMachineState: Codable, Hashable, Sendable {
+  let report: MachineReport
+
+  /// The record of an unfinished job; nil if there is none.
+  let record: JobRecord?
+
+  /// True if a program on the machine runs a job.
+  let hasRunner: Bool
+
+  /// True if a job has replaced the machine's files, and can bring them back.
+  let hasReplacedFiles: Bool
+
+  /// True if a change of the machine's file is unfinished.
+  let hasOpenChange: Bool
+
+  /// The states of the services that were asked for, by their names.
+  let services: [String: ServiceControl.State]
+
+  /// The checksums of those of the key files that exist, by their paths.
+  let keys: [String: String]
+
+  subscript(service: ServiceControl) -> ServiceControl.State {
+    services[service.name] ?? ServiceControl.State()
+  }
+}

@@ -1,0 +1,48 @@
+import CorosyncStore
+import Subprocess
+import Synchronization
+import SystemPackage
+
+/// A program that this one talks to through pipes.
+///
+/// The program has its own session, so Ctrl-C and the end of the terminal don't stop it.
+final class PipedProcess: Sendable {
+  let channel: NodeChannel
+
+  /// The way in which the program ended; nil while it runs.
+  private let end = Mutex<Program.Result?>(nil)
+
+  /// False for a simulated program, which can be used by one thread only.
+  let isReal: Bool
+
+  /// Wraps the channel of a simulated program, whose end is not reported.
+  init(_ channel: NodeChannel) { (self.channel, isReal) = (channel, false) }
+
+  /// Starts the program; throws `Errno` if no pipe can be created.
+  init(_ executable: Executable, _ arguments: [String]) throws {
+    let (input, output) = (try FileDescriptor.pipe(), try FileDescriptor.pipe())
+    channel = NodeChannel(reading: output.readEnd, writing: input.writeEnd)
+    isReal = true
+    Task.detached { [self] in
+      let end: Program.Result
+      do {
+        var options = PlatformOptions()
+        options.createSession = true
+        let result = try await Subprocess.run(
+          executable, arguments: Arguments(arguments), platformOptions: options,
+          input: .fileDescriptor(input.readEnd, closeAfterSpawningProcess: true),
+          output: .fileDescriptor(output.writeEnd, closeAfterSpawningProcess: true),
+          error: .string(limit: 1 << 16))
+        end = Program.Result(result.terminationStatus.code, errors: result.standardError)
+      } catch {
+        end = Program.Result(SSHCommand.ownFailure, errors: "\(error)")
+      }
+      self.end.withLock { $0 = end }
+    }
+  }
+
+  /// Returns the way in which the program ended; nil if it still runs after the limit.
+  func end(within limit: Duration = .seconds(2)) -> Program.Result? {
+    channel.clock.poll(every: .milliseconds(10), within: limit) { end.withLock { $0 } }
+  }
+}

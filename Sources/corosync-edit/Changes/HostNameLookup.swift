@@ -1,0 +1,36 @@
+import CorosyncConf
+import CorosyncSafeEdit
+
+/// Looks up the host names in arguments on this machine.
+enum HostNameLookup {
+  /// The addresses of a host; empty for an unknown name, and if this program can't look names up.
+  static func addresses(of host: String) -> [IPAddress] {
+    Resolver.canLookUp(host) ? Resolver.system?.addresses(of: host) ?? [] : []
+  }
+
+  /// The address of a host name; any other text is returned unchanged.
+  ///
+  /// Throws ``Failure`` for a name without an address, and for one with several.
+  static func address(of text: String) throws -> String {
+    // A text that looks like an address is checked later, together with the file.
+    guard IPAddress(text) == nil, text.contains(where: \.isLetter), !text.contains(":") else {
+      return text
+    }
+    #if Runtime
+    let found = addresses(of: text).filter { !$0.isLoopback }
+    guard let address = found.first else {
+      throw Failure(
+        .refused,
+        "\"\(text)\" is not an address, and no host of this name is known; give its address")
+    }
+    guard found.count == 1 else {
+      throw Failure(
+        .refused,
+        "\"\(text)\" stands for \(found.map { "\($0)" }.joined(separator: ", ")); give one of them")
+    }
+    return "\(address)"
+    #else
+    throw Failure(.refused, "\"\(text)\" can't be looked up by this program; give its address")
+    #endif
+  }
+}

@@ -1,0 +1,131 @@
+import CorosyncConf
+import CorosyncSafeEdit
+import CorosyncStore
+
+/// A prepared change as lines for the user.
+struct PreparedChangeText {
+  let edit: PreparedEdit
+
+  /// The file whose lines are named: the changed one, or the one that the user wrote.
+  let path: String
+
+  /// True if the user wrote that file, which may then lack the line with `config_version`.
+  var isOwnText = false
+
+  private var findingText: FindingText {
+    FindingText(
+      path: path, document: edit.candidate.document,
+      addedLine: isOwnText ? edit.addedLine : nil)
+  }
+
+  var difference: [String] {
+    LineDifference(from: edit.snapshot.bytes, to: edit.bytes).lines
+  }
+
+  /// The differences, each with its effect and when it takes effect, and the steps if there are any.
+  var plan: [String] {
+    PlanText(edit.plan, from: edit.live, to: edit.candidate).changes
+      + (edit.steps.isEmpty ? [] : SeriesText.steps(edit.steps.map(\.title)))
+  }
+
+  /// The objections to the change, each with advice.
+  var objections: [String] {
+    let text = findingText
+    return edit.objections.findings.flatMap { text.lines($0) }
+      + edit.objections.independentHazards.flatMap {
+        Objection($0).lines(at: $0.range.map(text.place))
+      } + edit.objections.preflight.flatMap { Objection($0).lines }
+  }
+
+  /// Findings and hazards that deserve attention, but don't stop the change.
+  var warnings: [String] { warningsOnFile + warningsOnCluster }
+
+  /// The hazards that don't stop the change, which the user must see before it is made.
+  var warningsOnCluster: [String] {
+    edit.plan.hazards.filter { !edit.objections.hazards.contains($0) }.map { hazard in
+      let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
+      return
+        "\(hazard.kind == .notice ? "note" : "warning"): \(hazard.message)\(remedy) [\(hazard.id)]"
+    }
+  }
+
+  /// The findings that don't stop the change.
+  var warningsOnFile: [String] {
+    let text = findingText
+    let refused = Set(edit.objections.findings)
+    let new = edit.newFindings.filter { !refused.contains($0) }.flatMap { text.lines($0) }
+    let old = edit.oldFindings.filter { !refused.contains($0) }
+    let errors = old.filter { $0.severity == .error }.flatMap { text.lines($0) }
+    let warnings = old.count { $0.severity == .warning }
+    return new
+      + (errors.isEmpty ? [] : ["the file had these errors before:"] + errors)
+      + (warnings == 0
+        ? [] : ["note: the file had \(counted(warnings, "warning")) before"])
+  }
+}
+
+/// Lines that are printed with an error, besides its own text.
+extension SafeEditError {
+  /// The lines above the error itself.
+  var details: [String] {
+    switch self {
+    case .unreachable(let nodes, _):
+      nodes.flatMap { node in
+        ["error: \(escaped(node.label)): \(escaped(node.reason))"]
+          + (node.advice.map { ["  first try: \($0)"] } ?? [])
+      }
+    case .differentFiles(let files):
+      files.flatMap { file in
+        ["what \(escaped(file.label)) has in place of this node's lines:"]
+          + LineDifference(from: file.own, to: file.bytes).lines
+      }
+    case .objected(let objections): objections.flatMap(\.lines)
+    default: []
+    }
+  }
+
+  /// Advice that is not in the text of the error.
+  var advice: [String] {
+    switch self {
+    case .unfinishedSeries: SeriesText.advice
+    case .seriesElsewhere(_, let node):
+      ["to finish or undo it, on \(escaped(node)): corosync-edit recover"]
+    case .unfinished(_, let recovery): recovery.result.advice
+    case .store(.otherHardLinks): ["  to override: --force hard-links"]
+    case .edit(.conflicts(let conflicts)):
+      conflicts.map { conflict in
+        "  to take your value: \(command: "--mine \(conflict.path)"); to keep the one in the file: "
+          + "\(command: "--theirs \(conflict.path)")"
+      }
+    case .unreachable(let nodes, let edit):
+      nodes.contains(where: \.isReached) ? [] : Self.byHand(edit)
+    case .differentFiles:
+      ["to copy one node's file to all nodes: \(here: "corosync-edit sync --from NODE")"]
+    case .awaitsWord:
+      [
+        "to keep it: \(here: "corosync-edit confirm"); to take it back: \(here: "corosync-edit rollback")"
+      ]
+    default: []
+    }
+  }
+
+  /// Instructions to copy the content to all nodes without ssh.
+  private static func byHand(_ edit: PreparedEdit) -> [String] {
+    let text = String(decoding: edit.bytes, as: UTF8.self)
+    let isPlain = Array(text.utf8) == edit.bytes && printable(text) == text
+    let hasSecrets = Secrets(in: edit.bytes).start(inLine: 0..<edit.bytes.count) != nil
+    guard isPlain, !hasSecrets, text.hasSuffix("\n") else {
+      return [
+        "without ssh: write the new content with --output FILE, and copy FILE to every node",
+        "  on every node: corosync-edit apply --here --no-reload FILE",
+        "  on a node without corosync-edit: cp FILE \(Daemon.defaultFile)",
+        "  then here: \(here: "corosync-edit reload")",
+      ]
+    }
+    return [
+      "without ssh: paste this on every node as root, then run here: \(here: "corosync-edit reload")",
+      "  on a node without corosync-edit, the first line is: cat >\(Daemon.defaultFile) <<'END'",
+    ]
+      + ["corosync-edit apply --here --no-reload --yes - <<'END'\n\(text)END"]
+  }
+}

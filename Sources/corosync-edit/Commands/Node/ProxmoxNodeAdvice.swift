@@ -1,0 +1,71 @@
+import CorosyncConf
+import CorosyncSafeEdit
+import CorosyncStore
+
+/// The refusals and notes for changes of nodes on Proxmox VE, where a node is more than its lines
+/// in `corosync.conf`.
+struct ProxmoxNodeAdvice {
+  /// The nodes through which a new machine can join, in the order of the file.
+  private let peers: [Node]
+
+  /// Nil for a file that Proxmox VE does not manage.
+  init?(_ workspace: Workspace) {
+    guard workspace.store.isOfProxmox, let configuration = try? workspace.configuration() else {
+      return nil
+    }
+    self.init(configuration, joined: (try? workspace.clusterState())?.joinedIDs)
+  }
+
+  /// `joined` are the members of the running cluster; nil if this is unknown.
+  init(_ configuration: Configuration, joined: Set<NodeID>?) {
+    peers = configuration.nodes.filter { node in
+      node.id.map { joined?.contains($0.value) ?? true } ?? true
+    }
+  }
+
+  /// The reason why no node is added here, with the command for the new machine.
+  ///
+  /// `pvecm` refuses a machine that has guests, a key or a cluster of its own, unless it is forced.
+  /// If the node were already in the file, `pvecm` would always have to be forced.
+  func refusalToAdd(_ node: AddNode) -> Failure {
+    let peer = peers.first.map { $0.addresses[.lowest]?.withoutSecret ?? $0.label } ?? "NODE"
+    var words = ["pvecm", "add", peer]
+    if let id = node.id { words += ["--nodeid", "\(id)"] }
+    if let votes = node.votes { words += ["--votes", "\(votes)"] }
+    words += node.addresses.sorted { $0.key < $1.key }.flatMap { ["--link\($0.key)", $0.value] }
+    return Failure(
+      .refused,
+      "on Proxmox VE a machine joins by itself; nothing was written; run on \(escaped(node.name)): "
+        + "\(ShellCommand(words: words))")
+  }
+
+  /// Returns the reason why no node is replaced here, with the commands that do it.
+  func refusalToReplace(_ label: String) -> Failure {
+    let peer = peers.first { $0.label != label }
+    let address = peer.map { $0.addresses[.lowest]?.withoutSecret ?? $0.label } ?? "NODE"
+    return Failure(
+      .refused,
+      "on Proxmox VE a machine joins by itself; nothing was written; run here: "
+        + "\(command: "pvecm delnode \(label)"); then on the new machine: "
+        + "\(command: "pvecm add \(address)")")
+  }
+
+  /// Notes for the user before nodes are removed.
+  func beforeRemoving(_ labels: [String]) -> [String] {
+    labels.map { label in
+      let name = escaped(label)
+      return
+        "note: Proxmox's own command for this is \"\(command: "pvecm delnode \(label)")\"; the guests "
+        + "of \(name) stay in /etc/pve/nodes/\(name): move those that you need first"
+    }
+  }
+
+  /// Notes for the user before a node gets another name.
+  func beforeRenaming(_ old: String, to name: String) -> [String] {
+    let (old, name) = (escaped(old), escaped(name))
+    return [
+      "warning: Proxmox VE keeps the guests of \(old) in /etc/pve/nodes/\(old), and won't find them under "
+        + "the new name: move them to other nodes first, or their files to /etc/pve/nodes/\(name) afterwards"
+    ]
+  }
+}

@@ -1,0 +1,39 @@
+import ArgumentParser
+import CorosyncConf
+
+/// Reads lists of nodes: names or ids, separated by commas.
+struct NodeListArgumentParser {
+  let settings: QuorumSettings
+
+  func ids(_ text: String) throws -> Set<NodeID> {
+    Set(try text.split(separator: ",", omittingEmptySubsequences: false).map { try id(String($0)) })
+  }
+
+  /// Reads groups of nodes, separated by slashes.
+  func groups(_ text: String) throws -> [Set<NodeID>] {
+    var seen: Set<NodeID> = []
+    return try text.split(separator: "/", omittingEmptySubsequences: false).map { part in
+      let group = try ids(String(part))
+      guard seen.isDisjoint(with: group) else {
+        throw ValidationError("--partition \(text): a node can be in one group only")
+      }
+      seen.formUnion(group)
+      return group
+    }
+  }
+
+  func id(_ text: String) throws -> NodeID {
+    let member =
+      settings.members.first { $0.label == text }
+      ?? settings.members.first { UInt32(text) == $0.id.rawValue }
+    guard let member else {
+      throw Failure(.refused, "no node has the name or nodeid \"\(escaped(text))\"; \(known)")
+    }
+    return member.id
+  }
+
+  private var known: String {
+    if settings.members.isEmpty { return "the file lists no nodes" }
+    return "the nodes are " + settings.members.map { escaped($0.label) }.joined(separator: ", ")
+  }
+}
