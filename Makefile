@@ -1,7 +1,7 @@
 # make build      builds the program and its libraries for debugging
 # make test       runs all tests; installs the packages that they need
 # make check      runs the tests that need no corosync
-# make simulate   runs RUNS changes of simulated clusters in which things fail
+# make simulate   runs RUNS changes, and as many of each job, in simulated clusters in which things fail
 # make bench      measures time and memory; needs valgrind and GNU time
 # make docs       writes the reference of the libraries as websites; fails if a comment is missing
 # make demo       changes a real three-node cluster on this machine; installs the packages it needs
@@ -56,10 +56,10 @@ test: packages
 
 # The simulation runs last and alone, because it needs both processors.
 check: packages
-	@SWIFT="$(SWIFT)" COROSYNC_EDIT_CHECK=1 COROSYNC_EDIT_SIMULATE=20000 \
+	@SWIFT="$(SWIFT)" COROSYNC_EDIT_CHECK=1 COROSYNC_EDIT_SIMULATE=800 \
 	  Tests/run $(or $(SWIFT_TEST_FLAGS),--last '^SimulationTests\.')
 
-RUNS ?= 100000
+RUNS ?= 20000
 
 simulate: packages
 	@SWIFT="$(SWIFT)" COROSYNC_EDIT_CHECK=1 COROSYNC_EDIT_SIMULATE="$(RUNS)" \

@@ -12,7 +12,7 @@ public struct QuorumCluster: Sendable {
   /// The settings with which the nodes start.
   public let settings: QuorumSettings
 
-  private(set) var nodes: SimulatedNodeStates
+  private(set) var nodes: VotequorumStates
 
   /// The groups of running nodes that see each other; empty if no node runs.
   ///
@@ -27,7 +27,7 @@ public struct QuorumCluster: Sendable {
   public init(_ settings: QuorumSettings) {
     self.settings = settings
     current = settings
-    nodes = SimulatedNodeStates(count: settings.members.count)
+    nodes = VotequorumStates(count: settings.members.count)
     device = settings.deviceFault == nil ? settings.device.map { _ in QnetdModel() } : nil
   }
 

@@ -98,10 +98,10 @@ public struct Doctor: Sendable {
   /// Asks machines for their state, without waiting for the results.
   private static func ask(
     _ wanted: [(String, Node?)], by reach: NodeReach
-  ) -> [Result<MachineStateRequest.Pending, UnreachableNode>] {
+  ) -> [Result<MachineStateFetcher.Pending, UnreachableNode>] {
     stride(from: 0, to: wanted.count, by: NodeReach.atOnce).flatMap { start in
       wanted.dropFirst(start).prefix(NodeReach.atOnce).map { label, node in
-        MachineStateRequest(
+        MachineStateFetcher(
           node.map(reach.destination)
             ?? reach.destination(label: label, id: nil, name: label, addresses: []))
       }.map { $0.ask() }

@@ -77,7 +77,7 @@ struct CreateCommand: PrintingCommand {
   @Flag(name: .shortAndLong, help: "With --start, don't ask for confirmation.")
   var yes = false
 
-  @Flag(help: "With --start, reach and check all machines, and show the steps; change nothing.")
+  @Flag(help: "Check the file, and with --start all machines; write and change nothing.")
   var dryRun = false
 
   @OptionGroup var ssh: SSHOptions
@@ -93,6 +93,7 @@ struct CreateCommand: PrintingCommand {
     try refuse(
       RuleSet.standard.check(Configuration(document), options: RuleOptions(profile: profile)))
     if start { return try start(new) }
+    if dryRun { return try shown.print(json(new), ["dry run: nothing was written"]) }
     try writingFiles(of: new, key: ClusterJob.makeKey()) {
       guard shown.format == .json else { return }
       try console.output(json: json(new))
@@ -154,9 +155,7 @@ struct CreateCommand: PrintingCommand {
       throw ValidationError(
         "--force \(rule): there is no rule of this name; \"corosync-edit explain\" lists all")
     }
-    if yes || dryRun, !start {
-      throw ValidationError("\(yes ? "--yes" : "--dry-run") needs --start")
-    }
+    if yes, !start { throw ValidationError("--yes needs --start") }
     if nodes.isEmpty { throw ValidationError("name the nodes with --node NAME=ADDRESS") }
   }
 

@@ -15,7 +15,7 @@ struct JobOptions: ParsableArguments, JobSettings {
 }
 
 /// The options of single changes, which commands that run a job once listed and still parse.
-struct FormerJobOptions: ParsableArguments {
+struct HiddenChangeOptions: ParsableArguments {
   @Flag var noReload = false
   @Flag var inSteps = false
   @Flag var oneStepAtATime = false

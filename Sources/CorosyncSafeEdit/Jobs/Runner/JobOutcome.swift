@@ -74,18 +74,11 @@ public struct JobOutcome: Sendable {
 }
 
 extension JobOutcome: Encodable {
-  private enum CodingKeys: CodingKey {
-    case result, summary, file, steps, machines, reasons, warnings
-  }
-
   public func encode(to encoder: any Encoder) throws {
-    var fields = encoder.container(keyedBy: CodingKeys.self)
-    try fields.encode(result, forKey: .result)
-    try fields.encode(summary, forKey: .summary)
-    try fields.encode(file, forKey: .file)
-    try fields.encode(steps, forKey: .steps)
-    try fields.encode(machines, forKey: .machines)
-    try fields.encode(reasons.map(\.description), forKey: .reasons)
-    try fields.encode(warnings.map(\.description), forKey: .warnings)
+    let json: JSONObject = [
+      "result": result, "summary": summary, "file": file, "steps": steps, "machines": machines,
+      "reasons": reasons.map(\.description), "warnings": warnings.map(\.description),
+    ]
+    try json.encode(to: encoder)
   }
 }

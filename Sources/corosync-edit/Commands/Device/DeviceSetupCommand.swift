@@ -32,7 +32,7 @@ struct DeviceSetupCommand: ResultCommand {
   @OptionGroup var job: JobOptions
   @OptionGroup var files: FileOptions
   @OptionGroup var output: OutputOptions
-  @OptionGroup(visibility: .hidden) var former: FormerJobOptions
+  @OptionGroup(visibility: .hidden) var former: HiddenChangeOptions
 
   func validate() throws {
     try MisplacedFileCheck.refuseConfiguration(among: [host])

@@ -59,7 +59,7 @@ struct NodeAddCommand: ChangingCommand {
   func validate() throws {
     if addresses.isEmpty { throw ValidationError("give the node's address with --addr") }
     if start {
-      try FormerJobOptions.refuse(
+      try HiddenChangeOptions.refuse(
         noReload: change.noReload, output: change.output != nil,
         confirmWithin: change.confirmWithin != nil, here: change.nodes.here)
     }

@@ -28,7 +28,7 @@ struct NodeReplaceCommand: ResultCommand {
   @OptionGroup var job: JobOptions
   @OptionGroup var files: FileOptions
   @OptionGroup var output: OutputOptions
-  @OptionGroup(visibility: .hidden) var former: FormerJobOptions
+  @OptionGroup(visibility: .hidden) var former: HiddenChangeOptions
 
   func validate() throws {
     try job.overridden.check(against: ForceOptions.ofChanges)

@@ -3,7 +3,7 @@ import CorosyncConf
 /// A request for a machine's state, sent with ssh to all of its addresses at once.
 ///
 /// The user is never asked for a password.
-struct MachineStateRequest {
+struct MachineStateFetcher {
   private let attempts: NodeReach.Attempts
 
   init(_ destination: NodeDestination) {

@@ -3,7 +3,7 @@
 /// Nodes with the same votes that have always been together have the same state. Only one node of
 /// each such kind is simulated, its example, so that many equal nodes take little longer than a
 /// few.
-struct SimulatedNodeStates: Sendable {
+struct VotequorumStates: Sendable {
   /// One node of each kind.
   private(set) var examples: [Votequorum] = []
 
