@@ -57,6 +57,8 @@ struct RenewKey: Job {
     ]
   }
 
+  var lastingSteps: [any JobStep] { [] }
+
   func summary(on names: [String]) -> String {
     "\(list(names)) \(names.count == 1 ? "uses" : "use") the new key"
   }

@@ -13,6 +13,9 @@ protocol Job: Codable, Sendable {
   /// The steps that follow; from the first of them on, the job only goes forward.
   var finalSteps: [any JobStep] { get }
 
+  /// The first of ``steps`` that stay done through the final steps; by default all of them.
+  var lastingSteps: [any JobStep] { get }
+
   /// Does what may fail without harm for the job, after the last step; returns warnings.
   func finish(_ context: JobContext) -> [Objection]
 
@@ -22,6 +25,7 @@ protocol Job: Codable, Sendable {
 
 extension Job {
   var finalSteps: [any JobStep] { [] }
+  var lastingSteps: [any JobStep] { steps }
   func finish(_ context: JobContext) -> [Objection] { [] }
 }
 

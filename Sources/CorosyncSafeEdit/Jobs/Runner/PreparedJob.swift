@@ -80,11 +80,14 @@ package struct PreparedJob {
     }
 
     // 4. Pass the point of no return, and make the other steps.
+    // A machine may have failed since an earlier program saw the first steps done.
+    let unseen = record.isPastReturn ? job.lastingSteps : []
     (record.isPastReturn, context.isInterruptible) = (true, false)
     var failure: StepFailure?
     for _ in 1...Self.tries {
       do {
         try context.perform(.record(record, replaced: nil), on: context.machines)
+        try make(unseen, from: 0) { _ in }
         try make(job.finalSteps, from: job.steps.count) { _ in }
         return closing(.done, warnings: job.finish(context))
       } catch {
