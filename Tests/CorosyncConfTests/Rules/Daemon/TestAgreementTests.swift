@@ -67,10 +67,11 @@ func escapedLines(_ bytes: [UInt8]) -> String {
 
 /// Checks the examples of the rules with corosync 3.1.7, on the host of the first node.
 @Suite(.enabled(if: HiddenDaemon.isAvailable, "\(HiddenDaemon.reason)")) struct ExampleDaemonTests {
-  /// Rules about the daemon of another node than the first, or of another release.
+  /// Rules about the daemon of another node than the first, of another release, or with a key file
+  /// that this machine lacks.
   private static let ofOthers: Set<RuleID> = [
     "node-unfindable", "node-without-link", "local-node-missing", "node-list-ignored",
-    "key-name-missing", "section-not-allowed", "encryption-off",
+    "key-name-missing", "section-not-allowed", "encryption-off", "key-renewal-unfinished",
   ]
 
   @Test func theDaemonRefusesExactlyTheExamplesThatAreToBeRefused() throws {
