@@ -217,7 +217,7 @@ extension PlainClusterTests {
         n=0; until grep -qsE 'stage: (staged|prepared|written)' /var/lib/corosync-edit/entries/*/entry; do
           n=$((n + 1)); [ $n -lt 20000 ] || exit 1
         done
-        pkill -STOP --ns $$ --nslist mnt -f '^[^ ]*/corosync-edit agent 2( --if-version .*)?$'
+        pkill -STOP --ns $$ --nslist mnt -f '^[^ ]*/corosync-edit agent [0-9]+( --if-version .*)?$'
         """
       let before = try lab.files()[0]
       // A new link needs a second or two to connect.

@@ -123,7 +123,7 @@ extension MovingClusterTests {
       try with(["ssh/sshrc": "seq 200; echo program; printf 'missing nothing'"]) {
         try shell("rm -rf /etc/corosync/qdevice/net/nssdb")
         let result = try lab.edit("qdevice", "setup", "qnetd", "--yes")
-        #expect(result.status == 0 && result.errors.contains("certificates made"), "\(result)")
+        #expect(result.status == 0 && result.errors.contains("make the certificates"), "\(result)")
         let removed = try lab.edit("qdevice", "remove", "--with-service", "--yes")
         #expect(removed.status == 0, "\(removed)")
       }
