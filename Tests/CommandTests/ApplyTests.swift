@@ -10,6 +10,36 @@ import Testing
     try bench.folder.write("candidate.conf", Bench.content(old, new))
   }
 
+  private func changedCandidate(version: Int) throws -> String {
+    try candidate("7\n    token: 3000", "\(version)\n    token: 5000")
+  }
+
+  @Test(arguments: ["", "    config_version: 1\n", "    config_version: 40\n"], ["-y", "--owned"])
+  func anotherVersionAloneIsNoChange(line: String, option: String) throws {
+    let path = try candidate("    config_version: 7\n", line)
+    let before = try bench.identity()
+    let result = try bench.run("apply", path, option, "--format", "json")
+    #expect(result.status == 0 && result.output.contains("\"unchanged\""), "\(result)")
+    #expect(try bench.identity() == before)
+  }
+
+  @Test func aFileForOneNodeBringsItsHigherVersion() throws {
+    let path = try candidate("config_version: 7", "config_version: 40")
+    #expect(try bench.run("apply", path, "-y", "--here").status == 0)
+    #expect(try bench.run("get", "totem.config_version").output == "40\n")
+  }
+
+  @Test(arguments: [1, 7, 40]) func ownedContentGetsTheNextVersionOnce(version: Int) throws {
+    let path = try changedCandidate(version: version)
+    try bench.folder.write("candidate.conf.base", "something else")
+    for _ in 1...2 {
+      let result = try bench.run("apply", path, "-y", "--owned")
+      #expect(result.status == 0, "\(result)")
+      #expect(try bench.text() == Bench.content("7\n    token: 3000", "8\n    token: 5000"))
+    }
+    #expect(try bench.history().count == 1)
+  }
+
   @Test func putsAGoodCandidateInPlaceAndRaisesItsVersion() throws {
     let path = try candidate("token: 3000", "token: 5000")
     let before = try CommandFile.identity(of: path)
@@ -30,7 +60,7 @@ import Testing
   }
 
   @Test func keepsAVersionThatThePersonRaisedFurther() throws {
-    let path = try candidate("config_version: 7", "config_version: 40")
+    let path = try changedCandidate(version: 40)
     #expect(try bench.run("apply", path, "-y").status == 0)
     #expect(try bench.run("get", "totem.config_version").output == "40\n")
   }
@@ -91,8 +121,9 @@ import Testing
   }
 
   @Test func refusesACandidateOfALowerVersion() throws {
-    let path = try candidate("config_version: 7", "config_version: 6")
+    let path = try changedCandidate(version: 6)
     try expectStale(try bench.run("apply", path, "-y"), showing: "--base")
+    try expectStale(try bench.run("apply", path, "-y"), showing: "add --owned")
   }
 
   /// The content from before the last change, with the version of then and with that of now.
@@ -112,7 +143,7 @@ import Testing
   }
 
   @Test func writesAStaleCandidateWhereThatIsForced() throws {
-    let path = try candidate("config_version: 7", "config_version: 6")
+    let path = try changedCandidate(version: 6)
     let result = try bench.run("apply", path, "-y", "--force", "base")
     #expect(result.status == 0, "\(result)")
     #expect(try bench.run("get", "totem.config_version").output == "8\n")

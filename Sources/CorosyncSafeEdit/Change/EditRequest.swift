@@ -18,6 +18,19 @@ public struct EditRequest: Sendable {
   /// The source of the new content.
   public let content: Content
 
+  /// The meaning of the `config_version` in a complete content.
+  package enum VersionRole: Sendable {
+    /// The version is a part of the content: a higher one is a change.
+    case content
+    /// The version tells if the content is older than the file, but is no change by itself.
+    case age
+    /// The version means nothing, and the content replaces all changes that others have made.
+    case ignored
+  }
+
+  /// The meaning of the `config_version` in the content of ``Content/candidate(_:base:)``.
+  package var versionRole = VersionRole.content
+
   /// True if the user sets `config_version`.
   var setsVersion: Bool {
     guard case .operations(let operations) = content else { return false }

@@ -22,6 +22,9 @@ struct ChangeRunner {
   /// meanwhile.
   var throwsStaleCandidates = false
 
+  /// The meaning of the `config_version` in a complete file.
+  var versionRole = EditRequest.VersionRole.content
+
   /// True if nodes may have different files before the change.
   var unifiesFiles = false
 
@@ -77,7 +80,8 @@ struct ChangeRunner {
         "--no-reload is not possible here: Proxmox VE loads the file on every node by itself; to "
           + "write another file: --output FILE")
     }
-    let request = EditRequest(content)
+    var request = EditRequest(content)
+    request.versionRole = versionRole
     let kept = source.map { ["the new content is in \($0)"] } ?? []
     let editor = editor(
       stoppedBy: signals

@@ -11,12 +11,14 @@ struct ApplyCommand: ChangingCommand {
     commandName: "apply", abstract: "Replace the live file with a prepared one.",
     discussion: """
       The prepared file, the candidate, is not changed. It is removed only if it is a copy that \
-      "edit" kept. The live file gets a config_version that is higher than all versions in use.
+      "edit" kept. The live file gets a config_version that is higher than all versions in use. \
+      A candidate that differs from the live file only in config_version, or has none, changes \
+      nothing.
 
       The candidate is refused if the live file was changed after the candidate was made from it. \
       To find this out, the live file is compared with the file of --base, or with CANDIDATE.base. \
       Without such a file, the versions are compared. --merge makes the candidate's changes in the \
-      live file, key by key, and keeps the changes of others.
+      live file, key by key, and keeps the changes of others. --owned drops them.
       """)
 
   @Argument(help: "The prepared file; - reads the standard input.", completion: .file())
@@ -31,6 +33,13 @@ struct ApplyCommand: ChangingCommand {
 
   @Flag(help: "Make the candidate's changes in the live file, and keep the changes of others.")
   var merge = false
+
+  @Flag(
+    help: """
+      A repository owns the content: replace all changes of others, and ignore the candidate's \
+      config_version.
+      """)
+  var owned = false
 
   @Option(
     help: ArgumentHelp(
@@ -49,6 +58,9 @@ struct ApplyCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
+    if owned, merge || base != nil {
+      throw ValidationError("--owned does not go with --merge and --base")
+    }
     if !merge, !(mine + theirs).isEmpty {
       throw ValidationError("--mine and --theirs need --merge")
     }
@@ -61,8 +73,9 @@ struct ApplyCommand: ChangingCommand {
     let workspace = try Workspace(files)
     var runner = ChangeRunner(workspace, change, output)
     runner.throwsStaleCandidates = true
+    runner.versionRole = owned ? .ignored : .age
     let bytes = try InputReader.read(candidate)
-    let base = try baseBytes(workspace)
+    let base = owned ? nil : try baseBytes(workspace)
     let source = candidate == "-" ? "standard input" : candidate
     do {
       if merge {
@@ -76,7 +89,7 @@ struct ApplyCommand: ChangingCommand {
       }
     } catch let error as SafeEditError {
       try runner.show(error, source)
-      if case .staleCandidate(let madeFrom, _, _) = error {
+      if !owned, case .staleCandidate(let madeFrom, _, _) = error {
         console.complain(advice(bytes, hasBase: base != nil, madeFrom: madeFrom, workspace))
       }
       throw error.exitStatus.code
@@ -125,11 +138,13 @@ struct ApplyCommand: ChangingCommand {
     _ candidate: [UInt8], hasBase: Bool, madeFrom base: [UInt8]?, _ workspace: Workspace
   ) -> [String] {
     var words = CommandLine.arguments.dropFirst() + ["--merge"]
+    let owning = "if a repository owns the content, and changes of others are to go: add --owned"
     if !hasBase {
       guard let change = changeAfter(base, candidate, workspace) else {
         return [
           "to keep both changes: add --merge, and --base with the file that the candidate was made "
-            + "from"
+            + "from",
+          owning,
         ]
       }
       words += ["--base", change.description]
@@ -137,7 +152,7 @@ struct ApplyCommand: ChangingCommand {
     return [
       "to keep both changes: \(command: "corosync-edit \(Array(words))")",
       "to drop what others changed: --force base",
-    ]
+    ] + (hasBase ? [] : [owning])
   }
 
   /// The change that replaced the content from which the candidate was made.

@@ -20,10 +20,20 @@ struct SetCommand: ChangingCommand {
       "A path and its value, or several PATH=VALUE.", valueName: "path=value"))
   var arguments: [String]
 
+  @Flag(help: "Write the values true and false in the key's own words, such as on, yes or 1.")
+  var booleans = false
+
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    let operations = try assignments()
+    var operations = try assignments()
+    do throws(EditError) {
+      for index in operations.indices where booleans {
+        operations[index] = try operations[index].translatingBoolean()
+      }
+    } catch {
+      throw ValidationError(error.description)
+    }
     let workspace = try Workspace(files)
     do {
       try ChangeRunner(workspace, change, output).run(.operations(operations))

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
@@ -81,6 +82,16 @@ extension ChangeOptions {
       return nil
     }
     return nodes.reach(for: console)
+  }
+}
+
+/// The option that lets a script repeat an addition or removal.
+struct IfNeededOption: ParsableArguments {
+  @Flag(name: .customLong("if-needed"), help: "Succeed without a change if it is so already.")
+  var isGiven = false
+
+  func applied(to operation: any OneTimeEdit) -> any EditOperation {
+    isGiven ? IfNeeded(operation) : operation
   }
 }
 

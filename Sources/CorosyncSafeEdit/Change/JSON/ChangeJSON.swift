@@ -34,6 +34,7 @@ extension JSONObject {
       // The `config_version` of the content that the file has now.
       "version": outcome.map(\.version) ?? oldVersion,
       "changes": plan.steps.map { JSONObject($0) },
+      "lines": LineDifference(from: edit.snapshot.bytes, to: edit.bytes).lines,
       "plan": JSONObject(plan, steps: PlanText(plan, from: edit.live, to: edit.candidate).steps),
       "findings": findings,
       "hazards": plan.hazards.map {
@@ -100,6 +101,8 @@ extension SeriesOutcome: Encodable {
       "result": name, "file": file.path, "purpose": series.purpose,
       // The number of steps that are already made in the file.
       "position": position, "steps": steps,
+      "lines": LineDifference(from: series.contents.first ?? [], to: series.contents.last ?? [])
+        .lines,
       "reasons": reasons,
       "warnings": warnings + self.steps.flatMap(\.warnings),
       "version": last?.version,

@@ -116,15 +116,35 @@ struct ChangePreparation: EditPart {
         throw .edit(error)
       }
     case .candidate(let bytes, let base):
-      let document = document(bytes)
-      if !mode.forced.contains("base") {
-        try StaleCandidateCheck(context: context).refuse(document, base: base, live, snapshot)
-      }
-      return document
+      return try content(ofCandidate: document(bytes), base, request.versionRole, live, snapshot)
     case .copy(let bytes): return document(bytes)
     case .restore(let id):
       return document(try rethrowing(store.journal.oldBytes(of: id)))
     }
+  }
+
+  /// Returns the live document if a candidate is no change of it, and otherwise the candidate.
+  private func content(
+    ofCandidate candidate: Document, _ base: [UInt8]?, _ role: EditRequest.VersionRole,
+    _ live: Configuration, _ snapshot: Snapshot
+  ) throws(SafeEditError) -> Document {
+    let own = Configuration(candidate)
+    // A file that is taken from node to node must bring its version, which all nodes need.
+    let bringsVersion =
+      role == .age && options.leavesOthers && own.configVersion ?? 0 > live.configVersion ?? 0
+    if role != .content, !bringsVersion, own.linesBesidesVersion == live.linesBesidesVersion,
+      live.configVersion != nil || live.index.pair(.configVersion) == nil
+    {
+      return live.document
+    }
+    if role == .ignored {
+      guard own.index.pair(.configVersion) != nil else { return candidate }
+      return try rethrowing(SetConfigVersion(0).apply(to: candidate), as: SafeEditError.edit)
+    }
+    if !mode.forced.contains("base") {
+      try StaleCandidateCheck(context: context).refuse(candidate, base: base, live, snapshot)
+    }
+    return candidate
   }
 
   /// Returns the document with a `config_version` above all in use; unchanged if the user has
@@ -149,5 +169,13 @@ struct ChangePreparation: EditPart {
     // If the value is not a number, the user has to correct it; the rules report it.
     if own == nil, DocumentIndex(document).pair(.configVersion) != nil { return document }
     return try rethrowing(SetConfigVersion.after(inUse).apply(to: document), as: SafeEditError.edit)
+  }
+}
+
+extension Configuration {
+  /// The lines of the file without the one that has `config_version`, wherever that is.
+  fileprivate var linesBesidesVersion: [ArraySlice<UInt8>] {
+    let version = index.pair(.configVersion)?.number
+    return document.lines.filter { $0.number != version }.map { document[$0.range] }
   }
 }

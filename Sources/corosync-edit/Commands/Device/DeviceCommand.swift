@@ -129,6 +129,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   @Flag(help: "Also stop corosync-qdevice on every node, and remove its certificates.")
   var withService = false
 
+  @OptionGroup var ifNeeded: IfNeededOption
   @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
@@ -137,13 +138,17 @@ struct DeviceRemoveCommand: ChangingCommand {
 
   func run() throws {
     let workspace = try Workspace(files)
+    let operation = RemoveDevice(restoringTwoNode: twoNode)
+    if ifNeeded.isGiven, !withService, operation.isMade(in: try workspace.configuration().index) {
+      return try ChangeRunner(workspace, change, output).run(.operations([IfNeeded(operation)]))
+    }
     // The host is known only while the device is in the file.
     let steps = DeviceInstructions(workspace)
     let services =
       withService && !change.dryRun ? try DeviceServices(workspace, change, output) : nil
     // An interrupted run may have removed the device from the file, but not stopped the services.
     let isGone = try withService && workspace.configuration().quorum.device == nil
-    let removal = isGone ? [] : [RemoveDevice(restoringTwoNode: twoNode)]
+    let removal = isGone ? [] : [operation]
     let left = try TwoNodesLeft(
       after: removal, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
     try ChangeRunner(workspace, change, output, beforehand: left?.notes ?? []).run(

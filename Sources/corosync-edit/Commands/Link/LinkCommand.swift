@@ -54,6 +54,7 @@ struct LinkAddCommand: ChangingCommand {
 
   @OptionGroup var addresses: AddressOptions
   @OptionGroup var settings: LinkSettingsOptions
+  @OptionGroup var ifNeeded: IfNeededOption
   @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
@@ -71,12 +72,12 @@ struct LinkAddCommand: ChangingCommand {
     let workspace = try Workspace(files)
     let (source, notes) = try addresses.source(workspace, change.nodes, console)
     let (link, settings, keepNames) = (link, settings.settings, addresses.keepNames)
-    let addition = DeferredEdit("add link \(link)") { index throws(EditError) in
+    let addition = DeferredEdit("add link \(link)") { [ifNeeded] index throws(EditError) in
       try settings.checkPings()
-      return try AddLink(
+      let addition = try AddLink(
         link, addresses: source.addresses(in: Configuration(index.document)), settings: settings,
-        allowsHostNames: keepNames
-      ).edits(in: index)
+        allowsHostNames: keepNames)
+      return try ifNeeded.applied(to: addition).edits(in: index)
     }
     try ChangeRunner(workspace, change, output, beforehand: notes).run(.operations([addition]))
   }
@@ -89,10 +90,12 @@ struct LinkRemoveCommand: ChangingCommand {
   @Argument(help: "The number of the link.")
   var link: LinkNumber
 
+  @OptionGroup var ifNeeded: IfNeededOption
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    try ChangeRunner(Workspace(files), change, output).run(.operations([RemoveLink(link)]))
+    try ChangeRunner(Workspace(files), change, output)
+      .run(.operations([ifNeeded.applied(to: RemoveLink(link))]))
   }
 }
 

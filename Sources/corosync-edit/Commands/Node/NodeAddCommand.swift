@@ -54,6 +54,7 @@ struct NodeAddCommand: ChangingCommand {
   @Flag(help: "Write host names to the file, not their addresses.")
   var keepNames = false
 
+  @OptionGroup var ifNeeded: IfNeededOption
   @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
@@ -76,6 +77,9 @@ struct NodeAddCommand: ChangingCommand {
     let addition = AddNode(
       name: name, id: nodeid.map { NodeID(rawValue: $0) }, addresses: addresses, votes: votes,
       formerIDs: try former(in: workspace), allowsHostNames: keepNames)
+    if ifNeeded.isGiven, try isDone(addition, in: workspace) {
+      return try ChangeRunner(workspace, change, output).run(.operations([IfNeeded(addition)]))
+    }
     if change.output == nil, let proxmox = ProxmoxNodeAdvice(workspace) {
       throw proxmox.refusalToAdd(addition)
     }
@@ -107,6 +111,13 @@ struct NodeAddCommand: ChangingCommand {
       .addNode(node), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(node))
     try reporter.show(try reporter.run(prepared))
     steps.printAfterJoining(name)
+  }
+
+  /// True if the file has the node, and the node is a member if it was to be started.
+  private func isDone(_ node: AddNode, in workspace: Workspace) throws -> Bool {
+    let live = try workspace.configuration()
+    guard node.isMade(in: live.index) else { return false }
+    return try !start || workspace.clusterState()?.joinedIDs.contains(live.nodeID(of: name)) == true
   }
 
   /// The ids of all nodes that the running cluster has seen.

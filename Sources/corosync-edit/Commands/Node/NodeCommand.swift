@@ -53,20 +53,25 @@ struct NodeRemoveCommand: ChangingCommand {
   @Flag(help: "Rename corosync.conf and the key file on the removed machine, to end in .removed.")
   var withFiles = false
 
+  @OptionGroup var ifNeeded: IfNeededOption
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
     let workspace = try Workspace(files)
     let steps = NodeInstructions(workspace, change, output)
-    let labels = node.map { steps.label(of: $0) }
+    let (live, isOptional) = (try workspace.configuration(), ifNeeded.isGiven)
+    let present = node.filter { !isOptional || !live.lacksNode($0) }
+    let labels = present.map { steps.label(of: $0) }
     var runner = ChangeRunner(workspace, change, output)
     runner.adviceWithoutQuorum = try advice(workspace, besides: labels)
     let removals = node.map { name in
-      DeferredEdit("remove node \(name)") { [last = node.last] index throws(EditError) in
-        try RemoveNode(Configuration(index.document).nodeID(of: name), settingTwoNode: name == last)
-          .edits(in: index)
+      DeferredEdit("remove node \(name)") { [last = present.last] index throws(EditError) in
+        let file = Configuration(index.document)
+        if isOptional, file.lacksNode(name) { return [] }
+        return try RemoveNode(file.nodeID(of: name), settingTwoNode: name == last).edits(in: index)
       }
     }
+    if present.isEmpty { return try runner.run(.operations(removals)) }
     runner.beforehand =
       (ProxmoxNodeAdvice(workspace)?.beforeRemoving(labels) ?? [])
       + (try TwoNodesLeft(

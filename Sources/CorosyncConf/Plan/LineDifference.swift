@@ -1,7 +1,5 @@
-import CorosyncConf
-
 /// The lines in which two contents of a file differ, as text without secrets.
-struct LineDifference {
+package struct LineDifference {
   /// A line of one of the contents, or of both.
   private struct Row {
     /// `-` for a removed line, `+` for a new one, and a blank for one that stays.
@@ -21,7 +19,7 @@ struct LineDifference {
   private let rows: [Row]
   private let secrets: (old: Secrets, new: Secrets)
 
-  init(from old: [UInt8], to new: [UInt8]) {
+  package init(from old: [UInt8], to new: [UInt8]) {
     secrets = (Secrets(in: old), Secrets(in: new))
     let (old, new) = (Self.lines(of: old), Self.lines(of: new))
     let (removed, added) = Self.changes(old, new)
@@ -67,7 +65,7 @@ struct LineDifference {
   }
 
   /// The lines that differ, with their numbers: `+ 12:     token: 5000`; empty for equal contents.
-  var lines: [String] {
+  package var lines: [String] {
     rows.filter { $0.sign != " " }.map {
       "\($0.sign) \($0.sign == "-" ? $0.old : $0.new): \(text(of: $0))"
     }
@@ -83,7 +81,7 @@ struct LineDifference {
   }
 
   /// The difference in the format of `diff -u`; empty for equal contents.
-  func unified(path: String) -> [String] {
+  package func unified(path: String) -> [String] {
     let context = 3
     let changed = rows.indices.filter { rows[$0].sign != " " }
     if changed.isEmpty { return [] }
