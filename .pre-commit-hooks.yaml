@@ -3,8 +3,12 @@
 # These use the corosync-edit in PATH.
 - id: corosync-edit-lint
   name: lint corosync.conf
-  description: Finds mistakes in corosync.conf files.
-  entry: corosync-edit lint --quiet --base HEAD
+  description: Finds mistakes in corosync.conf files, and dangerous changes of them.
+  # pre-commit sets the two variables with --from-ref and --to-ref, and before a push.
+  entry: &lint >-
+    sh -c 'exec corosync-edit lint --quiet
+    --base "${PRE_COMMIT_FROM_REF:-HEAD}...${PRE_COMMIT_TO_REF:-HEAD}" "$@"' sh
+  require_serial: true
   language: system
   files: (^|/)([^/]+\.)?corosync\.conf(\.[a-z0-9]+)?$
 
@@ -15,11 +19,12 @@
   language: system
   files: (^|/)([^/]+\.)?corosync\.conf$
 
-# These use the wheel that you name in additional_dependencies; see Documentation/ci.md.
+# These use the wheel that you name in additional_dependencies; see Examples/ci/pre-commit-config.yaml.
 - id: corosync-edit-lint-wheel
   name: lint corosync.conf
-  description: Finds mistakes in corosync.conf files.
-  entry: corosync-edit lint --quiet --base HEAD
+  description: Finds mistakes in corosync.conf files, and dangerous changes of them.
+  entry: *lint
+  require_serial: true
   language: python
   files: (^|/)([^/]+\.)?corosync\.conf(\.[a-z0-9]+)?$
 

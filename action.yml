@@ -1,8 +1,8 @@
 # Finds mistakes in the corosync.conf files of a repository with GitHub Actions. This needs no corosync.
-# Examples/ci/lint-github-workflow.yml shows how to use it.
+# Examples/ci/github-workflow.yml shows how to use it.
 
 name: Lint corosync.conf
-description: Finds mistakes in corosync.conf files, and shows them at their lines in the pull request.
+description: Finds mistakes in corosync.conf files and dangerous changes of them, and shows them at their lines in the pull request.
 
 inputs:
   paths:
@@ -42,16 +42,27 @@ runs:
         docker build --file "$GITHUB_ACTION_PATH/Examples/ci/Containerfile" \
           --output ~/.cache/corosync-edit "$GITHUB_ACTION_PATH"
 
-    # In a pull request, this also checks that config_version rose in each changed file.
     - name: Lint
       shell: bash
       env:
         PROGRAM: ${{ inputs.program }}
         PATHS: ${{ inputs.paths }}
         OPTIONS: ${{ inputs.options }}
-        BASE: ${{ github.event.pull_request.base.sha }}
+        # The target of a pull request; on the default branch the commit before the push; else that branch.
+        BASE: >-
+          ${{ github.base_ref
+          || github.ref_name == github.event.repository.default_branch && github.event.before
+          || github.event.repository.default_branch }}
       run: |
-        [[ -z $BASE ]] || git cat-file -e "$BASE" 2>/dev/null || git fetch --quiet --depth 1 origin "$BASE"
+        if [[ $BASE =~ ^0*$ ]]; then
+          base=HEAD
+        elif [[ $(git rev-parse --is-shallow-repository) == true ]]; then
+          # The merge base can be anywhere in the history.
+          git fetch --quiet --no-tags --unshallow origin "$BASE"
+          base=$(git rev-parse FETCH_HEAD)
+        else
+          base=$(git rev-parse --verify --quiet "origin/$BASE") || base=$BASE
+        fi
         # OPTIONS and PATHS have no quotes, so that the shell splits them into words.
         "${PROGRAM:-$HOME/.cache/corosync-edit/corosync-edit}" lint --format github \
-          ${BASE:+--base "$BASE"} $OPTIONS -- $PATHS
+          --base "$base" $OPTIONS -- $PATHS

@@ -1,61 +1,57 @@
-# Checks the corosync.conf files of a repository with GitLab CI. This needs no corosync.
+# Finds mistakes in the corosync.conf files of a repository with GitLab CI, and changes that a running
+# cluster would refuse or not survive. The merge request shows them as code quality and as failed tests.
 #
-# 1. Set COROSYNC_EDIT_REPOSITORY below to the address of corosync-edit's repository.
-# 2. Put your files into clusters/NAME/corosync.conf, or change the paths below.
+# 1. Copy this file to .gitlab-ci.yml, or add its content to yours.
+# 2. Set COROSYNC_EDIT_REPOSITORY to the address of corosync-edit's repository.
 #
-# The first run builds the programs. Later runs take them from the cache.
-
-stages: [build, check]
+# The first run builds the program. Later runs take it from the cache.
 
 variables:
   COROSYNC_EDIT_REPOSITORY: https://example.org/corosync-edit.git
   COROSYNC_EDIT_VERSION: main
 
+.on-changes:
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+
 build-corosync-edit:
+  extends: .on-changes
   stage: build
   image: swift:6.3-bookworm
   cache:
     key: corosync-edit-$COROSYNC_EDIT_VERSION
-    paths: [bin/]
+    paths: [.tools/]
   script:
     - |
-      if [ ! -x bin/corosync-edit ]; then
+      if [ ! -x .tools/corosync-edit ]; then
         git clone --depth 1 --branch "$COROSYNC_EDIT_VERSION" "$COROSYNC_EDIT_REPOSITORY" source
-        cd source
-        build="swift build -c release --disable-default-traits --static-swift-stdlib -Xswiftc -static-executable"
-        $build --product corosync-edit
-        $build --product check-file
-        mkdir -p ../bin
-        cp .build/release/corosync-edit .build/release/check-file ../bin/
+        swift build --package-path source -c release --disable-default-traits --static-swift-stdlib \
+          -Xswiftc -static-executable --product corosync-edit
+        install -D source/.build/release/corosync-edit .tools/corosync-edit
       fi
   artifacts:
-    paths: [bin/]
+    paths: [.tools/]
 
-# Fails if a file has an error, such as a value out of range or two nodes with the same id.
-check-files:
-  stage: check
-  image: debian:12-slim
-  script:
-    - bin/check-file --corosync 3.1.7 clusters/*/corosync.conf
-
-# Fails if a file changed, but its config_version did not rise. With such a file, some nodes can keep
-# the old content, and nobody notices. Then shows what the merge request changes, and fails if corosync
-# would refuse the change when it reloads the file.
-check-changes:
-  stage: check
-  image: debian:12
-  rules:
-    - if: $CI_MERGE_REQUEST_DIFF_BASE_SHA
+lint-corosync:
+  extends: .on-changes
+  stage: test
+  # Any image with git will do.
+  image: buildpack-deps:bookworm-scm
   variables:
-    # Fetch all revisions, because the file is compared with an older one.
+    # Fetch all revisions, because the files are compared with an older one.
     GIT_DEPTH: 0
   script:
-    - apt-get -qq update && apt-get -qq install --no-install-recommends git
     - git config --global --add safe.directory "$PWD"
-    - bin/corosync-edit lint --base "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --select config-version-not-raised clusters/*/corosync.conf
-    - |
-      for file in clusters/*/corosync.conf; do
-        git show "$CI_MERGE_REQUEST_DIFF_BASE_SHA:$file" >before.conf 2>/dev/null || continue
-        echo "== $file"
-        bin/corosync-edit apply "$file" --file before.conf --corosync 3.1.7 --dry-run
-      done
+    # The start of the merge request, or else the commit before the push; zeros mean that there is none.
+    - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-$CI_COMMIT_BEFORE_SHA}}
+    - case $base in *[!0]*) ;; *) base=HEAD ;; esac
+    - .tools/corosync-edit lint --base "$base" --format gitlab . >code-quality.json || true
+    - .tools/corosync-edit lint --base "$base" --format junit . >junit.xml || true
+    # This command decides if the job fails.
+    - .tools/corosync-edit lint --base "$base" .
+  artifacts:
+    when: always
+    reports:
+      codequality: code-quality.json
+      junit: junit.xml

@@ -2,110 +2,197 @@ import Glibc
 import TestSupport
 import Testing
 
-/// The CI files for other repositories, as far as one machine can test them.
-struct CITests {
-  private let folder: CommandFolder
-  private let bad = "totem {\n\tversion: 2\n\tconfig_version: 1\n\ttokne: 5000\n}\n"
+/// The action, the GitLab job and the hooks, run on real histories of git.
+@Suite(.slow, .serialized, .ownThread) struct CITests {
+  private static let raise = "s/config_version: 1/config_version: 2/"
+  private static let move = "s/10.0.0.2/10.9.0.2/"
+  private static let accept = "/10.9.0.2/i # corosync-edit: ignore link-address-changed new rack"
+  private static let tune = "s/^  version: 2/&\\n  token: 5000/"
 
-  /// Makes a repository with one commit, and a file with a misspelt key.
-  init() throws {
-    folder = try CommandFolder()
-    try folder.makeFolder("bin")
-    let program = try CommandProcess.path(ofProduct: "corosync-edit")
-    guard symlink(program, folder["bin/corosync-edit"]) == 0 else {
-      throw CommandFailure("cannot link the program: errno \(errno)")
+  private func expect(
+    _ result: CommandResult, finds text: String?, sourceLocation: SourceLocation = #_sourceLocation
+  ) {
+    #expect(result.status == (text == nil ? 0 : 1), "\(result)", sourceLocation: sourceLocation)
+    guard let text else { return }
+    #expect(result.output.contains(text), "\(result)", sourceLocation: sourceLocation)
+  }
+
+  @Test(arguments: Pipeline.System.installed)
+  func `a new address is red until a comment accepts it`(_ system: Pipeline.System) throws {
+    let pipeline = try Pipeline(system)
+    try pipeline.edit("\(Self.raise); \(Self.move)")
+    let red = try pipeline.run()
+    expect(red, finds: "corosync-edit apply \(Pipeline.file) --in-steps")
+    #expect(red.output.contains(system == .action ? "line=18," : "corosync.conf:18:"), "\(red)")
+    if system == .gitLab {
+      try pipeline.require("grep -q link-address-changed code-quality.json")
+      try pipeline.require("grep -q link-address-changed junit.xml")
     }
-    try folder.makeFolder("files")
-    try folder.write("files/corosync.conf", bad)
-    #expect(try run(Self.commit).status == 0)
+    try pipeline.edit(Self.accept)
+    expect(try pipeline.run(), finds: nil)
   }
 
-  private static let commit =
-    "git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a"
-
-  private func run(_ script: String, _ variables: [String: String] = [:]) throws -> CommandResult {
-    var environment = CommandProcess.plainEnvironment
-    environment["PATH"] = "\(folder["bin"]):\(environment["PATH"] ?? ""):\(Self.extraPath)"
-    environment["HOME"] = folder.path
-    return try CommandProcess.run(
-      ["/bin/bash", "-c", "cd \(folder["files"]) && \(script)"],
-      environment: environment.merging(variables) { $1 })
+  @Test(arguments: Pipeline.System.installed)
+  func `another nodeid or port is red`(_ system: Pipeline.System) throws {
+    let pipeline = try Pipeline(system)
+    try pipeline.edit("\(Self.raise); s/nodeid: 3/nodeid: 9/")
+    try pipeline.edit("s/^  version: 2/&\\n  interface {\\nlinknumber: 0\\nmcastport: 6000\\n}/")
+    let result = try pipeline.run()
+    expect(result, finds: "node-id-changed")
+    expect(result, finds: "link-port-changed")
   }
 
-  /// Folders with programs that Debian does not have; see CONTRIBUTING.md.
-  private static let extraPath = getenv("COROSYNC_EDIT_CI_TOOLS").map { String(cString: $0) } ?? ""
+  @Test(arguments: Pipeline.System.installed)
+  func `a push is compared with the commit before it`(_ system: Pipeline.System) throws {
+    let pipeline = try Pipeline(system)
+    let before = try pipeline.require("git rev-parse HEAD", in: "server")
+    try pipeline.edit("\(Self.raise); \(Self.move)")
+    try pipeline.commit("echo >README")
+    try pipeline.clone()
+    expect(try pipeline.runInClone(since: before), finds: "link-address-changed")
+    if system == .hooks { return }
+    expect(try pipeline.runInClone(since: String(repeating: "0", count: 40)), finds: nil)
+  }
 
-  private static func has(_ program: String) -> Bool {
-    (extraPath.split(separator: ":") + ["/usr/bin", "/usr/local/bin"]).contains {
-      access("\($0)/\(program)", X_OK) == 0
+  @Test(arguments: Pipeline.System.installed)
+  func `later changes of main are not blamed on the branch`(_ system: Pipeline.System) throws {
+    let pipeline = try Pipeline(system)
+    try pipeline.edit("s/config_version: 1/config_version: 5/; \(Self.tune)")
+    try pipeline.commit("git checkout -q main")
+    try pipeline.edit("\(Self.raise); \(Self.move)")
+    expect(try pipeline.run(), finds: nil)
+    // GitLab names only the merge base.
+    if system == .gitLab { return }
+    try pipeline.edit("s/config_version: 2/config_version: 5/")
+    expect(try pipeline.run(), finds: "config_version 5 is not higher than 5")
+  }
+
+  @Test(arguments: Pipeline.System.installed)
+  func `a moved folder is followed`(_ system: Pipeline.System) throws {
+    let pipeline = try Pipeline(
+      system, content: goodFile.replacing("_version: 1", with: "_version: 7"))
+    try pipeline.commit("git mv clusters/one clusters/berlin")
+    expect(try pipeline.run(), finds: nil)
+    try pipeline.commit("sed -i 's/_version: 7/_version: 3/' clusters/berlin/corosync.conf")
+    expect(try pipeline.run(), finds: "config_version 3 is not higher than 7")
+    // Another cluster takes the place of a removed one.
+    try pipeline.commit("sed -i 's/example/other/; s/10.0.0/10.5.0/' clusters/berlin/corosync.conf")
+    expect(try pipeline.run(), finds: nil)
+  }
+
+  @Test(arguments: Pipeline.System.installed)
+  func `a file that never had a version needs none`(_ system: Pipeline.System) throws {
+    let pipeline = try Pipeline(
+      system, content: goodFile.replacing("  config_version: 1\n", with: ""))
+    try pipeline.edit(Self.tune)
+    expect(try pipeline.run(), finds: nil)
+  }
+
+  @Test(arguments: Pipeline.System.installed)
+  func `a new layout needs no version, and a forgotten one is repaired`(_ system: Pipeline.System)
+    throws
+  {
+    let pipeline = try Pipeline(system)
+    try pipeline.commit("corosync-edit fmt \(Pipeline.file) && ! git diff --quiet")
+    expect(try pipeline.run(), finds: nil)
+    try pipeline.edit("s/^.version: 2/&\\n\\ttoken: 5000/")
+    expect(try pipeline.run(), finds: "config-version-not-raised")
+    try pipeline.commit("corosync-edit lint --base main --fix --unsafe .")
+    expect(try pipeline.run(), finds: nil)
+  }
+
+  /// Types the command at the end of an error.
+  private func follow(_ result: CommandResult, in pipeline: Pipeline) throws {
+    let advice = (result.output + result.errors).firstMatch(of: /; run: (git .*)/)
+    #expect(result.status != 0, "\(result)")
+    try pipeline.require(String(try #require(advice, "\(result)").1))
+  }
+
+  /// The action fetches the history itself, and pre-commit needs it before it starts a hook.
+  @Test func `a shallow clone says what to fetch`() throws {
+    let pipeline = try Pipeline(.gitLab)
+    try pipeline.edit("\(Self.raise); \(Self.move)")
+    try pipeline.clone("--depth 1")
+    try follow(try pipeline.runInClone(), in: pipeline)
+    expect(try pipeline.runInClone(), finds: "link-address-changed")
+    // This clone has both branches, but not their merge base.
+    try pipeline.clone("--depth 1 --no-single-branch")
+    let lint = "corosync-edit lint --base origin/main ."
+    try follow(try pipeline.shell(lint), in: pipeline)
+    expect(try pipeline.shell(lint), finds: "link-address-changed")
+  }
+
+  @Test(arguments: Pipeline.System.installed)
+  func `a partial clone without its server says what to fetch`(_ system: Pipeline.System) throws {
+    let pipeline = try Pipeline(system)
+    let before = try pipeline.require("git rev-parse HEAD", in: "server")
+    try pipeline.edit("\(Self.raise); \(Self.move)")
+    try pipeline.clone("--filter blob:none")
+    try pipeline.require("mv server away", in: ".")
+    let failure = try pipeline.runInClone(since: before)
+    try pipeline.require("mv away server", in: ".")
+    try follow(failure, in: pipeline)
+    try pipeline.require("mv server away", in: ".")
+    expect(try pipeline.runInClone(since: before), finds: "link-address-changed")
+  }
+
+  @Test func `ranges mean what they mean to git diff`() throws {
+    let pipeline = try Pipeline(.action)
+    try pipeline.commit("echo >README")
+    try pipeline.commit("git checkout -q main")
+    try pipeline.edit("\(Self.raise); \(Self.move)")
+    try pipeline.clone("")
+    let lint = { try pipeline.shell("corosync-edit lint --base \($0 as String) .") }
+    for base in ["origin/main", "origin/main...", "origin/main...topic"] {
+      expect(try lint(base), finds: nil)
     }
+    for base in ["origin/main..", "origin/main..topic"] {
+      expect(try lint(base), finds: "link-address-changed")
+    }
+    #expect(try lint("main").errors.contains("write \"origin/main\""))
+    try follow(try lint("topic...origin/main"), in: pipeline)
+    expect(try lint("topic...origin/main"), finds: "link-address-changed")
   }
 
-  /// The script of a step in action.yml.
-  private func step(_ name: String) throws -> String {
-    let reader = """
-      import sys, yaml
-      steps = yaml.safe_load(open(sys.argv[1]))["runs"]["steps"]
-      print(next(step["run"] for step in steps if step.get("name") == sys.argv[2]))
-      """
-    let file = Repository.path("action.yml")
-    let result = try CommandProcess.run(["/usr/bin/python3", "-c", reader, file, name])
-    #expect(result.status == 0, "\(result)")
-    return result.output
-  }
-
-  @Test func `the action shows findings at their lines`() throws {
-    let commit = try run("git rev-parse HEAD").lines.first ?? ""
-    try folder.write("files/corosync.conf", "\(bad)quorum {\n}\n")
-    let run = try run(
-      step("Lint"),
-      [
-        "PROGRAM": folder["bin/corosync-edit"], "PATHS": ".", "OPTIONS": "--corosync 3.1.7",
-        "BASE": commit,
-      ])
-    #expect(run.status == 1, "\(run)")
-    #expect(run.output.contains("::warning file=corosync.conf,line=4,"), "\(run)")
-    #expect(run.output.contains("title=config-version-not-raised"), "\(run)")
+  @Test(.enabled(if: Pipeline.System.installed.contains(.hooks), "pre-commit is not installed"))
+  func `both hooks run before a commit`() throws {
+    let pipeline = try Pipeline(.hooks)
+    try pipeline.clone()
+    try pipeline.require(
+      "cp ../hooks.yaml .pre-commit-config.yaml && git add .pre-commit-config.yaml && pre-commit install"
+    )
+    let all = try pipeline.shell("pre-commit run --all-files")
+    #expect(all.output.contains(/format corosync.conf\.+Failed/), "\(all)")
+    #expect(all.output.contains(/lint corosync.conf\.+Passed/), "\(all)")
+    try pipeline.require("git commit -qam layout")
+    let refused = try pipeline.shell(
+      "sed -i '\(Self.move)' \(Pipeline.file); git commit -qam move 2>&1")
+    expect(refused, finds: "link-address-changed")
   }
 
   @Test func `the action tells changed sources apart`() throws {
-    try folder.makeFolder("files/Sources")
-    for (name, text) in [("Package.swift", "a"), ("Sources/b.swift", "b")] {
-      try folder.write("files/\(name)", text)
-    }
-    let variables = ["GITHUB_ACTION_PATH": folder["files"], "GITHUB_OUTPUT": folder["output"]]
-    let script = try step("Tell the sources apart")
-    #expect(try run(script, variables).status == 0)
-    try folder.write("files/Sources/b.swift", "c")
-    #expect(try run(script, variables).status == 0)
-    let digests = try CommandFile.text(folder["output"]).split(separator: "\n")
+    let pipeline = try Pipeline(.action)
+    let step =
+      "GITHUB_ACTION_PATH=. GITHUB_OUTPUT=output\n\(try Pipeline.step("Tell the sources apart"))"
+    try pipeline.require(
+      "mkdir Sources; touch Package.swift Sources/b\n\(step)\necho c >Sources/b\n\(step)", in: ".")
+    let digests = try CommandFile.text(pipeline.folder["output"]).split(separator: "\n")
     #expect(digests.count == 2 && digests[0] != digests[1])
     #expect(digests.allSatisfy { $0.wholeMatch(of: /digest=[0-9a-f]{64}/) != nil })
   }
 
-  @Test(.enabled(if: has("pre-commit"), "pre-commit is not installed"))
-  func `the hooks run in pre-commit`() throws {
-    // The hooks need no other file of this repository.
-    try folder.makeFolder("hooks")
-    let hooks = try Repository.text(".pre-commit-hooks.yaml")
-    try folder.write("hooks/.pre-commit-hooks.yaml", hooks)
-    #expect(try run("cd ../hooks && \(Self.commit)").status == 0)
-    let hook = try run("pre-commit try-repo ../hooks corosync-edit-lint --all-files")
-    #expect(hook.status == 1, "\(hook)")
-    #expect(hook.output.contains("key \"tokne\" is unknown"), "\(hook)")
-  }
+  private static let validator = Repository.path(".build-tools/bin/check-jsonschema")
 
   @Test(
-    .enabled(if: has("check-jsonschema"), "check-jsonschema is not installed"),
+    .enabled(if: access(validator, X_OK) == 0, ".ci/check-scripts installs check-jsonschema"),
     arguments: [
       ("github-workflows", "Examples/ci/github-workflow.yml"),
-      ("github-workflows", "Examples/ci/lint-github-workflow.yml"),
-      ("gitlab-ci", "Examples/ci/gitlab-ci.yml"), ("gitlab-ci", "Examples/ci/lint-gitlab-ci.yml"),
-      ("github-actions", "action.yml"),
+      ("gitlab-ci", "Examples/ci/gitlab-ci.yml"), ("github-actions", "action.yml"),
     ])
   func `the file has its service's form`(_ schema: String, _ file: String) throws {
-    let path = Repository.path(file)
-    let result = try run("check-jsonschema --builtin-schema vendor.\(schema) \(path)")
+    let result = try CommandProcess.run([
+      Self.validator, "--builtin-schema", "vendor.\(schema)", Repository.path(file),
+    ])
     #expect(result.status == 0, "\(result)")
   }
 }

@@ -277,7 +277,7 @@ extension QuorumCluster {
   ///
   /// Before the change the cluster ran with `old`. `state` is the report of one node from that
   /// time; nil means that all nodes ran.
-  init(loading new: Configuration, over old: Configuration, seen state: ClusterState?) {
+  package init(loading new: Configuration, over old: Configuration, seen state: ClusterState?) {
     let (before, after) = (QuorumSettings(old), QuorumSettings(new))
     self = state.map { QuorumCluster(before, seen: $0) } ?? .running(before)
     let wereQuorate = before.members.indices.map { nodes[$0]?.isQuorate ?? false }

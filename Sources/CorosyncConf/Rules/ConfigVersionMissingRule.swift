@@ -1,8 +1,8 @@
 enum ConfigVersionMissingRule: Rule {
   static let ids: [RuleID] = ["config-version-missing"]
+  static let severity = Diagnostic.Severity.error
   static let explanation = RuleExplanation(
-    finds: "A config_version that is missing or 0, with --for proxmox or in a file that replaces "
-      + "another one.",
+    finds: "A config_version that is missing or 0, with --for proxmox.",
     why: "Nodes with different contents of the file then join each other unnoticed, and Proxmox VE "
       + "does not distribute such a file at all. You can't see whether a member has loaded a "
       + "change.",
@@ -13,19 +13,17 @@ enum ConfigVersionMissingRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     // Tools other than Proxmox VE write no `config_version`. If the old file had one and the new
     // file lost it, another rule reports that.
-    let isProxmox = subject.options.profile == .proxmox
-    guard isProxmox || subject.base != nil, subject.base?.totem.configVersion?.value ?? 0 == 0
+    guard subject.options.profile == .proxmox, subject.base?.totem.configVersion?.value ?? 0 == 0
     else { return [] }
-    let severity = isProxmox ? Diagnostic.Severity.error : .warning
     guard let version = subject.totem.configVersion else {
       if subject.hasValue(at: .configVersion) { return [] }
       return oneFinding(
-        severity, at: subject.place(ofSection: "totem"),
+        at: subject.place(ofSection: "totem"),
         "\"config_version\" is missing in section \"totem\"; add one that is higher than before")
     }
     if version.value > 0 { return [] }
     return oneFinding(
-      severity, at: version.range,
+      at: version.range,
       "config_version 0 counts as none; write a number that is higher than before")
   }
 }

@@ -1,6 +1,7 @@
 enum ConfigVersionNotRaisedRule: Rule {
   static let ids: [RuleID] = ["config-version-not-raised"]
   static let severity = Diagnostic.Severity.error
+  static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "A changed file whose config_version was not raised, or was removed; a missing one "
       + "counts as 0.",
@@ -20,13 +21,24 @@ enum ConfigVersionNotRaisedRule: Rule {
       if old == 0 || subject.hasValue(at: .configVersion) { return [] }
       return oneFinding(
         at: subject.place(ofSection: "totem"),
-        "\"config_version\" is missing; write a higher one than \(old), that of the file it replaces"
-      )
+        "\"config_version\" is missing; write a higher one than \(old), that of the file it replaces",
+        fixIts: raising(above: old, subject))
     }
     guard new.value <= old else { return [] }
     return oneFinding(
       at: new.range,
-      "config_version \(new.value) is not higher than \(old), that of the file it replaces; raise it"
-    )
+      "config_version \(new.value) is not higher than \(old), that of the file it replaces; raise it",
+      fixIts: raising(above: old, subject))
+  }
+
+  /// The repair is not safe: a low version can also mean that the file was made from an old one.
+  private static func raising(above old: UInt64, _ subject: RuleSubject) -> [Diagnostic.FixIt] {
+    guard let next = try? SetConfigVersion.after([old]),
+      let edits = try? next.edits(in: subject.configuration.index)
+    else { return [] }
+    return [
+      Diagnostic.FixIt(
+        "write config_version \(next.version)", isSafe: false, changesMap: true, edits: edits)
+    ]
   }
 }

@@ -144,7 +144,9 @@ extension CheckedFile {
 extension LintSource {
   /// Returns the same file with other content.
   public func replacing(_ bytes: [UInt8]) -> LintSource {
-    LintSource(name: name, identity: identity, bytes: bytes, base: base)
+    var source = LintSource(name: name, identity: identity, bytes: bytes, base: base)
+    source.target = target
+    return source
   }
 }
 

@@ -36,7 +36,7 @@ public struct Linter: Sendable {
   ///
   /// - Parameters:
   ///   - paths: Files and folders; `-` is the standard input.
-  ///   - base: A revision of git, or a file, with the older content: `config_version` must rise.
+  ///   - base: A revision of git, or a file, with the older content; the change is checked too.
   ///   - baselineFile: A file with known findings, instead of ``baseline``. If it does not exist, it
   ///     is created with all current findings.
   /// - Returns: The reports about all files.
@@ -77,7 +77,8 @@ public struct Linter: Sendable {
 
   /// Checks a file that was already read as a configuration.
   func check(_ configuration: Configuration, _ source: LintSource) -> CheckedFile {
-    let base = source.base.map { Configuration(Document($0, release: options.release)) }
+    let change = FileChange(source, as: configuration, options.rules)
+    let base = change?.versionBase
     let rules = options.daemonOnly ? RuleSet.daemonOnly : rules
     let all = rules.check(configuration, replacing: base, options: options.rules)
     let isDraft = all.contains(where: \.rule.isAboutWholeText)
@@ -89,6 +90,7 @@ public struct Linter: Sendable {
       }
     }
     if !options.daemonOnly, !isDraft {
+      kept += change?.findings(besides: all) ?? []
       kept += suppressions.complaints(idle: idleRules(hasBase: base != nil), ruleNames)
         .withRepairsThatFit(configuration.document).withAllowedRepairs(in: configuration.document)
       kept = kept.sortedByPosition()
@@ -111,12 +113,14 @@ public struct Linter: Sendable {
   /// Returns the rules that can't find anything because a profile or an older file is missing.
   private func idleRules(hasBase: Bool) -> Set<RuleID> {
     let profile = options.rules.profile
-    var idle: Set<RuleID> = hasBase ? [] : ["config-version-not-raised"]
+    // A comment that accepts a change stays in the file after the change is merged.
+    var idle = Set(ChangeRule.all.map(\.id))
+    if !hasBase { idle.insert("config-version-not-raised") }
     if profile?.guide == nil { idle.insert("differs-from-guide") }
     if profile == nil || profile?.guide != nil { idle.insert("read-differently") }
     if profile != .proxmox {
       idle.formUnion(["link-without-interface", "fenced-while-forming", "two-node-on-proxmox"])
-      if !hasBase { idle.insert("config-version-missing") }
+      idle.insert("config-version-missing")
     }
     return idle
   }
@@ -135,6 +139,9 @@ public struct LintSource: Sendable {
 
   /// The older content that `bytes` replaces; nil if there is none.
   public let base: [UInt8]?
+
+  /// The content in the branch into which the change from ``base`` goes; nil if it is ``base``.
+  var target: [UInt8]?
 
   /// Creates a source; `base` is the older content that `bytes` replaces, if there is any.
   public init(name: String, identity: String? = nil, bytes: [UInt8], base: [UInt8]? = nil) {
@@ -201,9 +208,10 @@ public enum LintRules {
   /// The name of findings about a suppression that suppresses nothing.
   public static let unusedSuppression: RuleID = "unused-suppression"
 
-  /// All names: those of the rules for one file, of the rules between files, and of linting itself.
+  /// All names: those of the rules for one file, between files and for changes, and of linting itself.
   public static let ids: [RuleID] =
-    RuleSet.standard.ids + CrossFileRules.ids + [OldReleaseFinding.id, unusedSuppression]
+    RuleSet.standard.ids + CrossFileRules.ids + ChangeRule.all.map(\.id)
+    + [OldReleaseFinding.id, unusedSuppression]
 
   /// Returns true if a finding can have this name.
   public static func isKnown(_ id: RuleID) -> Bool { known.contains(id) }

@@ -72,6 +72,16 @@ struct SuppressionList: Sendable {
     }
   }
 
+  /// Finds the suppressions whose text is in a document more often than in its former content.
+  init(_ document: Document, addedSince former: Document) {
+    self.init(document)
+    var surplus: [ArraySlice<UInt8>: Int] = [:]
+    for own in suppressions { surplus[document[own.range], default: 0] += 1 }
+    for old in SuppressionList(former).suppressions { surplus[former[old.range], default: 0] -= 1 }
+    let isAdded = suppressions.map { surplus[document[$0.range], default: 0] > 0 }
+    byLine = byLine.mapValues { $0.filter { isAdded[$0] } }
+  }
+
   /// Returns true if a finding is suppressed, and marks the suppression as used.
   mutating func suppress(_ finding: Diagnostic, in document: Document) -> Bool {
     guard !suppressions.isEmpty else { return false }

@@ -119,7 +119,7 @@ struct FieldMistakeTests {
     }
     #expect(rules(nil).isEmpty && rules(.pcs).isEmpty && rules(.crmsh).isEmpty)
     #expect(rules(.proxmox) == ["config-version-missing"])
-    #expect(rules(nil, over: text) == ["config-version-missing"])
+    #expect(rules(nil, over: text).isEmpty)
     #expect(rules(nil, over: goodFile) == ["config-version-not-raised"])
   }
 

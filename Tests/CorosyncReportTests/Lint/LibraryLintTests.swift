@@ -57,7 +57,7 @@ struct LibraryLintTests {
     #expect(try linter.lint(paths: [file], baselineFile: baseline).isClean)
     try bench.write("corosync.conf", goodFile.replacing("10.0.0.3", with: "10.0.0.4"))
     let result = try linter.lint(paths: [file], base: "HEAD", baselineFile: baseline)
-    #expect(result.findings.map(\.rule) == ["config-version-not-raised"])
+    #expect(result.findings.map(\.rule) == ["config-version-not-raised", "link-address-changed"])
   }
 
   @Test func `what can't be read is not clean`() throws {

@@ -108,7 +108,7 @@ struct ExamplesTests {
     #expect(verdict.status == 0, "\(verdict)")
   }
 
-  @Test(arguments: ["Examples/ci/gitlab-ci.yml", "Examples/ci/github-workflow.yml"])
+  @Test(arguments: ["Examples/ci/gitlab-ci.yml", "Examples/ci/Containerfile"])
   func `the CI files build products that the package has`(_ path: String) throws {
     let manifest = try Repository.text("Package.swift")
     let products = try Repository.text(path).matches(of: /--product ([a-z-]+)/)

@@ -25,7 +25,7 @@ enum RulesManual {
       """
     let groups = RulesPage.groups.map { group in
       ".Ss \(group.title)\n.Bl -tag -width Ds\n"
-        + RulesPage.rules(of: group.stages).map(item).joined() + ".El\n"
+        + group.rules.map(item).joined() + ".El\n"
     }
     return head + groups.joined()
       + ".Sh SEE ALSO\n.Xr corosync-edit 8 ,\n.Xr corosync-edit-lint 8\n"
@@ -65,15 +65,19 @@ enum RulesManual {
 
 /// The page with all rules of `lint`, grouped by how corosync reacts to such a file.
 enum RulesPage {
-  /// The groups, the most harmful first, each with the values of `daemon` that belong to it.
-  static let groups: [(stages: Set<String?>, title: String)] = [
-    (["parse"], "corosync can't read the file"),
-    (["reload", "test", "start"], "corosync refuses to load the file or to start"),
-    ([nil], "corosync takes the file, and does not do what was meant"),
+  /// The groups, the most harmful first, each with its rules.
+  static let groups: [(rules: [RuleDescription], title: String)] = [
+    (rules(of: ["parse"]), "corosync can't read the file"),
+    (rules(of: ["reload", "test", "start"]), "corosync refuses to load the file or to start"),
+    (rules(of: [nil]), "corosync takes the file, and does not do what was meant"),
+    (ChangeRule.all.compactMap { RuleDescription($0.id) }, "lint --base finds a dangerous change"),
   ]
 
-  static func rules(of stages: Set<String?>) -> [RuleDescription] {
-    RuleDescription.all.filter { stages.contains($0.daemon) }
+  /// The rules about files whose `daemon` is one of `stages`.
+  private static func rules(of stages: Set<String?>) -> [RuleDescription] {
+    RuleDescription.all.filter {
+      stages.contains($0.daemon) && ChangeRule[RuleID(rawValue: $0.rule)] == nil
+    }
   }
 
   static var text: String {
@@ -86,7 +90,7 @@ enum RulesPage {
       """
     return head
       + groups.map { group in
-        "\n## \(group.title)\n" + rules(of: group.stages).map(section).joined()
+        "\n## \(group.title)\n" + group.rules.map(section).joined()
       }.joined()
   }
 
@@ -97,7 +101,7 @@ enum RulesPage {
       + (more.isEmpty ? "" : "\n\(more.joined(separator: " "))\n")
   }
 
-  private static let inOrder = groups.flatMap { rules(of: $0.stages) }
+  private static let inOrder = groups.flatMap(\.rules)
 
   /// The effect of a mistake, or a link to the first rule with the same effect.
   private static func effect(of rule: RuleDescription) -> String? {

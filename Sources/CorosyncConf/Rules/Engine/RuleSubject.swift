@@ -188,7 +188,7 @@ extension Configuration {
   ///
   /// The place is the name of the first section with that path, or the start of the file if there
   /// is no such section.
-  func place(ofSection path: String) -> Range<Int> {
+  package func place(ofSection path: String) -> Range<Int> {
     index.sections(path).first.map { document.sections[$0].name } ?? 0..<0
   }
 }

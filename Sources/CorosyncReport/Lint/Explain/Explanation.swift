@@ -122,6 +122,10 @@ public struct RuleDescription: Sendable, Encodable {
       fix = "Remove the comment, or put it right above the line of the finding."
       (daemon, example, source) = (nil, nil, nil)
       repair = RuleRepair.keepsMap.rawValue
+    } else if let change = ChangeRule[id] {
+      (severity, finds, fix) = (change.severity.rawValue, change.finds, change.fix)
+      (daemon, why, example, source) = (nil, nil, nil, nil)
+      repair = RuleRepair.byHand.rawValue
     } else if let text = CrossFileRules.explanation(of: id) {
       severity = "warning"
       finds = text

@@ -16,7 +16,7 @@ package struct LintRun: Sendable {
   /// The linter whose options apply unless a settings file changes them.
   private var standard: Linter
   private let settings: SettingsFinder
-  private let base: FormerFileContents?
+  private let base: LintBase?
 
   /// The baseline that has to be written; nil if there is none, or if it stays.
   private var newBaselineFile: String?
@@ -37,7 +37,7 @@ package struct LintRun: Sendable {
       standard.baseline = updatesBaseline ? nil : stored
       if standard.baseline == nil { newBaselineFile = baselineFile }
     }
-    self.base = try base.map { try FormerFileContents($0) }
+    self.base = try base.map { try LintBase($0) }
   }
 
   /// Lints the files at the paths; calls `progress` with the numbers of finished and of all files.
@@ -86,9 +86,9 @@ package struct LintRun: Sendable {
   private func source(_ file: String) throws -> LintSource {
     var path = settings.absolute(FilePath(file))
     _ = path.removePrefix(home)
-    return LintSource(
-      name: file, identity: file == "-" ? file : path.string,
-      bytes: try InputReader.content(of: file), base: try base?.content(for: file))
+    let (identity, bytes) = (file == "-" ? file : path.string, try InputReader.content(of: file))
+    return try base?.source(file, identity: identity, bytes: bytes)
+      ?? LintSource(name: file, identity: identity, bytes: bytes)
   }
 
   private func check(_ file: String) -> (FileReport, FileRepair?) {

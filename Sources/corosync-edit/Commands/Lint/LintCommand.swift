@@ -40,7 +40,12 @@ struct LintCommand: PrintingCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Compare with this revision of the repository, or this file: config_version must rise.",
+      "Also check the change since this revision of the repository, or since this file.",
+      discussion: """
+        Finds changes that a reload refuses or that endanger the cluster, and a config_version \
+        that did not rise. For a revision and for A...B, the files are compared with the merge \
+        base; for A..B with A itself.
+        """,
       valueName: "rev-or-file"))
   var base: String?
 

@@ -1,0 +1,107 @@
+import CorosyncConf
+import CorosyncStore
+import Glibc
+import SystemPackage
+
+/// A repository of git with checked-out files.
+struct GitRepository: Sendable {
+  /// The folder with the files.
+  let top: FilePath
+
+  /// Finds the repository of a file; `path` is absolute and has no symbolic links.
+  init(around path: FilePath) throws(InputError) {
+    // git is asked last, because in a hook it takes any folder for the top one.
+    var folder = path
+    while folder.removeLastComponent() {
+      if access(folder.appending(".git").string, F_OK) == 0 {
+        top = folder
+        return
+      }
+    }
+    let answer = try Self.run(["rev-parse", "--show-toplevel"], in: path.removingLastComponent())
+    guard answer.isSuccess, let line = answer.text.lastLine else {
+      throw InputError("there is no such file, and no repository\(answer.gitReason)")
+    }
+    top = FilePath(line)
+  }
+
+  /// Runs git; throws only if it can't be run.
+  func run(_ arguments: String...) throws(InputError) -> Program.Result {
+    try Self.run(arguments, in: top)
+  }
+
+  /// Returns the id of the commit with a name; nil if there is none.
+  func commit(_ name: String) throws(InputError) -> String? {
+    let answer = try run("rev-parse", "--verify", "--quiet", "--end-of-options", "\(name)^{commit}")
+    // git ends with 128 if it can't use the repository, for example that of another user.
+    if answer.status == 128 { throw InputError("git can't read the repository\(answer.gitReason)") }
+    return answer.isSuccess ? answer.text.lastLine : nil
+  }
+
+  /// Returns the ids of the regular files in a commit, by their paths.
+  func files(in commit: String) throws(InputError) -> [String: String] {
+    var files: [String: String] = [:]
+    for entry in try read("ls-tree", "-r", "-z", commit).split(separator: 0) {
+      // An entry is "MODE blob ID", a tab and the path.
+      guard entry.starts(with: "100".utf8), let tab = entry.firstIndex(of: .tab),
+        let id = entry[..<tab].split(separator: .space).last
+      else { continue }
+      files[String(decoding: entry[(tab + 1)...], as: UTF8.self)] =
+        String(decoding: id, as: UTF8.self)
+    }
+    return files
+  }
+
+  /// Returns the content of the file with an id.
+  func content(_ id: String) throws(InputError) -> [UInt8] { try read("cat-file", "blob", id) }
+
+  /// Returns the output of a command that reads objects, which a partial clone may lack.
+  private func read(_ arguments: String...) throws(InputError) -> [UInt8] {
+    let answer = try Self.run(arguments, in: top)
+    if answer.isSuccess { return answer.output }
+    guard let remote = try remote(),
+      try run("config", "--bool", "remote.\(remote).promisor").text.lastLine == "true"
+    else { throw InputError("git can't read its files\(answer.gitReason)") }
+    throw InputError(
+      "this partial clone lacks its files, and git could not fetch them; run: "
+        + "\(command: "git fetch --refetch --no-filter \(remote)")")
+  }
+
+  func isShallow() throws(InputError) -> Bool {
+    try run("rev-parse", "--is-shallow-repository").text.lastLine == "true"
+  }
+
+  /// Returns the remote from which the repository was cloned; nil if it has none.
+  func remote() throws(InputError) -> String? {
+    let names = try run("remote").text.split(separator: "\n").map(String.init)
+    return names.contains("origin") ? "origin" : names.first
+  }
+
+  /// Returns the end of a message that says how to get all branches with their whole history.
+  func adviceToFetch() throws(InputError) -> String {
+    guard let remote = try remote() else { return "" }
+    let options = try isShallow() ? ["--unshallow"] : []
+    let words = ["git", "fetch"] + options + [remote, "+refs/heads/*:refs/remotes/\(remote)/*"]
+    return "; run: \(ShellCommand(words: words))"
+  }
+
+  private static func run(
+    _ arguments: [String], in folder: FilePath
+  ) throws(InputError) -> Program.Result {
+    var git = Program("git", ["-C", folder.isEmpty ? "." : folder.string] + arguments, limit: 60)
+    // The list of files can be long.
+    git.outputLimit = 256 << 20
+    do {
+      return try git.run()
+    } catch {
+      throw InputError("cannot run git: \(error)")
+    }
+  }
+}
+
+extension Program.Result {
+  /// The first line of git's error output, in brackets; empty if there is none.
+  fileprivate var gitReason: String {
+    errors.split(separator: "\n").first.map { " (git: \(escaped(String($0))))" } ?? ""
+  }
+}

@@ -1,0 +1,111 @@
+import CorosyncConf
+import CorosyncStore
+import Synchronization
+import SystemPackage
+
+/// The files of a repository at the commit from which a change starts.
+///
+/// As for `git diff`, `A...B` means the merge base of A and B, and `A..B` means A itself. A single
+/// revision is `A...HEAD`. The new contents are always the files that are checked out.
+final class GitRevision: Sendable {
+  private let repository: GitRepository
+
+  /// The ids of the files at the start of the change, by their paths.
+  private let files: [String: String]
+
+  /// The ids of the files in the branch into which the change goes; empty if that has not moved on.
+  private let targetFiles: [String: String]
+
+  private let removed = Mutex<Result<RemovedFiles, InputError>?>(nil)
+
+  /// Finds the commit; throws an error that says what to fetch if the repository lacks it.
+  init(_ text: String, in repository: GitRepository) throws(InputError) {
+    self.repository = repository
+    let range = Self.sides(of: text)
+    // Before the first commit HEAD names a branch that does not exist yet, and every file is new.
+    if range.from == "HEAD", range.to == "HEAD", try repository.commit("HEAD") == nil {
+      (files, targetFiles) = ([:], [:])
+      return
+    }
+    let target = try Self.commit(range.from, in: repository)
+    let end = try Self.commit(range.to, in: repository)
+    if range.to != "HEAD", try !repository.run("merge-base", "--is-ancestor", end, "HEAD").isSuccess
+    {
+      throw InputError(
+        "lint reads the files that are checked out, and these are not from "
+          + "\"\(escaped(range.to))\"; run: \(command: "git checkout \(range.to)")")
+    }
+    let start = range.isDirect ? target : try Self.mergeBase(target, end, in: repository)
+    files = try repository.files(in: start)
+    targetFiles = start == target ? [:] : try repository.files(in: target)
+  }
+
+  /// Returns the former content of the file at an absolute path; nil if the file is new.
+  ///
+  /// `target` is the file's content in the branch into which the change goes, if it was changed both
+  /// there and here.
+  func contents(
+    of path: FilePath, now bytes: [UInt8]
+  ) throws(InputError) -> (base: [UInt8], target: [UInt8]?)? {
+    var relative = path
+    guard relative.removePrefix(repository.top) else { return nil }
+    let former =
+      files[relative.string] == nil
+      ? try removedFiles().formerPath(of: bytes) : relative.string
+    guard let former, let id = files[former] else { return nil }
+    let base = try content(id, of: former)
+    guard base != bytes, let other = targetFiles[former], other != id else { return (base, nil) }
+    return (base, try content(other, of: former))
+  }
+
+  private func content(_ id: String, of path: String) throws(InputError) -> [UInt8] {
+    let bytes = try repository.content(id)
+    guard FileSizeLimit.isExceeded(by: bytes) else { return bytes }
+    throw InputError("\"\(escaped(path))\" has \(FileSizeLimit.excess) there")
+  }
+
+  private func removedFiles() throws(InputError) -> RemovedFiles {
+    try removed.withLock { known in
+      let found =
+        known ?? Result { () throws(InputError) in try RemovedFiles(among: files, in: repository) }
+      known = found
+      return found
+    }.get()
+  }
+
+  private static func sides(of text: String) -> (from: String, to: String, isDirect: Bool) {
+    guard let dots = text.firstRange(of: "...") ?? text.firstRange(of: "..") else {
+      return (text, "HEAD", false)
+    }
+    let name = { (side: Substring) in side.isEmpty ? "HEAD" : String(side) }
+    return (name(text[..<dots.lowerBound]), name(text[dots.upperBound...]), text[dots] == "..")
+  }
+
+  private static func commit(
+    _ name: String, in repository: GitRepository
+  ) throws(InputError) -> String {
+    if let id = try repository.commit(name) { return id }
+    if let remote = try repository.remote(), try repository.commit("\(remote)/\(name)") != nil {
+      throw InputError("there is no such branch here; write \"\(escaped("\(remote)/\(name)"))\"")
+    }
+    let reason =
+      try repository.isShallow()
+      ? "this shallow clone has no revision \"\(escaped(name))\""
+      : "there is no such revision and no such file"
+    throw InputError(reason + (try repository.adviceToFetch()))
+  }
+
+  private static func mergeBase(
+    _ first: String, _ second: String, in repository: GitRepository
+  ) throws(InputError) -> String {
+    if first == second { return first }
+    let answer = try repository.run("merge-base", first, second)
+    if answer.isSuccess, let id = answer.text.lastLine { return id }
+    guard try repository.isShallow() else {
+      throw InputError(
+        "the histories have no common commit; to compare with the revision itself, write REVISION.."
+      )
+    }
+    throw InputError("this shallow clone lacks the merge base" + (try repository.adviceToFetch()))
+  }
+}
