@@ -1,8 +1,8 @@
-# Sets keys in the corosync.conf of many clusters. List one node of each cluster in the group "clusters". The
-# command on that node changes the file of all nodes and checks that they run it. If not, it restores the old file.
+# Sets keys in the corosync.conf of many clusters. List one node of each cluster in the group "clusters".
+# Documentation/ansible.md says how to install the module.
 #
-#   ansible-playbook -i inventory.yml corosync.yml --check    shows which clusters would change
-#   ansible-playbook -i inventory.yml corosync.yml            changes them, one after the other
+#   ansible-playbook -i inventory.yml corosync.yml --check --diff    shows what would change
+#   ansible-playbook -i inventory.yml corosync.yml                   changes one cluster after the other
 - name: Configure corosync clusters
   hosts: clusters
   serial: 1
@@ -10,11 +10,12 @@
   become: true
   tasks:
     - name: Set the keys
-      ansible.builtin.command:
-        argv: >-
-          {{ ['corosync-edit', 'set', '--yes', '--format', 'json']
-             + (['--dry-run'] if ansible_check_mode else [])
-             + (corosync_keys.items() | map('join', '=') | list) }}
-      check_mode: false
-      register: change
-      changed_when: (change.stdout | from_json).result != 'unchanged'
+      corosync_edit.cluster.config:
+        settings: "{{ corosync_keys }}"
+        restart: "{{ corosync_restart | default(false) }}"
+      register: corosync
+
+    - name: Name the nodes that wait for a restart
+      ansible.builtin.debug:
+        msg: "restart needed on {{ corosync.restart_needed | join(', ') }}; run with -e corosync_restart=true"
+      when: corosync.restart_needed | default([], true) | length > 0

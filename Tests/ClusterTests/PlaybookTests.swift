@@ -2,59 +2,116 @@ import TestSupport
 import Testing
 
 extension JobTests {
-  /// The Ansible example, run on two clusters.
+  /// The Ansible module, built and installed as its page says, and run on a cluster.
   struct PlaybookTests {
-    private static let playbook = Repository.path("Examples/ansible/corosync.yml")
-    private let clusters: [LabCluster]
-    private let inventory: String
+    private let cluster: LabCluster
     private let folder: CommandFolder
 
+    private static let templatePlaybook = """
+      - hosts: clusters
+        gather_facts: false
+        tasks:
+          - corosync_edit.cluster.config:
+              content: "{{ lookup('ansible.builtin.template', 'corosync.conf.j2') }}"
+
+      """
+
     init() throws {
-      clusters = [try LabCluster(["--ssh"]), try LabCluster(["--ssh"])]
+      cluster = try LabCluster(["--ssh"])
       folder = try CommandFolder()
-      var lines = ["clusters:", "  hosts:"]
-      for (number, cluster) in clusters.enumerated() {
-        try cluster.install()
-        // Both clusters have the same addresses, each in its own networks.
-        let words = cluster.prefix("dos").map { "'\($0)'" }.joined(separator: " ")
-        let ssh = try folder.write(
-          "ssh\(number)", "#!/bin/sh\nexec \(words) ssh \"$@\"\n", mode: 0o755)
-        lines.append(
-          "    cluster\(number): {ansible_host: 10.10.0.1, ansible_ssh_executable: \(ssh)}")
-      }
-      lines += ["  vars:", "    ansible_user: root", "    corosync_keys: {totem.token: 5432}", ""]
-      inventory = try folder.write("inventory.yml", lines.joined(separator: "\n"))
+      try cluster.install()
+      let words = cluster.prefix("dos").map { "'\($0)'" }.joined(separator: " ")
+      let ssh = try folder.write("ssh", "#!/bin/sh\nexec \(words) ssh \"$@\"\n", mode: 0o755)
+      try folder.write(
+        "inventory.yml",
+        """
+        clusters:
+          hosts:
+            one: {ansible_host: 10.10.0.1, ansible_ssh_executable: \(ssh), ansible_user: root}
+          vars:
+            ansible_python_interpreter: /usr/bin/python3
+            token: 5432
+            corosync_keys: {totem.netmtu: 1400, logging.debug: off, totem.token: null}
+
+        """)
+      let source = Repository.path("Packaging/ansible")
+      try ansible("ansible-galaxy", "collection", "build", source, "--output-path", folder.path)
+      try ansible("sh", "-c", "ansible-galaxy collection install ~/corosync_edit-cluster-*.tar.gz")
     }
 
-    /// Runs the playbook; returns the number of hosts that changed, and the output.
-    private func play(_ options: String...) throws -> (changed: Int, output: String) {
+    @discardableResult
+    private func ansible(_ words: String..., more: [String] = [], status: Int32 = 0) throws
+      -> String
+    {
       let variables = [
         "ANSIBLE_PIPELINING": "True", "ANSIBLE_SSH_ARGS": "-o ControlMaster=no",
-        "ANSIBLE_NOCOLOR": "1", "ANSIBLE_LOCAL_TEMP": folder["ansible"], "HOME": folder.path,
+        "ANSIBLE_NOCOLOR": "1", "ANSIBLE_HOME": folder["ansible"], "HOME": folder.path,
       ]
       let result = try CommandProcess.run(
-        ["ansible-playbook", "-i", inventory, Self.playbook] + options,
-        environment: CommandProcess.plainEnvironment.merging(variables) { $1 })
-      #expect(result.status == 0, "\(result)")
-      return (result.output.matches(of: /changed=1\b/).count, "\(result)")
+        words + more, environment: CommandProcess.plainEnvironment.merging(variables) { $1 },
+        within: .seconds(300))
+      try #require(result.status == status, "\(result)")
+      return result.output
     }
 
-    private func tokens() throws -> [Bool] {
-      try clusters.map { cluster in
-        try cluster.commonFile().contains("token: 5432\n")
+    /// Runs a playbook, expects that it reports a change or none, and returns its output.
+    @discardableResult
+    private func play(
+      _ playbook: String, _ options: String..., changes: Bool, status: Int32 = 0,
+      sourceLocation: SourceLocation = #_sourceLocation
+    ) throws -> String {
+      let output = try ansible(
+        "ansible-playbook", "-i", folder["inventory.yml"], playbook, more: options, status: status)
+      #expect(
+        output.contains("changed=\(changes ? 1 : 0) "), "\(output)", sourceLocation: sourceLocation)
+      return output
+    }
+
+    @Test func `a cluster follows a template and single keys, and is changed only once`() throws {
+      defer { cluster.takeDown() }
+      try followTemplate()
+      try followKeysWithRestart()
+    }
+
+    private func followTemplate() throws {
+      let before = try cluster.commonFile()
+      let template = before.replacing(/config_version: \d+/, with: "token: {{ token }}")
+      try folder.write("corosync.conf.j2", template)
+      let playbook = try folder.write("template.yml", Self.templatePlaybook)
+      let check = try play(playbook, "--check", "--diff", changes: true)
+      #expect(check.contains(/\n\+ \d+:\s+token: 5432\n/), "\(check)")
+      #expect(try cluster.commonFile() == before)
+      try play(playbook, changes: true)
+      let (after, reloads) = (try cluster.commonFile(), try cluster.reloads(of: "tres"))
+      #expect(after.contains("token: 5432\n") && reloads > 0)
+      try play(playbook, changes: false)
+      try play(playbook, "--check", changes: false)
+      let refusal = try play(playbook, "-e", "token=abc", changes: false, status: 2)
+      #expect(refusal.contains("value-out-of-range"), "\(refusal)")
+      #expect(try cluster.commonFile() == after && cluster.reloads(of: "tres") == reloads)
+    }
+
+    private func followKeysWithRestart() throws {
+      let playbook = Repository.path("Examples/ansible/corosync.yml")
+      let (waiting, restart) = ("restart needed on ", "--extra-vars=corosync_restart=true")
+      #expect(try play(playbook, "--check", changes: true).contains(waiting))
+      #expect(try play(playbook, changes: true).contains(waiting))
+      let (file, reloads) = (try cluster.commonFile(), try cluster.reloads(of: "tres"))
+      #expect(file.contains("debug: off\n") && !file.contains("token: 5432"))
+      #expect(try play(playbook, changes: false).contains(waiting))
+      try play(playbook, restart, "--check", changes: true)
+      #expect(try cluster.reloads(of: "tres") == reloads)
+      #expect(try cluster.value("totem.netmtu", on: "tres") == nil)
+
+      #expect(try !play(playbook, restart, changes: true).contains(waiting))
+      for node in ClusterTests.nodes {
+        #expect(try cluster.value("totem.netmtu", on: node) == "1400")
       }
-    }
-
-    @Test func bringsClustersToTheWantedStateOnce() throws {
-      defer { for cluster in clusters { cluster.takeDown() } }
-      let check = try play("--check")
-      #expect(check.changed == 2, "\(check)")
-      #expect(try tokens() == [false, false])
-      let first = try play()
-      #expect(first.changed == 2, "\(first)")
-      #expect(try tokens() == [true, true])
-      let second = try play()
-      #expect(second.changed == 0, "\(second)")
+      let joins = try cluster.joinCounts(on: "uno")
+      try play(playbook, restart, changes: false)
+      try play(playbook, restart, "--check", changes: false)
+      #expect(try cluster.commonFile() == file && cluster.reloads(of: "tres") == 0)
+      #expect(try cluster.joinCounts(on: "uno") == joins)
     }
   }
 }
