@@ -83,7 +83,8 @@ public struct HazardRuleSet: Sendable {
     SplitBrainRule.self, AllLinksReplacedRule.self, LastLinkRemovedRule.self,
     LastLinkOfNodeRemovedRule.self, WorkingLinkRemovedRule.self, LinkPortChangedRule.self,
     TransportChangedRule.self, EncryptionSwitchedRule.self, CryptoChangedRule.self,
-    LoadTestRule.self, KeyNotReadRule.self, VotesJumpRule.self,
+    LoadTestRule.self, KeyNotReadRule.self, VotesJumpRule.self, WatchdogTooShortRule.self,
+    SBDNeedsTieBreakerRule.self, AddressFloatsRule.self, ProxmoxNodeInUseRule.self,
   ])
 
   /// Returns these rules without those that have any of the ids.

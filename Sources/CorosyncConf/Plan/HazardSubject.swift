@@ -154,6 +154,15 @@ public struct HostFacts: Sendable, Hashable {
     /// The names under which the machine's Pacemaker knows nodes; nil if it does not run.
     package var namesInPacemaker: [NodeID: String]?
 
+    /// The addresses that Pacemaker moves between the nodes.
+    package var floatingAddresses: Set<IPAddress> = []
+
+    /// The watchdog that resets the machine if it has no quorum; nil if there is none.
+    package var watchdog: Watchdog?
+
+    /// The uses that Proxmox VE has for nodes, by their names.
+    package var usesInProxmox: [String: ProxmoxNodeUse] = [:]
+
     /// Creates a machine from its node id and the addresses of its interfaces.
     public init(node: NodeID, addresses: [IPAddress]) {
       self.node = node

@@ -191,7 +191,7 @@ public struct Restart: Sendable {
   }
 
   /// Returns the nodes whose restart leaves the others without quorum, after the reload.
-  private static func losers(
+  package static func losers(
     among nodes: [Node], from old: Configuration, to new: Configuration, cluster: ClusterState?
   ) -> [Node] {
     let running = QuorumCluster(loading: new, over: old, seen: cluster)

@@ -16,7 +16,9 @@ enum MemberRemovedRule: HazardRule {
       return hazard(
         "node '\(escaped(node.label))' is removed while corosync runs there, and goes on as a cluster "
           + "of its own",
-        advice: "stop corosync on '\(escaped(node.label))' first, then remove it")
+        advice:
+          "stop corosync on '\(escaped(node.label))' first, then remove it; \"node remove --stop\" does both"
+      )
     }
   }
 }

@@ -1,0 +1,35 @@
+/// Votes with which SBD without a disk resets both halves of a cluster, or neither.
+///
+/// Such an SBD resets the nodes that lose quorum, so exactly one half must keep it. The tie breaker
+/// is read only at a start, so it must be in the old file too. Source: sbd(8); the checks of pcs.
+enum SBDNeedsTieBreakerRule: HazardRule {
+  static let ids: [Hazard.ID] = ["sbd-needs-tie-breaker"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard subject.host?.machine?.watchdog?.owner == .sbd else { return [] }
+    let (old, new) = (QuorumSettings(subject.old), QuorumSettings(subject.new))
+    let advice =
+      "use a quorum device and no two_node, or first: corosync-edit quorum set auto_tie_breaker=1 "
+      + "wait_for_all=1 --restart"
+    if new.twoNode, !old.twoNode, new.tieBreaker == .off {
+      return [
+        hazard(
+          "with two_node, both nodes keep quorum when they are cut apart, so SBD without a disk "
+            + "resets neither, and both run all resources", advice: advice)
+      ]
+    }
+    var running = new
+    if old.tieBreaker == .off { running.tieBreaker = .off }
+    guard canTie(running), !canTie(old) else { return [] }
+    return [
+      hazard(
+        "if the \(new.members.count) nodes split in halves, both lose quorum, and SBD without a "
+          + "disk resets all of them", advice: advice)
+    ]
+  }
+
+  private static func canTie(_ settings: QuorumSettings) -> Bool {
+    settings.members.count.isMultiple(of: 2) && settings.device == nil
+      && settings.tieBreaker == .off
+  }
+}
