@@ -37,7 +37,8 @@ struct CorosyncEditCommand: ParsableCommand {
     version: releaseAndCommit,
     subcommands: [
       GetCommand.self, SetCommand.self, UnsetCommand.self, EditCommand.self, ApplyCommand.self,
-      ReloadCommand.self, StatusCommand.self, VerifyCommand.self, DoctorCommand.self,
+      ReloadCommand.self, RestartCommand.self, StatusCommand.self, VerifyCommand.self,
+      DoctorCommand.self,
       HistoryCommand.self,
       RestoreCommand.self, RecoverCommand.self, ConfirmCommand.self, RollbackCommand.self,
       SyncCommand.self, AgentCommand.self, GuardCommand.self, RelayCommand.self,

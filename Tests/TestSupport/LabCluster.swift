@@ -11,6 +11,9 @@ public final class LabCluster: Sendable {
   /// The reason why no lab with a quorum device can run here; nil if one can.
   public static let deviceObstacle = obstacle(to: ["--qnetd"])
 
+  /// The reason why no lab with Pacemaker can run here; nil if one can.
+  public static let pacemakerObstacle = obstacle(to: ["--pacemaker"])
+
   private static func obstacle(to options: [String]) -> String? {
     guard TestRun.hasDaemons else { return "this run starts no daemons" }
     do {

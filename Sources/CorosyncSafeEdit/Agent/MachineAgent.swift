@@ -83,6 +83,12 @@ package struct MachineAgent {
     case .closeRecord: try folder.clear()
     case .service(let service, let action): try perform(action, service)
     case .device(let task): return .output(Data(try machine.perform(task)))
+    case .pacemaker(let task): try machine.perform(task)
+    case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
+    case .readPendingRestart:
+      let editor = try live().editor(EditOptions(), observer: SilentObserver())
+      return .output(try JSONEncoder().encode(editor.pendingRestart()))
+    case .checkFile(let file): try check(Array(file))
     case .readKey(let path):
       guard let key = try files.contentIfPresent(of: FilePath(path)) else {
         throw NodeRefusal("it has no key file \(redacted(path))")
@@ -126,8 +132,16 @@ package struct MachineAgent {
     do {
       try machine.perform(action, service)
     } catch  where service == .corosync && action == .start {
-      let objection = machine.objection(to: machine.report().bytes, in: state.path) { _ in nil }
-      throw objection.map { NodeRefusal($0.message) } ?? error
+      try check(machine.report().bytes)
+      throw error
+    }
+  }
+
+  /// Throws the reason why the machine's corosync would not start with a content.
+  private func check(_ bytes: [UInt8]) throws {
+    try state.prepare()
+    if let objection = machine.objection(to: bytes, in: state.path, advice: { _ in nil }) {
+      throw NodeRefusal(objection.message)
     }
   }
 

@@ -93,7 +93,7 @@ public struct EditOptions: Sendable {
 
   /// The names that ``forced`` accepts.
   ///
-  /// They are the names of the cluster checks, the hazards and the rules, without rules about files
+  /// They are the names of the checks of the cluster and of what runs on it, the hazards and the rules, without rules about files
   /// that the daemon can't read. There are also `base` for a candidate that is older than the file,
   /// `hard-links` for a file with several names, and `daemon-refuses` for objections of a node's
   /// own corosync.
@@ -101,6 +101,7 @@ public struct EditOptions: Sendable {
     let rules = RuleSet.standard.rules.filter { $0.stage != .parse }.flatMap { $0.ids }
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
+      .union(Workloads.Check.allCases.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue)).union(
         ["base", "hard-links", DaemonFileCheck.name])
   }

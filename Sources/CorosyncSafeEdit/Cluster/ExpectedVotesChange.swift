@@ -31,7 +31,8 @@ package struct ExpectedVotesChange {
     self.votes = votes < status.totalVotes ? votes : max(votes, status.rescue.leastExpected)
     let members = try runtime.state(within: Self.limit).joinedIDs
     check = ExpectedVotesCheck(
-      self.votes, status: status, members: members, settings: QuorumSettings(configuration))
+      self.votes, status: status, members: members, settings: QuorumSettings(configuration),
+      manager: Workloads.manager(in: MachineFiles()))
   }
 
   package var isDone: Bool {

@@ -5,6 +5,7 @@ import CorosyncRuntime
 /// The check of a new number of expected votes against the running cluster.
 package struct ExpectedVotesCheck {
   package static let otherPartition = "other-partition"
+  package static let workloadsElsewhere = "workloads-elsewhere"
 
   package let objections: [Objection]
 
@@ -17,8 +18,10 @@ package struct ExpectedVotesCheck {
   /// The consequences that the change has even if there are no objections, one clause each.
   package let risks: [String]
 
+  /// `manager` names the program that starts the workloads of absent nodes; nil if there is none.
   init(
-    _ votes: UInt32, status: QuorumStatus, members: Set<NodeID>, settings: QuorumSettings
+    _ votes: UInt32, status: QuorumStatus, members: Set<NodeID>, settings: QuorumSettings,
+    manager: String?
   ) {
     let names = NodeAndGroupNames(settings)
     let away = settings.ids.subtracting(members).sorted()
@@ -59,6 +62,13 @@ package struct ExpectedVotesCheck {
           id: Self.otherPartition,
           message: "\(names.list(away)) can be quorate without this part: they have "
             + "\(counted(competingPartition.votes, "vote")) and need \(competingPartition.quorum); if they still run, both parts act",
+          isForcible: true))
+    }
+    if let manager, !away.isEmpty, !status.isQuorate {
+      objections.append(
+        Objection(
+          id: Self.workloadsElsewhere,
+          message: "with quorum, \(manager) starts here what \(names.list(away)) may still run",
           isForcible: true))
     }
     self.objections = objections

@@ -137,7 +137,8 @@ extension Verification.Failure {
     case .keyDiffers(let key):
       "corosync runs a different value of \"\(name(key))\" than the file has"
     case .keyWaits(let key):
-      "corosync uses the file's \"\(name(key))\" only after a restart, on each node"
+      "corosync uses the file's \"\(name(key))\" only after a restart; \"corosync-edit restart "
+        + "--if-needed\" makes it"
     case .keyNotInFile(let key):
       "corosync runs with \"\(name(key))\", which the file does not have; \"corosync-edit reload\" "
         + "removes it"

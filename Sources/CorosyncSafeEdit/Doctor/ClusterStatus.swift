@@ -18,6 +18,12 @@ package struct ClusterStatus {
   /// The nodes that could not be asked for ``joinCheck``.
   package private(set) var notAsked: [UnreachableNode] = []
 
+  /// The members that were asked, and whose corosync needs a restart to use the file.
+  package private(set) var restartNeeded: [String] = []
+
+  /// The programs that run on top of this node's corosync, in a few words each.
+  package let workloads: [String]
+
   /// The names of nodes that the running cluster still lists and the file no longer has.
   package let removedNames: [NodeID: String]
 
@@ -31,8 +37,15 @@ package struct ClusterStatus {
     self.cluster = cluster
     running = cluster.state.map { Running($0, cluster.configuration) }
     removedNames = editor.removedNames(in: cluster)
+    workloads = running == nil ? [] : Workloads.here().descriptions
+    if let own = cluster.configuration.node(cluster.state?.localNode),
+      try editor.pendingRestart() != nil
+    {
+      restartNeeded = [own.label]
+    }
     if asksMembers {
       let (others, missing) = try editor.otherNodes()
+      restartNeeded += others.filter { $0.sight?.needsRestart == true }.map(\.label)
       let file = try rethrowing(editor.store.read()).bytes
       nodes = others.map { ReportedNode($0, besides: file) } + missing.map { ReportedNode($0) }
     }
@@ -53,6 +66,7 @@ package struct ClusterStatus {
       "running": running?.json.adding(["linksWithoutAddress": links]), "reason": cluster.reason,
       "nodes": nodes, "taskBeforeUpgrade": cluster.configuration.taskBeforeUpgrade,
       "problems": joinCheck?.problems, "commands": joinCheck?.commands,
+      "restartNeeded": restartNeeded, "workloads": workloads,
     ]
   }
 }

@@ -49,6 +49,13 @@ public struct VerifyReport: Sendable, Encodable {
   /// True if there are no ``problems``.
   public var isVerified: Bool { problems.isEmpty }
 
+  /// The members that were asked, and whose corosync needs a restart to use the file.
+  public var restartNeeded: [String] {
+    let own = running.configuration.node(running.state.localNode)?.label
+    return (running.needsRestart ? [own ?? "nodeid \(running.state.localNode)"] : [])
+      + others.filter { $0.sight?.needsRestart == true }.map(\.label)
+  }
+
   /// True if the cluster has no quorum or a node is away.
   package var isCritical: Bool { running.state.quorum?.isQuorate == false || !running.away.isEmpty }
 
@@ -68,6 +75,7 @@ public struct VerifyReport: Sendable, Encodable {
     let json: JSONObject = [
       "verified": isVerified, "file": path, "configVersion": running.verification.version,
       "failures": problems.map(\.description), "notAsked": notAsked.map(\.label),
+      "restartNeeded": restartNeeded,
       "members": running.state.members.map { MemberJSON($0, in: running.configuration) },
     ]
     try json.encode(to: encoder)

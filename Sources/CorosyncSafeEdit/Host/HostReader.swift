@@ -20,6 +20,9 @@ public struct HostReader: Sendable {
 
   /// Returns this machine's nodeid and addresses; nil if it is not a node of the running cluster.
   public var machine: @Sendable () -> HostFacts.Machine?
+
+  /// Returns the time since 1970 at which the daemon started; nil if that is not known.
+  var daemonStart: @Sendable () -> Duration? = { nil }
 }
 
 extension HostReader {
@@ -73,9 +76,14 @@ extension HostReader {
         var machine = node().map {
           HostFacts.Machine(node: $0, addresses: NetworkInterfaces.addresses())
         }
-        machine?.namesInPacemaker = Pacemaker.here()?.runningNames
+        guard machine != nil else { return nil }
+        let (pacemaker, files) = (Pacemaker.here(), MachineFiles())
+        machine?.namesInPacemaker = pacemaker?.runningNames
+        machine?.floatingAddresses = pacemaker?.floatingAddresses ?? []
+        machine?.watchdog = Watchdog(in: files)
+        machine?.usesInProxmox = ProxmoxNodeUse.all(in: files)
         return machine
-      })
+      }, daemonStart: { Daemon.find().flatMap { ProcessStart(of: $0.processID) }?.time })
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {

@@ -30,6 +30,11 @@ package struct ServiceControl: Codable, Sendable, Hashable, CustomStringConverti
   package let name: String
 
   package static let corosync = ServiceControl("corosync")
+  static let device = ServiceControl("corosync-qdevice")
+  static let pacemaker = ServiceControl("pacemaker")
+
+  /// corosync and the services that need it, in the order in which they are stopped.
+  static let stack: [ServiceControl] = [.pacemaker, .device, .corosync]
 
   package init(_ name: String) { self.name = name }
 

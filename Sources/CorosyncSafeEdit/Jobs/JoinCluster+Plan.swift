@@ -4,7 +4,7 @@ import FoundationEssentials
 
 extension ClusterJob {
   /// Adds a node to the file, gives its machine the file and the key, and starts corosync there, now
-  /// and at every boot.
+  /// and at every boot; also Pacemaker, if the members run it.
   ///
   /// If the machine runs a cluster without other nodes, that is stopped first. If the node has no
   /// id, it gets one that the running cluster has never seen.
@@ -84,17 +84,14 @@ extension JoinCluster {
     return plan
   }
 
-  /// Returns the cluster after the nodes have finished or undone an interrupted change.
+  /// Returns the cluster that the machine joins.
   private static func settledCluster(
     _ context: JobContext
   ) throws(StepFailure) -> (live: Configuration, state: ClusterState) {
-    let editor = try context.editor()
-    guard !editor.store.isOfProxmox else {
+    guard try !context.editor().store.isOfProxmox else {
       throw StepFailure("on Proxmox VE a machine joins by itself, with \"pvecm add\"")
     }
-    try refusing(editor.awaitOpenChange())
-    try refusing(editor.refuseDuringSeries())
-    return try context.cluster()
+    return try context.settledCluster()
   }
 
   /// Returns a node from the file, or from the journal if the same command has removed the node and
@@ -153,8 +150,8 @@ extension JoinCluster {
   private static func plan(
     _ documents: [Document], newcomer: String?, cluster: Configuration, _ context: JobContext
   ) throws(StepFailure) -> JobPlan {
-    let states = try context.states(of: context.newcomers, services: services)
-    let job = JoinCluster(
+    let states = try context.states(of: context.newcomers, services: ServiceControl.stack)
+    var job = JoinCluster(
       contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
       former: ServiceStatesBeforeJob(states))
     let key = try job.files(context).key
@@ -179,6 +176,19 @@ extension JoinCluster {
     notes.append(
       "\(list(names)) \(names.count == 1 ? "gets" : "get") the file and the key, and corosync is "
         + "started there, now and at boot")
+    let isCarried = try context.states(of: context.members, services: [.pacemaker])
+      .contains { $0.state[.pacemaker].isRunning }
+    // In a new cluster, the job only starts again what it has stopped.
+    let wanted = states.filter { newcomer == nil ? $0.state[.pacemaker].isRunning : isCarried }
+    for (machine, state) in wanted {
+      let name = escaped(machine.name)
+      if state[.pacemaker].isInstalled {
+        job.pacemakers = (job.pacemakers ?? []) + [machine.name]
+        notes.append("Pacemaker is started on \(name), with the cluster's key")
+      } else {
+        notes.append("warning: the members run Pacemaker, and it is not installed on \(name)")
+      }
+    }
     return JobPlan(job: job, notes: notes)
   }
 }

@@ -1,13 +1,11 @@
 import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
+import SystemPackage
 
 /// The job that makes machines members of a cluster: a running one, or a new one of them alone.
 struct JoinCluster: Job {
   static let name = "join"
-
-  /// The services that are stopped on a machine, in this order.
-  static let services = [.device, ServiceControl("pacemaker"), .corosync]
 
   /// The members' file before the job and after each of its changes, or the file of a new cluster.
   let contents: [Data]
@@ -15,6 +13,9 @@ struct JoinCluster: Job {
   /// The name of the machine that joins a running cluster; nil for a new cluster.
   let newcomer: String?
   let former: ServiceStatesBeforeJob
+
+  /// The names of the new machines on which Pacemaker is started in the end; nil for none.
+  var pacemakers: [String]?
 
   var steps: [any JobStep] {
     let joining: [any JobStep] = [
@@ -29,21 +30,20 @@ struct JoinCluster: Job {
     return [adding] + joining + [ConfirmChange(title: "keep \(name) in the file"), enabling]
   }
 
+  // Once Pacemaker runs on a machine, it may have resources there.
+  var finalSteps: [any JobStep] {
+    guard let names = pacemakers, !names.isEmpty else { return [] }
+    let machines = { (context: JobContext) in context.newcomers.filter { names.contains($0.name) } }
+    let enabling = EnableService(service: .pacemaker, machines: machines, former: former)
+    return [StartPacemaker(machines: machines)] + (newcomer == nil ? [] : [enabling])
+  }
+
   func summary(on names: [String]) -> String {
     if let newcomer {
       return "\(escaped(newcomer)) is a member, and all \(names.count) run the file"
     }
     let name = configuration.totem.clusterName.map { " \"\(redacted($0.value))\"" } ?? ""
     return "cluster\(name) runs on \(list(names)), and has quorum"
-  }
-
-  func finish(_ context: JobContext) -> [Objection] {
-    guard newcomer != nil,
-      let key = try? context.runner.state.fileSystem.contentIfPresent(of: Pacemaker.keyPath)
-    else { return [] }
-    return context.answers(of: context.newcomers, to: .putPacemakerKey(Data(key))).failures().map {
-      Objection(node: $0.node, message: "it lacks the key of Pacemaker: \($0.message)")
-    }
   }
 
   private var configuration: Configuration {
@@ -112,7 +112,7 @@ private struct StopServices: JobStep {
   let title = "stop what runs there alone"
 
   private func running(_ context: JobContext) throws(StepFailure) -> [Newcomer] {
-    try job.newcomers(context, services: JoinCluster.services).filter { newcomer in
+    try job.newcomers(context, services: ServiceControl.stack).filter { newcomer in
       !newcomer.runsFiles
         && (newcomer.state.report.isRunning
           || newcomer.state.services.values.contains(where: \.isRunning))
@@ -128,7 +128,7 @@ private struct StopServices: JobStep {
       guard report.cluster?.members.count ?? 0 > 1 else { continue }
       throw StepFailure([Objection(node: name, message: "it runs \(report.clusterText)")])
     }
-    for service in JoinCluster.services {
+    for service in ServiceControl.stack {
       let machines = running.filter { $0.state[service].isRunning || service == .corosync }
       try context.perform(.service(service, .stop), on: machines.map(\.machine))
     }
@@ -139,7 +139,7 @@ private struct StopServices: JobStep {
     let answers = context.look(at: context.newcomers)
     let restored = zip(context.newcomers, answers)
       .filter { (try? $1.get())?.hasReplacedFiles == false }.map(\.0)
-    let starts = JoinCluster.services.reversed().flatMap { service in
+    let starts = ServiceControl.stack.reversed().flatMap { service in
       context.answers(
         of: job.former.machines(restored, where: service, \.isRunning),
         to: .service(service, .start))
@@ -188,17 +188,30 @@ private struct StartCorosync: JobStep {
   }
 
   private func problems(_ context: JobContext) throws(StepFailure) -> [Objection] {
-    try context.states(of: context.newcomers).compactMap { machine, state in
-      problem(of: state.report, context).map { Objection(node: machine.name, message: $0) }
-    }
+    try context.missingMembers(on: context.newcomers, of: context.machines)
+  }
+}
+
+/// The step that gives new machines one key for Pacemaker, starts it, and waits until it is online.
+private struct StartPacemaker: JobStep {
+  let machines: (JobContext) -> [JobRecord.Participant]
+  let title = "start Pacemaker with the cluster's key, and wait until it is online"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.offlinePacemakers(on: machines(context)).isEmpty
   }
 
-  private func problem(of report: MachineReport, _ context: JobContext) -> String? {
-    guard let cluster = report.cluster else { return "no corosync runs there" }
-    let absent = context.machines.filter { !cluster.members.contains($0.id) }
-    if !absent.isEmpty {
-      return "its corosync runs, and does not reach \(list(absent.map { escaped($0.name) }))"
+  func run(_ context: JobContext) throws(StepFailure) {
+    // Debian's package makes a key of its own on every machine. The members come first.
+    let (machines, path) = (machines(context), Pacemaker.keyPath.string)
+    let states = try context.states(of: context.members + machines, keys: [path])
+    if let source = states.first(where: { !$0.state.keys.isEmpty }),
+      let key = try context.outputs(of: .readKey(path: path), on: [source.machine]).first
+    {
+      let others = states.filter { !$0.machine.isMember && $0.state.keys != source.state.keys }
+      try context.perform(.putPacemakerKey(Data(key)), on: others.map(\.machine))
     }
-    return cluster.isQuorate == false ? "it has no quorum" : nil
+    try context.perform(.service(.pacemaker, .start), on: machines)
+    try context.awaitPacemakers(on: machines)
   }
 }

@@ -17,10 +17,6 @@ extension ClusterJob {
   }
 }
 
-extension ServiceControl {
-  static let device = ServiceControl("corosync-qdevice")
-}
-
 /// The setup of a quorum device.
 struct SetUpDevice: Job {
   static let name = "qdevice setup"
@@ -87,9 +83,8 @@ extension SetUpDevice {
     let objections = try refusing(
       rethrowing(
         DevicePreflight.objections(to: settings, addedTo: cluster, getsCertificates: true),
-        as: SafeEditError.cluster)
-    ).filter { !$0.isOverridden(by: editor.options.forced) }
-    guard objections.isEmpty else { throw StepFailure(objections) }
+        as: SafeEditError.cluster))
+    try context.refuse(objections)
     // Objections to the new file are shown before any other machine is contacted.
     let change = try context.dryRun(try operations(host: host, settings, for: live))
     try context.reachMembers()
@@ -257,12 +252,7 @@ private struct StartDevice: JobStep {
   }
 
   private func problems(_ context: JobContext) throws(StepFailure) -> [Objection] {
-    let outputs = try context.outputs(of: .device(.readVote), on: context.members)
-    return zip(context.members, outputs).compactMap { machine, output in
-      String(decoding: output, as: UTF8.self).split(separator: "\n").last.map {
-        Objection(node: machine.name, message: "the device does not vote: \(escaped(String($0)))")
-      }
-    }
+    try context.silentDevices(on: context.members)
   }
 }
 

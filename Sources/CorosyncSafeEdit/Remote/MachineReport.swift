@@ -20,6 +20,12 @@ package struct MachineReport: Codable, Sendable, Hashable {
 
     /// True if the members have quorum; nil if that is not known.
     var isQuorate: Bool?
+
+    /// The members to which a link is not connected; nil means none.
+    var halfConnected: [UInt32]?
+
+    /// A text that is another one after every start of the daemon; nil if that is not known.
+    var start: String?
   }
 
   /// The host name, as `uname -n` prints it.
@@ -85,14 +91,14 @@ package struct MachineReport: Codable, Sendable, Hashable {
       keyFile: keyPath.map { KeyFileReport($0) }
         ?? KeyFileReport(ifThere: Configuration.usualKeyPath),
       hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
-      cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
+      cluster: asksDaemon ? daemon.flatMap(runningCluster(of:)) : nil,
       diskFault: diskFault(beside: path),
       needsSudo: MachineShell.here.needsSudo, job: try? jobs?.unfinishedJob(besides: configuration),
       pacemaker: .here(), cannotAsk: !Daemon.canBeAsked,
       program: MachineShell.here.program)
   }
 
-  private static func runningCluster() -> Cluster? {
+  private static func runningCluster(of daemon: Daemon) -> Cluster? {
     #if Runtime
     let cluster = LocalCluster()
     guard let state = try? cluster.state(within: Daemon.askLimit) else { return nil }
@@ -100,7 +106,10 @@ package struct MachineReport: Codable, Sendable, Hashable {
     return Cluster(
       name: name?.stringBytes.map { String(decoding: $0, as: UTF8.self) },
       node: state.localNode.rawValue, version: state.loadedVersion,
-      members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate)
+      members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate,
+      halfConnected: Set(state.links.filter { !$0.isConnected }.map(\.peer))
+        .intersection(state.joinedIDs).map(\.rawValue).sorted(),
+      start: ProcessStart(of: daemon.processID)?.description)
     #else
     return nil
     #endif
@@ -161,6 +170,17 @@ extension Configuration {
 extension MachineReport {
   /// Returns what to type on the machine to run a command as root: see ``MachineShell/line(_:)``.
   package func line(_ command: ShellCommand) -> ShellCommand { shell.line(command) }
+
+  /// Returns the command that starts or stops corosync there, and Pacemaker if the machine uses it.
+  ///
+  /// Stopping corosync stops Pacemaker too, but starting corosync does not start it again.
+  package func systemctl(_ action: ServiceControl.Action) -> ShellCommand {
+    let name = configuration?.totem.clusterName?.value
+    let usesPacemaker = pacemaker.map { $0.isRunning || $0.clusterName == name } ?? false
+    let services = usesPacemaker ? ["corosync", "pacemaker"] : ["corosync"]
+    return ShellCommand(
+      words: ["systemctl", action.rawValue] + (action == .stop ? services.reversed() : services))
+  }
 
   var shell: MachineShell { MachineShell(needsSudo: needsSudo, program: program) }
 }

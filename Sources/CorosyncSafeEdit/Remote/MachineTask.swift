@@ -13,16 +13,24 @@ enum MachineTask: Codable, Hashable, Sendable {
   /// Start or stop a service, or enable it for the start of the machine.
   case service(ServiceControl, ServiceControl.Action)
   case device(DeviceTask)
+  case pacemaker(PacemakerTask)
+
+  /// Return the ``Workloads`` as JSON.
+  case readWorkloads
+  /// Return the ``PendingRestart``, or null, as JSON.
+  case readPendingRestart
+  /// Refuse a content with which the machine's corosync would not start.
+  case checkFile(Data)
 
   case readKey(path: String)
   /// Write a key file, even if one already exists.
   case putKey(Data, path: String)
   /// Remove all temporary key files of this final path, unless corosync may still read one.
   case dropNewKeys(of: String)
-  /// Write the key by which Pacemaker reaches its remote nodes, if the machine has none.
+  /// Write the key by which Pacemaker reaches its remote nodes.
   case putPacemakerKey(Data)
 
-  /// Write a newer file of the cluster that the machine is a node of; corosync must be stopped.
+  /// Write another file of the cluster that the machine is a node of; corosync must be stopped.
   case putFile(NodeFiles)
   /// Write the files of a cluster, and keep the former ones until the record is closed.
   case replaceFiles(NodeFiles)

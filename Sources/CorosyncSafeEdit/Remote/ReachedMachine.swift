@@ -42,7 +42,8 @@ extension NodeTask {
   /// The time limit for the answer of a machine.
   fileprivate var limit: Duration {
     switch self {
-    case .machine(.service, _), .machine(.restoreFiles, _), .machine(.device, _):
+    case .machine(.service, _), .machine(.restoreFiles, _), .machine(.device, _),
+      .machine(.pacemaker, _):
       ServiceControl.answerLimit
     default: .seconds(60)
     }

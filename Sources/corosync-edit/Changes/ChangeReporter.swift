@@ -27,7 +27,7 @@ struct ChangeReporter: EditObserver {
   func willWrite() { signals?.willWrite() }
 
   func confirm(_ migration: PreparedMigration) -> Bool {
-    console.note(beforehand + connectionAdvice(migration.edit))
+    console.note(notes(before: migration.edit) + connectionAdvice(migration.edit))
     let text = PreparedChangeText(edit: migration.edit, path: path)
     let lines = text.difference + SeriesText.steps(migration.migration.steps.map(\.title))
     if isConfirmed {
@@ -40,6 +40,10 @@ struct ChangeReporter: EditObserver {
       return false
     }
     return agrees(to: "Begin?")
+  }
+
+  private func notes(before edit: PreparedEdit) -> [String] {
+    (edit.state == nil ? [] : Workloads.here().note) + beforehand
   }
 
   /// Asks the user; no answer counts as no.
@@ -56,7 +60,7 @@ struct ChangeReporter: EditObserver {
   func confirm(_ edit: PreparedEdit) -> Bool { ask(edit, "Write this to \(path)?") }
 
   private func ask(_ edit: PreparedEdit, _ question: String) -> Bool {
-    console.note(beforehand)
+    console.note(notes(before: edit))
     if edit.addsShortTimers {
       console.note(
         "note: short timers keep slow nodes in the cluster while the encryption changes; they are "
@@ -135,6 +139,13 @@ struct ChangeReporter: EditObserver {
       for reason in reasons { console.complain("error: \(reason)") }
       console.note("putting the old content back")
     }
+  }
+}
+
+extension Workloads {
+  /// The line that tells the user of the workloads; none if there are none.
+  var note: [String] {
+    descriptions.isEmpty ? [] : ["note: this cluster carries \(list(descriptions))"]
   }
 }
 

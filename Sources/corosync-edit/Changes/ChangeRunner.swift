@@ -83,10 +83,37 @@ struct ChangeRunner {
     var request = EditRequest(content)
     request.versionRole = versionRole
     let kept = source.map { ["the new content is in \($0)"] } ?? []
-    let editor = editor(
-      stoppedBy: signals
-        ?? StopSignals(workspace, console, finalLines: ["nothing was written"] + kept))
+    let signals =
+      signals ?? StopSignals(workspace, console, finalLines: ["nothing was written"] + kept)
     let source = source ?? workspace.path
+    guard options.restart else {
+      return try change(request, source, inSteps: inSteps, signals) { json in
+        if output.format == .json { try console.output(json: json) }
+      }
+    }
+    let restart = try RestartAfterChange(workspace, options, output, signals)
+    // An error is shown by the change itself.
+    let edit = try? editor.prepare(request)
+    if edit?.needsAllStopped == true { return try restart.run(with: content) }
+    let notes = try edit.map(restart.check) ?? []
+    var runner = self
+    runner.beforehand += notes
+    var result: (any Encodable)?
+    do {
+      try runner.change(request, source, inSteps: inSteps, signals) { result = $0 }
+    } catch {
+      if let result, output.format == .json { try console.output(json: result) }
+      throw error
+    }
+    if let result { try restart.run(after: result, isAgreed: !notes.isEmpty) }
+  }
+
+  /// Makes a change and prints its outcome as text; `report` gets the outcome for JSON.
+  private func change(
+    _ request: EditRequest, _ source: String, inSteps: Bool, _ signals: StopSignals,
+    report: (any Encodable) throws -> Void
+  ) throws {
+    let editor = editor(stoppedBy: signals)
     let isInSteps =
       (inSteps || options.inSteps) && editor.cluster != nil && options.output == nil
     let series = try explainingErrors(source, inSteps: true) { () throws(SafeEditError) in
@@ -94,7 +121,8 @@ struct ChangeRunner {
     }
     if let series {
       if case .dryRun = series.ending { console.note(beforehand) }
-      return try SeriesRunner(workspace: workspace, editor: editor, output: output).finish(series)
+      try report(series)
+      return try SeriesRunner(workspace: workspace, editor: editor, output: output).show(series)
     }
     let outcome = try explainingErrors(source) { () throws(SafeEditError) in try editor.run(request)
     }
@@ -105,13 +133,12 @@ struct ChangeRunner {
         permissions: FilePermissions(
           rawValue: CModeT(outcome.edit.snapshot.status.permissions)))
     }
-    if output.format == .json {
-      try console.output(json: outcome)
-    } else if let path = options.output {
+    try report(outcome)
+    if output.format == .text, let path = options.output {
       // The file is not in place yet, so its warnings are shown now.
       let text = PreparedChangeText(edit: outcome.edit, path: path == "-" ? "<stdout>" : path)
       console.note(text.warnings + outcome.warnings.map { "warning: \($0)" })
-    } else {
+    } else if output.format == .text {
       show(outcome, source)
     }
     let status = outcome.result.exitStatus
@@ -147,6 +174,7 @@ struct ChangeRunner {
     console.note(isDryRun ? text.warnings : text.warningsOnFile)
     console.note(outcome.warnings.map { "warning: \($0)" })
     console.output(ending.summary)
+    if !options.restart { console.note(ending.restartAdvice) }
     if options.nodes.reach(for: console) != nil {
       let away = ending.awayNodes
       console.note(ending.advice(for: away, editor.reports(of: away)))
@@ -173,6 +201,9 @@ struct ChangeRunner {
         edit.objections.hazards.contains(where: { $0.id == "quorum-lost" })
       {
         console.complain(advice)
+      }
+      if edit.needsAllStopped, edit.state != nil, edit.objections.findings.isEmpty {
+        console.complain("to stop all nodes for the change, and start them again: add --restart")
       }
       // Steps are not offered if the new content has faults, because steps can't avoid these.
       let isOffered =

@@ -9,18 +9,19 @@ struct JobReporter {
   private let runner: JobRunner
   private let path: String
   private let output: OutputOptions
-  private let asks: Bool
+  var asks: Bool
   private var console: Console { output.console }
 
-  /// Sets up the runner.
+  /// Sets up the runner; `signals` are those of an earlier change, if this program has made one.
   init(
-    _ options: EditOptions, _ files: FileOptions?, _ output: OutputOptions, asks: Bool
+    _ options: EditOptions, _ files: FileOptions?, _ output: OutputOptions, asks: Bool,
+    signals: StopSignals? = nil
   ) throws {
     outliveTerminal()
     var options = options
     if let release = files?.target.corosync { options.release = release }
     (path, self.output, self.asks) = (files?.file ?? Daemon.file(), output, asks)
-    let signals = StopSignals(ofJob: output.console)
+    let signals = signals ?? StopSignals(ofJob: output.console)
     runner = try JobRunner(
       for: EditRequest(.operations([])), path: files?.file,
       state: files?.stateDir.map { FilePath($0) }, options: options,
@@ -32,7 +33,7 @@ struct JobReporter {
   /// Sets up the runner of a job that changes the running cluster of a workspace.
   init(
     _ job: some JobSettings, _ workspace: Workspace, _ files: FileOptions, _ output: OutputOptions,
-    isHere: Bool = false
+    isHere: Bool = false, signals: StopSignals? = nil
   ) throws {
     if let reason = workspace.reasonForNoCluster {
       throw Failure(.daemon, "\(reason); run this on a member of the cluster")
@@ -43,16 +44,21 @@ struct JobReporter {
       throw Failure(
         .refused, "this command needs all nodes; leave out --here and COROSYNC_EDIT_HERE")
     }
-    try self.init(EditOptions(job, output.console), files, output, asks: !job.yes && !job.dryRun)
+    try self.init(
+      EditOptions(job, output.console), files, output, asks: !job.yes && !job.dryRun,
+      signals: signals)
   }
 
   /// Checks a job, shows what it will do and asks; ends the command if it must not run.
   func prepare(_ job: ClusterJob, asking question: String, notes: [String] = []) throws
     -> PreparedJob
   {
-    let prepared = try refusing { () throws(SafeEditError) in try runner.prepare(job) }
+    let prepared = try check(job)
+    guard prepared.hasWork else { return prepared }
     let text = prepared.edit.map { PreparedChangeText(edit: $0, path: path) }
-    let lines = (text.map { $0.difference + $0.plan + $0.warnings } ?? []) + notes + prepared.notes
+    let lines =
+      (text.map { $0.difference + $0.plan + $0.warnings } ?? []) + Workloads.here().note + notes
+      + prepared.notes
     guard asks else {
       console.note(lines)
       return prepared
@@ -67,6 +73,11 @@ struct JobReporter {
       throw Failure(.refused, "nothing was changed")
     }
     return prepared
+  }
+
+  /// Checks a job without a word; ends the command if the job is refused.
+  func check(_ job: ClusterJob) throws -> PreparedJob {
+    try refusing { () throws(SafeEditError) in try runner.prepare(job) }
   }
 
   /// Runs a job; if it does not succeed, shows that and ends the command.
@@ -151,7 +162,7 @@ extension EditOptions {
 extension JobOutcome {
   var exitStatus: ExitStatus {
     switch result {
-    case .done, .dryRun, .closed: .done
+    case .done, .unchanged, .dryRun, .closed: .done
     case .rolledBack: .rolledBack
     case .uncertain: .uncertain
     }
@@ -173,7 +184,7 @@ private struct JobProgress: EditObserver {
 }
 
 /// One JSON object with the fields of several; of equal fields the last one counts.
-private struct MergedJSON: Encodable {
+struct MergedJSON: Encodable {
   let parts: [any Encodable]
 
   func encode(to encoder: any Encoder) throws { for part in parts { try part.encode(to: encoder) } }

@@ -32,6 +32,12 @@ struct OutcomeText {
     }
   }
 
+  /// The command for a change that the cluster has loaded, and will use only after a restart.
+  var restartAdvice: [String] {
+    guard outcome.result == .verified, outcome.edit.plan.restart != nil else { return [] }
+    return ["the change waits for a restart: \(here: "corosync-edit restart --if-needed")"]
+  }
+
   /// The nodes that were away during the change, and may still have the former file.
   var awayNodes: [Node] {
     guard let state = outcome.state, outcome.result == .verified else { return [] }
@@ -63,7 +69,7 @@ struct OutcomeText {
         return "the machine that answers as \(label) has the file of another cluster"
       }
       return "\(label) has the former file, with which its corosync can't join; run there: "
-        + "\(report.line("corosync-edit sync --from \(own.label) && systemctl start corosync"))"
+        + "\(report.line("corosync-edit sync --from \(own.label) && \(report.systemctl(.start))"))"
     }
   }
 

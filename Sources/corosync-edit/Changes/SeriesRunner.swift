@@ -11,12 +11,6 @@ struct SeriesRunner {
 
   private var console: Console { output.console }
 
-  /// Prints the result of a series; throws the exit code unless it succeeded.
-  func finish(_ outcome: SeriesOutcome) throws {
-    if output.format == .json { try console.output(json: outcome) }
-    try show(outcome)
-  }
-
   /// Continues an unfinished series or undoes it, without printing the result.
   func resume(
     _ series: ChangeSeries, _ direction: SeriesDirection

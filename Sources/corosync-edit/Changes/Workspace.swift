@@ -10,6 +10,9 @@ struct Workspace {
   private let live: StoreAndDaemon
   let release: Release
 
+  /// The options by which the file was found.
+  let files: FileOptions
+
   var store: ConfigurationStore { live.store }
 
   /// The running daemon that uses the file; nil if there is none.
@@ -22,6 +25,7 @@ struct Workspace {
 
   /// Finds the file and its daemon; throws if the file can't be used.
   init(_ options: FileOptions) throws {
+    files = options
     live = try StoreAndDaemon(
       path: options.file, state: options.stateDir.map { FilePath($0) }, command: Person.command)
     release = options.target.corosync ?? live.release()

@@ -17,7 +17,8 @@ struct ConvertCommand: ResultCommand {
       nodes. If the file is for knet already, it stays as it is, even if it names no transport, as \
       on Proxmox VE.
 
-      A reload can't change the transport, so you have to stop corosync on all nodes.
+      A reload can't change the transport, so corosync must be stopped on all nodes. On a member, \
+      --in-place --restart does that, while the resources of Pacemaker keep running.
 
         corosync-edit convert corosync.conf --name 10.0.0.1=uno \\
           --name 10.0.0.2=dos -o new.conf
@@ -40,7 +41,7 @@ struct ConvertCommand: ResultCommand {
   @Flag(
     help: """
       Change the file itself. If a running corosync uses it with another transport, you also need \
-      --no-reload.
+      --restart or --no-reload.
       """)
   var inPlace = false
 
@@ -52,6 +53,7 @@ struct ConvertCommand: ResultCommand {
       throw ValidationError(
         "--in-place writes the file itself; it can't be used with --output or the standard input")
     }
+    if change.restart, !inPlace { throw ValidationError("--restart needs --in-place") }
     if output.format == .json, change.output == "-" {
       throw ValidationError("--format json prints the file's text; give --output a path, not -")
     }
@@ -81,7 +83,7 @@ struct ConvertCommand: ResultCommand {
       conversion: conversion, new: new, file: path, wasForKnet: isForKnet,
       isDryRun: change.dryRun)
     if let workspace {
-      console.note(report.linesInPlace)
+      console.note(change.restart ? report.changeLines : report.linesInPlace)
       let runner = ChangeRunner(workspace, change, output)
       return try runner.run(.candidate(new.bytes, base: bytes), from: path)
     }
@@ -114,11 +116,13 @@ struct ConvertCommand: ResultCommand {
   }
 
   private func refuseReload(_ workspace: Workspace?) throws {
-    guard workspace?.cluster != nil, !change.noReload, !change.dryRun else { return }
+    guard workspace?.cluster != nil, !change.noReload, !change.dryRun, !change.restart else {
+      return
+    }
     throw Failure(
       .refused,
-      "the running corosync can't change its transport by a reload; \"--no-reload\" writes the file "
-        + "for a restart of all nodes, \"--output\" writes a copy")
+      "the running corosync can't change its transport by a reload; \"--restart\" stops all nodes "
+        + "for it, \"--no-reload\" only writes this node's file, \"--output\" writes a copy")
   }
 
   /// The file with its edits and a higher `config_version`; unchanged if there are no edits.
@@ -224,7 +228,7 @@ private struct ConversionReport {
     ]
   }
 
-  private var changeLines: [String] {
+  var changeLines: [String] {
     if conversion.changes.isEmpty {
       return ["\(file): nothing to convert" + (conversion.reasonForNone.map { ": \($0)" } ?? "")]
     }

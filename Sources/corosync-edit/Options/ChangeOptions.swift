@@ -36,6 +36,9 @@ struct ChangeOptions: ParsableArguments {
       """)
   var inSteps = false
 
+  @Flag(help: "If the change needs a restart of corosync, make that too.")
+  var restart = false
+
   @Flag(help: "With a change in steps, ask before each of them.")
   var oneStepAtATime = false
 
@@ -61,6 +64,7 @@ struct ChangeOptions: ParsableArguments {
 
   func validate() throws {
     try overridden.check(against: ForceOptions.ofChanges)
+    if restart { try refuseForJob("--restart") }
     guard !oneStepAtATime || dryRun || Console().isInteractive else {
       throw ValidationError("--one-step-at-a-time needs a terminal to ask on")
     }
@@ -68,6 +72,13 @@ struct ChangeOptions: ParsableArguments {
 }
 
 extension ChangeOptions {
+  /// Refuses the options that would keep a job from changing all machines.
+  func refuseForJob(_ job: String = "this command") throws {
+    try HiddenChangeOptions.refuse(
+      noReload: noReload, output: output != nil, confirmWithin: confirmWithin != nil,
+      here: nodes.here, by: job)
+  }
+
   /// True if the change is for a running cluster, now or as a dry run.
   func reachesCluster(of workspace: Workspace) -> Bool {
     workspace.cluster != nil && !noReload && output == nil

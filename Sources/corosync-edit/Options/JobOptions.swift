@@ -29,13 +29,15 @@ struct HiddenChangeOptions: ParsableArguments {
   }
 
   /// Refuses options that would keep a job from changing all machines.
-  static func refuse(noReload: Bool, output: Bool, confirmWithin: Bool, here: Bool) throws {
+  static func refuse(
+    noReload: Bool, output: Bool, confirmWithin: Bool, here: Bool, by job: String = "this command"
+  ) throws {
     let options = [
       ("--no-reload", noReload), ("--output", output), ("--confirm-within", confirmWithin),
       ("--here", here),
     ]
     if let (option, _) = options.first(where: \.1) {
-      throw ValidationError("this command changes all machines at once, and takes no \(option)")
+      throw ValidationError("\(job) changes all machines at once, and takes no \(option)")
     }
   }
 }

@@ -213,7 +213,7 @@ final class JobSimulation: Sendable {
       // A service that was running ends with the power of its machine.
       nodes.allSatisfy(\.isUp) ? job.missingPart(on: present) : nil
     case .rolledBack, nil: changedMachine
-    case .uncertain, .closed, .dryRun: nil
+    case .uncertain, .closed, .dryRun, .unchanged: nil
     }
   }
 

@@ -14,6 +14,7 @@ struct SimulatedJob: Sendable {
     case replaceNode = "node replace"
     case create
     case setUpDevice = "qdevice setup"
+    case restart
   }
 
   private static let oldKey = [UInt8](repeating: 0xAA, count: 256)
@@ -21,7 +22,8 @@ struct SimulatedJob: Sendable {
   let kind: Kind
   let count: Int
 
-  /// A second form of the job: without encryption before, with a new address, with an old device.
+  /// A second form of the job: without encryption before, with a new address, with an old device,
+  /// with a new file for which all nodes stop.
   private let isVariant: Bool
 
   /// The machines that are members before the job; all are afterwards.
@@ -42,7 +44,7 @@ struct SimulatedJob: Sendable {
     case .renewKey: 1100 * count
     case .addNode, .setUpDevice: 800 * count
     case .replaceNode: (isVariant ? 1100 : 250) * count
-    case .create: 400 * count
+    case .create, .restart: 400 * count
     }
   }
 
@@ -60,6 +62,9 @@ struct SimulatedJob: Sendable {
         let nodes = (1...count).map { NewNode(name: "node\($0)", addresses: ["10.0.0.\($0)"]) }
         return .createCluster(try NewConfiguration(clusterName: "demo", nodes: nodes))
       case .setUpDevice: return .setUpDevice(host: "10.0.0.254")
+      case .restart:
+        return isVariant
+          ? .restart(with: .operations([SetKey("totem.hold", to: "170")])) : .restart()
       }
     }
   }
@@ -136,6 +141,9 @@ struct SimulatedJob: Sendable {
       return own.key != Self.oldKey && has("aes256") && !has("keyfile") && !has("miss_count")
         ? nil : "the key is not renewed"
     case .addNode, .replaceNode: return has(address) ? nil : "the file lacks the node"
+    case .restart:
+      if isVariant, !has("hold") { return "the file is the old one" }
+      return nodes.allSatisfy { $0.corosync.start > 1 } ? nil : "a node was not restarted"
     case .create: return has("demo") ? nil : "the file is of another cluster"
     case .setUpDevice:
       let wanted = Device(isRunning: true, isEnabled: true, certificates: own.device.certificates)

@@ -55,7 +55,7 @@ extension SimulatedProgram: JobMachine {
         MachineReport.Cluster(
           name: own.corosync.loaded?.name, node: state.localNode.rawValue,
           version: state.loadedVersion, members: state.joined.map(\.id.rawValue),
-          isQuorate: state.quorum?.isQuorate)
+          isQuorate: state.quorum?.isQuorate, start: "\(own.corosync.start)")
       }
       return MachineReport(
         hostName: identity.host, addresses: addresses.map(\.description), unplugged: [],
@@ -133,6 +133,8 @@ extension SimulatedProgram: JobMachine {
     SimulatedHost(program: self)
   }
 
+  func workloads() -> Workloads { Workloads() }
+  func perform(_ task: PacemakerTask) throws { throw NodeRefusal("there is no Pacemaker") }
   func putPacemakerAside() -> String? { nil }
   func restorePacemaker(from folder: String) {}
 }

@@ -50,11 +50,13 @@ struct ClusterComparison: EditPart {
     let configuration = try liveConfiguration()
     let version = configuration.configVersion ?? 0
     let expected = ExpectedCmap(reloading: configuration, over: configuration)
-    let failures = try rethrowing(
+    var failures = try rethrowing(
       Verification.failures(of: configuration, version: version, in: state, before: nil)
         + expected.failures(on: cluster, within: options.proofLimit, isStrict: true)
         + RunningPingTimers.failures(of: configuration, on: cluster, within: options.proofLimit),
       as: SafeEditError.cluster)
+    let waiting = try pendingRestart()?.keys.compactMap { CmapKey($0) } ?? []
+    failures += waiting.map { .keyWaits($0) }.filter { !failures.contains($0) }
     let fault = try copies.ownFault(besides: configuration)
     return RunningProof(
       configuration: configuration, state: state,

@@ -34,6 +34,9 @@ public struct RunningProof: Sendable {
       + [copyFault].compactMap(\.self)
   }
 
+  /// True if the daemon will use a value of the file only after a restart.
+  var needsRestart: Bool { failures.contains { if case .keyWaits = $0 { true } else { false } } }
+
   /// The differences, without those that only follow from the copy that the daemon has loaded.
   private var failures: [Verification.Failure] {
     let running = state.loadedVersion
@@ -54,6 +57,7 @@ extension NodeSight {
   init(_ proof: RunningProof) {
     self.init(
       version: proof.state.loadedVersion, isQuorate: proof.state.quorum?.isQuorate,
-      members: proof.state.joined.map(\.id.rawValue), messages: proof.messages)
+      members: proof.state.joined.map(\.id.rawValue), messages: proof.messages,
+      needsRestart: proof.needsRestart)
   }
 }

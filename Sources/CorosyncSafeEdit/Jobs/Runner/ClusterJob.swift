@@ -22,4 +22,7 @@ struct JobPlan {
 
   /// True if the steps that can be undone were made by a program that left no record.
   var isPastReturn = false
+
+  /// The reason why the job has nothing to do, as one clause; nil if it has.
+  var whyUnchanged: String?
 }

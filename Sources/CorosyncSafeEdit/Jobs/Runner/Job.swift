@@ -16,6 +16,12 @@ protocol Job: Codable, Sendable {
   /// The first of ``steps`` that stay done through the final steps; by default all of them.
   var lastingSteps: [any JobStep] { get }
 
+  /// True if the job stops corosync on members, so that it must go on without one; by default false.
+  var stopsMembers: Bool { get }
+
+  /// Returns the state after the job was undone as one clause; nil if all machines are as before.
+  func summaryOfUndoing(_ context: JobContext) -> String?
+
   /// Does what may fail without harm for the job, after the last step; returns warnings.
   func finish(_ context: JobContext) -> [Objection]
 
@@ -26,6 +32,8 @@ protocol Job: Codable, Sendable {
 extension Job {
   var finalSteps: [any JobStep] { [] }
   var lastingSteps: [any JobStep] { steps }
+  var stopsMembers: Bool { false }
+  func summaryOfUndoing(_ context: JobContext) -> String? { nil }
   func finish(_ context: JobContext) -> [Objection] { [] }
 }
 
@@ -56,7 +64,7 @@ extension JobStep {
 extension JobRecord {
   /// All kinds of jobs.
   private static var kinds: [any Job.Type] {
-    [JoinCluster.self, RenewKey.self, SetUpDevice.self]
+    [JoinCluster.self, LeaveCluster.self, RenewKey.self, RestartCluster.self, SetUpDevice.self]
   }
 
   /// The job of the record; nil if another version of this program has written it.

@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import FoundationEssentials
 import SystemPackage
 
 /// The machines of a job, and the editor of their file, as the steps use them.
@@ -53,6 +54,17 @@ final class JobContext {
   /// False if the members' file is known to be as it was before the job.
   var mayHaveChangedFile: Bool { isResumed || !changes.isEmpty }
 
+  /// True if the user has overridden a check, now or when the job began.
+  func isForced(_ check: some RawRepresentable<String>) -> Bool {
+    forced.union(runner.options.forced).contains(check.rawValue)
+  }
+
+  /// Throws those of the objections that the user has not overridden.
+  func refuse(_ objections: [Objection]) throws(StepFailure) {
+    let left = objections.filter { !$0.isOverridden(by: runner.options.forced) }
+    if !left.isEmpty { throw StepFailure(left) }
+  }
+
   // MARK: This machine
 
   /// Returns an editor for changes that belong to the job, about which nobody is asked.
@@ -79,17 +91,44 @@ final class JobContext {
     return (editor.configuration(try refusing(rethrowing(editor.store.read())).bytes), state)
   }
 
+  /// Returns the cluster after the nodes have finished or undone an interrupted change.
+  func settledCluster() throws(StepFailure) -> (live: Configuration, state: ClusterState) {
+    let editor = try editor()
+    try refusing(editor.awaitOpenChange())
+    try refusing(editor.refuseDuringSeries())
+    return try cluster()
+  }
+
   /// Checks a change of the file without making it.
-  func dryRun(_ operations: [any EditOperation]) throws(StepFailure) -> EditOutcome {
-    let editor = try editor { $0.isDryRun = true }
+  func dryRun(
+    _ operations: [any EditOperation], _ adjust: (inout EditOptions) -> Void = { _ in }
+  ) throws(StepFailure) -> EditOutcome {
+    let editor = try editor { options in
+      options.isDryRun = true
+      adjust(&options)
+    }
     return try refusing(editor.run(runner.request(.operations(operations))))
   }
 
+  /// Adds a change to ``changes``; throws if it has failed.
+  func note(_ change: EditOutcome) throws(StepFailure) {
+    changes.append(change)
+    switch change.result {
+    case .rolledBack(let reasons), .uncertain(let reasons):
+      throw StepFailure(reasons.map { Objection(message: $0) })
+    default: break
+    }
+  }
+
   /// Repeats `problems` until it returns none; throws the last ones after the time limit.
-  func wait(for problems: () throws(StepFailure) -> [Objection]) throws(StepFailure) {
+  ///
+  /// `extra` is added to the limit.
+  func wait(
+    extra: Duration = .zero, for problems: () throws(StepFailure) -> [Objection]
+  ) throws(StepFailure) {
     var last: [Objection] = []
     let isOver: Bool? = try runner.machine.clock.poll(
-      every: .milliseconds(300), within: runner.options.proofLimit
+      every: .milliseconds(300), within: runner.options.proofLimit + extra
     ) { () throws(StepFailure) in
       if let interruption { throw StepFailure(interruption) }
       last = try problems()
@@ -184,6 +223,16 @@ final class JobContext {
     try perform(task, on: machines).map {
       if case .output(let data) = $0 { Array(data) } else { [] }
     }
+  }
+
+  /// Makes machines carry out a request that returns JSON; returns each with its value.
+  func values<Value: Decodable>(
+    _ type: Value.Type, of task: MachineTask, on machines: [Participant]
+  ) throws(StepFailure) -> [(machine: Participant, value: Value)] {
+    try zip(machines, try outputs(of: task, on: machines)).map { machine, bytes in
+      Result { (machine, try JSONDecoder().decode(type, from: Data(bytes))) }
+        .mapError { _ in Objection(node: machine.name, message: NodeAnswer.makesNoSense) }
+    }.all()
   }
 
   /// Returns the state of each machine, or the reason why it can't be asked.

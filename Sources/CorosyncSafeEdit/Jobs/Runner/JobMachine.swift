@@ -26,6 +26,9 @@ protocol JobMachine: Machine {
   /// Carries out a request about the quorum device; returns its output.
   func perform(_ task: DeviceTask) throws -> [UInt8]
 
+  func workloads() -> Workloads
+  func perform(_ task: PacemakerTask) throws
+
   /// Reaches the host of corosync-qnetd.
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost
 
@@ -58,6 +61,9 @@ extension ThisMachine: JobMachine {
   }
 
   func perform(_ task: DeviceTask) throws -> [UInt8] { try task.script.run() }
+
+  func workloads() -> Workloads { .here() }
+  func perform(_ task: PacemakerTask) throws { try task.perform() }
 
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
     try ShellOnlyHost(name, by: reach)

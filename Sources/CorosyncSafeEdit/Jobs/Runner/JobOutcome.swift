@@ -8,6 +8,8 @@ public struct JobOutcome: Sendable {
   public enum Result: String, Encodable, Sendable {
     /// All steps were seen to be done.
     case done
+    /// The job had nothing to do.
+    case unchanged
     /// Everything was checked, and nothing was changed.
     case dryRun = "dry-run"
     /// All steps were undone, and the machines are as before.

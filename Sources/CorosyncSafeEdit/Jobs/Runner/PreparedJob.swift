@@ -19,6 +19,9 @@ package struct PreparedJob {
   /// The change of the file; nil if the job has no single one.
   package var edit: PreparedEdit? { plan.change?.edit }
 
+  /// False if the job has nothing to do.
+  package var hasWork: Bool { plan.whyUnchanged == nil }
+
   /// The titles of the steps, in the imperative.
   package var titles: [String] { (job.steps + job.finalSteps).map(\.title) }
 
@@ -45,6 +48,7 @@ package struct PreparedJob {
 
   /// Runs the job; throws if it is refused, and nothing was changed.
   package func run() throws(SafeEditError) -> JobOutcome {
+    if !hasWork { return outcome(.unchanged) }
     if context.runner.options.isDryRun { return outcome(.dryRun) }
     var run = self
     do {
@@ -148,7 +152,7 @@ package struct PreparedJob {
             + (direction == .back ? " --back" : ""))
       ])
     }
-    if !context.members.isEmpty { _ = try context.cluster() }
+    if !context.members.isEmpty, !job.stopsMembers { _ = try context.cluster() }
     // A machine that was installed anew, or another one, has not been checked.
     for (machine, state) in survey.reached
     where context.isResumed && direction == .onward && !record.isPastReturn
@@ -261,8 +265,9 @@ package struct PreparedJob {
       let isDone: Bool? =
         switch result {
         case .done: true
-        case .rolledBack, .dryRun: false
-        case .uncertain, .closed:
+        case .rolledBack, .unchanged: false
+        case .dryRun where !context.isResumed: false
+        case .uncertain, .closed, .dryRun:
           record.isPastReturn && index < job.steps.count ? true : try? step.isDone(context)
         }
       return JobOutcome.Step(title: step.title, isDone: isDone)
@@ -293,10 +298,12 @@ package struct PreparedJob {
       let version = machines.lazy.compactMap(\.configVersion).first
       return "done: \(job.summary(on: context.machines.map { escaped($0.name) }))"
         + (version.map { ", config_version \($0)" } ?? "")
+    case .unchanged: return "nothing to do: \(plan.whyUnchanged ?? "")"
     case .dryRun: return "dry run: nothing was changed"
     case .rolledBack where context.machines != record.machines:
       return "rolled back: \(list(context.machines.map { escaped($0.name) })) are as before"
-    case .rolledBack: return "rolled back: all machines are as before"
+    case .rolledBack:
+      return "rolled back: \(job.summaryOfUndoing(context) ?? "all machines are as before")"
     case .uncertain: return "uncertain: \(command) is not finished"
     case .closed: return "the record of \(command) is closed, and the machines stay as they are"
     }

@@ -40,13 +40,7 @@ struct ChangeFile: JobStep {
       }
       // The contents on the way forward have the short timers that a new encryption needs.
       let request = context.runner.request(.operations([operation]))
-      let outcome = try refusing(isUndo ? editor.run(request) : editor.runOnce(request))
-      context.changes.append(outcome)
-      switch outcome.result {
-      case .rolledBack(let reasons), .uncertain(let reasons):
-        throw StepFailure(reasons.map { Objection(message: $0) })
-      default: break
-      }
+      try context.note(try refusing(isUndo ? editor.run(request) : editor.runOnce(request)))
     }
     guard next(after: try context.cluster().live, through: contents) == nil else {
       throw StepFailure("the file has not got the content of this step: \(title)")
@@ -90,8 +84,8 @@ struct ChangeFile: JobStep {
       let own = context.here, let reached = context[machine]
     else { return "find out why: \(here: "corosync-edit doctor \(machine.name)")" }
     let commands: [ShellCommand] = [
-      "systemctl stop corosync", "corosync-edit sync --from \(own.name) --yes",
-      "systemctl start corosync",
+      reached.report.systemctl(.stop), "corosync-edit sync --from \(own.name) --yes",
+      reached.report.systemctl(.start),
     ]
     return
       "it has an older file; run there: \(ShellCommand(inOrder: commands.map(reached.report.line)))"

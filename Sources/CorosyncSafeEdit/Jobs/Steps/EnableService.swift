@@ -18,22 +18,22 @@ struct ServiceStatesBeforeJob: Codable {
 /// The step that makes machines start a service when they boot.
 struct EnableService: JobStep {
   let service: ServiceControl
-  let machines: KeyPath<JobContext, [JobRecord.Participant]>
+  let machines: (JobContext) -> [JobRecord.Participant]
   let former: ServiceStatesBeforeJob
 
   var title: String { "start \(service) at every boot" }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try context.states(of: context[keyPath: machines], services: [service])
+    try context.states(of: machines(context), services: [service])
       .allSatisfy { $0.state[service].isEnabled }
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.service(service, .enable), on: context[keyPath: machines])
+    try context.perform(.service(service, .enable), on: machines(context))
   }
 
   func undo(_ context: JobContext) throws(StepFailure) {
-    let machines = former.machines(context[keyPath: machines], where: service) { !$0.isEnabled }
+    let machines = former.machines(machines(context), where: service) { !$0.isEnabled }
     try context.perform(.service(service, .disable), on: machines)
   }
 }

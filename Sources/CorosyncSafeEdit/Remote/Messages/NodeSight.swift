@@ -12,4 +12,7 @@ public struct NodeSight: Codable, Hashable, Sendable {
   /// The differences between the node's file and its running configuration, one clause each; empty
   /// if there are none.
   public internal(set) var messages: [String]
+
+  /// True if the node's corosync will use a value of its file only after a restart; nil means false.
+  var needsRestart: Bool?
 }

@@ -104,6 +104,7 @@ struct EditCommand: ChangingCommand {
   ) throws -> [String] {
     let request = EditRequest(.candidate(bytes, base: copy.original))
     let edit = try runner.editor.prepare(request)
+    if change.restart, edit.needsAllStopped, edit.objections.findings.isEmpty { return [] }
     return PreparedChangeText(edit: edit, path: copy.path.string, isOwnText: true).objections
   }
 

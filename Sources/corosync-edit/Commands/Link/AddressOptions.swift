@@ -79,8 +79,9 @@ struct AddressOptions: ParsableArguments {
       .otherNodes(seesCluster: false).nodes
     let machines =
       others.map { ($0.id, $0.addresses) } + [(state.localNode, NetworkInterfaces.addresses())]
+    let floating = Pacemaker.here()?.floatingAddresses ?? []
     return machines.reduce(into: [:]) { found, machine in
-      let fitting = machine.1.filter { network.contains($0) }
+      let fitting = machine.1.filter { network.contains($0) && !floating.contains($0) }
       if fitting.count == 1 { found[machine.0] = "\(fitting[0])" }
     }
   }

@@ -17,7 +17,8 @@ struct NodeAddCommand: ChangingCommand {
 
       With --start, the machine is a member when the command ends. If it does not join, everything \
       is undone. If the machine runs a cluster without other nodes, as it does after Debian's \
-      package is installed, that cluster is stopped first.
+      package is installed, that cluster is stopped first. If the members run Pacemaker, it gets \
+      their key and is started too.
 
         corosync-edit node add cuatro --addr 10.10.0.4 --start
         corosync-edit node add cuatro --addr 0=10.10.0.4 --addr 1=10.20.20.4 \\
@@ -59,11 +60,7 @@ struct NodeAddCommand: ChangingCommand {
 
   func validate() throws {
     if addresses.isEmpty { throw ValidationError("give the node's address with --addr") }
-    if start {
-      try HiddenChangeOptions.refuse(
-        noReload: change.noReload, output: change.output != nil,
-        confirmWithin: change.confirmWithin != nil, here: change.nodes.here)
-    }
+    if start { try change.refuseForJob() }
     _ = try Self.pairs(addresses)
     try MisplacedFileCheck.refuseConfiguration(among: [name])
   }

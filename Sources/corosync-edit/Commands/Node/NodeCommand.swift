@@ -13,7 +13,7 @@ struct NodeCommand: ParsableCommand {
 
         corosync-edit node list
         corosync-edit node add cuatro --addr 10.10.0.4
-        corosync-edit node remove cuatro
+        corosync-edit node remove cuatro --stop
         corosync-edit node rename tres tre
       """,
     subcommands: [
@@ -39,8 +39,9 @@ struct NodeRemoveCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "remove", abstract: "Remove nodes.",
     discussion: """
-      Stop corosync on these nodes first, and make sure that it does not start again: with its old \
-      file it would form a cluster of its own. expected_votes falls if the file has it, and \
+      Corosync must be stopped on these nodes, and must not start again: with its old file it \
+      would form a cluster of its own. --stop does that for members: Pacemaker moves their \
+      resources away first, and forgets them afterwards. expected_votes falls if the file has it, and \
       two_node is switched on if two nodes are left and neither could continue alone.
 
       If each node has a file of its own, --with-files renames the file and the key file on the \
@@ -53,14 +54,26 @@ struct NodeRemoveCommand: ChangingCommand {
   @Flag(help: "Rename corosync.conf and the key file on the removed machine, to end in .removed.")
   var withFiles = false
 
+  @Flag(help: "Stop Pacemaker and corosync on these members first, now and at every boot.")
+  var stop = false
+
   @OptionGroup var ifNeeded: IfNeededOption
   @OptionGroup var options: CommonChangeOptions
+
+  func validate() throws { if stop { try change.refuseForJob() } }
 
   func run() throws {
     let workspace = try Workspace(files)
     let steps = NodeInstructions(workspace, change, output)
     let (live, isOptional) = (try workspace.configuration(), ifNeeded.isGiven)
     let present = node.filter { !isOptional || !live.lacksNode($0) }
+    if stop, !present.isEmpty {
+      let reporter = try JobReporter(change, workspace, files, output)
+      let job = try reporter.prepare(
+        .removeNodes(present, puttingFilesAside: withFiles),
+        asking: "Stop and remove?")
+      return try reporter.show(try reporter.run(job))
+    }
     let labels = present.map { steps.label(of: $0) }
     var runner = ChangeRunner(workspace, change, output)
     runner.adviceWithoutQuorum = try advice(workspace, besides: labels)

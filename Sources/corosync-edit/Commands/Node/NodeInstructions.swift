@@ -85,7 +85,8 @@ struct NodeInstructions {
         "if Pacemaker ever ran there, its configuration could replace the cluster's; put it aside: "
           + "systemctl stop pacemaker && \(Pacemaker.commandToPutAside)")
     }
-    print(steps + ["start it: systemctl enable --now corosync"], at: " on \(escaped(node.name))")
+    let services = Pacemaker.isRunning ? "corosync pacemaker" : "corosync"
+    print(steps + ["start it: systemctl enable --now \(services)"], at: " on \(escaped(node.name))")
   }
 
   /// The first step on the machine; nil if the machine was asked and already has the right host
@@ -120,14 +121,12 @@ struct NodeInstructions {
 
   /// Prints the steps in other programs after a node has joined.
   func printAfterJoining(_ name: String) {
-    let runsPacemaker = (try? ServiceControl("pacemaker").state())?.isRunning ?? false
     let runsPcsd = (try? ServiceControl("pcsd").state())?.isRunning ?? false
     let device = configuration.quorum.device?.net.host.map {
       "give it the quorum device, on this node: \(command: "corosync-edit qdevice setup \($0.value)")"
     }
     let steps =
       [device].compactMap(\.self)
-      + (runsPacemaker ? ["start Pacemaker there: systemctl enable --now pacemaker"] : [])
       + (runsPcsd
         ? ["make it known to pcs, on this node: \(command: "pcs host auth \(name)")"] : [])
     if !steps.isEmpty { print(steps, at: " for \(escaped(name))") }
@@ -154,6 +153,8 @@ struct NodeInstructions {
       ]
       : [
         "keep corosync from starting there again: systemctl disable corosync"
+          // An enabled Pacemaker starts corosync even if that is disabled.
+          + (Pacemaker.isRunning ? " pacemaker" : "")
           + (hasFiles ? ", and remove its \(escaped(workspace.path)) and key" : ""),
         "with Pacemaker: \(Self.removal(of: label)), on a node that stays",
       ]

@@ -16,7 +16,8 @@ struct QuorumExpectedCommand: ResultCommand {
       First make sure that the missing nodes are really off: fence them, or cut their power. Nodes \
       that are only unreachable may have quorum among themselves, and then both parts write to \
       their shared data. The command is refused if the missing nodes have enough votes for that; \
-      --force other-partition overrides this.
+      --force other-partition overrides this. It is also refused if Pacemaker or the HA of Proxmox \
+      VE would then start what they may still run; --force workloads-elsewhere overrides that.
 
         corosync-edit quorum expected 1 --force other-partition
       """)
@@ -36,7 +37,9 @@ struct QuorumExpectedCommand: ResultCommand {
 
   func validate() throws {
     if votes == 0 { throw ValidationError("the expected votes must be a number above 0") }
-    try overridden.check(against: [ExpectedVotesCheck.otherPartition])
+    try overridden.check(against: [
+      ExpectedVotesCheck.otherPartition, ExpectedVotesCheck.workloadsElsewhere,
+    ])
   }
 
   func run() throws {
@@ -74,7 +77,8 @@ struct QuorumExpectedCommand: ResultCommand {
       console.complain(
         objections.map { "error: \($0.headline)" })
       if names.count == objections.count {
-        console.complain("if they are certainly switched off: --force \(names[0])")
+        let forces = names.map { "--force \($0)" }.joined(separator: " ")
+        console.complain("if they are certainly switched off: \(forces)")
       }
       console.complain(change.check.advice)
       console.complain("error: nothing was changed")

@@ -52,6 +52,13 @@ extension ClusterStatus {
         ["device:    \($0 == .cast ? "votes" : "does NOT vote") for this node"]
       }
         ?? [])
+      + (workloads.isEmpty ? [] : ["carries:   \(list(workloads))"])
+      + (restartNeeded.isEmpty
+        ? []
+        : [
+          "warning: the file waits for a restart of \(list(restartNeeded.map { escaped($0) })): "
+            + "\(here: "corosync-edit restart --if-needed")"
+        ])
       + cluster.linksWithoutAddress.map {
         "warning: no interface of this machine has its address on link \($0) in the file"
       } + (doctorCommand.map { ["to find out what is wrong: \($0)"] } ?? [])

@@ -18,12 +18,18 @@ package struct Pacemaker: Codable, Sendable, Hashable {
   /// The names under which Pacemaker knows nodes, by their nodeids.
   var nodeNames: [UInt32: String] = [:]
 
+  /// The addresses that Pacemaker moves between the nodes.
+  private var addresses: [String]?
+
+  /// True if the part of Pacemaker that has the configuration listens on its socket.
+  package static var isRunning: Bool {
+    (try? FileContent.read("/proc/net/unix", limit: 1 << 24))?.contains("cib_rw".utf8) == true
+  }
+
   /// Returns the state on this machine; nil if Pacemaker neither runs nor has a configuration.
   package static func here() -> Pacemaker? {
     guard let files = try? LocalFileSystem().names(in: FilePath(folder)) else { return nil }
-    let sockets = (try? FileContent.read("/proc/net/unix", limit: 1 << 24)) ?? []
-    // The part of Pacemaker that has the configuration listens on this socket.
-    let isRunning = sockets.contains("cib_rw".utf8)
+    let isRunning = isRunning
     guard isRunning || !files.isEmpty else { return nil }
     let configuration = (try? FileContent.read("\(folder)/cib.xml", limit: 1 << 26)) ?? []
     return Pacemaker(isRunning: isRunning, configuration: configuration)
@@ -70,13 +76,14 @@ package struct Pacemaker: Codable, Sendable, Hashable {
   /// The key file by which Pacemaker reaches its remote nodes.
   static let keyPath: FilePath = "/etc/pacemaker/authkey"
 
-  /// Writes the key file if it is missing; a machine without Pacemaker gets none.
+  /// Writes the key file, and puts another one aside.
   ///
   /// The file is given to the user `hacluster`, because Pacemaker reads it as that user.
   static func putKey(_ key: [UInt8]) throws {
-    guard access(keyPath.removingLastComponent().string, F_OK) == 0,
-      access(keyPath.string, F_OK) != 0
-    else { return }
+    _ = try putAside(keyPath.string) { name throws(FileSystemError) in
+      try LocalFileSystem().place(keyPath, at: name)
+    }
+    mkdir(keyPath.removingLastComponent().string, 0o755)
     try BoundedFileSystem().putWhole(key, at: keyPath, permissions: 0o400)
     if let user = getpwnam("hacluster"), let group = getgrnam("haclient"),
       chown(keyPath.string, user.pointee.pw_uid, group.pointee.gr_gid) != 0
@@ -97,24 +104,30 @@ package struct Pacemaker: Codable, Sendable, Hashable {
 }
 
 extension Pacemaker {
-  /// Reads the content of `cib.xml`, in which Pacemaker writes each element on a line of its own.
+  /// Reads the content of `cib.xml`.
   init(isRunning: Bool, configuration: [UInt8]) {
     self.isRunning = isRunning
-    // The resources come after the options and the nodes, and can be many.
-    let head = configuration.prefix(
-      configuration.firstRange(of: "</nodes>".utf8)?.lowerBound ?? configuration.count)
-    for line in String(decoding: head, as: UTF8.self).split(separator: "\n") {
-      func value(_ attribute: String) -> String? {
-        line.firstRange(of: " \(attribute)=\"").map {
-          String(line[$0.upperBound...].prefix { $0 != "\"" })
-        }
-      }
-      if value("name") == "cluster-name" {
-        clusterName = value("value")
-      } else if line.contains("<node "), let id = value("id").flatMap({ UInt32($0) }) {
-        nodeNames[id] = value("uname")
+    var (isHead, isAddress, addresses) = (true, false, [String]())
+    for element in PacemakerElement.all(in: configuration) {
+      switch element.name {
+      case "/nodes": isHead = false
+      case "node" where isHead:
+        if let id = element["id"].flatMap({ UInt32($0) }) { nodeNames[id] = element["uname"] }
+      case "nvpair" where isHead && element["name"] == "cluster-name":
+        clusterName = element["value"]
+      // The agents IPaddr, IPaddr2 and IPv6addr.
+      case "primitive": isAddress = element["type"]?.hasPrefix("IP") == true
+      case "nvpair" where isAddress && ["ip", "ipv6addr"].contains(element["name"]):
+        addresses.append(element["value"] ?? "")
+      default: break
       }
     }
+    self.addresses = addresses
+  }
+
+  /// The addresses that Pacemaker moves between the nodes.
+  package var floatingAddresses: Set<IPAddress> {
+    Set((addresses ?? []).compactMap { IPAddress($0) })
   }
 
   /// The names of nodes for the rules; nil if Pacemaker does not run.

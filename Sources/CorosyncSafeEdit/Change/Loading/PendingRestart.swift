@@ -1,0 +1,81 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+import FoundationEssentials
+import SystemPackage
+
+/// The values of a node's file that its corosync will use only after a restart.
+///
+/// The daemon's map shows most of them as if they were in use. So the file is compared with the
+/// content that it had when the daemon started, which the journal has.
+struct PendingRestart: Codable, Hashable, Sendable {
+  /// The names of the keys, sorted; at least one.
+  let keys: [String]
+
+  /// True if nodes with these values and nodes with the former ones don't work together.
+  let needsAllStopped: Bool
+
+  /// The file with the values that the daemon uses; nil if it can't be made.
+  let formerFile: Data?
+}
+
+extension EditPart {
+  /// Returns what this node's daemon will use only after a restart; nil if there is nothing.
+  func pendingRestart() throws(SafeEditError) -> PendingRestart? {
+    guard let cluster else { return nil }
+    let file = try liveConfiguration()
+    let map = try rethrowing(
+      cluster.configuration(within: options.proofLimit), as: SafeEditError.cluster)
+    // A change by hand is not in the journal, but the map keeps the former values of some keys.
+    let waiting = Set(ExpectedCmap(reloading: file, over: file).waiting(in: map))
+    let running =
+      waiting.isEmpty
+      ? nil : Configuration(RunningDocument(map, release: options.release, besides: file).document)
+    let started = contentAtStart().flatMap { $0 == file.document.bytes ? nil : configuration($0) }
+    func plan(from old: Configuration?) -> Plan? {
+      old.map { Plan(from: $0, to: file, rules: HazardRuleSet([])) }
+    }
+    let (recorded, seen) = (plan(from: started), plan(from: running))
+    let steps =
+      (recorded?.steps.filter(\.effect.isRestart) ?? [])
+      + (seen?.steps.filter { waiting.contains($0.change.key) } ?? [])
+    guard !steps.isEmpty else { return nil }
+    let changes = Dictionary(steps.map { ($0.change.name, $0.change) }) { first, _ in first }
+    // Another transport takes other links and another encryption with it.
+    let former =
+      changes["totem.transport"] != nil
+      ? started?.document : try? file.document.undoing(changes.values)
+    return PendingRestart(
+      keys: changes.values.map(\.key.description).sorted(),
+      needsAllStopped: [recorded, seen].contains { $0?.restart?.manner == .allStopped },
+      formerFile: former.map { Data($0.bytes) })
+  }
+
+  /// Returns the content that the first change after the daemon's start replaced; nil if there was
+  /// no such change.
+  private func contentAtStart() -> [UInt8]? {
+    guard let start = options.host?.daemonStart() else { return nil }
+    let journal = store.journal
+    let paths = [store.file.realPath] + (store.isOfProxmox ? [FilePath(Daemon.defaultFile)] : [])
+    // The id of an entry has only whole seconds, and a restart can follow a change sooner.
+    let later = ((try? journal.list().entries) ?? []).prefix { entry in
+      let path = journal.path(of: entry.id).appending(RecordedContent.old.rawValue)
+      return (try? journal.directory.fileSystem.status(at: path).modified) ?? .zero > start
+    }
+    return later.last { paths.contains($0.file) }.flatMap { try? journal.oldBytes(of: $0.id) }
+  }
+}
+
+extension Document {
+  /// Returns the document in which changed keys have their old values.
+  fileprivate func undoing(_ changes: some Sequence<ConfigurationDifference.Change>) throws
+    -> Document
+  {
+    try changes.sorted { $0.name < $1.name }.reduce(self) { document, change in
+      let path = try ConfigurationPath(parsing: change.name)
+      guard let old = change.old else { return try UnsetKey(path).apply(to: document) }
+      let text = old.stringBytes.map { String(decoding: $0, as: UTF8.self) } ?? old.description
+      return try SetKey(path, to: text).apply(to: document)
+    }
+  }
+}

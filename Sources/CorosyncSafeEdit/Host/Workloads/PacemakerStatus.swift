@@ -1,0 +1,74 @@
+import CorosyncConf
+import CorosyncStore
+
+/// The cluster as the running Pacemaker of a node sees it. Source: crm_mon(8).
+struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
+  /// A node of corosync's cluster.
+  struct Node: Codable, Sendable, Hashable {
+    let name: String
+    let id: UInt32?
+    let isOnline: Bool
+
+    /// True if the node may still run resources, so that Pacemaker must fence it.
+    let isUnclean: Bool
+  }
+
+  /// The name of the node that makes the decisions, the DC; nil while there is none.
+  private(set) var controller: String?
+
+  /// True if Pacemaker leaves all resources as they are.
+  private(set) var isInMaintenance = false
+  private(set) var nodes: [Node] = []
+
+  /// Asks the Pacemaker of this machine; returns nil if none answers.
+  static func here() -> PacemakerStatus? {
+    guard Pacemaker.isRunning else { return nil }
+    // Releases before 2.0.3 know only the second option, and those from 3.0 on only the first.
+    return ["--output-as=xml", "--as-xml"].lazy.compactMap { option in
+      var program = Program("crm_mon", [option], limit: 20)
+      program.outputLimit = 1 << 26
+      return program.successfulRun().map { PacemakerStatus(xml: $0.output) }
+    }.first { _ in true }
+  }
+
+  init(xml: [UInt8]) {
+    for element in PacemakerElement.all(in: xml) {
+      switch element.name {
+      case "current_dc": controller = element["name"]
+      case "cluster_options": isInMaintenance = element["maintenance-mode"] == "true"
+      case "node" where element["type"] == "member":
+        nodes.append(
+          Node(
+            name: element["name"] ?? "", id: element["id"].flatMap { UInt32($0) },
+            isOnline: element["online"] == "true" && element["pending"] != "true",
+            isUnclean: element["unclean"] == "true"))
+      default: break
+      }
+    }
+  }
+
+  /// The reasons why Pacemaker does not manage the cluster now, one clause each.
+  var problems: [String] {
+    guard controller != nil else { return ["Pacemaker has no DC"] }
+    return nodes.filter(\.isUnclean).map { "\(escaped($0.name)) is unclean for Pacemaker" }
+  }
+
+  /// The ``problems`` as objections to stopping a node.
+  var objections: [Objection] {
+    problems.map {
+      Objection(
+        id: Workloads.Check.pacemakerUnsettled.rawValue, message: $0,
+        advice: "wait until Pacemaker has settled; to see it: crm_mon -1", isForcible: true)
+    }
+  }
+
+  func isOnline(_ id: UInt32) -> Bool { nodes.contains { $0.id == id && $0.isOnline } }
+
+  var description: String {
+    let facts =
+      (controller.map { ["DC: \(escaped($0))"] } ?? ["no DC"])
+      + nodes.filter(\.isUnclean).map { "unclean: \(escaped($0.name))" }
+      + (isInMaintenance ? ["maintenance mode"] : [])
+    return "Pacemaker (\(facts.joined(separator: ", ")))"
+  }
+}

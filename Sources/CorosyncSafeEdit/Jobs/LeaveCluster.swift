@@ -1,0 +1,213 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+extension ClusterJob {
+  /// Stops members for good, and removes them from the file and from Pacemaker.
+  ///
+  /// Pacemaker moves their resources to the other nodes first.
+  ///
+  /// - Parameters:
+  ///   - nodes: The names or nodeids of the members; this machine can't be one of them.
+  ///   - puttingFilesAside: True to rename the file and the key on these machines.
+  public static func removeNodes(_ nodes: [String], puttingFilesAside: Bool = false) -> ClusterJob {
+    ClusterJob(subject: "remove \(nodes.sorted())") { context throws(StepFailure) in
+      try LeaveCluster.plan(nodes, puttingFilesAside: puttingFilesAside, context)
+    }
+  }
+}
+
+/// The job that takes members out of the cluster; they are its machines that count as no members.
+struct LeaveCluster: Job {
+  static let name = "leave"
+
+  let names: [String]
+
+  /// The file before and after the job.
+  let contents: [Data]
+  let former: ServiceStatesBeforeJob
+  let putsFilesAside: Bool
+
+  /// The name of a member that stays and runs Pacemaker; nil if there is none.
+  let pacemaker: String?
+
+  private var nodes: String { list(names.map { escaped($0) }) }
+
+  var steps: [any JobStep] {
+    [
+      StopForGood(title: "stop \(nodes), now and at boot", former: former),
+      ChangeFile(title: "remove \(nodes) from the file", contents: contents),
+    ]
+  }
+
+  var finalSteps: [any JobStep] { pacemaker.map { [ForgetInPacemaker(on: $0)] } ?? [] }
+
+  func finish(_ context: JobContext) -> [Objection] {
+    guard putsFilesAside else { return [] }
+    return context.newcomers.compactMap { context[$0] }.answers(to: .leave).failures().map {
+      Objection(node: $0.node, message: "it keeps its files: \($0.message)")
+    }
+  }
+
+  func summary(on _: [String]) -> String {
+    "\(nodes) \(names.count == 1 ? "is" : "are") stopped and removed"
+  }
+}
+
+// MARK: The plan
+
+extension LeaveCluster {
+  fileprivate static func plan(
+    _ labels: [String], puttingFilesAside: Bool, _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    let (live, state) = try context.settledCluster()
+    let ids = try members(labels, of: live, state, context)
+    let removals = ids.map { RemoveNode($0, settingTwoNode: $0 == ids.last) }
+    let change = try context.dryRun(removals) {
+      $0.hazardRules = $0.hazardRules.without(["member-removed"])
+    }
+    let wanted = try refusing(rethrowing(live.document.applying(removals), as: SafeEditError.edit))
+    let leaving = live.nodes(in: Set(ids)).map { JobRecord.Participant($0, isMember: false) }
+    let staying = live.nodes(in: state.joinedIDs.subtracting(ids))
+    try context.reach(staying.map { JobRecord.Participant($0, isMember: true) } + leaving)
+    let states = try context.states(of: leaving, services: ServiceControl.stack)
+    for (machine, seen) in states
+    where seen.report.cluster?.node != machine.id || !seen.report.runs(live) {
+      throw StepFailure("the machine that answers as \(escaped(machine.name)) is not that member")
+    }
+    let pacemaker = try context.workloads(of: context.members).first { $0.value.pacemaker != nil }
+    try context.refuse(pacemaker?.value.pacemaker.map(objections(of:)) ?? [])
+    let job = LeaveCluster(
+      names: leaving.map(\.name), contents: [live.document, wanted].map { Data($0.bytes) },
+      former: ServiceStatesBeforeJob(states), putsFilesAside: puttingFilesAside,
+      pacemaker: pacemaker?.machine.name)
+    let note =
+      pacemaker == nil
+      ? "corosync is stopped on \(job.nodes), and does not start at boot any more"
+      : "Pacemaker moves the resources of \(job.nodes) away; then it and corosync are stopped "
+        + "there, and don't start at boot any more"
+    return JobPlan(job: job, notes: [note], change: change)
+  }
+
+  /// Returns the ids of the nodes; throws unless this node can stop them and keep quorum.
+  private static func members(
+    _ labels: [String], of live: Configuration, _ state: ClusterState, _ context: JobContext
+  ) throws(StepFailure) -> [NodeID] {
+    guard try !context.editor().store.isOfProxmox else {
+      throw StepFailure(
+        "on Proxmox VE, move the guests away and switch the machine off; then leave out --stop")
+    }
+    var ids: [NodeID] = []
+    for label in labels {
+      let id = try refusing(rethrowing(live.nodeID(of: label), as: SafeEditError.edit))
+      guard id != state.localNode else {
+        throw StepFailure("\(escaped(label)) is this node; run this on a node that stays")
+      }
+      guard state.joinedIDs.contains(id) else {
+        throw StepFailure(
+          "\(escaped(label)) is no member, and need not be stopped; leave out --stop")
+      }
+      if !ids.contains(id) { ids.append(id) }
+    }
+    var rest = QuorumCluster(loading: live, over: live, seen: state)
+    rest.leave(Set(ids))
+    guard rest.hasQuorum else {
+      let advice =
+        ids.count > 1
+        ? "remove one node after the other"
+        : "first give the other nodes enough votes to go on alone"
+      throw StepFailure([
+        Objection(message: "the other nodes would lose quorum when these stop", advice: advice)
+      ])
+    }
+    return ids
+  }
+
+  /// Returns the reasons why Pacemaker would not move the resources of a node that stops.
+  private static func objections(of status: PacemakerStatus) -> [Objection] {
+    let maintenance = Objection(
+      message: "Pacemaker is in maintenance mode, and would leave the resources running there",
+      advice: "first: \(PacemakerTask.setMaintenance(false).command)")
+    return status.objections + (status.isInMaintenance ? [maintenance] : [])
+  }
+}
+
+// MARK: The steps
+
+/// The step that stops and disables corosync and the services that need it on the leaving machines.
+private struct StopForGood: JobStep {
+  let title: String
+  let former: ServiceStatesBeforeJob
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.states(of: context.newcomers, services: ServiceControl.stack).allSatisfy {
+      !$0.state.report.isRunning
+        && !$0.state.services.values.contains { $0.isRunning || $0.isEnabled }
+    }
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let leaving = context.newcomers
+    for service in ServiceControl.stack {
+      let machines = former.machines(leaving, where: service, \.isInstalled)
+      try context.perform(.service(service, .stop), on: machines)
+      try context.perform(.service(service, .disable), on: machines)
+    }
+    try context.wait { () throws(StepFailure) in
+      let members = try context.cluster().state.joinedIDs
+      return leaving.filter { members.contains(NodeID(rawValue: $0.id)) }
+        .map { Objection(node: $0.name, message: "it is still a member") }
+    }
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    let leaving = context.newcomers
+    // If the node was removed and added again, its file has an older config_version.
+    let file = try context.cluster().live.document.bytes
+    let outdated = try context.states(of: leaving).filter {
+      !$0.state.report.isRunning && $0.state.report.bytes != file
+    }
+    let files = NodeFiles(configuration: Data(file), key: nil, command: context.runner.command)
+    try context.perform(.putFile(files), on: outdated.map(\.machine))
+    for service in ServiceControl.stack.reversed() {
+      try context.perform(
+        .service(service, .enable), on: former.machines(leaving, where: service, \.isEnabled))
+      try context.perform(
+        .service(service, .start), on: former.machines(leaving, where: service, \.isRunning))
+    }
+    try context.wait { () throws(StepFailure) in
+      try context.missingMembers(on: leaving, of: context.machines)
+    }
+    try context.awaitPacemakers(on: former.machines(leaving, where: .pacemaker, \.isRunning))
+  }
+}
+
+/// The step that makes the Pacemaker of a member forget the machines that have left.
+private struct ForgetInPacemaker: JobStep {
+  let title = "make Pacemaker forget the node"
+  let member: String
+
+  init(on member: String) { self.member = member }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try known(context).isEmpty }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    for node in try known(context) {
+      try context.perform(.pacemaker(.forget(node.name)), on: machines(context))
+    }
+    try context.wait { () throws(StepFailure) in
+      try known(context).map { Objection(message: "Pacemaker still knows \(escaped($0.name))") }
+    }
+  }
+
+  private func machines(_ context: JobContext) -> [JobRecord.Participant] {
+    context.members.filter { $0.name == member }
+  }
+
+  private func known(_ context: JobContext) throws(StepFailure) -> [PacemakerStatus.Node] {
+    guard let status = try context.workloads(of: machines(context)).first?.value.pacemaker else {
+      throw StepFailure([Objection(node: member, message: "its Pacemaker does not answer")])
+    }
+    return status.nodes.filter { node in context.newcomers.contains { $0.id == node.id } }
+  }
+}

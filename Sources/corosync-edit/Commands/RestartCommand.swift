@@ -1,0 +1,40 @@
+import ArgumentParser
+import CorosyncSafeEdit
+
+struct RestartCommand: ResultCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "restart",
+    abstract: "Restart corosync on all nodes, while resources keep running.",
+    discussion: """
+      Corosync reads some keys only when it starts. This restarts one node after the other; each is \
+      back with all of its links before the next one stops. Pacemaker is in maintenance mode \
+      meanwhile. If a node does not start with the file, all nodes get back the values with which \
+      they ran.
+
+      The restart is refused if it could get a machine fenced: while the HA of Proxmox VE is armed, \
+      while DLM has lockspaces, or if SBD without a disk would lose quorum.
+
+        corosync-edit restart --if-needed
+        corosync-edit set quorum.wait_for_all 1 --restart
+      """)
+
+  @Flag(help: "Stop all nodes before the first one starts, as another transport needs it.")
+  var all = false
+
+  @Flag(help: "Restart only if a value of the file waits for it, and in the way that it needs.")
+  var ifNeeded = false
+
+  @OptionGroup var job: JobOptions
+  @OptionGroup var files: FileOptions
+  @OptionGroup var output: OutputOptions
+
+  func validate() throws { try job.overridden.check(against: ForceOptions.ofChanges) }
+
+  func run() throws {
+    // An interrupted restart is continued even if it has left this node's corosync stopped.
+    let reporter = try JobReporter(
+      EditOptions(job, console), files, output, asks: !job.yes && !job.dryRun)
+    let restart = ClusterJob.restart(allAtOnce: all, onlyIfNeeded: ifNeeded)
+    try reporter.show(try reporter.run(try reporter.prepare(restart, asking: "Restart?")))
+  }
+}

@@ -1,0 +1,105 @@
+import Glibc
+import TestSupport
+import Testing
+
+/// Whole jobs on a cluster with a real Pacemaker, whose resources must not notice them.
+@Suite(
+  .serialized, .ownThread,
+  .enabled(
+    if: LabCluster.pacemakerObstacle == nil, Comment(rawValue: LabCluster.pacemakerObstacle ?? "")),
+  .lab("--ssh", "--pacemaker"))
+struct CarryingClusterTests {
+  let lab: LabCluster
+
+  init() throws {
+    lab = try LabCluster.ofSuite
+    try lab.install()
+  }
+
+  /// The lines of a log of all nodes that match a pattern.
+  private func lines(_ pattern: String, in log: String) throws -> [String] {
+    try ClusterTests.nodes.flatMap { try lab.run(["grep", "-s", pattern, log], on: $0).lines }
+  }
+
+  /// Runs `body`, and checks that no resource stops but on a node that leaves, and none is fenced.
+  private func unnoticed(
+    leaving: String? = nil, sourceLocation: SourceLocation = #_sourceLocation,
+    _ body: () throws -> Void
+  ) throws {
+    func stops() throws -> Set<String> {
+      Set(try lines("Result of stop operation", in: "/var/log/pacemaker/pacemaker.log"))
+    }
+    let before = try stops()
+    try body()
+    #expect(try lab.run(["crm_resource", "--wait"], on: "uno").status == 0)
+    let stopped = try stops().subtracting(before).filter { !$0.contains(" on \(leaving ?? ""):") }
+    #expect(stopped == [], sourceLocation: sourceLocation)
+    #expect(try lines(".", in: "/var/log/fence.log") == [], sourceLocation: sourceLocation)
+    let shown = try lab.run(["crm_mon", "--output-as=xml"], on: "uno").output
+    #expect(
+      shown.ranges(of: #"role="Started""#).count == 4, "\(shown)", sourceLocation: sourceLocation)
+    for text in [#"managed="false""#, #"online="false""#] {
+      #expect(!shown.contains(text), "\(shown)", sourceLocation: sourceLocation)
+    }
+  }
+
+  @discardableResult
+  private func done(
+    _ command: String, sourceLocation: SourceLocation = #_sourceLocation
+  ) throws -> CommandResult {
+    let result = try lab.edit(command.split(separator: " ").map(String.init) + ["--yes"])
+    #expect(result.status == 0, "\(result)", sourceLocation: sourceLocation)
+    return result
+  }
+
+  private func daemons() throws -> [String] {
+    try ClusterTests.nodes.map { try lab.run(["cat", "/run/corosync.pid"], on: $0).output }
+  }
+
+  @Test func changesByAReloadDisturbNothing() throws {
+    try unnoticed {
+      #expect(try done("set totem.token 4000").errors.contains("carries Pacemaker (DC: "))
+      let floating = try lab.edit(
+        "link", "add", "--network", "10.10.1.0/24", "--addr", "dos=10.10.1.200", "--yes")
+      #expect(floating.status == 1 && floating.errors.contains("[address-floats]"), "\(floating)")
+      try done("link move 0 --network 10.10.1.0/24")
+      try done("key renew")
+    }
+  }
+
+  @Test func aKeyThatNeedsARestartTakesOneCommand() throws {
+    let before = try daemons()
+    try unnoticed { try done("quorum set wait_for_all=1 --restart") }
+    #expect(Set(try daemons()).isDisjoint(with: before))
+    #expect(try lab.run(["corosync-quorumtool"], on: "dos").output.contains("WaitForAll"))
+  }
+
+  @Test func aRestartOfAllNodesIsFinishedAfterItsProgramHasDied() throws {
+    let before = try daemons()
+    try unnoticed {
+      let program = try lab.start(LabCluster.program + ["restart", "--all", "--yes"], on: "uno")
+      try program.waitForMessage("stop all nodes")
+      _ = try lab.run(
+        ["timeout", "60", "sh", "-c", "while systemctl is-active corosync; do sleep 0.1; done"],
+        on: "uno")
+      kill(program.id, SIGKILL)
+      _ = try program.wait()
+      let recovered = try lab.edit("recover", on: "dos")
+      #expect(recovered.status == 0 && recovered.output.contains("restarted"), "\(recovered)")
+    }
+    #expect(Set(try daemons()).isDisjoint(with: before))
+  }
+
+  @Test func aNodeLeavesAndAnotherMachineJoins() throws {
+    try unnoticed(leaving: "tres") { try done("node remove tres --stop --with-files") }
+    #expect(try !lab.run(["crm_node", "--list"], on: "dos").output.contains("tres"))
+    #expect(try lab.run(["systemctl", "is-enabled", "pacemaker"], on: "tres").status != 0)
+    try unnoticed { try done("node add tres --addr 10.10.\(try network()).3 --start") }
+    #expect(try lab.run(["systemctl", "is-enabled", "pacemaker"], on: "tres").status == 0)
+    let keys = try ["uno", "tres"].map { try lab.run(["cksum", "/etc/pacemaker/authkey"], on: $0) }
+    #expect(keys[0].output == keys[1].output)
+  }
+
+  /// The network of link 0, which another test moves.
+  private func network() throws -> Int { try lab.commonFile().contains("10.10.1.1") ? 1 : 0 }
+}
