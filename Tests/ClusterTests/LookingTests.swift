@@ -131,7 +131,8 @@ extension ClusterTests {
       #expect(verify.status == 1)
       #expect(
         verify.lines == [
-          "error: corosync uses the file's \"totem.netmtu\" only after a restart, on each node"
+          "error: corosync uses the file's \"totem.netmtu\" only after a restart; "
+            + "\"corosync-edit restart --if-needed\" makes it"
         ])
       #expect(try lab.edit("unset", "totem.netmtu", "--yes").status == 0)
       #expect(try lab.edit("verify").status == 0)

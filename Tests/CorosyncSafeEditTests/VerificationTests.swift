@@ -124,7 +124,8 @@ import Testing
       ),
       (
         .keyWaits("totem.netmtu"),
-        "corosync uses the file's \"totem.netmtu\" only after a restart, on each node"
+        "corosync uses the file's \"totem.netmtu\" only after a restart; "
+          + "\"corosync-edit restart --if-needed\" makes it"
       ),
       (
         .keyNotInFile("totem.token"),
