@@ -33,6 +33,7 @@ options:
     description:
       - Restart corosync, one node after the other, if a value takes effect only at a start.
       - This includes values from earlier runs.
+      - All nodes are stopped together if nodes with the old and the new value can't form a cluster.
     type: bool
     default: false
   in_steps:
@@ -40,7 +41,7 @@ options:
     type: bool
     default: false
   force:
-    description: The checks of the change to override, by the names that a refusal prints.
+    description: The checks to override, by the names that a refusal prints.
     type: list
     elements: str
     default: []
@@ -128,11 +129,13 @@ class Program:
 
     def restart_needed(self) -> list[str] | None:
         """The nodes that wait for a restart, or would after the changes of check mode."""
-        answer = self.ask("status")
+        answer = self.ask("verify")
         waiting = answer.report.get("restartNeeded")
         if waiting is None:
             self.module.warn(f"corosync can't be asked what it runs: {answer.errors}")
             return None
+        for node in answer.report["notAsked"]:
+            self.module.warn(f"{node} can't be asked if it needs a restart")
         for report in self.reports if self.module.check_mode else []:
             planned = report.get("plan", {}).get("restart") or {"nodes": []}
             waiting += [node.get("name") or f"nodeid {node['nodeid']}" for node in planned["nodes"]]
@@ -168,8 +171,8 @@ def main() -> None:
     for path, value in settings.items():
         if isinstance(value, (dict, list)):
             module.fail_json(msg=f"settings: {path} needs one value, as in totem.token: 5000")
-    options = [f"--force={check}" for check in params["force"]]
-    options += ["--in-steps"] if params["in_steps"] else []
+    forced = [f"--force={check}" for check in params["force"]]
+    options = [*forced, "--in-steps"] if params["in_steps"] else forced
     given = [assignment(path, value) for path, value in settings.items() if value is not None]
     removed = [path for path, value in settings.items() if value is None]
 
@@ -180,7 +183,7 @@ def main() -> None:
     if removed:
         program.change("unset", *options, "--", *removed)
     if params["restart"]:
-        program.change("restart", "--if-needed")
+        program.change("restart", *forced, "--if-needed")
 
     lines = [line for report in program.reports for line in report.get("lines", [])]
     module.exit_json(
