@@ -91,6 +91,17 @@ struct CarryingClusterTests {
   }
 
   @Test func aNodeLeavesAndAnotherMachineJoins() throws {
+    let resources = try lab.run(
+      ["crm_resource", "-r", "one", "--move", "--node", "tres"], on: "uno")
+    let maintenance = ["crm_attribute", "--node", "tres", "--name", "maintenance"]
+    for words in [["crm_resource", "--wait"], maintenance + ["--update", "true"]] {
+      #expect(try lab.run(words, on: "uno").status == 0, "\(resources)")
+    }
+    let refused = try lab.edit("node", "remove", "tres", "--stop", "--yes")
+    #expect(refused.status == 1 && refused.errors.contains("leave running"), "\(refused)")
+    for words in [maintenance + ["--delete"], ["crm_resource", "-r", "one", "--clear"]] {
+      #expect(try lab.run(words, on: "uno").status == 0)
+    }
     try unnoticed(leaving: "tres") { try done("node remove tres --stop --with-files") }
     #expect(try !lab.run(["crm_node", "--list"], on: "dos").output.contains("tres"))
     #expect(try lab.run(["systemctl", "is-enabled", "pacemaker"], on: "tres").status != 0)

@@ -56,6 +56,21 @@ extension MovingClusterTests {
       #expect(try lab.edit("verify").status == 0)
     }
 
+    @Test func aChangeDuringTheQuestionIsNotOverwritten() throws {
+      let words = [
+        "set", "totem.transport=udpu", "totem.crypto_cipher=none", "totem.crypto_hash=none",
+        "--force", "encryption-switched-off", "--restart",
+      ]
+      let terminal = try lab.terminal(LabCluster.program + words, on: "uno")
+      try terminal.expect("Stop all nodes for this?")
+      #expect(try lab.edit("set", "totem.join", "61", "--yes", on: "dos").status == 0)
+      try terminal.type("y")
+      try terminal.expect("its file was changed meanwhile")
+      #expect(try terminal.end() == 4)
+      let file = try lab.commonFile()
+      #expect(file.contains("join: 61") && !file.contains("udpu"))
+    }
+
     @Test func nothingIsWrittenIfTheRestartCouldResetAMachine() throws {
       let before = try lab.commonFile()
       _ = try lab.run(["mkdir", "/run/watchdog-mux.active"], on: "tres")

@@ -59,10 +59,14 @@ struct WorkloadTests {
       <node name="dos" id="2" online="false" pending="false" unclean="true" type="member"/>
       <node name="tres" id="3" online="true" pending="true" unclean="false" type="member"/>
       <node name="guest" id="guest" online="false" unclean="true" type="remote"/>
+      <resource id="one" role="Started" managed="true">
         <node name="uno" id="1" cached="true"/>
+      <resource id="two" role="Started" managed="false">
+        <node name="tres" id="3" cached="true"/>
       """
     let status = PacemakerStatus(xml: Array(xml.utf8))
     #expect(status.description == "Pacemaker (DC: uno, unclean: dos, maintenance mode)")
+    #expect(status.nodesWithUnmanaged == ["tres"])
     #expect([1, 2, 3].map(status.isOnline) == [true, false, false])
     #expect(PacemakerStatus(xml: [0xFF, 0x3C]).problems == ["Pacemaker has no DC"])
   }

@@ -84,6 +84,9 @@ public struct ClusterState: Sendable, Hashable {
     /// The vote of the quorum device for this node; nil if it was not looked up.
     public let device: DeviceVote?
 
+    /// True if the daemon has started with `auto_tie_breaker`; nil if that was not looked up.
+    package var hasTieBreaker: Bool?
+
     /// Makes a state from the values that votequorum reports.
     public init(
       isQuorate: Bool, totalVotes: UInt32, expectedVotes: UInt32, quorum: UInt32,

@@ -25,10 +25,12 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
     return ClusterState(
       localNode: local, loadedVersion: loaded?.unsigned, members: members, links: links,
       quorum: try quorumStatus(within: deadline.remaining).map {
-        ClusterState.QuorumState(
+        var quorum = ClusterState.QuorumState(
           isQuorate: $0.isQuorate, totalVotes: $0.totalVotes,
           expectedVotes: $0.highestExpectedVotes, quorum: $0.quorum,
           device: ClusterState.DeviceVote($0.flags))
+        quorum.hasTieBreaker = $0.flags.contains(.autoTieBreaker)
+        return quorum
       })
   }
 

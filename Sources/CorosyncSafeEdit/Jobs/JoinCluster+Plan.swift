@@ -150,7 +150,7 @@ extension JoinCluster {
   private static func plan(
     _ documents: [Document], newcomer: String?, cluster: Configuration, _ context: JobContext
   ) throws(StepFailure) -> JobPlan {
-    let states = try context.states(of: context.newcomers, services: ServiceControl.stack)
+    let states = try context.states(of: context.outsiders, services: ServiceControl.stack)
     var job = JoinCluster(
       contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
       former: ServiceStatesBeforeJob(states))
@@ -172,7 +172,7 @@ extension JoinCluster {
       if report.pacemaker != nil { notes.append(Pacemaker.announcement(for: name)) }
     }
     guard objections.isEmpty else { throw StepFailure(objections) }
-    let names = context.newcomers.map { escaped($0.name) }
+    let names = context.outsiders.map { escaped($0.name) }
     notes.append(
       "\(list(names)) \(names.count == 1 ? "gets" : "get") the file and the key, and corosync is "
         + "started there, now and at boot")

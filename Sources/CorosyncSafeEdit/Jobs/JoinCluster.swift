@@ -21,7 +21,7 @@ struct JoinCluster: Job {
     let joining: [any JobStep] = [
       StopServices(job: self), SendFilesToNewcomers(job: self), StartCorosync(),
     ]
-    let enabling = EnableService(service: .corosync, machines: \.newcomers, former: former)
+    let enabling = EnableService(service: .corosync, machines: \.outsiders, former: former)
     guard let name = newcomer.map({ escaped($0) }), contents.count > 1 else {
       return joining + [enabling]
     }
@@ -33,7 +33,7 @@ struct JoinCluster: Job {
   // Once Pacemaker runs on a machine, it may have resources there.
   var finalSteps: [any JobStep] {
     guard let names = pacemakers, !names.isEmpty else { return [] }
-    let machines = { (context: JobContext) in context.newcomers.filter { names.contains($0.name) } }
+    let machines = { (context: JobContext) in context.outsiders.filter { names.contains($0.name) } }
     let enabling = EnableService(service: .pacemaker, machines: machines, former: former)
     return [StartPacemaker(machines: machines)] + (newcomer == nil ? [] : [enabling])
   }
@@ -85,7 +85,7 @@ struct JoinCluster: Job {
   ) throws(StepFailure) -> [Newcomer] {
     let (file, key) = try files(context)
     let checksum = key.map { Checksum($0).text }
-    return try context.states(of: context.newcomers, services: services).map { machine, state in
+    return try context.states(of: context.outsiders, services: services).map { machine, state in
       let report = state.report
       let hasKey = checksum == nil || checksum == report.keyFile?.checksum
       let hasFiles = hasKey && report.bytes == file.document.bytes
@@ -136,8 +136,8 @@ private struct StopServices: JobStep {
 
   func undo(_ context: JobContext) throws(StepFailure) {
     // A machine that still has the cluster's files must not start with them.
-    let answers = context.look(at: context.newcomers)
-    let restored = zip(context.newcomers, answers)
+    let answers = context.look(at: context.outsiders)
+    let restored = zip(context.outsiders, answers)
       .filter { (try? $1.get())?.hasReplacedFiles == false }.map(\.0)
     let starts = ServiceControl.stack.reversed().flatMap { service in
       context.answers(
@@ -170,7 +170,7 @@ private struct SendFilesToNewcomers: JobStep {
   }
 
   func undo(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.restoreFiles, on: context.newcomers)
+    try context.perform(.restoreFiles, on: context.outsiders)
   }
 }
 
@@ -183,12 +183,12 @@ private struct StartCorosync: JobStep {
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try problems(context).isEmpty }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.service(.corosync, .start), on: context.newcomers)
+    try context.perform(.service(.corosync, .start), on: context.outsiders)
     try context.wait { () throws(StepFailure) in try problems(context) }
   }
 
   private func problems(_ context: JobContext) throws(StepFailure) -> [Objection] {
-    try context.missingMembers(on: context.newcomers, of: context.machines)
+    try context.missingMembers(on: context.outsiders, of: context.machines)
   }
 }
 

@@ -17,7 +17,7 @@ extension ClusterJob {
   }
 }
 
-/// The job that takes members out of the cluster; they are its machines that count as no members.
+/// The job that takes members out of the cluster; they are its ``JobContext/outsiders``.
 struct LeaveCluster: Job {
   static let name = "leave"
 
@@ -28,8 +28,7 @@ struct LeaveCluster: Job {
   let former: ServiceStatesBeforeJob
   let putsFilesAside: Bool
 
-  /// The name of a member that stays and runs Pacemaker; nil if there is none.
-  let pacemaker: String?
+  let hasPacemaker: Bool
 
   private var nodes: String { list(names.map { escaped($0) }) }
 
@@ -40,11 +39,11 @@ struct LeaveCluster: Job {
     ]
   }
 
-  var finalSteps: [any JobStep] { pacemaker.map { [ForgetInPacemaker(on: $0)] } ?? [] }
+  var finalSteps: [any JobStep] { hasPacemaker ? [ForgetInPacemaker()] : [] }
 
   func finish(_ context: JobContext) -> [Objection] {
     guard putsFilesAside else { return [] }
-    return context.newcomers.compactMap { context[$0] }.answers(to: .leave).failures().map {
+    return context.outsiders.compactMap { context[$0] }.answers(to: .leave).failures().map {
       Objection(node: $0.node, message: "it keeps its files: \($0.message)")
     }
   }
@@ -75,12 +74,16 @@ extension LeaveCluster {
     where seen.report.cluster?.node != machine.id || !seen.report.runs(live) {
       throw StepFailure("the machine that answers as \(escaped(machine.name)) is not that member")
     }
-    let pacemaker = try context.workloads(of: context.members).first { $0.value.pacemaker != nil }
-    try context.refuse(pacemaker?.value.pacemaker.map(objections(of:)) ?? [])
+    let carriers = try context.workloads(of: context.machines).filter { $0.value.pacemaker != nil }
+    let pacemaker = carriers.first?.value.pacemaker
+    guard pacemaker == nil || carriers.contains(where: \.machine.isMember) else {
+      throw StepFailure("Pacemaker runs on no node that stays, so all resources would stop")
+    }
+    try context.refuse(pacemaker.map { objections(of: $0, to: leaving) } ?? [])
     let job = LeaveCluster(
       names: leaving.map(\.name), contents: [live.document, wanted].map { Data($0.bytes) },
       former: ServiceStatesBeforeJob(states), putsFilesAside: puttingFilesAside,
-      pacemaker: pacemaker?.machine.name)
+      hasPacemaker: pacemaker != nil)
     let note =
       pacemaker == nil
       ? "corosync is stopped on \(job.nodes), and does not start at boot any more"
@@ -124,11 +127,19 @@ extension LeaveCluster {
   }
 
   /// Returns the reasons why Pacemaker would not move the resources of a node that stops.
-  private static func objections(of status: PacemakerStatus) -> [Objection] {
-    let maintenance = Objection(
-      message: "Pacemaker is in maintenance mode, and would leave the resources running there",
-      advice: "first: \(PacemakerTask.setMaintenance(false).command)")
-    return status.objections + (status.isInMaintenance ? [maintenance] : [])
+  private static func objections(
+    of status: PacemakerStatus, to leaving: [JobRecord.Participant]
+  ) -> [Objection] {
+    let holding = status.nodes.filter { node in
+      status.nodesWithUnmanaged.contains(node.name) && leaving.contains { $0.id == node.id }
+    }
+    return status.objections
+      + holding.map {
+        Objection(
+          node: $0.name,
+          message: "it has resources that Pacemaker does not manage now, and would leave running",
+          advice: "first end the maintenance mode, or stop them; to see them: crm_mon -1")
+      }
   }
 }
 
@@ -140,14 +151,15 @@ private struct StopForGood: JobStep {
   let former: ServiceStatesBeforeJob
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try context.states(of: context.newcomers, services: ServiceControl.stack).allSatisfy {
+    try context.states(of: context.outsiders, services: ServiceControl.stack).allSatisfy {
       !$0.state.report.isRunning
         && !$0.state.services.values.contains { $0.isRunning || $0.isEnabled }
     }
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    let leaving = context.newcomers
+    let leaving = context.outsiders
+    try stopPacemaker(context)
     for service in ServiceControl.stack {
       let machines = former.machines(leaving, where: service, \.isInstalled)
       try context.perform(.service(service, .stop), on: machines)
@@ -160,8 +172,23 @@ private struct StopForGood: JobStep {
     }
   }
 
+  /// Stops Pacemaker, which has as much time to move its resources as its service gives it.
+  private func stopPacemaker(_ context: JobContext) throws(StepFailure) {
+    let machines = former.machines(context.outsiders, where: .pacemaker, \.isRunning)
+    let failures = context.answers(of: machines, to: .service(.pacemaker, .stop)).failures()
+    try context.wait(extra: .seconds(30 * 60)) { () throws(StepFailure) in
+      let states = try context.states(of: machines, services: [.pacemaker])
+      // A service that is being stopped does not count as running.
+      if !failures.isEmpty, states.contains(where: { $0.state[.pacemaker].isRunning }) {
+        throw StepFailure(failures)
+      }
+      return states.filter { $0.state.report.pacemaker?.isRunning == true }
+        .map { Objection(node: $0.machine.name, message: "its Pacemaker has not ended") }
+    }
+  }
+
   func undo(_ context: JobContext) throws(StepFailure) {
-    let leaving = context.newcomers
+    let leaving = context.outsiders
     // If the node was removed and added again, its file has an older config_version.
     let file = try context.cluster().live.document.bytes
     let outdated = try context.states(of: leaving).filter {
@@ -185,29 +212,25 @@ private struct StopForGood: JobStep {
 /// The step that makes the Pacemaker of a member forget the machines that have left.
 private struct ForgetInPacemaker: JobStep {
   let title = "make Pacemaker forget the node"
-  let member: String
-
-  init(on member: String) { self.member = member }
-
-  func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try known(context).isEmpty }
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try ask(context).known.isEmpty }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    for node in try known(context) {
-      try context.perform(.pacemaker(.forget(node.name)), on: machines(context))
-    }
+    let (member, known) = try ask(context)
+    for name in known { try context.perform(.pacemaker(.forget(name)), on: [member]) }
     try context.wait { () throws(StepFailure) in
-      try known(context).map { Objection(message: "Pacemaker still knows \(escaped($0.name))") }
+      try ask(context).known.map { Objection(message: "Pacemaker still knows \(escaped($0))") }
     }
   }
 
-  private func machines(_ context: JobContext) -> [JobRecord.Participant] {
-    context.members.filter { $0.name == member }
-  }
-
-  private func known(_ context: JobContext) throws(StepFailure) -> [PacemakerStatus.Node] {
-    guard let status = try context.workloads(of: machines(context)).first?.value.pacemaker else {
-      throw StepFailure([Objection(node: member, message: "its Pacemaker does not answer")])
+  /// Returns a member whose Pacemaker answers, with the names that it has for the leaving nodes.
+  private func ask(
+    _ context: JobContext
+  ) throws(StepFailure) -> (member: JobRecord.Participant, known: [String]) {
+    for (member, workloads) in try context.workloads(of: context.members) {
+      guard let nodes = workloads.pacemaker?.nodes else { continue }
+      let known = nodes.filter { node in context.outsiders.contains { $0.id == node.id } }
+      return (member, known.map(\.name))
     }
-    return status.nodes.filter { node in context.newcomers.contains { $0.id == node.id } }
+    throw StepFailure("Pacemaker answers on no member")
   }
 }

@@ -10,6 +10,9 @@ struct JobReporter {
   private let path: String
   private let output: OutputOptions
   var asks: Bool
+
+  /// The last words if the job does not begin; nil to say that nothing was changed.
+  var stateIfRefused: String?
   private var console: Console { output.console }
 
   /// Sets up the runner; `signals` are those of an earlier change, if this program has made one.
@@ -70,7 +73,7 @@ struct JobReporter {
       throw Failure(.refused, reason)
     }
     guard console.ask("\(question) [y/N]")?.hasPrefix("y") ?? false else {
-      throw Failure(.refused, "nothing was changed")
+      throw Failure(.refused, stateIfRefused ?? "nothing was changed")
     }
     return prepared
   }
@@ -143,7 +146,12 @@ struct JobReporter {
       } else {
         try output.printFailure(path, error.reasons.map(\.description))
       }
-      console.complain(SeriesText.explanation(of: error, path))
+      let lines = SeriesText.explanation(of: error, path)
+      if let stateIfRefused, !error.details.isEmpty {
+        console.complain(lines.dropLast() + ["error: \(stateIfRefused)"])
+      } else {
+        console.complain(lines + [stateIfRefused].compactMap(\.self))
+      }
       // A job is more than its file, so copying that by hand does not help.
       if case .unreachable = error {} else { console.complain(error.advice) }
       throw error.exitStatus.code

@@ -23,20 +23,19 @@ struct RestartAfterChange {
 
   /// Ends the command if the restart after a change would be refused; returns notes on the restart.
   func check(after edit: PreparedEdit) throws -> [String] {
-    guard let manner = edit.plan.restart?.manner else { return [] }
-    return try reporter.check(.restart(allAtOnce: manner == .allStopped)).notes.map {
-      "then: \($0)"
-    }
+    edit.isUnchanged ? [] : try reporter.check(.restart(after: edit)).notes.map { "then: \($0)" }
   }
 
   /// Restarts the nodes that need it, and prints that together with the `json` of the change.
   ///
   /// `isAgreed` is true if the user has agreed to the restart with the change.
   func run(after json: any Encodable, isAgreed: Bool) throws {
-    signals.mayEnd(saying: [
-      "the file is changed; to restart: \(here: "corosync-edit restart --if-needed")"
-    ])
+    let state =
+      "the file is in place, but no node was restarted; to do that: "
+      + "\(here: "corosync-edit restart --if-needed")"
+    signals.mayEnd(saying: [state])
     var reporter = reporter
+    reporter.stateIfRefused = state
     if isAgreed { reporter.asks = false }
     let job = try reporter.prepare(.restart(onlyIfNeeded: true), asking: "Restart?")
     let outcome = try reporter.run(job)

@@ -17,7 +17,8 @@ enum MemberRemovedRule: HazardRule {
         "node '\(escaped(node.label))' is removed while corosync runs there, and goes on as a cluster "
           + "of its own",
         advice:
-          "stop corosync on '\(escaped(node.label))' first, then remove it; \"node remove --stop\" does both"
+          "stop corosync on '\(escaped(node.label))' first, then remove it"
+          + (subject.options.profile == .proxmox ? "" : "; \"node remove --stop\" does both")
       )
     }
   }

@@ -20,6 +20,9 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   private(set) var isInMaintenance = false
   private(set) var nodes: [Node] = []
 
+  /// The names of the nodes that run a resource which Pacemaker would not stop or move.
+  private(set) var nodesWithUnmanaged: Set<String> = []
+
   /// Asks the Pacemaker of this machine; returns nil if none answers.
   static func here() -> PacemakerStatus? {
     guard Pacemaker.isRunning else { return nil }
@@ -32,8 +35,13 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   }
 
   init(xml: [UInt8]) {
+    var isUnmanaged = false
     for element in PacemakerElement.all(in: xml) {
       switch element.name {
+      case "resource": isUnmanaged = element["managed"] == "false"
+      // The place on which the last resource runs.
+      case "node" where isUnmanaged && element["cached"] != nil:
+        nodesWithUnmanaged.insert(element["name"] ?? "")
       case "current_dc": controller = element["name"]
       case "cluster_options": isInMaintenance = element["maintenance-mode"] == "true"
       case "node" where element["type"] == "member":

@@ -51,7 +51,7 @@ extension Workloads {
     case pacemakerUnsettled = "pacemaker-unsettled"
   }
 
-  /// Returns the objections to stopping corosync on the machine for a moment.
+  /// Returns the objections of the watchdog and of DLM to stopping corosync for a moment.
   ///
   /// `costsQuorum` is true if the other nodes run on without quorum meanwhile.
   func objectionsToStop(costsQuorum: Bool) -> [Objection] {
@@ -78,7 +78,7 @@ extension Workloads {
           + "whose corosync stops",
         advice: "first stop the resources that use them, such as GFS2 and shared volume groups")
     }
-    return objections + (pacemaker?.objections ?? [])
+    return objections
   }
 }
 

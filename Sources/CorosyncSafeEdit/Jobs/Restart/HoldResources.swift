@@ -20,26 +20,41 @@ struct ReleaseResources: JobStep {
   let title = "let Pacemaker manage its resources again"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    // A node that is left out may run resources, which Pacemaker would start a second time.
+    if job.leavesNodesOut(context) { return true }
     let modes = try job.maintenance(context)
     return !modes.isEmpty && !modes.contains(where: \.isOn)
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    if try isDone(context) { return }
-    do {
+    do throws(StepFailure) {
+      if try isDone(context) { return }
       // Pacemaker would fence a node that is missing, or start its resources a second time.
       try context.awaitPacemakers(on: job.machines(context.members, running: .pacemaker))
     } catch {
-      let held = Objection(
-        message: "Pacemaker stays in maintenance mode, because not all nodes are back",
-        advice: "if the others are switched off: \(PacemakerTask.setMaintenance(false).command)")
-      throw StepFailure(error.reasons + [held])
+      throw StepFailure(error.reasons + [RestartCluster.maintenanceLeft])
     }
     try job.setMaintenance(false, context)
   }
 }
 
 extension RestartCluster {
+  fileprivate static let maintenanceLeft = Objection(
+    message: "Pacemaker stays in maintenance mode, and does not watch its resources",
+    advice:
+      "when every node is online or switched off: \(PacemakerTask.setMaintenance(false).command)")
+
+  func leftovers(_ context: JobContext) -> [Objection] {
+    guard holdsResources else { return [] }
+    let isOff = (try? maintenance(context)).map { !$0.isEmpty && !$0.contains(where: \.isOn) }
+    return isOff == true ? [] : [Self.maintenanceLeft]
+  }
+
+  /// True if the user lets the job go on without a node that does not answer.
+  fileprivate func leavesNodesOut(_ context: JobContext) -> Bool {
+    context.members.count < starts.count
+  }
+
   /// Returns the machines whose Pacemaker answers, each with true if that is in maintenance mode.
   fileprivate func maintenance(
     _ context: JobContext

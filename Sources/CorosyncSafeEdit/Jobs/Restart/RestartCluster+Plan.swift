@@ -26,6 +26,16 @@ extension ClusterJob {
       try RestartPlanner(context).plan(with: content)
     }
   }
+
+  /// Returns a job that has the checks and notes of the restart that will follow a change.
+  ///
+  /// It is not meant to be run.
+  package static func restart(after edit: PreparedEdit) -> ClusterJob {
+    guard let restart = edit.plan.restart else { return .restart(onlyIfNeeded: true) }
+    return ClusterJob(subject: "restart") { context throws(StepFailure) in
+      try RestartPlanner(context).plan(after: edit, restart)
+    }
+  }
 }
 
 extension PreparedEdit {
@@ -62,9 +72,7 @@ private struct RestartPlanner {
   }
 
   func plan(allAtOnce: Bool, onlyIfNeeded: Bool) throws(StepFailure) -> JobPlan {
-    let pending = try context.values(
-      PendingRestart?.self, of: .readPendingRestart, on: context.members
-    ).compactMap { machine, restart in restart.map { (machine: machine, restart: $0) } }
+    let pending = try context.pendingRestarts()
     if onlyIfNeeded, pending.isEmpty {
       let job = try job(groups: [], file: live, formerFile: nil, holdsResources: false)
       return JobPlan(job: job, whyUnchanged: "no member needs a restart")
@@ -80,14 +88,13 @@ private struct RestartPlanner {
     // Without ssh, a change on Proxmox VE is only in the journal of the node that has made it.
     let isOfProxmox = try context.editor().store.isOfProxmox
     let chosen = onlyIfNeeded && !isOfProxmox ? pending.map(\.machine) : context.members
-    let ordered = chosen.filter { $0 != context.here } + chosen.filter { $0 == context.here }
     let former = pending.first?.restart.formerFile.flatMap { bytes in
       // A node with a lower config_version than the others would stop at once.
       try? SetConfigVersion(live.configVersion ?? 0).apply(to: Document(Array(bytes)))
     }
-    var plan = try plan(
-      allAtOnce || needsAllStopped ? [context.members] : ordered.map { [$0] }, file: live,
-      formerFile: former)
+    var plan = try checkedPlan(
+      allAtOnce || needsAllStopped ? [context.members] : oneByOne(chosen), file: live,
+      formerFile: former, votesChange: (former.map { Configuration($0) } ?? live, live))
     let keys = Set(pending.flatMap(\.restart.keys)).sorted().map { live.secrets.redacted($0) }
     if !keys.isEmpty { plan.notes.insert("the restart brings \(list(keys)) into effect", at: 0) }
     return plan
@@ -104,27 +111,46 @@ private struct RestartPlanner {
     }
     let edit = try refusing(editor.prepare(context.runner.request(content)))
     guard edit.objections.isEmpty else { throw StepFailure(refused: .refused(edit)) }
-    var plan = try plan([context.members], file: edit.candidate, formerFile: live.document)
+    var plan = try checkedPlan(
+      [context.members], file: edit.candidate, formerFile: live.document,
+      votesChange: (live, edit.candidate))
     plan.change = EditOutcome(.dryRun, edit, state: state)
     return plan
   }
 
-  private func plan(
-    _ groups: [[Participant]], file: Configuration, formerFile: Document?
+  func plan(after edit: PreparedEdit, _ restart: Restart) throws(StepFailure) -> JobPlan {
+    try checkedPlan(
+      restart.manner == .allStopped ? [context.members] : oneByOne(context.members), file: live,
+      formerFile: nil, votesChange: (live, edit.candidate))
+  }
+
+  /// Returns a group for each of the machines, with this one last.
+  private func oneByOne(_ machines: [Participant]) -> [[Participant]] {
+    (machines.filter { $0 != context.here } + machines.filter { $0 == context.here }).map { [$0] }
+  }
+
+  /// `votesChange` has the files with which the daemons have started, and which they have loaded.
+  private func checkedPlan(
+    _ groups: [[Participant]], file: Configuration, formerFile: Document?,
+    votesChange: (old: Configuration, new: Configuration)
   ) throws(StepFailure) -> JobPlan {
     let isAll = groups.count == 1 && groups[0] == context.members
     let losers =
       isAll
       ? []
-      : Restart.losers(among: live.nodes(in: state.joinedIDs), from: live, to: live, cluster: state)
-        .filter { node in groups.joined().contains { $0.name == node.label } }
+      : Restart.losers(
+        among: live.nodes(in: state.joinedIDs), from: votesChange.old, to: votesChange.new,
+        cluster: state
+      )
+      .filter { node in groups.joined().contains { $0.name == node.label } }
     let workloads = try context.workloads(of: context.members)
     let pacemaker = workloads.lazy.compactMap(\.value.pacemaker).first
     var seen: Set<Objection> = []
     let ofWorkloads = workloads.flatMap { $0.value.objectionsToStop(costsQuorum: !losers.isEmpty) }
     try context.refuse(
-      objectionsOfCluster(isAll: isAll) + objectionsOfMachines(to: file)
-        + ofWorkloads.filter { seen.insert($0).inserted }
+      objectionsOfCluster(isAll: isAll, startingWith: votesChange.new)
+        + objectionsOfMachines(to: file)
+        + ofWorkloads.filter { seen.insert($0).inserted } + (pacemaker?.objections ?? [])
         + objectionsOfPacemaker(workloads, isAll: isAll))
     let holdsResources = pacemaker?.isInMaintenance == false
     let names = groups.joined().map { escaped($0.name) }
@@ -149,12 +175,16 @@ private struct RestartPlanner {
   ) throws(StepFailure) -> RestartCluster {
     let states = try context.states(of: context.members, services: ServiceControl.stack)
     let starts = states.map { ($0.machine.name, $0.state.report.cluster?.start ?? "") }
+    let devices = states.filter { $0.state[.device].isRunning }.map(\.machine)
+    let silent = try context.silentDevices(on: devices).map(\.node)
     return RestartCluster(
       groups: groups.map { $0.map(\.name) }, file: Data(file.document.bytes),
       replacesFile: file.document.bytes != live.document.bytes,
       formerFile: formerFile.map { Data($0.bytes) },
       starts: Dictionary(starts) { first, _ in first }, former: ServiceStatesBeforeJob(states),
-      wasQuorate: state.quorum?.isQuorate ?? true, holdsResources: holdsResources)
+      wasQuorate: state.quorum?.isQuorate ?? true,
+      nodesWithDeviceVote: devices.map(\.name).filter { !silent.contains($0) },
+      holdsResources: holdsResources)
   }
 }
 
@@ -162,10 +192,18 @@ private struct RestartPlanner {
 
 extension RestartPlanner {
   /// Returns the checks of the running cluster that fail.
-  private func objectionsOfCluster(isAll: Bool) -> [Objection] {
+  private func objectionsOfCluster(isAll: Bool, startingWith file: Configuration) -> [Objection] {
     // Nodes that all start anew need not have loaded the file.
-    Preflight.findings(live: live, candidate: live, in: state, needsQuorum: false)
+    let checks = Preflight.findings(live: live, candidate: live, in: state, needsQuorum: false)
       .filter { !isAll || $0.check != .version }.map(Objection.init)
+    let away = file.nodes(awayFrom: state).map { escaped($0.label) }
+    guard isAll, !away.isEmpty, state.quorum?.isQuorate == true else { return checks }
+    let verdicts = QuorumSettings(file).verdicts(
+      of: [state.joinedIDs], device: state.quorum?.device == .cast ? nil : [], after: .coldStart)
+    let waiting = Objection(
+      message: "after their start, the members would get no quorum without \(list(away))",
+      advice: "first bring all nodes back")
+    return checks + (verdicts.contains(where: \.isQuorate) ? [] : [waiting])
   }
 
   /// Returns the reasons why a member would not stop, or would not start with a file and join.

@@ -26,6 +26,9 @@ struct RestartCluster: Job {
   /// True if the cluster had quorum before the job.
   let wasQuorate: Bool
 
+  /// The names of the nodes for which the quorum device voted before the job.
+  let nodesWithDeviceVote: [String]
+
   /// True if the job puts Pacemaker into maintenance mode, and takes it out again.
   let holdsResources: Bool
 
@@ -40,8 +43,9 @@ struct RestartCluster: Job {
 
   var finalSteps: [any JobStep] { holdsResources ? [ReleaseResources(job: self)] : [] }
 
-  func summary(on _: [String]) -> String {
-    "corosync was restarted on \(list(groups.joined().map { escaped($0) })), and all are members"
+  func summary(on names: [String]) -> String {
+    let restarted = groups.joined().map { escaped($0) }.filter(names.contains)
+    return "corosync was restarted on \(list(restarted))"
   }
 
   func summaryOfUndoing(_ context: JobContext) -> String? {
@@ -92,7 +96,8 @@ extension RestartCluster {
       on: members, of: members, needsQuorum: wasQuorate,
       needsLinks: !context.isForced(Preflight.Check.links))
     return missing.isEmpty
-      ? try context.silentDevices(on: machines(members, running: .device)) : missing
+      ? try context.silentDevices(on: members.filter { nodesWithDeviceVote.contains($0.name) })
+      : missing
   }
 
   /// Returns the reasons why the cluster is not as whole as before the job.
@@ -101,9 +106,29 @@ extension RestartCluster {
       + context.offlinePacemakers(on: machines(context.members, running: .pacemaker))
   }
 
-  /// True if the daemon from before the job does not run on a machine any more.
-  fileprivate func isStopped(_ machine: Participant, _ state: JobMachineState) -> Bool {
-    state.report.cluster?.start != starts[machine.name]
+  /// True if the daemon from before the job still runs on a machine.
+  fileprivate func runsFormerDaemon(_ machine: Participant, _ state: JobMachineState) -> Bool {
+    state.report.cluster?.start == starts[machine.name]
+  }
+
+  /// Returns the members whose file is none that the job has seen or written on its way forward.
+  fileprivate func otherFiles(_ context: JobContext) throws(StepFailure) -> [Objection] {
+    let known = replacesFile ? [file, formerFile] : [file]
+    return try context.states(of: context.members).filter { !known.contains($0.state.report.file) }
+      .map { Objection(node: $0.machine.name, message: "its file was changed meanwhile") }
+  }
+
+  /// Throws if a stop has become dangerous since the job was planned, which may be long ago.
+  fileprivate func checkBeforeStop(_ context: JobContext) throws(StepFailure) {
+    var objections = try otherFiles(context)
+    for (machine, workloads) in try context.workloads(of: context.members) {
+      objections += workloads.objectionsToStop(costsQuorum: false)
+      if workloads.pacemaker?.isInMaintenance == false {
+        objections.append(
+          Objection(node: machine.name, message: "its Pacemaker is not in maintenance mode"))
+      }
+    }
+    try context.refuse(objections)
   }
 }
 
@@ -114,7 +139,7 @@ extension RestartCluster {
   fileprivate func undo(_ context: JobContext) throws(StepFailure) {
     if replacesFile {
       let states = try context.states(of: context.members)
-      if states.contains(where: { $0.state.report.file != formerFile }) {
+      if states.contains(where: { $0.state.report.file == file }) {
         try stop(context.members, giving: formerFile, context)
       }
       return try start(context)
@@ -122,37 +147,36 @@ extension RestartCluster {
     do {
       try start(context)
     } catch {
-      guard let formerFile, case let failed = try failedGroup(context), !failed.isEmpty else {
-        throw error
-      }
+      guard let formerFile, let failed = try failedGroup(context) else { throw error }
       try stop(failed, giving: formerFile, context)
       try start(context)
     }
-    guard let formerFile, try hasFormerFile(context) else { return }
+    if let formerFile, try hasFormerFile(context) { try bringAll(to: formerFile, context) }
+  }
+
+  /// Gives all members the file that one of them has got, and restarts those that need it then.
+  private func bringAll(to file: Data, _ context: JobContext) throws(StepFailure) {
     let editor = try context.editor { options in
       options.unifiesFiles = true
       options.forced.insert("base")
     }
-    let request = context.runner.request(.candidate(Array(formerFile), base: nil))
+    let request = context.runner.request(.candidate(Array(file), base: nil))
     try context.note(try refusing(editor.run(request)))
-    // The nodes that have started with the new values.
-    let pending = try context.values(
-      PendingRestart?.self, of: .readPendingRestart, on: context.members)
-    for (machine, restart) in pending where restart != nil {
+    for (machine, _) in try context.pendingRestarts() {
       try stop([machine], context)
       try start(context)
     }
   }
 
-  /// Returns the group that was stopped last if one of its nodes is alone; otherwise none.
-  private func failedGroup(_ context: JobContext) throws(StepFailure) -> [Participant] {
-    let stopped = try context.states(of: context.members).filter { isStopped($0.machine, $0.state) }
-    let names = groups.last { names in stopped.contains { names.contains($0.machine.name) } } ?? []
-    let group = stopped.filter { names.contains($0.machine.name) }
-    let isFailed = group.contains {
-      $0.state.report.cluster?.members.count ?? 0 < min(2, starts.count)
-    }
-    return isFailed ? context.members.filter { names.contains($0.name) } : []
+  /// Returns the group that was stopped last; nil unless its start is why corosync has a problem.
+  private func failedGroup(_ context: JobContext) throws(StepFailure) -> [Participant]? {
+    let states = try context.states(of: context.members)
+    let stopped = states.filter { !runsFormerDaemon($0.machine, $0.state) }.map(\.machine.name)
+    guard let names = groups.last(where: { $0.contains(where: stopped.contains) }),
+      states.allSatisfy({ names.contains($0.machine.name) || $0.state.report.cluster != nil }),
+      try !problemsOfCorosync(context).isEmpty
+    else { return nil }
+    return context.members.filter { names.contains($0.name) }
   }
 
   /// True if a member has the former values in its file.
@@ -187,7 +211,7 @@ private struct RestartNodes: JobStep {
   }
 
   private func needsStop(_ machine: JobRecord.Participant, _ state: JobMachineState) -> Bool {
-    !job.isStopped(machine, state) || job.replacesFile && state.report.file != job.file
+    job.runsFormerDaemon(machine, state) || job.replacesFile && state.report.file != job.file
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
@@ -204,6 +228,7 @@ private struct RestartNodes: JobStep {
     if states.contains(where: { needsStop($0.machine, $0.state) }) {
       // An earlier program may have died while it waited for the node before.
       if names.count < context.members.count, context.isResumed { try job.start(context) }
+      try job.checkBeforeStop(context)
       try job.stop(states.map(\.machine), giving: job.replacesFile ? job.file : nil, context)
     }
     try job.start(context)
@@ -220,7 +245,12 @@ private struct AwaitCluster: JobStep {
   let title = "wait until all nodes are back"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try job.problems(context).isEmpty
+    try (job.otherFiles(context) + job.problems(context)).isEmpty
   }
-  func run(_ context: JobContext) throws(StepFailure) { try job.start(context) }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    // An earlier program may have died on its way back, and then this one goes back too.
+    try context.refuse(job.otherFiles(context))
+    try job.start(context)
+  }
 }

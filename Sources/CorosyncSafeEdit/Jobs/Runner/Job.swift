@@ -22,6 +22,9 @@ protocol Job: Codable, Sendable {
   /// Returns the state after the job was undone as one clause; nil if all machines are as before.
   func summaryOfUndoing(_ context: JobContext) -> String?
 
+  /// Returns warnings of what the job leaves behind when its record is closed, whatever the result.
+  func leftovers(_ context: JobContext) -> [Objection]
+
   /// Does what may fail without harm for the job, after the last step; returns warnings.
   func finish(_ context: JobContext) -> [Objection]
 
@@ -33,6 +36,7 @@ extension Job {
   var finalSteps: [any JobStep] { [] }
   var lastingSteps: [any JobStep] { steps }
   var stopsMembers: Bool { false }
+  func leftovers(_ context: JobContext) -> [Objection] { [] }
   func summaryOfUndoing(_ context: JobContext) -> String? { nil }
   func finish(_ context: JobContext) -> [Objection] { [] }
 }

@@ -45,7 +45,9 @@ final class JobContext {
   }
 
   var members: [Participant] { machines.filter(\.isMember) }
-  var newcomers: [Participant] { machines.filter { !$0.isMember } }
+
+  /// The machines that join the cluster, or leave it.
+  var outsiders: [Participant] { machines.filter { !$0.isMember } }
   var interruption: String? { isInterruptible ? runner.observer.interruption : nil }
 
   /// The machine of the job on which this program runs; nil if it runs on none of them.
@@ -61,7 +63,7 @@ final class JobContext {
 
   /// Throws those of the objections that the user has not overridden.
   func refuse(_ objections: [Objection]) throws(StepFailure) {
-    let left = objections.filter { !$0.isOverridden(by: runner.options.forced) }
+    let left = objections.filter { !$0.isOverridden(by: forced.union(runner.options.forced)) }
     if !left.isEmpty { throw StepFailure(left) }
   }
 
@@ -170,8 +172,11 @@ final class JobContext {
       return destination
     }
     let own = runner.machine.addresses.filter { !$0.isLoopback }
+    // While corosync is stopped, a member is known by its name, as corosync itself finds it.
+    let host = local == nil ? runner.machine.identity.host.prefix { $0 != "." } : nil
     let here = lost.first { machine in
-      machine.isMember && machine.id == local?.rawValue
+      machine.isMember
+        && (machine.id == local?.rawValue || machine.name.prefix { $0 != "." } == host)
         || machine.addresses.contains { IPAddress($0).map(own.contains) ?? false }
     }
     let (reached, missing) = reach.machines(

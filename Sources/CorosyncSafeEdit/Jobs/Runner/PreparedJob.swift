@@ -241,6 +241,7 @@ package struct PreparedJob {
   private func closing(
     _ result: JobOutcome.Result, for failure: StepFailure? = nil, warnings: [Objection] = []
   ) -> JobOutcome {
+    let warnings = warnings + job.leftovers(context)
     var open = context.answers(of: record.witnesses, to: .closeRecord(record.id)).failures()
     // If all witnesses keep the record, the next program would take the job up again.
     guard open.count < record.witnesses.count else {

@@ -41,6 +41,12 @@ extension JobContext {
     try values(Workloads.self, of: .readWorkloads, on: machines)
   }
 
+  /// Returns the members whose files wait for a restart.
+  func pendingRestarts() throws(StepFailure) -> [(machine: Participant, restart: PendingRestart)] {
+    try values(PendingRestart?.self, of: .readPendingRestart, on: members)
+      .compactMap { machine, restart in restart.map { (machine, $0) } }
+  }
+
   /// Returns the reasons why the Pacemakers of machines don't see each other online.
   func offlinePacemakers(on machines: [Participant]) throws(StepFailure) -> [Objection] {
     try workloads(of: machines).compactMap { machine, workloads in

@@ -85,6 +85,7 @@ struct NodeInstructions {
         "if Pacemaker ever ran there, its configuration could replace the cluster's; put it aside: "
           + "systemctl stop pacemaker && \(Pacemaker.commandToPutAside)")
     }
+    if Pacemaker.isRunning { steps.append("copy /etc/pacemaker/authkey from this node") }
     let services = Pacemaker.isRunning ? "corosync pacemaker" : "corosync"
     print(steps + ["start it: systemctl enable --now \(services)"], at: " on \(escaped(node.name))")
   }
