@@ -20,7 +20,7 @@ public struct Diagnostic: Sendable, Hashable {
   public internal(set) var fixIts: [FixIt]
 
   /// The number of later findings of the same kind that were left out, because there are too many.
-  package internal(set) var unmadeCount = 0
+  package var unmadeCount = 0
 
   /// Creates a finding of a rule at a place.
   public init(

@@ -185,9 +185,10 @@ extension SyntaxRule {
 
   private static let explanations: [RuleID: RuleExplanation] = [
     "template": explanation.about(
-      "A template for a configuration, such as one of ERB, Jinja, Mako, Go or Terraform.",
-      fix: "Lint the file that is generated from the template.",
-      example: Example.with { $0.setTotem("cluster_name", "{{ cluster_name }}") }),
+      "A template in place of a cluster's file, a placeholder that was not replaced, or a template "
+        + "that lint can't check: a tag or block is not closed, or it has too many branches.",
+      fix: "Write the value, correct the tag, or lint the file that the template makes.",
+      example: Example.totem("token: <milliseconds>")),
     "unfinished-merge": explanation.about(
       "Lines that git and others leave where two versions of a file were not brought together.",
       fix: "Keep one of the two versions, and remove the lines between them.",

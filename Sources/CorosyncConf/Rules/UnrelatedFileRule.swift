@@ -7,8 +7,8 @@ enum UnrelatedFileRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds:
-      "A file of another program: it has none of corosync's sections, or it is a script or YAML "
-      + "with a configuration in it.",
+      "A text of another kind: a file without corosync's sections, the output of a command, or a "
+      + "script, a page or YAML with a configuration in it.",
     why: "corosync does not start with it, and other findings about such a file would only "
       + "mislead.",
     example: "services:\n  web:\n    image: nginx\n",

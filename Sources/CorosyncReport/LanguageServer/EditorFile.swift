@@ -13,7 +13,7 @@ final class EditorFile {
   private(set) lazy var configuration = Configuration(
     Document(isTooLarge ? [] : text.bytes, release: standard.release))
   private(set) lazy var findings =
-    isTooLarge ? [Self.tooLarge] : standard.findings(in: configuration)
+    isTooLarge ? [Self.tooLarge] : standard.findings(in: configuration, named: uri)
 
   private static let tooLarge = Diagnostic(
     "file-too-large", .error, at: 0..<0, "the file has \(FileSizeLimit.excess), and is not checked")
@@ -139,8 +139,9 @@ extension EditorFile {
     } else if line.kind == .pair,
       let key = Catalogue.key(document.text(line.name), inSection: path), !key.isWildcard
     {
+      let link = configuration.index.linkNumber(ofInterface: line.section)
       lines = KeyExplanation(key, in: document.release).lines(
-        inEffect: valueInEffect(key, line).map { redacted($0) })
+        inEffect: valueInEffect(key, link: link).map { redacted($0) })
     }
     if lines.isEmpty { return nil }
     let contents = ["kind": "plaintext", "value": lines.joined(separator: "\n")]
@@ -148,25 +149,13 @@ extension EditorFile {
   }
 
   /// Returns the value that corosync uses for a key, or nil if this program can't compute it.
-  private func valueInEffect(_ key: CatalogueKey, _ line: Line) -> String? {
-    let effective = configuration.effectiveTotem
-    let quorum = QuorumSettings(configuration)
-    switch (key.section, key.name) {
-    case ("totem", "token"):
-      let (token, surcharge) = (configuration.timers.token, configuration.timers.tokenSurcharge)
-      return "\(token)"
-        + (surcharge.rawValue == 0 ? "" : ", \(surcharge) of it for the nodes above two")
-    case ("totem", let name): return effective.value(name)
-    case ("totem.interface", let name):
-      let link = configuration.index.linkNumber(ofInterface: line.section).map { "\($0)" }
-      guard case .list(let links) = effective["interface"] else { return nil }
-      return links.first { $0.value("linknumber") == link }?.value(name)
-    case ("quorum", "expected_votes"): return "\(quorum.count.expectedVotes)"
-    case ("quorum", "two_node"): return quorum.isTwoNodeInEffect ? "1" : "0"
-    case ("quorum", "wait_for_all"): return quorum.isWaitingForAll ? "1" : "0"
-    case ("quorum", "auto_tie_breaker"): return quorum.effectiveTieBreaker == .off ? "0" : "1"
-    default: return nil
+  private func valueInEffect(_ key: CatalogueKey, link: Int?) -> String? {
+    guard key.section == "totem", key.name == "token" else {
+      return configuration.computedValue(of: key, link: link)
     }
+    let (token, surcharge) = (configuration.timers.token, configuration.timers.tokenSurcharge)
+    return "\(token)"
+      + (surcharge.rawValue == 0 ? "" : ", \(surcharge) of it for the nodes above two")
   }
 
   // MARK: Outline
@@ -208,17 +197,5 @@ extension EditorFile {
       default: break
       }
     }
-  }
-}
-
-extension ConfigurationTree {
-  fileprivate subscript(name: String) -> ConfigurationTree? {
-    guard case .section(let members) = self else { return nil }
-    return members.first { $0.name == name }?.tree
-  }
-
-  fileprivate func value(_ name: String) -> String? {
-    guard case .value(let value) = self[name] else { return nil }
-    return value.text
   }
 }

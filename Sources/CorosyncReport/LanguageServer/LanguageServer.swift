@@ -200,10 +200,10 @@ package enum EditorChecks: Sendable {
     }
   }
 
-  func findings(in configuration: Configuration) -> [Diagnostic] {
+  func findings(in configuration: Configuration, named name: String) -> [Diagnostic] {
     switch self {
     case .lint(let linter):
-      let source = LintSource(name: "", bytes: configuration.document.bytes)
+      let source = LintSource(name: name, bytes: configuration.document.bytes)
       return linter.check(configuration, source).findings.map(\.diagnostic)
     case .replacement(let live, let options, let isRunning):
       let findings = Self.rules.check(configuration, replacing: live, options: options)

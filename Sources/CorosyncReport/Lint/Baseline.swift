@@ -14,7 +14,7 @@ public struct Baseline: Sendable, Hashable {
     public let description: String
   }
 
-  private static let header = "# corosync-edit baseline 1"
+  static let header = "# corosync-edit baseline 1"
 
   private var entries: [Fingerprint: String] = [:]
 

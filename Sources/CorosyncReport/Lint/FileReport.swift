@@ -30,9 +30,17 @@ public struct FileReport: Sendable {
 
   let suppressions: SuppressionList
 
+  /// True if the file is a template, so that only its fixed text was checked.
+  public let isTemplate: Bool
+
+  private let failsOn: Diagnostic.Severity
+
+  /// True if the file was checked, and has no finding as severe as ``LintOptions/failsOn``.
+  public var hasPassed: Bool { failure == nil && !findings.contains { $0.severity <= failsOn } }
+
   init(
     _ source: LintSource, findings: [LintFinding], traits: ClusterTraits?,
-    suppressions: SuppressionList, knownCount: Int
+    suppressions: SuppressionList, knownCount: Int, isTemplate: Bool, failsOn: Diagnostic.Severity
   ) {
     file = source.name
     identity = source.identity
@@ -43,6 +51,8 @@ public struct FileReport: Sendable {
     content = hasher.finalize()
     self.suppressions = suppressions
     self.knownCount = knownCount
+    self.isTemplate = isTemplate
+    self.failsOn = failsOn
     failure = nil
   }
 
@@ -55,6 +65,8 @@ public struct FileReport: Sendable {
     knownCount = 0
     traits = nil
     content = 0
+    isTemplate = false
+    failsOn = .warning
     suppressions = SuppressionList()
   }
 

@@ -27,6 +27,15 @@ public struct LintSettings: Sendable, Hashable {
   /// Paths are relative to the folder of the settings file.
   public var files: [GlobPattern] = []
 
+  /// `exclude`: patterns for files and folders that are not checked, relative like ``files``.
+  public var excluded: [GlobPattern] = []
+
+  /// `fail-on`: the lowest severity of findings that fail the check.
+  public var failsOn: Diagnostic.Severity?
+
+  /// `require`: the team's own rules.
+  var requirements: [Requirement] = []
+
   /// Creates empty settings.
   public init() {}
 }
@@ -37,6 +46,8 @@ extension LintOptions {
     if let selected = settings.selected { self.selected = selected }
     if let ignored = settings.ignored { self.ignored = ignored }
     if let severity = settings.severity { self.severity = severity }
+    if let failsOn = settings.failsOn { self.failsOn = failsOn }
+    requirements += settings.requirements
     if let release = settings.release { self.release = release }
     if let profile = settings.profile { rules.profile = profile }
   }
@@ -52,7 +63,9 @@ public struct LintSettingsError: Error, Sendable, Hashable, CustomStringConverti
 }
 
 extension LintSettings {
-  private static let keys = ["select", "ignore", "severity", "corosync", "for", "files"]
+  private static let keys = [
+    "select", "ignore", "severity", "fail-on", "corosync", "for", "files", "exclude", "require",
+  ]
 
   /// Reads the content of a settings file; throws ``LintSettingsError`` for the first line that
   /// can't be understood.
@@ -65,7 +78,9 @@ extension LintSettings {
 
   init(parsing bytes: [UInt8], _ names: RuleNames) throws(LintSettingsError) {
     self.init()
-    let lines = bytes.split(separator: .lineFeed, omittingEmptySubsequences: false)
+    let mark = "\u{FEFF}".utf8
+    let lines = bytes.dropFirst(bytes.starts(with: mark) ? mark.count : 0).split(
+      separator: .lineFeed, omittingEmptySubsequences: false)
     var seen: Set<String> = []
     for (index, line) in lines.enumerated() {
       do throws(Fault) {
@@ -76,19 +91,19 @@ extension LintSettings {
     }
   }
 
-  private struct Fault: Error { let text: String }
+  struct Fault: Error { let text: String }
 
   private mutating func read(
     _ line: ArraySlice<UInt8>, _ seen: inout Set<String>, _ names: RuleNames
   ) throws(Fault) {
-    let content = Self.trimmed(line)
+    let content = line.trimmed
     guard let first = content.first, first != .numberSign else { return }
     guard let colon = content.firstIndex(of: .colon) else {
       throw Fault(text: "expected \"key: value\", but found \"\(escaped(content.prefix(40)))\"")
     }
-    let key = String(decoding: Self.trimmed(content[..<colon]), as: UTF8.self)
-    let value = String(decoding: Self.trimmed(content[(colon + 1)...]), as: UTF8.self)
-    let isList = ["select", "ignore", "files"].contains(key)
+    let key = String(decoding: content[..<colon].trimmed, as: UTF8.self)
+    let value = String(decoding: content[(colon + 1)...].trimmed, as: UTF8.self)
+    let isList = ["select", "ignore", "files", "exclude", "require"].contains(key)
     guard seen.insert(key).inserted || isList else {
       throw Fault(text: "\"\(escaped(key))\" is given twice")
     }
@@ -101,6 +116,9 @@ extension LintSettings {
     case "select": selected = (selected ?? []).union(try Self.rules(value, names))
     case "ignore": ignored = (ignored ?? []).union(try Self.rules(value, names))
     case "files": files += Self.items(value).map { GlobPattern($0) }
+    case "exclude": excluded += Self.items(value).map { GlobPattern($0) }
+    case "require": requirements.append(try Requirement(parsing: value))
+    case "fail-on": failsOn = try Self.word(key, value, Diagnostic.Severity.self)
     case "severity": severity = try Self.word(key, value, Diagnostic.Severity.self)
     case "for": profile = try Self.word(key, value, Profile.self)
     case "corosync":
@@ -126,72 +144,12 @@ extension LintSettings {
     throw Fault(text: "\"\(escaped(value))\" is no value of \"\(key)\", which takes \(words)")
   }
 
-  private static func items(_ value: String) -> [String] {
-    value.split { $0 == " " || $0 == "," || $0 == "\t" }.map(String.init)
+  /// The items of a list up to a comment, without the brackets and quotation marks of YAML.
+  static func items(_ value: String) -> [String] {
+    value.split { " \t,[]\"'".contains($0) }.prefix { !$0.hasPrefix("#") }.map(String.init)
   }
 
-  private static func list(_ words: [String]) -> String {
+  static func list(_ words: [String]) -> String {
     words.map { "\"\($0)\"" }.joined(separator: ", ")
-  }
-
-  private static func trimmed(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-    func isBlank(_ byte: UInt8) -> Bool {
-      byte == .space || byte == .tab || byte == .carriageReturn
-    }
-    let rest = bytes.drop { isBlank($0) }
-    return rest.lastIndex { !isBlank($0) }.map { rest[...$0] } ?? []
-  }
-}
-
-/// A pattern for paths: `*` stands for any characters except a slash, `?` for a single one, and
-/// `**` for any folders.
-///
-/// A pattern without a slash matches the name of a file in any folder. Matching takes time in
-/// proportion to the pattern's length times the path's length, at most.
-public struct GlobPattern: Sendable, Hashable {
-  private let parts: [[UInt8]]
-
-  /// Creates a pattern; any text is valid.
-  public init(_ text: String) {
-    let parts = text.utf8.split(separator: UInt8(ascii: "/")).map { Array($0) }
-    let isPath = text.isEmpty || text.utf8.contains(UInt8(ascii: "/"))
-    self.parts = isPath ? parts : [Self.anyFolders] + parts
-  }
-
-  private static let anyFolders = Array("**".utf8)
-
-  /// Returns true if the pattern matches a relative path such as `clusters/a/corosync.conf`.
-  public func matches(_ path: String) -> Bool {
-    let names = path.utf8.split(separator: UInt8(ascii: "/")).map { Array($0) }
-    return Self.matches(
-      names, parts, isStar: { $0 == Self.anyFolders },
-      fits: { Self.matches($0, $1, isStar: { $0 == UInt8(ascii: "*") }) { $1 == $0 || $1 == 0x3F } }
-    )
-  }
-
-  /// Returns true if items match a pattern, in which a star stands for any number of items.
-  ///
-  /// After a mismatch only the latest star has to be tried again, so the time is not exponential.
-  private static func matches<Item>(
-    _ items: [Item], _ pattern: [Item], isStar: (Item) -> Bool, fits: (Item, Item) -> Bool
-  ) -> Bool {
-    var (item, part) = (0, 0)
-    var lastStar: (part: Int, item: Int)?
-    while item < items.count {
-      if part < pattern.count, isStar(pattern[part]) {
-        lastStar = (part, item)
-        part += 1
-      } else if part < pattern.count, fits(items[item], pattern[part]) {
-        item += 1
-        part += 1
-      } else if let (star, start) = lastStar {
-        lastStar = (star, start + 1)
-        item = start + 1
-        part = star + 1
-      } else {
-        return false
-      }
-    }
-    return pattern[part...].allSatisfy(isStar)
   }
 }

@@ -60,7 +60,7 @@ public struct Linter: Sendable {
       },
       traits: checked.isDraft ? nil : ClusterTraits(checked.configuration),
       suppressions: checked.suppressions,
-      knownCount: checked.knownCount)
+      knownCount: checked.knownCount, isTemplate: checked.isTemplate, failsOn: options.failsOn)
   }
 
   /// Returns the number of faults for which the daemon refuses the file, by rule; findings that are
@@ -80,11 +80,14 @@ public struct Linter: Sendable {
     let change = FileChange(source, as: configuration, options.rules)
     let base = change?.versionBase
     let rules = options.daemonOnly ? RuleSet.daemonOnly : rules
-    let all = rules.check(configuration, replacing: base, options: options.rules)
-    let isDraft = all.contains(where: \.rule.isAboutWholeText)
+    let asPlainFile = rules.check(configuration, replacing: base, options: options.rules)
+    let asTemplate = TemplateCheck(rules: rules, options: options)
+      .findings(in: configuration, named: source.name, asPlainFile: asPlainFile)
+    let all = asTemplate ?? completed(asPlainFile, about: configuration)
+    let isDraft = asTemplate != nil || all.contains(where: \.rule.isAboutWholeText)
     var suppressions = SuppressionList(configuration.document)
     var kept = all.filter { !suppressions.suppress($0, in: configuration.document) }
-    if !options.daemonOnly, options.shows(OldReleaseFinding.id) {
+    if !options.daemonOnly, !isDraft, options.shows(OldReleaseFinding.id) {
       kept = OldReleaseFinding.joined(kept, in: configuration).filter {
         $0.rule != OldReleaseFinding.id || !suppressions.suppress($0, in: configuration.document)
       }
@@ -107,7 +110,24 @@ public struct Linter: Sendable {
       configuration: configuration, suppressions: suppressions,
       findings: findings.filter { !isKnown($0) },
       knownCount: findings.reduce(0) { $0 + (isKnown($1) ? 1 + $1.diagnostic.unmadeCount : 0) },
-      isDraft: isDraft)
+      isDraft: isDraft,
+      isTemplate: asTemplate != nil && !all.contains(where: \.rule.isAboutWholeText))
+  }
+
+  /// Returns the findings of the rules with those of the team's requirements, or else the one
+  /// finding about a text of another kind.
+  private func completed(_ found: [Diagnostic], about configuration: Configuration) -> [Diagnostic]
+  {
+    let document = configuration.document
+    if !found.isEmpty, !found.contains(where: SyntaxRule.hidesSections),
+      let other = OtherText.finding(in: document)
+    {
+      return [other]
+    }
+    guard document.isWellFormed, !found.contains(where: \.rule.isAboutWholeText) else {
+      return found
+    }
+    return found + options.checkedRequirements.flatMap { $0.findings(in: configuration) }
   }
 
   /// Returns the rules that can't find anything because a profile or an older file is missing.
@@ -116,6 +136,7 @@ public struct Linter: Sendable {
     // A comment that accepts a change stays in the file after the change is merged.
     var idle = Set(ChangeRule.all.map(\.id))
     if !hasBase { idle.insert("config-version-not-raised") }
+    if options.requirements.isEmpty { idle.insert(Requirement.id) }
     if profile?.guide == nil { idle.insert("differs-from-guide") }
     if profile == nil || profile?.guide != nil { idle.insert("read-differently") }
     if profile != .proxmox {
@@ -168,6 +189,9 @@ struct CheckedFile {
 
   /// True if the file is no configuration yet, or in a form that corosync can't read.
   let isDraft: Bool
+
+  /// True if the file was checked as a template.
+  let isTemplate: Bool
 }
 
 /// The options for linting.
@@ -180,6 +204,14 @@ public struct LintOptions: Sendable {
 
   /// The lowest severity that is shown.
   public var severity = Diagnostic.Severity.warning
+
+  /// The lowest severity of findings that fail the check; milder ones are only shown.
+  public var failsOn = Diagnostic.Severity.warning
+
+  /// The team's own rules.
+  var requirements: [Requirement] = []
+
+  var checkedRequirements: [Requirement] { daemonOnly ? [] : requirements }
 
   /// True if only the faults are shown for which the daemon itself refuses the file.
   public var daemonOnly = false
@@ -211,7 +243,7 @@ public enum LintRules {
   /// All names: those of the rules for one file, between files and for changes, and of linting itself.
   public static let ids: [RuleID] =
     RuleSet.standard.ids + CrossFileRules.ids + ChangeRule.all.map(\.id)
-    + [OldReleaseFinding.id, unusedSuppression]
+    + [OldReleaseFinding.id, Requirement.id, unusedSuppression]
 
   /// Returns true if a finding can have this name.
   public static func isKnown(_ id: RuleID) -> Bool { known.contains(id) }

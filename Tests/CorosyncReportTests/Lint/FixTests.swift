@@ -185,11 +185,12 @@ struct FixTests {
     for name in [
       "corosync.conf.j2", "a/db.corosync.conf.erb", "b/corosync.conf.tftpl", "c/corosync.j2",
       "d/corosync.conf.template", "e/corosync.conf.in",
-    ] { try bench.write(name, goodFile.replacing("example", with: "{{ name }}")) }
+    ] {
+      try bench.write(name, goodFile.replacing("cluster_name: example", with: "name: {{ name }}"))
+    }
     for name in ["other.conf.j2", "corosync.conf.orig"] { try bench.write(name, "x") }
     let result = try bench.lint(".")
     #expect(result.status == 1)
-    let findings = result.lines.filter { $0.contains("this is a template; lint what it makes") }
-    #expect(findings.count == 6 && result.errors.contains("6 errors, 0 warnings in 6 of 6 files"))
+    #expect(result.errors.contains("0 errors, 6 warnings in 6 of 6 files; of 6 templates only"))
   }
 }

@@ -113,6 +113,13 @@ public struct RuleDescription: Sendable, Encodable {
       (why, example, fix) = (explanation.why, explanation.example, explanation.fix)
       (daemon, source) = (nil, explanation.source)
       repair = RuleRepair.changesMap.rawValue
+    } else if id == Requirement.id {
+      severity = "error"
+      finds = "A value in effect that does not meet a line \"require:\" of the settings file."
+      why = "Your team has asked for it in .corosync-edit; corosync itself accepts the file."
+      fix = "Write a value that meets the requirement, or suppress the finding with your reason."
+      (daemon, example, source) = (nil, nil, nil)
+      repair = RuleRepair.byHand.rawValue
     } else if id == LintRules.unusedSuppression {
       severity = "warning"
       finds = "A comment \"# corosync-edit: ignore RULE reason\" that suppresses nothing."

@@ -14,6 +14,9 @@ struct ConfigurationSearch {
   private(set) var failures: [(path: String, reason: String)] = []
   private(set) var emptyFolders: [String] = []
 
+  /// The number of files and folders that settings files exclude.
+  private(set) var excludedCount = 0
+
   /// True if a symbolic link was found, which can lead to a file that was found elsewhere too.
   private var hasLinks = false
 
@@ -26,6 +29,11 @@ struct ConfigurationSearch {
     self.settings = settings
     var found: Set<String> = []
     for path in paths {
+      // Hooks name the changed files, so the settings apply to named files too.
+      if path != "-", settings.excludes(FilePath(path)) {
+        excludedCount += 1
+        continue
+      }
       guard path != "-", let kind = kind(of: FilePath(path)) else {
         found.insert(path)
         continue
@@ -34,8 +42,9 @@ struct ConfigurationSearch {
         found.insert(path)
         continue
       }
+      let excludedBefore = excludedCount
       let inside = search(FilePath(path))
-      if inside.isEmpty { emptyFolders.append(path) }
+      if inside.isEmpty, excludedCount == excludedBefore { emptyFolders.append(path) }
       found.formUnion(inside)
     }
     let input = found.remove("-").map { [$0] } ?? []
@@ -98,12 +107,19 @@ struct ConfigurationSearch {
       for name in names {
         let path = folder == "." ? FilePath(root: nil, components: name) : folder.appending(name)
         guard let status = try? fileSystem.status(at: path) else { continue }
+        let isCandidate =
+          status.kind == .directory ? !name.string.hasPrefix(".") : isWanted(path, name, entry)
+        guard isCandidate else { continue }
+        if entry.home != nil, settings.excludes(path) {
+          excludedCount += 1
+          continue
+        }
         switch status.kind {
         // Links to folders are not followed, because they may lead in a circle.
-        case .directory where !name.string.hasPrefix("."): waiting.append(path)
-        case .regular where isWanted(path, name, entry): found.append(path.string)
+        case .directory: waiting.append(path)
+        case .regular: found.append(path.string)
         // A link that leads nowhere is reported as a file that can't be read.
-        case .symbolicLink where isWanted(path, name, entry):
+        case .symbolicLink:
           hasLinks = true
           if kind(of: path) ?? .regular == .regular { found.append(path.string) }
         default: break
@@ -116,15 +132,9 @@ struct ConfigurationSearch {
   /// The name of the file that a template makes: `corosync.conf` for `corosync.conf.j2` and
   /// `corosync.j2`.
   private static func made(of name: FilePath.Component) -> String {
-    guard templateSuffixes.contains(name.extension ?? "") else { return name.string }
+    guard TemplateCheck.extensions.contains(name.extension ?? "") else { return name.string }
     return name.stem == "corosync" ? "corosync.conf" : name.stem
   }
-
-  /// The extensions of templates: those of ERB and EPP, Jinja, Go, Mako, Terraform and others.
-  private static let templateSuffixes: Set<String> = [
-    "epp", "erb", "gotmpl", "in", "j2", "jinja", "jinja2", "mako", "template", "tftpl", "tmpl",
-    "tpl",
-  ]
 
   private func isWanted(
     _ path: FilePath, _ name: FilePath.Component, _ entry: SettingsFinder.Entry

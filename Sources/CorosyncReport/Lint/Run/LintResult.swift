@@ -11,6 +11,9 @@ public struct LintResult: Sendable, Encodable {
   /// The folders that have no configuration file or can't be searched.
   package internal(set) var unsearched: [FileReport] = []
 
+  /// The number of files and folders that settings files exclude.
+  package internal(set) var excludedCount = 0
+
   /// The repairs of each file, if repairs were requested.
   package internal(set) var repairs: [FileRepair] = []
 
@@ -31,6 +34,9 @@ public struct LintResult: Sendable, Encodable {
 
   /// True if every file was checked and nothing was found.
   public var isClean: Bool { failures.isEmpty && files.allSatisfy(\.findings.isEmpty) }
+
+  /// True if every file was checked, and all findings are milder than ``LintOptions/failsOn``.
+  public var hasPassed: Bool { failures.isEmpty && files.allSatisfy(\.hasPassed) }
 
   /// Encodes an array of the findings, at most 1000 of each file, without ``failures``.
   public func encode(to encoder: any Encoder) throws {

@@ -25,15 +25,22 @@ package struct LintRun: Sendable {
   private let home: FilePath
 
   /// Reads the base and the baseline; throws if they can't be used.
+  ///
+  /// A missing baseline is written, unless `needsBaseline` is true: it would hide all findings.
   package init(
     _ linter: Linter, base: String? = nil, baselineFile: String? = nil,
-    updatesBaseline: Bool = false
+    updatesBaseline: Bool = false, needsBaseline: Bool = false
   ) throws {
     standard = linter
     settings = SettingsFinder(linter.ruleNames)
     home = settings.absolute(baselineFile.map { FilePath($0).removingLastComponent() } ?? ".")
     if let baselineFile {
       let stored = try Baseline(file: baselineFile)
+      if stored == nil, needsBaseline, !updatesBaseline {
+        throw InputError(
+          "the baseline \"\(escaped(baselineFile))\" is missing, and in CI a new one would hide all findings; "
+            + "write it with --update-baseline, and commit it")
+      }
       standard.baseline = updatesBaseline ? nil : stored
       if standard.baseline == nil { newBaselineFile = baselineFile }
     }
@@ -49,6 +56,7 @@ package struct LintRun: Sendable {
     try base?.requireFitting(files)
     var result = LintResult()
     result.unsearched = search.unsearched
+    result.excludedCount = search.excludedCount
     result.oldestRelease = files.compactMap { try? linter(for: $0).options.release }.min()
     for start in stride(from: 0, to: files.count, by: Self.batch) {
       let count = min(Self.batch, files.count - start)
@@ -80,6 +88,10 @@ package struct LintRun: Sendable {
     var linter = standard
     linter.options.apply(entry.settings)
     linter.options.apply(overrides)
+    // An editor asks about any file that it opens.
+    if file != "-", entry.home != nil, settings.excludes(FilePath(file)) {
+      linter.options.selected = []
+    }
     return linter
   }
 

@@ -56,6 +56,23 @@ final class SettingsFinder: Sendable {
     return result
   }
 
+  /// Returns true if a settings file above a path excludes it, or one of the folders that it is in.
+  func excludes(_ path: FilePath) -> Bool {
+    let path = absolute(path)
+    var folder = Self.folder(of: path.string)
+    while !folder.isEmpty {
+      let entry = entry(for: folder)
+      var relative = path
+      guard let home = entry.home, relative.removePrefix(home) else { break }
+      while !relative.isEmpty {
+        if entry.settings.excluded.contains(where: { $0.matches(relative.string) }) { return true }
+        relative.removeLastComponent()
+      }
+      folder = isRepositoryTop(home.string) ? "" : Self.folder(of: home.string)
+    }
+    return false
+  }
+
   /// The path of the parent folder; empty for `/`, and for a name without a slash.
   static func folder(of path: String) -> String {
     guard let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")), path != "/" else { return "" }
@@ -64,6 +81,11 @@ final class SettingsFinder: Sendable {
 
   private func read(in folder: String) -> Entry? {
     let path = folder == "/" ? "/\(LintSettings.fileName)" : "\(folder)/\(LintSettings.fileName)"
+    if let other = misnamedFile(in: folder) {
+      let failure =
+        "\"\(escaped(other))\" is not read; settings are in a file named \"\(LintSettings.fileName)\", with lines \"key: value\": move them there"
+      return Entry(home: FilePath(folder), failure: failure)
+    }
     do {
       guard let bytes = try InputReader.readIfPresent(path) else { return nil }
       return Entry(settings: try LintSettings(parsing: bytes, ruleNames), home: FilePath(folder))
@@ -71,6 +93,25 @@ final class SettingsFinder: Sendable {
       return Entry(home: FilePath(folder), failure: "\(escaped(path)):\(error.line): \(error)")
     } catch {
       return Entry(home: FilePath(folder), failure: "\(error)")
+    }
+  }
+
+  /// The path of a file that was meant as a settings file, but has another name; nil if none has.
+  private func misnamedFile(in folder: String) -> String? {
+    let names = (try? BoundedFileSystem().names(in: FilePath(folder))) ?? []
+    return names.filter { Self.isNearName($0.string) }.map { FilePath(folder).appending($0).string }
+      .sorted().first { path in
+        (try? InputReader.readIfPresent(path)).map { !$0.starts(with: Baseline.header.utf8) }
+          ?? false
+      }
+  }
+
+  private static func isNearName(_ name: String) -> Bool {
+    guard name.hasPrefix("."), name != LintSettings.fileName else { return false }
+    let letters = name.lowercased().filter { !"._-".contains($0) }
+    return ["", "yml", "yaml", "toml", "json", "ini", "cfg", "conf", "config", "rc", "txt"].contains
+    {
+      letters == "corosyncedit\($0)"
     }
   }
 

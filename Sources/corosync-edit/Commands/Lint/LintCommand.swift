@@ -2,17 +2,20 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
+import Glibc
 
 struct LintCommand: PrintingCommand {
   static let configuration = CommandConfiguration(
     commandName: "lint", abstract: "Find every mistake in configuration files, and repair some.",
     discussion: """
       In a folder, lint checks the files corosync.conf and *.corosync.conf, templates of them such \
-      as corosync.conf.j2, and the files that a settings file names. It skips hidden folders.
+      as corosync.conf.j2, and the files that a settings file names. It skips hidden folders. \
+      Of a template it checks the fixed text in all branches, and runs nothing.
 
       The settings file is .corosync-edit in the folder of the checked file, or in the nearest \
       folder above it in the repository. It has lines such as "ignore: RULE". Its keys are select, \
-      ignore, severity, corosync, for and files. The command line overrides it. A comment "# \
+      ignore, severity, fail-on, corosync, for, files, exclude and require, as in "require: \
+      totem.token >= 5000". The command line overrides it. A comment "# \
       corosync-edit: ignore RULE reason" suppresses findings about the next line.
 
       --fix makes only repairs that keep the meaning of your file: they write a value in another \
@@ -22,7 +25,8 @@ struct LintCommand: PrintingCommand {
       changed: that of the running cluster, templates, files of other programs, and files with \
       other text around a configuration.
 
-      Exit status: 0 nothing found; 1 findings that are shown, of any severity; 2 a file could not \
+      Exit status: 0 nothing found; 1 findings, unless --fail-on lets them pass; \
+      2 a file could not \
       be read or written (the others are linted); 64 wrong usage.
       """)
 
@@ -51,7 +55,7 @@ struct LintCommand: PrintingCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Hide the findings that this file lists. If it does not exist, it is created.",
+      "Hide the findings that this file lists. If it does not exist, it is created, except in CI.",
       valueName: "path"),
     completion: .file())
   var baseline: String?
@@ -71,7 +75,8 @@ struct LintCommand: PrintingCommand {
 
   func run() throws {
     var run = try LintRun(
-      Linter(options), base: base, baselineFile: baseline, updatesBaseline: updateBaseline)
+      Linter(options), base: base, baselineFile: baseline, updatesBaseline: updateBaseline,
+      needsBaseline: Self.isInCI)
     run.overrides = selection.overrides
     if fix || diff {
       run.repair = FileRepair.Request(
@@ -93,7 +98,14 @@ struct LintCommand: PrintingCommand {
       throw ExitStatus.files.code
     }
     let hasDifference = diff && result.repairs.contains { !$0.applied.isEmpty }
-    if !result.isClean || !refusals.isEmpty || hasDifference { throw ExitStatus.refused.code }
+    if !result.hasPassed || !refusals.isEmpty || hasDifference { throw ExitStatus.refused.code }
+  }
+
+  /// True if a variable is set by which systems for CI make themselves known.
+  private static var isInCI: Bool {
+    ["CI", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION"].contains { (name: String) in
+      getenv(name).map { !["", "0", "false"].contains(String(cString: $0).lowercased()) } ?? false
+    }
   }
 
   /// The options that apply unless a settings file changes them.

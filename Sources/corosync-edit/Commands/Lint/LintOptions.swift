@@ -16,8 +16,14 @@ struct LintSelectionOptions: ParsableArguments {
       valueName: "rule"))
   var ignore: [String] = []
 
-  @Option(help: "The lowest severity that is shown and affects the exit status. Default: warning.")
+  @Option(help: "The lowest severity that is shown. Default: warning.")
   var severity: Diagnostic.Severity?
+
+  @Option(
+    help: ArgumentHelp(
+      "The lowest severity that gives exit status 1; milder findings are only shown. Default: warning.",
+      valueName: "severity"))
+  var failOn: Diagnostic.Severity?
 
   @Flag(help: "Show only mistakes for which corosync refuses the file.")
   var daemonOnly = false
@@ -43,6 +49,7 @@ struct LintSelectionOptions: ParsableArguments {
     if !select.isEmpty { settings.selected = Set(names(select).map { RuleID(rawValue: $0) }) }
     if !ignore.isEmpty { settings.ignored = Set(names(ignore).map { RuleID(rawValue: $0) }) }
     (settings.severity, settings.release, settings.profile) = (severity, target.corosync, profile)
+    settings.failsOn = failOn
     return settings
   }
 

@@ -36,7 +36,7 @@ struct LintReporter {
     }
     complain(ofFailures: result.files)
     if isFix || isDiff { printRepairs(result.repairs, isDiff: isDiff) }
-    console.note("\(isDiff ? "left: " : "")\(summary(result.files))")
+    console.note("\(isDiff ? "left: " : "")\(summary(result.files))\(limits(of: result))")
   }
 
   /// Prints the findings in the chosen format.
@@ -110,6 +110,20 @@ struct LintReporter {
     let known = reports.reduce(0) { $0 + $1.knownCount }
     return text + (known == 0 ? "" : "; \(known) known from the baseline")
       + (unread == 0 ? "" : "; \(unread) not read")
+  }
+
+  /// The end of the summary: what was not checked, and what does not fail.
+  private func limits(of result: LintResult) -> String {
+    let templates = result.files.count(where: \.isTemplate)
+    var clauses: [String] = []
+    if templates > 0 {
+      clauses.append("of \(counted(templates, "template")) only the fixed text was checked")
+    }
+    if result.excludedCount > 0 {
+      clauses.append("the settings exclude \(counted(result.excludedCount, "path"))")
+    }
+    if result.hasPassed, !result.isClean { clauses.append("warnings don't fail") }
+    return clauses.map { "; \($0)" }.joined()
   }
 
   private func printText(_ findings: some Sequence<LintFinding>) {

@@ -1,0 +1,102 @@
+import CorosyncConf
+import SystemPackage
+
+/// Finds the mistakes that a template has whatever its variables hold.
+///
+/// The usual rules judge variants of the template, which together have all of its branches. A
+/// finding is kept only if nothing within its ``RuleReach`` depends on a variable.
+struct TemplateCheck {
+  /// The name of findings about a template that can't be checked.
+  static let id: RuleID = "template"
+
+  /// The extensions of templates: those of ERB and EPP, Jinja, Go, Mako, Terraform and others.
+  static let extensions: Set<String> = [
+    "epp", "erb", "gotmpl", "in", "j2", "jinja", "jinja2", "mako", "template", "tftpl", "tmpl",
+    "tpl",
+  ]
+
+  let rules: RuleSet
+  let options: LintOptions
+
+  /// Returns the findings about a template; nil if the file is none.
+  ///
+  /// `asPlainFile` has the findings of the rules about the file as it is.
+  func findings(in file: Configuration, named name: String, asPlainFile: [Diagnostic])
+    -> [Diagnostic]?
+  {
+    let bytes = file.document.bytes
+    let isNamed = Self.extensions.contains(FilePath(name).extension ?? "")
+    let isRecognized = asPlainFile.first?.rule == Self.id
+    // corosync itself reads the file of this machine, and fills nothing in.
+    guard options.rules.machine == nil,
+      isRecognized || !asPlainFile.contains(where: SyntaxRule.isAboutWholeText),
+      isNamed || isRecognized || !asPlainFile.isEmpty && bytes[...].includes("<%")
+    else { return nil }
+    do {
+      let scanner = try TemplateScanner(bytes, takesAngles: isNamed)
+      guard scanner.hasEffectiveTag || isRecognized else { return nil }
+      return findings(in: try Template(bytes, scanner.tokens), file).sortedByPosition()
+    } catch {
+      guard isNamed || isRecognized else { return nil }
+      return [
+        OtherText.finding(in: file.document)
+          ?? Diagnostic(Self.id, .error, at: error.range, error.message)
+      ]
+    }
+  }
+
+  /// A finding in the template, which is certain if its inputs are known.
+  private struct Candidate {
+    let finding: Diagnostic
+    let inputs: [TemplateUnknowns.Input]
+  }
+
+  private struct Place: Hashable {
+    let rule: RuleID
+    let start: Int
+    /// Tells the requirements apart that fail at one place.
+    let requirement: String?
+  }
+
+  private func findings(in template: Template, _ file: Configuration) -> [Diagnostic] {
+    var unknowns = TemplateUnknowns()
+    var candidates: [Place: Candidate] = [:]
+    for variant in (0..<template.root.variantCount).lazy.flatMap(template.variants) {
+      let configuration = Configuration(Document(variant.bytes, release: options.release))
+      let judged = JudgedVariant(variant, configuration.document, of: template, file)
+      let found = rules.check(configuration, options: options.rules)
+      if let whole = judged.findingAboutWholeText(among: found) { return [whole] }
+      unknowns.add(variant, configuration.document)
+      let required = options.checkedRequirements.flatMap { requirement in
+        requirement.findings(in: configuration).map { ($0, RuleReach.inputs(requirement.inputs)) }
+      }
+      let hidden = hiddenFindings(behind: found, in: configuration.document)
+      for (finding, reach) in (found + hidden).map({ ($0, RuleReach($0.rule)) }) + required {
+        guard let inputs = judged.inputs(of: finding, reach) else { continue }
+        let moved = judged.inTemplate(finding)
+        let place = Place(
+          rule: moved.rule, start: moved.range.lowerBound,
+          requirement: moved.rule == Requirement.id ? moved.message : nil)
+        candidates[place] = candidates[place] ?? Candidate(finding: moved, inputs: inputs)
+      }
+    }
+    let known = Set(candidates.values.map(\.inputs)).filter(unknowns.areKnown)
+    return candidates.values.filter { known.contains($0.inputs) }.map(\.finding)
+      .sorted { $0.message < $1.message }
+  }
+
+  /// Returns the findings about values that don't count, because a later line has the same key.
+  ///
+  /// A variant has the bodies of all conditions without `else`, even if they exclude each other.
+  private func hiddenFindings(behind found: [Diagnostic], in document: Document) -> [Diagnostic] {
+    let counting = found.filter { $0.rule == "duplicate-key" }.flatMap(\.notes)
+    let lines = Set(counting.compactMap { document.lineIndex(at: $0.range.lowerBound) })
+    if lines.isEmpty { return [] }
+    var bytes = document.bytes
+    for place in lines.lazy.flatMap({ document.lines[$0].content }) { bytes[place] = .space }
+    let rest = Configuration(Document(bytes, release: options.release))
+    return rules.check(rest, options: options.rules).filter {
+      if case .line = RuleReach($0.rule) { true } else { false }
+    }
+  }
+}

@@ -1,0 +1,191 @@
+import CorosyncConf
+
+/// One text that a template can make: one branch of each block, and a sample for each placeholder.
+///
+/// The body of a loop, and of a condition without `else`, is written once.
+struct TemplateVariant {
+  /// The facts about a line that its text does not show.
+  struct LineFacts {
+    enum Unknown {
+      case nothing
+      case value
+      /// A part of the key's name, and maybe its value.
+      case linkNumber
+      case sectionName
+      /// The line stands for any number of lines; it is empty in the variant.
+      case everything
+    }
+
+    /// The innermost branch that writes a part of the line.
+    let branch: Int
+    let unknown: Unknown
+  }
+
+  private(set) var bytes: [UInt8] = []
+
+  /// The facts about each line.
+  private(set) var lines: [LineFacts] = []
+
+  /// True if a placeholder stands for the transport.
+  private(set) var hasUnknownTransport = false
+
+  /// For each byte, the bytes of the template that it stands for.
+  private var origins: [Range<Int>] = []
+
+  /// A byte of the template's text, or a placeholder if `byte` is nil.
+  private struct Cell {
+    let byte: UInt8?
+    let origin: Range<Int>
+    let branch: Int
+
+    var isSpace: Bool { byte?.isSpace ?? false }
+  }
+
+  private let source: [UInt8]
+  private let transport: Transport
+
+  /// The line that is being written, and its first cell that is no blank.
+  private var cells: [Cell] = []
+  private var firstVisible: Cell?
+
+  /// True if the line so far ends with the colon of a key.
+  private var awaitsValue = false
+
+  /// Makes the variant with a number below the template's count of variants.
+  ///
+  /// `transport` is written where the template has a placeholder for it.
+  init(_ number: Int, of template: Template, transport: Transport) {
+    self.transport = transport
+    source = template.bytes
+    write(template.root, variant: number)
+    endLine()
+  }
+
+  /// Returns the place in the template of some bytes of the variant.
+  func origin(of range: Range<Int>) -> Range<Int> {
+    let start =
+      range.lowerBound < origins.count ? origins[range.lowerBound].lowerBound : source.count
+    return start..<(range.isEmpty ? start : max(start, origins[range.upperBound - 1].upperBound))
+  }
+
+  func facts(of line: Line) -> LineFacts { lines[line.number - 1] }
+
+  private mutating func write(_ branch: Template.Branch, variant: Int) {
+    for (index, part) in branch.parts.enumerated() {
+      switch part {
+      case .text(var range):
+        // Most engines can drop the line end behind a tag, and a value on the next line needs that.
+        if index == 0, awaitsValue {
+          range = source[range].drop(while: \.isSpace).indices
+        }
+        for place in range {
+          write(Cell(byte: source[place], origin: place..<place + 1, branch: branch.id))
+        }
+      case .placeholder(let range): write(Cell(byte: nil, origin: range, branch: branch.id))
+      case .block(let branches):
+        var number = variant % branches.reduce(0) { $0 + $1.variantCount }
+        for inner in branches {
+          if (0..<inner.variantCount).contains(number) { write(inner, variant: number) }
+          number -= inner.variantCount
+        }
+      }
+    }
+  }
+
+  private mutating func write(_ cell: Cell) {
+    cells.append(cell)
+    if !cell.isSpace {
+      firstVisible = firstVisible ?? cell
+      awaitsValue = cell.byte == .colon && firstVisible?.byte != .numberSign
+    }
+    if cell.byte == .lineFeed { endLine() }
+  }
+
+  private mutating func endLine() {
+    let visible = cells.filter { !$0.isSpace }
+    let (unknown, key) = classify(visible)
+    if unknown == .value, key == "transport" { hasUnknownTransport = true }
+    var isBehindName = false
+    for cell in cells where unknown != .everything || cell.isSpace {
+      if cell.byte == .colon || cell.byte == .openBrace { isBehindName = true }
+      let text =
+        cell.byte.map { [$0] } ?? Array(sample(unknown, key: key, isBehindName: isBehindName).utf8)
+      bytes += text
+      origins += repeatElement(cell.origin, count: text.count)
+    }
+    lines.append(LineFacts(branch: visible.map(\.branch).max() ?? 0, unknown: unknown))
+    (cells, awaitsValue, firstVisible) = ([], false, nil)
+  }
+
+  /// Finds what is not known of a line, and the name of its key.
+  private func classify(_ visible: [Cell]) -> (LineFacts.Unknown, key: String) {
+    guard let first = visible.first, first.byte != .numberSign else { return (.nothing, "") }
+    let isFixed = { (cells: ArraySlice<Cell>) in
+      cells.allSatisfy { $0.byte != nil && $0.branch == cells.first?.branch }
+    }
+    let name = visible.prefix { $0.byte != .colon && $0.byte != .openBrace }
+    let key = String(decoding: name.map { $0.byte ?? UInt8(ascii: "0") }, as: UTF8.self)
+    if name.count == visible.count { return (unknown(inLineWithoutName: visible), "") }
+    if visible[name.count].byte == .openBrace {
+      return (isFixed(name) ? .nothing : .sectionName, "")
+    }
+    if isFixed(name) { return (isFixed(visible[(name.count + 1)...]) ? .nothing : .value, key) }
+    // `ring{{ n }}_addr`, also with a typo on one side of the number.
+    let number = name.firstIndex { $0.byte == nil } ?? 0
+    let isAddress =
+      number > 0 && number + 1 < name.count && isFixed(name[(number + 1)...])
+      && (key.hasPrefix("ring0") || key.hasSuffix("0_addr"))
+    return (isAddress ? .linkNumber : .everything, key)
+  }
+
+  private func unknown(inLineWithoutName visible: [Cell]) -> LineFacts.Unknown {
+    guard let place = cells.lastIndex(where: { $0.byte == nil }),
+      !visible.contains(where: { $0.byte == .closeBrace })
+    else { return .nothing }
+    // Ansible writes its header with this filter.
+    if visible.count == 1,
+      source[visible[0].origin].filter({ !$0.isSpace })[...].includes("|comment")
+    {
+      return .nothing
+    }
+    // A word and a placeholder are a key and its value without the colon.
+    let lacksColon =
+      visible[0].byte?.isOfWord == true
+      && (cells[place - 1].isSpace || cells[place - 1].byte == UInt8(ascii: "="))
+    return lacksColon ? .value : .everything
+  }
+
+  /// Returns the text that stands for a placeholder.
+  private func sample(_ unknown: LineFacts.Unknown, key: String, isBehindName: Bool) -> String {
+    switch unknown {
+    case .nothing, .everything: ""
+    case .sectionName: isBehindName ? "" : Self.anyText
+    case .linkNumber where !isBehindName: "0"
+    case .value where key == "transport": transport.rawValue
+    case .value, .linkNumber: Self.validValues[key] ?? Self.anyText
+    }
+  }
+
+  private static let anyText = "unknown"
+
+  /// A value that corosync accepts, by the name of its key.
+  private static let validValues: [String: String] = Dictionary(
+    Catalogue.keys.compactMap { key in
+      if case .literal(let value) = key.defaultValue(in: .newest), !value.isEmpty {
+        return (key.name, value)
+      }
+      let values = key.meantValues(in: .newest)
+      if case .number(let least, _) = values { return (key.name, "\(max(least, 1))") }
+      return values.words.first.map { (key.name, $0) }
+    }, uniquingKeysWith: { first, _ in first })
+}
+
+extension Template {
+  /// Returns the variant with a number; twice if the transport is not known, since the rules judge
+  /// only the values that the transport uses.
+  func variants(_ number: Int) -> [TemplateVariant] {
+    let first = TemplateVariant(number, of: self, transport: .knet)
+    return first.hasUnknownTransport
+      ? [first, TemplateVariant(number, of: self, transport: .udp)] : [first]
+  }
+}
