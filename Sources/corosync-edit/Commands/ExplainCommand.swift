@@ -7,7 +7,8 @@ struct ExplainCommand: ResultCommand {
     commandName: "explain", abstract: "Explain a rule, a key or a message of corosync.",
     discussion: """
       Takes the name of a rule, a key such as token or totem.token, a section, or a message of \
-      corosync, libknet, corosync-qdevice, corosync-qnetd or Proxmox VE's pmxcfs. You can leave \
+      corosync, libknet, corosync-qdevice, corosync-qnetd or Proxmox VE's pmxcfs. It also knows \
+      the lines of systemd, the kernel and Pacemaker around a failure of corosync. You can leave \
       the time, the host and the tags in the message. With - it reads a whole log from the \
       standard input and explains each known message once, the worst first: journalctl -b | \
       corosync-edit explain -. Without an argument it lists the rules. Ends with status 1 if it \
@@ -41,7 +42,7 @@ struct ExplainCommand: ResultCommand {
             : "; did you mean \(CorosyncConf.list(nearest, "or"))?"))
     }
     switch explanation {
-    case .rule(let rule): try output.print(rule, rule.lines)
+    case .rule(let rule): try output.print(rule, Self.blocks([rule.lines]))
     case .keys(let keys): try output.print(keys, Self.blocks(keys.map(\.lines)))
     case .messages(let messages):
       try output.print(messages, Self.blocks(messages.map(\.lines)))
@@ -61,18 +62,15 @@ struct ExplainCommand: ResultCommand {
 
   private func list() throws {
     let rules = RuleDescription.all
-    let width = rules.map(\.rule.utf8.count).max() ?? 0
     try output.print(
       rules,
-      rules.map { rule in
-        let blanks = String(repeating: " ", count: width - rule.rule.utf8.count)
-        return "\(rule.rule)\(blanks)  \(rule.severity ?? "warning")  \(rule.finds)"
-      })
+      rules.flatMap { ["\($0.rule): \($0.severity ?? "warning")", "  \($0.finds)"] }
+        .flatMap(ExplanationLayout.lines))
   }
 
-  /// The lines of all blocks, with an empty line between two.
+  /// The lines of all blocks, with an empty line between two, within 80 columns.
   private static func blocks(_ blocks: [[String]]) -> [String] {
-    Array(blocks.joined(separator: [""]))
+    blocks.joined(separator: [""]).flatMap(ExplanationLayout.lines)
   }
 }
 

@@ -65,6 +65,12 @@ struct ExplainTests {
     let unknown = try bench.run(["explain", "tokne"])
     #expect(unknown.status == 1 && unknown.errors.contains("did you mean \"token\""))
     let list = try bench.run(["explain"])
-    #expect(list.lines.count == LintRules.ids.count)
+    #expect(list.lines.count { !$0.hasPrefix(" ") } == LintRules.ids.count)
+  }
+
+  @Test(arguments: [[], ["token"], ["duplicate-node-id"], ["Detected Hardware Unit Hang:"]])
+  func theOutputFitsEightyColumns(words: [String]) throws {
+    let result = try LintBench().run(["explain"] + words)
+    #expect(result.status == 0 && result.lines.allSatisfy { $0.count <= 80 }, "\(result)")
   }
 }

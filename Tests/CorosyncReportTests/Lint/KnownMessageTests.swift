@@ -157,6 +157,40 @@ struct KnownMessageTests {
     #expect(found.count == 1 && found.first?.meaning.contains(word) == true, "\(found)")
   }
 
+  @Test(arguments: [
+    ("kernel: e1000e 0000:00:1f.6 enp0s31f6: Detected Hardware Unit Hang:", "driver hangs"),
+    ("kernel: igb 0000:02:00.0 eno2: igb: eno2 NIC Link is Down", "carrier"),
+    ("kernel: Out of memory: Killed process 812 (kvm) total-vm:9kB", "memory ran out"),
+    ("kernel: watchdog: BUG: soft lockup - CPU#2 stuck for 23s! [kvm:7]", "stood still"),
+    ("systemd[1]: corosync.service: Main process exited, code=killed, status=6/ABRT", "crashed"),
+    ("systemd[1]: corosync.service: Failed with result 'exit-code'.", "only the result"),
+    ("systemd[1]: Dependency failed for corosync.service - Corosync Cluster Engine.", "a unit"),
+    ("corosync[9]:   [QB    ] shm connection FAILED: No space left on device (28)", "/dev/shm"),
+    ("pacemaker-controld[9]: error: Corosync quorum is not configured", "quorum provider"),
+    ("pacemaker-controld[9]: notice: Peer dos was terminated (reboot) by uno: OK", "reset"),
+    ("watchdog-mux[9]: exit watchdog-mux with active connections", "resets"),
+    ("[TOTEM] Retransmit List: 1", "asked for again"),
+    ("[KNET]link: host: 2 link: 1 is down", "pong"),
+  ]) func linesAroundAFailureAreKnown(line: String, word: String) {
+    var log = LogSummary()
+    log.read(Array("Nov 21 04:05:06 \(line.first == "[" ? "" : "uno ")\(line)\n".utf8)[...])
+    #expect(log.entries.first?.message.meaning.contains(word) == true, "\(log.entries)")
+  }
+
+  @Test func theWarningsOfAStartStandBelowTheCause() {
+    let lines = [
+      "[MAIN  ] Corosync Cluster Engine 3.1.7 starting up",
+      "[KNET  ] host: host: 2 has no active links", "[VOTEQ ] Waiting for all cluster members.",
+      "[QUORUM] This node is within the primary component and will provide service.",
+      "[TOTEM ] Retransmit List: 1f",
+    ]
+    var log = LogSummary()
+    for line in lines { log.read(Array("\(line)\n".utf8)[...]) }
+    let heads = log.entries.compactMap(\.lines.first)
+    #expect(heads.filter { !$0.hasPrefix("notice: ") } == ["warning: \(lines[4])"], "\(heads)")
+    #expect(heads.first == "warning: \(lines[4])")
+  }
+
   /// corosync's own file has the level and its number instead of a program and a colon.
   @Test func theTimeIsToldAsItWasWritten() throws {
     var log = LogSummary()

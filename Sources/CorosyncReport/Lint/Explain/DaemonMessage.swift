@@ -3,7 +3,7 @@ public import CorosyncConf
 /// A message of corosync or a related program, with its real meaning.
 ///
 /// Source: the function that prints it, in corosync's `exec`, libknet, corosync-qdevice,
-/// corosync-qnetd, pmxcfs or pvecm.
+/// corosync-qnetd, pmxcfs, pvecm, systemd, the kernel, libqb, a watchdog or Pacemaker.
 public struct DaemonMessage: Sendable, Hashable {
   /// The severity of a message, the highest one first.
   public enum Severity: String, Sendable, Hashable, CaseIterable {
@@ -81,7 +81,7 @@ extension DaemonMessage: Encodable {
 enum KnownLogMessages {
   /// All messages, each with the explanation of its cause.
   static let messages = parse(
-    [configuration, running, links, device, proxmox, joining].joined(separator: "\n"))
+    [configuration, running, links, device, proxmox, joining, machine].joined(separator: "\n"))
 
   static func parse(_ text: String) -> [DaemonMessage] {
     var reader = Reader()

@@ -22,6 +22,9 @@ public struct LogSummary: Sendable {
     public let first: String?
     /// The time in the last line with this cause, as written; nil if it has none.
     public fileprivate(set) var last: String?
+
+    /// True if the lines are only those that every start brings, which are no fault.
+    fileprivate(set) var isOfStart = false
   }
 
   /// The number of lines that were read.
@@ -29,6 +32,10 @@ public struct LogSummary: Sendable {
 
   /// The entries, by the number of their cause.
   private var found: [Int: Entry] = [:]
+
+  /// The usual messages of starts that have succeeded, and of a start that has not yet.
+  private var ofStarts: [Int: Entry] = [:]
+  private var ofThisStart: [Int: Entry]?
   private var pending: [UInt8] = []
   private var isWithinLine = false
 
@@ -36,11 +43,21 @@ public struct LogSummary: Sendable {
   public init() {}
 
   /// The causes that were found, the most severe first, then in the order of the log.
+  ///
+  /// The warnings that every start brings come last.
   public var entries: [Entry] {
-    let entries = found.values.sorted { $0.line < $1.line }
-    return DaemonMessage.Severity.allCases.flatMap { severity in
-      entries.filter { $0.message.severity == severity }
+    // Without quorum the start has failed, but its warnings are still rather results than causes.
+    let unfinished = (ofThisStart ?? [:]).filter { found[$0.key] == nil }
+    let usual = ofStarts.filter { found[$0.key] == nil && unfinished[$0.key] == nil }
+    func ordered(_ entries: some Sequence<Entry>) -> [Entry] {
+      let entries = entries.sorted { $0.line < $1.line }
+      return DaemonMessage.Severity.allCases.flatMap { severity in
+        entries.filter { $0.message.severity == severity }
+      }
     }
+    let all = ordered(found.values)
+    return all.filter { $0.message.severity != .notice } + ordered(unfinished.values)
+      + all.filter { $0.message.severity == .notice } + ordered(usual.values)
   }
 
   /// Reads the next piece of the log.
@@ -71,14 +88,46 @@ public struct LogSummary: Sendable {
     lineCount += 1
     guard let message = LogMessageFinder.standard.message(inLog: line) else { return }
     let time = line.time.map { String(decoding: $0, as: UTF8.self) }
-    if found[message.cause] == nil {
-      let text = String(decoding: line.message, as: UTF8.self)
-      found[message.cause] = Entry(
-        message: message, text: text, line: lineCount, count: 1, first: time, last: time)
-    } else {
-      found[message.cause]?.count += 1
-      found[message.cause]?.last = time
+    let text = String(decoding: line.message, as: UTF8.self)
+    let entry = Entry(
+      message: message, text: text, line: lineCount, count: 1, first: time, last: time)
+    if Self.beginningsOfStart.contains(message.pattern), ofThisStart == nil { ofThisStart = [:] }
+    if ofThisStart != nil, Self.usualAtStart.contains(where: message.pattern.hasPrefix) {
+      ofThisStart?.add(entry)
+      return
     }
+    found.add(entry)
+    guard Self.endsOfStart.contains(where: message.pattern.hasPrefix) else { return }
+    for var usual in (ofThisStart ?? [:]).values {
+      usual.isOfStart = true
+      ofStarts.add(usual)
+    }
+    ofThisStart = nil
+  }
+
+  private static let beginningsOfStart = [
+    "Corosync Cluster Engine * starting up", "resolved node name",
+  ]
+  private static let endsOfStart = ["This node is within the primary component", "node has quorum"]
+
+  /// The beginnings of the messages that corosync and pmxcfs log until the nodes have found each other.
+  private static let usualAtStart = [
+    "host: * has no active links", "This node is within the non-primary", "Waiting for all cluster",
+    "Could not set SCHED_RR", "Could not set priority", "Could not increase RLIMIT_MEMLOCK",
+    "Could not lock memory", "knet_handle_new failed, trying", "No watchdog", "Source host",
+    "quorum_initialize failed", "cmap_", "cpg_initialize failed", "can't initialize service",
+  ]
+}
+
+extension [Int: LogSummary.Entry] {
+  /// Adds the lines of an entry to those of its cause.
+  fileprivate mutating func add(_ entry: LogSummary.Entry) {
+    guard var known = self[entry.message.cause] else {
+      self[entry.message.cause] = entry
+      return
+    }
+    (known.count, known.last) = (known.count + entry.count, entry.last)
+    self[entry.message.cause] = known
   }
 }
 
@@ -88,6 +137,7 @@ extension LogSummary.Entry: Encodable {
     try message.encode(to: encoder)
     let json: JSONObject = [
       "text": text, "line": line, "count": count, "first": first, "last": last,
+      "usualAtStart": isOfStart ? true : nil,
     ]
     try json.encode(to: encoder)
   }
@@ -97,6 +147,11 @@ extension LogSummary.Entry: Encodable {
     var seen = count == 1 ? "once" : counted(count, "time")
     if let first { seen += count == 1 ? ", \(first)" : ", from \(first)" }
     if let last, count > 1 { seen += " to \(last)" }
+    if isOfStart {
+      return [
+        "notice: \(text)", "  seen:   \(seen)", "  means:  this is usual while corosync starts",
+      ]
+    }
     return ["\(message.severity.rawValue): \(text)", "  seen:   \(seen)"] + message.explanation
   }
 }
@@ -164,6 +219,11 @@ struct LogLine {
     return name.isEmpty || (needsNumber && !hasNumber) ? nil : name
   }
 
+  /// The tags of corosync that are known without the blanks that fill them up.
+  private static let corosyncTags = [
+    "MAIN", "TOTEM", "KNET", "QUORUM", "VOTEQ", "QB", "CFG", "CMAP", "CPG", "SERV", "WD",
+  ]
+
   /// Returns the program that a tag in the line belongs to, and the position of the tag.
   ///
   /// `[KNET  ]` is a tag of corosync, and `[dcdb] crit:` one of pmxcfs.
@@ -173,7 +233,10 @@ struct LogLine {
     }
     guard let opening else { return nil }
     let rest = bytes[(opening + 1)...].drop(while: \.isLetter)
-    if rest.first?.isBlank == true, rest.drop(while: \.isBlank).first == UInt8(ascii: "]") {
+    let name = bytes[(opening + 1)..<rest.startIndex]
+    if rest.drop(while: \.isBlank).first == UInt8(ascii: "]"),
+      rest.first?.isBlank == true || corosyncTags.contains(where: { name.elementsEqual($0.utf8) })
+    {
       return ("corosync", opening)
     }
     return rest.starts(with: "] crit:".utf8) || rest.starts(with: "] notice:".utf8)

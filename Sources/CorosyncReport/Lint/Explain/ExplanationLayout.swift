@@ -1,0 +1,44 @@
+import CorosyncConf
+
+/// Fits the lines of explanations into 80 columns.
+package enum ExplanationLayout {
+  private static let width = 80
+
+  /// Returns a line as it is, or broken between words; the text behind a label such as `do:` stays
+  /// in its column.
+  package static func lines(of line: String) -> [String] {
+    let line = printable(line, asOneLine: true)
+    if displayWidth(line) <= width { return [line] }
+    let blanks = line.prefix { $0 == " " }.count
+    let label = line.dropFirst(blanks).prefix { $0 != " " }
+    let behindLabel = line.dropFirst(blanks + label.count).drop { $0 == " " }
+    let column = blanks > 0 && label.hasSuffix(":") ? line.count - behindLabel.count : blanks
+    let start = String(line.prefix(min(column, width / 2)))
+    // Paragraphs go on at the margin, and headings are indented.
+    let indentation = String(
+      repeating: " ", count: start.isEmpty && !line.hasSuffix(".") ? 2 : start.count)
+    var wrap = WordWrap(width: width, start: start, measure: displayWidth)
+    let room = width - indentation.count
+    for word in words(of: line.dropFirst(start.count), within: room) {
+      for piece in LineWrapping.pieces(word, width: room) {
+        wrap.add(piece, indentation: indentation)
+      }
+    }
+    return wrap.lines
+  }
+
+  /// Returns the words of a text; a command in quotes is one word, so that it can be copied.
+  private static func words(of text: Substring, within room: Int) -> [String] {
+    var words: [String] = []
+    var isQuoted = false
+    for word in text.split(separator: " ") {
+      if isQuoted, let last = words.last, displayWidth(last) + word.count < room {
+        words[words.count - 1] += " \(word)"
+      } else {
+        words.append(String(word))
+      }
+      if !word.count(where: { $0 == "\"" }).isMultiple(of: 2) { isQuoted.toggle() }
+    }
+    return words
+  }
+}
