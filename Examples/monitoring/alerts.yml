@@ -42,6 +42,41 @@ groups:
         annotations:
           summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} is down"
 
+      - alert: CorosyncLinkFlaps
+        expr: increase(corosync_link_down_total[30m]) > 2
+        labels: { severity: warning }
+        annotations:
+          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} goes down and up"
+          description: "Run: corosync-edit doctor --since 1h"
+
+      # Pings also get lost while the other node is off, which other rules report.
+      - alert: CorosyncLinkLosesPackets
+        expr: >
+          rate(corosync_link_pings_lost_total[15m]) / rate(corosync_link_pings_total[15m]) > 0.01
+          and min_over_time(corosync_link_connected[15m]) == 1
+        for: 20m
+        labels: { severity: warning }
+        annotations:
+          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} loses packets"
+          description: "Run: corosync-edit doctor"
+
+      # Proxmox VE asks for less than 5 ms. Raise the limit if your nodes are far apart on purpose.
+      - alert: CorosyncLinkSlow
+        expr: corosync_link_latency_seconds > 0.005
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} is slow"
+          description: "Run: corosync-edit doctor"
+
+      - alert: CorosyncLinkMTUShrank
+        expr: corosync_link_mtu_bytes < max_over_time(corosync_link_mtu_bytes[1d])
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "link {{ $labels.link }} from {{ $labels.instance }} to {{ $labels.node }} takes smaller packets than before"
+          description: "Run: corosync-edit doctor"
+
       - alert: CorosyncOtherFile
         expr: corosync_node_same_file == 0 or corosync_problems > 0
         for: 15m

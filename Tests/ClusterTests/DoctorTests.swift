@@ -240,7 +240,7 @@ extension JobTests {
       try lab.split(0, ["tres"])
       try bench.show(
         Fault(
-          cause: "network-cut", words: "does not answer at 10.10.0.", make: "true",
+          cause: "network-cut", words: "reaches no other node on link 0", make: "true",
           isFollowed: false))
       try lab.unsplit(0)
       try bench.expectHealth("a network that is whole again")

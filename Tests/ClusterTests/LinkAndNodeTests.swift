@@ -24,8 +24,8 @@ extension ClusterTests {
 
     private func links(on node: String) throws -> [String] {
       let result = try lab.edit("link", "list", on: node)
-      #expect(result.status == 0, "\(result)")
-      return result.lines
+      #expect(result.status == 0 && result.output.contains("  pings lost  "), "\(result)")
+      return result.lines.prefix { !$0.hasPrefix("counted on this node") }
     }
 
     @Test func aLinkComesIsPreferredAndGoes() throws {

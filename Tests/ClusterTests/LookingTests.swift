@@ -197,6 +197,10 @@ extension ClusterTests {
       #expect(
         metrics.lines.contains("corosync_link_connected{link=\"1\",node=\"dos\",nodeid=\"2\"} 0"))
       #expect(metrics.lines.contains("corosync_problems 1"), "\(metrics)")
+      for name in ["latency_seconds", "mtu_bytes", "pings_total", "pings_lost_total", "down_total"]
+      {
+        #expect(metrics.output.contains("corosync_link_\(name){link=\"0\",node=\"dos\""), "\(name)")
+      }
       try lab.mend("dos", network: 1)
       try waitForLink(connected: true)
       #expect(try lab.edit("verify").status == 0)

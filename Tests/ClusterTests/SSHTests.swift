@@ -88,7 +88,7 @@ extension MovingClusterTests {
         try verifyOnTerminal(asks: true)
         try verifyOnTerminal(asks: false)
         let doctor = try lab.edit("doctor")
-        #expect(!doctor.errors.contains("not asked"), "\(doctor)")
+        #expect(!(doctor.output + doctor.errors).contains(" asked"), "\(doctor)")
         try closeSharedLogins()
         try verifyOnTerminal(asks: true)
         #expect(try refusedLogins() == before + 1)

@@ -7,7 +7,7 @@ import Testing
 /// The problems of a machine, found from its own facts and those of the others.
 struct DoctorTests {
   /// A node of a cluster of three in which everything works.
-  private static func state(
+  static func state(
     _ number: UInt32, key: String = "a", file: Data? = Data(Bench.old.utf8), running: UInt64 = 7
   ) -> MachineState {
     let name = ["uno", "dos", "tres"][Int(number) - 1]
@@ -32,12 +32,11 @@ struct DoctorTests {
       ], names: [name: [address]], refusal: nil, accessFault: nil, process: 4711,
       isStopped: false, folderFaults: [], portHolders: [],
       daemon: MachineState.DaemonState(
-        links: (1...3).filter { $0 != number }.map {
-          .init(node: $0, number: 0, isConnected: true)
-        },
         quorum: .init(
           isQuorate: true, votes: 3, expected: 3, needed: 2, waitsForAll: false, device: nil)),
-      answering: [], hasDeviceCertificates: false, deviceHost: nil, logged: [:], proxmox: nil)
+      hasDeviceCertificates: false, deviceHost: nil, logged: [:], proxmox: nil,
+      watch: LinkWatch(
+        paths: (1...3).filter { $0 != number }.map { .working(from: number, to: $0) }))
   }
 
   private static func causes(_ machine: MachineState) -> [Cause] {
@@ -63,9 +62,9 @@ struct DoctorTests {
   private static let start: ShellCommand = "systemctl start corosync"
 
   /// Changes the facts as if corosync did not run, or as if it ran and gave no answer.
-  private static func stop(_ machine: inout MachineState, isSilent: Bool = false) {
+  static func stop(_ machine: inout MachineState, isSilent: Bool = false) {
     let old = machine.report
-    machine.daemon = nil
+    (machine.daemon, machine.watch) = (nil, nil)
     machine.report = MachineReport(
       hostName: old.hostName, addresses: old.addresses, unplugged: old.unplugged, path: old.path,
       file: old.file, keyFile: old.keyFile, hasCorosync: true, isRunning: isSilent, cluster: nil,
@@ -119,19 +118,28 @@ struct DoctorTests {
     },
     Case(kind: .waitsForAll) {
       $0.daemon = MachineState.DaemonState(
-        links: $0.daemon?.links ?? [],
         quorum: .init(
           isQuorate: false, votes: 2, expected: 3, needed: 2, waitsForAll: true, device: nil))
     },
-    Case(kind: .portFiltered, commands: ["ufw allow 5405/udp"]) {
-      $0.firewall = .ufw
-      $0.answering = ["10.0.0.1"]
-      $0.daemon = MachineState.DaemonState(
-        links: [.init(node: 2, number: 0, isConnected: true)], quorum: $0.daemon?.quorum)
+    Case(kind: .noQuorumProvider) { $0.daemon = MachineState.DaemonState(quorum: nil) },
+    Case(kind: .outsideService) { $0.services?["corosync"]?.active = "failed" },
+    Case(kind: .changeUnfinished, commands: ["corosync-edit recover"]) {
+      $0.openSeries = .init(description: "\"move link 0\" stopped after step 1 of 4")
     },
-    Case(kind: .networkCut) {
-      $0.daemon = MachineState.DaemonState(
-        links: [.init(node: 2, number: 0, isConnected: true)], quorum: $0.daemon?.quorum)
+    // Another start would only crash again.
+    Case(kind: .startFailed) {
+      stop(&$0)
+      $0.services?["corosync"] = ServiceState(
+        load: "loaded", active: "failed", result: "core-dump", status: 11, hasFailedToStart: true)
+    },
+    Case(kind: .corosyncCrashed, commands: [start]) {
+      stop(&$0)
+      $0.services?["corosync"] = ServiceState(
+        load: "loaded", active: "failed", result: "signal", status: 6)
+    },
+    Case(kind: .corosyncCrashed, commands: [start]) {
+      stop(&$0)
+      $0.hasEndedAbruptly = true
     },
     Case(kind: .corosyncFailed, commands: [start]) {
       stop(&$0)
@@ -197,7 +205,6 @@ struct DoctorTests {
     machine.services?["corosync-qdevice"] = ServiceState(
       load: "loaded", active: "active", file: "disabled")
     machine.daemon = MachineState.DaemonState(
-      links: machine.daemon?.links ?? [],
       quorum: .init(
         isQuorate: true, votes: 5, expected: 5, needed: 3, waitsForAll: false, device: vote))
     let causes = Self.causes(machine)

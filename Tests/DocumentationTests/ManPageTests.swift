@@ -38,7 +38,7 @@ struct ManPageTests {
       "device-program-missing",
       "qdevice", "add", "set",
     ]
-    let others = ["base", "hard-links", "daemon-refuses", "apply"] + devices
+    let others = ["base", "hard-links", "link-quality", "daemon-refuses", "apply"] + devices
     let known = hazards + Preflight.Check.allCases.map(\.rawValue) + others
     let checks = Set(ManPage.all.flatMap(\.checks))
     #expect(checks.subtracting(known) == [])

@@ -149,6 +149,9 @@ public final class LabCluster: Sendable {
   }
   public func unsplit(_ network: Int) throws { try lab(["unsplit", "\(network)"]) }
 
+  /// Replaces the rules of nftables by which the switch drops packets.
+  public func filter(_ rules: [String]) throws { try lab(["filter"] + rules) }
+
   /// Controls corosync-qdevice on a node: `start`, `stop`, `kill`, `freeze` or `thaw`.
   public func device(_ verb: String, _ node: String) throws { try lab(["qdevice", verb, node]) }
 

@@ -95,7 +95,8 @@ public struct EditOptions: Sendable {
   ///
   /// They are the names of the checks of the cluster and of what runs on it, the hazards and the rules, without rules about files
   /// that the daemon can't read. There are also `base` for a candidate that is older than the file,
-  /// `hard-links` for a file with several names, and `daemon-refuses` for objections of a node's
+  /// `hard-links` for a file with several names, `link-quality` for a new link that loses packets or
+  /// is slow, and `daemon-refuses` for objections of a node's
   /// own corosync.
   public static var forcibleNames: Set<String> {
     let rules = RuleSet.standard.rules.filter { $0.stage != .parse }.flatMap { $0.ids }
@@ -103,6 +104,6 @@ public struct EditOptions: Sendable {
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
       .union(Workloads.Check.allCases.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue)).union(
-        ["base", "hard-links", DaemonFileCheck.name])
+        ["base", "hard-links", DaemonFileCheck.name, LinkTrial.checkName])
   }
 }

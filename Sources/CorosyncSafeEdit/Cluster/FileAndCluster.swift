@@ -11,8 +11,15 @@ package struct FileAndCluster {
   /// The reason why there is no ``state``; nil if there is one.
   package let reason: String?
 
-  package init(path: String, configuration: Configuration, state: ClusterState?, reason: String?) {
-    (self.path, self.configuration, self.state, self.reason) = (path, configuration, state, reason)
+  /// The counters of the links from this node; empty without knet, or without a ``state``.
+  package let linkCounters: [LinkCounters]
+
+  package init(
+    path: String, configuration: Configuration, state: ClusterState?, reason: String?,
+    linkCounters: [LinkCounters] = []
+  ) {
+    (self.path, self.configuration, self.reason) = (path, configuration, reason)
+    (self.state, self.linkCounters) = (state?.addingLinks(of: linkCounters), linkCounters)
   }
 
   /// The links on which this node has an address that no interface of this machine has, sorted.

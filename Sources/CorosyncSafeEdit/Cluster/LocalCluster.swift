@@ -89,7 +89,7 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
     }
   }
 
-  private func links(
+  func links(
     to id: NodeID, until deadline: ContinuousClock.Instant
   ) throws(RuntimeError) -> [ClusterState.Link] {
     let status = try daemon.nodeStatus(of: id.rawValue, within: deadline.remaining)
@@ -120,7 +120,7 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
 }
 
 extension ClusterState.DeviceVote {
-  fileprivate init(_ flags: QuorumStatus.Flags) {
+  init(_ flags: QuorumStatus.Flags) {
     self =
       !flags.isSuperset(of: [.deviceRegistered, .deviceAlive])
       ? .missing : flags.contains(.deviceCastsVote) ? .cast : .withheld

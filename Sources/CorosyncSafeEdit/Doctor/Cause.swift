@@ -7,6 +7,8 @@ package struct Cause: Sendable, Hashable {
   /// While an earlier problem exists, later ones either can't be corrected or are only its results.
   package enum Kind: String, Sendable, Hashable, CaseIterable {
     // The machine and the program.
+    case networkRenumbered = "network-renumbered"
+    case addressTaken = "address-taken"
     case machineAway = "machine-away"
     case corosyncNotAsked = "corosync-not-asked"
     case corosyncMissing = "corosync-missing"
@@ -29,6 +31,7 @@ package struct Cause: Sendable, Hashable {
     case keyDiffers = "key-differs"
     case nameUnknown = "name-unknown"
     case nameIsLoopback = "name-is-loopback"
+    case nameDiffers = "name-differs"
     case nodeUnknown = "node-unknown"
     case fileRefused = "file-refused"
     case pacemakerOfOtherCluster = "pacemaker-of-other-cluster"
@@ -41,13 +44,27 @@ package struct Cause: Sendable, Hashable {
 
     // Corosync itself.
     case startLimit = "start-limit"
+    case corosyncCrashed = "corosync-crashed"
     case corosyncFailed = "corosync-failed"
+    case startFailed = "start-failed"
     case corosyncNotStarted = "corosync-not-started"
     case corosyncSilent = "corosync-silent"
 
     // The network between the machines.
+    case addressOutdated = "address-outdated"
     case portFiltered = "port-filtered"
     case networkCut = "network-cut"
+
+    // Problems with which the cluster works badly.
+    case nodePaused = "node-paused"
+    case mtuDiffers = "mtu-differs"
+    case bigFramesLost = "big-frames-lost"
+    case linkFull = "link-full"
+    case packetLoss = "packet-loss"
+    case linkFlapping = "link-flapping"
+    case linkSlow = "link-slow"
+    case messagesLost = "messages-lost"
+    case membersDiffer = "members-differ"
 
     // Proxmox VE.
     case pmxcfsStopped = "pmxcfs-stopped"
@@ -57,6 +74,7 @@ package struct Cause: Sendable, Hashable {
     case sharedFileUnreadable = "shared-file-unreadable"
 
     // Votes.
+    case noQuorumProvider = "no-quorum-provider"
     case deviceStopped = "device-stopped"
     case deviceHostAway = "device-host-away"
     case deviceSilent = "device-silent"
@@ -65,20 +83,21 @@ package struct Cause: Sendable, Hashable {
     case pacemakerStopped = "pacemaker-stopped"
 
     // Problems that only matter later.
+    case notAsked = "not-asked"
+    case outsideService = "outside-service"
     case fileNotLoaded = "file-not-loaded"
     case versionNotLoaded = "version-not-loaded"
     case keyExposed = "key-exposed"
     case clockWrong = "clock-wrong"
-    case mtuDiffers = "mtu-differs"
     case releaseOld = "release-old"
     case notAtBoot = "not-at-boot"
+    case pastLoss = "past-loss"
 
     /// True if corosync can't run, or can't join the others, while the problem exists.
-    package var isBlocking: Bool { self < .pmxcfsStopped }
+    package var isBlocking: Bool { self < .nodePaused }
 
-    /// True if the problem is a link that is down; a problem at one end of the link may be the
-    /// reason.
-    var isOfLink: Bool { self == .portFiltered || self == .networkCut }
+    /// True if the problem is that corosync has ended, which another problem may explain.
+    var isEnding: Bool { [.corosyncCrashed, .corosyncFailed, .startFailed].contains(self) }
 
     /// True if the problem is a difference between the files of nodes, as during every change.
     var isDifferenceOfFiles: Bool {
@@ -91,7 +110,7 @@ package struct Cause: Sendable, Hashable {
     /// True if several machines can see the same problem.
     var isShared: Bool {
       [
-        .portFiltered, .networkCut, .deviceHostAway, .waitsForAll, .notQuorate, .versionNotLoaded,
+        .noQuorumProvider, .deviceHostAway, .waitsForAll, .notQuorate, .versionNotLoaded,
         .changeUnfinished, .sharedFileUnreadable,
       ].contains(self)
     }
@@ -115,8 +134,8 @@ package struct Cause: Sendable, Hashable {
   /// The node on which to run the commands; nil for the machine itself.
   package var place: String?
 
-  /// The other end of a link that is down; nil for other problems.
-  var peer: String?
+  /// True if the user should know of it, but it is no fault.
+  var isNote = false
 
   /// True if corosync must be stopped before the commands and started after them, unless it is a
   /// working member.

@@ -6,7 +6,7 @@ package struct Diagnosis: Sendable {
   static let checks: [any MachineCheck.Type] = [
     InstallationCheck.self, ServiceCheck.self, HungDaemonCheck.self, FolderCheck.self,
     UnfinishedChangeCheck.self, FileCheck.self,
-    KeyFileCheck.self, HostNameCheck.self, AddressCheck.self, PortCheck.self, LinkCheck.self,
+    KeyFileCheck.self, HostNameCheck.self, AddressCheck.self, PortCheck.self,
     LogCheck.self,
     ProxmoxCheck.self, DeviceCheck.self, QuorumCheck.self, PacemakerCheck.self, ClockCheck.self,
     MTUCheck.self, ReleaseCheck.self,
@@ -18,12 +18,6 @@ package struct Diagnosis: Sendable {
   /// The subjects of the checks that found no problem.
   package private(set) var sound: [String] = []
 
-  /// The subjects of the checks that found problems.
-  private(set) var wrong: Set<String> = []
-
-  /// Creates a diagnosis from problems that are known without checks of the machine.
-  init(_ causes: [Cause]) { self.causes = causes }
-
   init(_ machine: MachineCheckInput) {
     // After these, all other checks would only give wrong advice.
     if let cause = HungDaemonCheck.missingAnswer(machine) ?? LeftClusterCheck.cause(machine) {
@@ -32,7 +26,7 @@ package struct Diagnosis: Sendable {
     }
     for check in Self.checks {
       guard let found = check.causes(machine) else { continue }
-      if found.isEmpty { sound.append(check.subject) } else { wrong.insert(check.subject) }
+      if found.isEmpty { sound.append(check.subject) }
       causes += found
     }
     if causes.contains(where: \.kind.isDifferenceOfFiles),
@@ -47,10 +41,9 @@ package struct Diagnosis: Sendable {
     if machine.report.isRunning, causes.contains(where: { $0.kind == .pmxcfsDead }) {
       causes.removeAll { [.fileOutdated, .fileDiffers, .fileNotLoaded].contains($0.kind) }
     }
-    let isConsequence = { (cause: Cause) in cause.kind == .corosyncFailed || cause.kind.isOfLink }
-    if causes.contains(where: { $0.kind.isBlocking && !isConsequence($0) }) {
-      causes.removeAll(where: isConsequence)
-    }
+    let reason = causes.first { $0.kind.isBlocking && !$0.kind.isEnding }
+    let ending = reason == nil ? causes.first(where: \.kind.isEnding) : nil
+    causes.removeAll { $0.kind.isEnding && $0 != ending }
     for index in causes.indices.dropFirst()
     where !causes[index].commands.isEmpty
       && causes[index - 1].commands.suffix(causes[index].commands.count)
@@ -60,12 +53,6 @@ package struct Diagnosis: Sendable {
     }
     start(machine)
     for index in causes.indices { causes[index].commands = machine.lines(for: causes[index]) }
-  }
-
-  /// Adds a problem that shows only on several machines, unless a problem that blocks corosync
-  /// explains it.
-  mutating func add(_ cause: Cause) {
-    if !causes.contains(where: \.kind.isBlocking) { causes.insert(cause, at: 0) }
   }
 
   /// Adds the command that starts corosync, after all commands that must run before the start.
@@ -91,7 +78,7 @@ package struct Diagnosis: Sendable {
         return
       }
       let canStart = blocking.allSatisfy {
-        causes[$0].kind == .corosyncFailed
+        [.corosyncFailed, .corosyncCrashed].contains(causes[$0].kind)
           || !causes[$0].commands.isEmpty && causes[$0].place == nil
       }
       if canStart { causes[last].commands.append(service.start("corosync")) }

@@ -4,9 +4,12 @@ import CorosyncConf
 public struct DoctorReport: Sendable, Encodable {
   /// A problem of one machine, with its solution.
   public struct Finding: Sendable, Encodable, CustomStringConvertible {
-    /// The node with the problem; nil for this machine.
+    /// The node with the problem; nil for this machine, and for a problem between nodes.
     public let node: String?
     let cause: Cause
+
+    /// The names of the nodes that a problem of the network hits; empty for other problems.
+    var concerned: Set<String> = []
 
     /// The name of the kind of problem, such as `key-differs`; `cause` in JSON.
     public var id: String { cause.kind.rawValue }
@@ -20,7 +23,7 @@ public struct DoctorReport: Sendable, Encodable {
     /// The machine on which to run the commands; nil for this one.
     public var commandsOn: String? { cause.place ?? node }
 
-    private var severity: String { isBlocking ? "error" : "warning" }
+    private var severity: String { cause.isNote ? "note" : isBlocking ? "error" : "warning" }
 
     /// The problem and what to do about it, as one line.
     public var description: String {
@@ -29,7 +32,9 @@ public struct DoctorReport: Sendable, Encodable {
         commands.isEmpty
         ? cause.advice.map { "; \($0)" } ?? ""
         : "; type\(place): \(ShellCommand(inOrder: cause.commands))"
-      return "\(severity): \(node.map { "\(escaped($0)): " } ?? "")\(cause.message)\(step)"
+      // The message of a problem of the network names its nodes.
+      let subject = concerned.isEmpty ? node.map { "\(escaped($0)): " } : nil
+      return "\(severity): \(subject ?? "")\(cause.message)\(step)"
     }
 
     /// Encodes the finding as an element of `causes`.
@@ -38,57 +43,49 @@ public struct DoctorReport: Sendable, Encodable {
         "node": node, "cause": id, "severity": severity, "message": cause.message,
         "commands": commands, "commandsOn": commandsOn,
         "advice": commands.isEmpty ? cause.advice : nil,
+        "nodes": concerned.isEmpty ? nil : concerned.sorted(),
       ]
       try json.encode(to: encoder)
     }
   }
 
   /// The problems, the most important first; empty if there are none.
-  public private(set) var causes: [Finding] = []
+  ///
+  /// A node that should have been examined and could not be asked is a problem, too.
+  public let causes: [Finding]
 
-  /// The machines that could not be asked, except those with a problem in ``causes``.
-  public internal(set) var notAsked: [UnreachableNode] = []
+  /// The things that are worth knowing, and are no problems.
+  package let notes: [Finding]
 
-  /// The subjects of the checks that found no problem on any machine.
-  package private(set) var soundSubjects: [String] = []
-  private var faultySubjects: Set<String> = []
+  /// The machines that could not be asked, except those that are away.
+  public let notAsked: [UnreachableNode]
+
+  /// The subjects of the checks that were made on all machines, and found no problem.
+  package let soundSubjects: [String]
 
   /// The number of machines that were checked, without those that did not answer.
-  package private(set) var machineCount = 0
+  package let machineCount: Int
 
-  /// Encodes the report with the fields `healthy`, `causes`, `right` and `notAsked`.
+  /// The incidents in the past; nil if they were not asked for.
+  package let history: HistoryReport?
+
+  init(
+    _ findings: [Finding], notAsked: [UnreachableNode], soundSubjects: [String], machineCount: Int,
+    history: HistoryReport?
+  ) {
+    causes = findings.filter { !$0.cause.isNote }.sorted { $0.cause.kind < $1.cause.kind }
+    notes = findings.filter(\.cause.isNote)
+    let away = Set(findings.filter { $0.cause.kind == .machineAway }.map(\.node))
+    self.notAsked = notAsked.filter { !away.contains($0.label) }
+    (self.soundSubjects, self.machineCount, self.history) = (soundSubjects, machineCount, history)
+  }
+
+  /// Encodes the report with the fields `healthy`, `causes`, `notes`, `right` and `notAsked`.
   public func encode(to encoder: any Encoder) throws {
     let json: JSONObject = [
-      "healthy": causes.isEmpty, "causes": causes, "right": soundSubjects,
-      "notAsked": notAsked.map { ["node": $0.label, "reason": $0.reason] },
+      "healthy": causes.isEmpty, "causes": causes, "notes": notes, "right": soundSubjects,
+      "notAsked": notAsked.map { ["node": $0.label, "reason": $0.reason] }, "history": history,
     ]
     try json.encode(to: encoder)
-  }
-
-  mutating func add(_ diagnosis: Diagnosis, of node: String?) {
-    // A problem between two machines, or of the whole cluster, is reported once.
-    let known = Set(causes.map(\.cause.kind).filter(\.isShared))
-    causes += diagnosis.causes.filter { !known.contains($0.kind) }
-      .map { Finding(node: node, cause: $0) }
-    causes.sort { $0.cause.kind < $1.cause.kind }
-    faultySubjects.formUnion(diagnosis.wrong)
-    soundSubjects += diagnosis.sound.filter { !soundSubjects.contains($0) }
-    soundSubjects.removeAll(where: faultySubjects.contains)
-    if !diagnosis.sound.isEmpty { machineCount += 1 }
-  }
-
-  /// Removes the findings about links that are explained by a problem at one of their ends.
-  ///
-  /// `label` is the name of this machine.
-  mutating func dropExplainedLinks(seenFrom label: String) {
-    let blocked = Set(
-      causes.filter { $0.cause.kind.isBlocking && !$0.cause.kind.isOfLink }
-        .map { $0.node ?? label })
-    causes.removeAll { finding in
-      finding.cause.kind.isOfLink
-        && [finding.node ?? label, finding.cause.peer].contains { end in
-          end.map(blocked.contains) ?? false
-        }
-    }
   }
 }

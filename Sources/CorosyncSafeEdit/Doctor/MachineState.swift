@@ -9,14 +9,6 @@ import SystemPackage
 package struct MachineState: Codable, Sendable {
   /// The state of the cluster as the running corosync sees it.
   struct DaemonState: Codable, Sendable, Hashable {
-    struct Link: Codable, Sendable, Hashable {
-      let node: UInt32
-      let number: UInt8
-      let isConnected: Bool
-    }
-
-    let links: [Link]
-
     /// The quorum; nil if no quorum provider is loaded.
     let quorum: Quorum?
   }
@@ -49,6 +41,24 @@ package struct MachineState: Codable, Sendable {
 
     /// True if a running program will finish or undo the change.
     let isWorkedOn: Bool
+  }
+
+  /// A series of changes, such as the move of a link, that is not finished.
+  struct OpenSeries: Codable, Sendable, Hashable {
+    /// The purpose and the progress, as one clause.
+    let description: String
+
+    /// True if a running program on this machine makes the steps.
+    var isWorkedOn = false
+
+    /// True if the series was begun on this machine.
+    var isOwn = true
+  }
+
+  /// The request for the state of a machine.
+  struct Request: Codable, Sendable {
+    /// The seconds for which the logs are read.
+    let logAge: Double
   }
 
   var report: MachineReport
@@ -92,9 +102,6 @@ package struct MachineState: Codable, Sendable {
   /// The state that corosync reports; nil if it does not run or answer.
   var daemon: DaemonState?
 
-  /// The addresses that answer, although their links are not connected.
-  var answering: [String]
-
   /// True if corosync-qdevice has certificates on the machine.
   var hasDeviceCertificates: Bool
 
@@ -109,13 +116,25 @@ package struct MachineState: Codable, Sendable {
   /// True if the machine's file was put aside when its node was removed; nil means false.
   var hasRemovedFile: Bool?
 
+  /// The series of changes that has begun and has not ended; nil if there is none.
+  var openSeries: OpenSeries?
+
+  /// True if corosync has left its lock file, as it does unless it is stopped in order.
+  var hasEndedAbruptly = false
+
+  /// The links during some seconds; nil if corosync does not run or answer.
+  var watch: LinkWatch?
+  var packetFilter = PacketFilter()
+  var eventLog = EventLog()
+
   /// The names in the protocol; a property that is missing here is not sent.
   private enum CodingKeys: String, CodingKey {
     case report = "machine"
     case daemon = "sight"
     case time, release, manager, installer, firewall, services, interfaces, names, refusal
-    case accessFault, process, isStopped, folderFaults, portHolders, answering
+    case accessFault, process, isStopped, folderFaults, portHolders
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
+    case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog
   }
 }
 
@@ -125,51 +144,120 @@ extension MachineState {
     let channel = NodeChannel(reading: .standardInput, writing: .standardOutput)
     defer { ProgramCopy.remove() }
     guard (try? channel.send(NodeConnection.StateGreeting())) != nil,
-      (try? channel.line(within: .seconds(60))) ?? nil != nil
+      let request = try? channel.message(Request.self, within: .seconds(60))
     else { return }
-    try? channel.send(here())
+    try? channel.send(here(request))
   }
 
-  /// Returns the state of this machine.
-  static func here() -> MachineState {
+  /// Returns the state of this machine, after watching its links for some seconds.
+  static func here(_ request: Request) -> MachineState {
     let process = DaemonProcess.running()?.processID
     let isStopped = process.map { SuspendedLockHolder.state(of: $0) == UInt8(ascii: "T") } ?? false
-    let machine = MachineReport.here(askingDaemon: !isStopped)
+    let machine = MachineReport.here(askingDaemon: false)
     let file = machine.configuration
+    let names = names(in: file, besides: machine.hostName)
+    let own = file.flatMap { machine.facts(names: names).node(in: $0) }?.id?.value
+    let watch = AwaitedResult(onThread: true) {
+      process == nil || isStopped ? nil : file.flatMap { Self.watch($0, from: own, names ?? [:]) }
+    }
+    var state = MachineState(machine, file, names, process: process, isStopped: isStopped)
+    state.packetFilter = .here(lookingFor: file?.portsAndAddresses ?? [])
+    state.watch = watch.value
+    // corosync is asked last, because the members may have found each other meanwhile.
+    if process != nil, !isStopped {
+      if state.watch?.isSynchronizing != true { state.report = .here() }
+      if state.report.cluster != nil { state.readQuorum(file) }
+    }
+    state.readLogs(since: LocalTime(seconds: LocalTime.now.seconds - request.logAge), file)
+    state.time = LocalTime.now.seconds
+    return state
+  }
+
+  private static func watch(
+    _ file: Configuration, from node: NodeID?, _ names: [String: [String]]
+  ) -> LinkWatch? {
+    #if Runtime
+    let node = node ?? (try? LocalCluster().state(within: Daemon.askLimit))?.localNode
+    return node.map { LinkWatcher(file, from: $0) { IPAddress(names[$0]?.first ?? $0) }.watch() }
+    #else
+    return nil
+    #endif
+  }
+
+  private mutating func readQuorum(_ file: Configuration?) {
+    daemon = DaemonState.ofDaemon()
+    guard daemon?.quorum?.device == "withheld", let device = file?.quorum.device else { return }
+    deviceHost = Self.answer(of: device, names ?? [:])
+  }
+
+  /// Reads the events of the logs, and adds the changes that this program has made.
+  private mutating func readLogs(since: LocalTime, _ file: Configuration?) {
+    eventLog = .here(since: since, file?.logging.settings)
+    guard proxmox?.isDead != true, let entries = try? Self.live()?.store.journal.list().entries
+    else { return }
+    let secrets = file?.secrets
+    eventLog.add(
+      entries.map { entry in
+        let command = String(entry.change.command.prefix(120))
+        return LogEvent(
+          time: Double(entry.id.time.secondsSince1970), kind: .change,
+          name: secrets?.hidden(in: command) ?? command)
+      }.filter { $0.time >= since.seconds })
+  }
+
+  /// Reads the facts that don't need an answer of corosync.
+  private init(
+    _ machine: MachineReport, _ file: Configuration?, _ knownNames: [String: [String]]?,
+    process: Int32?, isStopped: Bool
+  ) {
     let services = ServiceState.all()
-    let knownNames = names(in: file, besides: machine.hostName)
-    let names = knownNames ?? [:]
-    let daemon = machine.cluster == nil ? nil : DaemonState.ofDaemon()
     let proxmox = ProxmoxState.here()
-    let device = file?.quorum.device
-    return MachineState(
-      report: machine, time: now(), release: Release.installed()?.description, manager: .here,
+    let live = proxmox?.isDead == true ? nil : Self.live()
+    self.init(
+      report: machine, time: 0, release: Release.installed()?.description, manager: .here,
       installer: ["apt", "dnf", "zypper"].first { isInstalled($0) }, firewall: .here,
-      services: services,
-      interfaces: NetworkInterface.all(), names: knownNames,
-      refusal: machine.hasCorosync ? file.flatMap { refusal(of: $0) } : nil,
+      services: services, interfaces: NetworkInterface.all(), names: knownNames,
+      refusal: machine.hasCorosync ? file.flatMap { Self.refusal(of: $0) } : nil,
       accessFault: file.flatMap { file in
         HostReader.system(beside: machine.path) { nil }.facts(for: file).uidgidFaults.first
       },
-      process: process, isStopped: isStopped, folderFaults: folderFaults(file),
-      portHolders: file.map { portHolders($0, machine, knownNames) } ?? [], daemon: daemon,
-      answering: file.map { answering($0, machine.cluster, daemon, names) } ?? [],
+      process: process, isStopped: isStopped, folderFaults: Self.folderFaults(file),
+      portHolders: file.map { Self.portHolders($0, machine, knownNames) } ?? [],
       hasDeviceCertificates: access(DeviceTool.certificateFolder, F_OK) == 0,
-      deviceHost: daemon?.quorum?.device == "withheld"
-        ? device.map { answer(of: $0, names) } : nil,
-      logged: logged(file, services), proxmox: proxmox,
-      openChange: proxmox?.isDead == true ? nil : openChange(),
-      hasRemovedFile: access("\(machine.path).removed", F_OK) == 0)
+      logged: Self.logged(file, services), proxmox: proxmox,
+      openChange: live.flatMap { Self.openChange(in: $0.store) },
+      hasRemovedFile: access("\(machine.path).removed", F_OK) == 0,
+      openSeries: live.flatMap(Self.openSeries),
+      hasEndedAbruptly: process == nil && access("/run/corosync.pid", F_OK) == 0)
   }
 
-  private static func openChange() -> OpenChange? {
-    guard let store = try? StoreAndDaemon(path: nil, command: "corosync-edit doctor").store,
-      let entry = try? store.journal.list().openEntries.first(where: {
-        $0.file == store.file.realPath
-      })
-    else { return nil }
+  private static func live() -> StoreAndDaemon? {
+    try? StoreAndDaemon(path: nil, command: "corosync-edit doctor")
+  }
+
+  private static func openChange(in store: ConfigurationStore) -> OpenChange? {
+    guard let entry = try? store.openEntries().first else { return nil }
     let isHeld = try? store.journal.isHeldByLivingProcess(entry.id)
     return OpenChange(id: entry.id.description, isWorkedOn: isHeld == true)
+  }
+
+  private static func openSeries(of live: StoreAndDaemon) -> OpenSeries? {
+    guard (try? live.store.journal.openSeries(of: live.store.file.realPath))?.isEmpty == false
+    else { return nil }
+    var options = EditOptions()
+    options.isDryRun = true
+    do {
+      try live.editor(options, observer: SilentObserver()).refuseDuringSeries()
+      return nil
+    } catch {
+      return switch error {
+      case .unfinishedSeries: OpenSeries(description: error.seriesProgress)
+      case .seriesElsewhere: OpenSeries(description: error.seriesProgress, isOwn: false)
+      case .seriesBusy(let series):
+        OpenSeries(description: "\"\(series.plan.purpose)\" is in progress", isWorkedOn: true)
+      default: nil
+      }
+    }
   }
 
   /// Returns the programs that use a port of a link at this node's address on that link.
@@ -183,12 +271,6 @@ extension MachineState {
       let address = text.flatMap { IPAddress(names?[$0]?.first ?? $0) }
       return ProgramOnPort.others(at: [file.port(of: link)], on: address.map { [$0] } ?? usable)
     }
-  }
-
-  static func now() -> Double {
-    var time = timespec()
-    clock_gettime(CLOCK_REALTIME, &time)
-    return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
   }
 
   private static func names(in file: Configuration?, besides own: String) -> [String: [String]]? {
@@ -217,28 +299,6 @@ extension MachineState {
       if disk.f_flag & UInt(ST_RDONLY) != 0 { return FolderFault(path: path, kind: .readOnly) }
       return disk.f_bavail == 0 && disk.f_blocks > 0 ? FolderFault(path: path, kind: .full) : nil
     }
-  }
-
-  /// Returns the addresses that answer, although their nodes are not connected.
-  private static func answering(
-    _ file: Configuration, _ cluster: MachineReport.Cluster?, _ daemon: DaemonState?,
-    _ names: [String: [String]]
-  ) -> [String] {
-    guard let cluster, let daemon else { return [] }
-    let connected = Set(daemon.links.filter(\.isConnected).map { [$0.node, UInt32($0.number)] })
-    let hasLinks = file.totem.transport == .knet
-    let wanted = file.nodes.flatMap { node -> [String] in
-      guard let id = node.id?.value.rawValue, id != cluster.node else { return [] }
-      return node.addresses.filter { link, _ in
-        hasLinks
-          ? !connected.contains([id, UInt32(link.rawValue)]) : !cluster.members.contains(id)
-      }.map(\.value.value)
-    }
-    let addresses = wanted.compactMap {
-      IPAddress($0) ?? names[$0]?.first.flatMap { IPAddress($0) }
-    }
-    if addresses.isEmpty { return [] }
-    return Reachability.answering(addresses, within: .seconds(1)).map(\.description).sorted()
   }
 
   private static func answer(
@@ -272,25 +332,30 @@ extension MachineState.DaemonState {
   /// Returns the state that the corosync of this machine reports; nil if it does not answer.
   fileprivate static func ofDaemon() -> Self? {
     #if Runtime
-    let cluster = LocalCluster()
-    let limit = Daemon.askLimit
-    guard let state = try? cluster.state(within: limit) else { return nil }
-    let status = try? cluster.quorumStatus(within: limit)
+    let status: QuorumStatus?
+    do {
+      status = try LocalCluster().quorumStatus(within: Daemon.askLimit)
+    } catch {
+      return nil
+    }
     return Self(
-      links: state.links.map {
-        Link(node: $0.peer.rawValue, number: $0.number.rawValue, isConnected: $0.isConnected)
-      },
-      quorum: state.quorum.map { quorum in
-        let flags = status?.flags ?? []
-        return MachineState.Quorum(
-          isQuorate: quorum.isQuorate, votes: quorum.totalVotes, expected: quorum.expectedVotes,
-          needed: quorum.quorum,
-          waitsForAll: flags.contains(.waitForAll) && !quorum.isQuorate
-            && quorum.totalVotes >= quorum.quorum,
-          device: quorum.device?.rawValue)
+      quorum: status.map { status in
+        MachineState.Quorum(
+          isQuorate: status.isQuorate, votes: status.totalVotes,
+          expected: status.highestExpectedVotes, needed: status.quorum,
+          waitsForAll: status.flags.contains(.waitForAll) && !status.isQuorate
+            && status.totalVotes >= status.quorum,
+          device: ClusterState.DeviceVote(status.flags).rawValue)
       })
     #else
     return nil
     #endif
+  }
+}
+
+extension Configuration {
+  /// The ports of the links and the addresses of the nodes, as the rules of a firewall have them.
+  fileprivate var portsAndAddresses: Set<String> {
+    Set(links.map { "\(port(of: $0))" } + nodes.flatMap { $0.addresses.values.map(\.value) })
   }
 }

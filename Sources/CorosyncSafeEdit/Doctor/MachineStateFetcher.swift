@@ -1,41 +1,35 @@
 import CorosyncConf
 
-/// A request for a machine's state, sent with ssh to all of its addresses at once.
+/// Asks machines for their states with ssh, each at all of its addresses at once.
 ///
 /// The user is never asked for a password.
-struct MachineStateFetcher {
-  private let attempts: NodeReach.Attempts
+enum MachineStateFetcher {
+  /// The state of a machine, with the times of request and answer in seconds since 1970.
+  typealias Answer = Result<(state: MachineState, asked: ClosedRange<Double>), UnreachableNode>
 
-  init(_ destination: NodeDestination) {
-    attempts = NodeReach().attempts(at: destination.asked(as: .state))
-  }
-
-  /// Sends the request over the first connection that works, and returns the pending answer.
-  func ask() -> Result<Pending, UnreachableNode> {
-    let destination = attempts.destination
-    return NodeReach().firstAnswers(of: [attempts])[0].map { connection in
-      let start = MachineState.now()
-      try? connection.channel.send([UInt8(ascii: "\n")])
-      return Pending(destination: destination, connection: connection, start: start)
-    }.mapError { UnreachableNode(destination, $0) }
-  }
-
-  /// A machine that has received the request and is collecting its facts.
-  struct Pending {
-    fileprivate let destination: NodeDestination
-    fileprivate let connection: NodeConnection
-    fileprivate let start: Double
-
-    /// Waits for the state of the machine, and returns it with the times of request and answer.
-    func answer() -> Result<(MachineState, ClosedRange<Double>), UnreachableNode> {
-      defer { connection.channel.close() }
-      let state = try? connection.channel.message(MachineState.self, within: .seconds(60))
-      guard let state = state ?? nil else {
-        return .failure(
-          UnreachableNode(
-            destination, NodeConnection.Failure(reason: "it stopped answering within a minute")))
-      }
-      return .success((state, start...max(start, MachineState.now())))
+  /// Returns the answers in the order of the machines.
+  ///
+  /// Machines are asked at the same time, so that they all see the same moment of the network.
+  static func answers(
+    of destinations: [NodeDestination], to request: MachineState.Request
+  ) -> [Answer] {
+    stride(from: 0, to: destinations.count, by: 2 * NodeReach.atOnce).flatMap { start in
+      destinations.dropFirst(start).prefix(2 * NodeReach.atOnce).map { destination in
+        AwaitedResult(onThread: true) { answer(of: destination.asked(as: .state), to: request) }
+      }.map(\.value)
     }
+  }
+
+  private static func answer(of destination: NodeDestination, to request: MachineState.Request)
+    -> Answer
+  {
+    NodeReach().answers(of: [destination])[0].flatMap { connection in
+      defer { connection.channel.close() }
+      let start = LocalTime.now.seconds
+      try? connection.channel.send(request)
+      guard let state = try? connection.channel.message(MachineState.self, within: .seconds(90))
+      else { return .failure(NodeConnection.Failure(reason: "it stopped answering")) }
+      return .success((state, start...max(start, LocalTime.now.seconds)))
+    }.mapError { UnreachableNode(destination, $0) }
   }
 }

@@ -46,6 +46,9 @@ public struct VerifyReport: Sendable, Encodable {
   package let running: RunningProof
   package let others: [OtherNode]
 
+  /// The counters of the links from this node.
+  package let linkCounters: [LinkCounters]
+
   /// True if there are no ``problems``.
   public var isVerified: Bool { problems.isEmpty }
 
@@ -120,7 +123,8 @@ extension SafeEditor {
     }
     return VerifyReport(
       problems: problems, notAsked: copies.missing + missing, path: store.file.path.string,
-      file: file, running: running, others: others)
+      file: file, running: running, others: others,
+      linkCounters: cluster?.linkCounters(of: running.configuration) ?? [])
   }
 
   /// Returns a problem for each node that is away, with the reasons if its machine can be asked.

@@ -130,6 +130,7 @@ struct ReadOnlyWorkspace {
     if state == nil { try configuration.document.requireSections(in: workspace.path) }
     return FileAndCluster(
       path: workspace.path, configuration: configuration.withoutSecrets, state: state,
-      reason: workspace.reasonForNoCluster)
+      reason: workspace.reasonForNoCluster,
+      linkCounters: workspace.cluster?.linkCounters(of: configuration) ?? [])
   }
 }

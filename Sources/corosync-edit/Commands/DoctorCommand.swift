@@ -5,15 +5,18 @@ import CorosyncSafeEdit
 struct DoctorCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor",
-    abstract: "Find out why corosync does not start here, or why a node does not join.",
+    abstract: "Find out why corosync does not start, a node is lost or a link is bad.",
     discussion: """
       The first line has the cause and the commands to type. The next lines have other faults, and \
       the checks that found no fault. The command checks the files and keys of all nodes, \
-      addresses, interfaces, ports, services, logs, disks, clocks, the quorum device, Pacemaker \
-      and Proxmox VE.
+      addresses, interfaces, ports, services, disks, clocks, the quorum device, Pacemaker and \
+      Proxmox VE. It also watches the links between all nodes for some seconds.
+
+      With --since it first tells from the logs of all nodes what went wrong since that time.
 
       You can type it on any node, even if corosync does not run there. It changes nothing, and \
-      asks the other nodes with ssh. Ends with status 0 if there is no fault, otherwise with 1.
+      asks the other nodes with ssh. Ends with status 1 if there is a fault now, or if a node could \
+      not be asked; otherwise with 0.
       """)
 
   @Argument(
@@ -22,6 +25,17 @@ struct DoctorCommand: ResultCommand, ReadOnlyCommand {
       discussion: "Default: this machine, and all other nodes if this machine is a member.",
       valueName: "node"))
   var node: String?
+
+  @Option(
+    help: ArgumentHelp(
+      "Tell what went wrong since this time: \(LocalTime.forms).", valueName: "time"),
+    transform: { text in
+      guard let time = LocalTime(past: text) else {
+        throw ValidationError("give a time in the past, such as \(LocalTime.forms)")
+      }
+      return time
+    })
+  var since: LocalTime?
 
   @OptionGroup var nodes: NodeReachOptions
   @OptionGroup var output: OutputOptions
@@ -35,7 +49,7 @@ struct DoctorCommand: ResultCommand, ReadOnlyCommand {
   func run() throws {
     let report: DoctorReport
     do {
-      report = try Doctor(reach: nodes.reach(for: console)).examine(node)
+      report = try Doctor(reach: nodes.reach(for: console)).examine(node, since: since)
     } catch {
       switch error {
       case .notRoot: throw Failure(.files, "\(error): sudo corosync-edit doctor")
@@ -44,7 +58,10 @@ struct DoctorCommand: ResultCommand, ReadOnlyCommand {
       }
     }
     try output.print(report, report.lines)
-    if output.format == .text { console.note(report.notAsked.map(\.note)) }
+    let told = Set(report.causes.map(\.node))
+    if output.format == .text {
+      console.note(report.notAsked.filter { !told.contains($0.label) }.map(\.note))
+    }
     if !report.causes.isEmpty { throw ExitStatus.refused.code }
   }
 }
@@ -53,12 +70,11 @@ extension DoctorReport {
   fileprivate var lines: [String] {
     let subjects =
       soundSubjects.isEmpty ? [] : ["no problem with: \(soundSubjects.joined(separator: ", "))"]
-    guard causes.isEmpty else { return causes.map(\.description) + subjects }
-    return [
-      machineCount == 0
-        ? "nothing is known to be wrong"
-        : "nothing is wrong on \(counted(machineCount, "machine"))"
-    ] + subjects
+    let present =
+      causes.isEmpty
+      ? ["nothing is wrong \(history == nil ? "" : "now ")on \(counted(machineCount, "machine"))"]
+      : causes.map(\.description)
+    return (history.map { $0.lines + [""] } ?? []) + present + notes.map(\.description) + subjects
   }
 }
 

@@ -35,7 +35,7 @@ struct ContentLoader: EditPart {
     let failure = load(configuration, isJustWritten: isJustWritten)
     if let failure, !failure.isSent { held.record(stage, &warnings) }
     var unrecorded: [String] = []
-    let result = verify(
+    let result = (isJustWritten ? self : acceptingBadLinks).verify(
       after: failure, of: configuration, over: former, before: before
     ) { state in
       // The stage is recorded at once: if this node's daemon dies, nobody can see any more that
@@ -56,7 +56,7 @@ struct ContentLoader: EditPart {
   func loadAndVerify(
     _ configuration: Configuration, over former: Configuration, before: ClusterState?
   ) -> LoadResult {
-    verify(
+    acceptingBadLinks.verify(
       after: load(configuration, isJustWritten: false), of: configuration,
       over: former, before: before, whenSeen: { _ in nil })
   }
@@ -183,13 +183,29 @@ struct ContentLoader: EditPart {
       Verification(version: version, failures: failures).outdated(besides: $0.localNode)
     }
     let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated ?? [])).faults
+    let trial = end == nil ? trial(of: configuration, before: before) : nil
+    let acceptsFaults = mode.forced.contains(LinkTrial.checkName)
+    let reasons =
+      failures.map {
+        $0.message(in: configuration, version: version) + (trial?.explanation(of: $0) ?? "")
+      } + (acceptsFaults ? [] : trial?.faults.map { "\($0); \(LinkTrial.override)" } ?? [])
     return LoadResult(
-      reasons: (end.map { [$0] }
-        ?? failures.map { $0.message(in: configuration, version: version) })
-        + faults.map(\.reason),
+      reasons: (end.map { [$0] } ?? reasons) + faults.map(\.reason),
       keptVersions: faults.map(\.version),
       warnings: deadLinks.map { $0.message(in: configuration, version: version) }
+        + (acceptsFaults ? trial?.faults ?? [] : [])
         + (last?.quorum?.isQuorate == false ? ["the cluster is not quorate"] : []), state: last)
+  }
+
+  /// This loader for a reload, a rollback or a recovery, in which a bad link is only a warning.
+  private var acceptingBadLinks: ContentLoader {
+    ContentLoader(context: context, mode: mode.forcing([LinkTrial.checkName]), cluster: cluster)
+  }
+
+  /// Tries the new links of a content; nil if there are none, or if a change is being undone.
+  private func trial(of configuration: Configuration, before: ClusterState?) -> LinkTrial? {
+    if mode.acceptsDeadLinks { return nil }
+    return LinkTrial(of: configuration, on: cluster, before: before, isProxmox: store.isOfProxmox)
   }
 
   private func isDispensable(_ failure: Verification.Failure) -> Bool {

@@ -19,7 +19,10 @@ enum AddressCheck: MachineCheck {
           kind: .addressMissing,
           message: "no interface has \(address), the address of link \(link)",
           commands: addition(of: address, to: machine),
-          advice: "add the address to an interface in the machine's network settings",
+          advice: "add the address to an interface in the machine's network settings"
+            + (machine.others.isEmpty
+              ? "; if all nodes have moved: corosync-edit link move \(link) --network NETWORK"
+              : ""),
           needsRestart: needsRestart)
       }
       guard out.contains(address) else { return nil }

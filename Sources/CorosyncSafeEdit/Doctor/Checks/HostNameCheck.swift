@@ -24,7 +24,7 @@ enum HostNameCheck: MachineCheck {
           advice: "give it one in /etc/hosts", needsRestart: true)
       }
       guard isOwn, address.isLoopback, machine.others.count + file.nodes.count > 1 else {
-        return nil
+        return difference(of: name, known[name] ?? [], machine)
       }
       // Debian's installer writes this line.
       let isUsual = address == IPAddress("127.0.1.1")
@@ -35,5 +35,34 @@ enum HostNameCheck: MachineCheck {
           ? elsewhere.map { ["sed -i \("s/^127.0.1.1[[:space:]]/\($0) /") /etc/hosts"] } ?? [] : [],
         advice: "give it the machine's own address in /etc/hosts", needsRestart: true)
     }
+  }
+
+  /// Returns the cause if a name has other addresses here than on the other machines.
+  ///
+  /// The machine that has the address is right; if none was asked, the majority is.
+  private static func difference(
+    of name: String, _ own: [String], _ machine: MachineCheckInput
+  ) -> Cause? {
+    let reports = [machine.report] + machine.others.map(\.report)
+    func isInUse(_ address: String) -> Bool {
+      IPAddress(address)?.isLoopback == false && reports.contains { $0.addresses.contains(address) }
+    }
+    let answers = machine.others.compactMap { other in
+      other.state?.names?[name]?.first.map { (other: other, address: $0) }
+    }.filter { IPAddress($0.address)?.isLoopback == false }
+    let differing = answers.filter { !own.contains($0.address) }
+    let byOwner = differing.first { $0.other.report.addresses.contains($0.address) }
+    let isOwner =
+      own.contains(where: machine.report.addresses.contains) && own.contains(where: isInUse)
+    let isOutvoted = !own.contains(where: isInUse) && differing.count * 2 > answers.count
+    guard !isOwner || differing.count > 1 && byOwner != nil,
+      let right = byOwner ?? (isOutvoted ? differing.first : nil), let wrong = own.first
+    else { return nil }
+    return Cause(
+      kind: .nameDiffers,
+      message: "the host name \"\(redacted(name))\" stands for \(escaped(wrong)) on "
+        + "\(machine.isHere ? "this machine" : "it"), and for \(escaped(right.address)) on "
+        + escaped(right.other.label),
+      advice: "give it one address in /etc/hosts or DNS, then restart corosync where it was wrong")
   }
 }

@@ -14,7 +14,8 @@ enum KeyFileCheck: MachineCheck {
     return [
       Cause(
         kind: .keyExposed, message: "others than root can read the key file \(redacted(key.path))",
-        commands: ["chmod 0400 \(key.path)"])
+        // pvecm gives the key file of every new cluster this mode.
+        commands: ["chmod 0400 \(key.path)"], isNote: machine.state?.proxmox != nil)
     ]
   }
 

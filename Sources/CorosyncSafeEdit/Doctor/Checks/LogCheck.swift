@@ -6,9 +6,9 @@ enum LogCheck: MachineCheck {
   static let subject = "log"
 
   static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard let lines = machine.state?.logged["corosync"] else { return nil }
-    if machine.report.isRunning { return [] }
-    for line in lines.reversed() {
+    // The log of a running corosync belongs to the history of the cluster.
+    guard let state = machine.state, !machine.report.isRunning else { return nil }
+    for line in (state.logged["corosync"] ?? []).reversed() {
       guard let advice = DaemonMessage.advice(for: line) else { continue }
       return [
         Cause(
@@ -16,7 +16,15 @@ enum LogCheck: MachineCheck {
           advice: advice)
       ]
     }
-    return []
+    // systemd knows more about the end of its services.
+    guard state.hasEndedAbruptly,
+      ["success", "", nil].contains(state.services?["corosync"]?.result)
+    else { return [] }
+    return [
+      Cause(
+        kind: .corosyncCrashed,
+        message: "corosync has ended without being stopped: it crashed, or was killed")
+    ]
   }
 }
 

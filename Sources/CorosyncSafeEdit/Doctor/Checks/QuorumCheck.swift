@@ -5,16 +5,19 @@ enum QuorumCheck: MachineCheck {
   static let subject = "quorum"
 
   static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard let quorum = machine.state?.daemon?.quorum else { return nil }
+    guard let daemon = machine.state?.daemon else { return nil }
+    guard let quorum = daemon.quorum else { return [missingProvider(machine)] }
     if quorum.isQuorate { return [] }
+    // Nodes that answer may have quorum themselves, and can be brought back.
+    let reunion = machine.isAnsweredByAbsentNode ? "bring the other nodes back: they answer" : nil
     let ending = machine.state?.proxmox == nil ? "" : ", and /etc/pve is read-only"
     if quorum.waitsForAll {
       return [
         Cause(
           kind: .waitsForAll,
           message: "there is no quorum until all nodes have been seen once (wait_for_all)\(ending)",
-          advice: "start them; if they stay off: corosync-cmapctl -s "
-            + "quorum.cancel_wait_for_all u8 1")
+          advice: reunion
+            ?? "start them; if they stay off: corosync-cmapctl -s quorum.cancel_wait_for_all u8 1")
       ]
     }
     let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
@@ -29,8 +32,35 @@ enum QuorumCheck: MachineCheck {
         message:
           "the cluster has \(counted(quorum.votes, "vote")) of \(quorum.expected), and needs "
           + "\(quorum.needed)\(ending)",
-        advice:
-          "bring the other nodes back; if they are gone for good: \(preparation)\(rescue.command)")
+        advice: reunion
+          ?? "bring the other nodes back; if they are gone for good: \(preparation)\(rescue.command)"
+      )
     ]
+  }
+
+  private static func missingProvider(_ machine: MachineCheckInput) -> Cause {
+    let (name, written) = ("corosync_votequorum", machine.configuration?.quorum.provider?.value)
+    let problem =
+      written == nil
+      ? "the file has no quorum provider, or misspells \"quorum\" or \"provider\""
+      : "corosync was started without a quorum provider"
+    let setting = machine.report.line("corosync-edit set quorum.provider \(name)")
+    return Cause(
+      kind: .noQuorumProvider,
+      message: "\(problem), so any part of the cluster acts alone, and Pacemaker does not start",
+      advice: (written == name ? "" : "type \"\(setting)\", then ")
+        + "restart corosync on all nodes")
+  }
+}
+
+extension MachineCheckInput {
+  /// True if the machine of a node that is not a member has answered, or is heard on a link.
+  fileprivate var isAnsweredByAbsentNode: Bool {
+    guard let members = report.cluster?.members else { return false }
+    let isPresent = { (other: Other) in other.report.cluster.map { members.contains($0.node) } }
+    return others.contains { isPresent($0) != true }
+      || state?.watch?.paths.contains {
+        !members.contains($0.peer) && ($0.isHeard || $0.isAnswered)
+      } == true
   }
 }

@@ -33,6 +33,17 @@ enum ServiceCheck: MachineCheck {
           commands: ["systemctl reset-failed corosync"])
       ]
     }
+    if !isRunning, let cause = failure(of: service) { return [cause] }
+    if let process = machine.state?.process, ["inactive", "failed"].contains(service.active) {
+      return [
+        Cause(
+          kind: .outsideService,
+          message: "corosync runs outside of systemd, as process \(process), so its service and "
+            + "those that need it can't start",
+          advice: "when the node may leave the cluster for a moment: "
+            + "\(ServiceManager.ending(process)) && systemctl start corosync")
+      ]
+    }
     guard service.file == "disabled", machine.others.contains(where: \.startsAtBoot) else {
       return []
     }
@@ -41,6 +52,28 @@ enum ServiceCheck: MachineCheck {
         kind: .notAtBoot, message: "corosync does not start at boot, but it does on other nodes",
         commands: ["systemctl enable corosync"])
     ]
+  }
+
+  /// Returns the way in which the last run failed; nil if it did not.
+  private static func failure(of service: ServiceState) -> Cause? {
+    let signals = [4: "SIGILL", 6: "SIGABRT", 7: "SIGBUS", 8: "SIGFPE", 11: "SIGSEGV"]
+    let ending: String
+    switch service.result {
+    case "signal", "core-dump":
+      ending =
+        signals[service.status].map { "crashed with \($0)" }
+        ?? "was killed by signal \(service.status)"
+    case "oom-kill": ending = "was killed for lack of memory"
+    case "exit-code": ending = "ended with status \(service.status)"
+    case "timeout", "watchdog": ending = "hung, and systemd ended it"
+    default: return nil
+    }
+    let kind: Cause.Kind = service.hasFailedToStart ? .startFailed : .corosyncCrashed
+    return Cause(
+      // The reason that corosync has logged says more than its status.
+      kind: service.result == "exit-code" ? .startFailed : kind,
+      message: "corosync \(ending)\(service.hasFailedToStart ? " at its start" : "")",
+      advice: "to see why: journalctl -b -u corosync | corosync-edit explain -")
   }
 }
 

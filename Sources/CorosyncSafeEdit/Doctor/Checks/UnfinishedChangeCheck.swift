@@ -17,7 +17,7 @@ enum UnfinishedChangeCheck: MachineCheck {
           advice: "repair that disk, and the nodes end the change by themselves")
       ]
     }
-    if let cause = job(machine) { return [cause] }
+    if let cause = job(machine) ?? series(machine) { return [cause] }
     guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return [] }
     return [
       Cause(
@@ -39,6 +39,20 @@ enum UnfinishedChangeCheck: MachineCheck {
         kind: .changeUnfinished, message: "\(job)", commands: ["corosync-edit recover"], place: node
       )
     }
+  }
+
+  /// Returns the cause for a series of changes that is unfinished on one of the machines.
+  private static func series(_ machine: MachineCheckInput) -> Cause? {
+    let all = ([(nil, machine.state)] + machine.others.map { ($0.label, $0.state) })
+      .compactMap { node, state in state?.openSeries.map { (node: node, series: $0) } }
+    guard
+      let (node, series) = all.first(where: \.series.isWorkedOn)
+        ?? all.first(where: \.series.isOwn) ?? all.first
+    else { return nil }
+    return Cause(
+      kind: .changeUnfinished, message: printable(series.description, asOneLine: true),
+      commands: series.isWorkedOn ? [] : ["corosync-edit recover"],
+      advice: "ask again when it has ended", place: series.isWorkedOn ? nil : node)
   }
 
   /// Returns the cause of differences between files while a program works on a change.

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncStore
 import Glibc
 
 /// A network interface with its settings.
@@ -26,6 +27,9 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
   /// The size of the largest packet, in bytes.
   var mtu: Int
 
+  /// The Ethernet address; nil if the interface has none.
+  var hardwareAddress: String?
+
   /// Returns the interfaces of this machine in the order of the kernel; empty if they can't be
   /// read.
   static func all() -> [NetworkInterface] {
@@ -44,12 +48,30 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
             hasCable: flags & UInt32(IFF_RUNNING) != 0,
             isLoopback: flags & UInt32(IFF_LOOPBACK) != 0, mtu: mtu(of: name)))
       }
+      if let address = entry.pointee.ifa_addr, Int32(address.pointee.sa_family) == AF_PACKET {
+        // This is a `sockaddr_ll`; see packet(7).
+        let bytes = UnsafeRawBufferPointer(start: address, count: 18)
+        if bytes[11] == 6 { interfaces[place].hardwareAddress = hardwareAddressText(bytes[12...]) }
+      }
       if let text = numeric(entry.pointee.ifa_addr) {
         let length = prefixLength(entry.pointee.ifa_netmask)
         interfaces[place].addresses.append(Address(text: text, prefixLength: length))
       }
     }
     return interfaces
+  }
+
+  /// Returns the bytes that each interface has received and sent, by its name.
+  static func traffic() -> [String: (received: Double, sent: Double)] {
+    let table = (try? FileContent.read("/proc/net/dev", limit: 1 << 22)) ?? []
+    var traffic: [String: (received: Double, sent: Double)] = [:]
+    for line in String(decoding: table, as: UTF8.self).split(separator: "\n") {
+      let fields = line.split { $0 == " " || $0 == ":" }
+      guard fields.count > 9, let received = Double(fields[1]), let sent = Double(fields[9])
+      else { continue }
+      traffic[String(fields[0])] = (received, sent)
+    }
+    return traffic
   }
 
   /// Returns the MTU of an interface in bytes; 0 if it can't be read.

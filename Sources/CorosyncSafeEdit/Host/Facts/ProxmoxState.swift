@@ -17,6 +17,16 @@ struct ProxmoxState: Codable, Sendable, Hashable {
   /// The content of the shared file; nil if there is none or it can't be read.
   var file: Data?
 
+  /// The names of the nodes whose pmxcfs takes no part in the file system; nil if that is not known.
+  var offlineNodes: [String]?
+
+  /// The part of `/etc/pve/.members` that says which nodes take part.
+  private struct Members: Decodable {
+    struct Node: Decodable { let online: Int }
+
+    let nodelist: [String: Node]
+  }
+
   /// Returns the state of this node; nil if the machine has no pmxcfs database.
   static func here() -> ProxmoxState? {
     let files = BoundedFileSystem()
@@ -30,6 +40,9 @@ struct ProxmoxState: Codable, Sendable, Hashable {
       _ = try files.status(at: "/etc/pve/corosync.conf")
       let file = isMounted ? try? FileContent.readInTime("/etc/pve/corosync.conf") : nil
       state.file = file.map { Data($0) }
+      let members = file.flatMap { _ in try? FileContent.readInTime("/etc/pve/.members") }
+        .flatMap { try? JSONDecoder().decode(Members.self, from: Data($0)) }
+      state.offlineNodes = members?.nodelist.filter { $0.value.online == 0 }.map(\.key).sorted()
     } catch {
       state.isDead = isMounted && error.isOfDeadFileSystem
     }

@@ -52,34 +52,8 @@ enum Reachability {
   /// Starts a connection; the descriptor is negative if it fails at once.
   private static func begin(_ address: IPAddress, _ port: UInt16) -> pollfd {
     let type = Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue)
-    var file: Int32
-    let result: Int32
-    switch address {
-    case .v4(let number):
-      file = socket(AF_INET, type, 0)
-      var place = sockaddr_in()
-      place.sin_family = sa_family_t(AF_INET)
-      place.sin_port = port.bigEndian
-      place.sin_addr.s_addr = number.bigEndian
-      result = withUnsafePointer(to: &place) {
-        $0.withMemoryRebound(to: sockaddr.self, capacity: 1) {
-          connect(file, $0, socklen_t(MemoryLayout<sockaddr_in>.size))
-        }
-      }
-    case .v6(let number):
-      file = socket(AF_INET6, type, 0)
-      var place = sockaddr_in6()
-      place.sin6_family = sa_family_t(AF_INET6)
-      place.sin6_port = port.bigEndian
-      withUnsafeMutableBytes(of: &place.sin6_addr) {
-        $0.storeBytes(of: number.bigEndian, as: UInt128.self)
-      }
-      result = withUnsafePointer(to: &place) {
-        $0.withMemoryRebound(to: sockaddr.self, capacity: 1) {
-          connect(file, $0, socklen_t(MemoryLayout<sockaddr_in6>.size))
-        }
-      }
-    }
+    var file = socket(address.socketFamily, type, 0)
+    let result = address.withSocketAddress(port: port) { connect(file, $0, $1) }
     if result != 0, errno != EINPROGRESS, file >= 0 {
       let code = errno
       close(file)

@@ -23,11 +23,18 @@ package struct ServiceState: Codable, Sendable, Hashable {
   /// The id of the last run in the journal; empty if there was none.
   var run = ""
 
+  /// The exit status of the last run, or the number of the signal that ended it.
+  var status = 0
+
+  /// True if the last run ended before the service was ready.
+  var hasFailedToStart = false
+
   /// Returns the states by the names of the services; nil if systemd does not run or answer.
   static func all() -> [String: ServiceState]? {
     guard ServiceManager.here == .systemd else { return nil }
     let properties =
-      "Id,LoadState,ActiveState,UnitFileState,Result,ConditionResult,ConditionTimestamp,InvocationID"
+      "Id,LoadState,ActiveState,UnitFileState,Result,ConditionResult,ConditionTimestamp,InvocationID,"
+      + "ExecMainStatus,ExecMainStartTimestampMonotonic,ActiveEnterTimestampMonotonic"
     let show = Program("systemctl", ["show", "--property=\(properties)"] + names)
     return show.successfulRun().map { parse($0.text) }
   }
@@ -47,12 +54,15 @@ package struct ServiceState: Codable, Sendable, Hashable {
       }
       let values = Dictionary(pairs, uniquingKeysWith: { first, _ in first })
       guard let id = values["Id"] else { continue }
+      func number(_ name: Substring) -> Int { values[name].flatMap { Int($0) } ?? 0 }
       // Before the first start, no condition has been checked.
       let isSkipped = values["ConditionResult"] == "no" && values["ConditionTimestamp"] ?? "" != ""
       states[id.hasSuffix(".service") ? String(id.dropLast(8)) : id] = ServiceState(
         load: values["LoadState"] ?? "", active: values["ActiveState"] ?? "",
         file: values["UnitFileState"] ?? "", result: values["Result"] ?? "", isSkipped: isSkipped,
-        run: values["InvocationID"] ?? "")
+        run: values["InvocationID"] ?? "", status: number("ExecMainStatus"),
+        hasFailedToStart: number("ActiveEnterTimestampMonotonic")
+          < number("ExecMainStartTimestampMonotonic"))
     }
     return states
   }

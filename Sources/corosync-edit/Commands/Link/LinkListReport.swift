@@ -76,10 +76,16 @@ struct LinkListReport {
   var json: JSONObject {
     let links = order.sorted().map { link -> JSONObject in
       let nodes = peers(on: link).map { peer -> JSONObject in
-        [
+        let counters = view.linkCounters.first {
+          $0.link.number == link && $0.link.peer == peer.node.id?.value
+        }
+        return [
           "nodeid": peer.node.id?.value.rawValue, "name": peer.node.name?.value,
           "address": peer.address, "runningAddress": peer.runningAddress, "local": peer.isLocal,
           "connected": peer.isConnected, "active": peer.isConnected.map { _ in peer.isActive },
+          "latencyMicroseconds": counters?.latency, "mtu": counters?.mtu,
+          "pings": counters?.pingsSent, "pingsLost": counters?.pingsLost,
+          "timesDown": counters?.timesDown,
         ]
       }
       return [
@@ -100,7 +106,25 @@ struct LinkListReport {
     let withoutAddress = view.linksWithoutAddress
     return [head]
       + order.sorted().flatMap { lines(of: $0, hasAddress: !withoutAddress.contains($0), limit) }
-      + (view.reason.map { ["states: unknown: \($0)"] } ?? [])
+      + counterLines(limit) + (view.reason.map { ["states: unknown: \($0)"] } ?? [])
+  }
+
+  private func counterLines(_ limit: Int?) -> [String] {
+    if view.linkCounters.isEmpty { return [] }
+    let rows = view.linkCounters.sorted { $0.link.number < $1.link.number }.map { counters in
+      [
+        "", "\(counters.link.number)",
+        view.configuration.node(counters.link.peer).map { redacted($0.label) } ?? "",
+        counters.latency.map { millisecondsText(Double($0) / 1000) } ?? "-",
+        counters.mtu.map { "\($0)" } ?? "-", "\(counters.pingsLost) of \(counters.pingsSent)",
+        "\(counters.timesDown)",
+      ]
+    }
+    let list = ShortenedList(rows, limit: limit) { "of link \($0[1])" }
+    return ["counted on this node since its corosync started:"]
+      + TextTable([["", "link", "to", "latency", "MTU", "pings lost", "times down"]] + list.shown)
+      .lines
+      + list.rest.map { "  \($0)" }
   }
 
   private var head: String {

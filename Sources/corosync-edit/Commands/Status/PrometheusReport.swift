@@ -1,7 +1,7 @@
 import CorosyncConf
 import CorosyncSafeEdit
 
-/// The result of `verify` as metrics in the text format of Prometheus; all are gauges.
+/// The result of `verify` as metrics in the text format of Prometheus.
 struct PrometheusReport {
   private(set) var lines: [String] = []
 
@@ -11,7 +11,7 @@ struct PrometheusReport {
   }
 
   init(_ result: VerifyReport) {
-    let state = result.running.state
+    let state = result.running.state.addingLinks(of: result.linkCounters)
     let running = ClusterStatus.Running(state, result.running.configuration)
     add("up", "Whether the corosync of this node could be asked.", 1)
     add(
@@ -51,6 +51,25 @@ struct PrometheusReport {
         let labels = ["link": "\($0.link)", "node": $0.name ?? "", "nodeid": "\($0.nodeid)"]
         return (labels, $0.connected ? 1 : 0)
       })
+    add(result.linkCounters, of: result.running.configuration)
+  }
+
+  private mutating func add(_ counters: [LinkCounters], of configuration: Configuration) {
+    func samples(_ value: (LinkCounters) -> UInt64?) -> [([String: String], UInt64)] {
+      counters.compactMap { counters in
+        let (link, peer) = (counters.link.number, counters.link.peer)
+        let name = configuration.node(peer)?.name?.value ?? ""
+        return value(counters).map { (["link": "\(link)", "node": name, "nodeid": "\(peer)"], $0) }
+      }
+    }
+    add(
+      "link_latency_seconds", "The average time until a ping over the link is answered.",
+      samples(\.latency)
+    ) { "\(Double($0) / 1e6)" }
+    add("link_mtu_bytes", "The largest message that fits into one packet.", samples(\.mtu))
+    add("link_pings_total", "The pings that were sent over the link.", samples { $0.pingsSent })
+    add("link_pings_lost_total", "The pings that got no answer.", samples { $0.pingsLost })
+    add("link_down_total", "How often the link went down.", samples { $0.timesDown })
   }
 
   private mutating func add(_ name: String, _ help: String, _ value: UInt64) {
@@ -59,14 +78,16 @@ struct PrometheusReport {
 
   /// Adds a metric with its samples; nothing if there are none.
   private mutating func add(
-    _ name: String, _ help: String, _ samples: [(labels: [String: String], value: UInt64)]
+    _ name: String, _ help: String, _ samples: [(labels: [String: String], value: UInt64)],
+    text: (UInt64) -> String = { "\($0)" }
   ) {
     if samples.isEmpty { return }
     let name = "corosync_\(name)"
-    lines += ["# HELP \(name) \(help)", "# TYPE \(name) gauge"]
+    let type = name.hasSuffix("_total") ? "counter" : "gauge"
+    lines += ["# HELP \(name) \(help)", "# TYPE \(name) \(type)"]
     lines += samples.map { labels, value in
       let pairs = labels.sorted { $0.key < $1.key }.map { "\($0)=\"\(Self.escape($1))\"" }
-      return name + (pairs.isEmpty ? "" : "{\(pairs.joined(separator: ","))}") + " \(value)"
+      return name + (pairs.isEmpty ? "" : "{\(pairs.joined(separator: ","))}") + " \(text(value))"
     }
   }
 

@@ -1,0 +1,31 @@
+/// The links and the daemon of one node, as they were during a few seconds.
+struct LinkWatch: Codable, Sendable, Hashable {
+  /// A time in which corosync did not get the processor.
+  struct Pause: Codable, Sendable, Hashable {
+    /// The seconds since its end.
+    let age: Double
+    let seconds: Double
+  }
+
+  var paths: [PathSample]
+
+  /// The length of the watch.
+  var seconds = 0.0
+
+  /// The number of messages that this node sent again, because another node had missed them.
+  var retransmits = 0
+
+  /// The pauses that corosync has noted since its start, and those during the watch.
+  var pauses: [Pause] = []
+
+  /// True if the first look showed a sign of trouble, so that there was a second one.
+  var isProlonged = false
+
+  /// True if corosync ran, but answered only questions about quorum until the end.
+  ///
+  /// It does that while the members exchange their states, which never ends over a bad network.
+  var isSynchronizing = false
+
+  /// True if corosync has answered at the end of the watch.
+  var hasAnswered: Bool { paths.contains(where: \.isToldByDaemon) }
+}

@@ -1,0 +1,246 @@
+#if Runtime
+import CorosyncConf
+import CorosyncRuntime
+
+/// Makes a ``LinkWatch``: reads corosync's counters twice, and sends pings in between.
+///
+/// The first look is short. If it shows a sign of trouble, a second one lasts for several of
+/// corosync's own pings. Packets go only to the addresses of the links.
+final class LinkWatcher {
+  private static let firstLook = 1.5
+
+  /// The time between two small pings on one path, with few paths and with many.
+  private var pingInterval: Duration { .milliseconds(paths.count <= 8 ? 25 : 75) }
+
+  /// The time limit of questions that corosync does not answer while it synchronizes.
+  private static let answerLimit = Duration.seconds(2)
+
+  private let cluster = LocalCluster()
+
+  /// A second connection for questions about quorum, which a running corosync always answers.
+  private let quorum = LocalCluster()
+  private let configuration: Configuration
+  private var counters: [LinkCounters]
+  private var paths: [PathSample]
+  private var probes: [EchoProbe?] = []
+
+  /// The name and the listener of the interface with each of this node's addresses.
+  private var interfaces: [String: (name: String, listener: ARPListener?)] = [:]
+
+  /// The longest time that corosync took to answer, and that this process woke up too late.
+  private var longestAnswer = Duration.zero
+  private var longestDelay = Duration.zero
+
+  /// Prepares the watch of the paths from the node `local`.
+  ///
+  /// `resolve` gives the address of a value in the file, for when corosync tells none.
+  init(
+    _ configuration: Configuration, from local: NodeID,
+    resolve: (String) -> IPAddress? = { IPAddress($0) }
+  ) {
+    self.configuration = configuration
+    counters = (try? cluster.linkCounters(of: configuration, within: Self.answerLimit)) ?? []
+    paths = counters.map(\.link).map {
+      PathSample(
+        peer: $0.peer.rawValue, link: $0.number.rawValue,
+        localAddress: $0.localAddress?.description, remoteAddress: $0.remoteAddress?.description)
+    }
+    if paths.isEmpty {
+      func address(_ id: NodeID, _ link: LinkNumber) -> String? {
+        configuration.node(id)?.addresses[link].flatMap { resolve($0.value) }?.description
+      }
+      paths = configuration.nodes.compactMap(\.id?.value).filter { $0 != local }.flatMap { peer in
+        configuration.links.map {
+          PathSample(
+            peer: peer.rawValue, link: $0.rawValue, localAddress: address(local, $0),
+            remoteAddress: address(peer, $0))
+        }
+      }
+    }
+    openSockets()
+  }
+
+  private func openSockets() {
+    probes = paths.map { path in
+      guard let local = path.local, let remote = path.remote else { return nil }
+      return EchoProbe(from: local, to: remote)
+    }
+    let all = NetworkInterface.all()
+    for local in Set(paths.compactMap(\.local)) {
+      guard let interface = all.first(where: { $0.addresses.contains { $0.address == local } })
+      else { continue }
+      interfaces["\(local)"] = (interface.name, ARPListener(on: interface.name, own: local))
+    }
+  }
+
+  /// Watches the links; only the paths that `matter` can prolong the watch.
+  func watch(where matter: (PathSample) -> Bool = { _ in true }) -> LinkWatch {
+    let (start, traffic) = (ContinuousClock.now, NetworkInterface.traffic())
+    let before = retransmits
+    func resent() -> Int {
+      before.flatMap { before in retransmits.map { max(0, $0 - before) } } ?? 0
+    }
+    var members = look(for: paths.isEmpty ? 0 : Self.firstLook)
+    let isProlonged =
+      paths.filter(matter).contains { $0.needsSecondLook || members?.contains($0.peer) != true }
+      || resent() > 0
+    if isProlonged {
+      let interval = configuration.timers.pings.values.map(\.interval.rawValue).max() ?? 0
+      members = look(for: min(max(4.5, 2.2 * Double(interval) / 1000), 7))
+    }
+    let seconds = (ContinuousClock.now - start) / .seconds(1)
+    note(trafficSince: traffic, seconds: seconds)
+    noteAnswersToTCP()
+    return LinkWatch(
+      paths: paths, seconds: seconds, retransmits: members == nil ? 0 : resent(), pauses: pauses(),
+      isProlonged: isProlonged, isSynchronizing: members == nil && answersAboutQuorum)
+  }
+
+  /// Sends pings for some seconds, updates the paths, and returns the members as ``update()``.
+  private func look(for seconds: Double) -> Set<UInt32>? {
+    for path in paths where !path.works {
+      if let remote = path.remote { listener(of: path)?.ask(for: remote) }
+    }
+    let rounds = Int(.seconds(seconds) / pingInterval)
+    let end = ContinuousClock.now + .seconds(2 * seconds)
+    for round in 0..<rounds where ContinuousClock.now < end {
+      for probe in probes { probe?.send() }
+      if round.isMultiple(of: max(1, rounds / 6)) {
+        for probe in probes { probe?.sendBig() }
+        for (text, interface) in interfaces {
+          IPAddress(text).map { interface.listener?.ask(for: $0) }
+        }
+        longestAnswer = max(longestAnswer, ContinuousClock().measure { _ = answersAboutQuorum })
+      }
+      rest()
+    }
+    // Slow answers are no loss.
+    let last = ContinuousClock.now + .seconds(1)
+    while probes.contains(where: { $0?.isWaiting == true }), ContinuousClock.now < last { rest() }
+    return update()
+  }
+
+  private func rest() {
+    let time = ContinuousClock().measure { cluster.rest(for: pingInterval) }
+    longestDelay = max(longestDelay, time - pingInterval)
+    for probe in probes { probe?.collect() }
+  }
+
+  /// Puts the counters' changes and the answers into the paths.
+  ///
+  /// - Returns: The ids of the members; nil if corosync does not answer.
+  private func update() -> Set<UInt32>? {
+    let state = try? cluster.state(within: Self.answerLimit)
+    let members = state.map { Set($0.joined.map(\.id.rawValue)) }
+    let former = counters
+    let current =
+      state.flatMap { _ in try? cluster.linkCounters(of: configuration, within: Self.answerLimit) }
+      ?? []
+    let addresses = Set(paths.flatMap { [$0.local, $0.remote] }.compactMap(\.self))
+    for interface in interfaces.values { interface.listener?.collect(from: addresses) }
+    counters = current
+    for index in paths.indices {
+      var path = paths[index]
+      path.echo = probes[index]?.result
+      let senders = listener(of: path)?.senders ?? [:]
+      let remote = path.remote.flatMap { senders[$0] }
+      (path.remoteDevices, path.arpQuestions) = (remote?.devices ?? [], remote?.questions ?? 0)
+      path.localDevices = path.local.flatMap { senders[$0] }?.devices ?? []
+      path.isToldByDaemon = true
+      if let new = current.first(where: path.isCounted) {
+        path.note(from: former.first(where: path.isCounted) ?? new, to: new)
+      } else if let members, configuration.totem.transport != .knet {
+        path.isConnected = members.contains(path.peer)
+      } else {
+        path.isToldByDaemon = false
+      }
+      paths[index] = path
+    }
+    return members
+  }
+
+  private func note(trafficSince old: [String: (received: Double, sent: Double)], seconds: Double) {
+    let new = NetworkInterface.traffic()
+    for index in paths.indices {
+      guard let name = paths[index].localAddress.flatMap({ interfaces[$0]?.name }),
+        let old = old[name], let new = new[name]
+      else { continue }
+      let bytes = max(new.received - old.received, new.sent - old.sent, 0)
+      paths[index].traffic = bytes * 8 / 1e6 / max(seconds, 1)
+    }
+  }
+
+  private func noteAnswersToTCP() {
+    let silent = paths.indices.filter { !paths[$0].works && !paths[$0].isAnswered }
+    let answering = Reachability.answering(
+      silent.compactMap { paths[$0].remote }, within: .milliseconds(500))
+    for index in silent {
+      paths[index].answersTCP = paths[index].remote.map(answering.contains) == true
+    }
+  }
+
+  /// Returns the pauses in the keys `stats.schedmiss.N.*`, and a long wait for an answer.
+  private func pauses() -> [LinkWatch.Pause] {
+    let entries = try? cluster.daemon.entries(
+      prefix: "stats.schedmiss.", in: .statistics, within: Self.answerLimit)
+    func values(_ name: String) -> [Double] {
+      (entries ?? []).filter { $0.key.description.hasSuffix(name) }
+        .map { (Double("\($0.value)") ?? 0) / 1000 }
+    }
+    let now = LocalTime.now.seconds
+    let noted = zip(values(".timestamp"), values(".delay")).map {
+      LinkWatch.Pause(age: now - $0, seconds: $1)
+    }
+    // If this process was late too, the whole machine is busy, and corosync may have run on time.
+    let isStalled = longestAnswer > .seconds(1) && longestAnswer > longestDelay * 10
+    guard isStalled, !noted.contains(where: { $0.age < 15 }) else { return noted }
+    return noted + [LinkWatch.Pause(age: 0, seconds: longestAnswer / .seconds(1))]
+  }
+
+  private func listener(of path: PathSample) -> ARPListener? {
+    path.localAddress.flatMap { interfaces[$0]?.listener }
+  }
+
+  /// The number of messages that this node has sent again; nil if corosync does not answer.
+  private var retransmits: Int? {
+    let value = try? cluster.daemon.value(
+      of: "stats.srp.mcast_retx", in: .statistics, within: Self.answerLimit)
+    return value?.unsigned.map { Int(clamping: $0) }
+  }
+
+  private var answersAboutQuorum: Bool {
+    (try? quorum.quorumStatus(within: .seconds(5))) != nil
+  }
+}
+
+extension PathSample {
+  fileprivate var local: IPAddress? { localAddress.flatMap { IPAddress($0) } }
+  fileprivate var remote: IPAddress? { remoteAddress.flatMap { IPAddress($0) } }
+
+  fileprivate func isCounted(by counters: LinkCounters) -> Bool {
+    counters.link.peer.rawValue == peer && counters.link.number.rawValue == link
+  }
+
+  fileprivate var needsSecondLook: Bool {
+    guard works, isToldByDaemon, pingsLost == 0 else { return true }
+    // Without answers to this program, only corosync's own pings show that the path works.
+    guard let echo, echo.answered > 0 else { return pongsReceived < pingsSent }
+    return echo.lost > 0 || echo.lostSize != nil
+  }
+
+  fileprivate mutating func note(from old: LinkCounters, to new: LinkCounters) {
+    // Somebody may have cleared the counters.
+    func growth(_ count: KeyPath<LinkCounters, UInt64>) -> Int {
+      Int(clamping: new[keyPath: count] - min(new[keyPath: count], old[keyPath: count]))
+    }
+    isConnected = new.link.isConnected
+    (pingsSent, pongsReceived) = (growth(\.pingsSent), growth(\.pongsReceived))
+    pingsReceived = growth(\.pingsReceived)
+    // On a slow path the last pong may still be on its way.
+    let pending = echo?.latency ?? 0 > 20 ? 1 : 0
+    if old.link.isConnected, pongsReceived > 0 {
+      pingsLost += max(0, pingsSent - pongsReceived - pending)
+    }
+  }
+}
+#endif

@@ -1,0 +1,91 @@
+import CorosyncConf
+
+/// The path from this node to another one on one link, as it was during a few seconds.
+struct PathSample: Codable, Sendable, Hashable {
+  let peer: UInt32
+  let link: UInt8
+
+  /// The addresses that corosync uses for the two ends; nil if they are not known.
+  var localAddress: String?
+  var remoteAddress: String?
+
+  /// True if the link is connected at the end; without knet, if the other node is a member.
+  var isConnected = true
+
+  /// False if corosync gave no answer, so that only this program's packets show the state.
+  var isToldByDaemon = true
+
+  /// The numbers of corosync's own pings in the last seconds; 0 without knet.
+  var pingsSent = 0
+  var pongsReceived = 0
+  var pingsReceived = 0
+
+  /// The number of corosync's pings that got no answer while the link was connected.
+  var pingsLost = 0
+
+  /// The results of this program's pings; nil if it can't send any.
+  var echo: EchoResult?
+
+  /// True if the other address answers TCP; only tried if nothing else gets an answer.
+  var answersTCP = false
+
+  /// The number of times that the other node asked with ARP for this node's address.
+  var arpQuestions = 0
+
+  /// The hardware addresses of the devices that answer for the address of the other end, and of
+  /// those that answer for the address of this end.
+  var remoteDevices: Set<String> = []
+  var localDevices: Set<String> = []
+
+  /// The traffic of this node's interface in its busier direction, in megabits a second.
+  var traffic = 0.0
+}
+
+extension PathSample {
+  /// True if corosync's packets pass in both directions.
+  var works: Bool {
+    isToldByDaemon ? isConnected && (pongsReceived > 0 || pingsSent < 2) : isAnswered
+  }
+
+  /// True if the other machine answers packets that are not corosync's.
+  var isAnswered: Bool { answersTCP || echo?.answered ?? 0 > 0 }
+
+  /// True if packets of the other node arrive here.
+  ///
+  /// A node that gets no answer from this one soon stops sending, and keeps asking for its address.
+  var isHeard: Bool { works || pingsReceived > 0 || !isAnswered && arpQuestions >= 3 }
+
+  /// The share of this program's pings that got lost here and there, in percent; nil for no loss.
+  ///
+  /// Many firewalls limit the rate of pings. So a high loss counts only if corosync has one too.
+  var scatteredLoss: Int? {
+    guard let echo, echo.gaps >= 3 || echo.gaps == 2 && echo.lost >= 10,
+      echo.lost * 2 <= echo.sent || pingsLost > 0 || !works
+    else { return nil }
+    return max(1, echo.lost * 100 / max(1, echo.sent))
+  }
+
+  /// True if the path was dead for a moment, and works again.
+  var wasInterrupted: Bool {
+    guard let echo else { return false }
+    return (1...2).contains(echo.gaps) && echo.lost >= 10
+      && (echo.lost * 2 <= echo.sent || pingsLost > 0 || pongsReceived < pingsSent)
+  }
+}
+
+extension Configuration {
+  /// The highest time for an answer over a link that counts as good, in milliseconds.
+  ///
+  /// Proxmox VE asks for less than 5 ms. Other clusters may be spread on purpose, and then have a
+  /// longer token timeout than the default.
+  func latencyLimit(isProxmox: Bool) -> Double {
+    let token = projection["totem.token"]?.value.unsigned ?? 0
+    return isProxmox || token <= 3000 ? 5 : Double(token) / 200
+  }
+}
+
+/// Returns a time such as `0.3 ms` or `41 ms`.
+package func millisecondsText(_ time: Double) -> String {
+  let tenths = Int(min(max(time, 0), 1e9) * 10 + 0.5)
+  return tenths < 100 ? "\(tenths / 10).\(tenths % 10) ms" : "\(tenths / 10) ms"
+}

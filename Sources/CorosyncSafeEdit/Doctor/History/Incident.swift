@@ -1,0 +1,78 @@
+/// Trouble in the past of a cluster: what came first, on which node, and what followed.
+struct Incident: Sendable {
+  /// The first thing that the logs show.
+  enum Origin: String, Sendable {
+    case pause, crash, reset, shutdown, stop, change, card, watchdog, fence
+
+    /// The node has logged nothing, or could not be asked.
+    case silence
+    case linkDown = "link-down"
+    case overload
+    case bigFrames = "big-frames"
+    case unknown
+  }
+
+  /// A later event, as one clause.
+  struct Result: Sendable, Hashable {
+    let time: Double
+    let text: String
+  }
+
+  typealias Entry = ClusterHistory.Entry
+
+  let origin: Origin
+
+  /// The time of the origin, and of the last sign of trouble, in seconds since 1970.
+  let time: Double
+  let end: Double
+
+  /// The name of the node at which it began; nil if there is no single one.
+  let node: String?
+
+  /// The origin as one clause, which names the node.
+  let message: String
+  let results: [Result]
+  private let signs: [Entry]
+
+  /// The node that probably missed the messages which were sent again; nil if none were.
+  let missingNode: UInt32?
+
+  init(_ reader: IncidentReader) {
+    (signs, missingNode) = (reader.signs, reader.missingNode)
+    let first = reader.origin
+    (origin, time, message) = (first.origin, first.time, first.message)
+    node = first.node.flatMap { reader.names[$0] }
+    end = signs.last?.time ?? first.time
+    results = reader.results.filter { $0.text != first.message }
+  }
+
+  /// True if nothing on a node explains the incident, or if a card does.
+  var isOfNetwork: Bool { [.card, .linkDown, .overload, .bigFrames, .unknown].contains(origin) }
+
+  /// True if somebody wanted it to happen.
+  var isIntended: Bool { [.shutdown, .stop, .change].contains(origin) }
+
+  /// True if a link or a member was lost.
+  var isLoss: Bool { signs.contains { $0.kind == .linkDown || $0.kind == .membersLeft } }
+
+  /// The number of lines about messages that were sent again.
+  var retransmits: Int { signs.retransmits }
+
+  /// Returns the times at which a link between two nodes went down, as the one saw it that saw more.
+  func timesDown(between pair: Set<UInt32>, on link: UInt8) -> [Double] {
+    let downs = signs.filter { $0.kind == .linkDown && $0.event.link == link && $0.pair == pair }
+    return Dictionary(grouping: downs, by: \.node).values.max { $0.count < $1.count }?.map(\.time)
+      ?? []
+  }
+}
+
+extension ClusterHistory.Entry {
+  /// The node that logged the event, and those that it is about.
+  var pair: Set<UInt32> { Set([node] + event.nodes) }
+}
+
+extension [ClusterHistory.Entry] {
+  var retransmits: Int {
+    Int(Swift.min(filter { $0.kind == .retransmits }.map(\.event.amount).reduce(0, +), 1e12))
+  }
+}

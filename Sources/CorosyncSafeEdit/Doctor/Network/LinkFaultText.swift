@@ -1,0 +1,231 @@
+import CorosyncConf
+
+/// The words for a fault of the network.
+struct LinkFaultText {
+  let fault: LinkFault
+  let picture: NetworkPicture
+
+  /// The fault with the node that has it.
+  var finding: DoctorReport.Finding {
+    DoctorReport.Finding(
+      node: hub.flatMap { $0.isHere ? nil : $0.label }, cause: cause,
+      concerned: Set(ends.map(\.label)))
+  }
+
+  private var cause: Cause {
+    switch fault.nature {
+    case .cut: Cause(kind: .networkCut, message: cutMessage, advice: cutAdvice)
+    case .blocked: blockedPort
+    case .loss: Cause(kind: .packetLoss, message: "\(subject) \(lossText)", advice: partsToCheck)
+    case .flapping:
+      Cause(kind: .linkFlapping, message: "\(subject) \(flapText)", advice: partsToCheck)
+    case .bigFrames: bigFrames
+    case .slow:
+      Cause(
+        kind: .linkSlow, message: "\(subject) is slow: \(latencyText)",
+        advice: "look for other traffic on the way, or use a shorter one")
+    case .full:
+      Cause(
+        kind: .linkFull, message: "\(subject) seems to be full: \(latencyText), \(trafficText)",
+        advice: "limit that traffic, or give corosync a network of its own: corosync-edit link add")
+    }
+  }
+
+  // MARK: Who is hit
+
+  private var samples: [PathSample] { fault.pairs.flatMap(\.samples) }
+
+  /// The nodes at the ends of the bad paths.
+  private var ends: [NetworkPicture.Node] {
+    let ids = Set(fault.pairs.flatMap(\.ids))
+    return picture.nodes.filter { ids.contains($0.id) }
+  }
+
+  /// The node whose paths are all bad; nil if there is no such single node.
+  private var hub: NetworkPicture.Node? {
+    if case .node(let id) = fault.scope { picture.node(id) } else { nil }
+  }
+
+  /// True if other nodes were seen to reach each other, so that the fault is at the hub.
+  private var isHubAlone: Bool {
+    fault.links.flatMap(picture.pairs).contains { !fault.scope.contains($0.ids) }
+  }
+
+  private var hubName: String { hub.map { $0.isHere ? "this machine" : $0.name } ?? "" }
+
+  private var linkText: String {
+    (fault.links.count == 1 ? "link " : "links ") + list(fault.links.map { "\($0)" })
+  }
+
+  private func names(_ ids: [UInt32]) -> String { list(ids.compactMap { picture.node($0)?.name }) }
+
+  /// The bad part of the network, as the subject of a sentence.
+  private var subject: String {
+    let link = fault.links.count == 1 ? linkText : "each of \(linkText)"
+    return switch fault.scope {
+    case .node: "\(link) of \(hubName)"
+    case .between(let near, let far): "\(link) between \(names(near)) and \(names(far))"
+    case .everywhere: "\(link) between all nodes"
+    }
+  }
+
+  private var partsToCheck: String {
+    switch fault.scope {
+    case .node where isHubAlone:
+      "check its card, cable and switch port: the other nodes reach each other well"
+    case .node: "check its card, cable and switch port, and then the switch"
+    case .between where picture.nodes.count == 2: "check the cards, cables and switch ports of both"
+    case .between: "check the switches, bonds and routes between them"
+    case .everywhere: "check the switch and the VLAN"
+    }
+  }
+
+  // MARK: No packets pass
+
+  /// The senders and the receivers, if packets get lost only in this direction.
+  private var oneWay: (from: [UInt32], to: [UInt32])? {
+    let sides: ([UInt32], [UInt32])
+    switch fault.scope {
+    case .node(let id): sides = ([id], ends.map(\.id).filter { $0 != id })
+    case .between(let near, let far): sides = (near, far)
+    case .everywhere: return nil
+    }
+    guard picture.isKnet else { return nil }
+    func deliveries(from ids: [UInt32]) -> [Bool?] {
+      fault.pairs.flatMap { pair in pair.ids.intersection(ids).map(pair.delivers) }
+    }
+    return [sides, (sides.1, sides.0)].first { from, to in
+      !deliveries(from: from).contains(true) && deliveries(from: to).contains(true)
+    }
+  }
+
+  private var cutMessage: String {
+    switch (fault.scope, oneWay) {
+    case (.node(let id), let way?):
+      return way.from == [id]
+        ? "nothing that \(hubName) sends on \(linkText) arrives, though it hears the other nodes"
+        : "\(hubName) receives nothing on \(linkText), though the other nodes hear it"
+    case (.node, nil): return "\(hubName) reaches no other node on \(linkText)"
+    case (.between, let way?):
+      return
+        "packets from \(names(way.from)) to \(names(way.to)) get lost on \(linkText), while the "
+        + "other direction works"
+    case (.between(let near, let far), nil) where near.count + far.count == 2:
+      let deaf = fault.pairs.first { $0.samples.count == 1 }.flatMap { pair in
+        pair.forth == nil ? (pair.second, pair.first) : (pair.first, pair.second)
+      }
+      return "\(names(near + far)) do not reach each other on \(linkText)"
+        + (deaf.map {
+          ": \($0.name) hears nothing from \($1.name), and the other direction is unknown"
+        }
+          ?? "")
+    case (.between(let near, let far), nil):
+      return "the network of \(linkText) is split, with \(names(near)) on one side, and "
+        + "\(names(far)) on the other"
+    case (.everywhere, _): return "no node reaches another one on \(linkText)"
+    }
+  }
+
+  private var cutAdvice: String {
+    for pair in fault.pairs {
+      for node in [pair.first, pair.second] {
+        guard let sample = pair.sample(of: node.id), let address = sample.remoteAddress else {
+          continue
+        }
+        if sample.echo?.refusal == .noRoute {
+          return
+            "\(node.name) has no route to \(escaped(address)): check \"ip addr\" and \"ip route\" there"
+        }
+        if sample.echo?.refusal == .firewall || node.packetFilter.named.contains(address) {
+          return "the firewall of \(node.name) drops packets for or from \(escaped(address)): "
+            + "\"nft list ruleset\" there shows its rules"
+        }
+      }
+    }
+    return partsToCheck
+      + (hub?.packetFilter.drops == true ? "; its firewall drops packets, too" : "")
+  }
+
+  private var blockedPort: Cause {
+    let ports = fault.links.compactMap { picture.ports[$0] }
+    let way: String =
+      switch (fault.scope, oneWay) {
+      case (.node(let id), let way?): "\(way.from == [id] ? "from" : "to") \(hubName)"
+      case (.node, nil): "to and from \(hubName)"
+      case (.between, let way?): "from \(names(way.from)) to \(names(way.to))"
+      case (.between(let near, let far), nil): "between \(names(near)) and \(names(far))"
+      case (.everywhere, _): "between all nodes"
+      }
+    let candidates = hub.map { [$0] } ?? ends
+    let naming = candidates.filter {
+      !$0.packetFilter.named.isDisjoint(with: ports.map { "\($0)" })
+    }
+    let walled =
+      naming.isEmpty ? candidates.filter { $0.firewall != nil || $0.packetFilter.drops } : naming
+    let numbers = list(ports.map { "\($0)" })
+    let single = walled.count == 1 ? walled.first : nil
+    let elsewhere =
+      candidates.allSatisfy { $0.watch != nil }
+      ? "no rule of a node's firewall was found: look for a filter on the way"
+      : "open it in the firewalls; \"nft list ruleset\" shows their rules"
+    return Cause(
+      kind: .portFiltered,
+      message: (ports.count == 1 ? "UDP port \(numbers) is" : "UDP ports \(numbers) are")
+        + " blocked \(way), while other packets pass",
+      commands: single?.firewall.map { ports.flatMap($0.opening) } ?? [],
+      advice: walled.isEmpty
+        ? elsewhere
+        : "open it in the firewall of \(list(walled.map(\.name))); \"nft list ruleset\" shows its rules",
+      place: single.flatMap { $0.firewall == nil || $0.isHere && hub != nil ? nil : $0.label })
+  }
+
+  // MARK: Packets pass badly
+
+  private var lossText: String {
+    let losses = samples.compactMap(\.scatteredLoss)
+    guard !losses.isEmpty else {
+      let lost = samples.map { max($0.pingsLost, $0.pingsSent - $0.pongsReceived) }.reduce(0, +)
+      return "loses packets of corosync: \(counted(lost, "ping")) got no answer within seconds"
+    }
+    return "loses packets: \(losses.reduce(0, +) / losses.count)% of the pings get no answer"
+  }
+
+  private var flapText: String {
+    let counts = fault.links.flatMap { link in
+      fault.pairs.map { picture.flaps(between: $0.ids, on: link) }
+    }
+    guard let count = counts.max(), count >= 2 else {
+      return "goes down and up: it did so just now"
+    }
+    return "goes down and up: it was down \(count) times in the last 10 minutes"
+  }
+
+  private var latencyText: String {
+    let latency = samples.compactMap(\.echo?.latency).max() ?? 0
+    return "an answer takes \(millisecondsText(latency)) instead of at most "
+      + millisecondsText(picture.latencyLimit)
+  }
+
+  private var trafficText: String {
+    let loads = fault.pairs.flatMap { pair in
+      [pair.first, pair.second].map {
+        (name: $0.name, traffic: pair.sample(of: $0.id)?.traffic ?? 0)
+      }
+    }
+    guard let busiest = loads.max(by: { $0.traffic < $1.traffic }) else { return "" }
+    return "while \(busiest.name) moves \(Int(min(busiest.traffic, 1e9).rounded(.up))) Mbit/s"
+  }
+
+  private var bigFrames: Cause {
+    let echoes = samples.compactMap(\.echo).filter { $0.lostSize != nil }
+    let (lost, passed) = (
+      echoes.compactMap(\.lostSize).min() ?? 0, echoes.map(\.passedSize).min() ?? 0
+    )
+    return Cause(
+      kind: .bigFramesLost,
+      message:
+        "\(subject) has too small an MTU on the way: frames of \(lost) bytes get lost, while "
+        + "\(passed) pass",
+      advice: "give the switch ports and all interfaces of the link the same MTU")
+  }
+}

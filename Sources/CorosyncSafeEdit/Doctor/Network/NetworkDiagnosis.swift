@@ -1,0 +1,177 @@
+import CorosyncConf
+
+/// The causes that show only in the views of several nodes together.
+///
+/// Each step leaves out the nodes whose trouble an earlier step explains.
+struct NetworkDiagnosis {
+  private typealias Node = NetworkPicture.Node
+
+  private(set) var findings: [DoctorReport.Finding] = []
+
+  /// The ids of the nodes that could not be asked, that nobody hears, and whose silence no finding
+  /// explains.
+  private(set) var silentNodes: Set<UInt32> = []
+
+  private var picture: NetworkPicture
+
+  init(_ whole: NetworkPicture) {
+    picture = whole
+    explain { Self.takenAddress(of: $0, in: whole) }
+    explain { Self.pauses(of: $0) }
+    explain { Self.outdatedAddress(on: $0, in: whole) }
+    findSilence(in: whole)
+    findings += LinkFault.all(in: picture).map {
+      LinkFaultText(fault: $0, picture: picture).finding
+    }
+    // These only say what was seen, and any other finding may be their reason.
+    guard findings.isEmpty, let cause = lostMessages ?? differentMembers else { return }
+    findings = [.init(node: nil, cause: cause, concerned: Set(picture.nodes.map(\.label)))]
+  }
+
+  /// Adds the cause that a function finds for each node, and leaves these nodes out from then on.
+  private mutating func explain(_ cause: (Node) -> Cause?) {
+    for node in picture.nodes {
+      guard let cause = cause(node) else { continue }
+      findings.append(
+        .init(node: node.isHere ? nil : node.label, cause: cause, concerned: [node.label]))
+      picture.nodes.removeAll { $0.id == node.id }
+    }
+  }
+
+  // MARK: Single nodes
+
+  /// Returns the cause if another device has an address of a node.
+  private static func takenAddress(of node: Node, in picture: NetworkPicture) -> Cause? {
+    let own = Set(node.interfaces.compactMap(\.hardwareAddress))
+    // A machine with two cards in one network answers with both, so a working path proves nothing.
+    let seenByOthers = picture.paths.filter { $0.peer == node.id && !$0.works }
+      .filter { $0.remoteDevices.count > 1 && own.isEmpty }
+      .map { (path: $0, address: $0.remoteAddress, devices: $0.remoteDevices) }
+    let seenByItself = (node.watch?.paths ?? []).map {
+      (path: $0, address: $0.localAddress, devices: $0.localDevices.subtracting(own))
+    }
+    guard
+      let (path, address, devices) = (seenByItself + seenByOthers).first(where: {
+        !$0.devices.isEmpty
+      })
+    else { return nil }
+    let holder = picture.nodes.first { other in
+      other.interfaces.contains { $0.hardwareAddress.map(devices.contains) == true }
+    }
+    let hardware = list(devices.sorted().map { escaped($0) })
+    return Cause(
+      kind: .addressTaken,
+      message: "two devices have \(escaped(address ?? "")), the address of "
+        + "\(node.isHere ? "this machine" : node.name) on link \(path.link): "
+        + (holder.map { "\($0.name) has it too" }
+          ?? "\(hardware) \(own.isEmpty ? "answer" : "answers too")"),
+      advice: "give the other device another address")
+  }
+
+  /// Returns the cause if a node's corosync has just stood still, or does so again and again.
+  private static func pauses(of node: Node) -> Cause? {
+    let pauses = (node.watch?.pauses ?? []).filter { $0.age < 600 }
+    guard let last = pauses.min(by: { $0.age < $1.age }), last.age < (pauses.count > 1 ? 120 : 30)
+    else { return nil }
+    let longest = secondsText(pauses.map(\.seconds).max() ?? 0)
+    return Cause(
+      kind: .nodePaused,
+      message:
+        "\(node.isHere ? "this machine" : node.name) is paused or starved: corosync did not run "
+        + (pauses.count > 1
+          ? "\(pauses.count) times in the last 10 minutes, for up to \(longest)"
+          : "for \(longest), until \(secondsText(last.age)) ago"),
+      advice: "look for a backup, snapshot or migration of the machine, for swapping, and for a "
+        + "limit on its processor")
+  }
+
+  /// Returns the cause if a node's corosync sends to an address that the other one does not use.
+  private static func outdatedAddress(on node: Node, in picture: NetworkPicture) -> Cause? {
+    for path in node.watch?.paths ?? [] where !path.works {
+      guard let peer = picture.node(path.peer), let used = path.remoteAddress,
+        let real = peer.watch?.paths.first(where: { $0.link == path.link })?.localAddress,
+        used != real
+      else { continue }
+      return Cause(
+        kind: .addressOutdated,
+        message:
+          "corosync on \(node.name) sends to \(escaped(used)) on link \(path.link), but \(peer.name) uses "
+          + escaped(real),
+        advice: "restart corosync on the node that started with the wrong address or host name")
+    }
+    return nil
+  }
+
+  /// Leaves out the nodes that nobody hears; if these are all others, the fault is rather here.
+  private mutating func findSilence(in whole: NetworkPicture) {
+    let silent = picture.nodes.filter(whole.isSilent)
+    picture.nodes.removeAll(where: whole.isSilent)
+    guard silent.count > 1, silent.count + 1 == whole.nodes.count, let own = picture.nodes.first,
+      own.watch != nil, !whole.paths.contains(where: \.isAnswered)
+    else {
+      silentNodes = Set(silent.map(\.id))
+      return
+    }
+    let refusal = whole.paths.compactMap(\.echo?.refusal).first
+    let advice =
+      switch refusal {
+      case .noRoute: "it has no route to them: check \"ip addr\" and \"ip route\""
+      case .firewall: "its firewall drops the packets: \"nft list ruleset\" shows the rules"
+      case nil:
+        "unless they are all off, check its card, cable, switch port and VLAN"
+          + (own.packetFilter.drops ? ", and its firewall" : "")
+      }
+    let cause = Cause(
+      kind: .networkCut,
+      message: "this machine reaches no other node, neither \(list(silent.map(\.name), "nor"))",
+      advice: advice)
+    findings.append(.init(node: nil, cause: cause, concerned: Set(whole.nodes.map(\.label))))
+  }
+
+  // MARK: The whole cluster
+
+  /// The cause if messages are sent again and again, although no path shows a fault.
+  private var lostMessages: Cause? {
+    let watches = picture.nodes.compactMap(\.watch)
+    let count = watches.map(\.retransmits).reduce(0, +)
+    let incident = picture.incidents.last { $0.isOfNetwork && picture.now - $0.end < 20 }
+    guard count >= 5 || count > 0 && incident?.retransmits ?? 0 >= 10 else { return nil }
+    let suspect = incident?.missingNode.flatMap(picture.node)
+    return Cause(
+      kind: .messagesLost,
+      message:
+        "messages of corosync get lost\(suspect.map { ", probably on the way to \($0.name)" } ?? ""): "
+        + "\(counted(count, "was", "were")) sent again within \(secondsText(watches.map(\.seconds).max() ?? 0))",
+      advice: "pings pass, so look for a filter or a limit for UDP or for big packets, and for a "
+        + "node that is too slow")
+  }
+
+  /// The cause if nodes reach each other on all links, and still are not in one cluster.
+  private var differentMembers: Cause? {
+    for node in picture.nodes {
+      let absent = picture.nodes.filter { other in
+        node.members?.contains(other.id) == false && other.members?.contains(node.id) != true
+          && node.watch?.paths.contains { $0.peer == other.id && $0.works } == true
+      }
+      if node.members == nil, node.watch != nil {
+        return Cause(
+          kind: .membersDiffer,
+          message:
+            "corosync on \(node.name) can't finish forming the cluster, and answers no program",
+          advice: "pings pass, so look for a filter or a limit for UDP or for big packets; "
+            + "\"corosync-edit doctor --since 1h\" shows how it began")
+      }
+      if absent.isEmpty { continue }
+      return Cause(
+        kind: .membersDiffer,
+        message:
+          "\(node.name) reaches \(list(absent.map(\.name))), but they are not in one cluster",
+        advice: "they may be joining just now; if it stays so, \"corosync-edit doctor --since 1h\" "
+          + "shows how it began")
+    }
+    return nil
+  }
+}
+
+/// Returns a time such as `9 s`.
+func secondsText(_ seconds: Double) -> String { "\(Int(min(max(seconds, 0), 1e9).rounded())) s" }

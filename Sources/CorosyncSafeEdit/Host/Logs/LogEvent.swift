@@ -1,0 +1,122 @@
+import Glibc
+
+/// An event in the logs of a machine that can be the cause or a result of trouble in the cluster.
+struct LogEvent: Codable, Sendable, Hashable {
+  enum Kind: String, Codable, Sendable {
+    // The machine.
+    case boot, shutdown, cardDown, cardHang, outOfMemory, kernelStall, watchdog
+
+    // The process of corosync.
+    case start, stop, crash, pause
+
+    /// Another node has said that it stops.
+    case peerStop
+
+    // The network, as corosync sees it.
+    case linkDown, linkUp, retransmits, tokenLate, tokenLost, bigFramesLost
+
+    // The cluster.
+    case membersLeft, membersJoined, quorumLost, fenced
+
+    /// This program has changed the file, or corosync has loaded it.
+    case change, reload
+  }
+
+  /// The time in seconds since 1970; for a pause, its beginning.
+  var time: Double
+  let kind: Kind
+
+  /// The ids of the other nodes that the event is about.
+  var nodes: [UInt32] = []
+  var link: UInt8?
+
+  /// The seconds of a pause, or the number of lines that the event stands for.
+  var amount = 1.0
+
+  /// The name of the card, process, signal, node or command that the event is about, not escaped.
+  var name: String?
+}
+
+extension LogEvent {
+  /// A text by which the lines of an event are known, and the program that logs them.
+  private typealias Sign = (text: String, program: String, kind: Kind)
+
+  /// The first sign that fits a line counts.
+  private static let signs: [Sign] = [
+    ("Retransmit List: ", "TOTEM", .retransmits), (" is down", "link: host: ", .linkDown),
+    (" is up", "rx: host: ", .linkUp), ("Token has not been received", "TOTEM", .tokenLate),
+    ("A processor failed", "TOTEM", .tokenLost), ("Sync left[", "QUORUM", .membersLeft),
+    ("Sync joined[", "QUORUM", .membersJoined), ("non-primary component", "QUORUM", .quorumLost),
+    ("was not scheduled", "MAIN", .pause), (" starting up", "Corosync Cluster Engine", .start),
+    ("Node was shut down by a signal", "MAIN", .stop), ("Engine exiting normally", "MAIN", .stop),
+    ("Engine exiting with status", "MAIN", .crash), ("shut down by sysadmin", "CFG", .peerStop),
+    ("Config reload requested", "CFG", .reload),
+    ("possible MTU misconfiguration", "KNET", .bigFramesLost),
+    ("corosync.service: Main process exited", "systemd", .crash),
+    ("Startup finished in", "systemd[1]", .boot), ("Linux version ", "kernel", .boot),
+    ("System is rebooting", "systemd", .shutdown),
+    ("System is powering down", "systemd", .shutdown),
+    ("Link is Down", "kernel", .cardDown), ("Link down", "kernel", .cardDown),
+    ("Link Down", "kernel", .cardDown), ("link status definitely down", "kernel", .cardDown),
+    ("Detected Hardware Unit Hang", "kernel", .cardHang), ("Tx Unit Hang", "kernel", .cardHang),
+    ("NETDEV WATCHDOG", "kernel", .cardHang), ("Killed process ", "kernel", .outOfMemory),
+    ("soft lockup", "kernel", .kernelStall), ("detected stall", "kernel", .kernelStall),
+    ("watchdog expired", "watchdog-mux", .watchdog), ("Rebooting system", "sbd", .watchdog),
+    ("node lost quorum", "pmxcfs", .quorumLost), (" was terminated (", "Peer ", .fenced),
+  ]
+
+  /// The texts of which each line with an event has one.
+  static var texts: [String] { signs.map(\.text) }
+
+  /// Reads the event in a line of a log; nil if it has none, or no time.
+  init?(line: String, now: LocalTime) {
+    guard let sign = Self.signs.first(where: { line.has($0.text) && line.has($0.program) }),
+      let time = LocalTime(startOf: line[...], now: now)
+    else { return nil }
+    self.init(time: time.seconds, kind: sign.kind)
+    switch kind {
+    case .linkDown, .linkUp:
+      guard let node = UInt32(line.word(after: "host: ")) else { return nil }
+      (nodes, link) = ([node], UInt8(line.word(after: " \(node) link: ")))
+    case .membersLeft, .membersJoined:
+      nodes = line.text(after: sign.text).split(separator: " ").compactMap { UInt32($0) }
+    case .peerStop: nodes = [UInt32(line.word(after: "Node "))].compactMap(\.self)
+    case .pause:
+      amount = Double(UInt32(line.word(after: " for ").prefix { $0 != "." }) ?? 0) / 1000
+      self.time -= amount
+    case .crash: name = Self.ending(in: line)
+    case .cardDown, .cardHang: name = Self.card(in: line)
+    case .outOfMemory: name = String(line.text(after: " (").prefix { $0 != ")" }.prefix(32))
+    case .fenced: name = String(line.word(after: "Peer ").prefix(64))
+    default: break
+    }
+  }
+
+  /// Returns the way in which corosync ended, such as `SIGSEGV` or `status 8`.
+  private static func ending(in line: String) -> String {
+    guard line.has("code=") else { return "status \(line.word(after: "with status ").prefix(3))" }
+    let parts = line.word(after: "status=").prefix(20).split(separator: "/")
+    return line.has("code=exited") ? "status \(parts.first ?? "")" : "SIG\(parts.last ?? "")"
+  }
+
+  /// Returns the name of the interface in a line of a driver; nil if it has none of a usual form.
+  private static func card(in line: String) -> String? {
+    line.text(after: "kernel: ").split { " :()".contains($0) }.first { word in
+      ["en", "eth", "ib", "bond", "net", "nic", "em", "p"].contains(where: word.hasPrefix)
+        && word.count < 16 && word.contains(where: \.isNumber)
+    }.map(String.init)
+  }
+}
+
+extension String {
+  /// True if the text is in this one; much faster than `contains`, which compares characters.
+  fileprivate func has(_ text: String) -> Bool { withCString { strstr($0, text) != nil } }
+
+  fileprivate func text(after start: String) -> Substring {
+    firstRange(of: start).map { self[$0.upperBound...] } ?? ""
+  }
+
+  fileprivate func word(after start: String) -> Substring {
+    text(after: start).prefix { $0 != " " }
+  }
+}
