@@ -51,9 +51,7 @@ groups:
 
       # Pings also get lost while the other node is off, which other rules report.
       - alert: CorosyncLinkLosesPackets
-        expr: >
-          rate(corosync_link_pings_lost_total[15m]) / rate(corosync_link_pings_total[15m]) > 0.01
-          and min_over_time(corosync_link_connected[15m]) == 1
+        expr: rate(corosync_link_pings_lost_total[15m]) / rate(corosync_link_pings_total[15m]) > 0.01 and corosync_link_connected == 1
         for: 20m
         labels: { severity: warning }
         annotations:

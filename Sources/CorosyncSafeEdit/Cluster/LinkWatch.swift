@@ -21,10 +21,11 @@ struct LinkWatch: Codable, Sendable, Hashable {
   /// True if the first look showed a sign of trouble, so that there was a second one.
   var isProlonged = false
 
-  /// True if corosync ran, but answered only questions about quorum until the end.
+  /// True if corosync ran, but did not answer at the end.
   ///
-  /// It does that while the members exchange their states, which never ends over a bad network.
-  var isSynchronizing = false
+  /// It does not while the members exchange their states or its messages pile up, which may never
+  /// end over a bad network.
+  var isHeldUp = false
 
   /// True if corosync has answered at the end of the watch.
   var hasAnswered: Bool { paths.contains(where: \.isToldByDaemon) }

@@ -1,6 +1,7 @@
 #if Runtime
 import CorosyncConf
 import CorosyncRuntime
+import CorosyncStore
 
 /// Makes a ``LinkWatch``: reads corosync's counters twice, and sends pings in between.
 ///
@@ -16,9 +17,6 @@ final class LinkWatcher {
   private static let answerLimit = Duration.seconds(2)
 
   private let cluster = LocalCluster()
-
-  /// A second connection for questions about quorum, which a running corosync always answers.
-  private let quorum = LocalCluster()
   private let configuration: Configuration
   private var counters: [LinkCounters]
   private var paths: [PathSample]
@@ -27,9 +25,11 @@ final class LinkWatcher {
   /// The name and the listener of the interface with each of this node's addresses.
   private var interfaces: [String: (name: String, listener: ARPListener?)] = [:]
 
-  /// The longest time that corosync took to answer, and that this process woke up too late.
-  private var longestAnswer = Duration.zero
-  private var longestDelay = Duration.zero
+  private let process = Daemon.find()?.processID
+
+  /// The time for which corosync has not been able to run, and the longest such time.
+  private var stall = Duration.zero
+  private var longestStall = Duration.zero
 
   /// Prepares the watch of the paths from the node `local`.
   ///
@@ -93,7 +93,7 @@ final class LinkWatcher {
     noteAnswersToTCP()
     return LinkWatch(
       paths: paths, seconds: seconds, retransmits: members == nil ? 0 : resent(), pauses: pauses(),
-      isProlonged: isProlonged, isSynchronizing: members == nil && answersAboutQuorum)
+      isProlonged: isProlonged, isHeldUp: members == nil && isAlive())
   }
 
   /// Sends pings for some seconds, updates the paths, and returns the members as ``update()``.
@@ -110,19 +110,22 @@ final class LinkWatcher {
         for (text, interface) in interfaces {
           IPAddress(text).map { interface.listener?.ask(for: $0) }
         }
-        longestAnswer = max(longestAnswer, ContinuousClock().measure { _ = answersAboutQuorum })
       }
       rest()
     }
     // Slow answers are no loss.
-    let last = ContinuousClock.now + .seconds(1)
+    let last = ContinuousClock.now + .milliseconds(1500)
     while probes.contains(where: { $0?.isWaiting == true }), ContinuousClock.now < last { rest() }
     return update()
   }
 
   private func rest() {
-    let time = ContinuousClock().measure { cluster.rest(for: pingInterval) }
-    longestDelay = max(longestDelay, time - pingInterval)
+    cluster.rest(for: pingInterval)
+    let state = process.flatMap { SuspendedLockHolder.state(of: $0) }
+    // A signal has stopped the process, or it waits for a disk.
+    let isStalled = state == UInt8(ascii: "T") || state == UInt8(ascii: "D")
+    stall = isStalled ? stall + pingInterval : .zero
+    longestStall = max(longestStall, stall)
     for probe in probes { probe?.collect() }
   }
 
@@ -179,7 +182,7 @@ final class LinkWatcher {
     }
   }
 
-  /// Returns the pauses in the keys `stats.schedmiss.N.*`, and a long wait for an answer.
+  /// Returns the pauses in the keys `stats.schedmiss.N.*`, and one that the watch has seen.
   private func pauses() -> [LinkWatch.Pause] {
     let entries = try? cluster.daemon.entries(
       prefix: "stats.schedmiss.", in: .statistics, within: Self.answerLimit)
@@ -191,10 +194,8 @@ final class LinkWatcher {
     let noted = zip(values(".timestamp"), values(".delay")).map {
       LinkWatch.Pause(age: now - $0, seconds: $1)
     }
-    // If this process was late too, the whole machine is busy, and corosync may have run on time.
-    let isStalled = longestAnswer > .seconds(1) && longestAnswer > longestDelay * 10
-    guard isStalled, !noted.contains(where: { $0.age < 15 }) else { return noted }
-    return noted + [LinkWatch.Pause(age: 0, seconds: longestAnswer / .seconds(1))]
+    guard longestStall > .seconds(1), !noted.contains(where: { $0.age < 15 }) else { return noted }
+    return noted + [LinkWatch.Pause(age: 0, seconds: longestStall / .seconds(1))]
   }
 
   private func listener(of path: PathSample) -> ARPListener? {
@@ -208,8 +209,19 @@ final class LinkWatcher {
     return value?.unsigned.map { Int(clamping: $0) }
   }
 
-  private var answersAboutQuorum: Bool {
-    (try? quorum.quorumStatus(within: .seconds(5))) != nil
+  /// Returns true if the main thread of corosync wakes up within some seconds, as it does for each
+  /// token.
+  private func isAlive() -> Bool {
+    func wakeUps() -> [UInt8]? {
+      process.flatMap { try? FileContent.read("/proc/\($0)/status", limit: 1 << 16) }?
+        .split(separator: 0x0A).last { $0.starts(with: "voluntary_ctxt".utf8) }.map { Array($0) }
+    }
+    let first = wakeUps()
+    for _ in 0..<30 {
+      cluster.rest(for: .milliseconds(100))
+      if wakeUps() != first { return true }
+    }
+    return false
   }
 }
 
@@ -234,6 +246,7 @@ extension PathSample {
       Int(clamping: new[keyPath: count] - min(new[keyPath: count], old[keyPath: count]))
     }
     isConnected = new.link.isConnected
+    averageLatency = new.latency.map { Double($0) / 1000 }
     (pingsSent, pongsReceived) = (growth(\.pingsSent), growth(\.pongsReceived))
     pingsReceived = growth(\.pingsReceived)
     // On a slow path the last pong may still be on its way.

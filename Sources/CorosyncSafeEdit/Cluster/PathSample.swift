@@ -23,6 +23,9 @@ struct PathSample: Codable, Sendable, Hashable {
   /// The number of corosync's pings that got no answer while the link was connected.
   var pingsLost = 0
 
+  /// The average time until corosync's pings are answered, in milliseconds.
+  var averageLatency: Double?
+
   /// The results of this program's pings; nil if it can't send any.
   var echo: EchoResult?
 
@@ -46,6 +49,11 @@ extension PathSample {
   var works: Bool {
     isToldByDaemon ? isConnected && (pongsReceived > 0 || pingsSent < 2) : isAnswered
   }
+
+  /// The time for an answer in milliseconds; nil if it is not known.
+  ///
+  /// corosync's average covers half an hour and more, so it counts only if it is very high.
+  var latency: Double? { echo?.latency ?? averageLatency.flatMap { $0 > 50 ? $0 : nil } }
 
   /// True if the other machine answers packets that are not corosync's.
   var isAnswered: Bool { answersTCP || echo?.answered ?? 0 > 0 }

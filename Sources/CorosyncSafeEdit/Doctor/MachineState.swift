@@ -165,7 +165,7 @@ extension MachineState {
     state.watch = watch.value
     // corosync is asked last, because the members may have found each other meanwhile.
     if process != nil, !isStopped {
-      if state.watch?.isSynchronizing != true { state.report = .here() }
+      if state.watch?.isHeldUp != true { state.report = .here() }
       if state.report.cluster != nil { state.readQuorum(file) }
     }
     state.readLogs(since: LocalTime(seconds: LocalTime.now.seconds - request.logAge), file)

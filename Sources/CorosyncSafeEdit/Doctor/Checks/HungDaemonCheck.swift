@@ -26,7 +26,7 @@ enum HungDaemonCheck: MachineCheck {
     }
     if machine.report.cluster != nil { return [] }
     // The network is the reason then, or the pauses are, and a restart would not help.
-    if let watch = machine.state?.watch, watch.isSynchronizing || watch.hasAnswered { return nil }
+    if let watch = machine.state?.watch, watch.isHeldUp || watch.hasAnswered { return nil }
     return [
       Cause(
         kind: .corosyncSilent, message: "corosync gives no answer",

@@ -68,7 +68,7 @@ struct LinkFault {
   ) -> Nature? {
     let samples = pair.samples
     let trustsPings = ![pair.first, pair.second].contains(where: \.packetFilter.limitsPings)
-    let isSlow = samples.contains { $0.echo?.latency ?? 0 > picture.latencyLimit }
+    let isSlow = samples.contains { $0.latency ?? 0 > picture.latencyLimit }
     if isSlow, samples.contains(where: { $0.traffic >= busyTraffic }) { return .full }
     let scattered = samples.filter { trustsPings && $0.scatteredLoss != nil }
     if scattered.contains(where: { $0.echo?.gaps ?? 0 >= 5 }) { return .loss }

@@ -201,7 +201,7 @@ struct LinkFaultText {
   }
 
   private var latencyText: String {
-    let latency = samples.compactMap(\.echo?.latency).max() ?? 0
+    let latency = samples.compactMap(\.latency).max() ?? 0
     return "an answer takes \(millisecondsText(latency)) instead of at most "
       + millisecondsText(picture.latencyLimit)
   }

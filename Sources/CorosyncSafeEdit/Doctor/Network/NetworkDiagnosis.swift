@@ -157,7 +157,7 @@ struct NetworkDiagnosis {
         return Cause(
           kind: .membersDiffer,
           message:
-            "corosync on \(node.name) can't finish forming the cluster, and answers no program",
+            "corosync on \(node.name) waits for the other nodes, and answers no program",
           advice: "pings pass, so look for a filter or a limit for UDP or for big packets; "
             + "\"corosync-edit doctor --since 1h\" shows how it began")
       }

@@ -84,11 +84,8 @@ final class EchoProbe {
     }
   }
 
-  /// True if the last small ping has no answer yet, although earlier ones had.
-  var isWaiting: Bool {
-    pings.last { $0.size == Self.smallSize }?.roundTrip == nil
-      && pings.contains { $0.roundTrip != nil }
-  }
+  /// True if the last small ping has no answer yet.
+  var isWaiting: Bool { pings.last { $0.size == Self.smallSize }?.roundTrip == nil }
 
   /// The results so far.
   var result: EchoResult {
