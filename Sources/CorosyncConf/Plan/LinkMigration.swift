@@ -3,6 +3,9 @@
 /// A link whose addresses, port or transport change is removed and added again. Meanwhile another
 /// link must carry the cluster's traffic: a link that stays, one that is removed only at the end, a
 /// new one, or else a temporary spare link.
+///
+/// A link with old addresses exists until the last step. A node can undo that step by itself, but
+/// earlier steps only together with the others, so the nodes need this link if the new network fails.
 struct LinkMigration {
   private let old: Configuration
   private let new: Configuration
@@ -22,10 +25,11 @@ struct LinkMigration {
   /// The link that exists only during the change; nil if another link carries the traffic.
   private let spare: LinkNumber?
 
-  /// A temporary link with old addresses, which the last step removes; nil if none is needed.
+  /// A temporary link with old addresses, which the last step removes; nil if none is needed or
+  /// no number is free.
   private var fallback: (link: LinkNumber, addresses: [NodeID: String])?
 
-  init(_ subject: HazardSubject, keepsOldNetwork: Bool) throws(MigrationError) {
+  init(_ subject: HazardSubject) throws(MigrationError) {
     let (old, new) = (subject.old, subject.new)
     guard old.totem.transport == .knet, new.totem.transport == .knet else { throw .notKnet }
     self.old = old
@@ -39,12 +43,12 @@ struct LinkMigration {
     coming = after.subtracting(before).sorted()
     let hasCarrier = common.count > replaced.count || !leaving.isEmpty || !coming.isEmpty
     spare = hasCarrier ? nil : try Self.spareLink(old, new)
-    guard keepsOldNetwork, replaced.count == before.count else { return }
+    guard replaced.count == before.count else { return }
     let dead = Set((subject.cluster?.links ?? []).filter { !$0.isConnected }.map(\.number))
     guard let source = replaced.first(where: { !dead.contains($0) }) else { return }
     let former = addresses(of: source, in: old)
     if former == addresses(of: source, in: new) { return }
-    fallback = (try Self.spareLink(old, new, besides: spare), former)
+    fallback = (try? Self.spareLink(old, new, besides: spare)).map { ($0, former) }
   }
 
   private static func spareLink(

@@ -33,16 +33,6 @@ public struct Migration: Sendable, Hashable {
   /// the subject knows them. Throws ``MigrationError`` if the change is impossible without stopping
   /// corosync.
   public init(_ subject: HazardSubject, rules: HazardRuleSet = .standard) throws(MigrationError) {
-    try self.init(subject, rules: rules, keepsOldNetwork: false)
-  }
-
-  /// Finds the steps; with `keepsOldNetwork` a link with old addresses exists until the last step.
-  ///
-  /// A node can undo the last step by itself, but earlier steps only together with the other nodes.
-  /// So nodes that lose the new network need the link with old addresses to find each other again.
-  package init(
-    _ subject: HazardSubject, rules: HazardRuleSet, keepsOldNetwork: Bool
-  ) throws(MigrationError) {
     let hazards = rules.hazards(of: subject)
     let isRefused = { (hazard: Hazard) in
       hazard.kind == .refusedByReload && !hazard.isRemovedBySteps
@@ -50,7 +40,7 @@ public struct Migration: Sendable, Hashable {
     if let hazard = hazards.first(where: isRefused) { throw .notInSteps(hazard) }
     var changes = [Step(title: "put the new content in place", bytes: subject.new.document.bytes)]
     if hazards.contains(where: \.isRemovedBySteps) {
-      changes = try LinkMigration(subject, keepsOldNetwork: keepsOldNetwork).steps()
+      changes = try LinkMigration(subject).steps()
       try Self.check(changes, of: subject, rules)
     }
     var (steps, before) = ([Step](), subject.old)

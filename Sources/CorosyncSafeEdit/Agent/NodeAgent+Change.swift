@@ -21,17 +21,17 @@ extension NodeAgent {
       wayBackVersion: wayBack.versionText, user: staging.user, login: staging.login,
       members: staging.members
     ).inJob(staging.job)
-    let lock = try live.store.lock(waiting: editor.options.lockLimit)
+    let lock = try store.lock(waiting: editor.options.lockLimit)
     defer { lock.release() }
     if let open = try editor.openEntries().first { throw SafeEditError.busy(open) }
     try keep(staging.series, under: lock)
-    let held = try live.store.stage(
+    let held = try store.stage(
       new.document.bytes, wayBack: wayBack.document.bytes, over: snapshot, as: change, id: id,
       under: lock, allowingHardLinks: staging.forced.contains("hard-links"))
     // The deadline is in the past until the user is asked, so the guards undo a change that the
     // user has not seen.
     if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
-    let watcher = live.machine.startGuard(of: id, state: live.store.journal.directory.path)
+    let watcher = live.machine.startGuard(of: id, state: store.journal.directory.path)
     let loader = ContentLoader(
       context: editor.context, mode: ChangeMode(sent: staging.forced), cluster: cluster)
     staged = Staged(
@@ -60,9 +60,9 @@ extension NodeAgent {
 
   func place(_ content: RecordedContent) throws -> [String] {
     let staged = try change()
-    let lock = try live.store.lock(waiting: staged.loader.options.lockLimit)
+    let lock = try store.lock(waiting: staged.loader.options.lockLimit)
     defer { lock.release() }
-    return try live.store.place(content, of: staged.held, under: lock).map(\.description)
+    return try store.place(content, of: staged.held, under: lock).map(\.description)
   }
 
   /// Restores the exact old content; throws if this node's daemon has loaded the new one.
@@ -79,7 +79,7 @@ extension NodeAgent {
   }
 
   func verify(_ staged: Staged) throws -> NodeLoadResult {
-    let isBack = try live.store.liveContent(of: staged.held.entry).content == .wayBack
+    let isBack = try store.liveContent(of: staged.held.entry).content == .wayBack
     let (content, former) = isBack ? (staged.wayBack, staged.new) : (staged.new, staged.old)
     let start = clock.uptime()
     // The log is first read after 5 s, when the daemon has logged its errors, and then every 3 s.
@@ -130,7 +130,7 @@ extension NodeAgent {
 
   func stand(_ staged: Staged) throws {
     let version = staged.new.configVersion
-    guard try live.store.liveContent(of: staged.held.entry).content == .new,
+    guard try store.liveContent(of: staged.held.entry).content == .new,
       try cluster.state(within: Daemon.askLimit).loadedVersion == version
     else {
       throw NodeRefusal("it does not run the new content")
@@ -139,7 +139,7 @@ extension NodeAgent {
   }
 
   func close(_ staged: Staged) throws {
-    switch try live.store.liveContent(of: staged.held.entry).content {
+    switch try store.liveContent(of: staged.held.entry).content {
     case .new: try staged.held.advance(to: .verified)
     case .wayBack: try staged.held.advance(to: .rolledBack)
     case .old:
@@ -147,10 +147,10 @@ extension NodeAgent {
     case nil: try staged.held.advance(to: .abandoned, note: "someone else changed the file")
     }
     // Removes the oldest changes; failures don't matter.
-    if let lock = try? live.store.lock(waiting: .seconds(1)) {
+    if let lock = try? store.lock(waiting: .seconds(1)) {
       defer { lock.release() }
       let length = staged.loader.options.historyLength
-      _ = try? live.store.journal.prune(keeping: length, under: lock)
+      _ = try? store.journal.prune(keeping: length, under: lock)
     }
     staged.watcher.dismiss()
     staged.held.release()
@@ -162,7 +162,7 @@ extension NodeAgent {
   ///
   /// Throws if the guard does not follow the decision.
   func pass(_ decision: UserDecision, _ id: String) throws {
-    let journal = live.store.journal
+    let journal = store.journal
     guard let id = EntryID(id), let entry = try? journal.entry(id) else {
       throw NodeRefusal("it has no change \(id)")
     }
@@ -191,12 +191,13 @@ extension NodeAgent {
     // If all nodes were known to keep the change, a member that has the rollback's `config_version`
     // got it from an edit by hand.
     guard entry.stage != .verified || entry.note == ChangeGuard.closedAlone else { return false }
-    let journal = live.store.journal
+    let journal = store.journal
     let state = try cluster.state(within: Daemon.askLimit)
-    guard let content = try live.store.liveContent(of: entry).content, content != .wayBack,
-      GuardRule(entry, file: content, state).isGivenUp
-    else { return false }
-    let lock = try live.store.lock(waiting: .seconds(5))
+    guard let content = try store.liveContent(of: entry).content else { return false }
+    let rule = GuardRule(entry, file: content, state)
+    // pmxcfs can bring the rollback content to a node without a reload.
+    guard rule.isGivenUp, content != .wayBack || rule.own != .wayBack else { return false }
+    let lock = try store.lock(waiting: .seconds(5))
     defer { lock.release() }
     // After a later change, the same `config_version` can mean another content.
     guard try journal.list().entries.first(where: { $0.file == entry.file })?.id == entry.id,

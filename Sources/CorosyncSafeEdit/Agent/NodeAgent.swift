@@ -33,7 +33,15 @@ package final class NodeAgent {
   /// Returns the solution for an error message of corosync; nil if the message is unknown.
   package typealias MessageAdvice = @Sendable (_ message: String) -> String?
 
+  /// The time without quorum and without a request after which the guard takes over.
+  ///
+  /// It leaves the guard enough time to go back before a watchdog of 60 seconds resets the machine.
+  private static let patienceWithoutQuorum = Duration.seconds(12)
+
   let live: StoreAndDaemon
+
+  /// The file that this node's daemon reads; on Proxmox VE its own copy.
+  let store: ConfigurationStore
   let cluster: any ClusterRuntime
   let channel: NodeChannel
   var clock: any StoreClock { live.store.clock }
@@ -69,14 +77,16 @@ package final class NodeAgent {
       throw NodeRefusal(live.reasonForNoCluster ?? "no cluster")
     }
     let node = try cluster.state(within: Daemon.askLimit).localNode
+    let agent = try NodeAgent(live, cluster, channel, advice)
     try channel.send(NodeGreeting(version: NodeProtocol.version, node: node.rawValue, problem: nil))
-    NodeAgent(live, cluster, channel, advice).serve()
+    agent.serve()
   }
 
   private init(
     _ live: StoreAndDaemon, _ cluster: any ClusterRuntime, _ channel: NodeChannel,
     _ advice: @escaping MessageAdvice
-  ) {
+  ) throws {
+    store = try live.store.ownCopy()
     (self.live, self.cluster, self.channel, self.advice) = (live, cluster, channel, advice)
   }
 
@@ -115,6 +125,7 @@ package final class NodeAgent {
   private func next() -> NodeRequest? {
     let limit = (staged?.loader.options.proofLimit ?? .seconds(3600)) + .seconds(15)
     let deadline = clock.uptime() + limit
+    var lastQuorum = clock.uptime()
     while clock.uptime() < deadline {
       do {
         if try channel.hasInput(within: .seconds(staged == nil ? 60 : 1)) {
@@ -123,13 +134,16 @@ package final class NodeAgent {
       } catch {
         return nil
       }
+      guard let staged, let state = try? cluster.state(within: .seconds(2)) else { continue }
       // A machine that loses power does not close its connections, and may be back before the time
       // limit is over. So check if the node that started the change has left or rejoined.
-      if let staged, let state = try? cluster.state(within: .seconds(2)),
-        state.joining(of: staged.starter) != staged.before.joining(of: staged.starter)
-      {
+      guard state.joining(of: staged.starter) == staged.before.joining(of: staged.starter) else {
         return nil
       }
+      if state.quorum?.isQuorate != false || staged.before.quorum?.isQuorate == false {
+        lastQuorum = clock.uptime()
+      }
+      if clock.uptime() - lastQuorum >= Self.patienceWithoutQuorum { return nil }
     }
     return nil
   }
@@ -138,7 +152,7 @@ package final class NodeAgent {
     switch task {
     case .look: return .view(try look())
     case .sendKey:
-      guard let path = Configuration(Document(try live.store.read().bytes)).keyPath else {
+      guard let path = Configuration(Document(try store.read().bytes)).keyPath else {
         throw NodeRefusal("its configuration uses no key file")
       }
       return .key(Data(try FileContent.read(path)))
@@ -204,12 +218,12 @@ extension NodeAgent {
       try ChangeRecovery(context: editor.context, mode: editor.mode)
         .finishOpenChanges()
     }
-    let snapshot = try live.store.read()
+    let snapshot = try store.read()
     self.snapshot = snapshot
     let entries = try live.store.journal.list().entries
     // The rollback content of a verified change was never written, so its `config_version` is still
     // free.
-    let versions = entries.filter { $0.file == live.store.file.realPath && $0.stage != .verified }
+    let versions = entries.filter { live.store.isAbout($0) && $0.stage != .verified }
       .compactMap { $0.change.wayBackVersion.flatMap { UInt64($0) } }
     return NodeFileState(
       file: Data(snapshot.bytes), addresses: live.machine.addresses.map { "\($0)" },
@@ -237,10 +251,12 @@ extension NodeAgent {
     let action = content.map { GuardRule(entry, file: $0, state).action }
     // A node that has recorded the change as final waits for no decision.
     let seconds = entry.stage == .stands ? nil : entry.secondsForWord(at: clock.now())
+    let update = SharedFileUpdate(context: editor([], proof: Daemon.askLimit).context)
+    let isShared = content.map { !update.isDue(for: $0, of: entry) } ?? false
     return NodeOpenChange(
       entry: entry.id.description, secondsForWord: seconds,
       isGuarded: entry.process.command == ChangeGuard.command, isNew: content == .new,
-      isAtRest: action == .stand || action == .end, process: entry.process.id)
+      isAtRest: isShared && (action == .stand || action == .end), process: entry.process.id)
   }
 
   /// Returns the objections of this machine, its links and its daemon to a content.

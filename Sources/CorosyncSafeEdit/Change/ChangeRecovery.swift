@@ -35,6 +35,7 @@ struct ChangeRecovery: EditPart {
       }
       // All nodes complete this change together once they are connected.
       if entry.isOfAllNodes, options.reach != nil, (try clusterState()?.joined.count ?? 0) > 1 {
+        try OpenChangeWait(context: context).awaitSharedFile()
         continue
       }
       try rethrowing(wait(for: entry))

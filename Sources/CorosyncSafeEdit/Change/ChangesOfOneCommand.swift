@@ -17,7 +17,7 @@ package struct ChangesOfOneCommand {
   {
     var changes: [ChangesOfOneCommand] = []
     for entry in try store.journal.list().entries.reversed()
-    where entry.file == store.file.realPath && entry.change.undoes == nil {
+    where store.isAbout(entry) && entry.change.undoes == nil {
       if changes.last?.isContinued(by: entry, in: store.journal) == true {
         changes[changes.count - 1].rest.append(entry)
       } else {

@@ -66,9 +66,10 @@ extension EditPart {
     return Configuration(RunningDocument(map, release: options.release, besides: file).document)
   }
 
-  /// True if changes are made on all members, each of which has its own file.
+  /// True if changes are made on all members, each of which has its own file or its own copy.
   func changesAllNodes(_ state: ClusterState?) -> Bool {
-    options.reach != nil && cluster != nil && !store.backend.distributes
+    options.reach != nil && cluster != nil
+      && (!store.backend.distributes || options.changesOwnCopies)
       && (state?.joined.count ?? 0) > 1
   }
 
@@ -89,7 +90,7 @@ extension EditPart {
 extension ConfigurationStore {
   /// Returns the unfinished changes of the file, newest first.
   func openEntries() throws(StoreError) -> [JournalEntry] {
-    try journal.list().openEntries.filter { $0.file == file.realPath }
+    try journal.list().openEntries.filter(isAbout)
   }
 }
 

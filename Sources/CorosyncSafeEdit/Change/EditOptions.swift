@@ -47,8 +47,8 @@ public struct EditOptions: Sendable {
   /// none of them.
   public var host: HostReader?
 
-  /// The way to reach the other nodes if each has its own file; nil to change only this node's
-  /// file.
+  /// The way to reach the other nodes; nil to change only this node's file, or on Proxmox VE only
+  /// the shared one.
   ///
   /// Each node then runs `corosync-edit`, which must be installed on this one.
   /// ``SafeEditor/live(path:command:options:observer:)`` sets this unless ``leavesOthers`` is true.
@@ -56,6 +56,9 @@ public struct EditOptions: Sendable {
 
   /// The reader of the copies that other nodes have of a shared file.
   package var copyReader = ProxmoxCopyReader.ssh
+
+  /// True if changes on Proxmox VE are made in the nodes' own copies first: see ``ProxmoxRoute``.
+  package var changesOwnCopies = true
 
   /// The log for changes of a shared file.
   package var clusterLog = ProxmoxLog.perl
@@ -89,6 +92,7 @@ public struct EditOptions: Sendable {
   init(reachingFrom machine: any Machine) {
     reach = NodeReach()
     reach?.machine = machine
+    (copyReader, clusterLog) = (machine.copyReader, machine.clusterLog)
   }
 
   /// The names that ``forced`` accepts.

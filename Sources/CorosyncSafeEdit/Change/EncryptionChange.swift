@@ -62,7 +62,7 @@ struct EncryptionChange: EditPart {
   ) -> (command: String, before: Configuration)? {
     guard live.hasShortTimers else { return nil }
     let journal = store.journal
-    for entry in (try? journal.list().entries) ?? [] where entry.file == store.file.realPath {
+    for entry in (try? journal.list().entries) ?? [] where store.isAbout(entry) {
       guard let old = (try? journal.oldBytes(of: entry.id)).map(configuration),
         let new = (try? journal.newBytes(of: entry.id)).map(configuration)
       else { return nil }

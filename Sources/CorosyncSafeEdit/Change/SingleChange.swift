@@ -14,19 +14,24 @@ struct SingleChange: EditPart {
 
   /// Makes a single change or a step of a series.
   func run(_ request: EditRequest, isConfirmed: Bool = true) throws(SafeEditError) -> EditOutcome {
-    let (newer, warnings) = try OtherMachineCheck(context: context).newerCopies()
+    guard store.backend.distributes else { return try runSteps(request, isConfirmed: isConfirmed) }
+    let (context, caveats) = try ProxmoxRoute(context: context, mode: mode).choose()
+    let needsCopies = !context.options.changesOwnCopies || options.isDryRun
+    let (newer, warnings) =
+      needsCopies ? try OtherMachineCheck(context: context).newerCopies() : ([], [])
     var mode = mode
     mode.highestCopyVersion = newer.map(\.version).max() ?? 0
     let outcome = try SingleChange(context: context, mode: mode)
-      .runSteps(request, isConfirmed: isConfirmed)
+      .runSteps(request, isConfirmed: isConfirmed, caveats: caveats)
     // The change replaces these copies, too. A copy that equals the shared file is not saved,
     // because it only came from another change.
     let replaced = newer.filter { outcome.entry != nil && $0.copy != outcome.edit.snapshot.bytes }
-    return outcome.adding(replaced.compactMap(ProxmoxCopies(context: context).keep) + warnings)
+    return outcome.adding(
+      replaced.compactMap(ProxmoxCopies(context: context).keep) + warnings + outcome.edit.caveats)
   }
 
   private func runSteps(
-    _ request: EditRequest, isConfirmed: Bool
+    _ request: EditRequest, isConfirmed: Bool, caveats: [String] = []
   ) throws(SafeEditError) -> EditOutcome {
     let votes = VoteChangeSeries(context: context, mode: mode)
     var confirmedNodes: [String]?
@@ -49,7 +54,8 @@ struct SingleChange: EditPart {
       let files = try files(for: draft, request, isRepeated: attempt > 1)
       let (compared, isNeeded) = try files.compare(with: draft)
       guard isNeeded else { return EditOutcome(.unchanged, compared, state: compared.state) }
-      let edit = votes.planning(compared, request)
+      var edit = votes.planning(compared, request)
+      edit.caveats = caveats
 
       // 3. Check the change on the other nodes.
       warnings += try files.check(edit)
@@ -81,7 +87,9 @@ struct SingleChange: EditPart {
       }
 
       // 7. Keep the change, or restore the old content.
-      return (reasons.isEmpty ? change.keep() : change.rollBack(for: reasons)).adding(warnings)
+      let outcome = reasons.isEmpty ? change.keep() : change.rollBack(for: reasons)
+      if store.backend.distributes { options.clusterLog.add(outcome, of: request) }
+      return outcome.adding(warnings)
     }
     throw .outrun(tries: Self.tries)
   }
@@ -101,7 +109,7 @@ struct SingleChange: EditPart {
   }
 
   static let cannotWait = EditError.refused(
-    "a change can wait for confirmation only if several nodes each have their own file",
+    "a change can wait for confirmation only if it is made on several nodes, with ssh",
     instead:
       "make it without --confirm-within; if it moves the network that you are connected over, log in "
       + "over another one first")

@@ -113,7 +113,8 @@ extension SafeEditor {
     let live = try StoreAndDaemon(path: path, command: command)
     var options = options
     options.lacksProgram = access(OwnExecutable.path.string, X_OK) != 0
-    // A shared file reaches all nodes without the program, which only adds checks of these nodes.
+    // A shared file reaches all nodes without the program, but then they have no guards.
+    options.changesOwnCopies = !options.lacksProgram
     let needsNoProgram = options.lacksProgram && live.store.backend.distributes
     if options.reach == nil, !options.leavesOthers, !NodeReach.isSwitchedOff, !needsNoProgram {
       options.reach = NodeReach()

@@ -207,7 +207,7 @@ extension SafeEditor {
       search(Configuration(RunningDocument(map, release: options.release).document))
     }
     for entry in (try? store.journal.list().entries) ?? []
-    where entry.file == store.file.realPath && !missing.isEmpty {
+    where store.isAbout(entry) && !missing.isEmpty {
       if let bytes = try? store.journal.oldBytes(of: entry.id) { search(configuration(bytes)) }
     }
     return names

@@ -101,7 +101,7 @@ extension JoinCluster {
   ) throws(StepFailure) -> Node {
     let store = try context.editor().store
     let entries = ((try? store.journal.list().entries) ?? [])
-      .filter { $0.file == store.file.realPath }.prefix {
+      .filter { store.isAbout($0) }.prefix {
         $0.change.command == context.runner.command
       }
     let former = entries.compactMap { try? store.journal.oldBytes(of: $0.id) }

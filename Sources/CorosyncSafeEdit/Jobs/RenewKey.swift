@@ -5,8 +5,7 @@ import FoundationEssentials
 extension ClusterJob {
   /// Gives all nodes a new key while the cluster runs, and switches encryption on if it is off.
   ///
-  /// No member leaves the cluster. A node that is away gets the key if ssh reaches it. On Proxmox
-  /// VE, ``EditOptions/forced`` must contain `crypto-changed`.
+  /// No member leaves the cluster. A node that is away gets the key if ssh reaches it.
   public static var renewKey: ClusterJob { ClusterJob(subject: RenewKey.name, plan: RenewKey.plan) }
 
   /// Returns a new key of random bytes from the system.
@@ -23,9 +22,6 @@ struct RenewKey: Job {
 
   /// The length of a key in bytes, as corosync-keygen(8) makes it.
   static let size = 256
-
-  /// The name for `--force` with which users of Proxmox VE accept that a slow node can be cut off.
-  private static let consent = "crypto-changed"
 
   /// The temporary path of the new key, and its final one.
   let path: String
@@ -125,13 +121,6 @@ extension RenewKey {
         .refused(
           "the cluster is not quorate, and other nodes may use another key",
           instead: "find out why: \(here: "corosync-edit doctor")"))
-    }
-    if editor.store.backend.distributes, !forced.contains(consent), !live.namesNewKeyFile {
-      throw .edit(
-        .refused(
-          "on Proxmox VE a node that gets the file late is cut off while the key changes",
-          instead: "when all nodes are members and answer quickly: "
-            + "\(here: "corosync-edit key renew --force \(consent)")"))
     }
     guard live.totem.transport == .knet else {
       throw .edit(

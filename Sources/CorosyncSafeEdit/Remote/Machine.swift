@@ -16,6 +16,13 @@ protocol Machine: Sendable {
   /// Returns the ssh options with which this machine knows the host key of a node.
   func hostKeys(of node: String) -> [String]
 
+  /// Returns the address at which Proxmox VE manages a node; nil if it knows none.
+  func managementAddress(of node: String) -> String?
+
+  /// The reader of the copies that other nodes of Proxmox VE have.
+  var copyReader: ProxmoxCopyReader { get }
+  var clusterLog: ProxmoxLog { get }
+
   /// The folder of the ssh logins that the user has made on the terminal; nil if there is none.
   var loginFolder: FilePath? { get }
 
@@ -57,6 +64,11 @@ struct ThisMachine: Machine {
   var loginFolder: FilePath? { TerminalLogin.folder }
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
+
+  func managementAddress(of node: String) -> String? { ProxmoxMembers.here()?.address(of: node) }
+
+  var copyReader: ProxmoxCopyReader { .ssh }
+  var clusterLog: ProxmoxLog { .perl }
 
   func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
     -> PipedProcess

@@ -4,7 +4,7 @@ import CorosyncStore
 import Synchronization
 import SystemPackage
 
-/// The way to reach the other nodes of a cluster, each of which has its own file.
+/// The way to reach the other nodes of a cluster.
 public struct NodeReach: Sendable {
   /// The number of machines to which connections are opened at the same time.
   static let atOnce = 16
@@ -77,14 +77,21 @@ public struct NodeReach: Sendable {
 
   /// Returns the ssh targets of a machine: those that the user gave, else its name and its
   /// addresses.
+  ///
+  /// The management address of Proxmox VE often works when corosync's networks don't. It comes
+  /// first if the node's host key is known for any address.
   func destination(
     label: String, id: NodeID?, name: String?, addresses: [String]
   ) -> NodeDestination {
     let given = [name, id.map { "\($0)" }].compactMap { $0 }.compactMap { targets[$0] }
+    let options = name.map { machine.hostKeys(of: $0) } ?? []
+    let management = name.flatMap(machine.managementAddress).map { [$0] } ?? []
+    let first = SSHTarget.all(name: nil, addresses: options.isEmpty ? [] : management)
+    let rest = SSHTarget.all(name: name, addresses: management + addresses)
     return NodeDestination(
       label: label, id: id,
-      targets: given.isEmpty ? SSHTarget.all(name: name, addresses: addresses) : given,
-      options: name.map { machine.hostKeys(of: $0) } ?? [])
+      targets: given.isEmpty ? first + rest.filter { !first.contains($0) } : given, options: options
+    )
   }
 
   /// Returns the reports of machines, whatever cluster they are in.

@@ -95,6 +95,23 @@ public struct ConfigurationStore: Sendable {
     return store
   }
 
+  /// Returns the store of the file that this node's daemon reads; on Proxmox VE that is its own copy.
+  ///
+  /// This store needs no quorum, and does not touch pmxcfs.
+  package func ownCopy() throws(StoreError) -> ConfigurationStore {
+    guard let path = backend.pmxcfs?.nodeCopy else { return forNextStart }
+    var store = try ConfigurationStore(
+      path: path, state: journal.directory, process: journal.process, backend: .directory,
+      clock: clock)
+    store.sharedFile = file.realPath
+    return store
+  }
+
+  /// True if an entry records a change of this file, or of this node's own copy of it.
+  package func isAbout(_ entry: JournalEntry) -> Bool {
+    entry.file == file.realPath || entry.file == backend.pmxcfs?.nodeCopy
+  }
+
   /// The content of the other copy on Proxmox VE; nil if there is none.
   ///
   /// For the shared file this is the node's copy, and for the node's copy the shared file.

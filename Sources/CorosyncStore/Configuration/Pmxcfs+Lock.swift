@@ -16,12 +16,11 @@ extension Pmxcfs {
 
   /// Takes the lock that excludes other nodes; removing ``lockDirectory`` gives it back.
   ///
-  /// Waits at most `limit` for a busy file system, and at least ``lockLifetime`` for another
-  /// holder. If this takes long, `whenLocked` is called once with the holder, or with nil if it is
-  /// unknown.
+  /// Waits at most `limit`; if `isPatient` is true, at least ``lockLifetime`` for another holder.
+  /// If this takes long, `whenLocked` is called once with the holder, or with nil if it is unknown.
   func takeLock(
     for process: ProcessFacts, in fileSystem: any FileSystem, clock: any StoreClock,
-    waiting limit: Duration, whenLocked: (ProcessFacts?) -> Void
+    waiting limit: Duration, isPatient: Bool = true, whenLocked: (ProcessFacts?) -> Void
   ) throws(StoreError) {
     let start = clock.uptime()
     var isTold = false
@@ -35,7 +34,7 @@ extension Pmxcfs {
         switch error.errno {
         case .fileExists:
           let holder = holder(in: fileSystem)
-          guard waited < max(limit, Self.lockLifetime) else {
+          guard waited < max(limit, isPatient ? Self.lockLifetime : .zero) else {
             throw .clusterLocked(lockDirectory, waited: waited, by: holder)
           }
           if let holder, isLeftBehind(holder, by: process, in: fileSystem) {
@@ -112,6 +111,11 @@ extension Pmxcfs {
     text.append("taken", String(try lockTime(in: fileSystem)).utf8)
     try makeIfMissing(sharedRecords, in: fileSystem)
     try fileSystem.writeFile(holderFile, text.bytes, for: .rewriting)
+  }
+
+  /// True if a program has the lock now.
+  func hasLock(_ process: ProcessFacts, in fileSystem: any FileSystem) -> Bool {
+    holder(in: fileSystem).map { $0.id == process.id && $0.node == process.node } ?? false
   }
 
   /// The program that has the lock; nil if it is unknown or a program of Proxmox.

@@ -50,7 +50,10 @@ public struct Journal: Sendable {
     try content(.new, of: try entry(id))
   }
 
-  func content(_ content: RecordedContent, of entry: JournalEntry) throws(StoreError) -> [UInt8] {
+  /// A recorded content of an entry; throws like ``oldBytes(of:)``.
+  package func content(_ content: RecordedContent, of entry: JournalEntry) throws(StoreError)
+    -> [UInt8]
+  {
     try folder.content(
       content.rawValue, of: entry.id, limit: ConfigurationFile.sizeLimit,
       checksum: entry.checksums[content])

@@ -44,6 +44,7 @@ struct ChangeReporter: EditObserver {
 
   private func notes(before edit: PreparedEdit) -> [String] {
     (edit.state == nil ? [] : Workloads.here().note) + beforehand
+      + edit.caveats.map { "warning: \($0)" }
   }
 
   /// Asks the user; no answer counts as no.

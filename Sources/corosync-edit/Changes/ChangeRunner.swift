@@ -28,6 +28,9 @@ struct ChangeRunner {
   /// True if nodes may have different files before the change.
   var unifiesFiles = false
 
+  /// The link that the change moves, with its new addresses; nil for other changes.
+  var movedLink: (link: LinkNumber, addresses: LinkAddresses)?
+
   /// The signals that can interrupt the change; nil if none are handled yet.
   ///
   /// The handling of signals can be set up only once in a process.
@@ -113,6 +116,9 @@ struct ChangeRunner {
     _ request: EditRequest, _ source: String, inSteps: Bool, _ signals: StopSignals,
     report: (any Encodable) throws -> Void
   ) throws {
+    if let outcome = try followMovedNetwork(for: request, signals) {
+      return try finish(outcome, source, report)
+    }
     let editor = editor(stoppedBy: signals)
     let isInSteps =
       (inSteps || options.inSteps) && editor.cluster != nil && options.output == nil
@@ -127,6 +133,27 @@ struct ChangeRunner {
     let outcome = try explainingErrors(source) { () throws(SafeEditError) in try editor.run(request)
     }
     if outcome.result == .dryRun { console.note(beforehand) }
+    try finish(outcome, source, report)
+  }
+
+  /// Repairs the cluster if its machines have lost the old addresses of ``movedLink``; else returns nil.
+  private func followMovedNetwork(
+    for request: EditRequest, _ signals: StopSignals
+  ) throws -> EditOutcome? {
+    guard let (link, addresses) = movedLink, options.output == nil else { return nil }
+    // The notes are about a move in steps.
+    var runner = self
+    runner.beforehand = []
+    return try explainingErrors(workspace.path) { () throws(SafeEditError) in
+      try runner.editor(stoppedBy: signals).followMovedNetwork(
+        of: link, to: addresses, for: request)
+    }
+  }
+
+  /// Prints the outcome; throws the exit code unless the change succeeded.
+  private func finish(
+    _ outcome: EditOutcome, _ source: String, _ report: (any Encodable) throws -> Void
+  ) throws {
     if let path = options.output {
       try NewFileWriter.write(
         outcome.edit.bytes, to: path, console, note: "; the live file is as it was",
@@ -172,7 +199,8 @@ struct ChangeRunner {
     if isDryRun { console.output(text.difference + text.plan) }
     console.output(ending.memberLines)
     console.note(isDryRun ? text.warnings : text.warningsOnFile)
-    console.note(outcome.warnings.map { "warning: \($0)" })
+    let shown = isDryRun ? [] : outcome.edit.caveats
+    console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })
     console.output(ending.summary)
     if !options.restart { console.note(ending.restartAdvice) }
     if options.nodes.reach(for: console) != nil {

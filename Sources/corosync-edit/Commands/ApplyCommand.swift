@@ -164,7 +164,7 @@ struct ApplyCommand: ChangingCommand {
   ) -> EntryID? {
     let journal = workspace.store.journal
     let changes = (try? journal.list().entries) ?? []
-    let own = changes.filter { $0.file == workspace.store.file.realPath }
+    let own = changes.filter { workspace.store.isAbout($0) }
     if let base { return own.first { (try? journal.oldBytes(of: $0.id)) == base }?.id }
     let document = Document(candidate, release: workspace.release)
     guard let version = Configuration(document).totem.configVersion?.value else { return nil }

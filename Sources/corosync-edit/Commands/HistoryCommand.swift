@@ -22,7 +22,7 @@ struct HistoryCommand: ResultCommand {
 
   private func list(_ workspace: Workspace) throws {
     let listing = try workspace.store.journal.list()
-    let entries = listing.entries.filter { $0.file == workspace.store.file.realPath }
+    let entries = listing.entries.filter { workspace.store.isAbout($0) }
     for damaged in listing.damaged { console.complain("warning: \(damaged.error)") }
     try output.print(
       entries.map { JSONObject($0) },

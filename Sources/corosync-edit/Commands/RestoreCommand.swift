@@ -53,7 +53,7 @@ struct RestoreCommand: ChangingCommand {
 
   private func refuseImpossible(_ change: ChangesOfOneCommand, _ workspace: Workspace) throws {
     let (id, file) = (change.first.id, change.first.file)
-    guard file == workspace.store.file.realPath else {
+    guard workspace.store.isAbout(change.first) else {
       throw Failure(.refused, "change \(id) belongs to \"\(file)\", not to this file")
     }
     if change.lacksFirstStep {
@@ -105,7 +105,7 @@ struct LaterChanges {
   {
     id = change.first.id
     let journal = workspace.store.journal
-    // Each node of Proxmox VE has only its own records.
+    // On Proxmox VE a change without ssh is on record only where it was made.
     let unrecorded =
       workspace.store.backend.distributes
       ? "made on another node, or without this program" : "made without this program"

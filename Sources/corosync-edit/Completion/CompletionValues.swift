@@ -96,7 +96,7 @@ extension CompletionValues {
     let entries = try? Self.read {
       let state = state.map { FilePath($0) }
       let store = try StoreAndDaemon(path: file, state: state, command: "").store
-      return try store.journal.list().entries.filter { $0.file == store.file.realPath }
+      return try store.journal.list().entries.filter { store.isAbout($0) }
     }
     return (entries ?? []).map {
       CompletionChoice(text: "\($0.id)", summary: $0.change.command)

@@ -4,7 +4,8 @@ import FoundationEssentials
 
 /// A change that every node has recorded, and was told to write.
 ///
-/// In the end all nodes run the new file, or all run the old one.
+/// In the end all nodes run the new file, or all run the old one. On Proxmox VE this program has
+/// the lock of the shared file until it has given that the same content.
 struct ChangeOfAllNodes: WrittenChange, EditPart {
   /// The time limit for requests that don't wait for the cluster.
   static let stepLimit = Duration.seconds(20)
@@ -39,10 +40,28 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
   mutating func loadAndVerify() -> [String] {
     if let reason = observer.interruption { return [reason] }
     mayBeLoaded = true
-    return loadAndVerify(version, isStoppable: true).map(\.description)
+    let reasons = loadAndVerify(version, isStoppable: true).map(\.description)
+    return reasons.isEmpty ? share(.new).map { [$0] } ?? [] : reasons
+  }
+
+  /// Writes a content that the nodes run to the shared file, if there is one; returns the failure.
+  private func share(_ content: RecordedContent) -> String? {
+    guard store.backend.distributes else { return nil }
+    do throws(StoreError) {
+      let entry = try store.journal.entry(id)
+      return try SharedFileUpdate(context: context).write(content, of: entry, waiting: .seconds(5))
+        ? nil : "someone else has changed the shared file"
+    } catch {
+      return "the shared file could not be written: \(error)"
+    }
+  }
+
+  private func unlockSharedFile() {
+    if store.backend.distributes { try? SharedFile(of: store)?.unlock() }
   }
 
   mutating func keep() -> EditOutcome {
+    unlockSharedFile()
     if let seconds = confirmWithin {
       let reasons = failures(of: .awaitWord(seconds: seconds))
       return reasons.isEmpty
@@ -107,6 +126,7 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
       if reasons.isEmpty { break }
     }
     guard result.reasons.isEmpty else { return result }
+    if !isStoppable { reloadNodesThatAreCutOff() }
     observer.report(.proving(version: version))
     let start = clock.uptime()
     var isTold = false
@@ -130,6 +150,14 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
     return result
   }
 
+  /// Makes the nodes load their files that this node's reload does not reach.
+  ///
+  /// They join again only then, and a watchdog may be running on them.
+  private func reloadNodesThatAreCutOff() {
+    guard let members = try? cluster?.state(within: .seconds(2)).joinedIDs else { return }
+    _ = group.filter { !members.contains($0.node) }.ask(.reload, within: Self.stepLimit)
+  }
+
   /// Restores the old content on all nodes at the same time; on a lost node, that node's guard
   /// restores it.
   ///
@@ -138,6 +166,7 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
   /// `config_version` than the new one.
   mutating func rollBack(for reasons: [String]) -> EditOutcome {
     observer.report(.rollingBack(reasons))
+    defer { unlockSharedFile() }
     warnings = []
     if !mayBeLoaded, restoresExactContent() {
       _ = group.ask(.close, within: Self.stepLimit)
@@ -161,7 +190,12 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
     guard living.isEmpty, lost.count < group.count else {
       return uncertain(reasons + living, version)
     }
-    _ = group.ask(.close, within: Self.stepLimit)
+    if let failure = share(.wayBack) {
+      // The change stays open, so the guards take over when the connections end.
+      warnings.append("\(failure); the nodes write it as soon as they can")
+    } else {
+      _ = group.ask(.close, within: Self.stepLimit)
+    }
     warnings += lost.map(\.description)
     var outcome = outcome(.rolledBack(reasons: reasons), version)
     outcome.lostNodes = lost.map(\.node)

@@ -3,6 +3,8 @@ import CorosyncStore
 import FoundationEssentials
 
 /// The files of all members, each of which the ``NodeAgent`` of its node replaces.
+///
+/// On Proxmox VE these are the nodes' own copies.
 final class FilesOfAllNodes: FilesToChange, EditPart {
   let context: EditContext
   private let mode: ChangeMode
@@ -14,6 +16,9 @@ final class FilesOfAllNodes: FilesToChange, EditPart {
 
   /// The number of the change, which no node has used yet.
   private var number = 1
+
+  /// The contents that the nodes had when they were compared.
+  private var contents: Set<Data> = []
 
   /// Starts the agents; returns nil if the change replaces only this node's file.
   init?(
@@ -41,6 +46,7 @@ final class FilesOfAllNodes: FilesToChange, EditPart {
   ) throws(SafeEditError) -> (edit: PreparedEdit, isNeeded: Bool) {
     let views = try wait.states(of: group)
     try refuseDuringSeries(of: zip(group, views))
+    contents = Set(views.map(\.file))
     number = views.map(\.nextNumber).max() ?? 1
     let usedVersion = views.map(\.highestVersion).max() ?? 0
     let isCurrent =
@@ -68,7 +74,7 @@ final class FilesOfAllNodes: FilesToChange, EditPart {
   private func refuseDuringSeries(
     of views: some Sequence<(NodeConnection, NodeFileState)>
   ) throws(SafeEditError) {
-    if options.unifiesFiles { return }
+    if options.unifiesFiles || store.backend.distributes { return }
     for (node, view) in views {
       guard let open = view.series, open.id != mode.series?.id.description else { continue }
       let advice =
@@ -116,8 +122,19 @@ final class FilesOfAllNodes: FilesToChange, EditPart {
     guard let version = edit.candidate.configVersion, version < UInt64(Int64.max) else {
       throw .edit(.versionAtMaximum(UInt64.max))
     }
+    // Proxmox's own tools must wait, because their change would replace the copies.
+    let shared = store.backend.distributes ? try rethrowing(SharedFile(of: store)) : nil
+    var isStaged = false
+    defer { if !isStaged { shared?.unlock() } }
+    if let shared {
+      try rethrowing(shared.lock(waiting: options.lockLimit, isPatient: true))
+      let bytes = try rethrowing(shared.read()).bytes
+      guard bytes == edit.snapshot.bytes, contents == [Data(bytes)] else { return nil }
+      if let reason = observer.interruption { throw .interrupted(reason) }
+    }
     observer.willWrite()
-    guard try stage(edit, as: id, wayBackVersion: version + 1) else { return nil }
+    isStaged = try stage(edit, as: id, wayBackVersion: version + 1)
+    guard isStaged else { return nil }
     return ChangeOfAllNodes(
       writing: id, edit, version: version, on: group, confirmWithin: mode.confirmWithin, context)
   }
@@ -140,7 +157,8 @@ final class FilesOfAllNodes: FilesToChange, EditPart {
       command: request.command, user: request.user, login: request.login,
       forced: mode.namesForNodes, proofSeconds: Int(options.proofLimit.components.seconds),
       starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
-      needsWord: mode.confirmWithin != nil, series: mode.series.map { NodeSeries($0) },
+      needsWord: mode.confirmWithin != nil,
+      series: store.backend.distributes ? nil : mode.series.map { NodeSeries($0) },
       job: options.job)
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {

@@ -13,6 +13,9 @@ struct OpenChangeWait: EditPart {
     if try rethrowing(store.openEntries()).contains(where: \.isOfAllNodes) { try runOnAllMembers() }
   }
 
+  /// Waits on Proxmox VE until an interrupted change of the own copies has reached the shared file.
+  func awaitSharedFile() throws(SafeEditError) { if store.backend.distributes { try run() } }
+
   /// Waits for interrupted changes of all nodes, of which this node may have no record.
   func runOnAllMembers() throws(SafeEditError) {
     guard let (group, missing) = try members.connect(in: clusterState()) else { return }
@@ -83,7 +86,8 @@ struct OpenChangeWait: EditPart {
     if views.contains(where: { $0.view.open != nil }) { return views.map(\.view) }
     let others = views.dropFirst().filter { $0.view.file != own.file }
     if !others.isEmpty { try refuseStrangers(among: others) }
-    if !others.isEmpty, !options.unifiesFiles {
+    // On Proxmox VE the shared file says which copy is right.
+    if !others.isEmpty, !options.unifiesFiles, !store.backend.distributes {
       throw .differentFiles(
         others.map {
           DifferentFile(label: $0.node.label, bytes: Array($0.view.file), own: Array(own.file))

@@ -29,6 +29,8 @@ struct OtherMemberReader: EditPart {
   func states(
     seesCluster: Bool = true
   ) throws(SafeEditError) -> (nodes: [OtherNode], missing: [UnreachableNode]) {
+    // `ClusterComparison.copyFaults` judges the nodes of Proxmox VE.
+    if seesCluster, store.backend.distributes { return ([], []) }
     let state = try clusterState()
     guard let (group, missing) = try connect(in: state, besides: state?.localNode) else {
       return ([], [])

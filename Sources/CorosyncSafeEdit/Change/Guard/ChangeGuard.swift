@@ -114,9 +114,9 @@ package struct ChangeGuard: EditPart {
       if isOfNoDaemon {
         return close(.abandoned, "corosync was started with another file", .overtaken)
       }
-      let rule = (try? cluster.state(within: .seconds(5))).map {
-        GuardRule(entry, file: content, $0)
-      }
+      let state = try? cluster.state(within: .seconds(5))
+      let rule = state.map { GuardRule(entry, file: content, $0) }
+      let isQuorate = state?.quorum?.isQuorate ?? true
       if let decision {
         follow(decision, content, rule)
         journal.forgetDecision(for: entry.id)
@@ -124,6 +124,10 @@ package struct ChangeGuard: EditPart {
         if journal.decision(for: entry.id) != nil { clock.sleep(for: .seconds(1)) }
         idleSince = nil
         continue
+      }
+      // A watchdog of Proxmox VE would reset the node before the user's time is over.
+      if !isQuorate, isWaitingForUser, store.forNextStart.isOfProxmox {
+        follow(.back, content, rule)
       }
       guard let rule, !isWaitingForUser || rule.isGivenUp else {
         idleSince = nil
@@ -137,13 +141,21 @@ package struct ChangeGuard: EditPart {
         cluster.rest(for: act(rule.action) ? .seconds(1) : .seconds(3))
       case .wait:
         idleSince = nil
+        // A node may be away for days, and the others need the shared file meanwhile.
+        if isQuorate, rule.members.allSatisfy({ $0 == .wayBack }) { _ = share(content) }
         checksAlone = rule.isAheadOfMembers ? checksAlone + 1 : 0
         // Only after about 32, 64, 128, … seconds, because ssh may fail every time without the
         // user.
         if checksAlone >= 32, checksAlone.nonzeroBitCount == 1 { recallMembers() }
         rest(for: .seconds(1))
       case .stand, .end:
-        if idleSince == nil { setPings(content) }
+        if idleSince == nil {
+          setPings(content)
+          guard share(content) else {
+            rest(for: .seconds(1))
+            continue
+          }
+        }
         let start = idleSince ?? clock.uptime()
         idleSince = start
         let isLast = rule.action == .end && content == .new
@@ -156,6 +168,12 @@ package struct ChangeGuard: EditPart {
         idleSince = nil
       }
     }
+  }
+
+  /// Gives the shared file of Proxmox VE a content that the members run; returns false if that has
+  /// to be repeated.
+  private func share(_ content: RecordedContent) -> Bool {
+    (try? SharedFileUpdate(context: context).write(content, of: entry, waiting: .seconds(2))) != nil
   }
 
   /// Tells the other members to undo the change, because they may have closed it as complete.
@@ -219,7 +237,7 @@ package struct ChangeGuard: EditPart {
   /// Makes all nodes load their files again if links still use the ping timers of the previous
   /// token timeout.
   private func setPings(_ content: RecordedContent) {
-    guard content != .old, let bytes = try? store.read().bytes else { return }
+    guard content != .old, let bytes = try? store.ownCopy().read().bytes else { return }
     let failures = try? RunningPingTimers.failures(
       of: configuration(bytes), on: cluster, within: .seconds(5))
     if failures?.isEmpty == false { _ = try? cluster.reload(within: .seconds(10)) }
@@ -231,9 +249,10 @@ package struct ChangeGuard: EditPart {
     do {
       if action == .goBack {
         try? held.advance(to: .prepared, note: "going back")
-        let lock = try store.lock(waiting: options.lockLimit)
+        let file = try store.ownCopy()
+        let lock = try file.lock(waiting: options.lockLimit)
         defer { lock.release() }
-        _ = try store.place(.wayBack, of: held, under: lock)
+        _ = try file.place(.wayBack, of: held, under: lock)
       }
       return try cluster.reload(within: .seconds(10)) == .accepted
     } catch {

@@ -5,7 +5,6 @@ import CorosyncStore
 struct ChangeOfOneFile: WrittenChange, EditPart {
   let context: EditContext
   let mode: ChangeMode
-  let request: EditRequest
   let edit: PreparedEdit
   let held: HeldEntry
   var warnings: [String]
@@ -60,7 +59,6 @@ struct ChangeOfOneFile: WrittenChange, EditPart {
 
   private func end(_ outcome: EditOutcome) -> EditOutcome {
     held.release()
-    if store.backend.distributes { options.clusterLog.add(outcome, of: request) }
     return outcome
   }
 }

@@ -4,7 +4,7 @@ import CorosyncStore
 /// A file that this program replaces by itself.
 ///
 /// It is the file of a single node or of one that is changed alone (`--here`), the file that all
-/// nodes share on Proxmox VE, or a file that no daemon uses.
+/// nodes share on Proxmox VE if ``ProxmoxRoute`` says so, or a file that no daemon uses.
 struct OneFile: FilesToChange, EditPart {
   /// The warning for a change that the cluster runs, but whose record could not be closed.
   static let staysOpen =
@@ -44,7 +44,7 @@ struct OneFile: FilesToChange, EditPart {
         edit.bytes, over: edit.snapshot, as: change, under: lock,
         allowingHardLinks: mode.forced.contains("hard-links"), keepingBackup: !isGood)
       return ChangeOfOneFile(
-        context: context, mode: mode, request: request, edit: edit, held: written.entry,
+        context: context, mode: mode, edit: edit, held: written.entry,
         warnings: written.doubts.map(\.description))
     } catch {
       guard case .changedMeanwhile(let now) = error else { throw .store(error) }

@@ -41,6 +41,9 @@ public struct PreparedEdit: Sendable {
   /// The steps that a change of votes takes by itself; empty if the change takes one reload.
   package internal(set) var steps: [Migration.Step] = []
 
+  /// The things that the user must know about the way in which the change is made, one clause each.
+  package internal(set) var caveats: [String] = []
+
   /// True if the change gives a cluster with several members another encryption.
   var changesEncryptionOfMembers: Bool {
     let ids = Hazard.ID.harmlessTogether.union(["encryption-switched-off"])

@@ -43,7 +43,7 @@ struct StaleCandidateCheck: EditPart {
     to snapshot: Snapshot
   ) throws(StoreError) -> (id: EntryID, base: [UInt8])? {
     let journal = store.journal
-    let last = try journal.list().entries.first { $0.file == snapshot.path }
+    let last = try journal.list().entries.first(where: store.isAbout)
     // A damaged record must not block later changes.
     guard let last, let new = try? journal.newBytes(of: last.id), new == snapshot.bytes,
       let old = try? journal.oldBytes(of: last.id)

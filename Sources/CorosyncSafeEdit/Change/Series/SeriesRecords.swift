@@ -105,7 +105,8 @@ struct SeriesRecords: EditPart {
   /// Makes the other nodes close the record of a series; returns the names of those that did not.
   @discardableResult
   private func endOnOtherNodes(_ series: ChangeSeries) -> [String] {
-    guard let state = try? clusterState(),
+    // On Proxmox VE all nodes see one record.
+    guard !store.backend.distributes, let state = try? clusterState(),
       let (group, missing) = try? members.connect(in: state, besides: state.localNode)
     else { return [] }
     let answers = group.ask(.endSeries(series.id.description), within: .seconds(20))

@@ -10,32 +10,11 @@ struct SeriesStarter: EditPart {
 
   /// Returns the change in steps; nil if a single change can make it.
   private func migration(of edit: PreparedEdit) throws(SafeEditError) -> PreparedMigration? {
-    guard edit.plan.isImpossibleInOneReload else { return nil }
-    switch try steps(of: edit) {
+    switch edit.plan.migration {
     case .success(let migration)? where migration.steps.count > 1:
       return PreparedMigration(edit: edit.inSteps, migration: migration)
     case .failure(let error)?: throw .migration(error)
     default: return nil
-    }
-  }
-
-  /// Returns the steps of the plan.
-  ///
-  /// If the user has to confirm the change, the steps are planned so that they can be undone
-  /// without the new network.
-  private func steps(
-    of edit: PreparedEdit
-  ) throws(SafeEditError) -> Result<Migration, MigrationError>? {
-    guard mode.confirmWithin != nil, case .success? = edit.plan.migration else {
-      return edit.plan.migration
-    }
-    let isLoaded = edit.state?.loadedVersion == edit.live.configVersion
-    let old = isLoaded ? edit.live : try running(besides: edit.live)
-    let subject = HazardSubject(
-      from: old, to: edit.candidate, cluster: edit.state,
-      options: ContentCheck(context: context, mode: mode).ruleOptions)
-    return Result { () throws(MigrationError) in
-      try Migration(subject, rules: options.hazardRules, keepsOldNetwork: true)
     }
   }
 
@@ -50,7 +29,9 @@ struct SeriesStarter: EditPart {
       return SeriesOutcome(
         series.plan, at: try records.position(in: series) ?? 0, .dryRun, of: context)
     }
-    let draft = try ChangePreparation(context: context, mode: mode).prepareAfterOpenChanges(request)
+    var draft = try ChangePreparation(context: context, mode: mode).prepareAfterOpenChanges(request)
+    guard draft.plan.isImpossibleInOneReload else { return nil }
+    draft.caveats = try ProxmoxRoute(context: context, mode: mode).choose().caveats
     guard let prepared = try migration(of: draft) else { return nil }
     let edit = prepared.edit
     let plan = try ChangeSeries.Plan(prepared.migration.steps, from: edit.snapshot, request)
@@ -77,6 +58,7 @@ struct SeriesStarter: EditPart {
     if let node = try records.nodeAtWork(on: series) { throw .seriesElsewhere(series, node: node) }
     guard let held = try rethrowing(store.journal.hold(series)) else { throw .seriesBusy(series) }
     defer { held.release() }
+    if direction != .stay { try OpenChangeWait(context: context).awaitSharedFile() }
     guard let position = try records.position(in: series) else {
       return try records.end(held, at: 0, .overtaken)
     }

@@ -32,6 +32,7 @@ struct SeriesStepRunner: EditPart {
       guard observer.interruption == nil, observer.goOn(with: step) else { return outcome(.paused) }
       observer.report(.step(step))
       do throws(SafeEditError) {
+        try OpenChangeWait(context: context).awaitSharedFile()
         guard try records.isFile(at: position, of: plan) else {
           return outcome(.overtaken, records.close(held))
         }

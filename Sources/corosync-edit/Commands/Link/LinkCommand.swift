@@ -166,10 +166,13 @@ struct LinkMoveCommand: ChangingCommand {
     commandName: "move", abstract: "Give a link other addresses, without losing a node.",
     discussion: """
       A running corosync refuses a new address for a link. So the link is removed and added again, \
-      while another link carries the traffic. If there is no other link, a temporary one is added. \
-      Each step is loaded and verified on every node before the next one. If the program stops \
+      while another link carries the traffic. If there is no other link, two temporary ones are \
+      added, with the new and the old addresses. Each step is loaded and verified on every node before the next one. If the program stops \
       between two steps, type the same command again to continue, or "corosync-edit recover \
       --back" to undo the steps.
+
+      If the machines have lost their old addresses already, and the cluster has fallen apart, all \
+      nodes get the new file, and corosync is restarted on them.
 
         corosync-edit link move 0 --network 10.20.20.0/24
         corosync-edit link move 0 --addr uno=10.20.20.1 --addr dos=10.20.20.2
@@ -211,7 +214,7 @@ struct LinkMoveCommand: ChangingCommand {
           allowsHostNames: keepNames
         ).edits(in: index)
       }
-      runner.beforehand = notes
+      (runner.beforehand, runner.movedLink) = (notes, (link, source))
     }
     try runner.run(.operations([operation]), inSteps: true)
   }

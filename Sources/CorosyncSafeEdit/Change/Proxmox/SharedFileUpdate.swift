@@ -1,0 +1,57 @@
+import CorosyncConf
+import CorosyncStore
+
+/// Gives the shared file of Proxmox VE the content that the nodes run from their own copies.
+///
+/// pmxcfs leaves a copy alone that has the same bytes or a higher `config_version`. So the update
+/// causes no reload, and any node may make it at any time, even twice.
+struct SharedFileUpdate: EditPart {
+  let context: EditContext
+
+  /// True if the shared file is older than a content of a change, or can't be read.
+  func isDue(for content: RecordedContent, of entry: JournalEntry) -> Bool {
+    guard content != .old, store.forNextStart.isOfProxmox else { return false }
+    guard let shared = try? SharedFile(of: store)?.read().bytes,
+      let bytes = try? store.journal.content(content, of: entry)
+    else { return true }
+    return Self.version(of: shared) < Self.version(of: bytes)
+  }
+
+  /// Writes a content of a change to the shared file, unless that is as new; needs quorum.
+  ///
+  /// - Returns: False if the file has another content, which somebody has written since.
+  @discardableResult
+  func write(
+    _ content: RecordedContent, of entry: JournalEntry, waiting limit: Duration
+  ) throws(StoreError) -> Bool {
+    guard content != .old, store.forNextStart.isOfProxmox else { return true }
+    let new = try store.journal.content(.new, of: entry)
+    let isLaterStep = RecordedStepCommand(entry.change.command)?.isFirst == false
+    // The backup holds the content from before the command, or one that no node has taken.
+    return try write(store.journal.content(content, of: entry), as: entry.id, waiting: limit) {
+      isLaterStep || $0 == new
+    }
+  }
+
+  /// Writes bytes like a recorded content; `keepsBackup` is asked about the content that they replace.
+  func write(
+    _ bytes: [UInt8], as id: EntryID, waiting limit: Duration, keepsBackup: ([UInt8]) -> Bool
+  ) throws(StoreError) -> Bool {
+    guard let file = try SharedFile(of: store) else { return true }
+    var snapshot = try file.read()
+    if Self.version(of: snapshot.bytes) < Self.version(of: bytes) {
+      try file.lock(waiting: limit, isPatient: false)
+      defer { file.unlock() }
+      snapshot = try file.read()
+      if Self.version(of: snapshot.bytes) < Self.version(of: bytes) {
+        try file.replace(snapshot, with: bytes, as: id, keepingBackup: keepsBackup(snapshot.bytes))
+        return true
+      }
+    }
+    return snapshot.bytes == bytes
+  }
+
+  private static func version(of bytes: [UInt8]) -> UInt64 {
+    ProxmoxVersion(firstIn: bytes)?.value ?? 0
+  }
+}
