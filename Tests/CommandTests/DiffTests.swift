@@ -59,8 +59,8 @@ import Testing
     #expect(
       result.lines.suffix(5) == [
         "possible in 4 steps, each proved before the next:",
-        "  1. add link 1 for the time of the change", "  2. remove link 0",
-        "  3. add link 0 with its new settings", "  4. remove link 1",
+        "  1. add links 1 and 2 for the time of the change", "  2. remove link 0",
+        "  3. add link 0 with its new settings", "  4. remove links 1 and 2",
       ])
     #expect(result.lines.allSatisfy { $0.count <= 80 })
   }

@@ -58,6 +58,13 @@ struct ProxmoxMachineTests {
     #expect(words.contains("UserKnownHostsFile=/etc/pve/nodes/dos/ssh_known_hosts"), "\(words)")
   }
 
+  @Test func aNodeIsReachedAtItsManagementAddressFirst() throws {
+    let machine = try ProxmoxMachine()
+    _ = try machine.run("sync --from dos --dry-run")
+    let words = try machine.wordsForSSH
+    #expect(words.drop { $0 != "--" }.dropFirst().first == "192.0.2.2", "\(words)")
+  }
+
   @Test func whatProxmoxDoesNotDoIsSaidBeforehand() throws {
     let machine = try ProxmoxMachine()
     let renamed = try machine.run("node rename dos zwei --dry-run --file \(Self.shared)")
@@ -133,6 +140,8 @@ private struct ProxmoxMachine {
     }
     try folder.write("lib/pve-cluster/config.db", "")
     try folder.write("etc/pve/nodes/dos/ssh_known_hosts", "")
+    try folder.write(
+      "etc/pve/.members", #"{"nodelist": {"uno": {"id": 1}, "dos": {"id": 2, "ip": "192.0.2.2"}}}"#)
     try folder.write("etc/corosync/corosync.conf", Bench.content)
     try folder.write(
       "etc/pve/corosync.conf", Bench.content("config_version: 7", "config_version: 8"))

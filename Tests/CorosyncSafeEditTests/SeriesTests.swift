@@ -9,8 +9,9 @@ import Testing
 /// Changes that take several steps, on a cluster in memory.
 struct SeriesTests {
   static let titles = [
-    "add link 1 for the time of the change", "remove link 0", "add link 0 with its new settings",
-    "remove link 1",
+    "add links 1 and 2 for the time of the change", "remove link 0",
+    "add link 0 with its new settings",
+    "remove links 1 and 2",
   ]
 
   let bench: Bench
@@ -85,7 +86,7 @@ struct SeriesTests {
     #expect(try addresses == [.lowest: moved])
     #expect(bench.cluster.versions == [11, 11, 11])
     let links = bench.cluster.reloads.map { Configuration(Document($0)).links.map(\.rawValue) }
-    #expect(links == [[0, 1], [1], [0, 1], [0]])
+    #expect(links == [[0, 1, 2], [1, 2], [0, 1, 2], [0]])
     // A quarter of the token for a ping; without link 0 nothing is added to the token.
     let rests = bench.cluster.facts.withLock { $0.rests }
     #expect(rests == [.milliseconds(1824), .milliseconds(1500), .milliseconds(1824)])

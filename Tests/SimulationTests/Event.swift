@@ -7,6 +7,9 @@ import TestSupport
 enum Event {
   case gather
   case load(Int, from: Int)
+  /// pmxcfs replaces the own copy of a node, or asks its corosync for a reload.
+  case updateCopy(Int)
+  case reload(Int)
   /// ssh notices that the other machine does not answer.
   case giveUp(pipe: Int)
   /// The end of a fault.
@@ -135,6 +138,8 @@ extension World.State {
     switch event {
     case .gather: gather()
     case .load(let node, let source): load(node, from: source)
+    case .updateCopy(let node): updateCopy(node)
+    case .reload(let node): if nodes[node].corosync.isRunning { reload(from: node) }
     case .giveUp(let pipe): giveUp(pipe)
     case .mend(let fault, let node): mend(fault, node: node)
     case .strike(let fault, let agent): strike(fault, agent: agent)
@@ -167,8 +172,9 @@ extension World.State {
   private mutating func release(_ program: Int) {
     noteChange()
     let files = programs[program].files
-    nodes[programs[program].node].files.state.withLock { state in
-      for file in files { state.disk.open[file] = nil }
+    let node = nodes[programs[program].node]
+    for disk in [node.files, node.pmxcfs?.files] {
+      disk?.state.withLock { state in for file in files { state.disk.open[file] = nil } }
     }
     for pipe in pipes.indices {
       for side in [Pipe.Side.asking, .answering]
@@ -199,6 +205,7 @@ extension World.State {
     guard !nodes[node].isUp else { return }
     nodes[node].isUp = true
     tell("node \(node + 1) starts")
+    updateCopy(node)
     if nodes[node].isEnabled { startCorosync(node) }
     nodes[node].device.isRunning = nodes[node].device.isEnabled
     if nodes[node].hasService { startService(on: node) }

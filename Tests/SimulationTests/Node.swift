@@ -41,6 +41,9 @@ struct Node {
 
   var device = Device()
 
+  /// The file system of Proxmox VE; nil on a plain cluster.
+  var pmxcfs: SimulatedPmxcfs?
+
   /// The number of faults that have killed programs on it.
   var kills = 0
 
@@ -54,6 +57,10 @@ struct Node {
   }
 
   var content: [UInt8] { files.bytes(at: Self.file) ?? [] }
+
+  var hasOpenChangeOfSharedFile: Bool {
+    pmxcfs != nil && (try? journal.list().openEntries.contains { !$0.isOfAllNodes }) == true
+  }
 
   /// The journal as it is on the disk, read without time and faults.
   var journal: Journal {
@@ -199,6 +206,10 @@ extension World.State {
       isQuorate: votes >= needed, totalVotes: votes, expectedVotes: expected, quorum: needed)
   }
 
+  func hasQuorum(_ node: Int) -> Bool {
+    nodes[node].corosync.isRunning && quorum(seenBy: node).isQuorate
+  }
+
   /// Records it if two parts that don't see each other have quorum.
   private mutating func checkMajorities() {
     guard nodes.contains(where: { $0.corosync.members.count < nodes.count }) else { return }
@@ -215,6 +226,10 @@ extension World.State {
 
   /// True if two nodes could speak to each other now.
   func areConnected(_ first: Int, _ second: Int) -> Bool {
+    haveCable(first, second) && (first == second || !isHarmed(first) && !isHarmed(second))
+  }
+
+  private func haveCable(_ first: Int, _ second: Int) -> Bool {
     nodes[first].isUp && nodes[second].isUp && nodes[first].side == nodes[second].side
   }
 
@@ -295,6 +310,7 @@ extension World.State {
         }
       }
       guard group.count > 1 else { continue }
+      defer { synchronizePmxcfs(of: group.filter { nodes[$0].corosync.isRunning }) }
       for member in group.sorted() where !nodes[member].corosync.hasMet {
         nodes[member].corosync.hasMet = true
         if nodes[member].corosync.version < highest {
@@ -313,7 +329,7 @@ extension World.State {
   }
 
   mutating func load(_ node: Int, from source: Int) {
-    guard nodes[node].corosync.isRunning, areConnected(node, source) else { return }
+    guard nodes[node].corosync.isRunning, haveCable(node, source) else { return }
     nodes[node].corosync.reloads += 1
     let bytes = nodes[node].content
     let current = nodes[node].corosync.loaded
@@ -331,7 +347,8 @@ extension World.State {
       return
     }
     // Nodes with different keys stay members until the token is lost.
-    if key != nodes[node].corosync.key {
+    let changesHarm = harm.map { new.lines.contains($0.line) != current?.lines.contains($0.line) }
+    if key != nodes[node].corosync.key || changesHarm == true {
       schedule(.gather, after: random.number(.seconds(6)...(.seconds(9))))
     } else if Set(new.votes.keys) != current.map({ Set($0.votes.keys) }) {
       schedule(.gather, after: random.number(.milliseconds(100)...(.seconds(2))))

@@ -37,6 +37,7 @@ extension Simulation {
       let answer = answer(of: number, on: node, line, key, value, confirmWithin: seconds)
       // A program that was killed prints no result.
       guard tell(answer, by: number) else { return }
+      guard world.state.withLock({ $0.harm == nil }) else { return }
       if answer.kind == .waiting, let seconds { letPeopleDecide(about: line, within: seconds) }
     }
   }
@@ -157,7 +158,11 @@ extension World.State {
 struct Person: EditObserver {
   let world: World
 
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
+  /// Declines a harmful change after the warning that it can't be rolled back.
+  func confirm(_ edit: PreparedEdit) -> Bool {
+    edit.caveats.isEmpty || world.state.withLock { $0.harm == nil }
+  }
+
   func confirm(_ migration: PreparedMigration) -> Bool { true }
   func goOn(with step: SeriesStep) -> Bool { true }
   func report(_ event: EditEvent) {

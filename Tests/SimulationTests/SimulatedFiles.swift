@@ -4,7 +4,7 @@ import Synchronization
 import SystemPackage
 import TestSupport
 
-/// The disk of a node as one program sees it.
+/// The disk of a node, and its pmxcfs, as one program sees it.
 struct SimulatedFiles: FileSystem {
   let program: SimulatedProgram
 
@@ -15,6 +15,10 @@ struct SimulatedFiles: FileSystem {
   ) throws(FileSystemError) -> Value {
     guard program.world.step(program.number, name) else {
       throw FileSystemError(call: name, path: path, errno: MemoryFileSystem.Plan.dead)
+    }
+    if let pmxcfs = pmxcfs(holding: path) {
+      let changes = changes || name == "unlink" || name == "rmdir"
+      return try call(name, path, in: pmxcfs, changes: changes, body)
     }
     if changes || waits { waitForDisk() }
     let (disk, fault, isDead) = program.world.state.withLock { state in
@@ -27,6 +31,28 @@ struct SimulatedFiles: FileSystem {
     if isDead { throw FileSystemError(call: name, path: path, errno: MemoryFileSystem.Plan.dead) }
     if changes, let fault { throw FileSystemError(call: name, path: path, errno: fault) }
     return try body(disk)
+  }
+
+  private func pmxcfs(holding path: FilePath) -> MemoryFileSystem? {
+    let files = program.world.state.withLock { $0.nodes[program.node].pmxcfs?.files }
+    return files != nil && path.string.hasPrefix("/etc/pve") ? files : nil
+  }
+
+  /// Makes a call of pmxcfs; a change needs quorum, and reaches all members.
+  private func call<Value>(
+    _ name: String, _ path: FilePath, in pmxcfs: MemoryFileSystem, changes: Bool,
+    _ body: (MemoryFileSystem) throws(FileSystemError) -> Value
+  ) throws(FileSystemError) -> Value {
+    guard changes else { return try body(pmxcfs) }
+    if let errno = program.world.state.withLock({ $0.pmxcfsRefusal(on: program.node) }) {
+      throw FileSystemError(call: name, path: path, errno: errno)
+    }
+    let value = try body(pmxcfs)
+    program.world.state.withLock { state in
+      state.noteChange()
+      state.spreadChange(of: path, from: program.node)
+    }
+    return value
   }
 
   private func waitForDisk() {
@@ -62,7 +88,19 @@ struct SimulatedFiles: FileSystem {
   }
 
   func status(at path: FilePath) throws(FileSystemError) -> FileStatus {
-    try call("lstat", path) { (disk) throws(FileSystemError) in try disk.status(at: path) }
+    try call("lstat", path) { (disk) throws(FileSystemError) in
+      try disk.status(at: isOfLivingProcess(path) ? "/" : path)
+    }
+  }
+
+  /// True if the path is the folder in `/proc` of a program that runs.
+  private func isOfLivingProcess(_ path: FilePath) -> Bool {
+    guard path.string.hasPrefix("/proc/"), let process = Int(path.string.dropFirst(6)) else {
+      return false
+    }
+    return program.world.state.withLock { state in
+      state.living.contains(process - 100) && !state.programs[process - 100].isDead
+    }
   }
 
   func protection(of path: FilePath) -> FileProtection? { nil }
@@ -110,7 +148,7 @@ struct SimulatedFiles: FileSystem {
   func remove(_ attribute: ExtendedAttribute, from file: OpenFile) throws(FileSystemError) {}
 
   func rename(_ path: FilePath, to destination: FilePath) throws(FileSystemError) {
-    try call("rename", path, changes: true) { (disk) throws(FileSystemError) in
+    try call("rename", destination, changes: true) { (disk) throws(FileSystemError) in
       try disk.rename(path, to: destination)
     }
   }
@@ -156,7 +194,10 @@ struct SimulatedFiles: FileSystem {
     }
   }
 
-  func resetTimes(of path: FilePath) throws(FileSystemError) {}
+  func resetTimes(of path: FilePath) throws(FileSystemError) {
+    guard path == SimulatedPmxcfs.lock, program.world.step(program.number, "utime") else { return }
+    program.world.state.withLock { $0.expireLock(on: program.node) }
+  }
 
   /// A full disk still lets names go.
   private var isReadOnly: Bool {

@@ -19,12 +19,15 @@ struct SimulatedProgram: Sendable {
   var process: Int32 { Int32(100 + number) }
 
   func live(command: String, needsCluster: Bool = false) throws(StoreError) -> StoreAndDaemon {
+    let (isRunning, isOnPmxcfs) = world.state.withLock {
+      ($0.nodes[node].corosync.isRunning, $0.nodes[node].pmxcfs != nil)
+    }
     let store = try ConfigurationStore(
-      path: Node.file, state: stateDirectory(at: nil),
+      path: isOnPmxcfs && isRunning ? SimulatedPmxcfs.file : Node.file,
+      state: stateDirectory(at: nil),
       process: ProcessFacts(id: process, command: command, node: "node\(node + 1)"),
-      backend: .directory, clock: self)
-    let isRunning = world.state.withLock { $0.nodes[node].corosync.isRunning }
-    return StoreAndDaemon(store, isRunning || !needsCluster ? self : nil, on: self)
+      backend: isOnPmxcfs ? nil : .directory, clock: self)
+    return StoreAndDaemon(store.forNextStart, isRunning || !needsCluster ? self : nil, on: self)
   }
 
   func guardChange(_ id: EntryID?) -> Bool {
@@ -74,6 +77,19 @@ extension SimulatedProgram: Machine {
   var loginFolder: FilePath? { nil }
 
   func hostKeys(of node: String) -> [String] { [] }
+  func managementAddress(of node: String) -> String? { nil }
+  var clusterLog: ProxmoxLog { ProxmoxLog { _, _ in } }
+
+  var copyReader: ProxmoxCopyReader {
+    ProxmoxCopyReader { _, others, _ in
+      others.map { other in
+        let target = world.state.withLock { $0.nodes[Int(other.id?.value.rawValue ?? 1) - 1] }
+        return target.isUp && target.hasSSH && world.state.withLock { $0.nodes[node].hasSSH }
+          ? .success(target.content)
+          : .failure(UnreachableNode(label: other.label, reason: "no answer", advice: nil))
+      }
+    }
+  }
 
   func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
     -> PipedProcess

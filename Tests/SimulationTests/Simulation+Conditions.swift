@@ -11,6 +11,9 @@ extension Simulation {
     var failures = untruths.withLock { $0 }
     if state.hadTwoMajorities { failures.append("two parts had quorum at the same time") }
     if state.hadTwoOpenChanges { failures.append("a node had two open changes at the same time") }
+    if let time = state.watchdog?.longest, time >= Watchdog.limit {
+      failures.append("a node had no quorum for \(time / .seconds(1)) s")
+    }
     let versions = state.nodes.map { state.load($0.content)?.version ?? 0 }
     let first = state.nodes[0].content
     if !state.nodes.allSatisfy({ $0.content == first }) {
@@ -24,6 +27,9 @@ extension Simulation {
         failures.append("\(name): runs \(node.corosync.version), and its file has \(version)")
       } else if node.corosync.members.count != state.nodes.count {
         failures.append("\(name): sees \(node.corosync.members.count) members")
+      }
+      if let shared = node.pmxcfs?.content, shared != node.content {
+        failures.append("\(name): the shared file has \(state.load(shared)?.version ?? 0)")
       }
       failures += leftovers(on: node).map { "\(name): \($0)" }
     }
@@ -56,6 +62,8 @@ extension Simulation {
   private func leftovers(on node: Node) -> [String] {
     var found = node.files.list(Node.file.removingLastComponent())
       .filter { $0 != "corosync.conf" }.map { "\($0) is left" }
+    found += (node.pmxcfs?.files.list(SimulatedPmxcfs.root) ?? []).filter { $0.hasPrefix(".") }
+      .map { "\($0) is left" }
     do {
       let journal = try node.journal
       let listing = try journal.list()

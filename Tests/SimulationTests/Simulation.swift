@@ -21,6 +21,9 @@ final class Simulation: Sendable {
 
     /// The duration of the run on the simulated clocks, in seconds.
     var seconds = 0
+
+    /// The longest time that the ``Watchdog`` has counted.
+    var timeWithoutQuorum: Time = 0
     var mark: UInt64 = 0
     var story: [String] = []
   }
@@ -39,7 +42,8 @@ final class Simulation: Sendable {
 
   /// Makes a run; the same seed always leads to the same one.
   static func run(
-    seed: UInt64, tellsStory: Bool = false, results: KnownResults = KnownResults()
+    seed: UInt64, onPmxcfs: Bool = false, tellsStory: Bool = false,
+    results: KnownResults = KnownResults()
   ) -> Result {
     var random = SplitMix64(seed: seed)
     let nodes = random.pick([1, 2, 2, 3, 3, 3, 4, 5])
@@ -48,7 +52,10 @@ final class Simulation: Sendable {
       results: results)
     // One run in twenty has programs that wake up on time.
     let oversleep = random.chance(5) ? 0 : random.pick([Time.seconds(2), .seconds(5), .seconds(8)])
-    world.state.withLock { $0.oversleep = oversleep }
+    world.state.withLock { state in
+      state.oversleep = oversleep
+      if onPmxcfs { state.installProxmox() }
+    }
     return Simulation(world: world).run(faults: random.pick([0, 1, 1, 1, 1, 2, 2, 3]))
   }
 
@@ -109,6 +116,10 @@ extension Simulation {
       for node in world.state.withLock({ $0.nodes.filter { $0.kills > 1 }.map(\.number) }) {
         recover(director, on: node)
       }
+      // A change of the shared file without ssh has no guard either.
+      for node in world.state.withLock({ $0.nodes }) where node.hasOpenChangeOfSharedFile {
+        recover(director, on: node.number)
+      }
       undoOpenSteps(director)
       // An idle agent whose node was forgotten ends after an hour.
       wait(director, most: .seconds(4000))
@@ -135,6 +146,7 @@ extension Simulation {
     world.state.withLock { state in
       if state.isEndless { result.failures = ["a program loops without a pause"] }
       (result.steps, result.mark) = (state.steps, state.mark)
+      result.timeWithoutQuorum = state.watchdog?.longest ?? 0
       (result.seconds, result.story) = (
         state.now / 1_000_000, state.story?.lines.withLock { $0 } ?? []
       )
@@ -150,7 +162,9 @@ extension Simulation {
     let seconds = nodes > 1 && random.chance(25) ? random.pick([3, 10, 60]) : nil
     let node = random.number(0...(nodes - 1))
     var changes = 1
-    if random.chance(15) {
+    if nodes > 1, world.state.withLock({ $0.watchdog != nil }), random.chance(35) {
+      startHarmfulChange(on: node, isLate: seconds != nil)
+    } else if random.chance(15) {
       let votes = random.pick([2, 3, 3, 5])
       wantedVotes.withLock { $0 = "quorum_votes: \(votes)" }
       // Most of these changes take two steps.
@@ -171,6 +185,18 @@ extension Simulation {
         count, within: (2 * changes + (seconds == nil ? 0 : 1)) * Self.callsPerNode * nodes / 2)
       return state.faults.map(\.fault)
     }
+  }
+
+  /// Starts a change that costs the quorum: at once, or while it waits in vain to be confirmed.
+  private func startHarmfulChange(on node: Int, isLate: Bool) {
+    world.state.withLock { state in
+      let delay = isLate ? Time.seconds(20) : 0
+      state.harm = Harm(line: "token: 5000", start: state.now + delay)
+      state.schedule(.gather, after: delay + .seconds(8))
+      // The watchdog would count the time that programs sleep too long.
+      state.oversleep = min(state.oversleep, .seconds(1))
+    }
+    change("token: 5000", "totem.token", "5000", on: node, confirmWithin: isLate ? 120 : nil)
   }
 
   func wait(_ director: Int, most limit: Time) {
@@ -212,7 +238,7 @@ extension Simulation {
       do {
         let live = try program.live(command: "corosync-edit sync", needsCluster: true)
         var options = EditOptions()
-        options.unifiesFiles = true
+        (options.unifiesFiles, options.clusterLog) = (true, program.clusterLog)
         let editor = live.editor(options, observer: SilentObserver())
         try editor.leaveToOthers()
         _ = try editor.run(EditRequest(.copy(bytes), command: "sync", user: 0))

@@ -42,6 +42,13 @@ import Testing
     }
   }
 
+  @Test(arguments: starts)
+  func proxmoxEndsWithOneFileBeforeItsWatchdog(from start: UInt64) {
+    simulate("pmxcfs", from: start, count: Self.wanted ?? 300) {
+      Simulation.run(seed: $0, onPmxcfs: true, tellsStory: Self.chosen != nil, results: $1)
+    }
+  }
+
   @Test(arguments: SimulatedJob.Kind.allCases, starts)
   func aJobEndsDoneOrUndoneWhateverFails(_ job: SimulatedJob.Kind, from start: UInt64) {
     simulate(job.rawValue, from: start, count: Self.wanted ?? 200) {
@@ -55,13 +62,14 @@ import Testing
     _ run: (_ seed: UInt64, KnownResults) -> Simulation.Result
   ) {
     guard getenv("COROSYNC_EDIT_JOB").map({ String(cString: $0) }) ?? name == name else { return }
-    var (runs, failed) = (0, 0)
+    var (runs, failed, timeWithoutQuorum) = (0, 0, 0)
     var faults: [Fault: Int] = [:]
     let results = KnownResults()
     let end = start + (Self.chosen == nil ? max(1, count / 2) : 1)
     for seed in start..<end where failed < Self.failureLimit {
       let result = run(seed, results)
       runs += 1
+      timeWithoutQuorum = max(timeWithoutQuorum, result.timeWithoutQuorum / .seconds(1))
       for fault in result.faults { faults[fault, default: 0] += 1 }
       for line in result.story { print(line) }
       if result.failures.isEmpty { continue }
@@ -75,7 +83,9 @@ import Testing
     }
     guard Self.wanted != nil, Self.chosen == nil else { return }
     let rows = Fault.allCases.map { "  \(faults[$0] ?? 0) times: \($0.rawValue)" }
-    let heading = "\(name): \(runs) runs from seed \(start), \(failed) failed"
+    let heading =
+      "\(name): \(runs) runs from seed \(start), \(failed) failed"
+      + (timeWithoutQuorum > 0 ? ", at most \(timeWithoutQuorum) s without quorum" : "")
     print(([heading] + rows).joined(separator: "\n"))
   }
 

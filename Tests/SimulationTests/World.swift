@@ -46,6 +46,12 @@ final class World: Sendable {
     /// The longest time by which a program that polls in vain sleeps too long.
     var oversleep: Time = 0
 
+    /// The change that costs the quorum; nil if the changes of this run are harmless.
+    var harm: Harm?
+
+    /// The watchdog of Proxmox VE; nil on plain clusters.
+    var watchdog: Watchdog?
+
     /// True after the user has typed Ctrl-C.
     var isInterrupted = false
 
@@ -258,6 +264,7 @@ extension World.State {
       }
       if count > 0 { return ready }
       if earliest == .max { return nil }
+      runWatchdog(until: earliest)
       now = earliest
     }
   }

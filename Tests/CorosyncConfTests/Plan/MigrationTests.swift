@@ -30,9 +30,9 @@ struct MigrationTests {
       name: "the only link goes to another network", old: file([0: "10.0.0"]),
       new: file([0: "10.0.1"]),
       titles: [
-        "add link 1 for the time of the change", "remove link 0",
+        "add links 1 and 2 for the time of the change", "remove link 0",
         "add link 0 with its new settings",
-        "remove link 1",
+        "remove links 1 and 2",
       ]),
     Case(
       name: "one of two links", old: file([0: "10.0.0", 1: "10.0.5"]),
@@ -42,8 +42,8 @@ struct MigrationTests {
       name: "two links are swapped", old: file([0: "10.0.0", 1: "10.0.1"]),
       new: file([0: "10.0.1", 1: "10.0.0"]),
       titles: [
-        "add link 2 for the time of the change", "remove links 0 and 1",
-        "add links 0 and 1 with their new settings", "remove link 2",
+        "add links 2 and 3 for the time of the change", "remove links 0 and 1",
+        "add links 0 and 1 with their new settings", "remove links 2 and 3",
       ]),
     Case(
       name: "one link moves, and the other goes", old: file([0: "10.0.0", 1: "10.0.5"]),
@@ -52,7 +52,10 @@ struct MigrationTests {
     Case(
       name: "one link moves, and another comes", old: file([0: "10.0.0"]),
       new: file([0: "10.0.1", 1: "10.0.5"]),
-      titles: ["add link 1", "remove link 0", "add link 0 with its new settings"]),
+      titles: [
+        "add link 2 for the time of the change", "add link 1", "remove link 0",
+        "add link 0 with its new settings", "remove link 2",
+      ]),
     Case(
       name: "another link number", old: file([0: "10.0.0"]), new: file([3: "10.0.1"]),
       titles: ["add link 3", "remove link 0"]),
@@ -73,9 +76,9 @@ struct MigrationTests {
       old: file([0: "10.0.0"], interface("linknumber: 0\nmcastport: 5406")),
       new: file([0: "10.0.1"], interface("linknumber: 0\nmcastport: 5406")),
       titles: [
-        "add link 2 for the time of the change", "remove link 0",
+        "add links 2 and 3 for the time of the change", "remove link 0",
         "add link 0 with its new settings",
-        "remove link 2",
+        "remove links 2 and 3",
       ]),
     Case(
       name: "only the token", old: file([0: "10.0.0"]), new: file([0: "10.0.0"], "token: 5000"),
@@ -88,8 +91,8 @@ struct MigrationTests {
       name: "a move while one node goes and another comes", old: file([0: "10.0.0"]),
       new: file([0: "10.0.1"]).with { $0.nodes[2] = "name: seis\nnodeid: 6\nring0_addr: 10.0.1.6" },
       titles: [
-        "remove node tres", "add link 1 for the time of the change", "remove link 0",
-        "add link 0 with its new settings", "remove link 1, and add node seis",
+        "remove node tres", "add links 1 and 2 for the time of the change", "remove link 0",
+        "add link 0 with its new settings", "remove links 1 and 2, and add node seis",
       ]),
   ]
 
@@ -256,10 +259,10 @@ struct MigrationTests {
 
 extension MigrationTests {
   @Test(arguments: [[0: "10.0.1"], [0: "10.0.1", 1: "10.0.5"], [3: "10.0.1"]])
-  func theOldNetworkCanBeKeptUntilTheLastStep(networks: [Int: String]) throws {
+  func theOldNetworkIsKeptUntilTheLastStep(networks: [Int: String]) throws {
     let new = Self.file(networks).configuration
     let subject = HazardSubject(from: Self.file([0: "10.0.0"]).configuration, to: new)
-    let steps = try Migration(subject, rules: .standard, keepsOldNetwork: true).steps
+    let steps = try Migration(subject).steps
     #expect(steps.last?.bytes == new.document.bytes)
     for step in steps.dropLast() {
       let addresses = Configuration(Document(step.bytes)).nodes.flatMap(\.addresses.values)

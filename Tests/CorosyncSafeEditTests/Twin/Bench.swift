@@ -69,6 +69,8 @@ struct Bench {
     cluster = try TwinCluster(live: live, on: pmxcfs)
     if let pmxcfs {
       options.reach = NodeReach()
+      // The simulation has the agents and guards that change the own copies.
+      options.changesOwnCopies = false
       options.copyReader = pmxcfs.reader
       options.clusterLog = pmxcfs.log
     }

@@ -98,13 +98,15 @@ struct MovedNetwork: EditPart {
       + [live.configVersion]
     let inUse = try versions.compactMap(\.self) + ProxmoxCopies(context: context).versions(in: [])
     let raise = try rethrowing(SetConfigVersion.after(inUse), as: SafeEditError.edit)
-    let candidate = try rethrowing(
-      document(file.document.bytes).applying([readdress(nodes), raise]), as: SafeEditError.edit)
-    // The content is checked for a start, and not for a reload.
+    let document = try rethrowing(
+      self.document(file.document.bytes).applying([readdress(nodes), raise]), as: SafeEditError.edit
+    )
+    let candidate = Configuration(document)
+    // The daemons start with the content, so nothing that a reload would do applies.
     var context = context
     context.cluster = nil
     var edit = ContentCheck(context: context, mode: ChangeMode(options))
-      .check(Configuration(candidate), over: live, snapshot, nil, addedLine: nil)
+      .check(candidate, over: live, snapshot, nil, addedLine: nil, running: candidate)
     edit.caveats = [
       "the nodes have lost their old addresses, so corosync restarts on all of them, and with it "
         + "Pacemaker if it runs"

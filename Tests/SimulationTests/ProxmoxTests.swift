@@ -1,0 +1,68 @@
+import MemoryFiles
+import Synchronization
+import SystemPackage
+import Testing
+
+/// Single situations on Proxmox VE.
+@Suite struct ProxmoxTests {
+  private static let line = "token: 5000"
+
+  /// Makes a change on the first of two nodes; returns what the user is told, and the world afterwards.
+  private func change(
+    confirmWithin seconds: Int? = nil, after prepare: (inout World.State) -> Void
+  ) -> (answer: Simulation.Answer?, state: World.State) {
+    let content = Array(Simulation.content(nodes: 2).utf8)
+    let world = World(seed: 1, nodes: 2, content: content, tellsStory: false)
+    let simulation = Simulation(world: world)
+    return world.run("the simulation") { director in
+      defer { simulation.end(director) }
+      world.state.withLock { state in
+        state.installProxmox()
+        for node in state.nodes.indices { state.startCorosync(node) }
+      }
+      world.wait(director, for: .time(.seconds(10)))
+      world.state.withLock { prepare(&$0) }
+      simulation.change(Self.line, "totem.token", "5000", on: 0, confirmWithin: seconds)
+      simulation.wait(director, most: .seconds(600))
+      world.wait(director, for: .time(world.now + .seconds(10)))
+      #expect(simulation.failures() == [])
+      return (simulation.answers.withLock { $0.first }, world.state.withLock { $0 })
+    }
+  }
+
+  @Test func aChangeThatCostsTheQuorumIsRolledBack() {
+    let (answer, state) = change { $0.harm = Harm(line: Self.line, start: 0) }
+    #expect(answer?.kind == .rolledBack)
+    #expect(state.nodes.map(\.corosync.version) == [9, 9])
+    #expect((1..<Time.seconds(30)).contains(state.watchdog?.longest ?? 0))
+  }
+
+  @Test func nodesWithoutQuorumDoNotWaitForTheUser() {
+    let (answer, state) = change(confirmWithin: 300) { state in
+      state.harm = Harm(line: Self.line, start: .seconds(40))
+      state.schedule(.gather, after: .seconds(38))
+    }
+    #expect(answer?.kind == .waiting)
+    #expect((1..<Time.seconds(30)).contains(state.watchdog?.longest ?? 0))
+  }
+
+  @Test func theContentFromBeforeIsKeptBesideTheSharedFile() {
+    let backup = change { _ in }.state.nodes[1].pmxcfs?.files.bytes(
+      at: "/etc/pve/corosync.conf.bak")
+    #expect(backup == Array(Simulation.content(nodes: 2).utf8))
+  }
+
+  @Test func withoutSSHTheSharedFileIsChanged() {
+    #expect(change { $0.setSSH(1, works: false) }.answer?.kind == .verified)
+  }
+
+  /// The simulated user declines a harmful change only after that warning.
+  @Test(arguments: [nil, 60]) func withoutSSHNoWayBackIsPromised(seconds: Int?) {
+    let (answer, _) = change(confirmWithin: seconds) { state in
+      state.harm = Harm(line: Self.line, start: 0)
+      state.setSSH(1, works: false)
+    }
+    #expect(answer?.kind == .notWritten)
+    #expect(answer?.words.contains("could not undo this change") == (seconds != nil))
+  }
+}
