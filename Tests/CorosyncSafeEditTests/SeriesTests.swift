@@ -232,7 +232,7 @@ struct SeriesTests {
       return
     }
     #expect(outcome.position == 1)
-    #expect(try addresses.keys.sorted().map(\.rawValue) == [0, 1])
+    #expect(try addresses.keys.sorted().map(\.rawValue) == [0, 1, 2])
     #expect(bench.cluster.versions == [10, 10, 10])
     #expect(try bench.editor().position(in: try #require(try series())) == 1)
     #expect(try move().position == 4)
