@@ -131,11 +131,10 @@ struct MovedNetwork: EditPart {
       }
       services.append(
         Self.dependents.filter { service in
-          // An interrupted repair has stopped them already.
-          state.services[service.name].map {
-            $0.isRunning || $0.isEnabled && !state.report.isRunning
-          }
-            ?? false
+          guard let own = state.services[service.name] else { return false }
+          let isNeeded = service != .device || edit.candidate.quorum.device != nil
+          // Without corosync they could not start, or an interrupted repair has stopped them.
+          return own.isRunning || own.isEnabled && isNeeded && !state.report.isRunning
         })
       if let objection = objection(of: node, state, among: nodes, to: edit) {
         objections.append(objection.on(node.node.label))
