@@ -111,6 +111,14 @@ struct CarryingClusterTests {
     #expect(keys[0].output == keys[1].output)
   }
 
+  @Test func theDoctorNamesAPacemakerThatDoesNotManageTheCluster() throws {
+    #expect(try lab.edit("doctor").status == 0)
+    _ = try lab.run(["crm_attribute", "-n", "maintenance-mode", "-v", "true"], on: "uno")
+    defer { _ = try? lab.run(["crm_attribute", "-n", "maintenance-mode", "-D"], on: "uno") }
+    let result = try lab.edit("doctor")
+    #expect(result.status == 0 && result.output.contains("maintenance mode"), "\(result)")
+  }
+
   /// The network of link 0, which another test moves.
   private func network() throws -> Int { try lab.commonFile().contains("10.10.1.1") ? 1 : 0 }
 }

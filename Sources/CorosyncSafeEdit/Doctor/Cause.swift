@@ -81,12 +81,15 @@ package struct Cause: Sendable, Hashable {
     case waitsForAll = "waits-for-all"
     case notQuorate = "not-quorate"
     case pacemakerStopped = "pacemaker-stopped"
+    case pacemakerUnsettled = "pacemaker-unsettled"
 
     // Problems that only matter later.
     case notAsked = "not-asked"
     case outsideService = "outside-service"
     case fileNotLoaded = "file-not-loaded"
     case versionNotLoaded = "version-not-loaded"
+    case restartNeeded = "restart-needed"
+    case pacemakerInMaintenance = "pacemaker-in-maintenance"
     case keyExposed = "key-exposed"
     case clockWrong = "clock-wrong"
     case releaseOld = "release-old"
@@ -111,7 +114,8 @@ package struct Cause: Sendable, Hashable {
     var isShared: Bool {
       [
         .noQuorumProvider, .deviceHostAway, .waitsForAll, .notQuorate, .versionNotLoaded,
-        .changeUnfinished, .sharedFileUnreadable,
+        .changeUnfinished, .sharedFileUnreadable, .pacemakerUnsettled, .restartNeeded,
+        .pacemakerInMaintenance,
       ].contains(self)
     }
 

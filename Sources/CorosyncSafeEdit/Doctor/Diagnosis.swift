@@ -9,7 +9,7 @@ package struct Diagnosis: Sendable {
     KeyFileCheck.self, HostNameCheck.self, AddressCheck.self, PortCheck.self,
     LogCheck.self,
     ProxmoxCheck.self, DeviceCheck.self, QuorumCheck.self, PacemakerCheck.self, ClockCheck.self,
-    MTUCheck.self, ReleaseCheck.self,
+    MTUCheck.self, ReleaseCheck.self, RestartCheck.self,
   ]
 
   /// The problems, the most important first; empty if there are none.
@@ -57,7 +57,8 @@ package struct Diagnosis: Sendable {
 
   /// Adds the command that starts corosync, after all commands that must run before the start.
   private mutating func start(_ machine: MachineCheckInput) {
-    let service = machine.manager
+    let (manager, report) = (machine.manager, machine.report)
+    let start = manager == .systemd ? report.systemctl(.start) : manager.start("corosync")
     let blocking = causes.indices.filter {
       causes[$0].kind.isBlocking && !causes[$0].isMendedAbove
     }
@@ -66,14 +67,17 @@ package struct Diagnosis: Sendable {
       if machine.isWorkingMember { return }
       let restarting = blocking.filter { causes[$0].needsRestart }
       guard let first = restarting.first, let last = restarting.last else { return }
-      guard let stop = service.stop("corosync", machine.state?.process) else { return }
+      let stop =
+        manager == .systemd
+        ? report.systemctl(.stop) : manager.stop("corosync", machine.state?.process)
+      guard let stop else { return }
       causes[first].commands.insert(stop, at: 0)
-      causes[last].commands.append(service.start("corosync"))
+      causes[last].commands.append(start)
     } else if machine.report.hasCorosync {
       guard let last = blocking.last else {
         let cause = Cause(
           kind: .corosyncNotStarted, message: "corosync is not started",
-          commands: [service.start("corosync")])
+          commands: [start])
         causes.insert(cause, at: 0)
         return
       }
@@ -81,7 +85,7 @@ package struct Diagnosis: Sendable {
         [.corosyncFailed, .corosyncCrashed].contains(causes[$0].kind)
           || !causes[$0].commands.isEmpty && causes[$0].place == nil
       }
-      if canStart { causes[last].commands.append(service.start("corosync")) }
+      if canStart { causes[last].commands.append(start) }
     }
   }
 }

@@ -127,6 +127,12 @@ package struct MachineState: Codable, Sendable {
   var packetFilter = PacketFilter()
   var eventLog = EventLog()
 
+  /// The cluster as Pacemaker sees it; nil if it does not run, or does not answer.
+  var pacemaker: PacemakerStatus?
+
+  /// The keys that corosync will use only after a restart; nil if there are none.
+  var keysForRestart: [String]?
+
   /// The names in the protocol; a property that is missing here is not sent.
   private enum CodingKeys: String, CodingKey {
     case report = "machine"
@@ -134,7 +140,7 @@ package struct MachineState: Codable, Sendable {
     case time, release, manager, installer, firewall, services, interfaces, names, refusal
     case accessFault, process, isStopped, folderFaults, portHolders
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
-    case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog
+    case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, pacemaker, keysForRestart
   }
 }
 
@@ -166,7 +172,13 @@ extension MachineState {
     // corosync is asked last, because the members may have found each other meanwhile.
     if process != nil, !isStopped {
       if state.watch?.isHeldUp != true { state.report = .here() }
-      if state.report.cluster != nil { state.readQuorum(file) }
+      if state.report.cluster != nil {
+        state.readQuorum(file)
+        state.pacemaker = .here()
+        let live = state.proxmox?.isDead == true ? nil : live()
+        let editor = live?.editor(EditOptions(), observer: SilentObserver())
+        state.keysForRestart = try? editor?.pendingRestart()?.keys
+      }
     }
     state.readLogs(since: LocalTime(seconds: LocalTime.now.seconds - request.logAge), file)
     state.time = LocalTime.now.seconds

@@ -56,13 +56,12 @@ extension EditPart {
   private func contentAtStart() -> [UInt8]? {
     guard let start = options.host?.daemonStart() else { return nil }
     let journal = store.journal
-    let paths = [store.file.realPath] + (store.isOfProxmox ? [FilePath(Daemon.defaultFile)] : [])
     // The id of an entry has only whole seconds, and a restart can follow a change sooner.
     let later = ((try? journal.list().entries) ?? []).prefix { entry in
       let path = journal.path(of: entry.id).appending(RecordedContent.old.rawValue)
       return (try? journal.directory.fileSystem.status(at: path).modified) ?? .zero > start
     }
-    return later.last { paths.contains($0.file) }.flatMap { try? journal.oldBytes(of: $0.id) }
+    return later.last(where: store.isAbout).flatMap { try? journal.oldBytes(of: $0.id) }
   }
 }
 

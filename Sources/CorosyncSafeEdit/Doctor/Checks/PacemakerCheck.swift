@@ -6,6 +6,7 @@ enum PacemakerCheck: MachineCheck {
 
   static func causes(_ machine: MachineCheckInput) -> [Cause]? {
     if let cause = otherCluster(machine) { return [cause] }
+    if let status = machine.state?.pacemaker { return causes(in: status) }
     guard machine.report.cluster != nil, let service = machine.state?.services?["pacemaker"],
       service.load == "loaded", service.file == "enabled" || service.active != "inactive"
     else { return nil }
@@ -15,6 +16,21 @@ enum PacemakerCheck: MachineCheck {
         kind: .pacemakerStopped, message: "corosync runs, and Pacemaker does not",
         commands: ["systemctl start pacemaker"])
     ]
+  }
+
+  private static func causes(in status: PacemakerStatus) -> [Cause] {
+    let advice =
+      status.controller == nil
+      ? "if that lasts more than a minute, look for the reason in Pacemaker's log"
+      : "its resources stay down until it is fenced, or comes back"
+    let unsettled = status.problems.prefix(1).map {
+      Cause(kind: .pacemakerUnsettled, message: $0, advice: advice)
+    }
+    let maintenance = Cause(
+      kind: .pacemakerInMaintenance,
+      message: "Pacemaker is in maintenance mode, and does not watch its resources",
+      advice: "when the work is done: \(PacemakerTask.setMaintenance(false).command)", isNote: true)
+    return unsettled + (status.isInMaintenance ? [maintenance] : [])
   }
 
   /// Returns the cause if Pacemaker would start with another cluster's configuration; nil if not.
