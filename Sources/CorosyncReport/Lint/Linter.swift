@@ -93,7 +93,7 @@ public struct Linter: Sendable {
       }
     }
     if !options.daemonOnly, !isDraft {
-      kept += change?.findings(besides: all) ?? []
+      kept += change?.findings(besides: asPlainFile) ?? []
       kept += suppressions.complaints(idle: idleRules(hasBase: base != nil), ruleNames)
         .withRepairsThatFit(configuration.document).withAllowedRepairs(in: configuration.document)
       kept = kept.sortedByPosition()
