@@ -62,6 +62,8 @@ runs:
           base=$(git rev-parse FETCH_HEAD)
         else
           base=$(git rev-parse --verify --quiet "origin/$BASE") || base=$BASE
+          # After a forced push, the commit before it is on no branch.
+          git cat-file -e "$base" 2>/dev/null || git fetch --quiet --no-tags origin "$base"
         fi
         # OPTIONS and PATHS have no quotes, so that the shell splits them into words.
         "${PROGRAM:-$HOME/.cache/corosync-edit/corosync-edit}" lint --format github \

@@ -43,9 +43,17 @@ lint-corosync:
     GIT_DEPTH: 0
   script:
     - git config --global --add safe.directory "$PWD"
-    # The start of the merge request, or else the commit before the push; zeros mean that there is none.
-    - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-$CI_COMMIT_BEFORE_SHA}}
-    - case $base in *[!0]*) ;; *) base=HEAD ;; esac
+    - |
+      # The start of the merge request, or else the commit before the push; zeros mean that there is none.
+      base=${CI_MERGE_REQUEST_DIFF_BASE_SHA:-$CI_COMMIT_BEFORE_SHA}
+      case $base in *[!0]*) ;; *) base=HEAD ;; esac
+      if [ -n "$CI_MERGE_REQUEST_TARGET_BRANCH_NAME" ] && [ "$CI_MERGE_REQUEST_PROJECT_ID" = "$CI_PROJECT_ID" ]; then
+        # The target may have raised config_version meanwhile.
+        git fetch --quiet origin "$CI_MERGE_REQUEST_TARGET_BRANCH_NAME"
+        base=$(git rev-parse FETCH_HEAD)
+      fi
+      # After a forced push, the commit before it is on no branch.
+      git cat-file -e "$base" 2>/dev/null || git fetch --quiet origin "$base"
     - .tools/corosync-edit lint --base "$base" --format gitlab . >code-quality.json || true
     - .tools/corosync-edit lint --base "$base" --format junit . >junit.xml || true
     # This command decides if the job fails.

@@ -8,6 +8,7 @@
 # with "additional_dependencies: [ADDRESS OF THE WHEEL]".
 #
 # In CI, check a whole branch: pre-commit run --from-ref origin/main --to-ref HEAD
+# The hooks read the files that are checked out; before the push of another branch they fail.
 
 repos:
   - repo: https://example.org/corosync-edit.git

@@ -61,8 +61,6 @@ import Testing
     try pipeline.commit("git checkout -q main")
     try pipeline.edit("\(Self.raise); \(Self.move)")
     expect(try pipeline.run(), finds: nil)
-    // GitLab names only the merge base.
-    if system == .gitLab { return }
     try pipeline.edit("s/config_version: 2/config_version: 5/")
     expect(try pipeline.run(), finds: "config_version 5 is not higher than 5")
   }
@@ -101,6 +99,30 @@ import Testing
     expect(try pipeline.run(), finds: nil)
   }
 
+  @Test(arguments: [Pipeline.System.action, .gitLab])
+  func `the commit before a forced push is fetched`(_ system: Pipeline.System) throws {
+    let pipeline = try Pipeline(system)
+    try pipeline.commit("echo >README")
+    let before = try pipeline.require("git rev-parse HEAD; git reset -q --hard HEAD~", in: "server")
+    try pipeline.edit("\(Self.raise); \(Self.move)")
+    try pipeline.clone("")
+    expect(try pipeline.runInClone(since: before), finds: "link-address-changed")
+  }
+
+  @Test func `symbolic links and a folder with the name of the base hide no change`() throws {
+    let pipeline = try Pipeline(.action)
+    let lint = { try pipeline.shell("corosync-edit lint --base main .", in: "server") }
+    try pipeline.edit("\(Self.raise); \(Self.move)")
+    try pipeline.commit(
+      "mkdir main; mv \(Pipeline.file) main; ln -s ../../main/corosync.conf clusters/one")
+    expect(try lint(), finds: "link-address-changed")
+    try pipeline.commit(
+      "git checkout -q main --; cd clusters/one; mv corosync.conf v1; ln -s v1 corosync.conf")
+    try pipeline.require(
+      "sed '\(Self.move)' v1 >v2; ln -sf v2 corosync.conf", in: "server/clusters/one")
+    expect(try lint(), finds: "link-address-changed")
+  }
+
   /// Types the command at the end of an error.
   private func follow(_ result: CommandResult, in pipeline: Pipeline) throws {
     let advice = (result.output + result.errors).firstMatch(of: /; run: (git .*)/)
@@ -108,13 +130,14 @@ import Testing
     try pipeline.require(String(try #require(advice, "\(result)").1))
   }
 
-  /// The action fetches the history itself, and pre-commit needs it before it starts a hook.
+  /// The pipelines fetch the history themselves, and pre-commit needs it before it starts a hook.
   @Test func `a shallow clone says what to fetch`() throws {
     let pipeline = try Pipeline(.gitLab)
     try pipeline.edit("\(Self.raise); \(Self.move)")
     try pipeline.clone("--depth 1")
-    try follow(try pipeline.runInClone(), in: pipeline)
-    expect(try pipeline.runInClone(), finds: "link-address-changed")
+    let byID = "corosync-edit lint --base $(git -C ../server rev-parse main) ."
+    try follow(try pipeline.shell(byID), in: pipeline)
+    expect(try pipeline.shell(byID), finds: "link-address-changed")
     // This clone has both branches, but not their merge base.
     try pipeline.clone("--depth 1 --no-single-branch")
     let lint = "corosync-edit lint --base origin/main ."

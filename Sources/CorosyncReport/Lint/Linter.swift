@@ -104,7 +104,8 @@ public struct Linter: Sendable {
       CheckedFile.Finding(diagnostic: $0, fingerprint: fingerprints.next(for: $0))
     }
     let isKnown = { (finding: CheckedFile.Finding) in
-      baseline?.contains(finding.fingerprint) == true
+      // A baseline would accept every later change at the same line too.
+      baseline?.contains(finding.fingerprint) == true && ChangeRule[finding.diagnostic.rule] == nil
     }
     return CheckedFile(
       configuration: configuration, suppressions: suppressions,

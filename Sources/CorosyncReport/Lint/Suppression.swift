@@ -20,6 +20,12 @@ struct Suppression: Sendable, Hashable {
   /// The rules in the order of the comment; empty if the comment can't be understood.
   var targets: [Target]
 
+  /// True if a text follows the rules.
+  var hasReason: Bool { targets.last.map { $0.range.upperBound < textEnd } ?? false }
+
+  /// The end of the last word.
+  private var textEnd = 0
+
   /// Reads a comment; nil for a comment that is not meant for this program.
   init?(_ line: Line, in document: Document) {
     guard line.kind == .comment, document.bytes.firstIndex(of: .colon, in: line.range) != nil else {
@@ -35,6 +41,7 @@ struct Suppression: Sendable, Hashable {
     range = comment.startIndex..<line.contentEnd
     targets = []
     let words = text[name.endIndex...].split(whereSeparator: \.isBlank)
+    textEnd = words.last?.endIndex ?? 0
     guard let verb = words.first, verb.elementsEqual("ignore".utf8) else { return }
     // The text behind the last rule is the reason.
     for word in words.dropFirst() {
@@ -72,13 +79,13 @@ struct SuppressionList: Sendable {
     }
   }
 
-  /// Finds the suppressions whose text is in a document more often than in its former content.
+  /// Finds the suppressions with a reason that a document has more often than its former content.
   init(_ document: Document, addedSince former: Document) {
     self.init(document)
     var surplus: [ArraySlice<UInt8>: Int] = [:]
     for own in suppressions { surplus[document[own.range], default: 0] += 1 }
     for old in SuppressionList(former).suppressions { surplus[former[old.range], default: 0] -= 1 }
-    let isAdded = suppressions.map { surplus[document[$0.range], default: 0] > 0 }
+    let isAdded = suppressions.map { $0.hasReason && surplus[document[$0.range], default: 0] > 0 }
     byLine = byLine.mapValues { $0.filter { isAdded[$0] } }
   }
 

@@ -88,6 +88,7 @@ struct ChangeRuleTests {
     Change(
       "encryption-switched-on", from: plain, to: goodFile, at: "aes256", "corosync-edit apply"),
     Change("encryption-switched-off", to: plain, at: "totem", "keep crypto_cipher"),
+    Change("change-not-judged", from: LintBench.faulty, to: goodFile, at: "totem", "--dry-run"),
   ]
 
   private func findings(from old: String, to new: String) -> [LintFinding] {
@@ -120,8 +121,22 @@ struct ChangeRuleTests {
     #expect(findings(from: goodFile, to: new).map(\.message) == [])
   }
 
-  @Test func `the repair of a file that corosync refuses is not reported`() {
-    #expect(findings(from: LintBench.faulty, to: goodFile).map(\.message) == [])
+  @Test func `new names hide neither another nodeid nor the loss of all nodes`() {
+    let one = goodFile.replacing("dos", with: "zwei").replacing("nodeid: 2", with: "nodeid: 7")
+    #expect(findings(from: goodFile, to: one).map(\.rule).contains("node-id-changed"))
+    let all = Example.with { $0.nodes = (4...6).map { Example.node($0) } }
+    #expect(findings(from: goodFile, to: all).map(\.rule).contains("quorum-lost"))
+  }
+
+  @Test func `other line ends need no version, and a baseline hides no change`() throws {
+    let bench = try LintBench()
+    try bench.write("old", goodFile)
+    try bench.write("corosync.conf", goodFile.replacing("\n", with: "\r\n"))
+    #expect(try !bench.lint("--base", "old", ".").output.contains("config-version-not-raised"))
+    try bench.write("corosync.conf", Self.moved)
+    _ = try bench.lint("--base", "old", "--baseline", "known", "--update-baseline", ".")
+    let later = try bench.lint("--base", "old", "--baseline", "known", ".")
+    #expect(later.output.contains("link-address-changed"), "\(later)")
   }
 
   @Test func `another mistake does not hide a change`() {
@@ -137,6 +152,7 @@ struct ChangeRuleTests {
       "    ring0_addr: 10.9.0.1",
       with: "# corosync-edit: ignore link-address-changed new rack\n    ring0_addr: 10.9.0.1")
     #expect(findings(from: goodFile, to: accepted).isEmpty)
+    #expect(findings(from: goodFile, to: accepted.replacing(" new rack", with: " ")).count == 1)
     #expect(findings(from: accepted, to: accepted + "# more\n").isEmpty)
     let again = accepted.replacing("10.9.0.1", with: "10.9.0.11")
     #expect(

@@ -75,7 +75,8 @@ struct Pipeline {
         "Examples/ci/gitlab-ci.yml", #""\n".join(file["lint-corosync"]["script"])"#)
       let variable =
         start.map { "CI_COMMIT_BEFORE_SHA=\($0)" }
-        ?? "CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git -C ../server merge-base main topic)"
+        ?? "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=main "
+        + "CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git -C ../server merge-base main topic)"
       return try shell("\(variable)\n\(script)")
     case .hooks:
       return try shell(

@@ -104,6 +104,10 @@ package struct ChangeRule: Sendable {
       finds: "A change that switches encryption off. Everyone on the network can read and "
         + "forge messages.",
       fix: "Keep crypto_cipher and crypto_hash."),
+    ChangeRule(
+      "change-not-judged", in: "totem", severity: .warning,
+      finds: "A change of a file whose nodes were unclear, so that its dangers can't be found.",
+      fix: "Check the change on a node, with \"corosync-edit apply FILE --dry-run\"."),
   ]
 
   private static let inSteps = "Make the change with \"corosync-edit apply FILE --in-steps\"."

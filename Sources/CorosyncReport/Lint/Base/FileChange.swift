@@ -40,7 +40,8 @@ struct FileChange {
     var all = SuppressionList(new.document)
     return found.filter { !current.suppress($0, in: new.document) }.map { finding in
       guard all.suppress(finding, in: new.document) else { return finding }
-      let note = "the comment above this line is about an earlier change; write a new reason"
+      let note =
+        "the comment above this line has no reason, or that of an earlier change; write a new reason"
       return Diagnostic(
         finding.rule, finding.severity, at: finding.range, finding.message,
         notes: [Diagnostic.Note(at: finding.range, note)] + finding.notes)
@@ -48,9 +49,17 @@ struct FileChange {
   }
 
   private func allFindings(besides faults: [Diagnostic]) -> [Diagnostic] {
-    guard Self.hasClearNodes(old), Self.hasClearNodes(new) else { return [] }
+    guard old.document.objection(to: .rewrite) == nil else { return [] }
+    guard Self.hasClearNodes(old) else {
+      let message =
+        "the change can't be judged, because the former file has wrong syntax, nodeids or addresses; "
+        + "check it on a node: \(command: "corosync-edit apply \(name) --dry-run")"
+      return [Diagnostic("change-not-judged", .warning, at: new.place(ofSection: "totem"), message)]
+    }
+    guard Self.hasClearNodes(new) else { return [] }
     let wrongValues = Set(faults.filter { $0.severity == .error }.map(\.range))
     var hazards = HazardRuleSet.standard.hazards(of: subject)
+    hazards += renamedAndRenumbered(besides: hazards)
     if !hazards.contains(where: { $0.id == "never-quorate" }) { hazards += lossOfQuorum }
     hazards = hazards.filter {
       ChangeRule[$0.id] != nil && $0.range.map(wrongValues.contains) != true
@@ -102,15 +111,38 @@ struct FileChange {
       uniquingKeysWith: { first, _ in first })
   }
 
+  /// Returns the hazards of nodes that get both another name and another nodeid at their address.
+  private func renamedAndRenumbered(besides known: [Hazard]) -> [Hazard] {
+    let (places, staying) = (Set(known.map(\.range)), Set(new.nodes.map(\.id?.value)))
+    var removed: [String: Node] = [:]
+    for node in old.nodes where !staying.contains(node.id?.value) {
+      for address in node.addresses { removed[address.value.value] = node }
+    }
+    return new.nodes.compactMap { node -> Hazard? in
+      let formers = node.addresses.compactMap { removed[$0.value.value] }
+      guard let id = node.id, !places.contains(id.range), let former = formers.first else {
+        return nil
+      }
+      return Hazard(
+        "node-id-changed", .accepted,
+        "the address of node '\(escaped(former.label))' gets another name and nodeid \(id.value); "
+          + "running daemons keep the old one and lose the node",
+        advice: "keep the nodeid", at: id.range)
+    }
+  }
+
   /// The hazard that the old nodes have too few votes after the reload; empty if they have enough.
   private var lossOfQuorum: [Hazard] {
     guard QuorumCluster(loading: old, over: old, seen: nil).hasQuorum,
-      let verdict = QuorumCluster(loading: new, over: old, seen: nil).verdicts.first,
-      !verdict.isQuorate,
       // A node that only gets another nodeid has a finding of its own.
       new.nodes.count != old.nodes.count
         || Set(new.nodes.map(\.label)) != Set(old.nodes.map(\.label))
     else { return [] }
+    guard let verdict = QuorumCluster(loading: new, over: old, seen: nil).verdicts.first else {
+      let advice = "replace one node at a time, with \"corosync-edit node add\" and \"node remove\""
+      return [Hazard("quorum-lost", .accepted, "none of the running nodes stays", advice: advice)]
+    }
+    if verdict.isQuorate { return [] }
     let needed = verdict.waitsForAll ? verdict.expectedVotes : verdict.quorum
     let known = Set(old.nodes.map(\.id?.value))
     return [
@@ -125,6 +157,8 @@ struct FileChange {
 }
 
 extension Document {
-  /// The content in the standard layout; nil if the file can't be formatted.
-  fileprivate var formattedBytes: [UInt8]? { (try? FormatDocument().apply(to: self))?.bytes }
+  /// The content in the standard layout, with plain line ends; nil if it can't be formatted.
+  fileprivate var formattedBytes: [UInt8]? {
+    (try? FormatDocument().apply(to: self))?.bytes.filter { $0 != .carriageReturn }
+  }
 }

@@ -38,12 +38,13 @@ struct GitRepository: Sendable {
     return answer.isSuccess ? answer.text.lastLine : nil
   }
 
-  /// Returns the ids of the regular files in a commit, by their paths.
-  func files(in commit: String) throws(InputError) -> [String: String] {
+  /// Returns the ids of the regular files or the symbolic links in a commit, by their paths.
+  func files(in commit: String, areLinks: Bool = false) throws(InputError) -> [String: String] {
     var files: [String: String] = [:]
     for entry in try read("ls-tree", "-r", "-z", commit).split(separator: 0) {
       // An entry is "MODE blob ID", a tab and the path.
-      guard entry.starts(with: "100".utf8), let tab = entry.firstIndex(of: .tab),
+      guard entry.starts(with: (areLinks ? "120" : "100").utf8),
+        let tab = entry.firstIndex(of: .tab),
         let id = entry[..<tab].split(separator: .space).last
       else { continue }
       files[String(decoding: entry[(tab + 1)...], as: UTF8.self)] =
@@ -77,11 +78,15 @@ struct GitRepository: Sendable {
     return names.contains("origin") ? "origin" : names.first
   }
 
-  /// Returns the end of a message that says how to get all branches with their whole history.
-  func adviceToFetch() throws(InputError) -> String {
+  /// Returns the end of a message that says how to get the whole history of a commit, or else of all
+  /// branches.
+  func adviceToFetch(_ name: String = "") throws(InputError) -> String {
     guard let remote = try remote() else { return "" }
     let options = try isShallow() ? ["--unshallow"] : []
-    let words = ["git", "fetch"] + options + [remote, "+refs/heads/*:refs/remotes/\(remote)/*"]
+    // After a forced push, a commit can be on no branch.
+    let isID = name.count >= 40 && name.allSatisfy(\.isHexDigit)
+    let wanted = isID ? name : "+refs/heads/*:refs/remotes/\(remote)/*"
+    let words = ["git", "fetch"] + options + [remote, wanted]
     return "; run: \(ShellCommand(words: words))"
   }
 

@@ -16,6 +16,9 @@ final class GitRevision: Sendable {
   /// The ids of the files in the branch into which the change goes; empty if that has not moved on.
   private let targetFiles: [String: String]
 
+  /// The ids of the symbolic links at the start of the change, by their paths.
+  private let links: [String: String]
+
   private let removed = Mutex<Result<RemovedFiles, InputError>?>(nil)
 
   /// Finds the commit; throws an error that says what to fetch if the repository lacks it.
@@ -24,7 +27,7 @@ final class GitRevision: Sendable {
     let range = Self.sides(of: text)
     // Before the first commit HEAD names a branch that does not exist yet, and every file is new.
     if range.from == "HEAD", range.to == "HEAD", try repository.commit("HEAD") == nil {
-      (files, targetFiles) = ([:], [:])
+      (files, targetFiles, links) = ([:], [:], [:])
       return
     }
     let target = try Self.commit(range.from, in: repository)
@@ -37,25 +40,35 @@ final class GitRevision: Sendable {
     }
     let start = range.isDirect ? target : try Self.mergeBase(target, end, in: repository)
     files = try repository.files(in: start)
+    links = try repository.files(in: start, areLinks: true)
     targetFiles = start == target ? [:] : try repository.files(in: target)
   }
 
   /// Returns the former content of the file at an absolute path; nil if the file is new.
   ///
   /// `target` is the file's content in the branch into which the change goes, if it was changed both
-  /// there and here.
+  /// there and here. `name` is the symbolic link that leads to the file, or else its path.
   func contents(
-    of path: FilePath, now bytes: [UInt8]
+    of path: FilePath, named name: FilePath, now bytes: [UInt8]
   ) throws(InputError) -> (base: [UInt8], target: [UInt8]?)? {
-    var relative = path
-    guard relative.removePrefix(repository.top) else { return nil }
-    let former =
-      files[relative.string] == nil
-      ? try removedFiles().formerPath(of: bytes) : relative.string
+    var former = try formerFile(at: name)
+    if former == nil { former = try formerFile(at: path) }
+    if former == nil { former = try removedFiles().formerPath(of: bytes) }
     guard let former, let id = files[former] else { return nil }
     let base = try content(id, of: former)
     guard base != bytes, let other = targetFiles[former], other != id else { return (base, nil) }
     return (base, try content(other, of: former))
+  }
+
+  /// Returns the path in the commit of the file at an absolute path; nil if the commit has none.
+  private func formerFile(at path: FilePath) throws(InputError) -> String? {
+    var path = path
+    guard path.removePrefix(repository.top) else { return nil }
+    if let id = links[path.string] {
+      let target = FilePath(String(decoding: try repository.content(id), as: UTF8.self))
+      path = path.removingLastComponent().pushing(target).lexicallyNormalized()
+    }
+    return files[path.string] == nil ? nil : path.string
   }
 
   private func content(_ id: String, of path: String) throws(InputError) -> [UInt8] {
@@ -92,7 +105,7 @@ final class GitRevision: Sendable {
       try repository.isShallow()
       ? "this shallow clone has no revision \"\(escaped(name))\""
       : "there is no such revision and no such file"
-    throw InputError(reason + (try repository.adviceToFetch()))
+    throw InputError(reason + (try repository.adviceToFetch(name)))
   }
 
   private static func mergeBase(

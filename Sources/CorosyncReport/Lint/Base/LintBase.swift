@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import Glibc
 import Synchronization
 import SystemPackage
 
@@ -16,9 +17,9 @@ final class LintBase: Sendable {
   /// Reads the text as the path of a file if there is one, or else as a revision.
   init(_ text: String) throws {
     name = text
-    fileContent = try InputReader.readIfPresent(text).map {
-      try InputReader.withinLimit($0, of: text)
-    }
+    // A branch may have the name of a folder.
+    let bytes = access("\(text)/", F_OK) == 0 ? nil : try InputReader.readIfPresent(text)
+    fileContent = try bytes.map { try InputReader.withinLimit($0, of: text) }
   }
 
   /// Throws if some of the files can't be compared with this base.
@@ -40,6 +41,9 @@ final class LintBase: Sendable {
     }
     // For a symbolic link git has only the path to which it leads, and not the content there.
     let path = (try? BoundedFileSystem().resolve(FilePath(file))) ?? FilePath(file)
+    let folder = try? BoundedFileSystem().resolve(
+      FilePath(".").pushing(FilePath(file)).removingLastComponent())
+    let named = folder?.appending(FilePath(file).lastComponent?.string ?? "") ?? path
     do throws(InputError) {
       let repository = try GitRepository(around: path)
       let revision = try revisions.withLock { known in
@@ -49,7 +53,7 @@ final class LintBase: Sendable {
         known[repository.top] = found
         return found
       }.get()
-      let former = try revision.contents(of: path, now: bytes)
+      let former = try revision.contents(of: path, named: named, now: bytes)
       var source = LintSource(name: file, identity: identity, bytes: bytes, base: former?.base)
       source.target = former?.target
       return source

@@ -24,7 +24,7 @@ struct RemovedFiles: Sendable {
   init(among files: [String: String], in repository: GitRepository) throws(InputError) {
     let removed = files.filter { path, _ in
       (path.contains("corosync") || FilePath(path).lastComponent?.string.contains(".conf") == true)
-        && access("\(repository.top)/\(path)", F_OK) != 0
+        && !Self.isRegularFile("\(repository.top)/\(path)")
     }
     for (path, id) in removed.sorted(by: { $0.key < $1.key }) {
       let bytes = try repository.content(id)
@@ -53,6 +53,11 @@ struct RemovedFiles: Sendable {
     let candidates = named.prefix(Self.comparisonLimit) + neighbours.prefix(Self.comparisonLimit)
     return candidates.map { (path: $0.path, common: $0.lines.intersection(lines).count) }
       .max { $0.common < $1.common }?.path
+  }
+
+  private static func isRegularFile(_ path: String) -> Bool {
+    var status = stat()
+    return lstat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
   }
 
   private static func lines(of bytes: [UInt8]) -> Set<ArraySlice<UInt8>> {
