@@ -82,6 +82,11 @@ struct ClusterHistoryTests {
       incidents.first?.results.contains(.init(time: 160, text: "Pacemaker fenced tres")) == true)
   }
 
+  @Test func aNodeThatLeavesWithoutALostTokenWasStopped() {
+    let lines = Self.loss.filter { !$0.contains("A processor failed") }
+    #expect(Self.incidents([1: lines, 2: lines]).map(\.origin) == [.stop])
+  }
+
   @Test func aStartIsNoIncident() {
     let alone =
       "299 corosync[2]: [QUORUM] This node is within the non-primary component and will NOT"

@@ -179,7 +179,8 @@ struct LogLine {
     time = length > 0 ? bytes[..<length] : nil
     var rest = bytes[length...].drop(while: \.isBlank)
     // A host name may follow the time.
-    if length > 0, Self.programName(rest, needsNumber: true) == nil {
+    if length > 0, rest.first != UInt8(ascii: "["), Self.programName(rest, needsNumber: true) == nil
+    {
       let behindHost = rest.drop { !$0.isBlank }.drop(while: \.isBlank)
       if Self.programName(behindHost, needsNumber: false) != nil { rest = behindHost }
     }

@@ -142,6 +142,9 @@ struct IncidentReader {
         .crash, node, start,
         "corosync on \(who) ended without being stopped: it crashed, or was killed"
       )
+    // Only a node that says goodbye leaves without a lost token.
+    case nil where departure?.event.nodes == [node] && !signs.contains { $0.kind == .tokenLost }:
+      return (.stop, node, start, "corosync on \(who) was stopped")
     case nil where idle.contains(node):
       return (
         .silence, node, start,
