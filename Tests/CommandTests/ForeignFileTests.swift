@@ -72,7 +72,7 @@ import Testing
   func `it has one finding`(name: String) throws {
     let bench = try Bench(try #require(Self.others.first { $0.key == name }).value)
     let result = try bench.runBare("lint", bench.live)
-    #expect(result.output.contains("no file of corosync"), "\(result)")
+    #expect(result.output.contains("[file-of-other-program]"), "\(result)")
     #expect(result.errors.contains("1 error, 0 warnings"), "\(result)")
   }
 

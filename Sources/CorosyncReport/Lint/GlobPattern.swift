@@ -9,6 +9,7 @@ public struct GlobPattern: Sendable, Hashable {
   /// Creates a pattern; any text is valid.
   public init(_ text: String) {
     let parts = text.utf8.split(separator: UInt8(ascii: "/")).map { Array($0) }
+      .filter { $0 != [UInt8(ascii: ".")] }
     let isPath = text.isEmpty || text.utf8.contains(UInt8(ascii: "/"))
     self.parts = isPath ? parts : [Self.anyFolders] + parts
   }

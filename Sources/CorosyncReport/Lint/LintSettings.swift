@@ -139,7 +139,9 @@ extension LintSettings {
   private static func word<Word: RawRepresentable<String> & CaseIterable>(
     _ key: String, _ value: String, _ type: Word.Type
   ) throws(Fault) -> Word {
-    if let word = Word(rawValue: value) { return word }
+    if case let items = items(value), items.count == 1, let word = Word(rawValue: items[0]) {
+      return word
+    }
     let words = list(Word.allCases.map(\.rawValue))
     throw Fault(text: "\"\(escaped(value))\" is no value of \"\(key)\", which takes \(words)")
   }

@@ -60,6 +60,9 @@ struct FmtCommand: PrintingCommand {
     let document = Document(old, release: release)
     let new: [UInt8]
     do {
+      if TemplateCheck.extensions.contains(FilePath(path).extension ?? "") {
+        throw EditError.refused("this is a template", instead: "change it by hand")
+      }
       if let objection = document.objection(to: .rewrite) { throw objection }
       new = try FormatDocument(layout.layout).apply(to: document).bytes
     } catch {

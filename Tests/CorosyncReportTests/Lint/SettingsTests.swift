@@ -96,7 +96,7 @@ struct GlobPatternTests {
   @Test(arguments: [
     ("*.conf", "a.conf"), ("*.conf", "x/y/a.conf"), ("a?c", "abc"), ("a/*/c", "a/b/c"),
     ("a/**/c", "a/c"), ("a/**/c", "a/x/y/c"), ("**/c", "c"), ("/a/b", "a/b"), ("a/**", "a/b/c"),
-    ("*a*b*", "xxaxxbxx"), ("é?", "éx"),
+    ("*a*b*", "xxaxxbxx"), ("é?", "éx"), ("./a/*", "a/b"),
   ]) func fits(pattern: String, path: String) { #expect(GlobPattern(pattern).matches(path)) }
 
   @Test(arguments: [

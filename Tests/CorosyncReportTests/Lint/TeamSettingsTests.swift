@@ -80,7 +80,7 @@ struct TeamSettingsTests {
   @Test func `warnings can be shown without failing`() throws {
     let bench = try LintBench()
     try bench.write("corosync.conf", goodFile.replacing("sha256", with: "sha1"))
-    try bench.write(".corosync-edit", "fail-on: error\n")
+    try bench.write(".corosync-edit", "fail-on: error # for now\n")
     let result = try bench.lint(".")
     #expect(result.status == 0 && result.output.contains("[hash-weak]"))
     #expect(try bench.lint("--fail-on", "warning", ".").status == 1)

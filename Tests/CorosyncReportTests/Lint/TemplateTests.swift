@@ -130,6 +130,22 @@ struct TemplateTests {
       ])
   }
 
+  @Test(arguments: [
+    "<% if $t { -%>\n token: <%= $backend %>\n<% } -%>",
+    "{% set x | indent(width=4) %}q{% endset %}\n token: {{ x }}",
+  ]) func `words inside of a tag are not taken for its kind`(lines: String) {
+    #expect(found(goodFile.replacing("totem {", with: "totem {\n\(lines)"), named: "a.tpl") == [])
+  }
+
+  @Test func `a tag that is not closed does not end with a later one`() {
+    let lines = "totem {\n token: <%= @t >\n tokne: 1\n join: <%= @j %>"
+    #expect(found(goodFile.replacing("totem {", with: lines), named: "a.erb").first?.first == "2")
+  }
+
+  @Test func `the sample for a placeholder is never quoted`() {
+    #expect(found(totem(" token = {{ t }}")).count == 1)
+  }
+
   @Test func `a format string of Python has double braces`() {
     let text = goodFile.replacing("{", with: "{{").replacing("}", with: "}}").replacing(
       "example", with: "{name}")

@@ -63,7 +63,8 @@ final class SettingsFinder: Sendable {
     while !folder.isEmpty {
       let entry = entry(for: folder)
       var relative = path
-      guard let home = entry.home, relative.removePrefix(home) else { break }
+      // A folder whose settings can't be read may be on a file system that hangs.
+      guard entry.failure == nil, let home = entry.home, relative.removePrefix(home) else { break }
       while !relative.isEmpty {
         if entry.settings.excluded.contains(where: { $0.matches(relative.string) }) { return true }
         relative.removeLastComponent()

@@ -91,7 +91,8 @@ struct JudgedVariant {
     guard let line = line(at: range) else { return false }
     return switch variant.facts(of: line).unknown {
     case .nothing, .everything: false
-    case .value, .linkNumber: range.upperBound > line.name.upperBound
+    case .value, .linkNumber:
+      range.upperBound > line.name.upperBound || variant.isSample(at: range.lowerBound)
     case .sectionName: true
     }
   }

@@ -5,12 +5,12 @@ import SystemPackage
 ///
 /// The usual rules judge variants of the template, which together have all of its branches. A
 /// finding is kept only if nothing within its ``RuleReach`` depends on a variable.
-struct TemplateCheck {
+package struct TemplateCheck {
   /// The name of findings about a template that can't be checked.
   static let id: RuleID = "template"
 
   /// The extensions of templates: those of ERB and EPP, Jinja, Go, Mako, Terraform and others.
-  static let extensions: Set<String> = [
+  package static let extensions: Set<String> = [
     "epp", "erb", "gotmpl", "in", "j2", "jinja", "jinja2", "mako", "template", "tftpl", "tmpl",
     "tpl",
   ]

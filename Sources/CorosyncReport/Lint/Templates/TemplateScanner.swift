@@ -32,7 +32,10 @@ struct TemplateScanner {
     doublesBraces = lines.contains { $0.has("totem {{") } && lines.contains { $0.equals("}}") }
     let hasBraceTags = !doublesBraces && (bytes[...].includes("{{") || bytes[...].includes("{%"))
     bare = BarePlaceholders(takesAngles: takesAngles, takesBraces: !hasBraceTags)
-    let hasRubyEnd = lines.contains { $0.includes("end -%>") || $0.includes("end %>") }
+    let hasRubyEnd = lines.contains { line in
+      ["<% end", "<%- end", "<%end", "<%-end", "; end "].contains { line.includes($0) }
+        || line.has("end -%>") || line.has("end %>")
+    }
     isMako = !hasRubyEnd && bytes[...].includes("${") && !bytes[...].includes("<%=")
     isPuppet =
       !hasRubyEnd && ["<%= $", "<%=$", "if $", "if !$"].contains { bytes[...].includes($0) }
@@ -136,6 +139,12 @@ struct TemplateScanner {
     var (index, depth) = (start, 0)
     while index < bytes.count {
       if depth == 0, bytes[index...].has(close) { return index }
+      // The end of a later tag is not the end of this one.
+      if close == "%>", bytes[start] != .numberSign, bytes[index...].has("<%"),
+        !bytes[index...].has("<%%")
+      {
+        return nil
+      }
       if isCode {
         if bytes[index].isQuote {
           index = bytes[index...].endOfString - 1

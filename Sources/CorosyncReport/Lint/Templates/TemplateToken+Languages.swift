@@ -10,8 +10,10 @@ extension TemplateToken.Kind {
     case "elif", "elseif": return .branch(isLast: false)
     case "else": return .branch(isLast: true)
     case "with", "raw", "autoescape": return .open(.plain)
-    case "macro", "call", "filter", "load_yaml", "load_json", "load_text": return .open(.captured)
-    case "set": return code.includes("=") ? .silent : .open(.captured)
+    case "macro", "call", "filter", "load_yaml", "load_json", "load_text", "profile":
+      return .open(.captured)
+    case "set":
+      return code.prefix { $0 != UInt8(ascii: "|") }.includes("=") ? .silent : .open(.captured)
     case "extends": return .inherits
     case "include", "print": return .placeholder
     case "endload": return .close()

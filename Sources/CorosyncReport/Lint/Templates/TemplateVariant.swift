@@ -68,6 +68,9 @@ struct TemplateVariant {
     return start..<(range.isEmpty ? start : max(start, origins[range.upperBound - 1].upperBound))
   }
 
+  /// True if a byte stands for a placeholder, and not for itself.
+  func isSample(at place: Int) -> Bool { place < origins.count && origins[place].count > 1 }
+
   func facts(of line: Line) -> LineFacts { lines[line.number - 1] }
 
   private mutating func write(_ branch: Template.Branch, variant: Int) {
