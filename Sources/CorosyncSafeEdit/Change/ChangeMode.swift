@@ -16,6 +16,9 @@ struct ChangeMode: Sendable {
   /// True if links that don't connect are only a warning.
   var acceptsDeadLinks = false
 
+  /// True if the user has agreed to a series on Proxmox VE that can be rolled back without quorum.
+  var needsOwnCopies = false
+
   /// The highest `config_version` of the copies that other nodes keep in place of the shared file;
   /// 0 if there are none.
   var highestCopyVersion: UInt64 = 0

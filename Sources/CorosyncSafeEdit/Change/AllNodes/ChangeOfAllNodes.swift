@@ -192,7 +192,8 @@ struct ChangeOfAllNodes: WrittenChange, EditPart {
     }
     if let failure = share(.wayBack) {
       // The change stays open, so the guards take over when the connections end.
-      warnings.append("\(failure); the nodes write it as soon as they can")
+      warnings.append(
+        "\(failure); the nodes write it as soon as they can, unless it has somebody's edit")
     } else {
       _ = group.ask(.close, within: Self.stepLimit)
     }

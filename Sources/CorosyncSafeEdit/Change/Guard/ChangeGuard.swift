@@ -125,8 +125,8 @@ package struct ChangeGuard: EditPart {
         idleSince = nil
         continue
       }
-      // A watchdog of Proxmox VE would reset the node before the user's time is over.
-      if !isQuorate, isWaitingForUser, store.forNextStart.isOfProxmox {
+      // A watchdog of Proxmox VE would reset a node without quorum before the user's time is over.
+      if !isQuorate || rule?.isWhole == false, isWaitingForUser, store.forNextStart.isOfProxmox {
         follow(.back, content, rule)
       }
       guard let rule, !isWaitingForUser || rule.isGivenUp else {

@@ -31,6 +31,12 @@ struct MovedNetwork: EditPart {
 
   func run(_ addresses: LinkAddresses) throws(SafeEditError) -> EditOutcome? {
     guard let nodes = try find(addresses), let own = nodes.first else { return nil }
+    guard options.confirmWithin == nil else {
+      throw .edit(
+        .refused(
+          "the old addresses are gone, so this change can't be undone",
+          instead: "make it without --confirm-within"))
+    }
     let edit = try prepare(for: nodes, from: own.file)
     guard edit.objections.isEmpty else { throw .refused(edit) }
     let services = try check(nodes, for: edit)
@@ -40,11 +46,15 @@ struct MovedNetwork: EditPart {
     if let reason = observer.interruption { throw .interrupted(reason) }
     observer.willWrite()
     var reasons = restart(nodes, with: edit, services)
-    if reasons.isEmpty { reasons = awaitCluster(of: nodes, running: edit.candidate) }
     var advice = "to find out why: \(here: "corosync-edit doctor")"
     if reasons.isEmpty {
       reasons = share(edit)
       advice = "to write it: \(here: "corosync-edit sync --from \(own.node.label)")"
+    } else if let state = try? cluster?.state(within: .seconds(5)), state.quorum?.isQuorate == true,
+      state.loadedVersion == edit.candidate.configVersion
+    {
+      // Otherwise the next change of the shared file would bring the dead addresses back.
+      reasons += share(edit)
     }
     var outcome = EditOutcome(
       reasons.isEmpty ? .verified : .uncertain(reasons: reasons + [advice]), edit,
@@ -109,7 +119,7 @@ struct MovedNetwork: EditPart {
       .check(candidate, over: live, snapshot, nil, addedLine: nil, running: candidate)
     edit.caveats = [
       "the nodes have lost their old addresses, so corosync restarts on all of them, and with it "
-        + "Pacemaker if it runs"
+        + "Pacemaker if it runs or is enabled"
     ]
     return edit
   }
@@ -134,14 +144,25 @@ struct MovedNetwork: EditPart {
           guard let own = state.services[service.name] else { return false }
           let isNeeded = service != .device || edit.candidate.quorum.device != nil
           // Without corosync they could not start, or an interrupted repair has stopped them.
-          return own.isRunning || own.isEnabled && isNeeded && !state.report.isRunning
+          return own.isRunning || own.isEnabled && isNeeded
         })
       if let objection = objection(of: node, state, among: nodes, to: edit) {
         objections.append(objection.on(node.node.label))
       }
+      objections += objectionsOfWorkloads(on: node, state)
     }
     guard objections.isEmpty else { throw .objected(objections) }
     return services
+  }
+
+  /// Returns the objections to stopping a node that has quorum alone, and so may run workloads.
+  private func objectionsOfWorkloads(on node: MovedNode, _ state: JobMachineState) -> [Objection] {
+    guard state.report.cluster?.isQuorate == true,
+      case .output(let data)? = try? node.machine.answer(to: .machine(.readWorkloads)),
+      let workloads = try? JSONDecoder().decode(Workloads.self, from: data)
+    else { return [] }
+    return workloads.objectionsToStop(costsQuorum: false)
+      .filter { !$0.isOverridden(by: options.forced) }.map { $0.on(node.node.label) }
   }
 
   private func objection(
@@ -167,7 +188,9 @@ struct MovedNetwork: EditPart {
 
   // MARK: The repair
 
-  /// Stops corosync on all nodes, writes their files, and starts it; returns the failures.
+  /// Stops corosync on all nodes, writes their files, starts it, and waits for the cluster.
+  ///
+  /// Returns the failures.
   private func restart(
     _ nodes: [MovedNode], with edit: PreparedEdit, _ services: [[ServiceControl]]
   ) -> [String] {
@@ -186,10 +209,16 @@ struct MovedNetwork: EditPart {
     if failures.isEmpty { failures = perform(.service(.corosync, .stop), on: all) }
     let files = NodeFiles(configuration: Data(edit.bytes), key: nil, command: request.command)
     if failures.isEmpty { failures = perform(.putFile(files), on: all) }
-    // Even after a failure no service stays stopped.
+    // corosync is started even after a failure.
     failures += perform(.service(.corosync, .start), on: all)
-    return failures
-      + Self.dependents.flatMap { perform(.service($0, .start), on: machines(with: $0)) }
+    failures += perform(.service(.device, .start), on: machines(with: .device))
+    if failures.isEmpty { failures = awaitCluster(of: nodes, running: edit.candidate) }
+    let pacemakers = machines(with: .pacemaker)
+    if failures.isEmpty { return perform(.service(.pacemaker, .start), on: pacemakers) }
+    let held =
+      "Pacemaker was not started, because it would fence a missing node; when all are members, "
+      + "on each: systemctl start pacemaker"
+    return failures + (pacemakers.isEmpty ? [] : [held])
   }
 
   /// Waits until every node runs the content and has all others as members; returns the failures.
@@ -221,7 +250,9 @@ struct MovedNetwork: EditPart {
       () -> Bool? in
       do {
         return try SharedFileUpdate(context: context)
-          .write(edit.bytes, as: id, waiting: .seconds(5)) { _ in false }
+          .write(
+            edit.bytes, as: id, waiting: .seconds(5), replaces: { _ in true },
+            keepsBackup: { _ in false })
       } catch {
         failure = "the shared file could not be written: \(error)"
         return nil

@@ -21,7 +21,7 @@ struct ProxmoxRoute: EditPart {
       return (context, [])
     }
     // A job overrides checks because it changes all nodes at the same time.
-    guard mode.confirmWithin == nil, options.job == nil else {
+    guard mode.confirmWithin == nil, options.job == nil, !mode.needsOwnCopies else {
       throw .edit(
         .refused(
           "the nodes could not undo this change by themselves: \(obstacle)",

@@ -12,9 +12,14 @@ struct SharedFileUpdate: EditPart {
   func isDue(for content: RecordedContent, of entry: JournalEntry) -> Bool {
     guard content != .old, store.forNextStart.isOfProxmox else { return false }
     guard let shared = try? SharedFile(of: store)?.read().bytes,
-      let bytes = try? store.journal.content(content, of: entry)
+      let bytes = try? store.journal.content(content, of: entry), let known = try? known(to: entry)
     else { return true }
-    return Self.version(of: shared) < Self.version(of: bytes)
+    return Self.version(of: shared) < Self.version(of: bytes) && known.contains(shared)
+  }
+
+  /// Returns the contents that a change may replace; any other is somebody's edit, and must stay.
+  private func known(to entry: JournalEntry) throws(StoreError) -> [[UInt8]] {
+    [try store.journal.content(.old, of: entry), try store.journal.content(.new, of: entry)]
   }
 
   /// Writes a content of a change to the shared file, unless that is as new; needs quorum.
@@ -25,17 +30,18 @@ struct SharedFileUpdate: EditPart {
     _ content: RecordedContent, of entry: JournalEntry, waiting limit: Duration
   ) throws(StoreError) -> Bool {
     guard content != .old, store.forNextStart.isOfProxmox else { return true }
-    let new = try store.journal.content(.new, of: entry)
+    let known = try known(to: entry)
     let isLaterStep = RecordedStepCommand(entry.change.command)?.isFirst == false
     // The backup holds the content from before the command, or one that no node has taken.
-    return try write(store.journal.content(content, of: entry), as: entry.id, waiting: limit) {
-      isLaterStep || $0 == new
-    }
+    return try write(
+      store.journal.content(content, of: entry), as: entry.id, waiting: limit,
+      replaces: known.contains, keepsBackup: { isLaterStep || $0 == known.last })
   }
 
-  /// Writes bytes like a recorded content; `keepsBackup` is asked about the content that they replace.
+  /// Writes bytes like a recorded content; the closures are asked about the present content.
   func write(
-    _ bytes: [UInt8], as id: EntryID, waiting limit: Duration, keepsBackup: ([UInt8]) -> Bool
+    _ bytes: [UInt8], as id: EntryID, waiting limit: Duration, replaces: ([UInt8]) -> Bool,
+    keepsBackup: ([UInt8]) -> Bool
   ) throws(StoreError) -> Bool {
     guard let file = try SharedFile(of: store) else { return true }
     var snapshot = try file.read()
@@ -43,7 +49,7 @@ struct SharedFileUpdate: EditPart {
       try file.lock(waiting: limit, isPatient: false)
       defer { file.unlock() }
       snapshot = try file.read()
-      if Self.version(of: snapshot.bytes) < Self.version(of: bytes) {
+      if Self.version(of: snapshot.bytes) < Self.version(of: bytes), replaces(snapshot.bytes) {
         try file.replace(snapshot, with: bytes, as: id, keepingBackup: keepsBackup(snapshot.bytes))
         return true
       }

@@ -47,8 +47,9 @@ struct SeriesStarter: EditPart {
     }
     guard observer.confirm(prepared) else { throw .declined(edit) }
     let held = try records.begin(plan, from: edit.snapshot)
-    return SeriesStepRunner(context: context, mode: mode.forcing(request.waivedChecks), held: held)
-      .run(from: 0, .onward)
+    var mode = mode.forcing(request.waivedChecks)
+    mode.needsOwnCopies = draft.caveats.isEmpty
+    return SeriesStepRunner(context: context, mode: mode, held: held).run(from: 0, .onward)
   }
 
   /// Continues a series, undoes it, or closes its record.
