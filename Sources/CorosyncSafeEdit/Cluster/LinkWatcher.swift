@@ -74,7 +74,12 @@ final class LinkWatcher {
   }
 
   /// Watches the links; only the paths that `matter` can prolong the watch.
-  func watch(where matter: (PathSample) -> Bool = { _ in true }) -> LinkWatch {
+  ///
+  /// `hadTrouble` prolongs it too: the first look has only one or two of corosync's own pings, and can
+  /// miss a fault that spares other packets.
+  func watch(
+    where matter: (PathSample) -> Bool = { _ in true }, hadTrouble: () -> Bool = { false }
+  ) -> LinkWatch {
     let (start, traffic) = (ContinuousClock.now, NetworkInterface.traffic())
     let before = retransmits
     func resent() -> Int {
@@ -83,7 +88,7 @@ final class LinkWatcher {
     var members = look(for: paths.isEmpty ? 0 : Self.firstLook)
     let isProlonged =
       paths.filter(matter).contains { $0.needsSecondLook || members?.contains($0.peer) != true }
-      || resent() > 0
+      || resent() > 0 || hadTrouble()
     if isProlonged {
       let interval = configuration.timers.pings.values.map(\.interval.rawValue).max() ?? 0
       members = look(for: min(max(4.5, 2.2 * Double(interval) / 1000), 7))

@@ -190,7 +190,12 @@ extension MachineState {
   ) -> LinkWatch? {
     #if Runtime
     let node = node ?? (try? LocalCluster().state(within: Daemon.askLimit))?.localNode
-    return node.map { LinkWatcher(file, from: $0) { IPAddress(names[$0]?.first ?? $0) }.watch() }
+    let watcher = node.map { LinkWatcher(file, from: $0) { IPAddress(names[$0]?.first ?? $0) } }
+    return watcher?.watch(hadTrouble: {
+      let log = EventLog.here(
+        since: LocalTime(seconds: LocalTime.now.seconds - 60), file.logging.settings)
+      return log.events.contains { [.retransmits, .tokenLate, .linkDown].contains($0.kind) }
+    })
     #else
     return nil
     #endif
