@@ -39,7 +39,9 @@ struct ManPageTests {
       "qdevice", "add", "set",
     ]
     let others = ["base", "hard-links", "link-quality", "daemon-refuses", "apply"] + devices
-    let known = hazards + Preflight.Check.allCases.map(\.rawValue) + others
+    let known =
+      hazards + Preflight.Check.allCases.map(\.rawValue) + others
+      + Workloads.Check.allCases.map(\.rawValue)
     let checks = Set(ManPage.all.flatMap(\.checks))
     #expect(checks.subtracting(known) == [])
     #expect(Set(known).subtracting(checks) == [])

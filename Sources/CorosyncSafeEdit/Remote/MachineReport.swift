@@ -23,9 +23,6 @@ package struct MachineReport: Codable, Sendable, Hashable {
 
     /// The members to which a link is not connected; nil means none.
     var halfConnected: [UInt32]?
-
-    /// A text that is another one after every start of the daemon; nil if that is not known.
-    var start: String?
   }
 
   /// The host name, as `uname -n` prints it.
@@ -73,6 +70,9 @@ package struct MachineReport: Codable, Sendable, Hashable {
   /// The path of the copy of this program that made the report; nil if the program is installed.
   var program: String?
 
+  /// A text that is another one after every start of corosync; nil if none runs.
+  var daemonStart: String?
+
   /// Returns the current report of this machine.
   ///
   /// Pass false for `askingDaemon` if corosync is known to give no answer.
@@ -91,14 +91,15 @@ package struct MachineReport: Codable, Sendable, Hashable {
       keyFile: keyPath.map { KeyFileReport($0) }
         ?? KeyFileReport(ifThere: Configuration.usualKeyPath),
       hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
-      cluster: asksDaemon ? daemon.flatMap(runningCluster(of:)) : nil,
+      cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
       needsSudo: MachineShell.here.needsSudo, job: try? jobs?.unfinishedJob(besides: configuration),
       pacemaker: .here(), cannotAsk: !Daemon.canBeAsked,
-      program: MachineShell.here.program)
+      program: MachineShell.here.program,
+      daemonStart: daemon.flatMap { ProcessStart(of: $0.processID) }?.description)
   }
 
-  private static func runningCluster(of daemon: Daemon) -> Cluster? {
+  private static func runningCluster() -> Cluster? {
     #if Runtime
     let cluster = LocalCluster()
     guard let state = try? cluster.state(within: Daemon.askLimit) else { return nil }
@@ -108,8 +109,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
       node: state.localNode.rawValue, version: state.loadedVersion,
       members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate,
       halfConnected: Set(state.links.filter { !$0.isConnected }.map(\.peer))
-        .intersection(state.joinedIDs).map(\.rawValue).sorted(),
-      start: ProcessStart(of: daemon.processID)?.description)
+        .intersection(state.joinedIDs).map(\.rawValue).sorted())
     #else
     return nil
     #endif

@@ -55,14 +55,14 @@ extension SimulatedProgram: JobMachine {
         MachineReport.Cluster(
           name: own.corosync.loaded?.name, node: state.localNode.rawValue,
           version: state.loadedVersion, members: state.joined.map(\.id.rawValue),
-          isQuorate: state.quorum?.isQuorate, start: "\(own.corosync.start)")
+          isQuorate: state.quorum?.isQuorate)
       }
       return MachineReport(
         hostName: identity.host, addresses: addresses.map(\.description), unplugged: [],
         path: Node.file.string, file: own.files.bytes(at: Node.file).map { Data($0) },
         keyFile: own.files.bytes(at: path).map { KeyFileReport(path.string, bytes: $0) },
         hasCorosync: true, isRunning: own.corosync.isRunning, cluster: cluster, diskFault: nil,
-        needsSudo: false)
+        needsSudo: false, daemonStart: own.corosync.isRunning ? "\(own.corosync.start)" : nil)
     }
   }
 

@@ -174,7 +174,7 @@ private struct RestartPlanner {
     groups: [[Participant]], file: Configuration, formerFile: Document?, holdsResources: Bool
   ) throws(StepFailure) -> RestartCluster {
     let states = try context.states(of: context.members, services: ServiceControl.stack)
-    let starts = states.map { ($0.machine.name, $0.state.report.cluster?.start ?? "") }
+    let starts = states.map { ($0.machine.name, $0.state.report.daemonStart ?? "") }
     let devices = states.filter { $0.state[.device].isRunning }.map(\.machine)
     let silent = try context.silentDevices(on: devices).map(\.node)
     return RestartCluster(

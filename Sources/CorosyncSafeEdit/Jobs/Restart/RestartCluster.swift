@@ -108,7 +108,7 @@ extension RestartCluster {
 
   /// True if the daemon from before the job still runs on a machine.
   fileprivate func runsFormerDaemon(_ machine: Participant, _ state: JobMachineState) -> Bool {
-    state.report.cluster?.start == starts[machine.name]
+    state.report.daemonStart == starts[machine.name]
   }
 
   /// Returns the members whose file is none that the job has seen or written on its way forward.
@@ -150,6 +150,7 @@ extension RestartCluster {
       guard let formerFile, let failed = try failedGroup(context) else { throw error }
       try stop(failed, giving: formerFile, context)
       try start(context)
+      return try bringAll(to: formerFile, context)
     }
     if let formerFile, try hasFormerFile(context) { try bringAll(to: formerFile, context) }
   }
@@ -157,7 +158,8 @@ extension RestartCluster {
   /// Gives all members the file that one of them has got, and restarts those that need it then.
   private func bringAll(to file: Data, _ context: JobContext) throws(StepFailure) {
     let editor = try context.editor { options in
-      options.unifiesFiles = true
+      // On Proxmox VE, copies that differ are brought in line through the shared file.
+      (options.unifiesFiles, options.changesOwnCopies) = (true, false)
       options.forced.insert("base")
     }
     let request = context.runner.request(.candidate(Array(file), base: nil))
