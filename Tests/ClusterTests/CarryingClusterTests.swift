@@ -60,7 +60,7 @@ struct CarryingClusterTests {
     try unnoticed {
       #expect(try done("set totem.token 4000").errors.contains("carries Pacemaker (DC: "))
       let floating = try lab.edit(
-        "link", "add", "--network", "10.10.1.0/24", "--addr", "dos=10.10.1.200", "--yes")
+        "link", "add", "1", "--network", "10.10.1.0/24", "--addr", "dos=10.10.1.200", "--yes")
       #expect(floating.status == 1 && floating.errors.contains("[address-floats]"), "\(floating)")
       try done("link move 0 --network 10.10.1.0/24")
       try done("key renew")
@@ -102,10 +102,12 @@ struct CarryingClusterTests {
     for words in [maintenance + ["--delete"], ["crm_resource", "-r", "one", "--clear"]] {
       #expect(try lab.run(words, on: "uno").status == 0)
     }
+    // Another test moves link 0 to network 1.
+    let address = try lab.commonFile().contains("10.10.1.3") ? "10.10.1.3" : "10.10.0.3"
     try unnoticed(leaving: "tres") { try done("node remove tres --stop --with-files") }
     #expect(try !lab.run(["crm_node", "--list"], on: "dos").output.contains("tres"))
     #expect(try lab.run(["systemctl", "is-enabled", "pacemaker"], on: "tres").status != 0)
-    try unnoticed { try done("node add tres --addr 10.10.\(try network()).3 --start") }
+    try unnoticed { try done("node add tres --addr \(address) --start") }
     #expect(try lab.run(["systemctl", "is-enabled", "pacemaker"], on: "tres").status == 0)
     let keys = try ["uno", "tres"].map { try lab.run(["cksum", "/etc/pacemaker/authkey"], on: $0) }
     #expect(keys[0].output == keys[1].output)
@@ -118,7 +120,4 @@ struct CarryingClusterTests {
     let result = try lab.edit("doctor")
     #expect(result.status == 0 && result.output.contains("maintenance mode"), "\(result)")
   }
-
-  /// The network of link 0, which another test moves.
-  private func network() throws -> Int { try lab.commonFile().contains("10.10.1.1") ? 1 : 0 }
 }

@@ -137,7 +137,10 @@ extension DeviceTests {
         String($0.1)
       }
       try #require(commands.count == 4, "\(refused)")
+      // The doctor offers this only if the other machine does not answer.
+      try lab.cluster.cut("dos", network: 0)
       let doctor = try lab.edit(["doctor"])
+      try lab.cluster.mend("dos", network: 0)
       #expect(doctor.output.contains("\(commands[0]); then: \(commands[1])"), "\(doctor)")
       let words = commands.map { $0.split(separator: " ").map(String.init) }
       #expect(try lab.cluster.run(words[0], on: "uno").status == 0)

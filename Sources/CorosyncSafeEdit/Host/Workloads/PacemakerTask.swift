@@ -27,6 +27,19 @@ enum PacemakerTask: Codable, Hashable, Sendable {
 
   /// Carries the request out; throws ``NodeRefusal`` if it fails.
   func perform() throws {
+    try runCommand()
+    guard case .forget(let name) = self else { return }
+    // crm_node does not wait for the controllers, which sometimes keep the node in their caches.
+    for _ in 1...5 {
+      SystemClock().sleep(for: .seconds(1))
+      let lines = Program("crm_node", ["--list"]).successfulRun()?.text.split(separator: "\n")
+      if lines?.contains(where: { $0.contains(" \(name) ") }) == false { return }
+      try runCommand()
+    }
+    throw NodeRefusal("\"crm_node --list\" still shows \(escaped(name))")
+  }
+
+  private func runCommand() throws {
     let result = try Program(words[0], Array(words.dropFirst()), limit: Self.limit).run()
     guard result.isSuccess else {
       throw NodeRefusal(
