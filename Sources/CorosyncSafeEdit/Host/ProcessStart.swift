@@ -1,7 +1,9 @@
 import CorosyncStore
 import Glibc
 
-/// The start of a process. Source: proc(5).
+/// The start of a process.
+///
+/// Source: proc(5).
 struct ProcessStart: CustomStringConvertible {
   private let process: Int32
 

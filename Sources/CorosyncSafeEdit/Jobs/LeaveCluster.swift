@@ -10,6 +10,7 @@ extension ClusterJob {
   /// - Parameters:
   ///   - nodes: The names or nodeids of the members; this machine can't be one of them.
   ///   - puttingFilesAside: True to rename the file and the key on these machines.
+  /// - Returns: The job, which can be undone until the nodes are out of the file.
   public static func removeNodes(_ nodes: [String], puttingFilesAside: Bool = false) -> ClusterJob {
     ClusterJob(subject: "remove \(nodes.sorted())") { context throws(StepFailure) in
       try LeaveCluster.plan(nodes, puttingFilesAside: puttingFilesAside, context)

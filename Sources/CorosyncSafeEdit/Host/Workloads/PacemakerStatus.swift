@@ -1,7 +1,9 @@
 import CorosyncConf
 import CorosyncStore
 
-/// The cluster as the running Pacemaker of a node sees it. Source: crm_mon(8).
+/// The cluster as the running Pacemaker of a node sees it.
+///
+/// Source: crm_mon(8).
 struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   /// A node of corosync's cluster.
   struct Node: Codable, Sendable, Hashable {

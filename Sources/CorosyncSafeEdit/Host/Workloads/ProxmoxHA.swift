@@ -1,6 +1,8 @@
 import FoundationEssentials
 
-/// The state of the HA manager of Proxmox VE. Source: pve-ha-manager.
+/// The state of the HA manager of Proxmox VE.
+///
+/// Source: pve-ha-manager.
 struct ProxmoxHA {
   /// The content of `manager_status`.
   private struct Manager: Decodable {

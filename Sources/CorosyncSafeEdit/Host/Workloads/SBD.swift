@@ -1,4 +1,6 @@
-/// The settings of SBD, which resets a node with a watchdog. Source: sbd(8).
+/// The settings of SBD, which resets a node with a watchdog.
+///
+/// Source: sbd(8).
 struct SBD {
   let hasDisk: Bool
 

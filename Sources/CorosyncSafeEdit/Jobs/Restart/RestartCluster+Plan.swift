@@ -13,6 +13,7 @@ extension ClusterJob {
   ///   - allAtOnce: True to stop all nodes before the first one starts.
   ///   - onlyIfNeeded: True to restart only the nodes that will use a value of the file after a
   ///     restart, and all of them at once if that value needs it.
+  /// - Returns: The job; its result is `unchanged` if no node needs it.
   public static func restart(allAtOnce: Bool = false, onlyIfNeeded: Bool = false) -> ClusterJob {
     ClusterJob(subject: "restart") { context throws(StepFailure) in
       try RestartPlanner(context).plan(allAtOnce: allAtOnce, onlyIfNeeded: onlyIfNeeded)
