@@ -46,6 +46,13 @@ import Testing
     #expect((1..<Time.seconds(30)).contains(state.watchdog?.longest ?? 0))
   }
 
+  /// A confirmed series stayed open; a change slipped between two steps; a stopped guard had no
+  /// successor; a series was undone without the own copies.
+  @Test(arguments: [2_998_881_634, 1_000_001_509, 1_000_002_686, 1_000_006_223] as [UInt64])
+  func runsThatOnceEndedBadly(seed: UInt64) {
+    #expect(Simulation.run(seed: seed, onPmxcfs: true, results: KnownResults()).failures == [])
+  }
+
   @Test func theContentFromBeforeIsKeptBesideTheSharedFile() {
     let backup = change { _ in }.state.nodes[1].pmxcfs?.files.bytes(
       at: "/etc/pve/corosync.conf.bak")

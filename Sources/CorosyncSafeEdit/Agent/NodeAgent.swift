@@ -113,11 +113,13 @@ package final class NodeAgent {
   /// From then on the guard has a second guard of its own.
   private func handOver(_ staged: Staged) {
     staged.held.release()
-    _ = clock.poll(every: .milliseconds(200), within: .seconds(5)) { () -> Bool? in
+    let isTaken = clock.poll(every: .milliseconds(200), within: .seconds(5)) { () -> Bool? in
       let entry = try? live.store.journal.entry(staged.held.entry.id)
       return entry?.isOpen == true && entry?.process.command == Self.command ? nil : true
     }
     staged.watcher.dismiss()
+    // That guard may be stopped, and a watchdog does not wait for it.
+    if isTaken == nil { try? watch(over: staged.held.entry.id) }
   }
 
   /// Returns the next request; nil if the program that makes the change is gone or has been silent

@@ -16,7 +16,7 @@ struct ChangeMode: Sendable {
   /// True if links that don't connect are only a warning.
   var acceptsDeadLinks = false
 
-  /// True if the user has agreed to a series on Proxmox VE that can be rolled back without quorum.
+  /// True if a series on Proxmox VE has begun through the own copies, and must not leave that way.
   var needsOwnCopies = false
 
   /// The highest `config_version` of the copies that other nodes keep in place of the shared file;

@@ -74,7 +74,12 @@ final class FilesOfAllNodes: FilesToChange, EditPart {
   private func refuseDuringSeries(
     of views: some Sequence<(NodeConnection, NodeFileState)>
   ) throws(SafeEditError) {
-    if options.unifiesFiles || store.backend.distributes { return }
+    if options.unifiesFiles { return }
+    // On Proxmox VE all nodes see one record, but a series may have begun since the first look.
+    if store.backend.distributes {
+      if mode.series == nil { try SeriesRecords(context: context).refuseDuringSeries() }
+      return
+    }
     for (node, view) in views {
       guard let open = view.series, open.id != mode.series?.id.description else { continue }
       let advice =

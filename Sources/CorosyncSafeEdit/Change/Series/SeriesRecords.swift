@@ -27,14 +27,27 @@ struct SeriesRecords: EditPart {
   /// A series that another node started matters here only if some of its steps are in this node's
   /// file.
   private func isOver(_ series: ChangeSeries) throws(SafeEditError) -> Bool {
-    if store.backend.distributes { return false }
     let position = try position(in: series)
+    if store.backend.distributes, position != series.plan.titles.count || !hasVerified(series) {
+      return false
+    }
     if position == series.plan.titles.count {
       guard try rethrowing(store.openEntries()).isEmpty else { return false }
       return try !rethrowing(store.journal.isHeldByLivingProcess(series))
     }
     let own = store.journal.process.node
     return series.process.node ?? own != own && (position ?? 0) == 0
+  }
+
+  /// True if this node's last change is the last step of a series, and all nodes have verified it.
+  ///
+  /// A shared file alone does not show that, because another node may still roll the step back.
+  private func hasVerified(_ series: ChangeSeries) -> Bool {
+    guard let entry = try? store.journal.list().entries.first(where: store.isAbout),
+      entry.isOfAllNodes, entry.stage == .verified,
+      let bytes = try? store.journal.newBytes(of: entry.id)
+    else { return false }
+    return unversioned(bytes) == series.plan.contents.last.map(unversioned)
   }
 
   /// Closes the record of a series, unless a program is working on the series or the file.

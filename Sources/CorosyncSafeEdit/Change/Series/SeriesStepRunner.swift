@@ -70,7 +70,7 @@ struct SeriesStepRunner: EditPart {
     if step.isUndone {
       // A link that no longer works must not prevent the others from being restored.
       mode.forced.insert(Preflight.Check.links.rawValue)
-      (mode.acceptsDeadLinks, mode.needsOwnCopies) = (true, false)
+      mode.acceptsDeadLinks = true
     }
     if try lacksOnlyNodesThatComeOrGo() { mode.forced.insert(Preflight.Check.members.rawValue) }
     return mode

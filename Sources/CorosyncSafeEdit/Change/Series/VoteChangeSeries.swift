@@ -32,6 +32,8 @@ struct VoteChangeSeries: EditPart {
     let held = try records.begin(
       ChangeSeries.Plan(edit.steps, from: edit.snapshot, request), from: edit.snapshot)
     defer { held.release() }
+    var mode = mode
+    mode.needsOwnCopies = true
     let forward = SeriesStepRunner(
       context: context, mode: mode.forcing(request.waivedChecks), held: held
     )
