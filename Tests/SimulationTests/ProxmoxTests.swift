@@ -32,7 +32,8 @@ import Testing
 
   @Test func aChangeThatCostsTheQuorumIsRolledBack() {
     let (answer, state) = change { $0.harm = Harm(line: Self.line, start: 0) }
-    #expect(answer?.kind == .rolledBack)
+    // If the guard of the other node is faster than the program, that can't see the end.
+    #expect([.rolledBack, .uncertain].contains(answer?.kind))
     #expect(state.nodes.map(\.corosync.version) == [9, 9])
     #expect((1..<Time.seconds(30)).contains(state.watchdog?.longest ?? 0))
   }
@@ -47,8 +48,11 @@ import Testing
   }
 
   /// A confirmed series stayed open; a change slipped between two steps; a stopped guard had no
-  /// successor; a series was undone without the own copies.
-  @Test(arguments: [2_998_881_634, 1_000_001_509, 1_000_002_686, 1_000_006_223] as [UInt64])
+  /// successor; a series was undone without the own copies; two changes left these without need.
+  @Test(
+    arguments: [
+      2_998_881_634, 1_000_001_509, 1_000_002_686, 1_000_006_223, 6_882_647_970, 1_000_006_210,
+    ] as [UInt64])
   func runsThatOnceEndedBadly(seed: UInt64) {
     #expect(Simulation.run(seed: seed, onPmxcfs: true, results: KnownResults()).failures == [])
   }

@@ -27,6 +27,10 @@ struct ProxmoxRoute: EditPart {
           "the nodes could not undo this change by themselves: \(obstacle)",
           instead: "correct that first; to see all nodes: \(here: "corosync-edit verify")"))
     }
+    // The copies also differ from the shared file during a step of somebody's series.
+    if mode.series == nil, !options.unifiesFiles {
+      try SeriesRecords(context: context).refuseDuringSeries()
+    }
     var context = context
     context.options.changesOwnCopies = false
     return (context, ["if this change costs the quorum, it can't be rolled back: \(obstacle)"])
@@ -34,9 +38,15 @@ struct ProxmoxRoute: EditPart {
 
   /// Returns the reason why the copies can't be changed, as one clause; nil if nothing is in the way.
   private func obstacle() throws(SafeEditError) -> String? {
-    guard let (group, missing) = try OtherMemberReader(context: context).connect(in: clusterState())
+    let state = try clusterState()
+    guard let (group, missing) = try OtherMemberReader(context: context).connect(in: state)
     else { return nil }
-    if let node = missing.first { return node.description }
+    if let node = missing.first {
+      // A node whose corosync has just died counts as a member for some more seconds. After these,
+      // the checks of the change name it.
+      let hasLeft = node.isReached && hasLostMember(since: state)
+      return hasLeft ? nil : node.description
+    }
     let views = try OpenChangeWait(context: context).states(of: group)
     options.reach?.keep(group)
     if let name = mode.forced.intersection(Self.needSharedFile).min() {
@@ -48,5 +58,12 @@ struct ProxmoxRoute: EditPart {
     }
     return zip(group, views).first { !$1.file.elementsEqual(live.document.bytes) }
       .map { node, _ in "the own copy of \(escaped(node.label)) is not the shared file" }
+  }
+
+  /// Waits for at most ten seconds until a member has left; returns true if one has.
+  private func hasLostMember(since state: ClusterState?) -> Bool {
+    let members = state?.joinedIDs ?? []
+    return (try? cluster?.wait(within: .seconds(10)) { !members.isSubset(of: $0.joinedIDs) })
+      == true
   }
 }
