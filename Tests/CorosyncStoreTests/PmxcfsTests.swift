@@ -302,6 +302,40 @@ import Testing
     #expect(bench.files.bytes(at: Self.live) == Bench.new)
   }
 
+  /// A new membership makes pmxcfs refuse changes for some seconds, whatever a program is doing.
+  @Test func noMomentIsTooBadToBecomeBusy() throws {
+    func change(busyFrom first: Int) throws -> Int {
+      let clock = ManualClock()
+      let bench = Self.bench(clock: clock)
+      let changes: Set = ["mkdir", "rmdir", "write", "rename", "unlink", "fsync"]
+      bench.files.set(
+        .rule { call, number in
+          number >= first && changes.contains(call.name) && call.path.starts(with: "/etc/pve")
+            && clock.uptime() < .seconds(4) ? .resourceBusy : nil
+        })
+      let store = try bench.store()
+      let lock = try store.lock()
+      let series = try store.journal.begin(SeriesTests.plan, of: Self.live, under: lock)
+      let written = try store.write(Bench.new, over: store.read(), as: Bench.change, under: lock)
+      try store.removeLeftovers(of: written.entry, under: lock)
+      _ = try store.place(.old, of: written.entry, under: lock)
+      try store.journal.end(series, under: lock)
+      lock.release()
+
+      let shared = try #require(try SharedFile(of: store))
+      try shared.lock(waiting: .seconds(5), isPatient: false)
+      try shared.replace(
+        shared.read(), with: Bench.new, as: written.entry.entry.id, keepingBackup: false)
+      shared.unlock()
+      #expect(bench.files.bytes(at: Self.live) == Bench.new)
+      #expect(bench.files.list("/etc/pve/priv/lock") == [], "busy from call \(first)")
+      return bench.files.calls.count
+    }
+    for first in 0..<(try change(busyFrom: .max)) {
+      #expect(throws: Never.self, "busy from call \(first)") { try change(busyFrom: first) }
+    }
+  }
+
   @Test func busyForTooLongIsAnError() throws {
     let bench = Self.bench()
     bench.files.set(

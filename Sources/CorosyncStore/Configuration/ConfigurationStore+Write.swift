@@ -128,7 +128,8 @@ extension ConfigurationStore {
       let writer = FileWriter(file: file, backend: backend, retry: retry)
       let live = try writer.live(ifStill: snapshot, allowingHardLinks: true)
       // A program that was killed here may have left its temporary file.
-      _ = try calling(file.fileSystem.removeIfPresent(entry.file.sibling(entry.temporaryName)))
+      let left = entry.file.sibling(entry.temporaryName)
+      _ = try calling(retry.run(file.fileSystem.removeIfPresent(left)))
       do throws(AbortedWrite) {
         return try writer.replace(live, with: bytes, by: entry.temporaryName)
       } catch {

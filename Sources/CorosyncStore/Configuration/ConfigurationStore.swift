@@ -34,9 +34,7 @@ public struct ConfigurationStore: Sendable {
   package let clock: any StoreClock
   private var fileSystem: any FileSystem { file.fileSystem }
 
-  var retry: RetryPolicy {
-    RetryPolicy(limit: backend.pmxcfs?.busyLimit ?? .zero, clock: clock)
-  }
+  var retry: RetryPolicy { backend.pmxcfs?.retry(clock) ?? .never }
 
   var sizeLimit: Int { backend.distributes ? Pmxcfs.sizeLimit : ConfigurationFile.sizeLimit }
 
@@ -70,8 +68,7 @@ public struct ConfigurationStore: Sendable {
       self.backend = try ConfigurationBackend(holding: file.realPath, in: fileSystem)
       objection = try Pmxcfs.objection(to: file.realPath, in: fileSystem)
     }
-    journal = Journal(
-      directory: state, process: process, shared: self.backend.pmxcfs?.sharedRecords, clock: clock)
+    journal = Journal(directory: state, process: process, pmxcfs: self.backend.pmxcfs, clock: clock)
   }
 
   /// Reads the file as it is at one moment (``ConfigurationFile/read()``).
@@ -202,7 +199,8 @@ public struct ConfigurationStore: Sendable {
       candidates.append(backup.sibling(try entry.id.temporaryName(for: backup)))
     }
     var removed: [FilePath] = []
-    for candidate in candidates where try calling(fileSystem.removeIfPresent(candidate)) {
+    for candidate in candidates where try calling(retry.run(fileSystem.removeIfPresent(candidate)))
+    {
       removed.append(candidate)
     }
     return removed

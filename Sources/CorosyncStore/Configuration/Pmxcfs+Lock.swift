@@ -27,7 +27,7 @@ extension Pmxcfs {
     while true {
       do throws(FileSystemError) {
         try makeLock(in: fileSystem)
-        try? record(process, in: fileSystem)
+        try? retry(clock).run(record(process, in: fileSystem))
         return
       } catch {
         let waited = clock.uptime() - start

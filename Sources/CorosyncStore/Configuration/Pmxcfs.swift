@@ -80,6 +80,8 @@ public struct Pmxcfs: Sendable {
     self.busyLimit = busyLimit
   }
 
+  func retry(_ clock: any StoreClock) -> RetryPolicy { RetryPolicy(limit: busyLimit, clock: clock) }
+
   /// The file that shows if the cluster is quorate.
   var members: FilePath { root.appending(".members") }
 

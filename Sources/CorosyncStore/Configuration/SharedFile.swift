@@ -58,7 +58,7 @@ package struct SharedFile: Sendable {
     try store.file.inHeldFolder(store.retry) { (file) throws(StoreError) in
       // A program on any node may have died here.
       for name in [name, backupName] {
-        _ = try calling(file.fileSystem.removeIfPresent(path.sibling(name)))
+        _ = try calling(store.retry.run(file.fileSystem.removeIfPresent(path.sibling(name))))
       }
       let writer = FileWriter(file: file, backend: store.backend, retry: store.retry)
       let live = try writer.live(ifStill: snapshot)

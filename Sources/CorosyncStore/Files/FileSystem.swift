@@ -119,13 +119,17 @@ extension FileSystem {
     return try rest(of: file, limit: limit, expecting: status.size)
   }
 
-  func writeAll(_ bytes: [UInt8], to file: OpenFile) throws(FileSystemError) {
+  func writeAll(
+    _ bytes: [UInt8], to file: OpenFile, retry: RetryPolicy = .never
+  ) throws(FileSystemError) {
+    // Repeating a write is safe: a call that reports "busy" has written nothing, and a call that
+    // has written a part does not report "busy".
     var rest = bytes[...]
-    while !rest.isEmpty { rest = try writeSome(rest, to: file) }
+    while !rest.isEmpty { rest = try retry.run(writeSome(rest, to: file)) }
   }
 
   /// Writes a first part of `bytes`, which must not be empty, and returns the rest.
-  func writeSome(
+  private func writeSome(
     _ bytes: ArraySlice<UInt8>, to file: OpenFile
   ) throws(FileSystemError) -> ArraySlice<UInt8> {
     let count = try write(bytes, to: file)

@@ -37,10 +37,7 @@ struct Replacement {
     // abandoned.
     _ = try? fileSystem.tryLock(file, shared: false)
     do {
-      // Repeating a write is safe: a call that reports "busy" has written nothing, and a call that
-      // has written a part does not report "busy".
-      var rest = bytes[...]
-      while !rest.isEmpty { rest = try retry.run(fileSystem.writeSome(rest, to: file)) }
+      try fileSystem.writeAll(bytes, to: file, retry: retry)
       var lost: [LostAttribute] = []
       if let live {
         lost = try FileAttributeCopier(live: live, file: file, fileSystem: fileSystem).keep()

@@ -66,7 +66,11 @@ public struct SystemClock: StoreClock {
 }
 
 /// Repeats calls that fail because the file system is busy, up to a limit for each call.
+///
+/// pmxcfs is busy for seconds after each new membership, so every call that changes it needs this.
 struct RetryPolicy {
+  static let never = RetryPolicy(limit: .zero, clock: SystemClock())
+
   let limit: Duration
   let clock: any StoreClock
 

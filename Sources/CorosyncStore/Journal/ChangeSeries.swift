@@ -156,10 +156,14 @@ extension Journal {
   ///
   /// On pmxcfs all nodes see these files. Records are not directories there, because pmxcfs can't
   /// rename a directory that is not empty.
-  private var seriesFolder: RecordFolder { seriesFolder(at: shared ?? directory.series) }
+  private var seriesFolder: RecordFolder {
+    seriesFolder(at: pmxcfs?.sharedRecords ?? directory.series)
+  }
 
   private func seriesFolder(at path: FilePath) -> RecordFolder {
-    RecordFolder(path: path, fileSystem: fileSystem, clock: clock, holding: .reading)
+    RecordFolder(
+      path: path, fileSystem: fileSystem, clock: clock, holding: .reading,
+      retry: pmxcfs?.retry(clock) ?? .never)
   }
 
   /// The folder that contains a series.
@@ -168,7 +172,7 @@ extension Journal {
   /// this program kept all series there.
   private func seriesFolder(of id: EntryID) -> RecordFolder {
     let own = seriesFolder(at: directory.series)
-    return shared == nil || own.isGone(id) ? seriesFolder : own
+    return pmxcfs == nil || own.isGone(id) ? seriesFolder : own
   }
 
   /// Records a series before its first change; everything is on disk when this returns.
@@ -240,7 +244,7 @@ extension Journal {
     var open: [ChangeSeries] = []
     var damaged: [DamagedEntry] = []
     var ids = try seriesFolder.ids().complete
-    if shared != nil { ids += try seriesFolder(at: directory.series).ids().complete }
+    if pmxcfs != nil { ids += try seriesFolder(at: directory.series).ids().complete }
     for id in ids.sorted() {
       let folder = seriesFolder(of: id)
       do {

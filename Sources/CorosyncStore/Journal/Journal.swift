@@ -10,8 +10,8 @@ public struct Journal: Sendable {
   /// The program that uses the journal.
   public let process: ProcessFacts
 
-  /// The folder where all nodes see series of changes; nil if they are in the state directory.
-  let shared: FilePath?
+  /// The file system in which all nodes see series of changes; nil if they are in the state directory.
+  let pmxcfs: Pmxcfs?
   let clock: any StoreClock
 
   var fileSystem: any FileSystem { directory.fileSystem }

@@ -14,6 +14,8 @@ struct RecordFolder: Sendable {
   /// The purpose for which a record is opened to lock it: as a directory or as a file.
   var holding = OpenPurpose.directory
 
+  var retry = RetryPolicy.never
+
   func path(of id: EntryID) -> FilePath { path.appending(id.description) }
 
   /// True if the record is missing, for example because another program has removed it.
@@ -75,8 +77,8 @@ extension RecordFolder {
     guard let hold = try hold(id, waiting: .zero) else { return nil }
     defer { fileSystem.close(hold) }
     let place = path.appending("damaged-\(id)")
-    try calling(fileSystem.rename(path(of: id), to: place))
-    try calling(fileSystem.synchronizeDirectory(path))
+    try calling(retry.run(fileSystem.rename(path(of: id), to: place)))
+    try calling(retry.run(fileSystem.synchronizeDirectory(path)))
     return place
   }
 
@@ -97,7 +99,7 @@ extension RecordFolder {
   func make(_ id: EntryID, _ bytes: [UInt8]) throws(FileSystemError) -> OpenFile {
     try inFolder(
       make(id, opening: .creating) { (file) throws(FileSystemError) in
-        try fileSystem.writeAll(bytes, to: file)
+        try fileSystem.writeAll(bytes, to: file, retry: retry)
       })
   }
 
@@ -110,16 +112,16 @@ extension RecordFolder {
     var hold: OpenFile?
     var isNamed = false
     do throws(FileSystemError) {
-      let record = try fileSystem.open(partial, for: purpose)
+      let record = try retry.run(fileSystem.open(partial, for: purpose))
       hold = record
       guard try fileSystem.tryLock(record, shared: false) else {
         throw FileSystemError(call: "flock", path: partial, errno: .wouldBlock)
       }
       try fill(record)
-      try fileSystem.synchronize(record)
-      try fileSystem.rename(partial, to: path(of: id))
+      try retry.run(fileSystem.synchronize(record))
+      try retry.run(fileSystem.rename(partial, to: path(of: id)))
       isNamed = true
-      try fileSystem.synchronizeDirectory(path)
+      try retry.run(fileSystem.synchronizeDirectory(path))
       // From now on errors must show the new name of the record.
       return OpenFile(number: record.number, path: path(of: id))
     } catch {
@@ -135,8 +137,8 @@ extension RecordFolder {
   func remove(_ id: EntryID) throws(FileSystemError) {
     // The record is renamed first, because a record with a final name counts as complete.
     let partial = partialPath(of: id)
-    try fileSystem.rename(path(of: id), to: partial)
-    try removeDirectory(partial)
+    try retry.run(fileSystem.rename(path(of: id), to: partial))
+    try retry.run(removeDirectory(partial))
   }
 
   /// Makes something in the folder; makes the folder first if it is missing.
@@ -147,8 +149,8 @@ extension RecordFolder {
       return try make()
     } catch {
       guard error.errno == .noSuchFileOrDirectory else { throw error }
-      try fileSystem.makeDirectory(path, permissions: 0o700)
-      try fileSystem.synchronizeDirectory(path.removingLastComponent())
+      try retry.run(fileSystem.makeDirectory(path, permissions: 0o700))
+      try retry.run(fileSystem.synchronizeDirectory(path.removingLastComponent()))
       return try make()
     }
   }
