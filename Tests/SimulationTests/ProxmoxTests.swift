@@ -1,7 +1,11 @@
+import CorosyncConf
+import CorosyncStore
 import MemoryFiles
 import Synchronization
 import SystemPackage
 import Testing
+
+@testable import CorosyncSafeEdit
 
 /// Single situations on Proxmox VE.
 @Suite struct ProxmoxTests {
@@ -48,10 +52,12 @@ import Testing
   }
 
   /// A confirmed series stayed open; a change slipped between two steps; a stopped guard had no
-  /// successor; a series was undone without the own copies; two changes left these without need.
+  /// successor; a series was undone without the own copies; two changes left these without need;
+  /// pmxcfs became busy before a temporary file was removed.
   @Test(
     arguments: [
       2_998_881_634, 1_000_001_509, 1_000_002_686, 1_000_006_223, 6_882_647_970, 1_000_006_210,
+      6_834_450_057,
     ] as [UInt64])
   func runsThatOnceEndedBadly(seed: UInt64) {
     #expect(Simulation.run(seed: seed, onPmxcfs: true, results: KnownResults()).failures == [])
@@ -67,6 +73,48 @@ import Testing
     #expect(change { $0.setSSH(1, works: false) }.answer?.kind == .verified)
   }
 
+  @Test func aSeriesIsNotContinuedWithoutItsWayBack() {
+    let contents = ["3000", "4000", "5000"].map {
+      Array(Simulation.content(nodes: 2).replacing("3000", with: $0).utf8)
+    }
+    let world = World(seed: 1, nodes: 2, content: contents[0], tellsStory: false)
+    let simulation = Simulation(world: world)
+    let endings = Mutex<[String]>([])
+    world.run("the simulation") { director in
+      defer { simulation.end(director) }
+      func resume(_ direction: SeriesDirection, _ observer: any EditObserver) {
+        world.start("recover", on: 0) { number in
+          let program = SimulatedProgram(world: world, number: number, node: 0)
+          #expect(throws: Never.self) {
+            let editor = try program.live(command: "corosync-edit recover")
+              .editor(EditOptions(reachingFrom: program), observer: observer)
+            if try editor.openSeries().isEmpty {
+              let plan = ChangeSeries.Plan(
+                purpose: "two steps", titles: ["one", "two"], contents: contents, user: 0)
+              try SeriesRecords(context: editor.context).begin(plan, from: editor.store.read())
+                .release()
+            }
+            let outcome = try editor.resume(editor.openSeries()[0], direction)
+            endings.withLock { $0.append("\(outcome.position) \(outcome.ending)") }
+          }
+        }
+        simulation.wait(director, most: .seconds(600))
+      }
+      world.state.withLock { state in
+        state.installProxmox()
+        for node in state.nodes.indices { state.startCorosync(node) }
+      }
+      world.wait(director, for: .time(.seconds(10)))
+      resume(.onward, FirstStepOnly())
+      world.state.withLock { $0.setSSH(1, works: false) }
+      resume(.onward, SilentObserver())
+      resume(.back, SilentObserver())
+    }
+    let seen = endings.withLock { $0 }
+    #expect(seen.map { $0.prefix(9) } == ["1 paused", "1 stopped", "0 complet"], "\(seen)")
+    #expect(seen.contains { $0.contains("could not undo this change") })
+  }
+
   /// The simulated user declines a harmful change only after that warning.
   @Test(arguments: [nil, 60]) func withoutSSHNoWayBackIsPromised(seconds: Int?) {
     let (answer, _) = change(confirmWithin: seconds) { state in
@@ -76,4 +124,11 @@ import Testing
     #expect(answer?.kind == .notWritten)
     #expect(answer?.words.contains("could not undo this change") == (seconds != nil))
   }
+}
+
+private struct FirstStepOnly: EditObserver {
+  func confirm(_ edit: PreparedEdit) -> Bool { true }
+  func confirm(_ migration: PreparedMigration) -> Bool { true }
+  func goOn(with step: SeriesStep) -> Bool { step.number == 1 }
+  func report(_ event: EditEvent) {}
 }

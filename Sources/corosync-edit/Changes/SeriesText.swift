@@ -39,7 +39,7 @@ struct SeriesText {
     switch outcome.ending {
     case .completed where outcome.position == count: "done: \(count) of \(counted(count, "step"))"
     case .completed: "done: all steps are undone"
-    case .unconfirmed: "rolled back: nobody confirmed it in time, and all steps are undone"
+    case .unconfirmed: "rolled back: the last step was not confirmed, and all steps are undone"
     case .dropped: "\(positionText); the other steps are dropped"
     case .dryRun: "dry run: nothing was written"
     case .paused, .stopped: "stopped: \(positionText)"

@@ -8,6 +8,9 @@ struct SeriesRecords: EditPart {
 
   private var members: OtherMemberReader { OtherMemberReader(context: context) }
 
+  /// This node's last change of the file; nil if the journal has none.
+  var lastChange: JournalEntry? { try? store.journal.list().entries.first(where: store.isAbout) }
+
   /// Returns the unfinished series of the file; closes those that are over, and moves damaged ones away.
   func open() throws(SafeEditError) -> [ChangeSeries] {
     if !options.isDryRun { try rethrowing(setDamagedSeriesAside()) }
@@ -43,8 +46,7 @@ struct SeriesRecords: EditPart {
   ///
   /// A shared file alone does not show that, because another node may still roll the step back.
   private func hasVerified(_ series: ChangeSeries) -> Bool {
-    guard let entry = try? store.journal.list().entries.first(where: store.isAbout),
-      entry.isOfAllNodes, entry.stage == .verified,
+    guard let entry = lastChange, entry.isOfAllNodes, entry.stage == .verified,
       let bytes = try? store.journal.newBytes(of: entry.id)
     else { return false }
     return unversioned(bytes) == series.plan.contents.last.map(unversioned)

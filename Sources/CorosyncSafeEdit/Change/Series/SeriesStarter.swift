@@ -65,6 +65,9 @@ struct SeriesStarter: EditPart {
     }
     if direction == .stay { return try records.end(held, at: position, .dropped) }
     guard cluster != nil else { throw .seriesNeedsCluster(series) }
+    var mode = mode
+    // Nobody is asked about the remaining steps, so they must be as safe as the last one.
+    mode.needsOwnCopies = direction == .onward && records.lastChange?.isOfAllNodes == true
     return SeriesStepRunner(context: context, mode: mode, held: held).run(from: position, direction)
   }
 }
