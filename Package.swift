@@ -140,9 +140,10 @@ let package = Package(
     .testTarget(
       name: "DocumentationTests",
       dependencies: [
-        "CorosyncConf", "CorosyncDrawing", "CorosyncLint", "CorosyncReport", "CorosyncSafeEdit",
-        "CorosyncStore", "TestSupport", "check-file", "corosync-edit", "list-nodes", "move-link",
-        "read-token", "set-value",
+        "CorosyncConf", "CorosyncDrawing", "CorosyncLint", "CorosyncReport", "CorosyncRuntime",
+        "CorosyncSafeEdit", "CorosyncStore", "TestSupport", "check-file", "corosync-edit",
+        "list-nodes", "move-link", "read-token", "set-value",
+        .product(name: "SystemPackage", package: "swift-system"),
       ]),
 
     // MARK: Examples

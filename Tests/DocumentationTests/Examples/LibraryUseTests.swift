@@ -1,11 +1,14 @@
 import CorosyncConf
 import CorosyncReport
+import CorosyncRuntime
 import CorosyncSafeEdit
+import CorosyncStore
 import FoundationEssentials
+import SystemPackage
 import TestSupport
 import Testing
 
-/// The samples of Documentation/libraries.md, compiled and run.
+/// The samples of Documentation/libraries.md and of the reference, compiled and run.
 struct LibraryUseTests {
   private let bytes: [UInt8]
   private let printed = Printed()
@@ -47,6 +50,50 @@ struct LibraryUseTests {
       print("\(document.position(of: finding.range.lowerBound)): \(finding.message)")
     }
     #expect(printed.lines.contains { $0.hasPrefix("3:3: key \"tokne\" is unknown") })
+  }
+
+  @Test func predictsARefusal() throws {
+    let old = Document(bytes)
+    var new = old
+    try new.change(SetKey("nodelist.node[name=dos].ring0_addr", to: "10.30.0.2"))
+    let plan = Plan(from: Configuration(old), to: Configuration(new))
+    if plan.isRefused { print(plan.hazards.map(\.id.rawValue)) }
+    #expect(printed.lines == [#"["link-address-changed"]"#])
+  }
+
+  @Test func explainsAMessage() {
+    if case .messages(let messages) = Explanation("Retransmit List: 1a 1b") {
+      for message in messages { print(message.meaning, message.advice) }
+    }
+    #expect(printed.lines.count == 1)
+  }
+
+  @Test func drawsACluster() {
+    let picture = Drawing(Configuration(Document(bytes)))
+    print(picture.text(width: 80))
+    #expect(printed.lines.first?.contains("10.10.1.3") == true)
+  }
+
+  @Test func replacesAFile() throws {
+    let folder = try CommandFolder()
+    try folder.write("corosync.conf", "totem {\n}\n")
+    let path = FilePath(folder["corosync.conf"])
+    let file = try ConfigurationFile(path: path)
+    let snapshot = try file.read()
+    let new = Array("# checked\n".utf8) + snapshot.bytes
+    let problems = try file.replace(with: new, over: snapshot)
+    for problem in problems { print("written, but:", problem) }
+    #expect(printed.lines == [])
+    #expect(try CommandFile.text(folder["corosync.conf"]) == "# checked\ntotem {\n}\n")
+  }
+
+  /// Compiled but never called; `LibraryLintTests` lints real folders.
+  private func printFindingsOfFolder() throws {
+    let result = try Linter().lint(paths: ["clusters"])
+    for finding in result.findings {
+      print("\(finding.file):\(finding.span.start.line): \(finding.message)")
+    }
+    print(result.failures)
   }
 
   /// Compiled but never called; `LibraryLintTests` lints real folders.
@@ -95,35 +142,43 @@ struct LibraryUseTests {
     }
   }
 
+  /// Compiled but never called, because it asks the corosync of this machine.
+  private func askDaemon() throws {
+    let daemon = CorosyncDaemon()
+    let quorum = try daemon.quorum(within: .seconds(5))
+    print(quorum.isQuorate, quorum.totalVotes, "of", quorum.expectedVotes)
+    for link in try daemon.nodeStatus(of: 2, within: .seconds(5)).links {
+      print("link", link.number, link.isConnected ? "is connected" : "is down")
+    }
+  }
+
   @Test func thePageShowsTheSame() throws {
+    try expectSamples(of: Page("Documentation/libraries.md"))
+  }
+
+  @Test(arguments: ["Conf", "Report", "Runtime", "SafeEdit", "Store"])
+  func `the reference starts with an article that shows the same`(_ module: String) throws {
+    let folder = "Sources/Corosync\(module)/Documentation.docc"
+    let start = try Page("\(folder)/Corosync\(module).md")
+    let topic = try #require(start.lines.first { $0.hasPrefix("- ") })
+    let article = try #require(topic.wholeMatch(of: /- <doc:(\w+)>/)).1
+    try expectSamples(of: Page("\(folder)/\(article).md"))
+  }
+
+  /// Checks that a page has samples, and that this file has each one that is no whole program.
+  private func expectSamples(of page: Page) throws {
     let own = try Repository.text("Tests/DocumentationTests/Examples/LibraryUseTests.swift")
-    let page = try Repository.text("Documentation/libraries.md")
-    let blocks = page.components(between: "```swift\n", and: "```\n")
-    let uses = blocks.filter { !$0.contains("\nimport ") }
-    #expect(uses.count >= 5)
-    for use in uses {
-      let lines = use.split(separator: "\n")
+    let samples = page.blocks("swift").map(\.lines).filter { lines in
+      !lines.contains { $0.hasPrefix("import ") }
+    }
+    #expect(!samples.isEmpty, "\(page)")
+    for lines in samples {
       #expect(lines.count < 11)
-      #expect(own.contains(lines.map { "    \($0)\n" }.joined()), "\(use)")
+      #expect(own.contains(lines.map { "    \($0)\n" }.joined()), "\(page): \(lines)")
     }
   }
 }
 
 private final class Printed {
   var lines: [String] = []
-}
-
-extension String {
-  /// The texts between each pair of marks.
-  fileprivate func components(between start: String, and end: String) -> [Substring] {
-    var found: [Substring] = []
-    var rest = self[...]
-    while let open = rest.firstRange(of: start),
-      let close = rest[open.upperBound...].firstRange(of: end)
-    {
-      found.append(rest[open.upperBound..<close.lowerBound])
-      rest = rest[close.upperBound...]
-    }
-    return found
-  }
 }
