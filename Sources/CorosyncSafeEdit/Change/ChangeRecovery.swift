@@ -42,8 +42,7 @@ struct ChangeRecovery: EditPart {
       guard try rethrowing(store.journal.entry(entry.id)).isOpen else { continue }
       observer.report(.recovering(entry))
       // An unfinished change is loaded even if the next one will not be.
-      var context = context
-      context.cluster = context.daemon
+      let context = context.loaded(by: context.daemon)
       let recovery = try ChangeRecovery(context: context, mode: mode).recover(entry)
       switch recovery.result {
       case .failed, .waiting, .waitingForOthers: throw .unfinished(entry, recovery)

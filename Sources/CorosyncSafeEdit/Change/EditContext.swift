@@ -4,22 +4,38 @@ import CorosyncStore
 import SystemPackage
 
 /// The file, the daemon, the options and the observer with which the parts of a change work.
-struct EditContext: Sendable {
+///
+/// Every part holds it, so it is a class: as a struct, its many fields would be copied for each.
+final class EditContext: Sendable {
   let store: ConfigurationStore
 
   /// The running daemon that uses the file; nil if there is none.
   let daemon: (any ClusterRuntime)?
 
   /// The daemon that loads new contents; nil if there is none, or if they are not loaded.
-  var cluster: (any ClusterRuntime)?
-  var options: EditOptions
-  var observer: any EditObserver
+  let cluster: (any ClusterRuntime)?
+  let options: EditOptions
+  let observer: any EditObserver
 
-  /// Returns this context with another observer.
-  func observed(by observer: any EditObserver) -> EditContext {
-    var context = self
-    context.observer = observer
-    return context
+  init(
+    store: ConfigurationStore, daemon: (any ClusterRuntime)?, cluster: (any ClusterRuntime)?,
+    options: EditOptions, observer: any EditObserver
+  ) {
+    (self.store, self.daemon, self.cluster) = (store, daemon, cluster)
+    (self.options, self.observer) = (options, observer)
+  }
+
+  /// Returns this context with other options, or with another observer.
+  func with(options: EditOptions? = nil, observer: (any EditObserver)? = nil) -> EditContext {
+    EditContext(
+      store: store, daemon: daemon, cluster: cluster, options: options ?? self.options,
+      observer: observer ?? self.observer)
+  }
+
+  /// Returns this context with another daemon that loads new contents; nil for none.
+  func loaded(by cluster: (any ClusterRuntime)?) -> EditContext {
+    EditContext(
+      store: store, daemon: daemon, cluster: cluster, options: options, observer: observer)
   }
 }
 

@@ -38,7 +38,7 @@ extension EditObserver {
 }
 
 /// An event during a change that can take time or that matters to the user.
-public enum EditEvent: Sendable {
+public indirect enum EditEvent: Sendable {
   /// Another program is changing the file, and this one waits for it.
   case waitingForOther(JournalEntry)
   /// A program on another node holds the lock of the shared file, or died with it.

@@ -84,7 +84,7 @@ struct EncryptionChange: EditPart {
     else { return first }
     let warning = protection.warning(about: live)
     do throws(SafeEditError) {
-      let context = context.observed(by: FollowUpObserver(base: observer, isPartOfChange: true))
+      let context = context.with(observer: FollowUpObserver(base: observer, isPartOfChange: true))
       let last = try SingleChange(context: context, mode: mode).run(
         request.with(.operations(operations)))
       if last.result != .verified { return first.adding([warning]) }

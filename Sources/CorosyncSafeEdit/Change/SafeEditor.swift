@@ -8,7 +8,7 @@ import Glibc
 /// steps are: read the file, make the new content, check it and the cluster, lock and record the
 /// change, replace the file, reload, and wait until all nodes run the new content.
 public struct SafeEditor: Sendable, EditPart {
-  private(set) var context: EditContext
+  let context: EditContext
 
   /// The mode of a change that the user asks for.
   var mode: ChangeMode { ChangeMode(options) }

@@ -1,7 +1,7 @@
 public import SystemPackage
 
 /// The reason why the store could not do something.
-public enum StoreError: Error, Sendable, CustomStringConvertible {
+public indirect enum StoreError: Error, Sendable, CustomStringConvertible {
   /// A call failed that does not change the live file.
   case call(FileSystemError)
   /// The live file could not be replaced.

@@ -6,7 +6,7 @@ import CorosyncStore
 import SystemPackage
 
 /// The configuration file that a command works on, with its store and the cluster that runs it.
-struct Workspace {
+final class Workspace {
   private let live: StoreAndDaemon
   let release: Release
 

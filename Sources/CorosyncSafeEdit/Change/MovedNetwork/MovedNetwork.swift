@@ -113,9 +113,7 @@ struct MovedNetwork: EditPart {
     )
     let candidate = Configuration(document)
     // The daemons start with the content, so nothing that a reload would do applies.
-    var context = context
-    context.cluster = nil
-    var edit = ContentCheck(context: context, mode: ChangeMode(options))
+    var edit = ContentCheck(context: context.loaded(by: nil), mode: ChangeMode(options))
       .check(candidate, over: live, snapshot, nil, addedLine: nil, running: candidate)
     edit.caveats = [
       "the nodes have lost their old addresses, so corosync restarts on all of them, and with it "

@@ -31,9 +31,10 @@ struct ProxmoxRoute: EditPart {
     if mode.series == nil, !options.unifiesFiles {
       try SeriesRecords(context: context).refuseDuringSeries()
     }
-    var context = context
-    context.options.changesOwnCopies = false
-    return (context, ["if this change costs the quorum, it can't be rolled back: \(obstacle)"])
+    var options = options
+    options.changesOwnCopies = false
+    let caveat = "if this change costs the quorum, it can't be rolled back: \(obstacle)"
+    return (context.with(options: options), [caveat])
   }
 
   /// Returns the reason why the copies can't be changed, as one clause; nil if nothing is in the way.

@@ -44,7 +44,7 @@ public struct SeriesOutcome: Sendable {
     /// The next step could not be started.
     case stopped(SafeEditError)
     /// The next step was made but did not succeed; its outcome has the current state.
-    case failed(EditOutcome)
+    indirect case failed(EditOutcome)
     /// The file was changed by someone else between two steps, and stays as it is.
     case overtaken
   }

@@ -54,7 +54,7 @@ struct VoteChangeSeries: EditPart {
       throw .interrupted(reason(for: ending))
     case (let ending, _): reasons = [reason(for: ending)]
     }
-    let undoing = context.observed(by: FollowUpObserver(base: observer))
+    let undoing = context.with(observer: FollowUpObserver(base: observer))
     let back = SeriesStepRunner(context: undoing, mode: mode, held: held).run(
       from: forward.position, .back)
     if case .completed = back.ending, let last = back.steps.last {

@@ -3,7 +3,7 @@ import FoundationEssentials
 /// The answer of a node to a request.
 ///
 /// The names of the cases and of their values are part of the protocol.
-enum NodeAnswer: Codable, Hashable, Sendable {
+indirect enum NodeAnswer: Codable, Hashable, Sendable {
   case view(NodeFileState)
   /// The objections to a content, with the checksum of the key file that it would use.
   case objections([Objection], keyFile: String?)

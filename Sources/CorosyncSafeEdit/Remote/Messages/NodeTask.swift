@@ -4,7 +4,7 @@ import FoundationEssentials
 /// A request to a node.
 ///
 /// The names of the cases and of their values are part of the protocol.
-enum NodeTask: Codable, Hashable, Sendable {
+indirect enum NodeTask: Codable, Hashable, Sendable {
   /// Send the node's file, with its record of changes.
   case look
   /// Send the key file that the node's configuration uses.
