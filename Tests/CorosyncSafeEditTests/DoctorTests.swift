@@ -19,7 +19,7 @@ struct DoctorTests {
         path: "/etc/corosync/authkey", checksum: key, size: 256, permissions: 0o400, fault: nil),
       hasCorosync: true, isRunning: true,
       cluster: MachineReport.Cluster(
-        name: "demo", node: number, version: running, members: [1, 2, 3]),
+        name: "demo", node: number, version: running, members: [1, 2, 3], isQuorate: true),
       diskFault: nil, needsSudo: false)
     return MachineState(
       report: machine, time: 1000, release: "3.1.7", manager: .systemd, installer: "apt",
@@ -49,6 +49,15 @@ struct DoctorTests {
       MachineCheckInput(
         machine.report, state: machine, asked: 999...1001, others: others, isHere: true)
     ).causes
+  }
+
+  @Test func aNodeThatIsCutOffDoesNotSpeakForTheCluster() {
+    var machine = Self.state(3)
+    machine.daemon?.quorum = .init(
+      isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil)
+    let cause = Self.causes(machine).first { $0.kind == .notQuorate }
+    #expect(cause?.message == "this machine's part of the cluster has 1 vote of 3, and needs 2")
+    #expect(cause?.advice == "make it join uno and dos, where there is quorum")
   }
 
   struct Case: CustomTestStringConvertible {

@@ -64,7 +64,7 @@ public struct VerifyReport: Sendable, Encodable {
 
   /// True if the ``Doctor`` may find the cause of a problem.
   package var isForDoctor: Bool {
-    !running.away.isEmpty
+    !running.away.isEmpty || problems.contains { $0.kind == .otherFile }
       || running.verification.failures.contains { failure in
         switch failure {
         case .linkDown, .notQuorate, .deviceSilent, .memberLost, .memberVersion: true

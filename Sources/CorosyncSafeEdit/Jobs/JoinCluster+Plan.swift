@@ -167,14 +167,14 @@ extension JoinCluster {
         ).findings
       if report.runs(cluster) { continue }
       if report.isRunning {
-        notes.append("\(escaped(name)) runs \(report.clusterText), which is stopped first")
+        notes.append("\(escaped(name)) runs \(report.clusterText), which will be stopped first")
       }
       if report.pacemaker != nil { notes.append(Pacemaker.announcement(for: name)) }
     }
     guard objections.isEmpty else { throw StepFailure(objections) }
     let names = context.outsiders.map { escaped($0.name) }
     notes.append(
-      "\(list(names)) \(names.count == 1 ? "gets" : "get") the file and the key, and corosync is "
+      "\(list(names)) will get the file and the key, and corosync will be "
         + "started there, now and at boot")
     let isCarried = try context.states(of: context.members, services: [.pacemaker])
       .contains { $0.state[.pacemaker].isRunning }
@@ -184,7 +184,7 @@ extension JoinCluster {
       let name = escaped(machine.name)
       if state[.pacemaker].isInstalled {
         job.pacemakers = (job.pacemakers ?? []) + [machine.name]
-        notes.append("Pacemaker is started on \(name), with the cluster's key")
+        notes.append("Pacemaker will be started on \(name), with the cluster's key")
       } else {
         notes.append("warning: the members run Pacemaker, and it is not installed on \(name)")
       }

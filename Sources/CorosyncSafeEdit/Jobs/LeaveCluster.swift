@@ -85,12 +85,14 @@ extension LeaveCluster {
       names: leaving.map(\.name), contents: [live.document, wanted].map { Data($0.bytes) },
       former: ServiceStatesBeforeJob(states), putsFilesAside: puttingFilesAside,
       hasPacemaker: pacemaker != nil)
-    let note =
+    let notes = [
       pacemaker == nil
-      ? "corosync is stopped on \(job.nodes), and does not start at boot any more"
-      : "Pacemaker moves the resources of \(job.nodes) away; then it and corosync are stopped "
-        + "there, and don't start at boot any more"
-    return JobPlan(job: job, notes: [note], change: change)
+        ? "corosync will be stopped on \(job.nodes), and won't start at boot any more"
+        : "Pacemaker will move the resources of \(job.nodes) away; then it and corosync will be "
+          + "stopped there, and won't start at boot any more",
+      puttingFilesAside ? "the file and the key will be renamed there, to *.removed" : nil,
+    ]
+    return JobPlan(job: job, notes: notes.compactMap(\.self), change: change)
   }
 
   /// Returns the ids of the nodes; throws unless this node can stop them and keep quorum.

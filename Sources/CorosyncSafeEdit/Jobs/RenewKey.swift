@@ -104,8 +104,8 @@ extension RenewKey {
     let notes = [
       begun != nil
         ? "\(job.summary(on: names)) already; the key file will be put in place"
-        : "\(list(names)) \(names.count == 1 ? "gets" : "get") a new key, and no member leaves",
-      crypto.isOn ? nil : "traffic is not encrypted now: aes256 and sha256 are switched on",
+        : "\(list(names)) will get a new key, and no member will leave",
+      crypto.isOn ? nil : "traffic is not encrypted now: aes256 and sha256 will be switched on",
     ]
     return JobPlan(
       job: job, notes: notes.compactMap(\.self) + away.map(\.note), isPastReturn: begun != nil)

@@ -105,7 +105,7 @@ extension SetUpDevice {
       settings.algorithm == nil && live.quorum.device == nil && algorithm(for: live) == .lms
     let notes = [
       needsCertificates ? "certificates: new ones on \(names), signed on \(redacted(host))" : nil,
-      "service: corosync-qdevice is enabled and started on \(names)",
+      "service: corosync-qdevice will be enabled and started on \(names)",
       isOdd
         ? "note: \(live.nodes.count) nodes are an odd number, so algorithm lms is used: the last node "
           + "goes on with the device, but without the device no node may fail" : nil,

@@ -20,6 +20,15 @@ enum QuorumCheck: MachineCheck {
             ?? "start them; if they stay off: corosync-cmapctl -s quorum.cancel_wait_for_all u8 1")
       ]
     }
+    let working = machine.others.filter { $0.report.cluster?.isQuorate == true }
+    let votes = "\(counted(quorum.votes, "vote")) of \(quorum.expected), and needs \(quorum.needed)"
+    if !working.isEmpty {
+      return [
+        Cause(
+          kind: .notQuorate, message: "\(machine.own) part of the cluster has \(votes)\(ending)",
+          advice: "make it join \(list(working.map { escaped($0.label) })), where there is quorum")
+      ]
+    }
     let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
     let rescue = QuorumRescue(
       votes: quorum.votes, uncastVotes: quorum.device == "cast" ? 0 : device)
@@ -29,9 +38,7 @@ enum QuorumCheck: MachineCheck {
     return [
       Cause(
         kind: .notQuorate,
-        message:
-          "the cluster has \(counted(quorum.votes, "vote")) of \(quorum.expected), and needs "
-          + "\(quorum.needed)\(ending)",
+        message: "the cluster has \(votes)\(ending)",
         advice: reunion
           ?? "bring the other nodes back; if they are gone for good: \(preparation)\(rescue.command)"
       )

@@ -157,13 +157,13 @@ private struct RestartPlanner {
     let names = groups.joined().map { escaped($0.name) }
     let notes = [
       isAll && names.count > 1
-        ? "corosync is stopped on \(list(names)), and then started on all of them"
-        : "corosync is restarted on \(list(names))\(names.count > 1 ? ", one after the other" : "")",
+        ? "corosync will be stopped on \(list(names)), and then started on all of them"
+        : "corosync will be restarted on \(list(names))\(names.count > 1 ? ", one after the other" : "")",
       losers.isEmpty
         ? nil
         : "warning: the others have no quorum while \(list(losers.map { escaped($0.label) }, "or")) restarts",
       holdsResources
-        ? "Pacemaker is in maintenance mode meanwhile, and its resources keep running" : nil,
+        ? "Pacemaker will be in maintenance mode meanwhile, and its resources keep running" : nil,
     ]
     return JobPlan(
       job: try job(

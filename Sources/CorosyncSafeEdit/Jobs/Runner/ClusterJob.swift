@@ -15,6 +15,8 @@ struct JobPlan {
   let job: any Job
 
   /// The effects of the job that the user should know, one clause each.
+  ///
+  /// They are in the future tense, because a dry run prints them too.
   var notes: [String] = []
 
   /// The dry run of the job's change of the file; nil if there is none.
