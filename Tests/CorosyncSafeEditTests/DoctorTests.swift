@@ -53,8 +53,9 @@ struct DoctorTests {
 
   @Test func aNodeThatIsCutOffDoesNotSpeakForTheCluster() {
     var machine = Self.state(3)
-    machine.daemon?.quorum = .init(
-      isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil)
+    machine.daemon = MachineState.DaemonState(
+      quorum: .init(
+        isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil))
     let cause = Self.causes(machine).first { $0.kind == .notQuorate }
     #expect(cause?.message == "this machine's part of the cluster has 1 vote of 3, and needs 2")
     #expect(cause?.advice == "make it join uno and dos, where there is quorum")
