@@ -126,10 +126,12 @@ let package = Package(
       cSettings: [
         .define("COMMIT", to: "\"\(Context.environment["COROSYNC_EDIT_COMMIT"] ?? "")\"")
       ]),
+    // Lets the program start with glibc 2.34.
+    .target(name: "COldGlibc"),
     .executableTarget(
       name: "corosync-edit",
       dependencies: [
-        "CCommit", "CorosyncConf", "CorosyncReport", "CorosyncSafeEdit",
+        "CCommit", "COldGlibc", "CorosyncConf", "CorosyncReport", "CorosyncSafeEdit",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
         .product(name: "Subprocess", package: "swift-subprocess"),
         .product(name: "SystemPackage", package: "swift-system"),
