@@ -1,29 +1,29 @@
-# Hooks for other repositories, for https://pre-commit.com.
+# Hooks for other repositories, for https://pre-commit.com; see Examples/ci/pre-commit-config.yaml.
 
-# These use the corosync-edit in PATH.
+# These use the corosync-edit in PATH, or else download the release.
 - id: corosync-edit-lint
   name: lint corosync.conf
   description: Finds mistakes in corosync.conf files, and dangerous changes of them.
-  # pre-commit sets the two variables with --from-ref and --to-ref, and before a push.
-  entry: &lint >-
-    sh -c 'exec corosync-edit lint --quiet
-    --base "${PRE_COMMIT_FROM_REF:-HEAD}...${PRE_COMMIT_TO_REF:-HEAD}" "$@"' sh
+  entry: Packaging/hook lint
   require_serial: true
-  language: system
+  language: script
   files: (^|/)([^/]+\.)?corosync\.conf(\.[a-z0-9]+)?$
 
 - id: corosync-edit-fmt
   name: format corosync.conf
   description: Corrects the indentation, spaces and line ends of corosync.conf files.
-  entry: corosync-edit fmt
-  language: system
+  entry: Packaging/hook fmt
+  require_serial: true
+  language: script
   files: (^|/)([^/]+\.)?corosync\.conf$
 
-# These use the wheel that you name in additional_dependencies; see Examples/ci/pre-commit-config.yaml.
+# These use the wheel that you name in additional_dependencies.
 - id: corosync-edit-lint-wheel
   name: lint corosync.conf
   description: Finds mistakes in corosync.conf files, and dangerous changes of them.
-  entry: *lint
+  entry: >-
+    sh -c 'exec corosync-edit lint --quiet
+    --base "${PRE_COMMIT_FROM_REF:-HEAD}...${PRE_COMMIT_TO_REF:-HEAD}" "$@"' sh
   require_serial: true
   language: python
   files: (^|/)([^/]+\.)?corosync\.conf(\.[a-z0-9]+)?$

@@ -8,11 +8,13 @@
 # make install    installs the program, its manual, completion for shells, and a systemd unit that
 #                 is not enabled
 # make uninstall  removes them
-# make deb        makes a Debian package
+# make deb, make rpm, make wheel
+#                 make a Debian package, an RPM package, and a Python wheel for pip and pipx
 # make static     builds one file that runs on any Linux, but can't talk to a running cluster
-# make wheel      makes a Python wheel of that file, for pip, pipx and pre-commit
-# make release VERSION=X.Y.Z
-#                 prepares a release: changelog, package, static program, digests; you set the tag
+# make archive, make static-wheel, make image
+#                 pack that file: with tar, as a wheel, and the archive as a container image
+# make dist, make test-dist, make release, make publish
+#                 the steps of a release; see Packaging/README.md
 # make packages   installs the Debian packages that building and testing need
 #
 # test, check, bench, demo and packages stop if this machine is a node of a cluster. ON_A_NODE=yes
@@ -30,13 +32,17 @@ UNITS ?= $(PREFIX)/lib/systemd/system
 ZSH_COMPLETIONS ?= $(PREFIX)/share/zsh/$(if $(filter /usr,$(PREFIX)),vendor-completions,site-functions)
 FISH_COMPLETIONS ?= $(if $(filter /usr/local,$(PREFIX)),/etc/fish/completions,$(PREFIX)/share/fish/vendor_completions.d)
 
-# The folder for the results of "make deb" and "make wheel".
+# The folder for the packages.
 PACKAGES ?= .build/packages
+# The folder in which "make test-dist" keeps freshly installed Debian systems.
+IMAGES ?= /var/tmp/corosync-edit-images
 
 release := .build/release/corosync-edit
+static := .build-static/release/corosync-edit
 
-# The program that "make install" and "make deb" use. If you name another one, it is not built.
+# The programs that are installed and packed. If you name other ones, they are not built.
 PROGRAM ?= $(release)
+STATIC_PROGRAM ?= $(static)
 
 program_path = $(DESTDIR)$(PREFIX)/sbin/corosync-edit
 manuals = $(DESTDIR)$(PREFIX)/share/man/man8
@@ -45,7 +51,8 @@ bash_path = $(DESTDIR)$(PREFIX)/share/bash-completion/completions/corosync-edit
 zsh_path = $(DESTDIR)$(ZSH_COMPLETIONS)/_corosync-edit
 fish_path = $(DESTDIR)$(FISH_COMPLETIONS)/corosync-edit.fish
 
-.PHONY: build test check simulate bench docs demo install uninstall deb static wheel release packages $(release)
+.PHONY: build test check simulate bench docs demo install uninstall packages $(release) $(static)
+.PHONY: deb rpm wheel static archive static-wheel image dist test-dist release publish
 
 build:
 	$(SWIFT) build
@@ -93,7 +100,7 @@ install: $(PROGRAM)
 	done
 
 # "--version" also prints the commit.
-$(release) static: export COROSYNC_EDIT_COMMIT = \
+$(release) $(static): export COROSYNC_EDIT_COMMIT = \
   $(shell git describe --always --dirty --exclude='*' 2>/dev/null)
 
 # Without symbols and exported names, the program has less than half of the size.
@@ -107,18 +114,45 @@ uninstall:
 	  "$(zsh_path)" "$(fish_path)"
 
 deb: $(PROGRAM)
-	@Tests/Lab/install package
+	@Tests/Lab/install deb
 	@Packaging/deb "$(PROGRAM)" "$(PACKAGES)"
 
-static:
+rpm: $(PROGRAM)
+	@Tests/Lab/install rpm
+	@Packaging/rpm "$(PROGRAM)" "$(PACKAGES)"
+
+wheel: $(PROGRAM)
+	@Tests/Lab/install wheel
+	@Packaging/wheel "$(PROGRAM)" "$(PACKAGES)"
+
+static: $(static)
+
+$(static):
 	$(SWIFT) build -c release --disable-default-traits --static-swift-stdlib \
 	  -Xswiftc -static-executable -Xlinker -s --scratch-path .build-static --product corosync-edit
 
-wheel: static
-	@Packaging/wheel .build-static/release/corosync-edit "$(PACKAGES)"
+archive: $(STATIC_PROGRAM)
+	@Packaging/archive "$(STATIC_PROGRAM)" "$(PACKAGES)"
+
+static-wheel: $(STATIC_PROGRAM)
+	@Tests/Lab/install wheel
+	@Packaging/wheel "$(STATIC_PROGRAM)" "$(PACKAGES)"
+
+image:
+	@Packaging/image "$(PACKAGES)"
+
+# The wheel is first, because it refuses a program that RHEL 9 can't start.
+dist: wheel deb rpm archive static-wheel
+
+test-dist:
+	@Tests/Lab/install machines
+	@Tests/Lab/dist "$(IMAGES)" "$(PACKAGES)" $(INSTALLED)
 
 release:
 	@Packaging/release "$(VERSION)"
+
+publish:
+	@Packaging/publish "$(VERSION)" "$(PACKAGES)"
 
 packages:
 	@AGAIN="make $(MAKECMDGOALS) ON_A_NODE=yes" Tests/Lab/install

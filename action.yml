@@ -12,7 +12,10 @@ inputs:
     description: "Options of \"corosync-edit lint\", such as: --for proxmox --corosync 3.1.7"
     default: ""
   program:
-    description: The path of a static corosync-edit. If you don't give it, the first run builds the program, and later runs take it from the cache.
+    description: The path of a corosync-edit. Without it, the first run downloads the release, or builds the program if there is none. Later runs take it from the cache.
+    default: ""
+  sha256:
+    description: The digest that the release's file SHA256SUMS must have. With it, nobody can replace the release unnoticed.
     default: ""
 
 runs:
@@ -26,21 +29,23 @@ runs:
         cd "$GITHUB_ACTION_PATH"
         digest=$(find Package.* Sources -type f -print0 | sort -z | xargs -0 sha256sum | sha256sum)
         echo "digest=${digest%% *}" >>"$GITHUB_OUTPUT"
+        # The program for one C library may not start with another.
+        echo "libc=$(getconf GNU_LIBC_VERSION 2>/dev/null | tr -d ' ')" >>"$GITHUB_OUTPUT"
 
     - id: cache
       if: inputs.program == ''
       uses: actions/cache@v4
       with:
         path: ~/.cache/corosync-edit
-        key: corosync-edit-${{ runner.arch }}-${{ steps.sources.outputs.digest }}
+        key: corosync-edit-${{ runner.arch }}-${{ steps.sources.outputs.libc }}-${{ steps.sources.outputs.digest }}-${{ inputs.sha256 }}
 
-    - name: Build the program
+    - name: Get the program
       if: inputs.program == '' && steps.cache.outputs.cache-hit != 'true'
       shell: bash
+      env:
+        COROSYNC_EDIT_SHA256: ${{ inputs.sha256 }}
       run: |
-        mkdir -p ~/.cache/corosync-edit
-        docker build --file "$GITHUB_ACTION_PATH/Examples/ci/Containerfile" \
-          --output ~/.cache/corosync-edit "$GITHUB_ACTION_PATH"
+        "$GITHUB_ACTION_PATH/Packaging/get_program.py" ~/.cache/corosync-edit
 
     - name: Lint
       shell: bash

@@ -1,17 +1,16 @@
 # Formats and checks corosync.conf files before each commit, with https://pre-commit.com.
 #
-# 1. Copy this file to .pre-commit-config.yaml, or add the hooks to yours.
-# 2. Write the address of corosync-edit's repository after "repo".
+# Copy this file to .pre-commit-config.yaml, or add the hooks to yours.
 #
-# These hooks use the corosync-edit in PATH. To let pre-commit install the program, put its wheel
-# ("make wheel") on a server, and use the hooks corosync-edit-fmt-wheel and corosync-edit-lint-wheel
-# with "additional_dependencies: [ADDRESS OF THE WHEEL]".
+# These hooks use the corosync-edit in PATH. If there is none, their first run downloads the release.
+# To let pip install the program instead, use the hooks corosync-edit-fmt-wheel and
+# corosync-edit-lint-wheel, with "additional_dependencies: [corosync-edit]" or the address of a wheel.
 #
 # In CI, check a whole branch: pre-commit run --from-ref origin/main --to-ref HEAD
 # The hooks read the files that are checked out; before the push of another branch they fail.
 
 repos:
-  - repo: https://example.org/corosync-edit.git
+  - repo: https://github.com/OWNER/corosync-edit
     rev: 0.1.0
     hooks:
       - id: corosync-edit-fmt

@@ -200,6 +200,7 @@ import Testing
     try pipeline.require(
       "mkdir Sources; touch Package.swift Sources/b\n\(step)\necho c >Sources/b\n\(step)", in: ".")
     let digests = try CommandFile.text(pipeline.folder["output"]).split(separator: "\n")
+      .filter { $0.hasPrefix("digest=") }
     #expect(digests.count == 2 && digests[0] != digests[1])
     #expect(digests.allSatisfy { $0.wholeMatch(of: /digest=[0-9a-f]{64}/) != nil })
   }

@@ -2,32 +2,55 @@ import TestSupport
 import Testing
 
 enum DebianTools {
-  static let need: String = "needs git and debhelper"
+  static let need: String = "needs debhelper, rpm and gcc"
   static let areHere: Bool =
-    (try? CommandProcess.run(["sh", "-c", "command -v git && command -v dh"]))?.status == 0
+    (try? CommandProcess.run(["sh", "-c", "command -v dh && command -v rpm && command -v gcc"]))?
+    .status == 0
 }
 
-/// The packages of "make deb" and "make release", made from programs that need no build.
+/// The packages, made from programs that need no build.
 @Suite(.slow, .enabled(if: DebianTools.areHere, "\(DebianTools.need)"))
 struct PackageTests {
   private let folder: CommandFolder
 
   init() throws { folder = try CommandFolder() }
 
-  private func run(_ arguments: String..., in place: String = Repository.root) throws
-    -> CommandResult
-  {
-    try CommandProcess.run(["env", "--chdir", place] + arguments)
+  private func run(_ arguments: String...) throws -> CommandResult {
+    try CommandProcess.run(["env", "--chdir", Repository.root] + arguments)
   }
 
-  @Test func `a package has the program and all that belongs to it`() throws {
-    let program = try folder.write(
-      "program", "#!/bin/sh\necho '1.2.3 (commit 0123456)'\n", mode: 0o755)
-    let made = try run("make", "deb", "PROGRAM=\(program)", "PACKAGES=\(folder.path)")
-    #expect(made.status == 0, "\(made)")
-    let name = try #require(try folder.names().first { $0.hasSuffix(".deb") })
-    #expect(name.hasPrefix("corosync-edit_1.2.3-1_"))
-    let files = try run("dpkg-deb", "--contents", folder[name]).lines.map { line in
+  /// Compiles a program that prints a version and calls `hypotf`.
+  private func compile(with options: String...) throws -> String {
+    let source = try folder.write(
+      "program.c",
+      """
+      #include <math.h>
+      #include <stdio.h>
+      int main(int count, char **words) {
+        puts("1.2.3 (commit 0123456)");
+        return hypotf(3 * count, 4 * count) != 5 * count;
+      }
+      """)
+    let arguments = ["gcc", "-o", folder["program"], source] + options + ["-lm"]
+    let result = try CommandProcess.run(arguments)
+    try #require(result.status == 0, "\(result)")
+    return folder["program"]
+  }
+
+  /// Runs make for a full or a static program, and returns the path of the package.
+  private func make(_ target: String, isStatic: Bool = false) throws -> String {
+    let program = try compile(
+      with: isStatic ? "-static" : Repository.path("Sources/COldGlibc/hypotf.c"))
+    let made = try run(
+      "make", target, "\(isStatic ? "STATIC_" : "")PROGRAM=\(program)", "PACKAGES=\(folder.path)")
+    try #require(made.status == 0, "\(made)")
+    return try #require(made.lines.last)
+  }
+
+  @Test func `the Debian package has the program and all that belongs to it`() throws {
+    let package = try make("deb")
+    #expect(package.hasPrefix(folder["corosync-edit_1.2.3-1_"]))
+    let files = try run("dpkg-deb", "--contents", package).lines.map { line in
       line.split(separator: " ").dropFirst(5).joined(separator: " ")
     }
     let expected = [
@@ -37,6 +60,7 @@ struct PackageTests {
       "./usr/share/bash-completion/completions/corosync-edit",
       "./usr/share/doc/corosync-edit/Documentation/tour.md",
       "./usr/share/doc/corosync-edit/Examples/corosync.conf",
+      "./usr/share/doc/corosync-edit/LICENSES-LINKED",
       "./usr/share/doc/corosync-edit/copyright",
       "./usr/share/fish/vendor_completions.d/corosync-edit.fish",
       "./usr/share/man/man8/corosync-edit-set.8.gz -> corosync-edit-change.8.gz",
@@ -46,60 +70,73 @@ struct PackageTests {
     #expect(Set(expected).subtracting(files) == [])
   }
 
-  /// A repository with everything that a release needs, and a Swift that "builds" at once.
-  private func makeRepository() throws -> (path: String, swift: String) {
-    let path = folder["repository"]
-    let source = "Sources/corosync-edit/CorosyncEditCommand.swift"
-    let script = """
-      mkdir "$0" &&
-        cp -r --parents Makefile Packaging Documentation Examples Grammar README.md LICENSE \
-          CHANGELOG.md Tests/Lab/install .gitignore \(source) "$0" &&
-        cd "$0" && git init --quiet && git config user.name Somebody &&
-        git config user.email somebody@example.org && git add --all && git commit --quiet -m Start
-      """
-    let made = try run("sh", "-c", script, path)
-    #expect(made.status == 0, "\(made)")
-    let swift = """
-      #!/bin/sh
-      case "$*" in *.build-static*) folder=.build-static ;; *) folder=.build ;; esac
-      mkdir -p $folder/release
-      version=$(sed -n 's/.*static let release = "\\(.*\\)"/\\1/p' \(source))
-      echo "#!/bin/sh\necho '$version (commit $COROSYNC_EDIT_COMMIT)'" >$folder/release/corosync-edit
-      chmod +x $folder/release/corosync-edit
-
-      """
-    return (path, try folder.write("swift", swift, mode: 0o755))
+  @Test func `the RPM package has the program and all that belongs to it`() throws {
+    let package = try make("rpm")
+    #expect(package.hasPrefix(folder["corosync-edit-1.2.3-1."]))
+    let files = try run("rpm", "--dbpath", folder["rpm"], "--query", "--list", "--package", package)
+    let expected = [
+      "/usr/lib/systemd/system/corosync-edit-guard.service",
+      "/usr/lib/tmpfiles.d/corosync-edit.conf",
+      "/usr/sbin/corosync-edit",
+      "/usr/share/doc/corosync-edit/Documentation/tour.md",
+      "/usr/share/licenses/corosync-edit/LICENSES-LINKED",
+      "/usr/share/man/man8/corosync-edit-set.8",
+    ]
+    #expect(Set(expected).subtracting(files.lines) == [], "\(files)")
   }
 
-  @Test func `a release is prepared up to its tag`() throws {
-    let (path, swift) = try makeRepository()
-    func release(_ version: String) throws -> CommandResult {
-      try run("make", "release", "VERSION=\(version)", "SWIFT=\(swift)", in: path)
+  @Test(arguments: [false, true])
+  func `a wheel names its systems, and has the licences of what is linked in`(isStatic: Bool) throws
+  {
+    let wheel = try make(isStatic ? "static-wheel" : "wheel", isStatic: isStatic)
+    #expect(
+      wheel.contains(isStatic ? /-manylinux_2_17_\w+\.musllinux_/ : /-manylinux_2_34_\w+\.whl/))
+    #expect(try run("python3", "-m", "zipfile", "--extract", wheel, folder.path).status == 0)
+    let licenses = try CommandFile.text(
+      folder["corosync_edit-1.2.3.dist-info/licenses/LICENSES-LINKED"])
+    for package in ["swift-argument-parser", "swift-system", "swift-subprocess"] {
+      #expect(licenses.contains("== \(package), "))
     }
-    for version in ["", "9.8", "9.8.7-1", "09.8.7", "v9.8.7"] {
-      #expect(try release(version).errors.contains("\"\(version)\" is no version"))
-    }
-    try CommandFile.write([], to: "\(path)/new")
-    #expect(try release("9.8.7").errors.contains("not committed"))
-    try CommandFile.remove("\(path)/new")
+    #expect(licenses.contains("## Runtime Library Exception"))
+    #expect(licenses.contains("GNU LESSER GENERAL PUBLIC LICENSE") == isStatic)
+  }
 
-    let result = try release("9.8.7")
-    #expect(result.status == 0, "\(result)")
-    #expect(try run("git", "status", "--porcelain", in: path).output == "")
-    let heading = try CommandFile.text("\(path)/CHANGELOG.md").split(separator: "\n").first {
-      $0.hasPrefix("## ")
-    }
-    #expect(try #require(heading).wholeMatch(of: /## 9\.8\.7 \(\d{4}-\d\d-\d\d\)/) != nil)
-    let files = "\(path)/.build/corosync-edit-9.8.7"
-    let check = try run("sha256sum", "--check", "SHA256SUMS", in: files)
-    #expect(check.status == 0 && check.lines.count == 3, "\(check)")
-    let packed = try CommandFile.names(in: files).first { $0.hasSuffix("-static.tar.gz") }
-    #expect(try run("tar", "--extract", "--file", #require(packed), in: files).status == 0)
-    let commit = try run("git", "rev-parse", "--short", "HEAD", in: path).lines
-    #expect(try run("\(files)/corosync-edit").lines == ["9.8.7 (commit \(commit[0]))"])
+  @Test func `the archive has the static program and its licences`() throws {
+    #expect(
+      try run("tar", "--list", "--file", make("archive", isStatic: true)).lines.sorted() == [
+        "corosync-edit", "corosync-edit-licenses/", "corosync-edit-licenses/LICENSE",
+        "corosync-edit-licenses/LICENSES-LINKED",
+      ])
+  }
 
-    #expect(try run("git", "tag", "9.8.7", in: path).status == 0)
-    #expect(try release("9.8.7").errors.contains("9.8.7 is released"))
-    #expect(try release("9.9.0").errors.contains("no \"(unreleased)\" one"))
+  /// The stand-in for Docker runs the command of the image on this machine.
+  @Test(arguments: [true, false])
+  func `an image is saved only if it finds a dangerous change`(hasProgram: Bool) throws {
+    let program = try CommandProcess.path(ofProduct: "corosync-edit")
+    let engine = try folder.write(
+      "engine",
+      """
+      #!/bin/bash
+      [[ $* =~ (program=|--volume.)([^: ]+) ]] && cd "${BASH_REMATCH[2]}"
+      case $1 in
+        build) ! \(hasProgram) || cp corosync-edit \(folder.path) ;;
+        run) PATH=\(folder.path):/usr/bin sh -c "${*: -1}" ;;
+      esac
+
+      """, mode: 0o755)
+    let wrapper = try folder.write("wrapper", "#!/bin/sh\nexec \(program) \"$@\"\n", mode: 0o755)
+    let made = try run(
+      "make", "archive", "image", "STATIC_PROGRAM=\(wrapper)", "PACKAGES=\(folder.path)",
+      "ENGINE=\(engine)")
+    #expect(made.errors.contains("found no new address") != hasProgram, "\(made)")
+    #expect(try folder.names().contains { $0.hasSuffix("-image.tar.gz") } == hasProgram, "\(made)")
+  }
+
+  @Test func `a program that can't start on RHEL 9 gets no wheel`() throws {
+    let program = try compile(with: "-Wl,--no-as-needed", "-lresolv")
+    let made = try run("make", "wheel", "PROGRAM=\(program)", "PACKAGES=\(folder.path)")
+    #expect(made.status != 0 && made.errors.contains("needs GLIBC_2.35 (for hypotf)"), "\(made)")
+    #expect(made.errors.contains("needs libresolv.so.2"), "\(made)")
+    #expect(try !folder.names().contains { $0.hasSuffix(".whl") })
   }
 }

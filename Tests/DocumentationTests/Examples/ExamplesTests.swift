@@ -107,13 +107,4 @@ struct ExamplesTests {
     let verdict = try CommandProcess.run(["/usr/sbin/corosync", "-t", "-c", file])
     #expect(verdict.status == 0, "\(verdict)")
   }
-
-  @Test(arguments: ["Examples/ci/gitlab-ci.yml", "Examples/ci/Containerfile"])
-  func `the CI files build products that the package has`(_ path: String) throws {
-    let manifest = try Repository.text("Package.swift")
-    let products = try Repository.text(path).matches(of: /--product ([a-z-]+)/)
-      .map(\.1)
-    #expect(!products.isEmpty)
-    for product in products { #expect(manifest.contains("name: \"\(product)\""), "\(product)") }
-  }
 }

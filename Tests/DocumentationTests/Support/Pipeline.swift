@@ -34,8 +34,10 @@ struct Pipeline {
     guard system == .hooks else { return }
     try require(
       """
-      git init -q hooks && cd hooks && cp \(Repository.path(".pre-commit-hooks.yaml")) .
-      git add . && git commit -qm hooks && git tag 0.1.0
+      git init -q hooks && cd \(Repository.root)
+      cp -r --parents .pre-commit-hooks.yaml pyproject.toml Makefile Packaging \
+        Sources/corosync-edit/CorosyncEditCommand.swift ~/hooks
+      cd ~/hooks && git add . && git commit -qm hooks && git tag "$(Packaging/get_program.py --version)"
       sed "s#repo: .*#repo: $PWD#" \(Repository.path("Examples/ci/pre-commit-config.yaml")) >../hooks.yaml
       """, in: ".")
   }
@@ -54,7 +56,6 @@ struct Pipeline {
     try require(
       """
       rm -rf clone && git clone -q -b topic \(options) "file://$PWD/server" clone
-      mkdir clone/.tools && cp -P bin/corosync-edit clone/.tools/
       """, in: ".")
   }
 

@@ -1,0 +1,32 @@
+# Runs .ci/run for every pull request, for the main branch, and before a release.
+
+name: CI
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: swift:6.3-bookworm
+      # The tests start real clusters in namespaces, and leave ended daemons to the first process.
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v4
+      - run: git config --system safe.directory "$PWD"
+      - run: .ci/run
+
+  # The container has no micromamba, with which .ci/run would install actionlint.
+  workflows:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+      - uses: docker://rhysd/actionlint:1.7.12
