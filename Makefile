@@ -103,11 +103,13 @@ install: $(PROGRAM)
 $(release) $(static): export COROSYNC_EDIT_COMMIT = \
   $(shell git describe --always --dirty --exclude='*' 2>/dev/null)
 
-# Without symbols and exported names, the program has less than half of the size.
+# Without symbols and exported names, the program has less than half of the size. Debugging
+# information would be dropped with the symbols, so no time is spent on it.
+stripped := -c release --static-swift-stdlib -debug-info-format none -Xlinker -s --product corosync-edit
+
 $(release):
 	@Tests/Lab/install build
-	$(SWIFT) build -c release --static-swift-stdlib -Xlinker --no-export-dynamic -Xlinker -s \
-	  --product corosync-edit
+	$(SWIFT) build $(stripped) -Xlinker --no-export-dynamic
 
 uninstall:
 	rm -f "$(program_path)" "$(manuals)"/corosync-edit*.8 "$(unit_path)" "$(bash_path)" \
@@ -128,8 +130,8 @@ wheel: $(PROGRAM)
 static: $(static)
 
 $(static):
-	$(SWIFT) build -c release --disable-default-traits --static-swift-stdlib \
-	  -Xswiftc -static-executable -Xlinker -s --scratch-path .build-static --product corosync-edit
+	$(SWIFT) build $(stripped) --disable-default-traits -Xswiftc -static-executable \
+	  --scratch-path .build-static
 
 archive: $(STATIC_PROGRAM)
 	@Packaging/archive "$(STATIC_PROGRAM)" "$(PACKAGES)"

@@ -66,11 +66,9 @@ jobs:
         with:
           path: dist
           merge-multiple: true
-      - uses: docker/login-action@v3
-        with:
-          registry: ghcr.io
-          username: ${{ github.actor }}
-          password: ${{ github.token }}
-      - run: make publish VERSION="$GITHUB_REF_NAME" PACKAGES=dist
+      - run: |
+          docker login "$(cut -d / -f 1 Packaging/image-name)" \
+            --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          make publish VERSION="$GITHUB_REF_NAME" PACKAGES=dist
         env:
           GH_TOKEN: ${{ github.token }}

@@ -10,7 +10,7 @@ lint-corosync:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
   image:
     # The Containerfile beside this file builds the same image.
-    name: ghcr.io/OWNER/corosync-edit:0.1.0
+    name: REGISTRY/IMAGE:0.1.0
     entrypoint: [""]
   variables:
     # Fetch all revisions, because the files are compared with an older one.

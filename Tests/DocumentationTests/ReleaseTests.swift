@@ -17,7 +17,9 @@ import Testing
       printf '# Changelog\\n\\n## 0.1.0 (unreleased)\\n\\n- New.\\n\\n## 0.0.1\\n- Old.\\n' >CHANGELOG.md
       # Like a repository that has no address yet, also if this one has.
       name=$(sed 's#https://github.com/##' Packaging/repository)
-      sed -i "s#$name#OWNER/corosync-edit#Ig" README.md Documentation/*.md Examples/ci/*
+      sed -i -e "s#$(cat Packaging/image-name)#REGISTRY/IMAGE#g" -e "s#$name#OWNER/corosync-edit#g" \
+        README.md Documentation/*.md Examples/ci/*
+      echo example.org/tool >Packaging/image-name
       echo https://github.com/Some-One/tool >Packaging/repository
       git init -q && git add . && git commit -qm first
       """, in: ".")
@@ -60,16 +62,19 @@ import Testing
     let heading = try require("grep '^## ' CHANGELOG.md").first ?? ""
     #expect(heading.wholeMatch(of: /## 9\.8\.7 \(\d{4}-\d\d-\d\d\)/) != nil)
     let examples = try require("cat Examples/ci/*").joined(separator: "\n")
-    for text in ["Some-One/tool@9.8.7", "ghcr.io/some-one/tool:9.8.7", "tool\n    rev: 9.8.7"] {
+    for text in ["Some-One/tool@9.8.7", "example.org/tool:9.8.7", "tool\n    rev: 9.8.7"] {
       #expect(examples.contains(text))
     }
-    try require("! grep -E 'OWNER/|no release to download' -r README.md Documentation Examples")
+    try require(
+      "! grep -E 'OWNER/|REGISTRY/|no release to download' -r README.md Documentation Examples")
 
     #expect(try errors(of: "git tag 9.8.7; make release VERSION=9.8.7").contains("is released"))
     #expect(try errors(of: "make release VERSION=9.9.0").contains("no \"(unreleased)\" one"))
   }
 
   @Test func `the placeholder is no address`() throws {
+    try require("echo REGISTRY/IMAGE >Packaging/image-name; git commit -qam none")
+    #expect(try errors(of: "make release VERSION=9.8.7").contains("Packaging/image-name"))
     try require("echo https://github.com/OWNER/tool >Packaging/repository; git commit -qam none")
     for target in ["release", "publish"] {
       #expect(
@@ -97,7 +102,7 @@ import Testing
     let calls = try require("cat ~/calls")
     #expect(calls.first?.contains(/^gh release create 9.8.7 --draft .* --notes - New.$/) == true)
     #expect(calls.contains { $0.hasPrefix("gh release upload") && $0.hasSuffix(" SHA256SUMS") })
-    #expect(calls.contains("docker push ghcr.io/some-one/tool:9.8.7-aarch64"))
+    #expect(calls.contains("docker push example.org/tool:9.8.7-aarch64"))
     #expect(calls.contains { $0.contains("twine upload") && $0.ranges(of: ".whl").count == 4 })
     #expect(calls.last == "gh release edit 9.8.7 --draft=false")
 
