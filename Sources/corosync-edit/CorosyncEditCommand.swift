@@ -18,35 +18,9 @@ struct CorosyncEditCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "corosync-edit",
     abstract: "Change the configuration of a live corosync cluster safely.",
-    discussion: """
-      A change is checked, recorded, written in one step, loaded by the running cluster, and \
-      verified on every node. If that fails, the old content is restored.
-
-      PATH names a key as cmap_keys(7) does, with a selector if a section may appear several \
-      times: totem.token, nodelist.node[name=uno].ring0_addr, \
-      totem.interface[linknumber=1].knet_link_priority. A number alone counts from 0, as in \
-      corosync's map: node[0] is the first node of the file.
-
-      Exit status: 0 done or clean; 1 findings, or the change was refused; 2 a file could not be \
-      read or written; 3 corosync can't be reached; 4 rolled back; 5 the outcome is uncertain; \
-      64 wrong usage; 255 ssh failed.
-
-      "corosync-edit --generate-completion-script SHELL" prints a script with which bash, zsh or \
-      fish completes commands, keys, nodes and changes with the Tab key.
-      """,
     version: releaseAndCommit,
-    subcommands: [
-      GetCommand.self, SetCommand.self, UnsetCommand.self, EditCommand.self, ApplyCommand.self,
-      ReloadCommand.self, RestartCommand.self, StatusCommand.self, VerifyCommand.self,
-      DoctorCommand.self,
-      HistoryCommand.self,
-      RestoreCommand.self, RecoverCommand.self, ConfirmCommand.self, RollbackCommand.self,
-      SyncCommand.self, AgentCommand.self, GuardCommand.self, RelayCommand.self,
-      LinkCommand.self, NodeCommand.self, KeyCommand.self, QuorumCommand.self, DeviceCommand.self,
-      CreateCommand.self, ConvertCommand.self, DrawCommand.self, ReportCommand.self,
-      ShowCommand.self, CmapCommand.self, FmtCommand.self, DiffCommand.self, LintCommand.self,
-      ExplainCommand.self, SchemaCommand.self, LanguageServerCommand.self,
-    ])
+    subcommands: [AgentCommand.self, GuardCommand.self, RelayCommand.self],
+    groupedSubcommands: Help.groups)
 
   /// Runs the command in the arguments, and exits with its code.
   ///
@@ -90,9 +64,9 @@ struct CorosyncEditCommand: ParsableCommand {
           WaitNotice.show { [console] names in
             console.note("waiting for \(list(names.map { escaped($0) }))")
           }
+          if command is any ReadOnlyCommand { ProgressLine.showIfSilent() }
         }
       }
-      if command is any ReadOnlyCommand { WorkingNotice.begin(console) }
       do {
         try command.run()
       } catch let error as ValidationError {
@@ -109,11 +83,14 @@ struct CorosyncEditCommand: ParsableCommand {
       }
       // For ArgumentParser the help and the version are errors too.
       let code = exitCode(for: error)
-      let unknown = code == .validationFailure ? UnknownCommand(arguments) : nil
-      let text = unknown.map { "Error: \($0)" } ?? fullMessage(for: error)
-      if !text.isEmpty {
-        code.isSuccess ? console.output(bytes: Array("\(text)\n".utf8)) : console.complain(text)
+      if code.isSuccess {
+        let help = Help.arranged(fullMessage(for: error), for: arguments)
+        console.output(bytes: Array("\(help)\n".utf8))
+        return code.rawValue
       }
+      let hint = code == .validationFailure ? UsageHint.message(for: arguments) : nil
+      let text = hint.map { "Error: \($0)" } ?? fullMessage(for: error)
+      if !text.isEmpty { console.complain(text) }
       if code != .validationFailure { return code.rawValue }
       return self.code(code.rawValue, message(for: error), for: arguments, console)
     }

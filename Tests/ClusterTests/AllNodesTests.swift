@@ -28,8 +28,27 @@ extension PlainClusterTests {
       return result
     }
 
+    @Test func statusTellsOtherUsersToUseSudo() throws {
+      // The user may not be allowed to enter the folder of the program, so root opens it.
+      let script = """
+        PATH=/usr/bin:/bin setpriv --reuid 65534 --regid 65534 --clear-groups \
+        /proc/self/fd/3 status 3<"$0"
+        """
+      let program = try CommandProcess.path(ofProduct: "corosync-edit")
+      let result = try lab.run(["sh", "-c", script, program])
+      #expect(result.status == 0 && result.lines.last?.hasSuffix("with sudo") == true, "\(result)")
+    }
+
+    @Test func aNetworkThatNoMachineHasIsNamedWithOneThatAllHave() throws {
+      let result = try change("link", "add", "5", "--network", "10.20.20.0/24", status: 1)
+      #expect(result.errors.contains("was found on dos, tres and uno"), "\(result)")
+      let advice = try #require(result.errors.firstMatch(of: /network: --network (\S+)/))
+      _ = try change("link", "add", "5", "--network", String(advice.1), "--dry-run")
+    }
+
     @Test func ordinaryChangesTakeOneCommand() throws {
       let set = try change("set", "totem.token", "5000")
+      #expect(set.errors.isEmpty, "\(set)")
       #expect(set.lines.last?.hasPrefix("done: uno, dos and tres run config_version") == true)
       #expect(try lab.commonFile().contains("token: 5000"))
       _ = try change("link", "add", "1", "--network", "10.10.1.0/24", from: "dos")
@@ -262,7 +281,7 @@ extension PlainClusterTests {
     /// The program dies before it asks, so nobody can have confirmed the change.
     @Test func aChangeWhoseProgramDiesBeforeItAsksIsTakenBack() throws {
       let before = try lab.commonFile()
-      let words = ["set", "totem.token", "4900", "--yes", "--confirm-within", "5s"]
+      let words = ["set", "totem.token", "4900", "--yes", "--verbose", "--confirm-within", "5s"]
       let program = try lab.start(LabCluster.program + words, on: "uno")
       try program.waitForMessage("waiting for")
       program.kill()

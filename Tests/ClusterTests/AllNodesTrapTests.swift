@@ -96,7 +96,7 @@ extension JobTests {
     @Test func ctrlCDuringTheProofTakesAllNodesBack() throws {
       let before = try lab.commonFile()
       // A new link needs a second or two to connect.
-      let change = ["link", "add", "1", "--network", "10.10.1.0/24", "--yes"]
+      let change = ["link", "add", "1", "--network", "10.10.1.0/24", "--yes", "--verbose"]
       let program = try lab.start(LabCluster.program + change, on: "uno")
       try program.waitForMessage("waiting for every member")
       Glibc.kill(program.id, SIGINT)

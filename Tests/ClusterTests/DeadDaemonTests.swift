@@ -27,7 +27,7 @@ extension ClusterTests {
     ///
     /// A member that is frozen earlier could be noticed at once, and the change would be refused.
     private func change(within seconds: Int, _ lab: LabCluster) throws -> CommandTerminal {
-      let words = ["set", "totem.join", "60", "--no-color", "--timeout", "\(seconds)"]
+      let words = ["set", "totem.join", "60", "--no-color", "--verbose", "--timeout", "\(seconds)"]
       let terminal = try lab.terminal(try LabCluster.program + words, on: "uno")
       try terminal.expect("[y/N]")
       try lab.freeze("tres")

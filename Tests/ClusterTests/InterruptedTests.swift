@@ -9,7 +9,8 @@ extension ClusterTests {
 
     /// Starts a change, and returns while the program waits for every member to run it.
     private func change(_ lab: LabCluster, _ options: String...) throws -> CommandProcess {
-      let process = try lab.start(try LabCluster.program + Self.set + options, on: "uno")
+      let words = Self.set + options + ["--verbose"]
+      let process = try lab.start(try LabCluster.program + words, on: "uno")
       try process.waitForMessage("waiting for every member")
       return process
     }

@@ -30,7 +30,7 @@ extension JobTests {
       for words in ["status", "verify", "doctor", "set totem.token 5000 --yes"] {
         let result = try lab.edit(words.split(separator: " ").map(String.init), on: "dos")
         let text = result.output + result.errors
-        #expect(text.contains("\"corosync-edit key renew --yes\" was begun on uno"), "\(result)")
+        #expect(text.contains("key renew --yes --verbose\" was begun on uno"), "\(result)")
         #expect(text.contains("corosync-edit recover"), "\(result)")
         #expect(result.status != 0 || words == "status", "\(result)")
       }

@@ -17,7 +17,7 @@ enum LabJob: String, CaseIterable, Sendable {
     return allCases.filter { $0.rawValue.hasPrefix(start) }
   }
 
-  var words: [String] { rawValue.split(separator: " ").map(String.init) + ["--yes"] }
+  var words: [String] { rawValue.split(separator: " ").map(String.init) + ["--yes", "--verbose"] }
 
   /// The nodes that are a cluster before the job.
   var members: ArraySlice<String> {

@@ -104,7 +104,7 @@ extension JobTests {
       defer { _ = try? lab.run(["rm", "-r", "/etc/corosync/uidgid.d"], on: "tres") }
       let before = unversioned(try lab.commonFile())
       let joined = try lab.joinCounts(on: "uno")
-      let words = try LabCluster.program + ["set", "totem.crypto_cipher=aes128", "--yes"]
+      let words = try LabCluster.program + ["set", "totem.crypto_cipher=aes128", "--yes", "-v"]
       let stopped = try lab.start(words, on: "uno")
       try stopped.waitForMessage("reloading")
       kill(stopped.id, SIGINT)

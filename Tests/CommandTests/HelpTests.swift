@@ -18,28 +18,51 @@ import Testing
     ])
   func namesTheOptionsOfACommand(command: String, options: [String]) throws {
     let bench = try Bench()
-    let result = try bench.runBare(command, "--help")
+    let result = try bench.runBare("help", command)
     #expect(result.status == 0)
     let described = result.lines.filter { $0.hasPrefix("  -") }.joined(separator: "\n")
     for option in options { #expect(described.contains(option), "\(command) \(option)") }
-    #expect(try bench.runBare("help", command).output == result.output)
+    let brief = try bench.runBare(command, "--help")
+    #expect(options.allSatisfy { brief.output.contains($0) }, "\(brief)")
   }
 
-  @Test func namesTheCommandsAndTheExitCodes() throws {
-    let result = try Bench().runBare("--help")
-    #expect(result.status == 0)
-    let commands = [
-      "get", "set", "unset", "edit", "apply", "status", "verify", "history", "restore", "recover",
-    ]
-    for command in commands { #expect(result.output.contains("\n  \(command) "), "\(command)") }
-    #expect(result.output.contains("Exit status: 0 done"))
+  @Test(arguments: [["--help"], ["-h"], ["help"], []])
+  func `the overview has examples, then commands by task, on two screens`(words: [String]) throws {
+    let result = try runProgram(words)
+    let lines = result.output.split(separator: "\n", omittingEmptySubsequences: false)
+    #expect(result.status == 0 && lines.count <= 48 && lines.allSatisfy { $0.count < 80 })
+    #expect(lines.prefix(5).count { $0.hasPrefix("  corosync-edit ") } == 3, "\(result)")
+    #expect(result.output.contains("\nUndo or finish a change:\n  history "), "\(result)")
+  }
+
+  @Test func `rare options stand apart, and only the command help explains them`() throws {
+    let parts = try runProgram(["help", "set"]).output.split(separator: "\nRARELY NEEDED:\n")
+    try #require(parts.count == 2)
+    #expect(parts[0].contains("\n  --dry-run ") && !parts[0].contains("/var/lib/corosync-edit"))
+    #expect(parts[1].contains("  --state-dir ") && parts[1].contains("/var/lib/corosync-edit"))
+    let brief = try runProgram(["set", "--help"]).output
+    #expect(brief.hasPrefix(parts[0]) && !brief.contains("/var/lib/corosync-edit"), "\(brief)")
+  }
+
+  @Test(arguments: [
+    ("check", "corosync-edit lint FILE"), ("validate x.conf", "corosync-edit lint FILE"),
+    ("init", "corosync-edit create "), ("undo", "corosync-edit restore last"),
+    ("plan", "--dry-run"), ("--json", "status --format json"), ("--check", "lint FILE"),
+    ("status --json", "write --format json"), ("node list --json", "write --format json"),
+    ("lint --json", "write --format json"), ("set totem.token 1 --check", "write --dry-run"),
+    ("lint --check x.conf", "corosync-edit lint FILE"), ("fmt --check", "name a file"),
+    ("fmt --json x.conf", "Unknown option '--json'"),
+    ("--file x.conf get totem.token", "after the command: corosync-edit get OPTIONS"),
+  ]) func `the words of other tools get a hint`(line: String, hint: String) throws {
+    let result = try runProgram(line.split(separator: " ").map(String.init))
+    #expect(result.status == 64 && result.errors.contains(hint), "\(result)")
   }
 
   @Test(arguments: [
     (["sett", "totem.token", "5"], "there is no command \"sett\"; did you mean \"set\""),
     (["node", "ad"], "there is no command \"node ad\"; did you mean \"node add\"?"),
     (["quorum", "stat"], "did you mean \"quorum show\", \"quorum set\", \"quorum expected\" or "),
-    (["remove", "tre"], "did you mean \"link remove\", \"node remove\" or \"qdevice remove\"?"),
+    (["remove", "tre"], "did you mean \"node remove\", \"link remove\" or \"qdevice remove\"?"),
     (["xyz"], "there is no command \"xyz\"; to list all: corosync-edit --help"),
   ]) func `a mistyped command is named, with what was meant`(
     words: [String], message: String

@@ -121,7 +121,7 @@ import Testing
 
   @Test func listsTheChangesBeforeTheyAreMade() throws {
     let bench = try Bench()
-    let words = try bench.words(["set", "totem.token", "5000", "--yes"])
+    let words = try bench.words(["set", "totem.token", "5000", "--yes", "--verbose"])
     let result = try CommandProcess.run(
       ["sh", "-c", "exec \"$0\" \"$@\" 2>&1"] + words, environment: bench.environment)
     let order = ["+ 7:     token: 5000", "totem.token: 3000 -> 5000", "written; ", "written to "]

@@ -30,6 +30,15 @@ import Testing
       """, mode: 0o755)
   }
 
+  @Test func `a stage is a line that is overwritten, and is left out in a pipe`() throws {
+    let terminal = try terminal("set", "totem.token", "5000", "--yes")
+    #expect(try terminal.end() == 0)
+    let screen = terminal.screen
+    #expect(screen.contains("written; ") && screen.contains("-000001\r\u{1B}[K"), "\(screen)")
+    let piped = try bench.run("set", "totem.token", "6000", "--yes")
+    #expect(piped.status == 0 && !piped.errors.contains("written; "), "\(piped)")
+  }
+
   @Test func letsAFaultyCopyBeEditedAgainAndAsksBeforeItWrites() throws {
     let before = try bench.identity()
     let terminal = try terminal("edit", editor: try editorInTwoSteps())

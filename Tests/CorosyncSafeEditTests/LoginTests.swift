@@ -104,7 +104,7 @@ struct MachineShellTests {
   @Test(arguments: MachineShell.commandsWithSSH)
   func theseCommandsTakeTheOption(_ command: String) throws {
     let words = command.split(separator: " ").map(String.init)
-    let help = try CommandProcess.run(try LabCluster.program + words + ["--help"])
+    let help = try CommandProcess.run(try LabCluster.program + ["help"] + words)
     #expect(help.output.contains("--ssh <"))
   }
 }

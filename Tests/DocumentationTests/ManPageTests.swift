@@ -16,21 +16,6 @@ struct ManPageTests {
     #expect(commands == help.subcommands.map(\.commandName).sorted())
   }
 
-  /// Options of many commands are explained on the first page, or on the page about changes.
-  @Test(arguments: ManPage.all)
-  func `every option is explained where its command is, and no other`(_ page: ManPage) {
-    let commands = help.subcommands.filter { page.commands.contains($0.commandName) }
-    let options = commands.reduce(into: Set<String>()) {
-      $0.formUnion($1.longOptions.union($1.shortOptions))
-    }
-    let common = ManPage.all.filter {
-      ["corosync-edit.8", "corosync-edit-change.8"].contains($0.file)
-    }
-    .reduce(into: Set<String>()) { $0.formUnion($1.options) }
-    #expect(options.subtracting(page.options).subtracting(common) == [])
-    if page.file != "corosync-edit.8" { #expect(page.options.subtracting(options) == []) }
-  }
-
   @Test func `every check but the rules is explained, and no other`() {
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids.map(\.rawValue) }
     let devices = [
@@ -53,13 +38,12 @@ struct ManPageTests {
     #expect(page.section("COMMANDS").contains { $0.hasPrefix(".Cm \(stage.rawValue)") })
   }
 
-  @Test func `exit codes are those that the help names`() throws {
-    let text = (help.command.discussion ?? "").split(separator: "Exit status: ").last ?? ""
-    let codes = text.split(separator: "; ").compactMap { $0.split(separator: " ").first }
+  @Test func `exit codes are those of the program, of ArgumentParser and of ssh`() throws {
+    let source = try Repository.text("Sources/corosync-edit/ExitStatus.swift")
+    let codes = source.matches(of: /case \w+ = (\d+)/).map(\.1) + ["64", "255"]
     let items = try ManPage("corosync-edit.8").section("EXIT STATUS").compactMap { line in
-      line.hasPrefix(".It ") ? line.dropFirst(4) : nil
+      line.wholeMatch(of: /\.It (\d+)/)?.1
     }
-    #expect(!items.isEmpty)
     #expect(items == codes)
   }
 

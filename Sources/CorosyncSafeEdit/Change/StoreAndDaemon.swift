@@ -67,7 +67,7 @@ package struct StoreAndDaemon: Sendable {
     #if Runtime
     guard let daemon else {
       return DaemonProcess.isHidden()
-        ? "this user is not allowed to ask the running corosync; root is"
+        ? "only root may ask the running corosync; type the command with sudo"
         : "no running corosync was found on this machine"
     }
     return daemon.uses(store)

@@ -1,6 +1,7 @@
 package import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
+import Glibc
 
 /// The reasons why the corosync of a machine does not start or does not join the others.
 ///
@@ -46,8 +47,10 @@ extension SafeEditor {
   /// Returns the reasons why this machine's corosync does not run, with the nodes that could not be
   /// asked.
   ///
-  /// Returns nil if corosync runs or if it would start with another file.
+  /// Returns nil if corosync runs, if it would start with another file, and for users other than
+  /// root, who can see neither the key nor the daemon.
   func joinCheck() throws(SafeEditError) -> (check: JoinCheck, missing: [UnreachableNode])? {
+    guard geteuid() == 0 else { return nil }
     let machine = MachineReport.here()
     let live = try rethrowing(store.read())
     guard machine.file.map({ Array($0) }) == live.bytes, !machine.isRunning else { return nil }

@@ -90,7 +90,9 @@ package struct MachineReport: Codable, Sendable, Hashable {
       file: bytes.map { Data($0) },
       keyFile: keyPath.map { KeyFileReport($0) }
         ?? KeyFileReport(ifThere: Configuration.usualKeyPath),
-      hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
+      // The PATH of cron and of users other than root has no sbin.
+      hasCorosync: daemon != nil || isInstalled("corosync")
+        || access("/usr/sbin/corosync", X_OK) == 0, isRunning: daemon != nil,
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
       needsSudo: MachineShell.here.needsSudo, job: try? jobs?.unfinishedJob(besides: configuration),

@@ -96,7 +96,8 @@ struct ChangeReporter: EditObserver {
         haveOneFile
         ? "the same file on all, config_version \(version.map { String($0) } ?? "none")"
         : "their files differ"
-      console.note("\(escaped(nodes.first ?? "")) (here), \(others): reached with ssh, \(files)")
+      let line = "\(escaped(nodes.first ?? "")) (here), \(others): reached with ssh, \(files)"
+      haveOneFile ? console.stage(line) : console.note(line)
     case .waitingForOther(let entry):
       console.note(
         "waiting for process \(entry.process.id) to finish change \(entry.id)")
@@ -125,13 +126,13 @@ struct ChangeReporter: EditObserver {
     case .startingOver:
       console.note("the file was changed by someone else; starting over")
       signals?.mayEnd()
-    case .written(let id): console.note("written; the content from before is kept as change \(id)")
+    case .written(let id): console.stage("written; the content from before is kept as change \(id)")
     case .step(let step): console.note(SeriesText.heading(step))
-    case .reloading: console.note("reloading")
+    case .reloading: console.stage("reloading")
     case .reloadingForPings:
-      console.note("reloading once more, so that all links use the new timers")
-    case .proving(let version): console.note("waiting for every member to run version \(version)")
-    case .waitingFor(let node): console.note("still waiting for \(escaped(node))")
+      console.stage("reloading once more, so that all links use the new timers")
+    case .proving(let version): console.stage("waiting for every member to run version \(version)")
+    case .waitingFor(let node): console.stage("still waiting for \(escaped(node))")
     case .waitingForWord(let seconds):
       console.note(
         "all steps are undone in \(seconds) s unless you run \"\(here: "corosync-edit confirm")\" on this node"

@@ -201,6 +201,11 @@ struct ChangeRunner {
     console.note(isDryRun ? text.warnings : text.warningsOnFile)
     let shown = isDryRun ? [] : outcome.edit.caveats
     console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })
+    if let id = outcome.entry, outcome.result.exitStatus != .done {
+      console.note(
+        "to see the change and the content from before: \(here: "corosync-edit history \(id.description)")"
+      )
+    }
     console.output(ending.summary)
     if !options.restart { console.note(ending.restartAdvice) }
     if options.nodes.reach(for: console) != nil {

@@ -94,7 +94,7 @@ enum RunOnMember {
       throw ValidationError(
         "\(option) takes [USER@]HOST[:PORT], not \"\(escaped(host ?? ""))\"")
     }
-    let terminal = isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1 ? ["-t"] : ["-T"]
+    let terminal = Console().isInteractive ? ["-t"] : ["-T"]
     let words = ["ssh"] + terminal + SSHCommand.session + target.arguments + [script(for: rest)]
     try replaceProgram("ssh", words)
   }

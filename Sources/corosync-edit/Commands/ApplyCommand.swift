@@ -10,15 +10,12 @@ struct ApplyCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "apply", abstract: "Replace the live file with a prepared one.",
     discussion: """
-      The prepared file, the candidate, is not changed. It is removed only if it is a copy that \
-      "edit" kept. The live file gets a config_version that is higher than all versions in use. \
-      A candidate that differs from the live file only in config_version, or has none, changes \
-      nothing.
+      The prepared file, the candidate, is checked and loaded like every change, and gets the next \
+      config_version. It is refused if the live file was changed after the candidate was made from \
+      it. --merge keeps those changes of others; --owned drops them.
 
-      The candidate is refused if the live file was changed after the candidate was made from it. \
-      To find this out, the live file is compared with the file of --base, or with CANDIDATE.base. \
-      Without such a file, the versions are compared. --merge makes the candidate's changes in the \
-      live file, key by key, and keeps the changes of others. --owned drops them.
+        corosync-edit apply new.conf --dry-run
+        corosync-edit apply new.conf --base old.conf --merge
       """)
 
   @Argument(help: "The prepared file; - reads the standard input.", completion: .file())
@@ -138,7 +135,8 @@ struct ApplyCommand: ChangingCommand {
     _ candidate: [UInt8], hasBase: Bool, madeFrom base: [UInt8]?, _ workspace: Workspace
   ) -> [String] {
     var words = CommandLine.arguments.dropFirst() + ["--merge"]
-    let owning = "if a repository owns the content, and changes of others are to go: add --owned"
+    let owning =
+      "if a repository owns the content, and changes of others are always to go: add --owned"
     if !hasBase {
       guard let change = changeAfter(base, candidate, workspace) else {
         return [
@@ -151,7 +149,7 @@ struct ApplyCommand: ChangingCommand {
     }
     return [
       "to keep both changes: \(command: "corosync-edit \(Array(words))")",
-      "to drop what others changed: --force base",
+      "to drop what others changed, this once: --force base",
     ] + (hasBase ? [] : [owning])
   }
 

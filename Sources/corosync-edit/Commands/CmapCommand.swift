@@ -6,14 +6,8 @@ struct CmapCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "cmap", abstract: "Print the keys that corosync would load from a file.",
     discussion: """
-      Prints one line for each key, sorted, in the format of corosync-cmapctl. On a terminal, \
-      control characters are made visible; other output has the exact bytes. Secrets (totem.key) \
-      are printed as "(secret)", or as null in JSON, unless you give --show-secrets. Keys that \
-      corosync adds when it starts are left out.
-
-      The files in the folder uidgid.d beside the file are read too, sorted by name. corosync \
-      reads them in the order of the directory, but gets the same keys. Ends with status 1 if \
-      corosync would refuse the file.
+      The format is that of corosync-cmapctl. The files in the folder uidgid.d beside the file are \
+      read too. Keys that corosync adds when it starts are left out.
       """)
 
   @OptionGroup var input: InputOptions

@@ -36,7 +36,7 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
 struct RollbackCommand: ConfirmOrRollbackCommand {
   static let configuration = CommandConfiguration(
     commandName: "rollback",
-    abstract: "Undo a change that waits for confirmation, at once.")
+    abstract: "Undo a change that was made with --confirm-within, at once.")
 
   @OptionGroup var nodes: NodeReachOptions
   @OptionGroup var files: FileOptions

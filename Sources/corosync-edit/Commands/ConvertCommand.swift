@@ -8,17 +8,9 @@ struct ConvertCommand: ResultCommand {
     commandName: "convert",
     abstract: "Convert a file for corosync 1.x, 2.x, udp or udpu to knet.",
     discussion: """
-      Every node, address and comment stays. The new file is printed on the standard output. The \
-      standard error has the changes, their reasons, and the steps to take on the cluster, in \
-      order.
-
-      If the file lacks something that knet needs, it is refused with a list of what is missing. \
-      Use --name to name nodes that have several links, and --node if the file has no list of \
-      nodes. If the file is for knet already, it stays as it is, even if it names no transport, as \
-      on Proxmox VE.
-
-      A reload can't change the transport, so corosync must be stopped on all nodes. On a member, \
-      --in-place --restart does that, while the resources of Pacemaker keep running.
+      Prints the new file, the reason for each change, and the steps to take on the cluster. A reload \
+      can't change the transport, so corosync must be stopped on all nodes. On a member, --in-place \
+      --restart does that, while the resources of Pacemaker keep running.
 
         corosync-edit convert corosync.conf --name 10.0.0.1=uno \\
           --name 10.0.0.2=dos -o new.conf

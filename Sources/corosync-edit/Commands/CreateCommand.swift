@@ -6,17 +6,12 @@ import SystemPackage
 
 struct CreateCommand: PrintingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "create", abstract: "Write the configuration of a new cluster.",
+    commandName: "create",
+    abstract: "Write the file of a new cluster; --start also starts the cluster.",
     discussion: """
-      Writes a complete file. It uses knet with encryption, and has a node list, votequorum and \
-      comments that explain the settings. The first address of a node is for link 0, the second \
-      one for link 1, and so on. Nodes are numbered from 1 in the order given. The file is checked \
-      against all rules before it is written, and no file is ever overwritten.
-
-      With --start, the cluster runs when the command ends. Each machine gets the file and the \
-      key. corosync is started there, now and at every boot. If a machine does not join, \
-      everything is undone on all machines. You can type the command on one of the machines, or on \
-      any other that reaches them with ssh.
+      The file uses knet with encryption. The first address of a node is for link 0, the second one \
+      for link 1, and so on. With --start, the cluster runs when the command ends; if a machine does \
+      not join, everything is undone.
 
         corosync-edit create demo --node uno=10.0.0.1 --node dos=10.0.0.2 --start
         corosync-edit create demo --node uno=10.0.0.1,10.1.0.1 \\
@@ -68,7 +63,7 @@ struct CreateCommand: PrintingCommand {
   var force: [String] = []
 
   @Option(
-    name: .customLong("for"), help: "Another tool that reads the file, or the nodes' platform.")
+    name: .customLong("for"), help: "Write the file as this tool or platform needs it.")
   var profile: Profile?
 
   @Flag(help: "Start the cluster on all of its machines, with ssh.")

@@ -10,16 +10,11 @@ struct DiffCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "diff", abstract: "Compare the meaning of two files, and predict the effect.",
     discussion: """
-      Nodes are compared by nodeid, links by number, everything else by key; comments, layout and \
-      the order of sections are ignored. The output says when each difference takes effect in a \
-      running cluster, and what its dangers are. The most dangerous difference comes first.
+      The output says when each difference takes effect in a running cluster, and what its dangers \
+      are. Each argument is a file, - for the standard input, or the word "running" for what \
+      corosync has loaded on this machine. The command fails if the meanings differ, as diff(1) does.
 
-      Each argument is a file, - for the standard input, or the word "running" for the \
-      configuration that corosync has loaded on this machine. For a file with that name, write \
-      ./running.
-
-      Exit status: 0 no difference in meaning; 1 differences; 2 a file could not be read; 3 corosync \
-      could not be asked.
+        corosync-edit diff old.conf new.conf
       """)
 
   @Argument(help: "The file before the change.", completion: .file())

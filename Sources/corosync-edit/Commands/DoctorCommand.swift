@@ -5,18 +5,13 @@ import CorosyncSafeEdit
 struct DoctorCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor",
-    abstract: "Find out why corosync does not start, a node is lost or a link is bad.",
+    abstract: "Find out why corosync fails, a node is lost or a link is bad.",
     discussion: """
-      The first line has the cause and the commands to type. The next lines have other faults, and \
-      the checks that found no fault. The command checks the files and keys of all nodes, \
-      addresses, interfaces, ports, services, disks, clocks, the quorum device, Pacemaker and \
-      Proxmox VE. It also watches the links between all nodes for some seconds.
+      The first line has the cause and the commands to type. You can type this on any node, even if \
+      corosync does not run there. It changes nothing, and asks the other nodes with ssh.
 
-      With --since it first tells from the logs of all nodes what went wrong since that time.
-
-      You can type it on any node, even if corosync does not run there. It changes nothing, and \
-      asks the other nodes with ssh. Ends with status 1 if there is a fault now, or if a node could \
-      not be asked; otherwise with 0.
+        corosync-edit doctor
+        corosync-edit doctor --since yesterday
       """)
 
   @Argument(

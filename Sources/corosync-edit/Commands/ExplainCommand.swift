@@ -4,15 +4,14 @@ import CorosyncReport
 
 struct ExplainCommand: ResultCommand {
   static let configuration = CommandConfiguration(
-    commandName: "explain", abstract: "Explain a rule, a key or a message of corosync.",
+    commandName: "explain",
+    abstract: "Explain a key, a log message of corosync, or a rule of lint.",
     discussion: """
-      Takes the name of a rule, a key such as token or totem.token, a section, or a message of \
-      corosync, libknet, corosync-qdevice, corosync-qnetd or Proxmox VE's pmxcfs. It also knows \
-      the lines of systemd, the kernel and Pacemaker around a failure of corosync. You can leave \
-      the time, the host and the tags in the message. With - it reads a whole log from the \
-      standard input and explains each known message once, the worst first: journalctl -b | \
-      corosync-edit explain -. Without an argument it lists the rules. Ends with status 1 if it \
-      does not know the text.
+      It also knows the messages of knet, the quorum device and Proxmox VE. You can leave the time \
+      and the host in a message. Without an argument it lists the rules.
+
+        corosync-edit explain totem.token
+        journalctl -b | corosync-edit explain -
       """)
 
   @Argument(

@@ -9,19 +9,13 @@ struct FmtCommand: PrintingCommand {
   static let configuration = CommandConfiguration(
     commandName: "fmt", abstract: "Format files: only indentation, spaces and line ends change.",
     discussion: """
-      The keys and values that corosync reads stay exactly the same, and every comment stays with \
-      its line. A file is refused and left unchanged if corosync can't read it, or if it has no \
-      section of corosync; the output says what is wrong.
-
-      The file of the running corosync is not written, because every change of it needs a higher \
-      version and has to be loaded and verified. For that file, use "fmt - <FILE >NEW" and "apply \
-      NEW".
+      Keys, values and comments stay. The file of the running corosync is not written; for that file, \
+      use "fmt - <FILE >NEW" and "apply NEW".
       """)
 
   @OptionGroup var input: InputListOptions
 
-  @Flag(
-    help: "Write nothing; list the files that would change, and end with status 1 if any would.")
+  @Flag(help: "Write nothing; list the files that would change, and fail if there is one.")
   var check = false
 
   @Flag(help: "Write nothing; print the lines that would change.")
@@ -108,8 +102,7 @@ struct FmtCommand: PrintingCommand {
 struct LayoutOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "The indentation for each level: tab, or a number of spaces, 0 to 16.",
-      discussion: "Default: tab, as in corosync's own example file.", valueName: "width"))
+      "The indentation for each level: tab, or a number of spaces, 0 to 16.", valueName: "width"))
   var indent: Layout.Indentation = .tab
 
   var layout: Layout { Layout(indentation: indent) }

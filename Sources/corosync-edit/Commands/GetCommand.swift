@@ -7,10 +7,9 @@ struct GetCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "get", abstract: "Print the value of a key of the file, or all keys of a section.",
     discussion: """
-      Prints the values that corosync uses, as they are written. For one key, only the value is \
-      printed. For one or more sections, each line has a path and a value. Ends with status 1 if \
-      the file has no such key, or if it is a secret (totem.key) and --show-secrets is not given. \
-      In the JSON of a section, secrets are null.
+      For a key that the file does not have, "corosync-edit show" prints the value in effect.
+
+        corosync-edit get totem.token
       """)
 
   @Argument(

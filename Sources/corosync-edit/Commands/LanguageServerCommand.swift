@@ -10,14 +10,8 @@ struct LanguageServerCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "lsp", abstract: "Show mistakes in an editor while you type.",
     discussion: """
-      Your editor starts this command; Documentation/editors.md has the settings. It speaks the \
-      Language Server Protocol over its standard input and output. The editor gets findings with \
-      their repairs, the meaning of each key and its value in use, completion, formatting and an \
-      outline.
-
-      A copy that "corosync-edit edit" has opened gets the checks of that command, except those \
-      that need the running cluster. Every other file gets the checks of lint. The command writes \
-      no file and does not talk to corosync.
+      Your editor starts this command, and talks to it with the Language Server Protocol. \
+      Documentation/editors.md has the settings.
       """)
 
   @OptionGroup var layout: LayoutOptions

@@ -9,18 +9,8 @@ struct RecoverCommand: ResultCommand {
     commandName: "recover", abstract: "Finish or undo a change or a job that was interrupted.",
     discussion: """
       If the new content of a change is in the file, it is loaded and verified; if that fails, the \
-      change is undone. If the new content was never written, the change is closed. Temporary \
-      files are removed.
-
-      Then an unfinished change in steps continues. With --back, its finished steps are undone \
-      instead. With --keep, the file stays as it is.
-
-      A job, such as "key renew" or "node add --start", is finished, undone or left in the same way. \
-      You can type this on any member.
-
-      If corosync does not run, nothing can be verified. Then the old content is written to the \
-      file for the next start, and the change stays open. Start corosync, and type "recover" \
-      again. With --keep, the change is closed, and the file stays as it is.
+      change is undone. A change in steps continues, and so does a job such as "key renew". If \
+      corosync does not run, start it afterwards, and type "recover" again.
       """)
 
   @Flag(help: "Undo the finished steps of a job or a change in steps, instead of continuing it.")
@@ -28,8 +18,7 @@ struct RecoverCommand: ResultCommand {
 
   @Flag(
     help: """
-      Leave the file as it is: cancel the remaining steps of a job or a change in steps, and close a change \
-      that can't be verified now.
+      Leave the file as it is: cancel the remaining steps, and close a change that can't be verified now.
       """)
   var keep = false
 
@@ -41,7 +30,7 @@ struct RecoverCommand: ResultCommand {
 
   func validate() throws {
     if back && keep { throw ValidationError("--back and --keep exclude each other") }
-    try overridden.check(against: ForceOptions.ofChanges)
+    try overridden.check()
   }
 
   func run() throws {

@@ -8,11 +8,8 @@ struct ReloadCommand: ResultCommand {
     commandName: "reload",
     abstract: "Make the running cluster load the file as it is, and verify it.",
     discussion: """
-      Use this for files that were written without a reload. On a plain cluster, for example, type \
-      "set --no-reload" on every node, and then "reload" on one node. Each node loads its own \
-      file. All nodes that ssh reaches must have the same file. This command does not write the \
-      file, so it undoes nothing if the reload fails. "corosync-edit restore" undoes changes that \
-      this program made.
+      Use this for files that were written without a reload. All nodes that ssh reaches must have the \
+      same file. The command writes nothing, so it undoes nothing if the reload fails.
       """)
 
   // `--yes` is accepted because the other commands for a cluster have it; `reload` asks nothing.
@@ -25,9 +22,7 @@ struct ReloadCommand: ResultCommand {
   @OptionGroup var files: FileOptions
   @OptionGroup var output: OutputOptions
 
-  func validate() throws {
-    try overridden.check(against: ForceOptions.ofChanges)
-  }
+  func validate() throws { try overridden.check() }
 
   func run() throws {
     outliveTerminal()

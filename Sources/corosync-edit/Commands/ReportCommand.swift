@@ -7,13 +7,10 @@ import CorosyncStore
 struct ReportCommand: PrintingCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "report",
-    abstract: "Write a page about a cluster's links, fault tolerance and mistakes.",
+    abstract: "Write an HTML page about links, fault tolerance and mistakes.",
     discussion: """
       Writes one HTML file for a browser, a ticket or a printer. It needs no network and has no \
-      secrets. It shows the picture of "draw", the failures and splits that the cluster survives, \
-      the timers in effect, and the findings of "lint" with their repairs. With --candidate it \
-      also shows what that file would change, as "diff" does. If corosync runs with the file, the \
-      page shows which links are connected.
+      secrets.
 
         corosync-edit report --html cluster.html
         corosync-edit report --candidate new.conf --html change.html

@@ -6,13 +6,8 @@ struct RestartCommand: ResultCommand {
     commandName: "restart",
     abstract: "Restart corosync on all nodes, while resources keep running.",
     discussion: """
-      Corosync reads some keys only when it starts. This restarts one node after the other; each is \
-      back with all of its links before the next one stops. Pacemaker is in maintenance mode \
-      meanwhile. If a node does not start with the file, all nodes get back the values with which \
-      they ran.
-
-      The restart is refused if it could get a machine fenced: while the HA of Proxmox VE is armed, \
-      while DLM has lockspaces, or if SBD without a disk would lose quorum.
+      Corosync reads some keys only when it starts. This restarts one node after the other, with \
+      Pacemaker in maintenance mode. It is refused if it could get a machine fenced.
 
         corosync-edit restart --if-needed
         corosync-edit set quorum.wait_for_all 1 --restart
@@ -27,8 +22,6 @@ struct RestartCommand: ResultCommand {
   @OptionGroup var job: JobOptions
   @OptionGroup var files: FileOptions
   @OptionGroup var output: OutputOptions
-
-  func validate() throws { try job.overridden.check(against: ForceOptions.ofChanges) }
 
   func run() throws {
     // An interrupted restart is continued even if it has left this node's corosync stopped.

@@ -6,11 +6,13 @@ import SystemPackage
 
 struct RestoreCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "restore", abstract: "Bring back the content from before a change.",
+    commandName: "restore",
+    abstract: "Undo a finished change: \"restore last\", or an id from history.",
     discussion: """
-      The old content gets a new, higher config_version, and is checked, written, loaded and \
-      verified like every change. Later changes are listed and undone too; --only-this keeps them. \
-      A change in steps is undone as a whole. "corosync-edit history" lists the changes.
+      The content from before the change is checked and loaded like every change. Later changes are \
+      listed and undone too; --only-this keeps them.
+
+        corosync-edit restore last
       """)
 
   @Argument(

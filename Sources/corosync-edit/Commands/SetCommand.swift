@@ -4,15 +4,16 @@ import CorosyncSafeEdit
 
 struct SetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "set", abstract: "Give keys new values.",
+    commandName: "set", abstract: "Give keys of the file new values, such as timeouts or logging.",
     discussion: """
-      Give one PATH and its VALUE, or any number of PATH=VALUE. If the VALUE after a PATH has \
-      several words, they are joined with spaces; put it in quotes if a word looks like a file. \
-      Several values are written and loaded together. To change another file than the cluster's, \
-      use --file.
+      A path is the sections and the key, with dots between them. If a section can be there several \
+      times, a selector in brackets chooses one. "corosync-edit explain PATH" has the meaning \
+      and the unit of a key (totem.token: milliseconds). The output says when each value takes \
+      effect: "live" means with the reload, without a restart.
 
         corosync-edit set totem.token 5000
         corosync-edit set totem.token=5000 'nodelist.node[name=uno].quorum_votes=2'
+        corosync-edit set totem.token 5000 --file other.conf
       """)
 
   @Argument(
@@ -131,7 +132,7 @@ struct UnsetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "unset", abstract: "Remove keys, or sections with their content.",
     discussion: """
-      If a path does not exist, a note says so; the others are removed, and the exit code is 0.
+      If a path does not exist, a note says so; the others are removed.
       """)
 
   @Argument(

@@ -7,14 +7,8 @@ struct ShowCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Print the settings of a file, and the defaults in effect.",
     discussion: """
-      Prints every key under its own name, with the value that corosync uses. The part "effective" \
-      lists the timers and other settings of totem in use, including defaults and values that \
-      corosync computes.
-
-      In JSON, sections are objects. Values are strings, or numbers if corosync stores numbers. \
-      Keys that are not in the file are absent. nodelist.node, totem.interface and its member, \
-      logging.logger_subsys and logging.logging_daemon are lists of objects. uidgid.uid and \
-      uidgid.gid are lists of numbers. Secrets (totem.key) are null without --show-secrets.
+      Prints every key with the value that corosync uses. The part "effective" lists the timers and \
+      other settings of totem in use, including defaults and values that corosync computes.
       """)
 
   @OptionGroup var secrets: SecretOptions

@@ -8,11 +8,10 @@ struct SyncCommand: ChangingCommand {
     commandName: "sync",
     abstract: "Copy the file of one node to all nodes.",
     discussion: """
-      If corosync runs on this node, all members get the file with a higher config_version. It is \
-      loaded and verified like every change. If corosync does not run here, for example on a new \
-      machine, only this node gets the file, unchanged, for the next start of corosync. With \
-      --with-key it also gets the key file. On Proxmox VE a node's file is its \
-      /etc/corosync/corosync.conf.
+      If corosync runs on this node, all members get the file, and load it. Otherwise only this node \
+      gets it, for the next start of corosync.
+
+        corosync-edit sync --from uno
       """)
 
   @Option(
@@ -21,7 +20,10 @@ struct SyncCommand: ChangingCommand {
       valueName: "node"))
   var from: String
 
-  @Flag(help: "If corosync does not run here, also copy the key file, with mode 0400.")
+  @Flag(
+    help:
+      "If corosync does not run here, also copy the key file, with mode 0400. Another key is never replaced."
+  )
   var withKey = false
 
   @OptionGroup var options: CommonChangeOptions

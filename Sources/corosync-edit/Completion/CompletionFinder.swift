@@ -1,6 +1,5 @@
 import ArgumentParser
 import CorosyncConf
-import FoundationEssentials
 
 /// Answers a shell that asks for completions after the Tab key.
 ///
@@ -106,19 +105,19 @@ struct CompletionFinder {
       }
       command = commands[index]
     }
-    return answer(of: arguments(of: command), rest, isElsewhere: relayed != nil)
+    return answer(of: CommandArgument.all(of: command), rest, isElsewhere: relayed != nil)
   }
 
   private func answer(
-    of arguments: [Argument], _ words: ArraySlice<String>, isElsewhere: Bool
+    of arguments: [CommandArgument], _ words: ArraySlice<String>, isElsewhere: Bool
   ) -> CompletionAnswer {
-    func option(_ word: some StringProtocol) -> Argument? {
+    func option(_ word: some StringProtocol) -> CommandArgument? {
       let name = word.drop { $0 == "-" }
       return arguments.first { $0.names?.contains { $0.name == name } ?? false }
     }
     var given: [String: String] = [:]
     var positions: [String] = []
-    var open: Argument?
+    var open: CommandArgument?
     var hasOptions = true
     for word in words {
       if let option = open {
@@ -157,51 +156,5 @@ struct CompletionFinder {
             CompletionChoice(text: "--\(argument.name)", summary: argument.abstract ?? "")
           }
         })
-  }
-
-  private func arguments(of command: any ParsableCommand.Type) -> [Argument] {
-    struct Tool: Decodable {
-      struct Command: Decodable {
-        let arguments: [Argument]?
-      }
-      let command: Command
-    }
-    let tool = try? JSONDecoder().decode(Tool.self, from: Data(command._dumpHelp().utf8))
-    return tool?.command.arguments ?? []
-  }
-
-  /// An argument in ArgumentParser's description.
-  struct Argument: Decodable {
-    enum Kind: String, Decodable {
-      case positional, option, flag
-    }
-
-    struct Name: Decodable {
-      let name: String
-    }
-
-    /// One of these members is present if the argument itself defines its values.
-    struct Completion: Decodable {
-      struct List: Decodable {
-        let values: [String]
-      }
-
-      struct Nothing: Decodable {}
-
-      let list: List?
-      let file: Nothing?
-      let directory: Nothing?
-    }
-
-    let kind: Kind
-    let names: [Name]?
-    let isRepeating: Bool
-    let shouldDisplay: Bool
-    let abstract: String?
-    let valueName: String?
-    let completionKind: Completion?
-
-    /// The long name of an option; empty for other arguments.
-    var name: String { names?.max { $0.name.count < $1.name.count }?.name ?? "" }
   }
 }

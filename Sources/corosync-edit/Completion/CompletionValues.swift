@@ -19,11 +19,11 @@ struct CompletionValues {
   /// True if the file is on another machine.
   let isElsewhere: Bool
 
-  func answer(for argument: CompletionFinder.Argument, _ typed: String) -> CompletionAnswer {
+  func answer(for argument: CommandArgument, _ typed: String) -> CompletionAnswer {
     if let kind = argument.completionKind {
       if kind.file != nil { return .files }
       if kind.directory != nil { return .folders }
-      return .choices((kind.list?.values ?? []).map { CompletionChoice(text: $0) })
+      return .choices((kind.list?["values"] ?? []).map { CompletionChoice(text: $0) })
     }
     return .choices(choices(argument.valueName ?? "", typed))
   }

@@ -10,6 +10,9 @@ struct Console {
   let colorsOutput: Bool
   let colorsErrors: Bool
 
+  /// True if each stage of a change is printed on a line of its own.
+  var isVerbose = false
+
   /// True if the standard output is for one JSON value alone.
   var isForPrograms = false
 
@@ -128,26 +131,25 @@ struct Console {
   }
 
   private func writeError(_ bytes: [UInt8]) {
-    WorkingNotice.end()
+    ProgressLine.end()
     // If the reader is gone or the disk is full, there is no other place for a message.
     _ = try? FileDescriptor.standardError.writeAll(bytes)
   }
 }
 
-/// The progress of long work, in one line that is overwritten.
 extension Console {
   var showsProgress: Bool { !isQuiet && ColorChoice.canSteer(STDERR_FILENO) }
 
-  /// Shows the progress, but only on a terminal.
+  /// Shows the progress of long work on a terminal, until something else is printed.
   func progress(_ text: String) {
     guard showsProgress else { return }
-    WorkingNotice.end()
-    WorkingNotice.write("\r\u{1B}[K\(text)")
+    // A line that is broken can't be overwritten.
+    let width = max(1, Self.size(of: STDERR_FILENO)?.columns ?? 80) - 1
+    ProgressLine.show(String(printable(text).prefix(width)))
   }
 
-  func endProgress() {
-    if showsProgress { WorkingNotice.write("\r\u{1B}[K") }
-  }
+  /// Shows a stage of a change: as progress, or with `--verbose` as a line that stays.
+  func stage(_ text: String) { isVerbose ? note(text) : progress(text) }
 }
 
 enum ColorChoice: String, ExpressibleByArgument, CaseIterable {

@@ -1,4 +1,3 @@
-import Dispatch
 import Glibc
 import Synchronization
 import SystemPackage
@@ -10,7 +9,7 @@ enum StandardOutput {
   /// Writes bytes; an error is kept for ``finish()``, so that a change in progress can be
   /// completed.
   static func write(_ bytes: [UInt8]) {
-    WorkingNotice.end()
+    ProgressLine.end()
     failure.withLock { failure in
       // Nothing is written after an error, because output with a gap could be mistaken for
       // complete.
@@ -41,7 +40,7 @@ enum StandardOutput {
   ///
   /// Some file systems report a full disk only when a file is closed.
   static func finish() -> Errno? {
-    WorkingNotice.end()
+    ProgressLine.end()
     return failure.withLock { failure in
       if close(STDOUT_FILENO) != 0, failure == nil { failure = Errno(rawValue: errno) }
       return failure
@@ -58,45 +57,5 @@ enum StandardOutput {
     where fcntl(number, F_GETFD) == -1 {
       _ = open("/dev/null", number == STDIN_FILENO ? O_WRONLY : O_RDONLY)
     }
-  }
-}
-
-/// A command that changes nothing and asks no questions.
-protocol ReadOnlyCommand: PrintingCommand {}
-
-/// Tells the user that a command is working if it has printed nothing for a second.
-enum WorkingNotice {
-  private enum State {
-    case silent
-    case told
-    case over
-  }
-
-  private static let state = Mutex(State.over)
-
-  /// Starts the timer for the notice, if progress is shown on a terminal.
-  static func begin(_ console: Console) {
-    guard console.showsProgress else { return }
-    state.withLock { $0 = .silent }
-    DispatchQueue.global().asyncAfter(deadline: .now() + 1) {
-      state.withLock { state in
-        guard state == .silent else { return }
-        write("working ...")
-        state = .told
-      }
-    }
-  }
-
-  /// Cancels the timer and removes the notice; call this before anything is printed.
-  static func end() {
-    state.withLock { state in
-      if state == .told { write("\r\u{1B}[K") }
-      state = .over
-    }
-  }
-
-  /// Writes to the terminal; an error means that it is gone, and does not matter.
-  static func write(_ text: String) {
-    _ = try? FileDescriptor.standardError.writeAll(text.utf8)
   }
 }

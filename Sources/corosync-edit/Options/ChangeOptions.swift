@@ -27,13 +27,10 @@ struct ChangeOptions: ParsableArguments {
   @Flag(name: .shortAndLong, help: "Don't ask before writing.")
   var yes = false
 
-  @Flag(help: "Write the file, but don't load it.")
+  @Flag(help: "Write the file, but don't load it. Not possible on Proxmox VE.")
   var noReload = false
 
-  @Flag(
-    help: """
-      If a reload would refuse the change, make it in several steps, and verify each.
-      """)
+  @Flag(help: "If a reload would refuse the change, make it in several steps, and verify each.")
   var inSteps = false
 
   @Flag(help: "If the change needs a restart of corosync, make that too.")
@@ -45,7 +42,7 @@ struct ChangeOptions: ParsableArguments {
   @Option(
     name: .shortAndLong,
     help: ArgumentHelp(
-      "Write the new content to this file, or to the standard output for \"-\", and change nothing.",
+      "Write the new content to this new file, or print it for -, and change nothing.",
       valueName: "path"),
     completion: .file())
   var output: String?
@@ -53,7 +50,8 @@ struct ChangeOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       "Undo the change on all nodes unless you type \"corosync-edit confirm\" in time.",
-      discussion: "Use this if you change the network that you are connected over.",
+      discussion:
+        "Give a time such as 90s or 5m if you change the network that you are connected over.",
       valueName: "time"),
     transform: seconds(of:))
   var confirmWithin: Int?
@@ -63,7 +61,7 @@ struct ChangeOptions: ParsableArguments {
   @OptionGroup var proof: TimeoutOptions
 
   func validate() throws {
-    try overridden.check(against: ForceOptions.ofChanges)
+    try overridden.check()
     if restart { try refuseForJob("--restart") }
     guard !oneStepAtATime || dryRun || Console().isInteractive else {
       throw ValidationError("--one-step-at-a-time needs a terminal to ask on")
@@ -115,7 +113,7 @@ struct ForceOptions: ParsableArguments {
   var force: [String] = []
 
   /// Refuses names that are not in `known`.
-  func check(against known: Set<String>) throws {
+  func check(against known: Set<String> = Self.ofChanges) throws {
     guard let unknown = force.first(where: { !known.contains($0) }) else { return }
     throw ValidationError(
       "--force \(unknown): no such check can be overridden; run the command without --force, and "
@@ -130,8 +128,7 @@ struct ForceOptions: ParsableArguments {
 struct TimeoutOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "The time in which the cluster must load the new configuration.",
-      valueName: "seconds"))
+      "The time in which the cluster must load a file, 1 to 3600 seconds.", valueName: "seconds"))
   var timeout = 30
 
   var limit: Duration { .seconds(timeout) }
@@ -145,13 +142,7 @@ struct TimeoutOptions: ParsableArguments {
 
 /// The options for reaching the other nodes if each has its own file.
 struct NodeReachOptions: ParsableArguments {
-  @Flag(
-    help: ArgumentHelp(
-      "Change only this node's file.",
-      discussion: """
-        By default all nodes are changed if each node has its own file. The variable \
-        COROSYNC_EDIT_HERE also sets this option; use it for nodes that share one file.
-        """))
+  @Flag(help: "Don't use ssh to other nodes; change or ask only this node.")
   var here = false
 
   @OptionGroup var ssh: SSHOptions

@@ -39,10 +39,7 @@ struct FileOptions: ParsableArguments {
 /// The file that a command reads, given with `--file` or without.
 struct InputOptions: ParsableArguments {
   @Argument(
-    help: ArgumentHelp(
-      "The file. You can also give it with --file.",
-      discussion: "- reads the standard input if the command needs no running cluster.",
-      valueName: "file"),
+    help: ArgumentHelp("The file; the same as --file.", valueName: "file"),
     completion: .file())
   var path: String?
 
@@ -85,7 +82,8 @@ struct InputListOptions: ParsableArguments {
 struct ReleaseOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Use the rules of this corosync release. Default: the installed one, else the newest.",
+      "Use the rules of this corosync release, such as 3.1.7 or next.",
+      discussion: "Default: the running or installed one, else the newest.",
       valueName: "release"))
   var corosync: Release?
 

@@ -12,6 +12,8 @@ struct JobOptions: ParsableArguments, JobSettings {
   @OptionGroup var ssh: SSHOptions
   @OptionGroup var overridden: ForceOptions
   @OptionGroup var proof: TimeoutOptions
+
+  func validate() throws { try overridden.check() }
 }
 
 /// The options of single changes, which commands that run a job once listed and still parse.

@@ -39,12 +39,11 @@ struct ConsoleOptions: ParsableArguments {
   @Flag(name: .shortAndLong, help: "Print only results and errors, no progress.")
   var quiet = false
 
-  @Option(
-    help: ArgumentHelp(
-      "Use colors only on a terminal (auto), always or never.",
-      discussion: """
-        The default, auto, uses no colors if TERM is dumb or NO_COLOR is not empty.
-        """))
+  @Flag(
+    name: .shortAndLong, help: "If the command changes something, print every stage, as for a log.")
+  var verbose = false
+
+  @Option(help: "When to use colors. Default: auto, which means on a terminal.")
   var color: ColorChoice?
 
   @Flag(help: "The same as --color never.")
@@ -56,12 +55,19 @@ struct ConsoleOptions: ParsableArguments {
     }
   }
 
-  var console: Console { Console(isQuiet: quiet, color: noColor ? .never : color ?? .auto) }
+  var console: Console {
+    var console = Console(isQuiet: quiet, color: noColor ? .never : color ?? .auto)
+    console.isVerbose = verbose
+    return console
+  }
 }
 
 protocol PrintingCommand: ParsableCommand {
   var console: Console { get }
 }
+
+/// A command that changes nothing and asks no questions.
+protocol ReadOnlyCommand: PrintingCommand {}
 
 /// A command with the usual options for its output.
 protocol ResultCommand: PrintingCommand {

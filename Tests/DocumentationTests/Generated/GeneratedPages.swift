@@ -42,7 +42,7 @@ enum RulesManual {
   }
 
   /// The text in lines of at most 80 bytes, with each sentence on a new line.
-  private static func filled(_ text: String) -> String {
+  static func filled(_ text: String) -> String {
     var lines = [""]
     for word in text.split(separator: " ") {
       let last = lines[lines.count - 1]

@@ -77,18 +77,18 @@ extension HelpTree {
       (["| command | what it does |", "|---------|--------------|"] + rows).joined(separator: "\n"),
     ]
     let options = ["## Options of many commands", Argument.table(common)]
-    return (head + command.prose + options + sections).joined(separator: "\n\n") + "\n"
+    return (head + options + sections).joined(separator: "\n\n") + "\n"
   }
 
   /// The options that at least eight commands have.
-  private var commonOptions: [Argument] {
+  var commonOptions: [Argument] {
     let all = leaves.flatMap { $0.command.ownOptions }
     return all.once.filter { option in all.count { $0 == option } >= 8 }
   }
 }
 
 extension HelpTree.Command {
-  fileprivate var ownOptions: [HelpTree.Argument] {
+  var ownOptions: [HelpTree.Argument] {
     (arguments ?? []).filter { $0.shouldDisplay && $0.kind != "positional" }
   }
 

@@ -34,7 +34,10 @@ struct HelpTree: Decodable {
     let kind: String
     let names: [Name]?
     let abstract: String?
+    let discussion: String?
     let valueName: String?
+    let defaultValue: String?
+    let allValues: [String]?
     let shouldDisplay: Bool
   }
 

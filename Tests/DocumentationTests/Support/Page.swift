@@ -113,18 +113,6 @@ struct ManPage: CustomStringConvertible {
     return Set(items.compactMap { $0.split(separator: " ").dropFirst(2).first.map(String.init) })
   }
 
-  /// The explained options without dashes, both long and short.
-  var options: Set<String> {
-    var options: Set<String> = []
-    for item in lines where item.hasPrefix(".It Fl ") {
-      for word in item.split(separator: " ").dropFirst(2) {
-        if word == "Ar" || word == "Cm" { break }
-        if word != "," { options.insert(String(word.drop { $0 == "-" })) }
-      }
-    }
-    return options
-  }
-
   /// The names in the section CHECKS: those of list items, and those on lines of their own.
   var checks: Set<String> {
     let marked = section("CHECKS").filter { $0.hasPrefix(".It Cm ") || $0.hasPrefix(".Cm ") }

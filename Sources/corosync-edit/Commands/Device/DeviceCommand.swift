@@ -26,7 +26,7 @@ struct DeviceCommand: ParsableCommand {
 
 struct DeviceAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "add", abstract: "Add a quorum device.",
+    commandName: "add", abstract: "Add a quorum device, but only to the file.",
     discussion: """
       Follow this order: make the certificates on every node, type this command, and start \
       corosync-qdevice on every node. The algorithm ffsplit is for an even number of nodes, and \
@@ -133,7 +133,12 @@ struct DeviceRemoveCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func validate() throws {
-    if withService { try change.requireWholeCluster(for: "qdevice remove --with-service") }
+    guard withService else { return }
+    let command = "qdevice remove --with-service"
+    try change.refuseForJob(command)
+    if change.inSteps || change.oneStepAtATime {
+      throw ValidationError("\(command) takes no --in-steps and no --one-step-at-a-time")
+    }
   }
 
   func run() throws {

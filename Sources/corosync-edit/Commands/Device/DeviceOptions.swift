@@ -6,7 +6,8 @@ struct DeviceOptions: ParsableArguments {
   @Option(help: ArgumentHelp("The TCP port of corosync-qnetd. Default: 5403.", valueName: "number"))
   var port: UInt16?
 
-  @Option(help: "Encryption of the connection: on, off or required. Default: on.")
+  @Option(
+    help: "Encryption of the connection: on, off or required. Default: on, with certificates.")
   var tls: DeviceEncryption?
 
   @Option(
@@ -34,7 +35,7 @@ struct DeviceOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The time limit for connecting to corosync-qnetd. Default: 0.8 of the device's timeout.",
+      "The time limit for connecting to corosync-qnetd, 1000 to 120000. Default: 0.8 of the device's timeout.",
       valueName: "ms"))
   var connectTimeout: UInt32?
 
@@ -98,12 +99,14 @@ struct HeuristicsOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The time between two runs. Default: 3 times the device's timeout.", valueName: "ms"))
+      "The time between two runs, 1000 to 3600000. Default: 3 times the device's timeout.",
+      valueName: "ms"))
   var heuristicsInterval: UInt32?
 
   @Option(
     help: ArgumentHelp(
-      "The time limit for the commands. Default: half of the device's timeout.", valueName: "ms"))
+      "The time limit for the commands, 1000 to 120000. Default: half of the device's timeout.",
+      valueName: "ms"))
   var heuristicsTimeout: UInt32?
 
   @Option(

@@ -6,13 +6,9 @@ struct DeviceSetupCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "setup", abstract: "Set up a quorum device on all nodes.",
     discussion: """
-      The host must run corosync-qnetd, and every node must have corosync-qdevice. If something is \
-      missing, the command says so and changes nothing. Root of this node must be able to log in \
-      to all of these machines with ssh. Then the certificates are made, the device is added to \
-      the file, and corosync-qdevice is started on every node. The command ends when the device \
-      votes on every node. If a step fails, all steps are undone.
-
-      Type the same command again if you have changed cluster_name.
+      The host must run corosync-qnetd, every node must have corosync-qdevice, and root must be able \
+      to log in to all of them with ssh. The command makes the certificates, changes the file and \
+      starts the service on every node. If a step fails, all steps are undone.
 
         corosync-edit qdevice setup qnetd.example.org
         corosync-edit qdevice setup 10.0.0.254 --algorithm lms --yes
@@ -34,10 +30,7 @@ struct DeviceSetupCommand: ResultCommand {
   @OptionGroup var output: OutputOptions
   @OptionGroup(visibility: .hidden) var former: HiddenChangeOptions
 
-  func validate() throws {
-    try MisplacedFileCheck.refuseConfiguration(among: [host])
-    try job.overridden.check(against: ForceOptions.ofChanges)
-  }
+  func validate() throws { try MisplacedFileCheck.refuseConfiguration(among: [host]) }
 
   func run() throws {
     var settings = device.settings
@@ -56,19 +49,5 @@ struct DeviceSetupCommand: ResultCommand {
     ]
     let json: JSONObject = job.dryRun ? [:] : ["device": device]
     try reporter.show(outcome, adding: [change, json])
-  }
-}
-
-extension ChangeOptions {
-  /// Refuses options that would keep a command from changing all nodes.
-  func requireWholeCluster(for command: String) throws {
-    let unfit = [
-      (output != nil, "--output"), (noReload, "--no-reload"), (nodes.here, "--here"),
-      (inSteps, "--in-steps"), (oneStepAtATime, "--one-step-at-a-time"),
-      (confirmWithin != nil, "--confirm-within"),
-    ].first { $0.0 }
-    if let unfit {
-      throw ValidationError("\(command) changes all nodes at once, and takes no \(unfit.1)")
-    }
   }
 }

@@ -3,7 +3,7 @@ import CorosyncSafeEdit
 
 struct KeyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "key", abstract: "Renew the key that encrypts the traffic of the cluster.",
+    commandName: "key", abstract: "Renew the secret (authkey) that encrypts the cluster's traffic.",
     discussion: """
       All nodes have the same key, in /etc/corosync/authkey unless totem.keyfile names another file.
 
@@ -16,13 +16,8 @@ struct KeyRenewCommand: ResultCommand {
   static let configuration = CommandConfiguration(
     commandName: "renew", abstract: "Give all nodes a new key while the cluster runs.",
     discussion: """
-      No node leaves the cluster: all nodes accept both keys until every node uses the new one. If \
-      a node does not accept the new key, all nodes go back to the old one. If the cluster has no \
-      encryption, this command switches it on. A node that has lost its key file gets the new one. \
-      A node that is away gets the key if ssh reaches it, and its file and addresses show that \
-      it is that node. The key is never printed, and its file can be read by root only.
-
-      If the command is interrupted, "corosync-edit recover" finishes it, on any node.
+      No node leaves the cluster. If a node does not accept the new key, all nodes go back to the old \
+      one. If the cluster has no encryption, this command switches it on.
       """)
 
   @OptionGroup var job: JobOptions
@@ -31,8 +26,6 @@ struct KeyRenewCommand: ResultCommand {
 
   /// The command once listed this option, and refused it if there are other nodes.
   @Flag(help: .hidden) var here = false
-
-  func validate() throws { try job.overridden.check(against: ForceOptions.ofChanges) }
 
   func run() throws {
     let workspace = try Workspace(files)

@@ -21,7 +21,7 @@ struct AddressOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The link that the host parts come from. Default: the lowest one that fits.",
+      "The link that the host parts come from. Default: the lowest one that is one network of this size.",
       valueName: "link"))
   var hostPartOf: LinkNumber?
 
@@ -80,10 +80,31 @@ struct AddressOptions: ParsableArguments {
     let machines =
       others.map { ($0.id, $0.addresses) } + [(state.localNode, NetworkInterfaces.addresses())]
     let floating = Pacemaker.here()?.floatingAddresses ?? []
+    let live = try workspace.configuration()
+    console.note(note(ifMissing: network, on: machines, of: live))
     return machines.reduce(into: [:]) { found, machine in
       let fitting = machine.1.filter { network.contains($0) && !floating.contains($0) }
       if fitting.count == 1 { found[machine.0] = "\(fitting[0])" }
     }
+  }
+
+  /// Names the machines without an address in a network, and the unused networks that all have.
+  private static func note(
+    ifMissing network: IPNetwork, on machines: [(NodeID, [IPAddress])], of live: Configuration
+  ) -> [String] {
+    let lacking = machines.filter { !$0.1.contains(where: network.contains) }
+      .compactMap { live.node($0.0).map { escaped($0.label) } }.sorted()
+    if lacking.isEmpty { return [] }
+    let used = live.nodes.flatMap(\.addresses.values).compactMap { IPAddress($0.value) }
+    let others = (machines.last?.1 ?? [])
+      .filter { $0.family == network.address.family && !$0.isLoopback && !$0.isLinkLocal }
+      .compactMap { IPNetwork(containing: $0, prefixLength: network.prefixLength) }
+      .filter { other in
+        !used.contains(where: other.contains)
+          && machines.allSatisfy { $0.1.contains(where: other.contains) }
+      }
+    return ["note: no address in \(network) was found on \(list(lacking))"]
+      + others.map { "  all machines have one in another network: --network \($0)" }
   }
 
   /// Parses a network, whose host part must be zero: `10.20.20.0/24`, not `10.20.20.5/24`.

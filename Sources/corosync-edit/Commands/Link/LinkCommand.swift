@@ -4,7 +4,8 @@ import CorosyncSafeEdit
 
 struct LinkCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "link", abstract: "List, add, remove, move or change the links between the nodes.",
+    commandName: "link",
+    abstract: "List, add, remove or change the links; move one to another network.",
     discussion: """
       A link is one path between all nodes; corosync with knet has up to eight, 0 to 7.
 
@@ -139,11 +140,12 @@ struct LinkSettingsOptions: ParsableArguments {
   @Option(help: "The protocol for the packets of the link: udp or sctp.")
   var transport: String?
 
-  @Option(help: ArgumentHelp("The time between two pings.", valueName: "ms"))
+  @Option(help: ArgumentHelp("The time between two pings, at least 200.", valueName: "ms"))
   var pingInterval: UInt32?
 
   @Option(
-    help: ArgumentHelp("The link is down after this time without an answer.", valueName: "ms"))
+    help: ArgumentHelp(
+      "The link is down after this time without an answer, at least 200.", valueName: "ms"))
   var pingTimeout: UInt32?
 
   @Option(help: ArgumentHelp("The number of pings for computing the latency.", valueName: "count"))
@@ -166,13 +168,8 @@ struct LinkMoveCommand: ChangingCommand {
     commandName: "move", abstract: "Give a link other addresses, without losing a node.",
     discussion: """
       A running corosync refuses a new address for a link. So the link is removed and added again, \
-      while another link carries the traffic. If there is no other link, two temporary ones are \
-      added, with the new and the old addresses. Each step is loaded and verified on every node before the next one. If the program stops \
-      between two steps, type the same command again to continue, or "corosync-edit recover \
-      --back" to undo the steps.
-
-      If the machines have lost their old addresses already, and the cluster has fallen apart, all \
-      nodes get the new file, and corosync is restarted on them.
+      while another one carries the traffic; if there is none, temporary links are added. If the \
+      machines have lost their old addresses already, corosync is restarted with the new ones.
 
         corosync-edit link move 0 --network 10.20.20.0/24
         corosync-edit link move 0 --addr uno=10.20.20.1 --addr dos=10.20.20.2

@@ -6,28 +6,15 @@ import Glibc
 
 struct LintCommand: PrintingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "lint", abstract: "Find every mistake in configuration files, and repair some.",
+    commandName: "lint", abstract: "Check files for mistakes; --fix repairs some.",
     discussion: """
-      In a folder, lint checks the files corosync.conf and *.corosync.conf, templates of them such \
-      as corosync.conf.j2, and the files that a settings file names. It skips hidden folders. \
-      Of a template it checks the fixed text in all branches, and runs nothing.
+      In a folder, lint checks the files corosync.conf and *.corosync.conf, and templates of them. It \
+      fails if it finds a mistake. "man corosync-edit-lint" describes the settings file \
+      .corosync-edit, and comments that hide a finding.
 
-      The settings file is .corosync-edit in the folder of the checked file, or in the nearest \
-      folder above it in the repository. It has lines such as "ignore: RULE". Its keys are select, \
-      ignore, severity, fail-on, corosync, for, files, exclude and require, as in "require: \
-      totem.token >= 5000". The command line overrides it. A comment "# \
-      corosync-edit: ignore RULE reason" suppresses findings about the next line.
-
-      --fix makes only repairs that keep the meaning of your file: they write a value in another \
-      form, or add something that is certainly missing. With --unsafe it makes all repairs; look \
-      at them with --diff first. If corosync can't read some lines of a file, only its layout is \
-      repaired. With - the repaired text goes to the standard output. These files are never \
-      changed: that of the running cluster, templates, files of other programs, and files with \
-      other text around a configuration.
-
-      Exit status: 0 nothing found; 1 findings, unless --fail-on lets them pass; \
-      2 a file could not \
-      be read or written (the others are linted); 64 wrong usage.
+        corosync-edit lint corosync.conf
+        corosync-edit lint --fix corosync.conf
+        corosync-edit lint . --base origin/main
       """)
 
   @OptionGroup var input: InputListOptions
@@ -45,11 +32,7 @@ struct LintCommand: PrintingCommand {
   @Option(
     help: ArgumentHelp(
       "Also check the change since this revision of the repository, or since this file.",
-      discussion: """
-        Finds changes that a reload refuses or that endanger the cluster, and a config_version \
-        that did not rise. For a revision and for A...B, the files are compared with the merge \
-        base; for A..B with A itself.
-        """,
+      discussion: "Finds changes that a reload refuses or that endanger the cluster.",
       valueName: "rev-or-file"))
   var base: String?
 
@@ -83,7 +66,7 @@ struct LintCommand: PrintingCommand {
         isUnsafe: unsafe, isWritten: !diff, daemonFile: diff ? nil : Daemon.find()?.realPath)
     }
     // The user may type the input at the terminal, so the "working" notice must not appear.
-    if paths.contains("-") { WorkingNotice.end() }
+    if paths.contains("-") { ProgressLine.end() }
     let reporter = LintReporter(format: output.format, console: console)
     let result: LintResult
     do {

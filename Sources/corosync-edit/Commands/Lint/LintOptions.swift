@@ -21,7 +21,7 @@ struct LintSelectionOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The lowest severity that gives exit status 1; milder findings are only shown. Default: warning.",
+      "The lowest severity that makes lint fail; milder findings are only shown. Default: warning.",
       valueName: "severity"))
   var failOn: Diagnostic.Severity?
 
@@ -30,7 +30,7 @@ struct LintSelectionOptions: ParsableArguments {
 
   @OptionGroup var target: ReleaseOptions
 
-  @Option(name: .customLong("for"), help: "Another tool that reads the files, or their platform.")
+  @Option(name: .customLong("for"), help: "Also check what this tool or platform needs of a file.")
   var profile: Profile?
 
   @Flag(help: "Look host names up, as corosync does.")

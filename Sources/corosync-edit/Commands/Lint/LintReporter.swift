@@ -9,7 +9,6 @@ struct LintReporter {
   func showProgress(_ done: Int, of count: Int) {
     guard count > LintRun.batch else { return }
     console.progress("\(done) of \(counted(count, "file"))")
-    if done == count { console.endProgress() }
   }
 
   func print(_ result: LintResult, baseline: String?, isFix: Bool, isDiff: Bool) throws {

@@ -6,19 +6,9 @@ struct NodeAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "add", abstract: "Add a node.",
     discussion: """
-      The node needs an address on every link of the cluster. Unless you give a nodeid, it gets \
-      one more than the highest, because a lower free nodeid may have belonged to a removed node. \
-      If the file has expected_votes, the number rises. Adding the second node switches two_node \
-      on, so that the first node keeps quorum. Adding the third one switches it off.
-
-      If each node has its own file, the file is copied to the new machine with ssh, so that \
-      corosync can start there. The machine is checked before its vote counts. Nothing is written \
-      if another corosync runs there, or if the machine has another key.
-
-      With --start, the machine is a member when the command ends. If it does not join, everything \
-      is undone. If the machine runs a cluster without other nodes, as it does after Debian's \
-      package is installed, that cluster is stopped first. If the members run Pacemaker, it gets \
-      their key and is started too.
+      The node needs an address on every link. With --start, the machine is a member when the command \
+      ends; if it does not join, everything is undone. Without it, the machine only gets the file, \
+      and the output says what is left to do.
 
         corosync-edit node add cuatro --addr 10.10.0.4 --start
         corosync-edit node add cuatro --addr 0=10.10.0.4 --addr 1=10.20.20.4 \\
@@ -43,7 +33,9 @@ struct NodeAddCommand: ChangingCommand {
   @Option(help: ArgumentHelp("The node's votes. Default: 1.", valueName: "number"))
   var votes: UInt32?
 
-  @Flag(help: "Also copy the key file to the new machine, with mode 0400.")
+  @Flag(
+    help:
+      "Also copy the key file to the new machine, with mode 0400. Another key is never replaced.")
   var withKey = false
 
   @Flag(

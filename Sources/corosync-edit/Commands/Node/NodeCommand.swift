@@ -8,11 +8,10 @@ struct NodeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "node", abstract: "List, add, replace, remove or rename the nodes.",
     discussion: """
-      These commands change the node list, and print what you still have to do on the machine \
-      itself.
+      With --start and --stop, the commands also do what is needed on the machine itself.
 
         corosync-edit node list
-        corosync-edit node add cuatro --addr 10.10.0.4
+        corosync-edit node add cuatro --addr 10.10.0.4 --start
         corosync-edit node remove cuatro --stop
         corosync-edit node rename tres tre
       """,
@@ -39,13 +38,10 @@ struct NodeRemoveCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "remove", abstract: "Remove nodes.",
     discussion: """
-      Corosync must be stopped on these nodes, and must not start again: with its old file it \
-      would form a cluster of its own. --stop does that for members: Pacemaker moves their \
-      resources away first, and forgets them afterwards. expected_votes falls if the file has it, and \
-      two_node is switched on if two nodes are left and neither could continue alone.
+      Corosync must be stopped on these nodes, and must not start again: with its old file it would \
+      form a cluster of its own. --stop and --with-files see to that.
 
-      If each node has a file of its own, --with-files renames the file and the key file on the \
-      removed machine, so that its corosync can't start with them.
+        corosync-edit node remove cuatro --stop --with-files
       """)
 
   @Argument(help: "The names or nodeids of the nodes.")

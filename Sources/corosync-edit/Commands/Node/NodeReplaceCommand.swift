@@ -30,10 +30,7 @@ struct NodeReplaceCommand: ResultCommand {
   @OptionGroup var output: OutputOptions
   @OptionGroup(visibility: .hidden) var former: HiddenChangeOptions
 
-  func validate() throws {
-    try job.overridden.check(against: ForceOptions.ofChanges)
-    _ = try NodeAddCommand.pairs(addresses)
-  }
+  func validate() throws { _ = try NodeAddCommand.pairs(addresses) }
 
   func run() throws {
     let workspace = try Workspace(files)

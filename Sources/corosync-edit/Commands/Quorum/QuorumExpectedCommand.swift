@@ -8,16 +8,10 @@ struct QuorumExpectedCommand: ResultCommand {
     commandName: "expected",
     abstract: "Change the expected votes of the running cluster temporarily.",
     discussion: """
-      Use this if a part of a cluster has to continue although most nodes are gone permanently. \
-      With fewer expected votes, fewer votes are needed for quorum. The number applies to all \
-      nodes that see each other, until the configuration is loaded again or a node starts. The \
-      file is not changed.
-
-      First make sure that the missing nodes are really off: fence them, or cut their power. Nodes \
-      that are only unreachable may have quorum among themselves, and then both parts write to \
-      their shared data. The command is refused if the missing nodes have enough votes for that; \
-      --force other-partition overrides this. It is also refused if Pacemaker or the HA of Proxmox \
-      VE would then start what they may still run; --force workloads-elsewhere overrides that.
+      Use this if a part of a cluster has to continue although most nodes are gone. The number lasts \
+      until the file is loaded again or a node starts. First make sure that the missing nodes are \
+      really off: fence them, or cut their power. Nodes that are only unreachable may have quorum \
+      among themselves, and then both parts write to their shared data.
 
         corosync-edit quorum expected 1 --force other-partition
       """)

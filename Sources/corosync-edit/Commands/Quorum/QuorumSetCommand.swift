@@ -11,11 +11,6 @@ struct QuorumSetCommand: ChangingCommand {
       last_man_standing_window (milliseconds) and expected_votes. The VALUE "default" removes the \
       key.
 
-      Settings are refused if two parts of the cluster could have quorum at the same time, if no \
-      part could ever have it, or if corosync would not start. A warning names options that \
-      corosync would switch off. Most options take effect at the next start of corosync; the \
-      output says which.
-
         corosync-edit quorum set two_node=1
         corosync-edit quorum set wait_for_all=1 auto_tie_breaker=1 \\
           auto_tie_breaker_node=uno,dos

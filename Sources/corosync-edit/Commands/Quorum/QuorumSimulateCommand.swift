@@ -8,17 +8,8 @@ struct QuorumSimulateCommand: ResultCommand, ReadOnlyCommand {
     commandName: "simulate",
     abstract: "Show after which failures and splits a cluster has quorum.",
     discussion: """
-      The simulation follows corosync's own steps on each node, with the options of the file and \
-      the algorithm of the quorum device. No running cluster is needed or touched.
-
-      By default all cases are simulated: nodes that fail at the same time, with and without the \
-      device; splits into two parts; failures one after another; and a start after all nodes were \
-      off. Equal nodes are treated as interchangeable.
-
-      --fail and --partition simulate only one case. Give the nodes by name or nodeid. The command \
-      then ends with status 0 if some part of the cluster is quorate, with 1 if none is. If you \
-      give --fail several times, the groups fail one after another, and the window of \
-      last_man_standing passes between them.
+      By default all cases are simulated. --fail and --partition simulate only one; the command then \
+      fails if no part has quorum. No running cluster is needed or touched.
 
         corosync-edit quorum simulate --fail uno,dos
         corosync-edit quorum simulate --partition uno,dos/tres,cuatro \\
@@ -34,7 +25,9 @@ struct QuorumSimulateCommand: ResultCommand, ReadOnlyCommand {
   var before: String?
 
   @Option(
-    help: ArgumentHelp("These nodes fail at the same time.", valueName: "nodes"))
+    help: ArgumentHelp(
+      "These nodes fail at the same time; if given again, one group after another.",
+      valueName: "nodes"))
   var fail: [String] = []
 
   @Option(

@@ -5,7 +5,7 @@ import Glibc
 
 struct StatusCommand: ResultCommand, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
-    commandName: "status", abstract: "Show the file and the running cluster side by side.")
+    commandName: "status", abstract: "Show members, links and quorum, and the version of the file.")
 
   @Flag(help: "Also ask the other members what they see, with ssh.")
   var all = false

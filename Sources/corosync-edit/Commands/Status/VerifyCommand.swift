@@ -4,17 +4,13 @@ import CorosyncSafeEdit
 
 struct VerifyCommand: ReadOnlyCommand {
   static let configuration = CommandConfiguration(
-    commandName: "verify", abstract: "Check that the cluster runs the file.",
+    commandName: "verify",
+    abstract: "Check that all nodes run the file; also for Nagios and Prometheus.",
     discussion: """
-      Checks that every member reports the file's config_version, the running values match the \
-      file, every link is connected, no node is away, and the cluster has quorum. Members that ssh \
-      reaches make these checks too, and must have the same file. Ends with status 1 if one of \
-      these checks fails.
+      Checks that every member has the same file and runs its values, every link is connected, no \
+      node is away, and the cluster has quorum. The command fails if one of these checks does.
 
-      With --format nagios it is a plugin for Nagios and Icinga: one line, and status 0 for OK, 1 \
-      for WARNING, 2 for CRITICAL (the cluster is not quorate, or a node is away) and 3 for \
-      UNKNOWN. With --format prometheus it prints metrics and ends with status 0; corosync_up is 0 \
-      if corosync can't be asked.
+        corosync-edit verify --format nagios
       """)
 
   enum Format: String, ExpressibleByArgument, CaseIterable {

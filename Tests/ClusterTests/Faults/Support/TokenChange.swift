@@ -30,7 +30,7 @@ struct TokenChange {
   }
 
   var command: [String] {
-    bench.command(["set", "totem.token", "\(token)", "--yes"], state: state)
+    bench.command(["set", "totem.token", "\(token)", "--yes", "--verbose"], state: state)
   }
 
   var journal: StateFolder { StateFolder(path: state) }

@@ -1,0 +1,42 @@
+import ArgumentParser
+import FoundationEssentials
+
+/// An option or a positional argument, as ArgumentParser describes it.
+struct CommandArgument: Decodable {
+  enum Kind: String, Decodable {
+    case positional, option, flag
+  }
+
+  struct Name: Decodable {
+    let name: String
+  }
+
+  /// One of these members is present if the argument itself defines its values.
+  struct Completion: Decodable {
+    let list: [String: [String]]?
+    let file: [String: [String]]?
+    let directory: [String: [String]]?
+  }
+
+  let kind: Kind
+  let names: [Name]?
+  let isRepeating: Bool
+  let shouldDisplay: Bool
+  let abstract: String?
+  let valueName: String?
+  let completionKind: Completion?
+
+  /// The long name of an option; empty for other arguments.
+  var name: String { names?.max { $0.name.count < $1.name.count }?.name ?? "" }
+
+  static func all(of command: any ParsableCommand.Type) -> [CommandArgument] {
+    struct Tool: Decodable {
+      struct Command: Decodable {
+        let arguments: [CommandArgument]?
+      }
+      let command: Command
+    }
+    let tool = try? JSONDecoder().decode(Tool.self, from: Data(command._dumpHelp().utf8))
+    return tool?.command.arguments ?? []
+  }
+}

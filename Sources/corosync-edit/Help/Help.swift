@@ -1,0 +1,93 @@
+import ArgumentParser
+import CorosyncConf
+
+/// The layout of `--help`; the texts are those of the commands and their options.
+enum Help {
+  /// All commands for users, by task.
+  static let groups = [
+    CommandGroup(
+      name: "Look at the cluster",
+      subcommands: [
+        StatusCommand.self, DoctorCommand.self, VerifyCommand.self, GetCommand.self,
+        ShowCommand.self, CmapCommand.self, DrawCommand.self, ReportCommand.self,
+      ]),
+    CommandGroup(
+      name: "Change settings on all nodes (--dry-run only shows what would happen)",
+      subcommands: [
+        SetCommand.self, UnsetCommand.self, EditCommand.self, ApplyCommand.self,
+        ReloadCommand.self, RestartCommand.self, SyncCommand.self,
+      ]),
+    CommandGroup(
+      name: "Build and change the cluster",
+      subcommands: [
+        CreateCommand.self, NodeCommand.self, LinkCommand.self, KeyCommand.self,
+        QuorumCommand.self, DeviceCommand.self,
+      ]),
+    CommandGroup(
+      name: "Undo or finish a change",
+      subcommands: [
+        HistoryCommand.self, RestoreCommand.self, RecoverCommand.self, ConfirmCommand.self,
+        RollbackCommand.self,
+      ]),
+    CommandGroup(
+      name: "Work without a cluster",
+      subcommands: [
+        LintCommand.self, DiffCommand.self, FmtCommand.self, ConvertCommand.self,
+        ExplainCommand.self, SchemaCommand.self, LanguageServerCommand.self,
+      ]),
+  ]
+
+  /// The options that stand apart, at the end of a command's help.
+  private static let rareOptions = """
+    --state-dir --cluster --corosync --no-reload --one-step-at-a-time --here --ssh --timeout \
+    --booleans --keep-names --host-part-of --ping-precision --pong-count --device-timeout \
+    --sync-timeout --connect-timeout --keep-active --heuristics-interval --heuristics-timeout \
+    --heuristics-sync-timeout --daemon-only --resolve --verbose --color --no-color --version
+    """.split(separator: " ")
+
+  /// The help of the program, which must fit two screens of 24 lines.
+  private static var overview: String {
+    let commands = groups.flatMap { group in
+      ["\(group.name):"]
+        + group.subcommands.map { command in
+          let name = command._commandName + String(repeating: " ", count: 10)
+          return "  \(name.prefix(10))\(command.configuration.abstract)"
+        }
+    }
+    return """
+      \(CorosyncEditCommand.configuration.abstract)
+
+        corosync-edit status                  # look at the running cluster
+        corosync-edit set totem.token 5000    # change all nodes, or none; asks first
+        corosync-edit lint corosync.conf      # check a file, on any machine
+
+      \(commands.joined(separator: "\n"))
+
+      Options and examples: corosync-edit COMMAND --help. The release: --version.
+      Exit codes, files and completion in shells: man corosync-edit
+      """
+  }
+
+  /// Returns a help text of ArgumentParser in this program's layout; other texts are unchanged.
+  ///
+  /// `--help` only names the rare options; the command `help` explains them too.
+  static func arranged(_ text: String, for arguments: [String]) -> String {
+    if text == CorosyncEditCommand.helpMessage() { return overview }
+    let text = text.replacing(/(?: \[--[a-z-]+(?: <[^>]*>)?(?: \.\.\.)?\])+/, with: " [<options>]")
+    guard let start = text.firstRange(of: "\nOPTIONS:\n"), !text.contains("\nSUBCOMMANDS:\n")
+    else { return text }
+    var (usual, rare, isRare) = ("", "", false)
+    var names = WordWrap(width: 79, start: "  ") { $0.count }
+    for line in text[start.upperBound...].split(separator: "\n") {
+      if line.hasPrefix("  -"), let name = line.firstMatch(of: /--[a-z-]+/)?.output {
+        isRare = rareOptions.contains(name)
+        if isRare { names.add(String(name), indentation: "  ") }
+      }
+      if isRare { rare += "\n\(line)" } else { usual += "\(line)\n" }
+    }
+    let brief =
+      " (\"corosync-edit help COMMAND\" explains them)\n\(names.lines.joined(separator: "\n"))"
+    return "\(text[..<start.upperBound])\(usual)\nRARELY NEEDED:"
+      + (arguments.first == "help" ? rare : brief)
+  }
+}
