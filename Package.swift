@@ -80,13 +80,13 @@ let package = Package(
     .target(
       name: "CorosyncRuntime",
       dependencies: [
-        "CorosyncConf",
+        "CorosyncConf", "CorosyncStore", .product(name: "SystemPackage", package: "swift-system"),
         .target(name: "CCorosync", condition: .when(traits: ["Runtime"])),
       ]),
     .testTarget(
       name: "CorosyncRuntimeTests",
       dependencies: [
-        "CorosyncConf", "CorosyncRuntime", "TestSupport", "runtime-probe",
+        "CorosyncConf", "CorosyncRuntime", "CorosyncStore", "TestSupport", "runtime-probe",
         .target(name: "CCorosync", condition: .when(traits: ["Runtime"])),
       ]),
     .executableTarget(

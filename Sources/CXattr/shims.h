@@ -1,4 +1,5 @@
 // Part of the C library, but not of Swift's Glibc module.
+#include <sys/eventfd.h>
 #include <sys/types.h>
 #include <sys/xattr.h>
 

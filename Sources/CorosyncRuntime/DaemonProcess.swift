@@ -1,4 +1,4 @@
-import Glibc
+import CorosyncStore
 
 /// The process of the corosync daemon that programs in this network namespace connect to.
 ///
@@ -23,12 +23,11 @@ public struct DaemonProcess: Hashable, Sendable {
   /// can't be read, such as those of other users without privileges, are ignored, and so are runs
   /// of `corosync -t` and `-v`.
   public static func running() -> DaemonProcess? {
-    let table = ProcessTable(directory: "/proc")
-    return noted(in: ProcessTable(directory: "/run"), table) ?? running(in: table)
+    running(in: ProcessTable(), noted: ProcessTable.processID(inFile: "/run/corosync.pid"))
   }
 
   /// True if a corosync runs whose network namespace this user can't read.
-  public static func isHidden() -> Bool { isHidden(in: ProcessTable(directory: "/proc")) }
+  public static func isHidden() -> Bool { isHidden(in: ProcessTable()) }
 
   static func isHidden(in table: ProcessTable) -> Bool {
     table.processIDs().contains { id in
@@ -39,21 +38,12 @@ public struct DaemonProcess: Hashable, Sendable {
     }
   }
 
-  /// Finds the daemon by its lock file, because a search of all processes takes thousands of calls
-  /// on a busy machine.
-  static func noted(in run: ProcessTable, _ table: ProcessTable) -> DaemonProcess? {
-    guard let id = run.lockHolder(), let own = table.networkNamespace(of: "self") else {
-      return nil
-    }
-    return daemon(id, in: table, own)
-  }
-
-  static func running(in table: ProcessTable) -> DaemonProcess? {
+  /// Finds the daemon; the process `noted` in its lock file is tried first, because a search of all
+  /// processes takes thousands of calls on a busy machine.
+  static func running(in table: ProcessTable, noted: Int32? = nil) -> DaemonProcess? {
     guard let own = table.networkNamespace(of: "self") else { return nil }
-    for id in table.processIDs().sorted() {
-      if let daemon = daemon(id, in: table, own) { return daemon }
-    }
-    return nil
+    return noted.flatMap { daemon($0, in: table, own) }
+      ?? table.processIDs().lazy.compactMap { daemon($0, in: table, own) }.first { _ in true }
   }
 
   /// The process, if it is a daemon in this namespace.
@@ -98,90 +88,6 @@ struct DaemonArguments {
         break
       }
     }
-  }
-}
-
-/// Reads facts about processes from proc(5).
-///
-/// Every read has a size limit. A process that ends meanwhile gives nil.
-struct ProcessTable {
-  let directory: String
-
-  func processIDs() -> [Int32] {
-    guard let stream = opendir(directory) else { return [] }
-    defer { closedir(stream) }
-    var ids: [Int32] = []
-    while let entry = readdir(stream) {
-      let name = withUnsafeBytes(of: &entry.pointee.d_name) { String(terminated: $0) }
-      if let id = Int32(name), id > 0 { ids.append(id) }
-    }
-    return ids
-  }
-
-  /// The process id in corosync's lock file in this directory (`corosync_flock` in `exec/main.c`).
-  ///
-  /// Nil if there is no such file or it can't be read.
-  func lockHolder() -> Int32? {
-    contents(of: "corosync.pid", upTo: 32).flatMap { bytes in
-      Int32(String(decoding: bytes.prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self))
-    }
-  }
-
-  /// The name of a process, at most 15 bytes long (`comm`).
-  func name(of id: Int32) -> String? {
-    guard let bytes = contents(of: "\(id)/comm", upTo: 64) else { return nil }
-    return String(decoding: bytes.prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
-  }
-
-  /// True if a process runs a program file with this name, or if the name of its program file can't
-  /// be read.
-  func isProgram(_ name: String, _ id: Int32) -> Bool {
-    guard let path = link("\(id)/exe") else { return true }
-    // The kernel marks a file that was replaced, for example by an upgrade.
-    let file = path.hasSuffix(" (deleted)") ? path.dropLast(10) : path[...]
-    return file.split(separator: "/").last.map { $0 == name } ?? false
-  }
-
-  /// The identity of a process's network namespace; nil if it can't be read.
-  func networkNamespace(of process: String) -> String? { link("\(process)/ns/net") }
-
-  /// The arguments of a process, starting with the name of its program; nil if there are none.
-  func arguments(of id: Int32) -> [String]? {
-    guard let bytes = contents(of: "\(id)/cmdline", upTo: 1 << 17), !bytes.isEmpty else {
-      return nil
-    }
-    let ended = bytes.last == 0 ? bytes.dropLast() : bytes[...]
-    return ended.split(separator: 0, omittingEmptySubsequences: false)
-      .map { String(decoding: $0, as: UTF8.self) }
-  }
-
-  /// The path completed with the working directory of a process, if that can be read.
-  func absolute(_ path: String, of id: Int32) -> String {
-    guard !path.hasPrefix("/"), let working = link("\(id)/cwd") else { return path }
-    return working.hasSuffix("/") ? working + path : working + "/" + path
-  }
-
-  private func link(_ path: String) -> String? {
-    var buffer = [CChar](repeating: 0, count: Int(PATH_MAX))
-    let count = readlink("\(directory)/\(path)", &buffer, buffer.count)
-    guard count > 0 else { return nil }
-    return String(decoding: buffer.prefix(count).map { UInt8(bitPattern: $0) }, as: UTF8.self)
-  }
-
-  private func contents(of path: String, upTo limit: Int) -> [UInt8]? {
-    let file = open("\(directory)/\(path)", O_RDONLY | O_CLOEXEC | O_NOCTTY)
-    guard file >= 0 else { return nil }
-    defer { close(file) }
-    var bytes: [UInt8] = []
-    var chunk = [UInt8](repeating: 0, count: min(limit, 4096))
-    while bytes.count < limit {
-      let count = read(file, &chunk, min(chunk.count, limit - bytes.count))
-      if count < 0, errno == EINTR { continue }
-      guard count >= 0 else { return nil }
-      guard count > 0 else { break }
-      bytes += chunk.prefix(count)
-    }
-    return bytes
   }
 }
 

@@ -1,5 +1,6 @@
 #if Runtime
 import CCorosync
+import CorosyncStore
 import Synchronization
 import Testing
 

@@ -1,3 +1,4 @@
+import CorosyncStore
 import Glibc
 import TestSupport
 import Testing

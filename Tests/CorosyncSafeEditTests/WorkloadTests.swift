@@ -30,8 +30,8 @@ struct WorkloadTests {
       ("SBD_DEVICE=\"/dev/sdb;/dev/sdc\"", nil), ("SBD_OPTS=\"-d /dev/sdb\"", nil),
     ] as [(String, UInt32?)])
   func onlySBDWithoutADiskNeedsQuorum(settings: String, seconds: UInt32?) throws {
-    #expect(Watchdog(in: try machine(with: ["/etc/default/sbd": settings])) == nil)
-    #expect(Watchdog(in: try machine(with: ["/run/sbd.pid": "7"]))?.seconds == seconds)
+    #expect(watchdog(in: try machine(with: ["/etc/default/sbd": settings])) == nil)
+    #expect(watchdog(in: try machine(with: ["/run/sbd.pid": "7"]))?.seconds == seconds)
   }
 
   @Test(arguments: [
@@ -48,7 +48,7 @@ struct WorkloadTests {
     let files = try machine(with: [
       "/etc/pve/ha/manager_status": manager, "/etc/pve/nodes/dos/lrm_status": agent,
     ])
-    #expect(Watchdog(in: files) == (isArmed ? .proxmoxHA : nil))
+    #expect(watchdog(in: files) == (isArmed ? .proxmoxHA : nil))
   }
 
   @Test func pacemakerReportsItsControllerAndItsUncleanNodes() {
@@ -142,7 +142,9 @@ struct WorkloadTests {
       "/etc/pve/ceph.conf": "[global]\n[mon.n3]\n",
       "/etc/pve/priv/authorized_keys": "ssh-rsa AAAA root@n1\nssh-rsa BBBB root@n3\n",
     ])
-    let found = try hazards(removing: 3) { $0.usesInProxmox = ProxmoxNodeUse.all(in: files) }
+    let found = try hazards(removing: 3) {
+      $0.usesInProxmox = ProxmoxNodeUse.all(in: files, ProxmoxHA(in: files))
+    }
     #expect(found.map(\.kind) == [.accepted, .notice, .notice, .notice, .notice])
     #expect(found.first?.advice.hasPrefix("first: pvesr delete 100-0;") == true)
     for (hazard, word) in zip(found.dropFirst(), ["vm:100", "near", "Ceph", "authorized_keys"]) {
@@ -160,4 +162,8 @@ struct WorkloadTests {
     #expect(ids(Workloads(lockspaces: ["lvm_global"])) == ["dlm-running"])
     #expect(ids(Workloads(hasSBDDisk: true), costsQuorum: true) == [])
   }
+}
+
+private func watchdog(in files: MachineFiles) -> Watchdog? {
+  Watchdog(ProxmoxHA(in: files), SBD(in: files))
 }

@@ -55,7 +55,7 @@ import Testing
   }
 }
 
-@Suite struct MembersFileTests {
+@Suite struct ProxmoxMembersTests {
   @Test(
     arguments: [
       (#"{"nodename": "uno", "version": 4, "cluster": {"name": "c", "quorate": 1}}"#, true),
@@ -79,6 +79,6 @@ import Testing
       ("", nil),
     ] as [(String, Bool?)])
   func readsOneNumber(text: String, isQuorate: Bool?) {
-    #expect(MembersFile.isQuorate(Array(text.utf8)) == isQuorate)
+    #expect(ProxmoxMembers(Array(text.utf8))?.isQuorate == isQuorate)
   }
 }

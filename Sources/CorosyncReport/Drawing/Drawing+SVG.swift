@@ -20,16 +20,12 @@ extension Drawing {
       "<svg xmlns=\"http://www.w3.org/2000/svg\" \(size) "
         + "viewBox=\"0 0 \(number(layout.width)) \(number(height))\" role=\"img\">",
       "<title>\(XMLText.escape(caption.title))</title>",
-      "<desc>\(XMLText.escape(description(caption)))</desc>",
+      // For readers who can't see the picture.
+      "<desc>\(XMLText.escape(caption.details.joined(separator: ". ")))</desc>",
       "<style>\n\(SVGStyle.sheet)</style>", page,
     ]
     let body = heading(layout) + rails(layout) + deviceLines(layout) + rows(layout)
     return (start + body + legend.elements + ["</svg>"]).map { "\($0)\n" }.joined()
-  }
-
-  /// Returns the picture in words, for readers who can't see it.
-  private func description(_ caption: DrawingLabels) -> String {
-    [caption.summary, caption.quorum, caption.failover].compactMap(\.self).joined(separator: ". ")
   }
 
   private func heading(_ layout: SVGLayout) -> [String] {
@@ -48,8 +44,7 @@ extension Drawing {
 
   private func rails(_ layout: SVGLayout) -> [String] {
     zip(links, layout.rails).map { link, x in
-      "<path class=\"rail \(SVGStyle.line(link))\" \(SVGStyle.stroke(link)) "
-        + "d=\"M\(number(x)) \(number(layout.linkHeadY - 10))V\(number(layout.deviceY - 10))\"/>"
+      SVGStyle.rail(link, x, layout.linkHeadY - 10, to: "V\(number(layout.deviceY - 10))")
     }
   }
 
@@ -144,9 +139,8 @@ struct SVGLayout {
 
   private static func head(_ drawing: Drawing) -> [(text: SVGText, height: Double)] {
     let caption = DrawingLabels(drawing)
-    let lines = [caption.summary, caption.quorum, caption.failover].compactMap(\.self)
     return [(SVGText(caption.title, .title, limit: 48), 18)]
-      + lines.enumerated().map { (SVGText($1, .small, limit: 110), $0 == 0 ? 24 : 18) }
+      + caption.details.enumerated().map { (SVGText($1, .small, limit: 110), $0 == 0 ? 24 : 18) }
   }
 
   private static func cardWidth(_ texts: [SVGText]) -> Double {
@@ -197,24 +191,18 @@ struct SVGLegend {
     var entries: [(Sign, SVGText)] = drawing.legendEntries.map { state, meaning in
       let link = state == .next || state == .standby ? next ?? first : first
       let sign: Sign = { x, y in
-        rail(link, x, y) + SVGLinkEndpoint.sign(state, x: x + 17, y: y, link)
+        [SVGStyle.rail(link, x, y, to: "h34")] + SVGLinkEndpoint.sign(state, x: x + 17, y: y, link)
       }
       return (sign, SVGText(meaning, .small))
     }
     if let later = drawing.links.first(where: { $0.rank > 2 }) {
-      entries.append(({ rail(later, $0, $1) }, SVGText("3rd choice and later", .small)))
+      entries.append(
+        ({ [SVGStyle.rail(later, $0, $1, to: "h34")] }, SVGText("3rd choice and later", .small)))
     }
     if drawing.device != nil {
       let sign: Sign = { x, y in ["<path class=\"votes\" d=\"M\(number(x)) \(number(y))h34\"/>"] }
       entries.append((sign, SVGText("asks the quorum device", .small)))
     }
     return entries
-  }
-
-  private static func rail(_ link: DrawnLink, _ x: Double, _ y: Double) -> [String] {
-    [
-      "<path class=\"rail \(SVGStyle.line(link))\" \(SVGStyle.stroke(link)) "
-        + "d=\"M\(number(x)) \(number(y))h34\"/>"
-    ]
   }
 }

@@ -20,8 +20,7 @@ extension Drawing {
   package func lines(width: Int, style: TextStyle, limit: Int? = nil) -> [String] {
     let caption = DrawingLabels(self)
     let width = max(width, Self.leastTextWidth)
-    let head = [caption.title, caption.summary, caption.quorum, caption.failover]
-    var lines = head.compactMap(\.self).flatMap {
+    var lines = ([caption.title] + caption.details).flatMap {
       LineWrapping.words(style.text($0), width: width, indentation: "  ")
     }
     let meanings = Dictionary(uniqueKeysWithValues: legendEntries.map { ($0.state, $0.meaning) })
@@ -138,7 +137,7 @@ struct TextPictureBlock {
   private static func names(_ node: DrawnNode, _ style: TextStyle) -> [String] {
     let id = node.id.map { " (\($0))" } ?? ""
     var lines = [style.text(escaped(node.label)) + id]
-    if node.votes != 1 { lines.append("  " + DrawingLabels.count(Int(node.votes), "vote")) }
+    if node.votes != 1 { lines.append("  " + counted(node.votes, "vote")) }
     if node.presence == .away { lines.append("  AWAY") }
     return lines
   }

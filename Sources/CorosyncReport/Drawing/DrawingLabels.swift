@@ -12,8 +12,7 @@ struct DrawingLabels {
     var parts = [escaped(drawing.transport)]
     if let mode = drawing.mode { parts[0] += ", \(mode.rawValue)" }
     parts.append(encryption)
-    parts.append(
-      Self.count(drawing.nodes.count, "node") + ", " + Self.count(drawing.links.count, "link"))
+    parts.append(counted(drawing.nodes.count, "node") + ", " + counted(drawing.links.count, "link"))
     return parts.joined(separator: " · ")
   }
 
@@ -25,14 +24,17 @@ struct DrawingLabels {
     }
   }
 
-  /// The line about quorum and the votes that are needed; nil without a quorum provider.
+  /// The lines below the title.
+  var details: [String] { [summary, quorum.map { "Quorum: \($0)" }, failover].compactMap(\.self) }
+
+  /// The state of quorum and the votes that are needed; nil without a quorum provider.
   var quorum: String? {
     guard let quorum = drawing.quorum else { return nil }
-    let needed = "\(quorum.needed) of \(Self.count(Int(quorum.expected), "vote")) needed"
+    let needed = "\(quorum.needed) of \(counted(quorum.expected, "vote")) needed"
     guard let present = quorum.present, let isQuorate = quorum.isQuorate else {
-      return "Quorum: \(needed)" + (quorum.isStartable ? "" : "; corosync does NOT start with it")
+      return needed + (quorum.isStartable ? "" : "; corosync does NOT start with it")
     }
-    return "Quorum: \(isQuorate ? "yes" : "NO"), \(present) present, \(needed)"
+    return "\(isQuorate ? "yes" : "NO"), \(present) present, \(needed)"
   }
 
   /// The line about how links take over or share the traffic; nil for a single link.
@@ -51,7 +53,7 @@ struct DrawingLabels {
     guard let device = drawing.device else { return nil }
     var how = [escaped(device.model)]
     if let algorithm = device.algorithm { how.append(escaped(algorithm)) }
-    if let votes = device.votes { how.append(Self.count(Int(votes), "vote")) }
+    if let votes = device.votes { how.append(counted(votes, "vote")) }
     if let port = device.port { how.append("TCP port \(escaped(port))") }
     return [device.host.map { escaped($0) } ?? "no host", how.joined(separator: ", ")]
   }
@@ -64,10 +66,6 @@ struct DrawingLabels {
   }
 
   static func id(of node: DrawnNode) -> String { node.id.map { "nodeid \($0)" } ?? "no nodeid" }
-
-  static func count(_ number: Int, _ what: String) -> String {
-    counted(number, what)
-  }
 
   private static func ordinal(_ number: Int) -> String {
     switch number {

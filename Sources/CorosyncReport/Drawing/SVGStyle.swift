@@ -62,8 +62,13 @@ enum SVGStyle {
   static func line(_ link: DrawnLink) -> String { "link\(Int(link.number.rawValue) % links.count)" }
   static func fill(_ link: DrawnLink) -> String { "full\(Int(link.number.rawValue) % links.count)" }
 
+  /// Returns the line of a link from a point; `end` is the rest of the path.
+  static func rail(_ link: DrawnLink, _ x: Double, _ y: Double, to end: String) -> String {
+    "<path class=\"rail \(line(link))\" \(stroke(link)) d=\"M\(number(x)) \(number(y))\(end)\"/>"
+  }
+
   /// Returns the width and dashes of a link's line, by its position in the order of failover.
-  static func stroke(_ link: DrawnLink) -> String {
+  private static func stroke(_ link: DrawnLink) -> String {
     switch link.rank {
     case 1: "stroke-width=\"5\""
     case 2: "stroke-width=\"3\" stroke-dasharray=\"9 7\""
@@ -190,7 +195,7 @@ struct SVGCard {
 
   init(node: DrawnNode) {
     var facts = [DrawingLabels.id(of: node)]
-    if node.votes != 1 { facts.append(DrawingLabels.count(Int(node.votes), "vote")) }
+    if node.votes != 1 { facts.append(counted(node.votes, "vote")) }
     if node.isLocal { facts.append("this node") }
     if node.presence == .away { facts.append("away") }
     texts = [
@@ -202,9 +207,9 @@ struct SVGCard {
 
   init(deviceOf drawing: Drawing) {
     let lines = DrawingLabels(drawing).device ?? []
-    texts =
-      [SVGText("Quorum device", .name)]
-      + [SVGText(lines.joined(separator: ": "), .small, limit: 64)]
+    texts = [
+      SVGText("Quorum device", .name), SVGText(lines.joined(separator: ": "), .small, limit: 64),
+    ]
     look = "card"
   }
 

@@ -106,8 +106,7 @@ public struct ClusterPage: Sendable {
       isRefused
       ? "corosync refuses the file" : QuorumEffect(from: settings, to: settings).after.description
     let worst = report.findings.map(\.severity).min()
-    let running =
-      drawing.isLive ? DrawingLabels(drawing).quorum?.replacing("Quorum: ", with: "") : nil
+    let running = drawing.isLive ? DrawingLabels(drawing).quorum : nil
     let facts: [HTML?] = [
       change.map { change in
         let isDangerous = change.plan.hazards.contains { $0.kind == .accepted }
@@ -131,7 +130,7 @@ public struct ClusterPage: Sendable {
   private var counts: String {
     let words = [Diagnostic.Severity.error, .warning].compactMap { severity in
       let count = report.count(of: severity)
-      return count == 0 ? nil : DrawingLabels.count(count, severity.rawValue)
+      return count == 0 ? nil : counted(count, severity.rawValue)
     }
     return words.isEmpty ? "nothing found" : words.joined(separator: ", ")
   }

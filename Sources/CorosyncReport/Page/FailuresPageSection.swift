@@ -58,10 +58,10 @@ struct FailuresPageSection {
   }
 
   private func row(_ row: SurvivedFailuresTable.Row) -> HTML {
-    let look = row.result.hasPrefix("quorate") ? "good" : "bad"
+    let look = row.result.isQuorate ? "good" : "bad"
     return """
       <tr><th scope="row">\(row.what)</th><td>\(row.votes)</td>\
-      <td class="\(look)">\(row.result)</td></tr>
+      <td class="\(look)">\(row.result.description)</td></tr>
       """
   }
 }
@@ -80,12 +80,12 @@ struct LinkFailures {
     let verdicts = settings.verdicts(of: groups)
     let acting = verdicts.filter { !$0.quorate.isEmpty }
     let votes = groups.count == 1 ? verdicts.first.map { "\($0.votes)/\($0.quorum)" } : nil
-    let result =
+    let result: SurvivedFailuresTable.Outcome =
       switch acting.count {
-      case 0: "NOT quorate"
-      case 1 where groups.count == 1: "quorate"
-      case 1: "quorate: \(NodeAndGroupNames(settings).list(acting[0].quorate))"
-      default: "\(counted(acting.count, "part")) act: split brain"
+      case 0: .notQuorate
+      case 1 where groups.count == 1: .quorate
+      case 1: .part(NodeAndGroupNames(settings).list(acting[0].quorate))
+      default: .other("\(counted(acting.count, "part")) act: split brain")
       }
     return SurvivedFailuresTable.Row(
       what: "link \(link)", votes: votes ?? "", result: result, key: "link \(link)")

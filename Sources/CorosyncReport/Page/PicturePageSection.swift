@@ -142,7 +142,7 @@ struct TimerPageSection {
             key: "knet_ping_timeout"),
           Row(
             what: "\(links.phrase): up again",
-            value: DrawingLabels.count(Int(ping.pongCount), "answer"),
+            value: counted(ping.pongCount, "answer"),
             key: "knet_pong_count"),
         ]
       }

@@ -28,14 +28,14 @@ package struct QuorumOptionsText {
   private var votesOfNodes: String {
     let votes = Set(settings.members.map(\.votes))
     if votes.count == 1, let each = votes.first {
-      return "\(DrawingLabels.count(Int(each), "vote")) each"
+      return "\(counted(each, "vote")) each"
     }
     return settings.members.map { "\(escaped($0.label)) \($0.votes)" }.joined(separator: ", ")
       + " votes"
   }
 
   private func text(_ device: QuorumDeviceSettings) -> String {
-    let votes = settings.votesOfDevice.map { DrawingLabels.count(Int($0), "vote") } ?? "no votes"
+    let votes = settings.votesOfDevice.map { counted($0, "vote") } ?? "no votes"
     guard let algorithm = device.algorithm else { return "\(votes), cast by nobody that is known" }
     let breaker =
       switch device.tieBreaker {

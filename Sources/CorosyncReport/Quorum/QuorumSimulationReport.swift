@@ -64,25 +64,26 @@ package struct QuorumComparison {
     let new = Self.results(after)
     let keys = new.map(\.key) + old.map(\.key).filter { key in !new.contains { $0.key == key } }
     let width = min(max(keys.map(\.count).max() ?? 0, 12), 36)
-    return [
-      "  \(SurvivedFailuresTable.padded("", width))  \(SurvivedFailuresTable.padded("before", 18))  after"
-    ]
+    func line(_ key: String, _ was: String, _ isNow: String) -> String {
+      "  \(LineWrapping.padded(key, to: width))  \(LineWrapping.padded(was, to: 18))  \(isNow)"
+    }
+    return [line("", "before", "after")]
       + keys.map { key in
-        let was = old.first { $0.key == key }?.result ?? "-"
-        let isNow = new.first { $0.key == key }?.result ?? "-"
-        return
-          "  \(SurvivedFailuresTable.padded(key, width))  \(SurvivedFailuresTable.padded(was, 18))  \(isNow)"
+        line(
+          key, old.first { $0.key == key }?.result ?? "-",
+          new.first { $0.key == key }?.result ?? "-")
       }
   }
 
   /// Returns one result for each number of failed nodes, and for each split.
   private static func results(_ table: SurvivedFailuresTable) -> [(key: String, result: String)] {
     var results: [(key: String, result: String)] = []
-    for row in table.failures + table.deviceFailures + table.splits where row.key != "more" {
-      if let last = results.indices.last, results[last].key == row.key {
-        if results[last].result != row.result { results[last].result = "depends on which" }
+    for row in table.failures + table.deviceFailures + table.splits {
+      guard let key = row.key else { continue }
+      if let last = results.indices.last, results[last].key == key {
+        if results[last].result != "\(row.result)" { results[last].result = "depends on which" }
       } else {
-        results.append((row.key, row.result))
+        results.append((key, "\(row.result)"))
       }
     }
     return results
@@ -112,13 +113,13 @@ package struct NodeAndGroupNames {
     return CorosyncConf.list(parts)
   }
 
-  func any(_ count: Int) -> String { "any \(DrawingLabels.count(count, "node"))" }
+  func any(_ count: Int) -> String { "any \(counted(count, "node"))" }
 
   private func part(_ role: QuorumRole, _ count: Int) -> String {
     if count == role.nodes.count && count <= 2 { return list(role.nodes.map(\.id)) }
     if roles.count == 1 { return any(count) }
     let plain = roles.filter { !$0.breaksTies }
     if plain.count == 1 { return "\(count) of the others" }
-    return "\(count) of those with \(DrawingLabels.count(Int(role.votes), "vote"))"
+    return "\(count) of those with \(counted(role.votes, "vote"))"
   }
 }

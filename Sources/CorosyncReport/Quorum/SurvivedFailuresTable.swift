@@ -1,7 +1,43 @@
 import CorosyncConf
 
 /// The failures that a cluster survives, as a table of 80 columns.
-package struct SurvivedFailuresTable {
+struct SurvivedFailuresTable {
+  /// The result of an event.
+  enum Outcome: Hashable, CustomStringConvertible {
+    case quorate, notQuorate, neitherPart, splitBrain
+
+    /// The larger part of a split is quorate; its size is nil if the row covers several sizes.
+    case largerPart(size: Int?)
+
+    /// One part of a split is quorate, which the text names.
+    case part(String)
+
+    /// Any other result, in words.
+    case other(String)
+
+    var isQuorate: Bool {
+      switch self {
+      case .quorate, .largerPart, .part: true
+      case .notQuorate, .neitherPart, .splitBrain, .other: false
+      }
+    }
+
+    /// The outcome without the part that differs between sizes.
+    var kind: Outcome { if case .largerPart = self { .largerPart(size: nil) } else { self } }
+
+    var description: String {
+      switch self {
+      case .quorate: "quorate"
+      case .notQuorate: "NOT quorate"
+      case .neitherPart: "neither is quorate"
+      case .splitBrain: "BOTH act: split brain"
+      case .largerPart(let size): "quorate: the \(size.map { "\($0)" } ?? "larger part")"
+      case .part(let text): "quorate: \(text)"
+      case .other(let text): text
+      }
+    }
+  }
+
   /// A row with an event and its result.
   struct Row: Hashable {
     let what: String
@@ -9,10 +45,11 @@ package struct SurvivedFailuresTable {
     /// The votes that are left and those that are needed; empty if the row covers cases with
     /// different votes.
     let votes: String
-    let result: String
+    let result: Outcome
 
-    /// The event in general words, by which rows of two configurations are matched.
-    let key: String
+    /// The event in general words, by which rows of two configurations are matched; nil for
+    /// the row about all larger failures.
+    let key: String?
   }
 
   private static let linesOfOneKind = 6
@@ -53,7 +90,7 @@ package struct SurvivedFailuresTable {
     if Set(kinds.map(\.isSurvived)).count == 1, let example = kinds.first {
       return [
         Row(
-          what: key, votes: kinds.count == 1 || sameVotes(kinds) ? votes(example.verdict) : "",
+          what: key, votes: sameVotes(kinds) ? votes(example.verdict) : "",
           result: result(example.verdict), key: key)
       ]
     }
@@ -63,13 +100,13 @@ package struct SurvivedFailuresTable {
           what: what(names.kind($0.counts), losingDevice: losingDevice), votes: votes($0.verdict),
           result: result($0.verdict), key: key)
       }
-    ) { rest in "\(rest.count { $0.result == "quorate" }) of them quorate" }
+    ) { rest in "\(rest.count { $0.result == .quorate }) of them quorate" }
   }
 
   private func row(more size: Int, losingDevice: Bool) -> Row {
     Row(
       what: what("any \(size) or more nodes", losingDevice: losingDevice), votes: "",
-      result: result(nil), key: "more")
+      result: .notQuorate, key: nil)
   }
 
   private func what(_ nodes: String?, losingDevice: Bool) -> String {
@@ -85,10 +122,10 @@ package struct SurvivedFailuresTable {
     verdict.map { "\($0.votes)/\($0.quorum)" } ?? ""
   }
 
-  private func result(_ verdict: QuorumVerdict?) -> String {
-    guard let verdict else { return "NOT quorate" }
-    if verdict.isDivided { return "only \(names.list(verdict.quorate)) quorate" }
-    return verdict.isQuorate ? "quorate" : "NOT quorate"
+  private func result(_ verdict: QuorumVerdict?) -> Outcome {
+    guard let verdict else { return .notQuorate }
+    if verdict.isDivided { return .other("only \(names.list(verdict.quorate)) quorate") }
+    return verdict.isQuorate ? .quorate : .notQuorate
   }
 
   /// Shortens a long list to its first rows and one row about the rest.
@@ -98,7 +135,9 @@ package struct SurvivedFailuresTable {
     guard rows.count > linesOfOneKind + 1, let first = rows.first else { return rows }
     let rest = rows.dropFirst(linesOfOneKind)
     return rows.prefix(linesOfOneKind) + [
-      Row(what: "… \(rest.count) other kinds", votes: "", result: summary(rest), key: first.key)
+      Row(
+        what: "… \(rest.count) other kinds", votes: "", result: .other(summary(rest)),
+        key: first.key)
     ]
   }
 
@@ -108,7 +147,7 @@ package struct SurvivedFailuresTable {
     let texts = [false, true].compactMap { losses[$0].map { text(ofLosses: $0) } }
     if !texts.isEmpty { return texts.joined(separator: "; or ") }
     if survey.lookedAt + 1 < survey.settings.members.count {
-      return "more than \(DrawingLabels.count(survey.lookedAt, "node")); how many was not found out"
+      return "more than \(counted(survey.lookedAt, "node")); how many was not found out"
     }
     return "nothing less than all nodes"
   }
@@ -140,7 +179,7 @@ package struct SurvivedFailuresTable {
     guard rows.count > 8 else { return rows }
     var merged: [[Row]] = []
     for row in rows {
-      if let last = merged.last?.last, last.kind == row.kind, last.what == last.key,
+      if let last = merged.last?.last, last.result.kind == row.result.kind, last.what == last.key,
         row.what == row.key
       {
         merged[merged.count - 1].append(row)
@@ -151,7 +190,7 @@ package struct SurvivedFailuresTable {
     return merged.flatMap { group -> [Row] in
       guard group.count > 2, let first = group.first, let last = group.last else { return group }
       let what = "\(first.what) … \(last.what.replacing("any ", with: ""))"
-      return [Row(what: what, votes: "", result: first.kind, key: first.key)]
+      return [Row(what: what, votes: "", result: first.result.kind, key: first.key)]
     }
   }
 
@@ -166,25 +205,24 @@ package struct SurvivedFailuresTable {
         Row(what: "\(key): \(names.kind($0.counts)) apart", votes: "", result: $1, key: key)
       }
     ) { rest in
-      let acting = rest.count { $0.result != Self.none }
-      let both = rest.count { $0.result == Self.bothAct }
-      return "a part is quorate in \(acting)" + (both == 0 ? "" : "; \(Self.bothAct) in \(both)")
+      let acting = rest.count { $0.result != .neitherPart }
+      let both = rest.count { $0.result == .splitBrain }
+      return "a part is quorate in \(acting)"
+        + (both == 0 ? "" : "; \(Outcome.splitBrain) in \(both)")
     }
   }
 
-  private static let bothAct = "BOTH act: split brain"
-  private static let none = "neither is quorate"
-
-  private func result(_ split: QuorumSurvey.Split) -> String {
-    if split.isSplitBrain { return Self.bothAct }
+  private func result(_ split: QuorumSurvey.Split) -> Outcome {
+    if split.isSplitBrain { return .splitBrain }
     if let winner = split.quorate.first {
       let isHalf = split.groups[0].count == split.groups[1].count
-      return "quorate: the "
-        + (isHalf ? "half with \(mark(of: winner, in: split))" : "\(split.groups[winner].count)")
+      return isHalf
+        ? .part("the half with \(mark(of: winner, in: split))")
+        : .largerPart(size: split.groups[winner].count)
     }
     // A device may vote for only some nodes of a part.
     let quorate = split.verdicts.flatMap(\.quorate)
-    return quorate.isEmpty ? Self.none : "quorate: \(names.list(quorate.sorted()))"
+    return quorate.isEmpty ? .neitherPart : .part(names.list(quorate.sorted()))
   }
 
   /// Returns words that identify one half: the kinds of nodes that it has more of than the other
@@ -200,7 +238,7 @@ package struct SurvivedFailuresTable {
   }
 }
 
-// MARK: Sums
+// MARK: Text
 
 extension SurvivedFailuresTable {
   /// The conclusions from the table, a sentence each.
@@ -232,27 +270,12 @@ extension SurvivedFailuresTable {
         + "\(survey.lookedAt) were looked at"
     ]
   }
-}
 
-extension SurvivedFailuresTable.Row {
-  /// The result without the part that differs between sizes.
-  fileprivate var kind: String {
-    result.hasPrefix("quorate: the ") && result.last?.isNumber == true
-      ? "quorate: the larger part" : result
-  }
-}
-
-extension SurvivedFailuresTable {
   /// Returns rows as lines; the first column is as wide as needed.
   static func lines(_ rows: [Row]) -> [String] {
     let width = min(max(rows.map(\.what.count).max() ?? 0, 20), 44)
-    return rows.map { row in
-      let votes = row.votes.isEmpty ? "" : "\(row.votes)"
-      return "  \(padded(row.what, width))  \(padded(votes, 8))  \(row.result)"
+    return rows.map {
+      "  \(LineWrapping.padded($0.what, to: width))  \(LineWrapping.padded($0.votes, to: 8))  \($0.result)"
     }
-  }
-
-  package static func padded(_ text: String, _ width: Int) -> String {
-    text + String(repeating: " ", count: max(0, width - text.count))
   }
 }

@@ -1,7 +1,7 @@
 import CorosyncConf
 
 /// Splits text into lines of a given width.
-enum LineWrapping {
+package enum LineWrapping {
   /// Returns lines of whole words; only a word that is longer than a line is split.
   static func words(_ text: String, width: Int, indentation: String = "") -> [String] {
     let words = text.split(separator: " ")
@@ -35,7 +35,7 @@ enum LineWrapping {
   }
 
   /// Returns the text, filled up to a width.
-  static func padded(_ text: String, to width: Int, with filler: String = " ") -> String {
+  package static func padded(_ text: String, to width: Int, with filler: String = " ") -> String {
     text + String(repeating: filler, count: max(0, width - displayWidth(text)))
   }
 }

@@ -1,6 +1,6 @@
 #if Runtime
 import CCorosync
-import Glibc
+import CorosyncStore
 
 /// The rules by which calls to corosync are made, repeated and given up.
 struct CallPolicy: Sendable {
@@ -35,7 +35,7 @@ struct CallPolicy: Sendable {
       if !mayBeSent { ticket.wasTurnedAway() }
       let remaining = deadline - .now
       guard remaining > .zero else { throw .deadlinePassed(site: site, wasSent: mayBeSent) }
-      CallPolicy.sleep(min(pause, remaining))
+      SystemClock().sleep(for: min(pause, remaining))
       pause = min(pause * 2, CallPolicy.longestPause)
     }
   }
@@ -44,12 +44,6 @@ struct CallPolicy: Sendable {
     guard deadline > .now, ticket.begin(site) else {
       throw .deadlinePassed(site: site, wasSent: false)
     }
-  }
-
-  private static func sleep(_ duration: Duration) {
-    let (seconds, attoseconds) = duration.components
-    var time = timespec(tv_sec: Int(seconds), tv_nsec: Int(attoseconds / 1_000_000_000))
-    nanosleep(&time, nil)
   }
 }
 

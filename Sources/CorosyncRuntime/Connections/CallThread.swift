@@ -1,5 +1,7 @@
 #if Runtime
+import CorosyncStore
 import Synchronization
+import SystemPackage
 
 /// Runs operations on a separate thread, so that callers can give up on them.
 ///
@@ -21,14 +23,10 @@ final class CallThread: Sendable {
       @escaping @Sendable (inout ThreadConnections, CallPolicy) throws(RuntimeError) -> Value
   ) throws(RuntimeError) -> Value {
     let deadline = ContinuousClock.Instant.after(limit)
-    let reply = try Reply<Value>()
+    let reply = try allocating(ThreadReply<Result<Value, RuntimeError>>())
     let policy = CallPolicy(ticket: CallProgress(), deadline: deadline)
     let job = CallWorker.Job(ticket: policy.ticket) { session in
-      do throws(RuntimeError) {
-        reply.deliver(.success(try operation(&session, policy)))
-      } catch {
-        reply.deliver(.failure(error))
-      }
+      reply.deliver(Result { () throws(RuntimeError) in try operation(&session, policy) })
     }
     let worker = try submit(job)
     if !isQuiet {
@@ -47,7 +45,7 @@ final class CallThread: Sendable {
   private func submit(_ job: CallWorker.Job) throws(RuntimeError) -> CallWorker {
     try worker.withLock { (current) throws(RuntimeError) -> CallWorker in
       if let existing = current, existing.submit(job) { return existing }
-      let fresh = try CallWorker()
+      let fresh = try allocating(CallWorker())
       _ = fresh.submit(job)
       current = fresh
       return fresh
@@ -81,7 +79,7 @@ final class CallWorker: Sendable {
   private let inbox = Mutex(Inbox())
   private let hasMail: ThreadWakeup
 
-  init() throws(RuntimeError) {
+  init() throws(Errno) {
     hasMail = try ThreadWakeup()
     try DetachedThread.start { [self] in work() }
   }
@@ -172,26 +170,14 @@ final class CallProgress: Sendable {
   }
 }
 
-/// Passes the result of an operation from its thread to its caller.
-final class Reply<Value: Sendable>: Sendable {
-  private let result = Mutex<Result<Value, RuntimeError>?>(nil)
-  private let isReady: ThreadWakeup
-
-  init() throws(RuntimeError) {
-    isReady = try ThreadWakeup()
-  }
-
-  func deliver(_ value: Result<Value, RuntimeError>) {
-    result.withLock { $0 = value }
-    isReady.raise()
-  }
-
-  /// Waits for the result; returns nil if there is none by the deadline.
-  func wait(until deadline: ContinuousClock.Instant) -> Result<Value, RuntimeError>? {
-    // `raise` is called only once, so the signal is no longer needed. Either thread can drop the
-    // last reference. Closing the signal here keeps the program's system calls in a fixed order.
-    if isReady.wait(until: deadline) { isReady.close() }
-    return result.withLock { $0 }
+/// Makes a thread or a descriptor, and turns a failure into ``RuntimeError/outOfResources(errno:)``.
+private func allocating<Value>(
+  _ make: @autoclosure () throws(Errno) -> Value
+) throws(RuntimeError) -> Value {
+  do {
+    return try make()
+  } catch {
+    throw .outOfResources(errno: error.rawValue)
   }
 }
 #endif

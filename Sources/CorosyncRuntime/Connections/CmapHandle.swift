@@ -1,6 +1,7 @@
 #if Runtime
 import CCorosync
 import CorosyncConf
+import CorosyncStore
 
 /// A connection to one of the daemon's maps.
 struct CmapHandle: DaemonHandle, ~Copyable {

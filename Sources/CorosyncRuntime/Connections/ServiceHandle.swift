@@ -1,5 +1,6 @@
 #if Runtime
 import CCorosync
+import CorosyncStore
 
 /// A connection to one of the daemon's services.
 ///

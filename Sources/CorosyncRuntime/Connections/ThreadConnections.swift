@@ -1,4 +1,5 @@
 #if Runtime
+import CorosyncStore
 import Synchronization
 
 /// The connections of one thread, each opened when it is first needed.

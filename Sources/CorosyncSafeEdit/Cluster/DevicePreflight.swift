@@ -22,23 +22,20 @@ package enum DevicePreflight {
     to settings: DeviceSettings, addedTo cluster: (any ClusterRuntime)? = nil,
     getsCertificates: Bool = false
   ) throws(RuntimeError) -> [Objection] {
-    let ofSettings = host(settings) + programs(settings)
+    let ofSettings = [host(settings)].compactMap(\.self) + programs(settings)
     guard let cluster else { return ofSettings }
-    return try (getsCertificates ? [] : certificates(settings)) + runningOption(cluster)
-      + ofSettings
+    let option = try runningOption(cluster)
+    return [getsCertificates ? nil : certificates(settings), option].compactMap(\.self) + ofSettings
   }
 
-  private static func host(_ settings: DeviceSettings) -> [Objection] {
+  private static func host(_ settings: DeviceSettings) -> Objection? {
     guard let host = settings.host, settings.hostAddresses.isEmpty, Resolver.canLookUp(host)
-    else { return [] }
-    return [
-      Objection(
-        id: Name.host.rawValue,
-        message:
-          "the host \"\(redacted(host))\" is not known on this machine, and corosync-qdevice would "
-          + "not reach it",
-        advice: "give its address, or a name that every node can look up", isForcible: true)
-    ]
+    else { return nil }
+    return Objection(
+      forcedBy: Name.host,
+      "the host \"\(redacted(host))\" is not known on this machine, and corosync-qdevice would "
+        + "not reach it",
+      advice: "give its address, or a name that every node can look up")
   }
 
   private static func programs(_ settings: DeviceSettings) -> [Objection] {
@@ -49,50 +46,44 @@ package enum DevicePreflight {
         access(path, X_OK) != 0
       else { return nil }
       return Objection(
-        id: Name.program.rawValue,
-        message: "the program \"\(escaped(path))\" of exec_\(escaped(command.name)) "
+        forcedBy: Name.program,
+        "the program \"\(escaped(path))\" of exec_\(escaped(command.name)) "
           + (access(path, F_OK) == 0 ? "can't be run" : "is not there")
           + " on this machine, and a command that fails counts against its node",
-        advice: "install it on every node first, or give its right path", isForcible: true)
+        advice: "install it on every node first, or give its right path")
     }
   }
 
-  private static func certificates(_ settings: DeviceSettings) -> [Objection] {
+  private static func certificates(_ settings: DeviceSettings) -> Objection? {
     let database = DeviceTool.certificateFolder
     // NSS has two formats of its database.
     let files = ["cert9.db", "cert8.db"].map { "\(database)/\($0)" }
-    if settings.encryption == .off || files.contains(where: { access($0, R_OK) == 0 }) { return [] }
-    return [
-      Objection(
-        id: Name.certificates.rawValue,
-        message:
-          "there are no certificates in \(database), so corosync-qdevice does not "
-          + "start on this node",
-        advice: "make them with corosync-qdevice-net-certutil, or give --tls off", isForcible: true)
-    ]
+    if settings.encryption == .off || files.contains(where: { access($0, R_OK) == 0 }) {
+      return nil
+    }
+    return Objection(
+      forcedBy: Name.certificates,
+      "there are no certificates in \(database), so corosync-qdevice does not start on this node",
+      advice: "make them with corosync-qdevice-net-certutil, or give --tls off")
   }
 
   /// Returns an objection if corosync runs with an option that excludes a device.
   ///
   /// votequorum keeps such an option from its start, even if the file no longer has it.
   private static func runningOption(_ cluster: any ClusterRuntime) throws(RuntimeError)
-    -> [Objection]
+    -> Objection?
   {
-    guard let status = try cluster.runningQuorum() else { return [] }
+    guard let status = try cluster.runningQuorum() else { return nil }
     let options: [(QuorumStatus.Flags, String)] = [
       (.autoTieBreaker, "auto_tie_breaker"), (.lastManStanding, "last_man_standing"),
       (.allowDownscale, "allow_downscale"),
     ]
-    guard let option = options.first(where: { status.flags.contains($0.0) })?.1 else { return [] }
-    return [
-      Objection(
-        id: Name.runningOption.rawValue,
-        message:
-          "corosync runs with \(option), which excludes a quorum device, and keeps it until it "
-          + "is restarted",
-        advice: "remove quorum.\(option) and restart corosync on all nodes, one after the other",
-        isForcible: true)
-    ]
+    guard let option = options.first(where: { status.flags.contains($0.0) })?.1 else { return nil }
+    return Objection(
+      forcedBy: Name.runningOption,
+      "corosync runs with \(option), which excludes a quorum device, and keeps it until it "
+        + "is restarted",
+      advice: "remove quorum.\(option) and restart corosync on all nodes, one after the other")
   }
 }
 

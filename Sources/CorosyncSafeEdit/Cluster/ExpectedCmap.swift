@@ -48,18 +48,13 @@ struct ExpectedCmap {
 
   /// Returns the differences between the daemon's map and these keys.
   ///
-  /// `isStrict` includes keys that wait for a restart or that are not in the file; these are not
+  /// Keys that wait for a restart or that are not in the file are left out, because they are not
   /// the fault of a change.
   func failures(
-    on cluster: any ClusterRuntime, within limit: Duration, isStrict: Bool = false
+    on cluster: any ClusterRuntime, within limit: Duration
   ) throws(RuntimeError) -> [Verification.Failure] {
-    let map = try cluster.configuration(within: limit)
-    let message = try cluster.reloadErrorMessage(within: limit)
-    return differences(in: map).map { .keyDiffers($0) }
-      + (isStrict
-        ? waiting(in: map).map { .keyWaits($0) }
-          + surplus(in: map).map { .keyNotInFile($0) } : [])
-      + (message.map { [.notApplied($0)] } ?? [])
+    try differences(in: cluster.configuration(within: limit)).map { .keyDiffers($0) }
+      + cluster.notApplied(within: limit)
   }
 
   /// Returns the keys of a daemon's map whose values differ from the expected ones, sorted.
@@ -84,6 +79,13 @@ struct ExpectedCmap {
         && Self.cleared.contains { key.hasPrefix($0) }
         && !own.isMade(key) && !own.isFilledIn(key)
     }.sorted()
+  }
+}
+
+extension ClusterRuntime {
+  /// Returns the failure if the daemon could not apply all of the last file; empty if it could.
+  func notApplied(within limit: Duration) throws(RuntimeError) -> [Verification.Failure] {
+    try reloadErrorMessage(within: limit).map { [.notApplied($0)] } ?? []
   }
 }
 

@@ -25,43 +25,33 @@ package struct ExpectedVotesCheck {
   ) {
     let names = NodeAndGroupNames(settings)
     let away = settings.ids.subtracting(members).sorted()
-    var objections: [Objection] = []
     let isTwoNode = status.flags.contains(.twoNode) && members.count <= 2
     let needed = isTwoNode ? 1 : QuorumCount.majority(of: max(votes, status.totalVotes))
     shownQuorum = UInt32(UInt8(truncatingIfNeeded: needed))
     let isWaiting = !status.isQuorate && status.flags.contains(.waitForAll)
     let isBlocked = !status.isQuorate && status.rescue.isBlockedByDevice(isWaiting: isWaiting)
     advice = isBlocked ? Self.adviceOnDevice(status.rescue, names.list(members.sorted())) : []
-    if isBlocked {
-      objections.append(
-        Objection(
-          message:
-            "corosync always expects the \(counted(status.deviceVotes, "vote")) of the quorum "
-            + "device, which does not vote, so no number gives quorum"))
-    } else if isWaiting, votes > status.totalVotes {
-      objections.append(
-        Objection(
-          message: "wait_for_all withholds quorum until all expected votes are present, and the "
-            + "running members have \(status.totalVotes)"))
-    } else if votes < status.totalVotes {
-      objections.append(
-        Objection(
-          message:
-            "the running members have \(counted(status.totalVotes, "vote")); expect at least as many"
-        ))
-    } else if needed > status.totalVotes {
-      objections.append(
-        Objection(
-          message: "\(counted(needed, "vote")) would be needed, and the running members have "
-            + "\(status.totalVotes): "
-            + (status.isQuorate ? "quorum would be lost" : "that changes nothing")))
-    }
-    if let competingPartition = Self.competingPartition(of: members, away: away, settings) {
+    let total = status.totalVotes
+    let refusal: String? =
+      if isBlocked {
+        "corosync always expects the \(counted(status.deviceVotes, "vote")) of the quorum "
+          + "device, which does not vote, so no number gives quorum"
+      } else if isWaiting, votes > total {
+        "wait_for_all withholds quorum until all expected votes are present, and the "
+          + "running members have \(total)"
+      } else if votes < total {
+        "the running members have \(counted(total, "vote")); expect at least as many"
+      } else if needed > total {
+        "\(counted(needed, "vote")) would be needed, and the running members have \(total): "
+          + (status.isQuorate ? "quorum would be lost" : "that changes nothing")
+      } else { nil }
+    var objections = refusal.map { [Objection(message: $0)] } ?? []
+    if let other = Self.competingPartition(of: members, away: away, settings) {
       objections.append(
         Objection(
           id: Self.otherPartition,
           message: "\(names.list(away)) can be quorate without this part: they have "
-            + "\(counted(competingPartition.votes, "vote")) and need \(competingPartition.quorum); if they still run, both parts act",
+            + "\(counted(other.votes, "vote")) and need \(other.quorum); if they still run, both parts act",
           isForcible: true))
     }
     if let manager, !away.isEmpty, !status.isQuorate {

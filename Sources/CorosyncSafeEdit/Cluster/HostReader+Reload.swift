@@ -15,8 +15,7 @@ extension ClusterRuntime {
   fileprivate var stateDirectory: String? {
     do {
       let written = try value(of: "system.state_dir", within: Daemon.askLimit)
-      return written?.stringBytes.map { String(decoding: $0, as: UTF8.self) }
-        ?? Configuration.usualStateDirectory
+      return written?.text ?? Configuration.usualStateDirectory
     } catch {
       return nil
     }

@@ -67,8 +67,7 @@ final class LinkWatcher {
     }
     let all = NetworkInterface.all()
     for local in Set(paths.compactMap(\.local)) {
-      guard let interface = all.first(where: { $0.addresses.contains { $0.address == local } })
-      else { continue }
+      guard let interface = all.first(with: local) else { continue }
       interfaces["\(local)"] = (interface.name, ARPListener(on: interface.name, own: local))
     }
   }
@@ -126,10 +125,8 @@ final class LinkWatcher {
 
   private func rest() {
     cluster.rest(for: pingInterval)
-    let state = process.flatMap { SuspendedLockHolder.state(of: $0) }
-    // A signal has stopped the process, or it waits for a disk.
-    let isStalled = state == UInt8(ascii: "T") || state == UInt8(ascii: "D")
-    stall = isStalled ? stall + pingInterval : .zero
+    let halt = process.flatMap(ProcessStatus.init)?.halt
+    stall = halt == .signal || halt == .disk ? stall + pingInterval : .zero
     longestStall = max(longestStall, stall)
     for probe in probes { probe?.collect() }
   }

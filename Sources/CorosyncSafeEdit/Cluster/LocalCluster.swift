@@ -46,8 +46,7 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
   }
 
   public func reloadErrorMessage(within limit: Duration) throws(RuntimeError) -> String? {
-    let value = try daemon.value(of: "config.reload_error_message", within: limit)
-    return value?.stringBytes.map { String(decoding: $0, as: UTF8.self) }
+    try daemon.value(of: "config.reload_error_message", within: limit)?.text
   }
 
   public func value(of key: CmapKey, within limit: Duration) throws(RuntimeError) -> CmapValue? {
@@ -85,7 +84,7 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
         id: id, isJoined: facts["status"] == .text("joined"),
         configVersion: facts["config_version"]?.unsigned,
         joinCount: facts["join_count"]?.unsigned.flatMap { UInt32(exactly: $0) },
-        addresses: facts["ip"]?.stringBytes.map { String(decoding: $0, as: UTF8.self) })
+        addresses: facts["ip"]?.text)
     }
   }
 

@@ -128,10 +128,7 @@ extension Objection {
 
 extension Configuration {
   /// Returns the name of a node for messages: its name in the file, or its nodeid if it has none.
-  func label(of id: NodeID) -> String {
-    let node = nodes.first { $0.id?.value == id }
-    return node.map { escaped($0.label) } ?? "nodeid \(id)"
-  }
+  func label(of id: NodeID) -> String { node(id).map { escaped($0.label) } ?? "nodeid \(id)" }
 
   /// Returns the node with this name or nodeid; nil if there is none.
   func node(nameOrID text: String) -> Node? {

@@ -195,9 +195,7 @@ extension Configuration {
   ///
   /// knet first waits for several answers to its pings, which takes about one token timeout.
   var timeToConnect: Duration { .milliseconds(max(5000, Int(timers.token.rawValue))) }
-}
 
-extension Configuration {
   /// The value of `config_version`; nil if there is none.
   var configVersion: UInt64? { totem.configVersion?.value }
 

@@ -58,7 +58,7 @@ struct ClusterPicture {
     for index in absent {
       let texts =
         machines[index].node?.addresses.sorted { $0.key < $1.key }.map(\.value.value) ?? []
-      machines[index].addresses = texts.compactMap { IPAddress(names[$0]?.first ?? $0) }
+      machines[index].addresses = texts.compactMap(names.address)
     }
     let answering = answering(absent.flatMap { machines[$0].addresses })
     for index in absent {

@@ -25,7 +25,7 @@ package struct Diagnosis: Sendable {
       return
     }
     for check in Self.checks {
-      guard let found = check.causes(machine) else { continue }
+      guard case .found(let found) = check.check(machine) else { continue }
       if found.isEmpty { sound.append(check.subject) }
       causes += found
     }

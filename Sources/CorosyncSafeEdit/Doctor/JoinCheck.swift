@@ -78,7 +78,7 @@ extension SafeEditor {
     let answers = reports(of: nodes)
     if answers.isEmpty { return [:] }
     let here = MachineReport.here()
-    let label = configuration.nodes.first { $0.id?.value.rawValue == here.cluster?.node }?.label
+    let label = configuration.node(here.nodeID)?.label
     var checks: [NodeID: Result<JoinCheck, UnreachableNode>] = [:]
     for (node, answer) in zip(nodes, answers) {
       guard let id = node.id?.value else { continue }

@@ -1,9 +1,29 @@
+import CorosyncConf
+
 /// A check for one kind of problem of a machine.
 protocol MachineCheck: Sendable {
   /// The subject of the check, for reports.
   static var subject: String { get }
 
-  /// Returns the problems; empty if there are none, nil if the check does not apply or is not
-  /// possible.
-  static func causes(_ machine: MachineCheckInput) -> [Cause]?
+  static func check(_ machine: MachineCheckInput) -> CheckResult
+}
+
+/// The result of a ``MachineCheck``.
+enum CheckResult {
+  /// The check does not apply, or is not possible.
+  case skipped
+  case found([Cause])
+
+  /// The check was made, and there is no problem.
+  static let sound = found([])
+
+  var hasProblems: Bool { if case .found(let causes) = self { !causes.isEmpty } else { false } }
+
+  /// The check has found one problem; the arguments are those of ``Cause``.
+  static func problem(
+    _ kind: Cause.Kind, _ message: String, commands: [ShellCommand] = [], advice: String? = nil,
+    place: String? = nil
+  ) -> CheckResult {
+    found([Cause(kind: kind, message: message, commands: commands, advice: advice, place: place)])
+  }
 }

@@ -65,11 +65,7 @@ struct MachineCheckInput {
     let configuration = machine.configuration(for: release)
     self.configuration = configuration
     let facts = machine.facts(names: state?.names)
-    node = configuration.flatMap { configuration in
-      machine.cluster.flatMap { cluster in
-        configuration.nodes.first { $0.id?.value.rawValue == cluster.node }
-      } ?? facts.node(in: configuration)
-    }
+    node = configuration.flatMap { $0.node(machine.nodeID) ?? facts.node(in: $0) }
   }
 
   /// The facts about the machine, in the form that the rules need.
@@ -91,9 +87,7 @@ struct MachineCheckInput {
   }
 
   /// Returns the IP address for a value in the file; a host name is resolved as on that machine.
-  func address(_ text: String) -> IPAddress? {
-    IPAddress(text) ?? state?.names?[text]?.first.flatMap { IPAddress($0) }
-  }
+  func address(_ text: String) -> IPAddress? { (state?.names ?? [:]).address(of: text) }
 
   /// True if the running corosync has loaded another `config_version` than the machine's file has.
   var hasOtherVersion: Bool {
@@ -116,6 +110,9 @@ struct MachineCheckInput {
 }
 
 extension MachineReport {
+  /// The nodeid in the running cluster; nil if no corosync answers.
+  var nodeID: NodeID? { cluster.map { NodeID(rawValue: $0.node) } }
+
   /// Returns the facts about the machine, in the form that the rules need.
   ///
   /// `names` has the addresses that host names resolve to on that machine; nil if they are unknown.

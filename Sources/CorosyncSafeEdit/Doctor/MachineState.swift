@@ -158,16 +158,37 @@ extension MachineState {
   /// Returns the state of this machine, after watching its links for some seconds.
   static func here(_ request: Request) -> MachineState {
     let process = DaemonProcess.running()?.processID
-    let isStopped = process.map { SuspendedLockHolder.state(of: $0) == UInt8(ascii: "T") } ?? false
+    let isStopped = process.flatMap(ProcessStatus.init)?.halt == .signal
     let machine = MachineReport.here(askingDaemon: false)
     let file = machine.configuration
     let names = names(in: file, besides: machine.hostName)
-    let own = file.flatMap { machine.facts(names: names).node(in: $0) }?.id?.value
+    let own = file.flatMap { machine.facts(names: names).node(in: $0) }
+    let ownID = own?.id?.value
     let watch = AwaitedResult(onThread: true) {
-      process == nil || isStopped ? nil : file.flatMap { Self.watch($0, from: own, names ?? [:]) }
+      process == nil || isStopped ? nil : file.flatMap { Self.watch($0, from: ownID, names ?? [:]) }
     }
-    var state = MachineState(machine, file, names, process: process, isStopped: isStopped)
-    state.packetFilter = .here(lookingFor: file?.portsAndAddresses ?? [])
+    let (services, proxmox) = (ServiceState.all(), ProxmoxState.here())
+    let live =
+      proxmox?.isDead == true
+      ? nil : try? StoreAndDaemon(path: nil, command: "corosync-edit doctor")
+    var state = MachineState(
+      report: machine, time: 0, release: Release.installed()?.description, manager: .here,
+      installer: ["apt", "dnf", "zypper"].first { isInstalled($0) }, firewall: .here,
+      services: services, interfaces: NetworkInterface.all(), names: names,
+      // The rules describe most errors better than corosync does.
+      refusal: file.flatMap { DaemonFileCheck.refusal(of: $0.document.bytes, in: "/run") },
+      accessFault: file.flatMap { file in
+        HostReader.system(beside: machine.path) { nil }.facts(for: file).uidgidFaults.first
+      },
+      process: process, isStopped: isStopped, folderFaults: folderFaults(file),
+      portHolders: file.map { portHolders($0, own, machine, names ?? [:]) } ?? [],
+      hasDeviceCertificates: access(DeviceTool.certificateFolder, F_OK) == 0,
+      logged: logged(file, services), proxmox: proxmox,
+      openChange: live.flatMap { openChange(in: $0.store) },
+      hasRemovedFile: access("\(machine.path).removed", F_OK) == 0,
+      openSeries: live.flatMap(Self.openSeries),
+      hasEndedAbruptly: process == nil && access("/run/corosync.pid", F_OK) == 0,
+      packetFilter: .here(lookingFor: file?.portsAndAddresses ?? []))
     state.watch = watch.value
     // corosync is asked last, because the members may have found each other meanwhile.
     if process != nil, !isStopped {
@@ -175,12 +196,12 @@ extension MachineState {
       if state.report.cluster != nil {
         state.readQuorum(file)
         state.pacemaker = .here()
-        let live = state.proxmox?.isDead == true ? nil : live()
         let editor = live?.editor(EditOptions(), observer: SilentObserver())
         state.keysForRestart = try? editor?.pendingRestart()?.keys
       }
     }
-    state.readLogs(since: LocalTime(seconds: LocalTime.now.seconds - request.logAge), file)
+    state.readLogs(
+      since: LocalTime(seconds: LocalTime.now.seconds - request.logAge), file, live?.store.journal)
     state.time = LocalTime.now.seconds
     return state
   }
@@ -190,7 +211,7 @@ extension MachineState {
   ) -> LinkWatch? {
     #if Runtime
     let node = node ?? (try? LocalCluster().state(within: Daemon.askLimit))?.localNode
-    let watcher = node.map { LinkWatcher(file, from: $0) { IPAddress(names[$0]?.first ?? $0) } }
+    let watcher = node.map { LinkWatcher(file, from: $0, resolve: names.address) }
     return watcher?.watch(hadTrouble: {
       let log = EventLog.here(
         since: LocalTime(seconds: LocalTime.now.seconds - 60), file.logging.settings)
@@ -204,14 +225,17 @@ extension MachineState {
   private mutating func readQuorum(_ file: Configuration?) {
     daemon = DaemonState.ofDaemon()
     guard daemon?.quorum?.device == "withheld", let device = file?.quorum.device else { return }
-    deviceHost = Self.answer(of: device, names ?? [:])
+    let address = device.net.host.flatMap { (names ?? [:]).address(of: $0.value) }
+    let port = device.net.port.flatMap { UInt16($0.value) } ?? 5403
+    deviceHost =
+      address.map { Reachability.answers(of: [($0, port)], within: .seconds(1))[0] }
+      ?? Reachability.Answer.none
   }
 
   /// Reads the events of the logs, and adds the changes that this program has made.
-  private mutating func readLogs(since: LocalTime, _ file: Configuration?) {
+  private mutating func readLogs(since: LocalTime, _ file: Configuration?, _ journal: Journal?) {
     eventLog = .here(since: since, file?.logging.settings)
-    guard proxmox?.isDead != true, let entries = try? Self.live()?.store.journal.list().entries
-    else { return }
+    guard let entries = try? journal?.list().entries else { return }
     let secrets = file?.secrets
     eventLog.add(
       entries.map { entry in
@@ -220,36 +244,6 @@ extension MachineState {
           time: Double(entry.id.time.secondsSince1970), kind: .change,
           name: secrets?.hidden(in: command) ?? command)
       }.filter { $0.time >= since.seconds })
-  }
-
-  /// Reads the facts that don't need an answer of corosync.
-  private init(
-    _ machine: MachineReport, _ file: Configuration?, _ knownNames: [String: [String]]?,
-    process: Int32?, isStopped: Bool
-  ) {
-    let services = ServiceState.all()
-    let proxmox = ProxmoxState.here()
-    let live = proxmox?.isDead == true ? nil : Self.live()
-    self.init(
-      report: machine, time: 0, release: Release.installed()?.description, manager: .here,
-      installer: ["apt", "dnf", "zypper"].first { isInstalled($0) }, firewall: .here,
-      services: services, interfaces: NetworkInterface.all(), names: knownNames,
-      refusal: machine.hasCorosync ? file.flatMap { Self.refusal(of: $0) } : nil,
-      accessFault: file.flatMap { file in
-        HostReader.system(beside: machine.path) { nil }.facts(for: file).uidgidFaults.first
-      },
-      process: process, isStopped: isStopped, folderFaults: Self.folderFaults(file),
-      portHolders: file.map { Self.portHolders($0, machine, knownNames) } ?? [],
-      hasDeviceCertificates: access(DeviceTool.certificateFolder, F_OK) == 0,
-      logged: Self.logged(file, services), proxmox: proxmox,
-      openChange: live.flatMap { Self.openChange(in: $0.store) },
-      hasRemovedFile: access("\(machine.path).removed", F_OK) == 0,
-      openSeries: live.flatMap(Self.openSeries),
-      hasEndedAbruptly: process == nil && access("/run/corosync.pid", F_OK) == 0)
-  }
-
-  private static func live() -> StoreAndDaemon? {
-    try? StoreAndDaemon(path: nil, command: "corosync-edit doctor")
   }
 
   private static func openChange(in store: ConfigurationStore) -> OpenChange? {
@@ -279,13 +273,11 @@ extension MachineState {
 
   /// Returns the programs that use a port of a link at this node's address on that link.
   private static func portHolders(
-    _ file: Configuration, _ machine: MachineReport, _ names: [String: [String]]?
+    _ file: Configuration, _ own: Node?, _ machine: MachineReport, _ names: [String: [String]]
   ) -> [ProgramOnPort] {
-    let own = machine.facts(names: names).node(in: file)
     let usable = machine.addresses.compactMap { IPAddress($0) }.filter { !$0.isLoopback }
     return file.links.flatMap { link in
-      let text = own?.addresses[link]?.value
-      let address = text.flatMap { IPAddress(names?[$0]?.first ?? $0) }
+      let address = own?.addresses[link].flatMap { names.address(of: $0.value) }
       return ProgramOnPort.others(at: [file.port(of: link)], on: address.map { [$0] } ?? usable)
     }
   }
@@ -301,11 +293,6 @@ extension MachineState {
       })
   }
 
-  /// Returns corosync's own reason to refuse the file; the rules describe most errors better.
-  private static func refusal(of file: Configuration) -> String? {
-    DaemonFileCheck.refusal(of: file.document.bytes, in: "/run")
-  }
-
   private static func folderFaults(_ file: Configuration?) -> [FolderFault] {
     let work = file?.projection["system.state_dir"]?.value.text ?? "/var/lib/corosync"
     let log = file.flatMap { DaemonLog.file($0.logging.settings) }
@@ -316,16 +303,6 @@ extension MachineState {
       if disk.f_flag & UInt(ST_RDONLY) != 0 { return FolderFault(path: path, kind: .readOnly) }
       return disk.f_bavail == 0 && disk.f_blocks > 0 ? FolderFault(path: path, kind: .full) : nil
     }
-  }
-
-  private static func answer(
-    of device: QuorumDevice, _ names: [String: [String]]
-  ) -> Reachability.Answer {
-    guard let host = device.net.host?.value,
-      let address = IPAddress(host) ?? names[host]?.first.flatMap({ IPAddress($0) })
-    else { return .none }
-    let port = device.net.port.flatMap { UInt16($0.value) } ?? 5403
-    return Reachability.answers(of: [(address, port)], within: .seconds(1))[0]
   }
 
   private static func logged(
@@ -368,6 +345,11 @@ extension MachineState.DaemonState {
     return nil
     #endif
   }
+}
+
+extension [String: [String]] {
+  /// Returns the address for a value of the file, with these addresses of host names.
+  func address(of text: String) -> IPAddress? { IPAddress(self[text]?.first ?? text) }
 }
 
 extension Configuration {

@@ -73,17 +73,16 @@ extension HostReader {
       uidgidFiles: { UidgidFolder(beside: file).files(for: $0) },
       keyFile: { content(ofKeyFile: $0) },
       machine: {
-        var machine = node().map {
-          HostFacts.Machine(node: $0, addresses: NetworkInterfaces.addresses())
-        }
-        guard machine != nil else { return nil }
+        guard let node = node() else { return nil }
+        var machine = HostFacts.Machine(node: node, addresses: NetworkInterfaces.addresses())
         let (pacemaker, files) = (Pacemaker.here(), MachineFiles())
-        machine?.namesInPacemaker = pacemaker?.runningNames
-        machine?.floatingAddresses = pacemaker?.floatingAddresses ?? []
-        machine?.watchdog = Watchdog(in: files)
-        machine?.usesInProxmox = ProxmoxNodeUse.all(in: files)
+        let ha = ProxmoxHA(in: files)
+        machine.namesInPacemaker = pacemaker?.runningNames
+        machine.floatingAddresses = pacemaker?.floatingAddresses ?? []
+        machine.watchdog = Watchdog(ha, SBD(in: files))
+        machine.usesInProxmox = ProxmoxNodeUse.all(in: files, ha)
         return machine
-      }, daemonStart: { Daemon.find().flatMap { ProcessStart(of: $0.processID) }?.time })
+      }, daemonStart: { Daemon.find().flatMap { ProcessStatus(of: $0.processID) }?.startTime })
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {

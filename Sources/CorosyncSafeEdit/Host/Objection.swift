@@ -51,6 +51,11 @@ extension Objection {
   /// Describes any error.
   init(_ error: any Error) { self = error as? Objection ?? Objection(message: "\(error)") }
 
+  /// Creates the objection of a check, whose name `--force` accepts.
+  init(forcedBy check: some RawRepresentable<String>, _ message: String, advice: String) {
+    self.init(id: check.rawValue, message: message, advice: advice, isForcible: true)
+  }
+
   package init(_ hazard: Hazard) {
     self.init(
       id: hazard.id.rawValue, message: hazard.message, advice: hazard.advice,

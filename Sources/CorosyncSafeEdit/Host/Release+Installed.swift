@@ -1,7 +1,6 @@
 package import CorosyncConf
 import CorosyncStore
 import Glibc
-import SystemPackage
 
 extension Release {
   /// The release of the installed corosync; nil if there is none.
@@ -18,7 +17,7 @@ extension Release {
 
   private static func of(program: String) -> Release? {
     // Starting the program takes more time than checking a file.
-    let content = try? FileDescriptor.open(FilePath(program), .readOnly).closeAfterReadingAll()
+    let content = try? FileContent.read(program)
     return content.flatMap { Release(compiledInto: $0) } ?? printed(by: program)
   }
 
@@ -55,18 +54,6 @@ extension Release {
     // The output is: Corosync Cluster Engine, version '3.1.7'
     guard let text, let quote = text.firstIndex(of: "'") else { return nil }
     return Release(text[text.index(after: quote)...])
-  }
-}
-
-extension FileDescriptor {
-  /// Reads a whole file with one call, and closes it.
-  fileprivate func closeAfterReadingAll() throws -> [UInt8] {
-    try closeAfter {
-      let size = Int(try seek(offset: 0, from: .end))
-      return try [UInt8](unsafeUninitializedCapacity: size) { buffer, count in
-        count = try read(fromAbsoluteOffset: 0, into: UnsafeMutableRawBufferPointer(buffer))
-      }
-    }
   }
 }
 

@@ -13,24 +13,11 @@ struct SuspendedLockHolder {
   init?(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool) {
     guard let entry = try? journal.entry(id) else { return nil }
     let process = entry.process.id
-    guard process != getpid(), Self.isStopped(process) || isLeftBehind(entry),
+    let halt = ProcessStatus(of: process)?.halt
+    guard process != getpid(), halt == .signal || halt == .debugger || isLeftBehind(entry),
       Self.hasOpen(journal.path(of: id).string, process)
     else { return nil }
     self.process = process
-  }
-
-  private static func isStopped(_ process: Int32) -> Bool {
-    let state = state(of: process)
-    return state == UInt8(ascii: "T") || state == UInt8(ascii: "t")
-  }
-
-  /// The state of a process as a letter of proc(5): `T` after a signal, `t` under a debugger.
-  ///
-  /// Nil if there is no such process.
-  static func state(of process: Int32) -> UInt8? {
-    let bytes = try? FileContent.read("/proc/\(process)/stat", limit: 1 << 12)
-    // The program name is in parentheses and can contain any character.
-    return bytes?.split(separator: UInt8(ascii: ")")).last?.dropFirst().first
   }
 
   /// True if the process has the record open; the recorded process id may belong to another process

@@ -3,12 +3,18 @@ import Glibc
 import Synchronization
 
 extension Resolver {
-  /// A new resolver of this machine; nil in a build that can't look up names.
+  /// A new resolver of this machine, which looks up each name only once; nil in a build that can't
+  /// look up names.
   package static var system: Resolver? {
     #if Runtime
-    SystemResolver().resolver
+    let known = Mutex<[String: [IPAddress]]>([:])
+    return Resolver { name in
+      let addresses = known.withLock { $0[name] } ?? lookUp(name)
+      known.withLock { $0[name] = addresses }
+      return addresses
+    }
     #else
-    nil
+    return nil
     #endif
   }
 
@@ -16,25 +22,8 @@ extension Resolver {
   package static func canLookUp(_ host: String) -> Bool {
     system != nil && !host.isEmpty && IPAddress(host.prefix { $0 != "%" }) == nil
   }
-}
 
-#if Runtime
-/// A resolver that looks up host names as this machine does, each name only once.
-package final class SystemResolver: Sendable {
-  private let known = Mutex<[String: [IPAddress]]>([:])
-
-  package init() {}
-
-  /// The resolver for the rules.
-  package var resolver: Resolver { Resolver { self.addresses(of: $0) } }
-
-  private func addresses(of name: String) -> [IPAddress] {
-    if let addresses = known.withLock({ $0[name] }) { return addresses }
-    let addresses = Self.lookUp(name)
-    known.withLock { $0[name] = addresses }
-    return addresses
-  }
-
+  #if Runtime
   private static func lookUp(_ name: String) -> [IPAddress] {
     var hints = addrinfo()
     hints.ai_socktype = Int32(SOCK_DGRAM.rawValue)
@@ -44,5 +33,5 @@ package final class SystemResolver: Sendable {
     return distinctAddresses(
       of: sequence(first: first, next: \.pointee.ai_next).map(\.pointee.ai_addr))
   }
+  #endif
 }
-#endif

@@ -98,7 +98,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
       needsSudo: MachineShell.here.needsSudo, job: try? jobs?.unfinishedJob(besides: configuration),
       pacemaker: .here(), cannotAsk: !Daemon.canBeAsked,
       program: MachineShell.here.program,
-      daemonStart: daemon.flatMap { ProcessStart(of: $0.processID) }?.description)
+      daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID)
   }
 
   private static func runningCluster() -> Cluster? {
@@ -107,7 +107,7 @@ package struct MachineReport: Codable, Sendable, Hashable {
     guard let state = try? cluster.state(within: Daemon.askLimit) else { return nil }
     let name = try? cluster.value(of: "totem.cluster_name", within: Daemon.askLimit)
     return Cluster(
-      name: name?.stringBytes.map { String(decoding: $0, as: UTF8.self) },
+      name: name?.text,
       node: state.localNode.rawValue, version: state.loadedVersion,
       members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate,
       halfConnected: Set(state.links.filter { !$0.isConnected }.map(\.peer))

@@ -124,12 +124,10 @@ public struct ConfigurationStore: Sendable {
   }
 
   private func content(of path: FilePath) throws(StoreError) -> [UInt8]? {
-    do {
-      return try fileSystem.content(of: path, limit: ConfigurationFile.sizeLimit)
-    } catch {
-      guard error.errno == .noSuchFileOrDirectory else { throw .call(error) }
-      return nil
-    }
+    let limit = ConfigurationFile.sizeLimit
+    return try calling(
+      tolerating(.noSuchFileOrDirectory, fileSystem.content(of: path, limit: limit)))
+      ?? nil
   }
 
   /// Takes the lock for changing the file, on this machine and, for pmxcfs, in the whole cluster.

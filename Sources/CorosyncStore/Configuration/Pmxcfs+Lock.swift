@@ -69,19 +69,10 @@ extension Pmxcfs {
       try fileSystem.makeDirectory(lockDirectory, permissions: 0o700)
     } catch {
       guard error.errno == .noSuchFileOrDirectory else { throw error }
-      try makeIfMissing(root.appending("priv"), in: fileSystem)
-      try makeIfMissing(locks, in: fileSystem)
+      for parent in [root.appending("priv"), locks] {
+        try tolerating(.fileExists, fileSystem.makeDirectory(parent, permissions: 0o700))
+      }
       try fileSystem.makeDirectory(lockDirectory, permissions: 0o700)
-    }
-  }
-
-  private func makeIfMissing(
-    _ directory: FilePath, in fileSystem: any FileSystem
-  ) throws(FileSystemError) {
-    do {
-      try fileSystem.makeDirectory(directory, permissions: 0o700)
-    } catch {
-      guard error.errno == .fileExists else { throw error }
     }
   }
 
@@ -109,7 +100,7 @@ extension Pmxcfs {
     var text = KeyValueText()
     process.append(to: &text)
     text.append("taken", String(try lockTime(in: fileSystem)).utf8)
-    try makeIfMissing(sharedRecords, in: fileSystem)
+    try tolerating(.fileExists, fileSystem.makeDirectory(sharedRecords, permissions: 0o700))
     try fileSystem.writeFile(holderFile, text.bytes, for: .rewriting)
   }
 
@@ -139,12 +130,6 @@ extension Pmxcfs {
     _ holder: ProcessFacts, by process: ProcessFacts, in fileSystem: any FileSystem
   ) -> Bool {
     guard let node = holder.node, !node.isEmpty, node == process.node else { return false }
-    if holder.id == process.id { return true }
-    do {
-      _ = try fileSystem.status(at: FilePath("/proc/\(holder.id)"))
-      return false
-    } catch {
-      return error.errno == .noSuchFileOrDirectory
-    }
+    return holder.id == process.id || fileSystem.isMissing(FilePath("/proc/\(holder.id)"))
   }
 }

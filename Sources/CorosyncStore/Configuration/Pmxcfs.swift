@@ -17,13 +17,10 @@ public enum ConfigurationBackend: Sendable {
   public init(holding path: FilePath, in fileSystem: any FileSystem) throws(StoreError) {
     let table: FilePath = "/proc/self/mountinfo"
     self = .directory
-    let bytes: [UInt8]?
-    do {
-      bytes = try fileSystem.content(of: table, limit: 64 << 20)
-    } catch {
-      guard error.errno == .noSuchFileOrDirectory else { throw .call(error) }
-      return
-    }
+    guard
+      let bytes = try calling(
+        tolerating(.noSuchFileOrDirectory, fileSystem.content(of: table, limit: 64 << 20)))
+    else { return }
     guard let bytes else { throw .tooLarge(table, limit: 64 << 20) }
     // Other FUSE file systems have a subtype, as in `fuse.sshfs`.
     guard let mount = MountTable(bytes).mount(holding: path),
@@ -98,7 +95,7 @@ public struct Pmxcfs: Sendable {
     case .notPermitted, .permissionDenied:
       // These errors come from missing quorum or missing permissions; `.members` shows which.
       let bytes = try? fileSystem.content(of: members, limit: Self.sizeLimit)
-      let isQuorate = bytes.flatMap { MembersFile.isQuorate($0) }
+      let isQuorate = bytes.flatMap { ProxmoxMembers($0)?.isQuorate }
       return isQuorate == true ? nil : .notQuorate(members: members, isSeen: isQuorate != nil)
     default: return nil
     }
@@ -140,49 +137,4 @@ public enum BackendError: Hashable, Sendable {
 
   /// pmxcfs was still synchronizing after this time.
   case busy(waited: Duration)
-}
-
-/// The file `.members` of pmxcfs: JSON, of which only one number is needed.
-enum MembersFile {
-  /// True if `cluster.quorate` is not 0; nil if the text does not have this number.
-  ///
-  /// This is a scan for tokens, not a JSON parser: it follows keys and braces, and skips everything
-  /// else in one pass over the bytes.
-  static func isQuorate(_ bytes: [UInt8]) -> Bool? {
-    var rest = bytes[...]
-    var depth = 0
-    var isInCluster = false
-    while let byte = rest.popFirst() {
-      switch byte {
-      case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
-      case UInt8(ascii: "}"), UInt8(ascii: "]"): depth -= 1
-      case UInt8(ascii: "\""):
-        let text = string(&rest)
-        rest = rest.drop(while: isBlank)
-        guard rest.first == UInt8(ascii: ":") else { continue }
-        rest = rest.dropFirst()
-        if depth == 1 { isInCluster = text.elementsEqual("cluster".utf8) }
-        if depth == 2, isInCluster, text.elementsEqual("quorate".utf8) {
-          let digits = rest.drop(while: isBlank).prefix { (0x30...0x39).contains($0) }
-          return digits.isEmpty ? nil : digits.contains { $0 != UInt8(ascii: "0") }
-        }
-      default: continue
-      }
-    }
-    return nil
-  }
-
-  /// Reads the rest of a string whose opening quote was read, without decoding it.
-  private static func string(_ rest: inout ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-    let start = rest
-    while let byte = rest.popFirst() {
-      if byte == UInt8(ascii: "\\") { _ = rest.popFirst() }
-      if byte == UInt8(ascii: "\"") { return start[..<(rest.startIndex - 1)] }
-    }
-    return start
-  }
-
-  private static func isBlank(_ byte: UInt8) -> Bool {
-    byte == 0x20 || (0x09...0x0D).contains(byte)
-  }
 }

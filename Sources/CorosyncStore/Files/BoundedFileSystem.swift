@@ -30,12 +30,11 @@ public struct BoundedFileSystem: FileSystem {
   /// Makes a call, on its own thread if its path is below ``root``.
   private func call<Value: Sendable>(
     _ name: String, _ path: FilePath, to destination: FilePath? = nil, changes: Bool = false,
-    _ body: @escaping @Sendable (any FileSystem) throws(FileSystemError) -> Value
+    _ body: @autoclosure @escaping @Sendable () throws(FileSystemError) -> Value
   ) throws(FileSystemError) -> Value {
-    guard path.starts(with: root) else { return try body(base) }
-    let base = base
+    guard path.starts(with: root) else { return try body() }
     let result = TimeLimitedCall.run(within: changes ? changeLimit : lookLimit) {
-      Result { () throws(FileSystemError) in try body(base) }
+      Result(catching: body)
     }
     guard let result else {
       throw FileSystemError(call: name, path: path, destination: destination, errno: .timedOut)
@@ -53,128 +52,94 @@ public struct BoundedFileSystem: FileSystem {
 extension BoundedFileSystem {
   public func open(_ path: FilePath, for purpose: OpenPurpose) throws(FileSystemError) -> OpenFile {
     let changes = ![.reading, .directory, .folder].contains(purpose)
-    return try call("open", path, changes: changes) { (files) throws(FileSystemError) in
-      try files.open(path, for: purpose)
-    }
+    return try call("open", path, changes: changes, base.open(path, for: purpose))
   }
 
   public func close(_ file: OpenFile) {
-    _ = try? call("close", file.path) { (files) throws(FileSystemError) in files.close(file) }
+    _ = try? call("close", file.path, base.close(file))
   }
 
   public func status(of file: OpenFile) throws(FileSystemError) -> FileStatus {
-    try call("fstat", file.path) { (files) throws(FileSystemError) in try files.status(of: file) }
+    try call("fstat", file.path, base.status(of: file))
   }
 
   public func status(at path: FilePath) throws(FileSystemError) -> FileStatus {
-    try call("lstat", path) { (files) throws(FileSystemError) in try files.status(at: path) }
+    try call("lstat", path, base.status(at: path))
   }
 
   public func protection(of path: FilePath) -> FileProtection? {
-    try? call("statx", path) { (files) throws(FileSystemError) in files.protection(of: path) }
+    try? call("statx", path, base.protection(of: path))
   }
 
   public func read(from file: OpenFile, upTo count: Int) throws(FileSystemError) -> [UInt8] {
-    try call("read", file.path) { (files) throws(FileSystemError) in
-      try files.read(from: file, upTo: count)
-    }
+    try call("read", file.path, base.read(from: file, upTo: count))
   }
 
   public func write(_ bytes: ArraySlice<UInt8>, to file: OpenFile) throws(FileSystemError) -> Int {
-    try call("write", file.path, changes: true) { (files) throws(FileSystemError) in
-      try files.write(bytes, to: file)
-    }
+    try call("write", file.path, changes: true, base.write(bytes, to: file))
   }
 
   public func synchronize(_ file: OpenFile) throws(FileSystemError) {
-    try call("fsync", file.path, changes: true) { (files) throws(FileSystemError) in
-      try files.synchronize(file)
-    }
+    try call("fsync", file.path, changes: true, base.synchronize(file))
   }
 
   public func setOwner(of file: OpenFile, user: UInt32, group: UInt32) throws(FileSystemError) {
-    try call("fchown", file.path, changes: true) { (files) throws(FileSystemError) in
-      try files.setOwner(of: file, user: user, group: group)
-    }
+    try call("fchown", file.path, changes: true, base.setOwner(of: file, user: user, group: group))
   }
 
   public func setPermissions(of file: OpenFile, to permissions: UInt32) throws(FileSystemError) {
-    try call("fchmod", file.path, changes: true) { (files) throws(FileSystemError) in
-      try files.setPermissions(of: file, to: permissions)
-    }
+    try call("fchmod", file.path, changes: true, base.setPermissions(of: file, to: permissions))
   }
 
   public func value(
     of attribute: ExtendedAttribute, in file: OpenFile
   ) throws(FileSystemError) -> [UInt8]? {
-    try call("fgetxattr", file.path) { (files) throws(FileSystemError) in
-      try files.value(of: attribute, in: file)
-    }
+    try call("fgetxattr", file.path, base.value(of: attribute, in: file))
   }
 
   public func set(
     _ attribute: ExtendedAttribute, to value: [UInt8], in file: OpenFile
   ) throws(FileSystemError) {
-    try call("fsetxattr", file.path, changes: true) { (files) throws(FileSystemError) in
-      try files.set(attribute, to: value, in: file)
-    }
+    try call("fsetxattr", file.path, changes: true, base.set(attribute, to: value, in: file))
   }
 
   public func remove(_ attribute: ExtendedAttribute, from file: OpenFile) throws(FileSystemError) {
-    try call("fremovexattr", file.path, changes: true) { (files) throws(FileSystemError) in
-      try files.remove(attribute, from: file)
-    }
+    try call("fremovexattr", file.path, changes: true, base.remove(attribute, from: file))
   }
 
   public func rename(_ path: FilePath, to destination: FilePath) throws(FileSystemError) {
-    try call("rename", path, to: destination, changes: true) { (files) throws(FileSystemError) in
-      try files.rename(path, to: destination)
-    }
+    try call("rename", path, to: destination, changes: true, base.rename(path, to: destination))
   }
 
   public func place(_ path: FilePath, at destination: FilePath) throws(FileSystemError) {
-    try call("rename", path, to: destination, changes: true) { (files) throws(FileSystemError) in
-      try files.place(path, at: destination)
-    }
+    try call("rename", path, to: destination, changes: true, base.place(path, at: destination))
   }
 
   public func removeFile(_ path: FilePath) throws(FileSystemError) {
-    try call("unlink", path, changes: true) { (files) throws(FileSystemError) in
-      try files.removeFile(path)
-    }
+    try call("unlink", path, changes: true, base.removeFile(path))
   }
 
   public func makeDirectory(_ path: FilePath, permissions: UInt32) throws(FileSystemError) {
-    try call("mkdir", path, changes: true) { (files) throws(FileSystemError) in
-      try files.makeDirectory(path, permissions: permissions)
-    }
+    try call("mkdir", path, changes: true, base.makeDirectory(path, permissions: permissions))
   }
 
   public func removeDirectory(_ path: FilePath) throws(FileSystemError) {
-    try call("rmdir", path, changes: true) { (files) throws(FileSystemError) in
-      try files.removeDirectory(path)
-    }
+    try call("rmdir", path, changes: true, base.removeDirectory(path))
   }
 
   public func names(in directory: FilePath) throws(FileSystemError) -> [FilePath.Component] {
-    try call("opendir", directory) { (files) throws(FileSystemError) in
-      try files.names(in: directory)
-    }
+    try call("opendir", directory, base.names(in: directory))
   }
 
   public func resolve(_ path: FilePath) throws(FileSystemError) -> FilePath {
-    try call("realpath", path) { (files) throws(FileSystemError) in try files.resolve(path) }
+    try call("realpath", path, base.resolve(path))
   }
 
   public func tryLock(_ file: OpenFile, shared: Bool) throws(FileSystemError) -> Bool {
-    try call("flock", file.path) { (files) throws(FileSystemError) in
-      try files.tryLock(file, shared: shared)
-    }
+    try call("flock", file.path, base.tryLock(file, shared: shared))
   }
 
   public func resetTimes(of path: FilePath) throws(FileSystemError) {
-    try call("utime", path, changes: true) { (files) throws(FileSystemError) in
-      try files.resetTimes(of: path)
-    }
+    try call("utime", path, changes: true, base.resetTimes(of: path))
   }
 }

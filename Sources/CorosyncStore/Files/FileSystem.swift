@@ -159,12 +159,16 @@ extension FileSystem {
   /// Removes a file; returns false if there is none.
   @discardableResult
   func removeIfPresent(_ path: FilePath) throws(FileSystemError) -> Bool {
+    try tolerating(.noSuchFileOrDirectory, removeFile(path)) != nil
+  }
+
+  /// True if it is certain that nothing is at a path.
+  func isMissing(_ path: FilePath) -> Bool {
     do {
-      try removeFile(path)
-      return true
-    } catch {
-      guard error.errno == .noSuchFileOrDirectory else { throw error }
+      _ = try status(at: path)
       return false
+    } catch {
+      return error.errno == .noSuchFileOrDirectory
     }
   }
 }

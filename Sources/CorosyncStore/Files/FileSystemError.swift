@@ -56,6 +56,19 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
   }
 }
 
+/// Makes a call; returns nil instead of throwing if it fails with this error.
+@discardableResult
+func tolerating<Value>(
+  _ code: Errno, _ call: @autoclosure () throws(FileSystemError) -> Value
+) throws(FileSystemError) -> Value? {
+  do {
+    return try call()
+  } catch {
+    guard error.errno == code else { throw error }
+    return nil
+  }
+}
+
 extension Errno {
   /// The system's text for the error with its name, such as `no space left on device (ENOSPC)`.
   var explained: String {

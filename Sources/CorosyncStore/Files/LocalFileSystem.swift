@@ -71,15 +71,9 @@ public struct LocalFileSystem: FileSystem {
   }
 
   public func read(from file: OpenFile, upTo count: Int) throws(FileSystemError) -> [UInt8] {
-    var failure: FileSystemError?
-    let bytes = [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
-      do throws(FileSystemError) {
-        filled = try check("read", file.path) { Glibc.read(file.number, buffer.baseAddress, count) }
-      } catch {
-        failure = error
-      }
-    }
-    if let failure { throw failure }
+    var bytes = [UInt8](repeating: 0, count: count)
+    let filled = try check("read", file.path) { Glibc.read(file.number, &bytes, count) }
+    bytes.removeLast(count - filled)
     return bytes
   }
 
@@ -94,13 +88,9 @@ public struct LocalFileSystem: FileSystem {
   }
 
   public func tryLock(_ file: OpenFile, shared: Bool) throws(FileSystemError) -> Bool {
-    do {
-      try check("flock", file.path) { flock(file.number, (shared ? LOCK_SH : LOCK_EX) | LOCK_NB) }
-      return true
-    } catch {
-      guard error.errno == .wouldBlock else { throw error }
-      return false
-    }
+    let operation = (shared ? LOCK_SH : LOCK_EX) | LOCK_NB
+    return try tolerating(.wouldBlock, check("flock", file.path) { flock(file.number, operation) })
+      != nil
   }
 
   /// Repeats a call while signals interrupt it; -1 becomes an error with the name of the call.

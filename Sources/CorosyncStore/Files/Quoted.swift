@@ -1,4 +1,5 @@
 import CorosyncConf
+import Glibc
 import SystemPackage
 
 /// The path in double quotes, escaped for a terminal.
@@ -36,7 +37,5 @@ extension FilePath.Component {
 }
 
 private func bytesUpToNUL(_ start: UnsafePointer<CChar>) -> [UInt8] {
-  var count = 0
-  while start[count] != 0 { count += 1 }
-  return Array(UnsafeRawBufferPointer(start: start, count: count))
+  Array(UnsafeRawBufferPointer(start: start, count: strlen(start)))
 }

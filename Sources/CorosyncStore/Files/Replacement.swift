@@ -60,14 +60,7 @@ struct Replacement {
   }
 
   /// Removes the temporary file if it exists; returns false if it can't be removed.
-  func discard() -> Bool {
-    do {
-      _ = try retry.run(fileSystem.removeIfPresent(temporary))
-      return true
-    } catch {
-      return false
-    }
-  }
+  func discard() -> Bool { (try? retry.run(fileSystem.removeIfPresent(temporary))) != nil }
 
   /// Removes the temporary files of programs that died; files that can't be checked stay.
   private func removeAbandoned() {

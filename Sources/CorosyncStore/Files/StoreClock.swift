@@ -39,13 +39,10 @@ public struct SystemClock: StoreClock {
   public init() {}
 
   public func now() -> UTCTime {
-    UTCTime(secondsSince1970: Int64(read(CLOCK_REALTIME).tv_sec))
+    UTCTime(secondsSince1970: read(CLOCK_REALTIME).components.seconds)
   }
 
-  public func uptime() -> Duration {
-    let time = read(CLOCK_MONOTONIC)
-    return .seconds(time.tv_sec) + .nanoseconds(time.tv_nsec)
-  }
+  public func uptime() -> Duration { read(CLOCK_MONOTONIC) }
 
   public func sleep(for duration: Duration) {
     let (seconds, attoseconds) = duration.components
@@ -58,10 +55,11 @@ public struct SystemClock: StoreClock {
     }
   }
 
-  private func read(_ clock: clockid_t) -> timespec {
+  /// The time of a clock of clock_gettime(2).
+  package func read(_ clock: Int32) -> Duration {
     var time = timespec()
     clock_gettime(clock, &time)
-    return time
+    return .seconds(time.tv_sec) + .nanoseconds(time.tv_nsec)
   }
 }
 

@@ -19,27 +19,14 @@ struct RecordFolder: Sendable {
   func path(of id: EntryID) -> FilePath { path.appending(id.description) }
 
   /// True if the record is missing, for example because another program has removed it.
-  func isGone(_ id: EntryID) -> Bool {
-    do {
-      _ = try fileSystem.status(at: path(of: id))
-      return false
-    } catch {
-      return error.errno == .noSuchFileOrDirectory
-    }
-  }
+  func isGone(_ id: EntryID) -> Bool { fileSystem.isMissing(path(of: id)) }
 
   /// The path of a record while it is made or removed.
   func partialPath(of id: EntryID) -> FilePath { path.appending(".\(id)") }
 
   /// The ids of complete records, and of those that are only partly made or removed.
   func ids() throws(StoreError) -> (complete: [EntryID], partial: [EntryID]) {
-    let names: [FilePath.Component]
-    do {
-      names = try fileSystem.names(in: path)
-    } catch {
-      guard error.errno == .noSuchFileOrDirectory else { throw .call(error) }
-      return ([], [])
-    }
+    let names = try calling(tolerating(.noSuchFileOrDirectory, fileSystem.names(in: path))) ?? []
     // Other names, such as `lost+found`, are not those of records.
     return (
       names.compactMap { EntryID($0.string) },

@@ -70,7 +70,7 @@ public struct StateDirectory: Sendable {
   ///
   /// Throws ``StoreError/unsafeStateDirectory(_:_:)`` or ``StoreError/call(_:)``.
   public func prepare() throws(StoreError) {
-    guard let status = try calling(statusIfPresent()) else {
+    guard let status = try calling(tolerating(.noSuchFileOrDirectory, statusBehindLink())) else {
       return try calling(makeMissingDirectories())
     }
     let isOwn = status.user == user || status.user == 0
@@ -79,15 +79,10 @@ public struct StateDirectory: Sendable {
     }
   }
 
-  private func statusIfPresent() throws(FileSystemError) -> FileStatus? {
-    do {
-      let status = try fileSystem.status(at: path)
-      guard status.kind == .symbolicLink else { return status }
-      return try fileSystem.status(at: fileSystem.resolve(path))
-    } catch {
-      guard error.errno == .noSuchFileOrDirectory else { throw error }
-      return nil
-    }
+  private func statusBehindLink() throws(FileSystemError) -> FileStatus {
+    let status = try fileSystem.status(at: path)
+    return status.kind == .symbolicLink
+      ? try fileSystem.status(at: fileSystem.resolve(path)) : status
   }
 
   /// Makes the directory and its missing parents, each on disk before the next.

@@ -50,13 +50,18 @@ struct ClusterComparison: EditPart {
     let configuration = try liveConfiguration()
     let version = configuration.configVersion ?? 0
     let expected = ExpectedCmap(reloading: configuration, over: configuration)
-    var failures = try rethrowing(
-      Verification.failures(of: configuration, version: version, in: state, before: nil)
-        + expected.failures(on: cluster, within: options.proofLimit, isStrict: true)
-        + RunningPingTimers.failures(of: configuration, on: cluster, within: options.proofLimit),
+    let limit = options.proofLimit
+    let map = try rethrowing(cluster.configuration(within: limit), as: SafeEditError.cluster)
+    let waiting = pendingRestart(of: configuration, in: map)?.keys.compactMap { CmapKey($0) } ?? []
+    var failures = Verification.failures(
+      of: configuration, version: version, in: state, before: nil)
+    failures += expected.differences(in: map).map { .keyDiffers($0) }
+    failures += waiting.map { .keyWaits($0) }
+    failures += expected.surplus(in: map).map { .keyNotInFile($0) }
+    failures += try rethrowing(
+      cluster.notApplied(within: limit)
+        + RunningPingTimers.failures(of: configuration, on: cluster, within: limit),
       as: SafeEditError.cluster)
-    let waiting = try pendingRestart()?.keys.compactMap { CmapKey($0) } ?? []
-    failures += waiting.map { .keyWaits($0) }.filter { !failures.contains($0) }
     let fault = try copies.ownFault(besides: configuration)
     return RunningProof(
       configuration: configuration, state: state,

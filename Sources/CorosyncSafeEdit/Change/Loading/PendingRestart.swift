@@ -26,6 +26,11 @@ extension EditPart {
     let file = try liveConfiguration()
     let map = try rethrowing(
       cluster.configuration(within: options.proofLimit), as: SafeEditError.cluster)
+    return pendingRestart(of: file, in: map)
+  }
+
+  /// Returns the values of a file that a daemon with this map will use only after a restart.
+  func pendingRestart(of file: Configuration, in map: [CmapKey: CmapValue]) -> PendingRestart? {
     // A change by hand is not in the journal, but the map keeps the former values of some keys.
     let waiting = Set(ExpectedCmap(reloading: file, over: file).waiting(in: map))
     let running =
@@ -73,8 +78,7 @@ extension Document {
     try changes.sorted { $0.name < $1.name }.reduce(self) { document, change in
       let path = try ConfigurationPath(parsing: change.name)
       guard let old = change.old else { return try UnsetKey(path).apply(to: document) }
-      let text = old.stringBytes.map { String(decoding: $0, as: UTF8.self) } ?? old.description
-      return try SetKey(path, to: text).apply(to: document)
+      return try SetKey(path, to: old.text).apply(to: document)
     }
   }
 }

@@ -4,13 +4,13 @@ import CorosyncConf
 enum AddressCheck: MachineCheck {
   static let subject = "addresses"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard let node = machine.node else { return nil }
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard let node = machine.node else { return .skipped }
     let all = machine.report.addresses.compactMap { IPAddress($0) }
     let out = machine.report.unplugged.compactMap { IPAddress($0) }
     // Only knet uses an address that is added later.
     let needsRestart = machine.configuration?.totem.transport != .knet
-    return node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
+    let causes: [Cause] = node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
       guard let address = machine.address(text.value), !address.isLoopback else { return nil }
       if !all.contains(address) {
         // corosync has not loaded this file, so its addresses are no reason to change the machine.
@@ -26,10 +26,7 @@ enum AddressCheck: MachineCheck {
           needsRestart: needsRestart)
       }
       guard out.contains(address) else { return nil }
-      let interface = machine.state?.interfaces.first { interface in
-        interface.addresses.contains { $0.address == address }
-      }
-      guard let interface else {
+      guard let interface = machine.state?.interfaces.first(with: address) else {
         return Cause(
           kind: .interfaceDown,
           message:
@@ -45,6 +42,7 @@ enum AddressCheck: MachineCheck {
         kind: .interfaceDown, message: "\(name) is switched off",
         commands: ["ip link set \(interface.name) up"], needsRestart: needsRestart)
     }
+    return .found(causes)
   }
 
   /// Returns the command that gives an interface the address; empty if the interface is not clear.

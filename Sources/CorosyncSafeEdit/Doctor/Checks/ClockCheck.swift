@@ -7,25 +7,22 @@ enum ClockCheck: MachineCheck {
   /// The largest difference between clocks that is ignored, in seconds.
   private static let tolerance = 10.0
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard let own = machine.state else { return nil }
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard let own = machine.state else { return .skipped }
     let difference = own.difference(machine.asked)
     let differences = machine.others.compactMap { other in
       other.state.map { difference - $0.difference(other.asked) }
     }
     // With two clocks it is unknown which one is right, so the checked machine gets the report.
     let wrong = differences.filter { abs($0) > tolerance }
-    if differences.isEmpty { return nil }
-    guard wrong.count * 2 > differences.count, let difference = wrong.first else { return [] }
-    return [
-      Cause(
-        kind: .clockWrong,
-        message:
-          "the clock is \(Int(min(abs(difference), 1e12))) s \(difference > 0 ? "ahead of" : "behind") "
-          + "those of other nodes",
-        commands: own.manager == .systemd ? ["timedatectl set-ntp true"] : [],
-        advice: "set it, and have a service such as chrony keep it right")
-    ]
+    if differences.isEmpty { return .skipped }
+    guard wrong.count * 2 > differences.count, let difference = wrong.first else { return .sound }
+    return .problem(
+      .clockWrong,
+      "the clock is \(Int(min(abs(difference), 1e12))) s \(difference > 0 ? "ahead of" : "behind") "
+        + "those of other nodes",
+      commands: own.manager == .systemd ? ["timedatectl set-ntp true"] : [],
+      advice: "set it, and have a service such as chrony keep it right")
   }
 }
 

@@ -5,68 +5,52 @@ import CorosyncReport
 enum DeviceCheck: MachineCheck {
   static let subject = "quorum device"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
     guard let device = machine.configuration?.quorum.device, let state = machine.state,
       let vote = state.daemon?.quorum?.device
-    else { return nil }
+    else { return .skipped }
     let service = "corosync-qdevice"
     let isDisabled = state.services?[service]?.file == "disabled"
     if vote == "cast" {
-      return isDisabled && state.services?["corosync"]?.file == "enabled"
-        ? [
-          Cause(
-            kind: .notAtBoot,
-            message: "\(service) does not start at boot, but corosync does",
-            commands: ["systemctl enable \(service)"])
-        ] : []
+      guard isDisabled, state.services?["corosync"]?.file == "enabled" else { return .sound }
+      return .problem(
+        .notAtBoot, "\(service) does not start at boot, but corosync does",
+        commands: ["systemctl enable \(service)"])
     }
     if vote == "missing" {
       let encryption = device.net.tls?.value.lowercased()
       if !state.hasDeviceCertificates, !["off", "no", "0"].contains(encryption) {
         let setup: ShellCommand = "corosync-edit qdevice setup \(device.net.host?.value ?? "HOST")"
-        return [
-          Cause(
-            kind: .deviceStopped,
-            message: "corosync-qdevice has no certificates, and the device has no vote",
-            commands: [setup])
-        ]
+        return .problem(
+          .deviceStopped, "corosync-qdevice has no certificates, and the device has no vote",
+          commands: [setup])
       }
-      return [
-        Cause(
-          kind: .deviceStopped,
-          message: "corosync-qdevice does not run, and the device has no vote",
-          commands: [
-            isDisabled ? "systemctl enable --now \(service)" : state.manager.start(service)
-          ])
-      ]
+      return .problem(
+        .deviceStopped, "corosync-qdevice does not run, and the device has no vote",
+        commands: [
+          isDisabled ? "systemctl enable --now \(service)" : state.manager.start(service)
+        ])
     }
     let host = device.net.host?.value ?? ""
     switch state.deviceHost {
     case .refused:
-      return [
-        Cause(
-          kind: .deviceHostAway, message: "corosync-qnetd does not run on \(redacted(host))",
-          commands: [state.manager.start("corosync-qnetd")], place: host)
-      ]
+      return .problem(
+        .deviceHostAway, "corosync-qnetd does not run on \(redacted(host))",
+        commands: [state.manager.start("corosync-qnetd")], place: host)
     case .accepted:
       let logged = state.logged["corosync-qdevice"]?.lazy.reversed().compactMap { line in
         DaemonMessage.advice(for: line).map { (line, $0) }
       }.first
-      return [
-        Cause(
-          kind: .deviceSilent,
-          message: "the quorum device gives this node no vote"
-            + (logged.map { ": \(escaped($0.0))" } ?? ""),
-          advice: logged?.1 ?? "\"corosync-edit qdevice show\" on the node tells what it waits for")
-      ]
+      return .problem(
+        .deviceSilent,
+        "the quorum device gives this node no vote"
+          + (logged.map { ": \(escaped($0.0))" } ?? ""),
+        advice: logged?.1 ?? "\"corosync-edit qdevice show\" on the node tells what it waits for")
     default:
-      return [
-        Cause(
-          kind: .deviceHostAway,
-          message: "\(redacted(host)), the host of the quorum device, does not answer",
-          advice: "check that it runs, and that TCP port "
-            + "\(redacted(device.net.port?.value ?? "5403")) is open from this node")
-      ]
+      return .problem(
+        .deviceHostAway, "\(redacted(host)), the host of the quorum device, does not answer",
+        advice: "check that it runs, and that TCP port "
+          + "\(redacted(device.net.port?.value ?? "5403")) is open from this node")
     }
   }
 }

@@ -5,63 +5,49 @@ import CorosyncReport
 enum FileCheck: MachineCheck {
   static let subject = "file"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard machine.report.hasCorosync else { return nil }
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard machine.report.hasCorosync else { return .skipped }
     if machine.configuration == nil, machine.report.file != nil {
-      return [
-        Cause(
-          kind: .fileRefused, message: "\(machine.own) file has \(FileSizeLimit.excess)",
-          advice: "replace it with the file of another node")
-      ]
+      return .problem(
+        .fileRefused, "\(machine.own) file has \(FileSizeLimit.excess)",
+        advice: "replace it with the file of another node")
     }
     guard let file = machine.configuration else {
       // `sync` can only replace a file, so an empty one is made first.
       let making: ShellCommand = "touch \(machine.report.path)"
       let fetching = machine.bringFiles()
-      return [
-        Cause(
-          kind: .fileMissing, message: "\(escaped(machine.report.path)) is missing",
-          commands: fetching.isEmpty ? [] : [making] + fetching,
-          advice:
-            "if the machine is a node that has lost it: \(making) && corosync-edit sync --from NODE"
-        )
-      ]
+      return .problem(
+        .fileMissing, "\(escaped(machine.report.path)) is missing",
+        commands: fetching.isEmpty ? [] : [making] + fetching,
+        advice:
+          "if the machine is a node that has lost it: \(making) && corosync-edit sync --from NODE")
     }
-    if let cause = difference(file, machine) { return [cause] }
+    if let cause = difference(file, machine) { return .found([cause]) }
     if machine.report.runsExample, machine.member == nil {
-      return [
-        Cause(
-          kind: .exampleRuns,
-          message: "corosync runs the example of its package, and is in no cluster",
-          advice:
-            "to join a cluster, run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
-        )
-      ]
+      return .problem(
+        .exampleRuns, "corosync runs the example of its package, and is in no cluster",
+        advice:
+          "to join a cluster, run on one of its nodes: corosync-edit node add NAME --addr ADDRESS")
     }
     // Problems that have their own check are reported there.
-    let hasBadNames = HostNameCheck.causes(machine)?.isEmpty == false
+    let hasBadNames = HostNameCheck.check(machine).hasProblems
     let told = KeyFileCheck.rules.union(hasBadNames ? HostNameCheck.rules : [])
     let findings = RuleSet.daemonOnly.check(file, options: RuleOptions(machine: machine.facts))
       .filter { $0.severity == .error && !told.contains($0.rule) }
     if let fault = machine.state?.accessFault {
-      return [
-        Cause(
-          kind: .fileRefused, message: fault,
-          advice: "correct that file, or move it out of the folder")
-      ]
+      return .problem(
+        .fileRefused, fault, advice: "correct that file, or move it out of the folder")
     }
     if findings.isEmpty, !hasBadNames, KeyFileCheck.fault(machine) == nil,
       let refusal = machine.state?.refusal
     {
       let reason = refusal.isEmpty ? "" : ": \(escaped(refusal))"
-      return [
-        Cause(
-          kind: .fileRefused, message: "corosync refuses \(machine.own) file\(reason)",
-          commands: machine.ownEdit, advice: DaemonMessage.advice(for: refusal))
-      ]
+      return .problem(
+        .fileRefused, "corosync refuses \(machine.own) file\(reason)", commands: machine.ownEdit,
+        advice: DaemonMessage.advice(for: refusal))
     }
-    if findings.isEmpty { return [notLoaded(file, machine)].compactMap(\.self) }
-    return findings.prefix(3).map { finding in
+    if findings.isEmpty { return notLoaded(file, machine) }
+    let causes: [Cause] = findings.prefix(3).map { finding in
       if finding.rule == "local-node-missing" { return unlistedMachine(file, machine) }
       let line = file.document.position(of: finding.range.lowerBound).line
       return Cause(
@@ -70,6 +56,7 @@ enum FileCheck: MachineCheck {
         commands: finding.fixIts.contains(where: \.isSafe)
           ? ["corosync-edit lint --fix \(machine.report.path)"] : machine.ownEdit)
     }
+    return .found(causes)
   }
 
   /// Returns the cause for a machine that is not in the file.
@@ -121,15 +108,15 @@ enum FileCheck: MachineCheck {
       needsRestart: true)
   }
 
-  /// Returns the cause if corosync runs with another `config_version` than its file has; nil if
-  /// not.
-  private static func notLoaded(_ file: Configuration, _ machine: MachineCheckInput) -> Cause? {
+  /// Checks that corosync runs with the `config_version` of its file.
+  private static func notLoaded(_ file: Configuration, _ machine: MachineCheckInput) -> CheckResult
+  {
     guard machine.hasOtherVersion, machine.isMember, !machine.report.runsExample else {
-      return nil
+      return .sound
     }
-    return Cause(
-      kind: .versionNotLoaded,
-      message: "corosync runs config_version \(text(machine.report.cluster?.version)), and "
+    return .problem(
+      .versionNotLoaded,
+      "corosync runs config_version \(text(machine.report.cluster?.version)), and "
         + "\(machine.own) file has \(text(file.configVersion))",
       commands: ["corosync-edit reload"])
   }

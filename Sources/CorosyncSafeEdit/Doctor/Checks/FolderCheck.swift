@@ -4,8 +4,9 @@ import CorosyncConf
 enum FolderCheck: MachineCheck {
   static let subject = "disk"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    machine.state?.folderFaults.map { fault in
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard let state = machine.state else { return .skipped }
+    let causes: [Cause] = state.folderFaults.map { fault in
       let path = redacted(fault.path)
       return switch fault.kind {
       case .missing:
@@ -22,5 +23,6 @@ enum FolderCheck: MachineCheck {
           advice: "make room; \"\(command: "df -h \(fault.path)")\" shows the disk")
       }
     }
+    return .found(causes)
   }
 }

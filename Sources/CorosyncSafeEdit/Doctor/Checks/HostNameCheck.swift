@@ -7,17 +7,19 @@ enum HostNameCheck: MachineCheck {
   /// The rules of `lint` for addresses, whose findings this check replaces.
   static let rules: Set<RuleID> = ["address-invalid", "interface-address-invalid"]
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard let known = machine.state?.names, let file = machine.configuration else { return nil }
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard let known = machine.state?.names, let file = machine.configuration else {
+      return .skipped
+    }
     let written = file.nodes.flatMap { node in
       node.addresses.values.map { (name: $0.value, isOwn: node === machine.node) }
     }.filter { IPAddress($0.name) == nil }
-    if written.isEmpty { return nil }
-    return written.compactMap { name, isOwn in
+    if written.isEmpty { return .skipped }
+    let causes: [Cause] = written.compactMap { name, isOwn in
       let quoted = "\"\(redacted(name))\""
-      let elsewhere = machine.others.lazy.compactMap { $0.state?.names?[name]?.first }
-        .compactMap { IPAddress($0) }.first { !$0.isLoopback }
-      guard let address = known[name]?.first.flatMap({ IPAddress($0) }) else {
+      let elsewhere = machine.others.lazy.compactMap { $0.state?.names?.address(of: name) }
+        .first { !$0.isLoopback }
+      guard let address = known.address(of: name) else {
         return Cause(
           kind: .nameUnknown, message: "no address is known for the host name \(quoted)",
           commands: elsewhere.map { ["echo \($0) \(name) >>/etc/hosts"] } ?? [],
@@ -35,6 +37,7 @@ enum HostNameCheck: MachineCheck {
           ? elsewhere.map { ["sed -i \("s/^127.0.1.1[[:space:]]/\($0) /") /etc/hosts"] } ?? [] : [],
         advice: "give it the machine's own address in /etc/hosts", needsRestart: true)
     }
+    return .found(causes)
   }
 
   /// Returns the cause if a name has other addresses here than on the other machines.

@@ -15,23 +15,19 @@ enum HungDaemonCheck: MachineCheck {
       advice: "use the program of the package or of \"make install\"")
   }
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard machine.report.isRunning else { return nil }
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard machine.report.isRunning else { return .skipped }
     if let state = machine.state, state.isStopped, let process = state.process {
-      return [
-        Cause(
-          kind: .corosyncStopped, message: "a signal has stopped corosync, process \(process)",
-          commands: ["kill -CONT \(process)"])
-      ]
+      return .problem(
+        .corosyncStopped, "a signal has stopped corosync, process \(process)",
+        commands: ["kill -CONT \(process)"])
     }
-    if machine.report.cluster != nil { return [] }
+    if machine.report.cluster != nil { return .sound }
     // The network is the reason then, or the pauses are, and a restart would not help.
-    if let watch = machine.state?.watch, watch.isHeldUp || watch.hasAnswered { return nil }
-    return [
-      Cause(
-        kind: .corosyncSilent, message: "corosync gives no answer",
-        commands: [machine.state.flatMap { $0.manager.restart("corosync", $0.process) }]
-          .compactMap(\.self))
-    ]
+    if let watch = machine.state?.watch, watch.isHeldUp || watch.hasAnswered { return .skipped }
+    return .problem(
+      .corosyncSilent, "corosync gives no answer",
+      commands: [machine.state.flatMap { $0.manager.restart("corosync", $0.process) }]
+        .compactMap(\.self))
   }
 }

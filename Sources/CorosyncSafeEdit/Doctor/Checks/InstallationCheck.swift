@@ -4,13 +4,11 @@ import CorosyncConf
 enum InstallationCheck: MachineCheck {
   static let subject = "package"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    if machine.report.hasCorosync { return [] }
-    return [
-      Cause(
-        kind: .corosyncMissing, message: "corosync is not installed",
-        commands: machine.state?.installer.map { ["\($0) install corosync"] } ?? [],
-        advice: "install its package")
-    ]
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    if machine.report.hasCorosync { return .sound }
+    return .problem(
+      .corosyncMissing, "corosync is not installed",
+      commands: machine.state?.installer.map { ["\($0) install corosync"] } ?? [],
+      advice: "install its package")
   }
 }

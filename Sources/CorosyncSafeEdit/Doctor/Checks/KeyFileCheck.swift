@@ -7,16 +7,16 @@ enum KeyFileCheck: MachineCheck {
   /// The rules of `lint` for key files, whose findings this check replaces.
   static let rules: Set<RuleID> = ["key-file-missing", "key-file-exposed"]
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard machine.report.hasCorosync, machine.usesKey else { return nil }
-    if let fault = fault(machine) { return [fault] }
-    guard let key = machine.report.keyFile, key.permissions & 0o077 != 0 else { return [] }
-    return [
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard machine.report.hasCorosync, machine.usesKey else { return .skipped }
+    if let fault = fault(machine) { return .found([fault]) }
+    guard let key = machine.report.keyFile, key.permissions & 0o077 != 0 else { return .sound }
+    return .found([
       Cause(
         kind: .keyExposed, message: "others than root can read the key file \(redacted(key.path))",
         // pvecm gives the key file of every new cluster this mode.
         commands: ["chmod 0400 \(key.path)"], isNote: machine.state?.proxmox != nil)
-    ]
+    ])
   }
 
   /// Returns the reason why the machine can't talk to the members with its key file; nil if it can.

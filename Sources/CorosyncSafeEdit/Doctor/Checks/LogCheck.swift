@@ -5,26 +5,20 @@ import CorosyncReport
 enum LogCheck: MachineCheck {
   static let subject = "log"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
     // The log of a running corosync belongs to the history of the cluster.
-    guard let state = machine.state, !machine.report.isRunning else { return nil }
+    guard let state = machine.state, !machine.report.isRunning else { return .skipped }
     for line in (state.logged["corosync"] ?? []).reversed() {
       guard let advice = DaemonMessage.advice(for: line) else { continue }
-      return [
-        Cause(
-          kind: .corosyncFailed, message: "corosync has ended, and logged: \(escaped(line.clause))",
-          advice: advice)
-      ]
+      return .problem(
+        .corosyncFailed, "corosync has ended, and logged: \(escaped(line.clause))", advice: advice)
     }
     // systemd knows more about the end of its services.
     guard state.hasEndedAbruptly,
       ["success", "", nil].contains(state.services?["corosync"]?.result)
-    else { return [] }
-    return [
-      Cause(
-        kind: .corosyncCrashed,
-        message: "corosync has ended without being stopped: it crashed, or was killed")
-    ]
+    else { return .sound }
+    return .problem(
+      .corosyncCrashed, "corosync has ended without being stopped: it crashed, or was killed")
   }
 }
 

@@ -4,18 +4,16 @@ import CorosyncConf
 enum PacemakerCheck: MachineCheck {
   static let subject = "Pacemaker"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    if let cause = otherCluster(machine) { return [cause] }
-    if let status = machine.state?.pacemaker { return causes(in: status) }
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    if let cause = otherCluster(machine) { return .found([cause]) }
+    if let status = machine.state?.pacemaker { return .found(causes(in: status)) }
     guard machine.report.cluster != nil, let service = machine.state?.services?["pacemaker"],
       service.load == "loaded", service.file == "enabled" || service.active != "inactive"
-    else { return nil }
-    if service.active == "active" || service.active == "activating" { return [] }
-    return [
-      Cause(
-        kind: .pacemakerStopped, message: "corosync runs, and Pacemaker does not",
-        commands: ["systemctl start pacemaker"])
-    ]
+    else { return .skipped }
+    if service.active == "active" || service.active == "activating" { return .sound }
+    return .problem(
+      .pacemakerStopped, "corosync runs, and Pacemaker does not",
+      commands: ["systemctl start pacemaker"])
   }
 
   private static func causes(in status: PacemakerStatus) -> [Cause] {

@@ -4,8 +4,9 @@ import CorosyncConf
 enum PortCheck: MachineCheck {
   static let subject = "ports"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    machine.state?.portHolders.map { holder in
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard let state = machine.state else { return .skipped }
+    let causes: [Cause] = state.portHolders.map { holder in
       let program = holder.program.map { "\"\(escaped($0))\"" } ?? "another program"
       let process = holder.process.map { " (process \($0))" } ?? ""
       return Cause(
@@ -14,5 +15,6 @@ enum PortCheck: MachineCheck {
         commands: holder.process.map { ["kill \($0)"] } ?? [],
         advice: "\"ss -ulpn\", run by root, names it: stop it", needsRestart: true)
     }
+    return .found(causes)
   }
 }

@@ -4,51 +4,41 @@ import CorosyncConf
 enum ProxmoxCheck: MachineCheck {
   static let subject = "/etc/pve"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard let state = machine.state, let proxmox = state.proxmox else { return nil }
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard let state = machine.state, let proxmox = state.proxmox else { return .skipped }
     let isService = state.manager == .systemd
     let start: ShellCommand =
       isService ? "systemctl start pve-cluster" : state.manager.start("pmxcfs")
     if proxmox.isDead ?? false {
-      return [
-        Cause(
-          kind: .pmxcfsDead, message: "pmxcfs gives no answer, and nothing can use /etc/pve",
-          commands: [
-            isService
-              ? "systemctl restart pve-cluster"
-              : "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
-          ]
-        )
-      ]
+      return .problem(
+        .pmxcfsDead, "pmxcfs gives no answer, and nothing can use /etc/pve",
+        commands: [
+          isService
+            ? "systemctl restart pve-cluster"
+            : "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
+        ])
     }
     if !proxmox.isMounted {
-      return [
-        Cause(
-          kind: .pmxcfsStopped, message: "pmxcfs does not run, and /etc/pve is empty",
-          commands: [start])
-      ]
+      return .problem(
+        .pmxcfsStopped, "pmxcfs does not run, and /etc/pve is empty", commands: [start])
     }
     if let process = proxmox.localProcess {
-      return [
-        Cause(
-          kind: .pmxcfsLocal,
-          message: "pmxcfs runs for this node alone, as \"pmxcfs -l\" starts it for a repair",
-          commands: [ServiceManager.ending(process), start])
-      ]
+      return .problem(
+        .pmxcfsLocal, "pmxcfs runs for this node alone, as \"pmxcfs -l\" starts it for a repair",
+        commands: [ServiceManager.ending(process), start])
     }
     // Without quorum the files in /etc/pve are old, and can't be changed.
-    if state.daemon?.quorum?.isQuorate == false { return nil }
-    guard let file = proxmox.file else { return [] }
+    if state.daemon?.quorum?.isQuorate == false { return .skipped }
+    guard let file = proxmox.file else { return .sound }
     let unreadable = Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
       Cause(kind: .sharedFileUnreadable, message: $0, commands: ["corosync-edit edit"])
     }
     // If corosync does not run, its file is compared with those of the members instead.
-    guard machine.isMember, file != machine.report.file else { return unreadable }
-    return unreadable + [
-      Cause(
-        kind: .copyOutdated,
-        message: "\(machine.own) /etc/corosync/corosync.conf is not the file in /etc/pve",
-        advice: "\"corosync-edit verify\" on the node says which to keep, and how")
-    ]
+    guard machine.isMember, file != machine.report.file else { return .found(unreadable) }
+    let outdated = Cause(
+      kind: .copyOutdated,
+      message: "\(machine.own) /etc/corosync/corosync.conf is not the file in /etc/pve",
+      advice: "\"corosync-edit verify\" on the node says which to keep, and how")
+    return .found(unreadable + [outdated])
   }
 }

@@ -4,30 +4,26 @@ import CorosyncConf
 enum QuorumCheck: MachineCheck {
   static let subject = "quorum"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard let daemon = machine.state?.daemon else { return nil }
-    guard let quorum = daemon.quorum else { return [missingProvider(machine)] }
-    if quorum.isQuorate { return [] }
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard let daemon = machine.state?.daemon else { return .skipped }
+    guard let quorum = daemon.quorum else { return .found([missingProvider(machine)]) }
+    if quorum.isQuorate { return .sound }
     // Nodes that answer may have quorum themselves, and can be brought back.
     let reunion = machine.isAnsweredByAbsentNode ? "bring the other nodes back: they answer" : nil
     let ending = machine.state?.proxmox == nil ? "" : ", and /etc/pve is read-only"
     if quorum.waitsForAll {
-      return [
-        Cause(
-          kind: .waitsForAll,
-          message: "there is no quorum until all nodes have been seen once (wait_for_all)\(ending)",
-          advice: reunion
-            ?? "start them; if they stay off: corosync-cmapctl -s quorum.cancel_wait_for_all u8 1")
-      ]
+      return .problem(
+        .waitsForAll,
+        "there is no quorum until all nodes have been seen once (wait_for_all)\(ending)",
+        advice: reunion
+          ?? "start them; if they stay off: corosync-cmapctl -s quorum.cancel_wait_for_all u8 1")
     }
     let working = machine.others.filter { $0.report.cluster?.isQuorate == true }
     let votes = "\(counted(quorum.votes, "vote")) of \(quorum.expected), and needs \(quorum.needed)"
     if !working.isEmpty {
-      return [
-        Cause(
-          kind: .notQuorate, message: "\(machine.own) part of the cluster has \(votes)\(ending)",
-          advice: "make it join \(list(working.map { escaped($0.label) })), where there is quorum")
-      ]
+      return .problem(
+        .notQuorate, "\(machine.own) part of the cluster has \(votes)\(ending)",
+        advice: "make it join \(list(working.map { escaped($0.label) })), where there is quorum")
     }
     let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
     let rescue = QuorumRescue(
@@ -35,14 +31,10 @@ enum QuorumCheck: MachineCheck {
     let preparation =
       rescue.isBlockedByDevice(isWaiting: false)
       ? "on each node that is left: \(QuorumRescue.silencingDevice); then: " : ""
-    return [
-      Cause(
-        kind: .notQuorate,
-        message: "the cluster has \(votes)\(ending)",
-        advice: reunion
-          ?? "bring the other nodes back; if they are gone for good: \(preparation)\(rescue.command)"
-      )
-    ]
+    return .problem(
+      .notQuorate, "the cluster has \(votes)\(ending)",
+      advice: reunion
+        ?? "bring the other nodes back; if they are gone for good: \(preparation)\(rescue.command)")
   }
 
   private static func missingProvider(_ machine: MachineCheckInput) -> Cause {

@@ -4,24 +4,22 @@ import CorosyncConf
 enum ReleaseCheck: MachineCheck {
   static let subject = "release"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
     guard let file = machine.configuration, let text = machine.state?.release,
       let own = Release(text)
-    else { return nil }
+    else { return .skipped }
     let newest = machine.others.compactMap { $0.state?.release.flatMap { Release($0) } }.max()
-    guard let newest, newest > own else { return [] }
+    guard let newest, newest > own else { return .sound }
     func unknown(_ release: Release) -> [Diagnostic] {
       RuleSet.standard.only(["key-newer-than-release"])
         .check(Configuration(Document(file.document.bytes, release: release)))
     }
     let known = unknown(newest).count
     let findings = unknown(own)
-    guard findings.count > known, let finding = findings.first else { return [] }
-    return [
-      Cause(
-        kind: .releaseOld, message: "corosync is older than on other nodes: \(finding.message)",
-        commands: machine.state?.installer.map { ["\($0) install corosync"] } ?? [],
-        advice: "install the release that the other nodes have")
-    ]
+    guard findings.count > known, let finding = findings.first else { return .sound }
+    return .problem(
+      .releaseOld, "corosync is older than on other nodes: \(finding.message)",
+      commands: machine.state?.installer.map { ["\($0) install corosync"] } ?? [],
+      advice: "install the release that the other nodes have")
   }
 }

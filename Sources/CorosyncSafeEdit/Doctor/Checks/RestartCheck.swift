@@ -4,16 +4,13 @@ import CorosyncConf
 enum RestartCheck: MachineCheck {
   static let subject = "restart"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
     guard let keys = machine.state?.keysForRestart, let file = machine.configuration,
       !machine.hasOtherVersion
-    else { return nil }
-    return [
-      Cause(
-        kind: .restartNeeded,
-        message:
-          "corosync uses \(list(keys.map { file.secrets.redacted($0) })) only after a restart",
-        commands: ["corosync-edit restart --if-needed"])
-    ]
+    else { return .skipped }
+    return .problem(
+      .restartNeeded,
+      "corosync uses \(list(keys.map { file.secrets.redacted($0) })) only after a restart",
+      commands: ["corosync-edit restart --if-needed"])
   }
 }

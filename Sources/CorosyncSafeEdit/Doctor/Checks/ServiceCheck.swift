@@ -4,54 +4,43 @@ import CorosyncConf
 enum ServiceCheck: MachineCheck {
   static let subject = "service"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
     guard let service = machine.state?.services?["corosync"], service.load != "not-found" else {
-      return nil
+      return .skipped
     }
     let isRunning = machine.report.isRunning
     if service.load == "masked" || service.file.hasPrefix("masked") {
-      return [
-        Cause(
-          kind: isRunning ? .notAtBoot : .serviceMasked,
-          message: "the service of corosync is masked, and systemd does not start it",
-          commands: ["systemctl unmask corosync"])
-      ]
+      return .problem(
+        isRunning ? .notAtBoot : .serviceMasked,
+        "the service of corosync is masked, and systemd does not start it",
+        commands: ["systemctl unmask corosync"])
     }
     if !isRunning, service.isSkipped, machine.configuration != nil {
-      return [
-        Cause(
-          kind: .serviceSkipped,
-          message: "systemd skips corosync, since a condition of its unit is not met",
-          advice: "\"systemctl status corosync\" names it, mostly \"nocluster\" among the kernel's "
-            + "parameters")
-      ]
+      return .problem(
+        .serviceSkipped, "systemd skips corosync, since a condition of its unit is not met",
+        advice: "\"systemctl status corosync\" names it, mostly \"nocluster\" among the kernel's "
+          + "parameters")
     }
     if !isRunning, service.result == "start-limit-hit" {
-      return [
-        Cause(
-          kind: .startLimit, message: "corosync failed so often that systemd no longer starts it",
-          commands: ["systemctl reset-failed corosync"])
-      ]
+      return .problem(
+        .startLimit, "corosync failed so often that systemd no longer starts it",
+        commands: ["systemctl reset-failed corosync"])
     }
-    if !isRunning, let cause = failure(of: service) { return [cause] }
+    if !isRunning, let cause = failure(of: service) { return .found([cause]) }
     if let process = machine.state?.process, ["inactive", "failed"].contains(service.active) {
-      return [
-        Cause(
-          kind: .outsideService,
-          message: "corosync runs outside of systemd, as process \(process), so its service and "
-            + "those that need it can't start",
-          advice: "when the node may leave the cluster for a moment: "
-            + "\(ServiceManager.ending(process)) && systemctl start corosync")
-      ]
+      return .problem(
+        .outsideService,
+        "corosync runs outside of systemd, as process \(process), so its service and "
+          + "those that need it can't start",
+        advice: "when the node may leave the cluster for a moment: "
+          + "\(ServiceManager.ending(process)) && systemctl start corosync")
     }
     guard service.file == "disabled", machine.others.contains(where: \.startsAtBoot) else {
-      return []
+      return .sound
     }
-    return [
-      Cause(
-        kind: .notAtBoot, message: "corosync does not start at boot, but it does on other nodes",
-        commands: ["systemctl enable corosync"])
-    ]
+    return .problem(
+      .notAtBoot, "corosync does not start at boot, but it does on other nodes",
+      commands: ["systemctl enable corosync"])
   }
 
   /// Returns the way in which the last run failed; nil if it did not.

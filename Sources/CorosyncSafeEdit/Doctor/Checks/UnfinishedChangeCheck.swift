@@ -6,30 +6,26 @@ import CorosyncConf
 enum UnfinishedChangeCheck: MachineCheck {
   static let subject = "changes"
 
-  static func causes(_ machine: MachineCheckInput) -> [Cause]? {
-    guard machine.state != nil else { return nil }
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard machine.state != nil else { return .skipped }
     for open in machine.openChanges {
       guard let fault = open.diskFault else { continue }
-      return [
-        Cause(
-          kind: .changeUnfinished,
-          message: "change \(open.id) can't end\(open.place): \(escaped(fault))",
-          advice: "repair that disk, and the nodes end the change by themselves")
-      ]
+      return .problem(
+        .changeUnfinished, "change \(open.id) can't end\(open.place): \(escaped(fault))",
+        advice: "repair that disk, and the nodes end the change by themselves")
     }
-    if let cause = job(machine) ?? series(machine) { return [cause] }
-    guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return [] }
-    return [
-      Cause(
-        kind: .changeUnfinished, message: "change \(open.id) was left unfinished\(open.place)",
-        commands: ["corosync-edit recover"], place: open.node)
-    ]
+    if let cause = job(machine) ?? series(machine) { return .found([cause]) }
+    guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return .sound }
+    return .problem(
+      .changeUnfinished, "change \(open.id) was left unfinished\(open.place)",
+      commands: ["corosync-edit recover"], place: open.node)
   }
 
   /// Returns the cause for a job that is unfinished on one of the machines.
   private static func job(_ machine: MachineCheckInput) -> Cause? {
-    let jobs = ([(nil, machine.state)] + machine.others.map { ($0.label, $0.state) })
-      .compactMap { node, state in state?.report.job.map { (node: node, job: $0) } }
+    let jobs = machine.states.compactMap { node, state in
+      state.report.job.map { (node: node, job: $0) }
+    }
     if let job = jobs.first(where: { $0.job.process != nil })?.job {
       return Cause(
         kind: .changeUnfinished, message: "\(job)", advice: "ask again when it has ended")
@@ -43,8 +39,9 @@ enum UnfinishedChangeCheck: MachineCheck {
 
   /// Returns the cause for a series of changes that is unfinished on one of the machines.
   private static func series(_ machine: MachineCheckInput) -> Cause? {
-    let all = ([(nil, machine.state)] + machine.others.map { ($0.label, $0.state) })
-      .compactMap { node, state in state?.openSeries.map { (node: node, series: $0) } }
+    let all = machine.states.compactMap { node, state in
+      state.openSeries.map { (node: node, series: $0) }
+    }
     guard
       let (node, series) = all.first(where: \.series.isWorkedOn)
         ?? all.first(where: \.series.isOwn) ?? all.first
@@ -78,14 +75,19 @@ private struct OpenChange {
 }
 
 extension MachineCheckInput {
+  /// The known states, each with the name of its machine; the name is nil for the examined one.
+  fileprivate var states: [(node: String?, state: MachineState)] {
+    ([(nil, state)] + others.map { ($0.label, $0.state) }).compactMap { node, state in
+      state.map { (node, $0) }
+    }
+  }
+
   /// The unfinished changes of the machines whose corosync runs.
   ///
   /// A stopped machine does not count, because it takes the file of the members in any case.
   fileprivate var openChanges: [OpenChange] {
-    ([(nil, state)] + others.map { ($0.label, $0.state) }).compactMap { node, state in
-      guard let state, state.report.cluster != nil, let change = state.openChange else {
-        return nil
-      }
+    states.compactMap { node, state in
+      guard state.report.cluster != nil, let change = state.openChange else { return nil }
       return OpenChange(
         node: node, id: escaped(change.id), isWorkedOn: change.isWorkedOn,
         diskFault: state.report.diskFault)

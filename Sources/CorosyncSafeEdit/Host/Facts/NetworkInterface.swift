@@ -53,9 +53,9 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
         let bytes = UnsafeRawBufferPointer(start: address, count: 18)
         if bytes[11] == 6 { interfaces[place].hardwareAddress = hardwareAddressText(bytes[12...]) }
       }
-      if let text = numeric(entry.pointee.ifa_addr) {
+      if let address = entry.pointee.ifa_addr.flatMap(ipAddress(of:)) {
         let length = prefixLength(entry.pointee.ifa_netmask)
-        interfaces[place].addresses.append(Address(text: text, prefixLength: length))
+        interfaces[place].addresses.append(Address(text: "\(address)", prefixLength: length))
       }
     }
     return interfaces
@@ -84,26 +84,18 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
     return ioctl(file, UInt(SIOCGIFMTU), &request) == 0 ? Int(request.ifr_ifru.ifru_mtu) : 0
   }
 
-  private static func numeric(_ address: UnsafeMutablePointer<sockaddr>?) -> String? {
-    guard let address else { return nil }
-    let size: Int
-    switch Int32(address.pointee.sa_family) {
-    case AF_INET: size = MemoryLayout<sockaddr_in>.size
-    case AF_INET6: size = MemoryLayout<sockaddr_in6>.size
-    default: return nil
-    }
-    var text = [CChar](repeating: 0, count: Int(NI_MAXHOST))
-    let result = getnameinfo(
-      address, socklen_t(size), &text, socklen_t(text.count), nil, 0, NI_NUMERICHOST)
-    let bytes = text.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }
-    return result == 0 ? IPAddress(String(decoding: bytes, as: UTF8.self))?.description : nil
-  }
-
   private static func prefixLength(_ mask: UnsafeMutablePointer<sockaddr>?) -> Int {
     switch mask.flatMap(ipAddress(of:)) {
     case .v4(let bits): bits.nonzeroBitCount
     case .v6(let bits): bits.nonzeroBitCount
     case nil: 0
     }
+  }
+}
+
+extension [NetworkInterface] {
+  /// Returns the first interface that has an address; nil if none has it.
+  func first(with address: IPAddress) -> NetworkInterface? {
+    first { $0.addresses.contains { $0.address == address } }
   }
 }

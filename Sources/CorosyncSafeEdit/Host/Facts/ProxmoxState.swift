@@ -20,13 +20,6 @@ struct ProxmoxState: Codable, Sendable, Hashable {
   /// The names of the nodes whose pmxcfs takes no part in the file system; nil if that is not known.
   var offlineNodes: [String]?
 
-  /// The part of `/etc/pve/.members` that says which nodes take part.
-  private struct Members: Decodable {
-    struct Node: Decodable { let online: Int }
-
-    let nodelist: [String: Node]
-  }
-
   /// Returns the state of this node; nil if the machine has no pmxcfs database.
   static func here() -> ProxmoxState? {
     let files = BoundedFileSystem()
@@ -40,9 +33,7 @@ struct ProxmoxState: Codable, Sendable, Hashable {
       _ = try files.status(at: "/etc/pve/corosync.conf")
       let file = isMounted ? try? FileContent.readInTime("/etc/pve/corosync.conf") : nil
       state.file = file.map { Data($0) }
-      let members = file.flatMap { _ in try? FileContent.readInTime("/etc/pve/.members") }
-        .flatMap { try? JSONDecoder().decode(Members.self, from: Data($0)) }
-      state.offlineNodes = members?.nodelist.filter { $0.value.online == 0 }.map(\.key).sorted()
+      if file != nil { state.offlineNodes = ProxmoxMembers.here()?.offlineNodes }
     } catch {
       state.isDead = isMounted && error.isOfDeadFileSystem
     }
@@ -50,13 +41,9 @@ struct ProxmoxState: Codable, Sendable, Hashable {
   }
 
   private static func processStartedAlone() -> Int32? {
-    guard let id = try? FileContent.read("/run/pve-cluster.pid", limit: 64),
-      let number = Int32(String(decoding: id.prefix { $0 != 0x0A }, as: UTF8.self)),
-      let words = try? FileContent.read("/proc/\(number)/cmdline", limit: 1 << 16)
+    guard let id = ProcessTable.processID(inFile: "/run/pve-cluster.pid"),
+      let words = ProcessTable().arguments(of: id)
     else { return nil }
-    let isAlone = words.split(separator: 0).contains { word in
-      word.elementsEqual("-l".utf8) || word.elementsEqual("--local".utf8)
-    }
-    return isAlone ? number : nil
+    return words.contains("-l") || words.contains("--local") ? id : nil
   }
 }

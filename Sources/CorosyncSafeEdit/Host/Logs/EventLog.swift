@@ -39,7 +39,8 @@ extension EventLog {
     let usesSyslog = !["no", "off"].contains(settings?.toSyslog?.value)
     log.hasCorosync =
       path.map { access($0, R_OK) == 0 } == true || usesSyslog && (hasJournal || !syslog.isEmpty)
-    if let boot = bootTime(), boot > since.seconds { log.add([LogEvent(time: boot, kind: .boot)]) }
+    let boot = ProcessStatus(of: 1).map { $0.startTime / .seconds(1) }
+    if let boot, boot > since.seconds { log.add([LogEvent(time: boot, kind: .boot)]) }
     return log
   }
 
@@ -103,17 +104,5 @@ extension EventLog {
     program.outputLimit = 301 * limit.lines
     return (program.successfulRun()?.output ?? []).split(separator: 0x0A)
       .map { String(decoding: $0, as: UTF8.self) }
-  }
-
-  /// Returns the time at which process 1 started, in seconds since 1970.
-  private static func bootTime() -> Double? {
-    guard let bytes = try? FileContent.read("/proc/1/stat", limit: 4096) else { return nil }
-    let fields = String(decoding: bytes, as: UTF8.self).split(separator: ")").last?
-      .split(separator: " ")
-    guard let ticks = fields?.dropFirst(19).first.flatMap({ Double($0) }) else { return nil }
-    var uptime = timespec()
-    clock_gettime(CLOCK_BOOTTIME, &uptime)
-    return LocalTime.now.seconds - Double(uptime.tv_sec) - Double(uptime.tv_nsec) / 1e9
-      + ticks / Double(sysconf(Int32(_SC_CLK_TCK)))
   }
 }

@@ -1,3 +1,4 @@
+import CorosyncStore
 import Glibc
 
 /// A moment, which is read and written in the time zone of this machine, as logs do.
@@ -8,9 +9,7 @@ package struct LocalTime: Sendable, Hashable, Comparable, CustomStringConvertibl
   package init(seconds: Double) { self.seconds = seconds.isNaN ? 0 : min(max(seconds, 0), 1e11) }
 
   package static var now: LocalTime {
-    var time = timespec()
-    clock_gettime(CLOCK_REALTIME, &time)
-    return LocalTime(seconds: Double(time.tv_sec) + Double(time.tv_nsec) / 1e9)
+    LocalTime(seconds: SystemClock().read(CLOCK_REALTIME) / .seconds(1))
   }
 
   package static func < (lhs: LocalTime, rhs: LocalTime) -> Bool { lhs.seconds < rhs.seconds }

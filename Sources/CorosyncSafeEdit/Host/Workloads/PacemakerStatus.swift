@@ -67,8 +67,8 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   var objections: [Objection] {
     problems.map {
       Objection(
-        id: Workloads.Check.pacemakerUnsettled.rawValue, message: $0,
-        advice: "wait until Pacemaker has settled; to see it: crm_mon -1", isForcible: true)
+        forcedBy: Workloads.Check.pacemakerUnsettled, $0,
+        advice: "wait until Pacemaker has settled; to see it: crm_mon -1")
     }
   }
 

@@ -2,7 +2,7 @@ import CorosyncConf
 
 extension ProxmoxNodeUse {
   /// Returns the uses that Proxmox VE has for nodes, by their names; empty on other machines.
-  static func all(in files: MachineFiles) -> [String: ProxmoxNodeUse] {
+  static func all(in files: MachineFiles, _ ha: ProxmoxHA) -> [String: ProxmoxNodeUse] {
     guard files.exists("/etc/pve/corosync.conf") else { return [:] }
     var uses: [String: ProxmoxNodeUse] = [:]
     func note(_ node: some StringProtocol, _ change: (inout ProxmoxNodeUse) -> Void) {
@@ -11,7 +11,7 @@ extension ProxmoxNodeUse {
     for (job, node) in values(of: ["source", "target"], in: "/etc/pve/replication.cfg", files) {
       note(node) { $0.replicationJobs.append(job) }
     }
-    for (resource, node) in ProxmoxHA(in: files).nodesOfResources.sorted(by: <) {
+    for (resource, node) in ha.nodesOfResources.sorted(by: <) {
       note(node) { $0.haResources.append(resource) }
     }
     for path in ["/etc/pve/ha/rules.cfg", "/etc/pve/ha/groups.cfg"] {

@@ -20,9 +20,10 @@ package struct Workloads: Codable, Sendable, Hashable {
   /// Returns the workloads of this machine.
   package static func here() -> Workloads {
     let files = MachineFiles()
+    let sbd = SBD(in: files)
     return Workloads(
-      pacemaker: .here(), watchdog: Watchdog(in: files),
-      hasSBDDisk: SBD(in: files)?.hasDisk == true,
+      pacemaker: .here(), watchdog: Watchdog(ProxmoxHA(in: files), sbd),
+      hasSBDDisk: sbd?.hasDisk == true,
       lockspaces: files.names(in: "/sys/kernel/dlm"))
   }
 
@@ -57,8 +58,7 @@ extension Workloads {
   func objectionsToStop(costsQuorum: Bool) -> [Objection] {
     var objections: [Objection] = []
     func object(_ check: Check, _ message: String, advice: String) {
-      objections.append(
-        Objection(id: check.rawValue, message: message, advice: advice, isForcible: true))
+      objections.append(Objection(forcedBy: check, message, advice: advice))
     }
     switch watchdog?.owner {
     case .proxmoxHA:
@@ -84,10 +84,10 @@ extension Workloads {
 
 extension Watchdog {
   /// Returns the watchdog that resets a machine if it has no quorum; nil if there is none.
-  init?(in files: MachineFiles) {
-    if ProxmoxHA(in: files).isArmed {
+  init?(_ ha: ProxmoxHA, _ sbd: SBD?) {
+    if ha.isArmed {
       self = .proxmoxHA
-    } else if let sbd = SBD(in: files), !sbd.hasDisk {
+    } else if let sbd, !sbd.hasDisk {
       self.init(.sbd, seconds: sbd.watchdogSeconds)
     } else {
       return nil

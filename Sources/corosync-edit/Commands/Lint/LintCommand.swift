@@ -99,7 +99,7 @@ struct LintCommand: PrintingCommand {
     if paths.count == 1 { options.rules.machine = .here(startingWith: paths[0]) }
     guard selection.resolve else { return options }
     #if Runtime
-    options.rules.resolver = SystemResolver().resolver
+    options.rules.resolver = .system
     #else
     console.complain("note: host names were not checked: this program can't look them up")
     #endif

@@ -43,7 +43,7 @@ struct QuorumShowReport {
     let width = settings.members.map(\.label.count).max() ?? 0
     let nodes = ShortenedList(settings.members, limit: limit) { votes($0.votes) }
     let list = nodes.shown.map { node in
-      "  \(node.id)  \(SurvivedFailuresTable.padded(escaped(node.label), width))  \(votes(node.votes))"
+      "  \(node.id)  \(LineWrapping.padded(escaped(node.label), to: width))  \(votes(node.votes))"
     }
     let (count, options) = (settings.count, settings.optionsInEffect)
     return ["file:    \(file)", "nodes:"] + list + nodes.rest.map { "  \($0)" }

@@ -1,0 +1,39 @@
+import CorosyncConf
+import FoundationEssentials
+import SystemPackage
+
+/// The cluster as `/etc/pve/.members` describes it, which is readable without quorum too.
+package struct ProxmoxMembers: Decodable {
+  private struct Cluster: Decodable { let quorate: Int? }
+
+  private struct Member: Decodable {
+    let ip: String?
+    let online: Int?
+  }
+
+  private let cluster: Cluster?
+  private let nodelist: [String: Member]?
+
+  /// Returns nil if the bytes are not those of such a file.
+  init?(_ bytes: [UInt8]) {
+    guard let members = try? JSONDecoder().decode(Self.self, from: Data(bytes)) else { return nil }
+    self = members
+  }
+
+  /// Returns the file of this machine; nil if it has no pmxcfs that answers.
+  package static func here() -> ProxmoxMembers? {
+    guard (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil else { return nil }
+    return (try? FileContent.readInTime(Pmxcfs().members.string)).flatMap { ProxmoxMembers($0) }
+  }
+
+  /// True if the cluster has quorum; nil if the file does not say.
+  var isQuorate: Bool? { cluster?.quorate.map { $0 != 0 } }
+
+  /// The names of the nodes whose pmxcfs takes no part, sorted; nil without a list of nodes.
+  package var offlineNodes: [String]? { nodelist?.filter { $0.value.online == 0 }.keys.sorted() }
+
+  /// Returns the management address of a node; nil if it has not told one since pmxcfs started here.
+  package func address(of node: String) -> String? {
+    nodelist?[node]?.ip.flatMap { IPAddress($0) }?.description
+  }
+}
