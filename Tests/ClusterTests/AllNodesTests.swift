@@ -31,7 +31,7 @@ extension PlainClusterTests {
     @Test func statusTellsOtherUsersToUseSudo() throws {
       // The user may not be allowed to enter the folder of the program, so root opens it.
       let script = """
-        PATH=/usr/bin:/bin setpriv --reuid 65534 --regid 65534 --clear-groups \
+        HOME=/nonexistent PATH=/usr/bin:/bin setpriv --reuid 65534 --regid 65534 --clear-groups \
         /proc/self/fd/3 status 3<"$0"
         """
       let program = try CommandProcess.path(ofProduct: "corosync-edit")
