@@ -146,7 +146,9 @@ package func redacted(_ value: String) -> String { redacted(value.utf8) }
 extension Secrets {
   /// Returns a value without the secret of a key that has slipped into it: `uno key: (secret)`.
   package static func hidden(inValue value: String) -> String {
-    String(decoding: hidden(inValue: Array(value.utf8)), as: UTF8.self)
+    let bytes = value.utf8
+    guard canHaveSecret(bytes.span) else { return value }
+    return String(decoding: hidden(inValue: Array(bytes)), as: UTF8.self)
   }
 
   fileprivate static func hidden(inValue value: [UInt8]) -> [UInt8] {
@@ -234,7 +236,7 @@ extension Secrets {
   /// counts in two cases: it looks like such a name and a colon or an equals sign follows, or it is
   /// exactly such a name and the next word is not plain.
   private static func start(in line: ArraySlice<UInt8>, isStatement: Bool? = nil) -> Int? {
-    guard canHaveSecret(line) else { return nil }
+    guard canHaveSecret(line.span) else { return nil }
     if line.contains(0) {
       // In UTF-16 each letter has a NUL beside it.
       let letters = line.filter { $0 != 0 }
@@ -265,20 +267,12 @@ extension Secrets {
     return nil
   }
 
-  /// True if a line has at least two of the letters `k`, `e` and `y`.
+  /// True if a line has the letter `k` or `y`.
   ///
-  /// Every name that counts as the name of a secret has two of them, so other lines can be skipped.
-  private static func canHaveSecret(_ line: ArraySlice<UInt8>) -> Bool {
-    var count = 0
-    for byte in line {
-      switch byte | 0x20 {
-      case UInt8(ascii: "k"), UInt8(ascii: "e"), UInt8(ascii: "y"): count += 1
-      default: continue
-      }
-      if count > 1 { return true }
-    }
-    return false
-  }
+  /// Every name that counts as the name of a secret has one of them, so other lines can be skipped.
+  private static func canHaveSecret(_ line: Span<UInt8>) -> Bool { !otherBytes.containsAll(line) }
+
+  private static let otherBytes = ByteSet { !"kKyY".utf8.contains($0) }
 
   /// The offset at which a line continues the secret above it, as after a line wrap; nil if the
   /// line does not continue it.
@@ -327,7 +321,7 @@ extension Secrets {
   }
 
   /// The bytes that can be between a key and its value, including those of a no-break space.
-  private static let separators = Set(Array(" \t:=>;{\"'\u{A0}".utf8))
+  private static let separators = Array(" \t:=>;{\"'\u{A0}".utf8)
 
   /// True if a byte can be part of a key or its path.
   private static func isLetter(_ byte: UInt8) -> Bool {
@@ -353,6 +347,7 @@ extension Secrets {
   private static func isSecret(name: ArraySlice<UInt8>) -> Bool {
     let start = name.lastIndex(of: UInt8(ascii: ".")).map { $0 + 1 } ?? name.startIndex
     let word = name[start...]
+    guard canHaveSecret(word.span) else { return false }
     return names.contains { secret in
       let secret = secret.utf8
       if word.suffix(secret.count).elementsEqual(secret, by: { EditDistance.lowercased($0) == $1 })

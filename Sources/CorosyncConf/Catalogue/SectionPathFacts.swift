@@ -32,6 +32,8 @@ final class SectionPathFacts: Sendable {
   /// The index in ``SectionKeys/all``; nil if the catalogue does not have the path.
   private let number: Int?
 
+  var isKnown: Bool { number != nil }
+
   /// True if programs can keep their own keys in the section.
   var isFree: Bool { keys?.any != nil }
 
@@ -47,21 +49,12 @@ final class SectionPathFacts: Sendable {
     sharesKeys = isMerged || path == "logging.logger_subsys"
     isReserved = ReservedNames.contains(path)
     canReserve = path.isEmpty || path == "uidgid"
-    code = path.utf8.code
+    code = path.code()
   }
 
   /// The catalogue's entry for the name of a key, possibly the wildcard `*`; nil if there is none.
   func key(_ name: Span<UInt8>) -> CatalogueKey? {
-    guard let keys else { return nil }
-    if let number = keys.names.number(of: name) { return keys.keys[number] }
-    if let varying = keys.varying, isVarying(name) { return varying }
-    return keys.any
-  }
-
-  private func isVarying(_ name: Span<UInt8>) -> Bool {
-    if handler != .node { return name.has("exec_") && name.count > 5 }
-    guard let ring = RingNumber(name) else { return false }
-    return ring.magnitude <= UInt32.max && (!ring.isNegative || ring.magnitude == 0)
+    keys?.key(name, isOfNode: handler == .node)
   }
 }
 
@@ -90,6 +83,13 @@ private final class SectionKeys: Sendable {
     names = NameTable(keys.map(\.name))
     varying = keys.first { $0.name == "ringX_addr" || $0.name == "exec_NAME" }
     any = keys.first(where: \.isWildcard)
+  }
+
+  func key(_ name: Span<UInt8>, isOfNode: Bool) -> CatalogueKey? {
+    if let number = names.number(of: name) { return keys[number] }
+    guard isOfNode else { return name.has("exec_") && name.count > 5 ? varying ?? any : any }
+    guard let ring = RingNumber(name), ring.magnitude <= UInt32.max else { return any }
+    return !ring.isNegative || ring.magnitude == 0 ? varying ?? any : any
   }
 }
 
@@ -162,29 +162,22 @@ struct RingNumber {
 }
 
 /// A hash table of names and their numbers, with a lookup by bytes that makes no strings.
-struct NameTable: Sendable {
-  /// An entry of the table: the last eight bytes of a name and its number, which is negative in a
-  /// free slot.
-  private struct Slot {
-    var end: UInt64 = 0
-    var number = -1
-  }
-
-  private var slots: [Slot]
+final class NameTable: Sendable {
+  /// The numbers of the names, each at the place of its hash or behind it; negative if free.
+  private let slots: [Int]
   private let names: [[UInt8]]
 
   /// Numbers the names by their index; of equal names the first one counts.
   init(_ names: [String]) {
     self.names = names.map { Array($0.utf8) }
     var size = 8
-    while size < 4 * names.count { size *= 2 }
-    slots = Array(repeating: Slot(), count: size)
-    for (number, name) in self.names.enumerated() where self[name[...]] == nil {
-      let end = Self.end(of: name.span)
-      var place = Self.place(end, name.count) & (size - 1)
-      while slots[place].number >= 0 { place = (place + 1) & (size - 1) }
-      slots[place] = Slot(end: end, number: number)
+    while size < 8 * names.count { size *= 2 }
+    var slots = Array(repeating: -1, count: size)
+    for (number, name) in self.names.enumerated() {
+      let place = Self.place(of: name.span, in: slots, self.names)
+      if slots[place] < 0 { slots[place] = number }
     }
+    self.slots = slots
   }
 
   subscript(name: ArraySlice<UInt8>) -> Int? { number(of: name.span) }
@@ -195,42 +188,20 @@ struct NameTable: Sendable {
   }
 
   func number(of name: Span<UInt8>) -> Int? {
-    let end = Self.end(of: name)
-    var place = Self.place(end, name.count) & (slots.count - 1)
-    while slots[place].number >= 0 {
-      if slots[place].end == end, isName(slots[place].number, name) { return slots[place].number }
+    let number = slots[Self.place(of: name, in: slots, names)]
+    return number < 0 ? nil : number
+  }
+
+  /// The slot of a name, or the free one that it would get; the hash is made of its last bytes.
+  private static func place(of name: Span<UInt8>, in slots: [Int], _ names: [[UInt8]]) -> Int {
+    let end = name.eight(at: max(0, name.count - 8))
+    let code = UInt64(truncatingIfNeeded: name.count).mixed(with: end)
+    var place = Int(truncatingIfNeeded: code) & (slots.count - 1)
+    while slots[place] >= 0 {
+      let known = names[slots[place]]
+      if known.span.order(to: name) == 0 { break }
       place = (place + 1) & (slots.count - 1)
     }
-    return nil
-  }
-
-  private static func end(of name: Span<UInt8>) -> UInt64 {
-    if name.count >= 8 {
-      return name.bytes.unsafeLoadUnaligned(fromByteOffset: name.count - 8, as: UInt64.self)
-    }
-    var end: UInt64 = 0
-    for index in name.indices { end = end << 8 | UInt64(name[index]) }
-    return end
-  }
-
-  private static func place(_ end: UInt64, _ count: Int) -> Int {
-    let mixed = (end &+ UInt64(truncatingIfNeeded: count)) &* 0x9E37_79B9_7F4A_7C15
-    return Int(truncatingIfNeeded: mixed >> 40)
-  }
-
-  /// True if `number` belongs to this name, whose last eight bytes were compared before.
-  private func isName(_ number: Int, _ name: Span<UInt8>) -> Bool {
-    let known = names[number]
-    guard known.count == name.count else { return false }
-    let (left, right) = (known.span.bytes, name.bytes)
-    var index = 0
-    while index < name.count - 8 {
-      guard
-        left.unsafeLoadUnaligned(fromByteOffset: index, as: UInt64.self)
-          == right.unsafeLoadUnaligned(fromByteOffset: index, as: UInt64.self)
-      else { return false }
-      index += 8
-    }
-    return true
+    return place
   }
 }

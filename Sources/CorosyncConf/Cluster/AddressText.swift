@@ -37,17 +37,20 @@ enum AddressText: Hashable, Sendable {
   /// fills the remaining bytes.
   private static func looseV4(_ text: String) -> UInt32? {
     // inet_aton(3) accepts anything behind a blank.
-    guard text.utf8.allSatisfy({ $0.isAlphanumeric || $0 == UInt8(ascii: ".") }) else { return nil }
+    guard looseV4Bytes.containsAll(text) else { return nil }
     var address = in_addr()
     return inet_aton(text, &address) == 1 ? UInt32(bigEndian: address.s_addr) : nil
   }
+
+  private static let looseV4Bytes = ByteSet { $0.isAlphanumeric || $0 == UInt8(ascii: ".") }
 
   /// True if a text can be the name of a host.
   ///
   /// Such a name has letters, digits, `-`, `_` and dots, and its last part is not all digits.
   private static func canBeName(_ text: String) -> Bool {
-    let labels = text.utf8.split(separator: UInt8(ascii: "."))
-    guard let last = labels.last, !last.allSatisfy(\.isDigit) else { return false }
+    let dot = UInt8(ascii: ".")
+    let last = text.utf8.reversed().drop { $0 == dot }.first { !$0.isDigit }
+    guard let last, last != dot else { return false }
     return text.utf8.count <= 255 && text.utf8.first != UInt8(ascii: "-")
       && HostName.hasUsableBytes(text)
   }
@@ -103,9 +106,9 @@ package enum HostName {
   }
 
   /// True if a text has only characters that names can have, in any order.
-  package static func hasUsableBytes(_ text: String) -> Bool {
-    text.utf8.allSatisfy { $0 == UInt8(ascii: ".") || isOfLabel($0) }
-  }
+  package static func hasUsableBytes(_ text: String) -> Bool { usableBytes.containsAll(text) }
+
+  private static let usableBytes = ByteSet { $0 == UInt8(ascii: ".") || isOfLabel($0) }
 
   private static func isOfLabel(_ byte: UInt8) -> Bool {
     byte.isAlphanumeric || byte == UInt8(ascii: "-") || byte == UInt8(ascii: "_")

@@ -20,6 +20,9 @@ public final class Configuration: Sendable {
   /// The nodes, in the order of their numbers in the daemon's map.
   public let nodes: [Node]
 
+  /// The addresses of all nodes on links 0 to 7, by node and link.
+  let addresses: [NodeAddress]
+
   /// The votes and the quorum device, from the section `quorum`.
   public let quorum: Quorum
 
@@ -59,9 +62,8 @@ public final class Configuration: Sendable {
     self.nodes = nodes
     quorum = Quorum(projection)
     let all = (0...LinkNumber.highest.rawValue).map(LinkNumber.init(rawValue:))
-    let used = nodes.reduce(into: 0) { links, node in
-      for address in node.linkAddresses { links |= 1 << address.link }
-    }
+    addresses = nodes.flatMap(\.linkAddresses)
+    let used = addresses.reduce(0) { $0 | 1 << $1.link }
     links = all.filter { used & 1 << $0.rawValue != 0 }
     let counts = nodes.first.map { $0.position == 0 && !$0.isUnfindable } ?? false
     nodeListCounts = counts
@@ -70,7 +72,7 @@ public final class Configuration: Sendable {
       links: all.filter {
         counts && used & 1 << $0.rawValue != 0 || interfaces[$0]?.hasKeys ?? false
       },
-      membersOfLink0: counts ? nodes.count { $0.addresses[.lowest] != nil } : 0)
+      membersOfLink0: counts ? addresses.count { $0.link == 0 } : 0)
   }
 
   /// An index of the document's sections and keys, made when it is first used.
@@ -90,13 +92,6 @@ extension Configuration {
     return Configuration(
       Document(secrets.hidden(inAll: document.bytes), release: document.release))
   }
-}
-
-extension Node {
-  /// True if the node has neither a name nor an address on link 0.
-  ///
-  /// A daemon needs one of the two to find its own node in the list.
-  var isUnfindable: Bool { name == nil && addresses[.lowest] == nil }
 }
 
 extension Configuration {

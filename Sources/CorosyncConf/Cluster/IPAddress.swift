@@ -26,18 +26,19 @@ public enum IPAddress: Sendable, Hashable {
 
   /// Parses an address like inet_pton(3); nil for host names and any other text.
   public init?(_ text: some StringProtocol) {
-    if text.utf8.contains(0) { return nil }
     var v4 = in_addr()
     var v6 = in6_addr()
+    let (hasNUL, hasZone) = text.withCString {
+      (strlen($0) < text.utf8.count, strchr($0, Int32(UInt8(ascii: "%"))) != nil)
+    }
+    if hasNUL { return nil }
     if text.withCString({ inet_pton(AF_INET, $0, &v4) }) == 1 {
       self = .v4(UInt32(bigEndian: v4.s_addr))
-    } else if text.utf8.contains(.colon),
-      text.prefix(while: { $0 != "%" }).withCString({ inet_pton(AF_INET6, $0, &v6) }) == 1
-    {
-      self = withUnsafeBytes(of: v6) { .v6(UInt128(bigEndian: $0.loadUnaligned(as: UInt128.self))) }
-    } else {
-      return nil
+      return
     }
+    let address = hasZone ? String(text.prefix { $0 != "%" }) : String(text)
+    guard address.withCString({ inet_pton(AF_INET6, $0, &v6) }) == 1 else { return nil }
+    self = withUnsafeBytes(of: v6) { .v6(UInt128(bigEndian: $0.loadUnaligned(as: UInt128.self))) }
   }
 }
 

@@ -26,6 +26,11 @@ public final class Node: Sendable {
   /// `quorum_votes`; nil if it is missing, and the node then has 1 vote.
   public let votes: Sourced<UInt32>?
 
+  /// True if the node has neither a name nor an address on link 0.
+  ///
+  /// A daemon needs one of the two to find its own node in the list.
+  let isUnfindable: Bool
+
   /// The addresses of the node as written, by link: `ringX_addr`.
   ///
   /// Each one can also be a host name.
@@ -47,19 +52,19 @@ public final class Node: Sendable {
     var votes: Sourced<UInt32>?
     var addresses: [NodeAddress] = []
     var strays: [NodeAddress] = []
-    for entry in keys {
-      guard case .node(_, let key) = entry.place else { continue }
-      let range = entry.origin.range
-      switch (key, entry.value) {
+    addresses.reserveCapacity(2)
+    for index in keys.indices {
+      guard case .node(_, let key) = keys[index].place else { continue }
+      let range = keys[index].origin.range
+      switch (key, keys[index].value) {
       case (.id, .uint32(let number)):
         id = number == 0 ? nil : Sourced(NodeID(rawValue: number), range: range)
       case (.votes, .uint32(let number)): votes = Sourced(number, range: range)
       case (.name, let value): name = Sourced(value.text, range: range)
       case (.address(let link, isPlain: true), let value):
-        let place = addresses.firstIndex { $0.link >= link } ?? addresses.count
-        let end = addresses[place...].first?.link == link ? place + 1 : place
-        let address = NodeAddress(link, Sourced(value.text, range: range))
-        addresses.replaceSubrange(place..<end, with: CollectionOfOne(address))
+        addresses.removeAll { $0.link == link }
+        let place = addresses.prefixCount { $0.link < link }
+        addresses.insert(NodeAddress(link, Sourced(value.text, range: range)), at: place)
       case (.address(let link, isPlain: false), let value):
         strays.append(NodeAddress(link, Sourced(value.text, range: range)))
       default: break
@@ -71,19 +76,21 @@ public final class Node: Sendable {
     self.votes = votes
     linkAddresses = addresses
     strayAddresses = strays
+    isUnfindable = addresses.first?.link != 0 && name?.range == nil
   }
 
   /// The nodes in the daemon's map, by position.
   static func all(in projection: Projection) -> [Node] {
     let keys = projection.entries(prefix: "nodelist.node.")
     var nodes: [(position: Int, keys: Range<Int>)] = []
-    var start = keys.startIndex
-    while start < keys.endIndex {
-      let end = keys[start...].firstIndex { $0.nodePosition != keys[start].nodePosition }
-      if let position = keys[start].nodePosition {
-        nodes.append((position, start..<(end ?? keys.endIndex)))
+    nodes.reserveCapacity(projection.instances.count)
+    for index in keys.indices {
+      guard case .node(let position, _) = keys[index].place else { continue }
+      if let last = nodes.last, last.position == position, last.keys.upperBound == index {
+        nodes[nodes.count - 1].keys = last.keys.lowerBound..<index + 1
+      } else {
+        nodes.append((position, index..<index + 1))
       }
-      start = end ?? keys.endIndex
     }
     // The map sorts the positions as text.
     nodes.sort { $0.position < $1.position }
@@ -92,13 +99,6 @@ public final class Node: Sendable {
     // A key that is written with dots can spell the same position in another way: 01 for 1.
     return Dictionary(grouping: nodes, by: \.position).sorted { $0.key < $1.key }
       .map { Node(position: $0, $1.flatMap { keys[$0.keys] }[...]) }
-  }
-}
-
-extension Projection.Entry {
-  /// The position of the node that the key belongs to; nil for other keys.
-  fileprivate var nodePosition: Int? {
-    if case .node(let position, _) = place { position } else { nil }
   }
 }
 
@@ -115,6 +115,14 @@ final class NodeAddress: Sendable {
 
   var range: Range<Int> { text.range }
   var value: String { text.value }
+  var linkNumber: LinkNumber { LinkNumber(rawValue: UInt8(truncatingIfNeeded: link)) }
+
+  /// A hash that all spellings of an address share; nil for a text that is not all ASCII.
+  var code: UInt64? {
+    guard case .address(let address) = meaning else { return value.caselessCode }
+    let number = address.unmapped.number
+    return UInt64(number >> 64).mixed(with: UInt64(truncatingIfNeeded: number))
+  }
 
   init(_ link: UInt32, _ text: Sourced<String>) {
     self.link = link
@@ -133,23 +141,19 @@ public struct NodeAddresses: Sendable, Sequence {
   }
 
   /// The links on which the node has an address, lowest first.
-  public var keys: [LinkNumber] { all.map(Self.number) }
+  public var keys: [LinkNumber] { all.map(\.linkNumber) }
 
   /// The addresses as written in the file, the lowest link first.
   public var values: [Sourced<String>] { all.map(\.text) }
 
   public func makeIterator() -> [(key: LinkNumber, value: Sourced<String>)].Iterator {
-    all.map { (Self.number($0), $0.text) }.makeIterator()
+    all.map { ($0.linkNumber, $0.text) }.makeIterator()
   }
 
   /// Returns the result of `transform` for each address, by link.
   public func mapValues<Value>(
     _ transform: (Sourced<String>) throws -> Value
   ) rethrows -> [LinkNumber: Value] {
-    Dictionary(uniqueKeysWithValues: try all.map { (Self.number($0), try transform($0.text)) })
-  }
-
-  private static func number(_ address: NodeAddress) -> LinkNumber {
-    LinkNumber(rawValue: UInt8(truncatingIfNeeded: address.link))
+    Dictionary(uniqueKeysWithValues: try all.map { ($0.linkNumber, try transform($0.text)) })
   }
 }

@@ -24,8 +24,8 @@ public struct CmapKey: Hashable, Sendable, Comparable, CustomStringConvertible {
   /// Makes a key from the two parts of its name; nil if the map can't store it.
   init?(_ start: [UInt8], _ end: ArraySlice<UInt8>) {
     let count = start.count + end.count
-    guard Self.lengths.contains(count), Self.areNameBytes(start.span),
-      Self.areNameBytes(end.span)
+    guard Self.lengths.contains(count), Self.nameBytes.containsAll(start.span),
+      Self.nameBytes.containsAll(end.span)
     else { return nil }
     description = String(unsafeUninitializedCapacity: count) { text in
       text[text.initialize(fromContentsOf: start)...].initialize(fromContentsOf: end)
@@ -35,18 +35,16 @@ public struct CmapKey: Hashable, Sendable, Comparable, CustomStringConvertible {
   private static let lengths = 3...255
 
   private static func isStorable(_ name: String.UTF8View) -> Bool {
-    lengths.contains(name.count) && areNameBytes(name.span)
+    lengths.contains(name.count) && nameBytes.containsAll(name.span)
   }
 
-  private static func areNameBytes(_ bytes: Span<UInt8>) -> Bool {
-    for index in bytes.indices {
-      let byte = bytes[index]
-      let isLetter = (byte | 0x20) &- UInt8(ascii: "a") < 26
-      // The bytes from "-" to ":" include the dot, the slash and the digits.
-      let isOther = byte &- UInt8(ascii: "-") < 14 || byte == UInt8(ascii: "_")
-      if !isLetter, !isOther { return false }
-    }
-    return true
+  private static let nameBytes = ByteSet { $0.isAlphanumeric || "._-/:".utf8.contains($0) }
+
+  /// Compares the first `length` bytes of the name with a text: negative if they sort first, 0 if
+  /// they are equal.
+  func order(to text: Span<UInt8>, length: Int = .max) -> Int {
+    let name = description.utf8
+    return name.span.extracting(first: length).order(to: text)
   }
 
   public static func < (left: CmapKey, right: CmapKey) -> Bool {

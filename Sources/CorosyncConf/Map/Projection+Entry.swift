@@ -53,8 +53,8 @@ extension Projection {
 }
 
 extension Projection.Place {
-  private static let nodePrefix: StaticString = "nodelist.node."
-  private static let linkPrefix: StaticString = "totem.interface."
+  private static var nodePrefix: StaticString { "nodelist.node." }
+  private static var linkPrefix: StaticString { "totem.interface." }
 
   init(_ key: CmapKey) {
     let text = key.description.utf8
@@ -129,7 +129,7 @@ struct PartialProjection {
   private(set) var problems: [ValueProblem] = []
 
   /// Makes an empty store with room for the keys of a file with this many lines.
-  init(lines: Int) { entries.reserveCapacity(lines / 2) }
+  init(lines: Int) { entries.reserveCapacity(lines * 2 / 3) }
 
   /// Sets the key `start` + `end`; returns false if the map can't store this name.
   mutating func set(
@@ -145,40 +145,37 @@ struct PartialProjection {
 
   /// The last entry of each key, sorted by key.
   func sortedEntries() -> [Projection.Entry] {
-    // Most names differ in their first 16 bytes, which are compared as one number.
-    let starts = entries.map { Self.start(of: $0.key) }
-    let sorted = entries.indices.sorted { left, right in
-      if starts[left] != starts[right] { return starts[left] < starts[right] }
-      let order = order(left, right)
-      return order == 0 ? left < right : order < 0
+    let starts = entries.indices.map { KeyStart(of: entries[$0].key, index: $0) }.sorted {
+      let order = order($0, $1)
+      return order == 0 ? $0.index < $1.index : order < 0
     }
     var counting: [Projection.Entry] = []
-    counting.reserveCapacity(sorted.count)
-    for (place, index) in sorted.enumerated() {
-      let last = place > 0 ? sorted[place - 1] : index
-      if last != index, starts[last] == starts[index], order(last, index) == 0 {
-        counting.removeLast()
-      }
-      counting.append(entries[index])
+    counting.reserveCapacity(starts.count)
+    for (place, start) in starts.enumerated()
+    where place + 1 == starts.count || order(start, starts[place + 1]) != 0 {
+      counting.append(entries[start.index])
     }
     return counting
   }
 
-  private static let startLength = 16
+  /// The first 24 bytes of an entry's key as numbers; nearly all keys differ in them.
+  private struct KeyStart {
+    let numbers: (UInt64, UInt64, UInt64)
+    let index: Int
 
-  private static func start(of key: CmapKey) -> UInt128 {
-    let name = key.description.utf8
-    let bytes = name.span
-    var start: UInt128 = 0
-    for index in 0..<startLength {
-      start = start << 8 | UInt128(index < bytes.count ? bytes[index] : 0)
+    init(of key: CmapKey, index: Int) {
+      let name = key.description.utf8
+      let bytes = name.span
+      numbers = (bytes.eight(at: 0), bytes.eight(at: 8), bytes.eight(at: 16))
+      self.index = index
     }
-    return start
   }
 
-  /// Compares the keys of two entries that have the same first 16 bytes.
-  private func order(_ left: Int, _ right: Int) -> Int {
-    let (left, right) = (entries[left].key.description.utf8, entries[right].key.description.utf8)
-    return left.span.order(to: right.span, from: Self.startLength)
+  /// Compares two keys: negative if `left` sorts first, 0 if they are equal.
+  @inline(__always)
+  private func order(_ left: KeyStart, _ right: KeyStart) -> Int {
+    if left.numbers != right.numbers { return left.numbers < right.numbers ? -1 : 1 }
+    let name = entries[right.index].key.description.utf8
+    return entries[left.index].key.order(to: name.span)
   }
 }

@@ -65,8 +65,10 @@ public struct Projection: Sendable {
     firstRefusal = refusal
     sections = reader.sections
     var singles = [Int32](repeating: -1, count: Catalogue.keys.count)
-    for (index, entry) in entries.enumerated() {
-      if case .single(let number) = entry.place { singles[number] = Int32(clamping: index) }
+    for index in entries.indices {
+      if case .single(let number) = entries[index].place {
+        singles[number] = Int32(clamping: index)
+      }
     }
     self.singles = singles
   }
@@ -91,18 +93,18 @@ public struct Projection: Sendable {
 
   /// The entries whose keys start with `prefix`, such as `nodelist.node.0.`; all if it is empty.
   public func entries(prefix: String) -> ArraySlice<Entry> {
-    let start = start(of: prefix)
-    let end = start + entries[start...].prefixCount { $0.key.hasPrefix(prefix) }
-    return entries[start..<end]
+    let (start, text) = (start(of: prefix), prefix.utf8)
+    func fits(_ index: Int) -> Bool {
+      entries[index].key.order(to: text.span, length: text.count) == 0
+    }
+    guard start < entries.count, fits(start) else { return entries[start..<start] }
+    return entries[start..<start + entries.indices[start...].prefixCount(where: fits)]
   }
 
   /// The index of the first entry whose key does not sort before `text`.
   private func start(of text: String) -> Int {
     let text = text.utf8
-    return entries.prefixCount { entry in
-      let name = entry.key.description.utf8
-      return name.span.order(to: text.span) < 0
-    }
+    return entries.indices.prefixCount { entries[$0].key.order(to: text.span) < 0 }
   }
 }
 

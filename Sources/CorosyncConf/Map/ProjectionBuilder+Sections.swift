@@ -1,7 +1,6 @@
 extension ProjectionBuilder {
   /// Handles the opening brace of a section that has its own handler, as the daemon does.
   mutating func begin() {
-    guard let frame = frames.last else { return }
     switch frame.handler {
     case .interface:
       link.begin()
@@ -24,14 +23,14 @@ extension ProjectionBuilder {
   ///
   /// Up to 3.1.9 the closing brace of a subsection is handled as if it closed the enclosing
   /// section.
-  mutating func end(_ frame: Frame, _ line: Line, _ index: Int) {
-    let brace = Brace(line: index, range: line.content, frame: frame)
+  mutating func end(_ line: Line, _ index: Int) {
+    let brace = Brace(line: index, range: line.content)
     switch frame.handler {
     case .interface: storeLink(brace)
     case .loggerSubsystem: storeSubsystem(brace)
     case .loggingDaemon: storeDaemon(brace)
     case .node: nodePosition += 1
-    case .member: endMember(frame)
+    case .member: endMember()
     default: break
     }
   }
@@ -40,14 +39,13 @@ extension ProjectionBuilder {
   struct Brace {
     let line: Int
     let range: Range<Int>
-    let frame: Frame
   }
 
   private mutating func report(_ kind: ValueProblem.Kind, _ brace: Brace) {
-    report(kind, key: brace.frame.path, line: brace.line, range: brace.range)
+    report(kind, key: frame.path, line: brace.line, range: brace.range)
   }
 
-  private mutating func endMember(_ frame: Frame) {
+  private mutating func endMember() {
     guard frame.isOwn, let last = link.memberSections.indices.last else { return }
     let start = link.memberSections[last].addresses.lowerBound
     link.memberSections[last].addresses = start..<link.members.count
@@ -62,14 +60,14 @@ extension ProjectionBuilder {
       link.begin()
       return
     }
-    let prefix = Array("totem.interface.\(link.number).".utf8)
+    let prefix = Array("totem.interface.\(link.number.description).".utf8)
     for held in link.fields { _ = store.set(prefix, held.name, held.value, held.origin) }
     // The daemon adds each address at the head of its list, so the last one has the number 0.
     for (number, member) in link.members.reversed().enumerated() {
       _ = store.set(
         prefix, Array("member.\(number)".utf8)[...], .string(member.value), member.origin)
     }
-    noteLink(section: brace.frame.owner)
+    noteLink(section: frame.owner)
   }
 
   private mutating func noteLink(section: Int) {
@@ -115,7 +113,7 @@ extension ProjectionBuilder {
   }
 
   private mutating func note(_ role: Projection.SectionInstance.Role, _ brace: Brace) {
-    instances.append(Projection.SectionInstance(section: brace.frame.owner, role: role))
+    instances.append(Projection.SectionInstance(section: frame.owner, role: role))
   }
 
   private mutating func refuse(_ kind: ValueProblem.Kind, _ brace: Brace) {

@@ -27,23 +27,24 @@ struct ProjectionBuilder {
   var store: PartialProjection
   var instances: [Projection.SectionInstance] = []
 
-  var frames: [Frame]
+  /// The innermost open section, and those around it.
+  private(set) var frame: Frame
+  private var outerFrames: [Frame] = []
   var link = OpenInterfaceSection()
   var logger = OpenLoggerSection()
 
   var nodePosition = 0 {
-    didSet { nodePrefix = Self.nodePrefix(nodePosition) }
+    didSet {
+      nodePrefix.removeSubrange("nodelist.node.".utf8.count..<nodePrefix.count - 1)
+      nodePrefix.insert(contentsOf: String(nodePosition).utf8, at: nodePrefix.count - 1)
+    }
   }
 
-  /// The start of the current node's keys, such as `nodelist.node.0.`.
-  private(set) var nodePrefix = nodePrefix(0)
-
-  private static func nodePrefix(_ position: Int) -> [UInt8] {
-    Array("nodelist.node.\(position).".utf8)
-  }
+  /// The start of the current node's keys.
+  private var nodePrefix = Array("nodelist.node.0.".utf8)
 
   /// The node that was last added to ``instances``.
-  var notedNode: Projection.SectionInstance?
+  var notedNode: (section: Int, position: Int)?
   var hasSeenInterface = false
 
   var release: Release { document.release }
@@ -52,13 +53,12 @@ struct ProjectionBuilder {
     self.document = document
     store = PartialProjection(lines: document.lines.count)
     sections = document.fileSections
+    instances.reserveCapacity(document.sections.count)
     self.users = users
     self.knet = knet
-    frames = [
-      Frame(
-        section: 0, home: sections[0], handler: .plain, rules: nil, isOwn: true, owner: 0,
-        isInInterface: false)
-    ]
+    frame = Frame(
+      section: 0, home: sections[0], handler: .plain, rules: nil, isOwn: true, owner: 0,
+      isInInterface: false)
   }
 
   mutating func run() {
@@ -73,24 +73,23 @@ struct ProjectionBuilder {
   }
 
   private mutating func read(_ line: Line, _ index: Int) {
-    guard let frame = frames.last, frame.handler != nil else { return }
-    if line.name.isEmpty, release.refusesEmptyKeys { return }
+    if frame.handler == nil || line.name.isEmpty && release.refusesEmptyKeys { return }
     guard let home = frame.home, fits(line.name, in: home) else { return }
-    read(Item(prefix: home.prefix, line: line, index: index, bytes: document.bytes), frame)
+    read(Item(prefix: home.prefix, line: line, index: index, bytes: document.bytes))
   }
 
   private mutating func open(_ line: Line, _ index: Int) {
-    guard let around = frames.last else { return }
+    let around = frame
+    outerFrames.append(around)
     let fits = around.home.map { self.fits(line.name, in: $0) } ?? false
     let home = fits ? sections[line.section] : nil
     let own = home?.handler
     let handler = home == nil ? nil : own ?? around.handler
-    frames.append(
-      Frame(
-        section: line.section, home: home, handler: handler,
-        rules: own?.valueRules ?? inheritedRules(handler), isOwn: own != nil,
-        owner: own == nil ? around.owner : line.section,
-        isInInterface: around.isInInterface || around.handler == .interface))
+    frame = Frame(
+      section: line.section, home: home, handler: handler,
+      rules: own?.valueRules ?? inheritedRules(handler), isOwn: own != nil,
+      owner: own == nil ? around.owner : line.section,
+      isInInterface: around.isInInterface || around.handler == .interface)
     if own == nil { refuseSubsection(line, index) } else { begin() }
   }
 
@@ -101,9 +100,9 @@ struct ProjectionBuilder {
   }
 
   private mutating func close(_ line: Line, _ index: Int) {
-    guard frames.count > 1, let frame = frames.popLast() else { return }
-    if !frame.isOwn, release.separatesSubsections { return }
-    end(frame, line, index)
+    if outerFrames.isEmpty { return }
+    if frame.isOwn || !release.separatesSubsections { end(line, index) }
+    frame = outerFrames.removeLast()
   }
 
   /// True if the path of a section or key is short enough; a longer one is a syntax problem.
@@ -113,14 +112,14 @@ struct ProjectionBuilder {
 
   /// Refuses a section inside `uidgid` or `member`, as the daemon does from 3.1.10 on.
   private mutating func refuseSubsection(_ line: Line, _ index: Int) {
-    guard release.separatesSubsections, let frame = frames.last, frame.home != nil else { return }
+    guard release.separatesSubsections, frame.home != nil else { return }
     let kind: ValueProblem.Kind
     switch frame.handler {
     case .uidgid: kind = .uidgidSubsection
     case .member: kind = .memberSubsection
     default: return
     }
-    frames[frames.count - 1].handler = nil
+    frame.handler = nil
     report(kind, key: frame.path, line: index, range: line.name)
   }
 
@@ -179,27 +178,27 @@ struct Item {
 
 extension ProjectionBuilder {
   /// Stores the value of a line; some handlers keep the value and store it when the section ends.
-  mutating func read(_ item: Item, _ frame: Frame) {
+  mutating func read(_ item: Item) {
     switch frame.handler {
-    case .interface: readInterface(item, frame)
-    case .member: readMember(item, frame)
-    case .node: readNode(item, frame)
+    case .interface: readInterface(item)
+    case .member: readMember(item)
+    case .node: readNode(item)
     case .loggerSubsystem: readLogger(item, prefix: "logging.logger_subsys.", hasName: false)
     case .loggingDaemon: readLogger(item, prefix: "logging.logging_daemon.", hasName: true)
     case .uidgid: item.storeAccess(item.key, users, &store)
-    default: readPlain(item, frame)
+    default: readPlain(item)
     }
   }
 
-  private mutating func readPlain(_ item: Item, _ frame: Frame) {
-    if let value = value(item, frame, key: item.path) { set(item.prefix, item.key, value, item) }
+  private mutating func readPlain(_ item: Item) {
+    if let value = value(item, key: item.path) { set(item.prefix, item.key, value, item) }
   }
 
   /// Converts a value by the rules of its section.
   ///
   /// If the daemon refuses the value, reports a problem under the name `key` and returns nil.
   private mutating func value(
-    _ item: Item, _ frame: Frame, key: @autoclosure () -> [UInt8]
+    _ item: Item, key: @autoclosure () -> [UInt8]
   ) -> CmapValue? {
     guard let rule = frame.rules?[item.key] else { return .string(Array(item.value)) }
     do throws(ValueProblem.Kind) {
@@ -220,8 +219,8 @@ extension ProjectionBuilder {
 
   // MARK: Links
 
-  private mutating func readInterface(_ item: Item, _ frame: Frame) {
-    guard let value = value(item, frame, key: item.path) else { return }
+  private mutating func readInterface(_ item: Item) {
+    guard let value = value(item, key: item.path) else { return }
     let name = item.path(behind: "totem.interface.".utf8.count)
     if name.elementsEqual("linknumber".utf8) {
       if case .uint8(let number) = value { link.number = number }
@@ -239,7 +238,7 @@ extension ProjectionBuilder {
         : OpenInterfaceSection.Held(field: field, name: name, value: value, origin: item.origin))
   }
 
-  private mutating func readMember(_ item: Item, _ frame: Frame) {
+  private mutating func readMember(_ item: Item) {
     guard item.key.elementsEqual("memberaddr".utf8) else {
       store.report(item.problem(.memberItem, key: item.path, isAboutKey: true))
       return
@@ -257,21 +256,21 @@ extension ProjectionBuilder {
 
   // MARK: Nodes
 
-  private mutating func readNode(_ item: Item, _ frame: Frame) {
+  private mutating func readNode(_ item: Item) {
     noteNode(section: frame.owner)
     let separates = release.separatesSubsections
     let key = separates ? item.path(behind: "nodelist.node.".utf8.count) : item.key
     let prefix = nodePrefix
     let name = key.prefix(PartialProjection.builtNameLimit - prefix.count)
-    if let value = value(item, frame, key: prefix + name) { set(prefix, name, value, item) }
+    if let value = value(item, key: prefix + name) { set(prefix, name, value, item) }
   }
 
   /// Records that `section` is the node at the current position.
   mutating func noteNode(section: Int) {
-    let node = Projection.SectionInstance(section: section, role: .node(position: nodePosition))
-    if node == notedNode { return }
-    notedNode = node
-    instances.append(node)
+    if let notedNode, notedNode == (section, nodePosition) { return }
+    notedNode = (section, nodePosition)
+    instances.append(
+      Projection.SectionInstance(section: section, role: .node(position: nodePosition)))
   }
 
   // MARK: Logging

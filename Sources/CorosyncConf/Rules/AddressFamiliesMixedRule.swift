@@ -10,20 +10,21 @@ enum AddressFamiliesMixedRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let links = subject.links
-    return DaemonLinks.numbers.flatMap { link -> [Diagnostic] in
-      let addresses = links.addresses(on: link).compactMap { address in
-        address.meaning.address(links.families, subject.options.resolver).map {
-          (family: $0.family, range: address.range)
-        }
-      }
-      guard let first = addresses.first else { return [] }
-      return addresses.filter { $0.family != first.family }.map { address in
-        finding(
-          at: address.range,
-          "link \(link) has \(first.family.rawValue) addresses, and this one is "
-            + address.family.rawValue,
-          notes: [Diagnostic.Note(at: first.range, "the first address of the link")])
+    var findings: [Diagnostic] = []
+    for link in links.configured {
+      var first: (family: IPAddress.Family, range: Range<Int>)?
+      for address in links.addresses(on: link) {
+        let family = address.meaning.address(links.families, subject.options.resolver)?.family
+        first = first ?? family.map { ($0, address.range) }
+        guard let family, let first, family != first.family else { continue }
+        findings.append(
+          finding(
+            at: address.range,
+            "link \(link) has \(first.family.rawValue) addresses, and this one is "
+              + family.rawValue,
+            notes: [Diagnostic.Note(at: first.range, "the first address of the link")]))
       }
     }
+    return findings
   }
 }

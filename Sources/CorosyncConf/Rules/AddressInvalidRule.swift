@@ -15,10 +15,8 @@ enum AddressInvalidRule: Rule {
     // Even if the daemon ignores the node list, it binds to its own node's addresses.
     let addresses =
       links.hasAddresses
-      ? DaemonLinks.numbers.flatMap(links.addresses)
-      : links.readers.flatMap {
-        $0.linkAddresses + $0.strayAddresses
-      }
+      ? links.configured.flatMap(links.addresses)
+      : links.readers.flatMap { $0.linkAddresses + $0.strayAddresses }
     return addresses.compactMap { address in
       guard address.meaning.isUsable(links.families, subject.options.resolver) == false else {
         return nil

@@ -11,7 +11,7 @@ enum AddressNotationRule: Rule {
     source: "inet_aton(3), getaddrinfo(3)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    subject.nodes.lazy.flatMap(\.linkAddresses).filter(\.isOdd).compactMap { address in
+    subject.configuration.addresses.filter(\.isOdd).compactMap { address in
       guard case .address(let meaning) = address.meaning, meaning.family == .v4 else { return nil }
       let plain = meaning.description
       let decimal = decimal(address.value)

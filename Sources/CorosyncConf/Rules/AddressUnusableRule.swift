@@ -14,7 +14,7 @@ enum AddressUnusableRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let isAlone = subject.nodes.count < 2
-    return subject.nodes.flatMap(\.linkAddresses).compactMap { address in
+    return subject.configuration.addresses.compactMap { address in
       let text = address.meaning
       guard
         let value = text.address(subject.links.families, subject.options.resolver)
@@ -33,7 +33,7 @@ enum AddressUnusableRule: Rule {
 extension AddressText {
   /// The loopback address, if the text is a name such as `localhost`; nil for other texts.
   fileprivate var localAddress: IPAddress? {
-    guard case .name(let name) = self else { return nil }
+    guard case .name(let name) = self, "lL".utf8.contains(name.utf8.first ?? 0) else { return nil }
     let host = name.lowercased()
     return host == "localhost" || host.hasPrefix("localhost.") ? .v4(0x7F00_0001) : nil
   }

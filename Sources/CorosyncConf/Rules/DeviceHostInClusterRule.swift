@@ -18,15 +18,16 @@ enum DeviceHostInClusterRule: Rule {
     let identity = AddressText(host.value).identity
     guard identity != .invalid else { return [] }
     for node in subject.nodes {
-      let names = ([node.name].compactMap(\.self) + node.addresses.values)
-        .sorted { $0.range.lowerBound < $1.range.lowerBound }
-      for name in names where AddressText(name.value).identity == identity {
-        return oneFinding(
-          at: host.range,
-          "\"\(redacted(host.value))\" is node '\(escaped(node.label))' of this cluster; "
-            + "corosync-qnetd must run outside of it",
-          notes: [Diagnostic.Note(at: name.range, "the node")])
+      var places = node.linkAddresses.filter { $0.meaning.identity == identity }.map(\.range)
+      if let name = node.name, AddressText(name.value).identity == identity {
+        places.append(name.range)
       }
+      guard let place = places.min(by: { $0.lowerBound < $1.lowerBound }) else { continue }
+      return oneFinding(
+        at: host.range,
+        "\"\(redacted(host.value))\" is node '\(escaped(node.label))' of this cluster; "
+          + "corosync-qnetd must run outside of it",
+        notes: [Diagnostic.Note(at: place, "the node")])
     }
     return []
   }

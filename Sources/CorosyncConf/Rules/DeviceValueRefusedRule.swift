@@ -11,9 +11,8 @@ enum DeviceValueRefusedRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard subject.quorum.device?.model.value == "net" else { return [] }
-    return subject.keys.compactMap { key in
-      guard key.path.hasPrefix("quorum.device."), key.name != "host", let known = key.ownEntry
-      else { return nil }
+    return subject.keys(in: { $0.path.hasPrefix("quorum.device.") }).compactMap { key in
+      guard key.name != "host", let known = key.ownEntry else { return nil }
       let value = subject.document.text(key.valueRange)
       if key.name == "algorithm", value == "test" {
         return finding(
@@ -22,9 +21,7 @@ enum DeviceValueRefusedRule: Rule {
             + "switch for it")
       }
       guard
-        let constraint = known.constraints(in: subject.release).first(where: {
-          $0.otherwise == .refusedByQdevice && $0.values.contains(value) == false
-        })
+        let constraint = known.constraint(.refusedByQdevice, brokenBy: value, in: subject.release)
       else { return nil }
       return finding(
         at: key.valueRange,

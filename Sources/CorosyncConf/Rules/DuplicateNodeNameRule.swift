@@ -10,8 +10,7 @@ enum DuplicateNodeNameRule: Rule {
     source: "totemconfig.c find_local_node; PVE::Corosync; pacemaker membership.c")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    let names = subject.nodes.lazy.compactMap(\.name).filter { !$0.value.isEmpty }
-    guard names.mayRepeat(by: \.value.caselessCode) else { return [] }
+    guard subject.nodes.mayRepeat(by: { $0.name?.value.caselessCode }) else { return [] }
     var first: [String: Sourced<String>] = [:]
     return subject.nodes.compactMap { node in
       guard let name = node.name, !name.value.isEmpty else { return nil }

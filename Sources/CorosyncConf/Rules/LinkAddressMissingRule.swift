@@ -13,10 +13,9 @@ enum LinkAddressMissingRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let links = subject.links
-    let configured = links.configured
-    guard configured.count > 1, Set(configured.map(links.addressCount)).count > 1 else { return [] }
+    if links.haveEqualCounts { return [] }
     var findings: [Diagnostic] = []
-    for link in configured {
+    for link in links.configured {
       guard let present = links.addresses(on: link).first else { continue }
       let note = Diagnostic.Note(at: present.range, "another node has one for link \(link)")
       for node in subject.nodes where node.address(on: link) == nil {

@@ -13,32 +13,30 @@ enum LoggingValueUnknownRule: Rule {
     source: "logconfig.c corosync_main_config_set")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    let projection = subject.projection
-    let own = keys.compactMap { problem(projection[$0], $0, subject) }
-    let subsystems = subject.logSubsystems.filter(\.isReachable)
-    return own
-      + subsystems.flatMap { subsystem in
-        subsystemKeys.compactMap {
-          problem(subsystem.key($0.name).flatMap { projection[$0] }, $0, subject)
-        }
+    findings(in: "logging", prefix: "logging.", subject)
+      + subject.logSubsystems.filter(\.isReachable).flatMap {
+        findings(in: "logging.logger_subsys", prefix: "logging.logger_subsys.\($0.name).", subject)
       }
   }
 
-  private static let keys = Catalogue.keys.filter { $0.section == "logging" }
-
-  private static let subsystemKeys = Catalogue.keys.filter {
-    $0.section == "logging.logger_subsys" && $0.name != "subsys"
+  /// Returns the findings about the keys of a section, whose names in the map start with `prefix`.
+  private static func findings(
+    in section: String, prefix: String, _ subject: RuleSubject
+  ) -> [Diagnostic] {
+    let home = SectionPathFacts.named(section)
+    return subject.projection.entries(prefix: prefix).compactMap { entry in
+      let name = entry.key.description.utf8
+      let key = home?.key(name.span.extracting(droppingFirst: prefix.utf8.count))
+      return key.flatMap { $0.name == "subsys" ? nil : problem(entry, $0, subject) }
+    }
   }
 
   private static func problem(
-    _ entry: Projection.Entry?, _ key: CatalogueKey, _ subject: RuleSubject
+    _ entry: Projection.Entry, _ key: CatalogueKey, _ subject: RuleSubject
   ) -> Diagnostic? {
-    guard let entry, let bytes = entry.value.stringBytes else { return nil }
+    guard let bytes = entry.value.stringBytes else { return nil }
     let value = String(decoding: bytes, as: UTF8.self)
-    guard
-      let constraint = key.constraints(in: subject.release).first(where: {
-        $0.otherwise == .refusedAtStart && $0.values.contains(value) == false
-      })
+    guard let constraint = key.constraint(.refusedAtStart, brokenBy: value, in: subject.release)
     else { return nil }
     let words = constraint.values.words
     if words.isEmpty {
@@ -70,16 +68,14 @@ struct LogSubsystem {
   /// True if the daemon finds the settings; it does not if the name is empty or has a dot.
   let isReachable: Bool
 
-  /// Returns the map's key for a setting; nil if it would be too long.
-  func key(_ setting: String) -> CmapKey? { CmapKey("logging.logger_subsys.\(name).\(setting)") }
-
   /// Returns the subsystems of a configuration, in the order of the map.
   static func names(in projection: Projection) -> [LogSubsystem] {
     let prefix = "logging.logger_subsys."
     return projection.entries(prefix: prefix).compactMap { entry in
-      let rest = entry.key.description.dropFirst(prefix.count)
-      guard rest.hasSuffix(".subsys") || rest == "subsys" else { return nil }
-      let name = String(rest.dropLast(min(rest.count, ".subsys".count)))
+      let key = entry.key.description
+      guard key.hasSuffix(".subsys") else { return nil }
+      let rest = key.utf8.dropFirst(prefix.utf8.count)
+      let name = String(decoding: rest.dropLast(".subsys".utf8.count), as: UTF8.self)
       return LogSubsystem(
         name: name, range: entry.origin.range, isReachable: !name.isEmpty && !name.contains("."))
     }

@@ -10,8 +10,7 @@ enum MisplacedKeyRule: Rule {
     source: "corosync.conf(5); coroparse.c main_config_parser_cb")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.marks.contains(.unknown) else { return [] }
-    return subject.keys.filter { $0.isUnknown && !$0.home.isFree }.compactMap { key in
+    subject.unknownKeys.compactMap { key in
       guard let homes = homes(of: key) else { return nil }
       return finding(
         at: key.nameRange,

@@ -25,7 +25,8 @@ enum NodeIDMissingRule: Rule {
         .meantValues(transport: .knet, in: subject.release)
     else { return [] }
     let refused = Set(subject.projection.problems.map { String(decoding: $0.key, as: UTF8.self) })
-    return subject.nodes.filter { isChecked($0, subject) }.compactMap { node in
+    return subject.nodes.compactMap { node in
+      guard isChecked(node, subject) else { return nil }
       guard let id = node.id else { return missing(node, refused, subject) }
       guard checksAll(subject), values.contains(id.value.rawValue) == false else {
         return nil

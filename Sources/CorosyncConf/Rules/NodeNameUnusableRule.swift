@@ -9,13 +9,13 @@ enum NodeNameUnusableRule: Rule {
     source: "hostname(7); totemconfig.c find_local_node")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    subject.nodes.compactMap(\.name)
-      .filter { !HostName.hasUsableBytes($0.value) && !isOfOtherRules($0.value) }
-      .map { name in
-        finding(
-          at: name.range,
-          "\"\(redacted(name.value))\" can't be the name of a host; write what \"uname -n\" prints")
-      }
+    subject.nodes.compactMap { node in
+      guard let name = node.name, !HostName.hasUsableBytes(name.value), !isOfOtherRules(name.value)
+      else { return nil }
+      return finding(
+        at: name.range,
+        "\"\(redacted(name.value))\" can't be the name of a host; write what \"uname -n\" prints")
+    }
   }
 
   /// Returns true if the rules about quotation marks or comments behind values report the name.

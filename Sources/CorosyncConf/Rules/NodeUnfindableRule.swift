@@ -11,10 +11,11 @@ enum NodeUnfindableRule: Rule {
     source: "totemconfig.c find_local_node, totem_config_validate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.options.localNode == nil, NodeListMissingRule.check(subject).isEmpty,
-      NodeNameMissingRule.check(subject).isEmpty
+    let nodes = subject.nodes.filter { $0.isUnfindable && $0.position > 0 }
+    guard !nodes.isEmpty, subject.options.localNode == nil,
+      NodeListMissingRule.check(subject).isEmpty, NodeNameMissingRule.check(subject).isEmpty
     else { return [] }
-    return subject.nodes.filter { $0.isUnfindable && $0.position > 0 }.map {
+    return nodes.map {
       finding(
         at: subject.place(of: $0),
         "node '\(escaped($0.label))' has neither a name nor \"ring0_addr\", so its daemon does not "

@@ -11,11 +11,12 @@ enum NodeUnnamedRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let nodes = subject.nodes
-    let hasNames = nodes.contains { $0.name?.value.isEmpty == false }
-    guard hasNames || subject.options.profile == .proxmox || subject.options.profile == .pcs,
+    let unnamed = nodes.filter { $0.name?.value.isEmpty ?? true }
+    let profile = subject.options.profile
+    guard !unnamed.isEmpty, unnamed.count < nodes.count || profile == .proxmox || profile == .pcs,
       NodeNameMissingRule.check(subject).isEmpty
     else { return [] }
-    return nodes.filter { ($0.name?.value.isEmpty ?? true) && !$0.isUnfindable }.map { node in
+    return unnamed.filter { !$0.isUnfindable }.map { node in
       finding(
         at: node.name?.range ?? subject.place(of: node),
         "node '\(escaped(node.label))' has no name; add \"name\" with the machine's host name")

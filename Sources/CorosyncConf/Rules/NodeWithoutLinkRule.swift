@@ -14,13 +14,10 @@ enum NodeWithoutLinkRule: Rule {
     let links = subject.links
     let configured = links.configured
     if let local = links.local { return configured.compactMap { problem($0, on: local, subject) } }
-    guard configured.count == 1 || Set(configured.map(links.addressCount)).count == 1 else {
-      return []
-    }
-    return configured.flatMap { link in
-      subject.nodes.filter {
-        !$0.isUnfindable && links.addressCount(on: link) > 0 && $0.address(on: link) == nil
-      }.map { missing(link, on: $0, subject) }
+    guard links.haveEqualCounts else { return [] }
+    return configured.filter { links.addressCount(on: $0) > 0 }.flatMap { link in
+      subject.nodes.filter { !$0.isUnfindable && $0.address(on: link) == nil }
+        .map { missing(link, on: $0, subject) }
     }
   }
 

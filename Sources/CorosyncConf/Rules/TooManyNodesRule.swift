@@ -17,6 +17,7 @@ enum TooManyNodesRule: Rule {
     source: "totem.h PROCESSOR_COUNT_MAX; totemconfig.c put_nodelist_members_to_config")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
+    guard subject.projection.entries.count > Node.highestCount else { return [] }
     // Links with too high numbers can have too many addresses as well.
     let strays = Dictionary(grouping: subject.links.strays, by: \.link)
     let links =

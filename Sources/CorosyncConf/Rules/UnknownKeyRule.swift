@@ -11,8 +11,7 @@ enum UnknownKeyRule: Rule {
     source: "corosync.conf(5); coroparse.c main_config_parser_cb")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.marks.contains(.unknown) else { return [] }
-    let unknown = subject.keys.filter { $0.isUnknown }.map { ($0, $0.nearestNames) }
+    let unknown = subject.unknownKeys.map { ($0, $0.nearestNames) }
     if unknown.isEmpty { return [] }
     let places = KeysBySection(subject)
     let meant = Dictionary(
@@ -80,7 +79,7 @@ extension KeyInSection {
   var isUnknown: Bool {
     // The manual writes `ringX_addr` for all links; it is no key itself.
     if name == "ringX_addr", path == "nodelist.node" { return true }
-    guard ownEntry == nil, home.known != nil, !isReserved, !name.contains(".") else { return false }
+    guard ownEntry == nil, home.isKnown, !isReserved, !name.contains(".") else { return false }
     return !Self.ofTools.contains(fullPath)
   }
 

@@ -15,8 +15,8 @@ enum UnknownSectionRule: Rule {
     let sections = subject.sections
     let unknown = document.sections.indices.dropFirst().filter { index in
       let section = document.sections[index]
-      guard sections[index].known == nil, !sections[index].isReserved,
-        let parent = section.parent, sections[parent].known != nil
+      guard !sections[index].isKnown, !sections[index].isReserved,
+        let parent = section.parent, sections[parent].isKnown
       else { return false }
       return !sections[index].path.hasPrefix("resources.process.")
         && document.lostKey(openedBy: section) == nil
@@ -41,7 +41,7 @@ enum UnknownSectionRule: Rule {
     var unknown: [String?] = []
     for (home, section) in zip(subject.sections, subject.document.sections) {
       let outer = section.parent.flatMap { unknown[$0] }
-      unknown.append(outer ?? (home.known == nil ? home.path : nil))
+      unknown.append(outer ?? (home.isKnown ? nil : home.path))
     }
     let places = KeysBySection(subject)
     let keys = Dictionary(grouping: subject.keys) { unknown[$0.section] }

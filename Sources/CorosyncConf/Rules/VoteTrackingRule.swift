@@ -13,10 +13,11 @@ enum VoteTrackingRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard subject.votequorum.isVoting, subject.votequorum.device == nil else { return [] }
-    return ["allow_downscale", "expected_votes_tracking"].compactMap { name in
-      guard let option = subject.number("quorum.\(name)"), option.value != 0 else {
-        return nil
-      }
+    return [
+      ("allow_downscale", subject.quorum.allowDownscale),
+      ("expected_votes_tracking", subject.quorum.expectedVotesTracking),
+    ].compactMap { name, option in
+      guard let option, option.value else { return nil }
       return finding(
         at: option.range, "\(name) is unsupported and does not work; remove it",
         fixIts: subject.unsetting("quorum.\(name)"))

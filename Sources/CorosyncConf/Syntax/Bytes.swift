@@ -46,23 +46,61 @@ extension Span<UInt8> {
     return number
   }
 
+  /// True if the bytes from `start` on begin with a word; inlined, so that the word is a constant.
+  @inline(__always)
   func has(_ word: StaticString, at start: Int = 0) -> Bool {
-    let length = word.utf8CodeUnitCount
+    let (letters, length) = (word.utf8Start, word.utf8CodeUnitCount)
     guard start >= 0, start + length <= count else { return false }
-    for index in 0..<length where self[start + index] != word.utf8Start[index] { return false }
-    return true
+    return withUnsafeBytes { $0.baseAddress.map { memcmp($0 + start, letters, length) } ?? 0 } == 0
   }
 
-  /// Compares the bytes of two texts from `start` on: negative if this one sorts first, 0 if they
-  /// are equal.
-  func order(to other: Span<UInt8>, from start: Int = 0) -> Int {
-    let end = Swift.min(count, other.count)
-    var index = start
-    while index < end {
-      if self[index] != other[index] { return Int(self[index]) - Int(other[index]) }
-      index += 1
+  /// The eight bytes from `start` on as a number, the first one highest; 0 for those behind the end.
+  @inline(__always)
+  func eight(at start: Int) -> UInt64 {
+    guard start < count else { return 0 }
+    guard count < 8 else {
+      let first = Swift.min(start, count - 8)
+      let number = bytes.unsafeLoadUnaligned(fromByteOffset: first, as: UInt64.self)
+      return number.bigEndian &<< (8 &* (start &- first))
     }
-    return count - other.count
+    var number: UInt64 = 0
+    for index in indices { number = number << 8 | UInt64(self[index]) }
+    return number &<< (8 &* (8 &- count &+ start))
+  }
+
+  /// Compares the bytes of two texts: negative if this one sorts first, 0 if they are equal.
+  func order(to other: Span<UInt8>) -> Int {
+    let order = withUnsafeBytes { left in
+      other.withUnsafeBytes { right in
+        guard let first = left.baseAddress, let second = right.baseAddress else { return 0 }
+        return Int(memcmp(first, second, Swift.min(left.count, right.count)))
+      }
+    }
+    return order == 0 ? count - other.count : order
+  }
+
+  /// A hash of the bytes; with `ignoringCase` it is the same for small and capital ASCII letters.
+  package func code(ignoringCase: Bool = false) -> UInt64 {
+    let smallLetters: UInt64 = ignoringCase ? 0x2020_2020_2020_2020 : 0
+    var code = UInt64(truncatingIfNeeded: count)
+    for part in 0..<(count + 7) / 8 { code = code.mixed(with: eight(at: 8 &* part) | smallLetters) }
+    return code
+  }
+}
+
+extension UInt64 {
+  /// A hash of two numbers.
+  func mixed(with other: UInt64) -> UInt64 {
+    let product = (self &* 0x100_0000_01B3 ^ other).multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
+    return product.high ^ product.low
+  }
+}
+
+extension String {
+  /// A hash of the bytes, the same as for a span of them.
+  func code(ignoringCase: Bool = false) -> UInt64 {
+    let bytes = utf8
+    return bytes.span.code(ignoringCase: ignoringCase)
   }
 }
 
@@ -71,16 +109,11 @@ extension Collection<UInt8> {
   var isNumber: Bool { !isEmpty && allSatisfy(\.isDigit) }
 }
 
-extension Sequence<UInt8> {
-  /// A 64-bit hash of the bytes (FNV-1a), equal in every run.
-  var code: UInt64 { reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 } }
-}
-
 extension [UInt64] {
   /// True if a number occurs more than once; takes O(*n* log *n*) time.
   var hasRepetition: Bool {
     let sorted = sorted()
-    return zip(sorted, sorted.dropFirst()).contains(where: ==)
+    return sorted.indices.dropFirst().contains { sorted[$0] == sorted[$0 - 1] }
   }
 }
 

@@ -8,6 +8,8 @@ struct Parser {
 
   private let bytes: [UInt8]
   private let release: Release
+  private let blankA0: Bool
+  private let hasNUL: Bool
   private(set) var lines: [Line] = []
   private(set) var sections: [Section]
   private(set) var problems: [SyntaxProblem] = []
@@ -16,11 +18,14 @@ struct Parser {
   init(_ bytes: [UInt8], release: Release) {
     self.bytes = bytes
     self.release = release
-    // An estimate: the array grows if the lines are shorter.
+    blankA0 = release.treatsA0AsBlank
+    hasNUL = bytes.firstIndex(of: 0, in: bytes.indices) != nil
+    // Estimates: the arrays grow if the lines are shorter.
     lines.reserveCapacity(bytes.count / 16 + 1)
     sections = [
       Section(name: 0..<0, parent: nil, depth: 0, pathLength: 0, openLine: nil, closeLine: nil)
     ]
+    sections.reserveCapacity(bytes.count / 64 + 1)
   }
 
   mutating func run() {
@@ -45,11 +50,11 @@ struct Parser {
   }
 
   private mutating func readLine(_ range: Range<Int>, number: Int) {
-    let line = LineScanner(range: range, bytes: bytes, blankA0: release.treatsA0AsBlank)
-    if line.isTooLong(limit: Self.readLimit, atEndOfFile: range.upperBound == bytes.count) {
+    let line = LineScanner(range: range, in: bytes, hasNUL: hasNUL, blankA0: blankA0)
+    if line.isTooLong(limit: Self.readLimit, in: bytes) {
       report(.lineTooLong, line.trimmed.isEmpty ? range : line.trimmed)
     }
-    let (kind, name, rest) = line.classify()
+    let (kind, name, rest) = line.classify(in: bytes)
     switch kind {
     case .blank, .comment: append(line, kind, number)
     case .open: open(line, name: name, rest: rest, number)
@@ -158,15 +163,14 @@ struct LineScanner {
   /// The line without its line end and the blanks around it.
   private(set) var trimmed: Range<Int>
 
-  private let bytes: [UInt8]
   private let blankA0: Bool
 
   /// True if there is a NUL before the line end.
   private let isCut: Bool
 
-  init(range: Range<Int>, bytes: [UInt8], blankA0: Bool) {
+  /// Scans a line of a file; `hasNUL` is true if the file has a NUL anywhere.
+  init(range: Range<Int>, in bytes: [UInt8], hasNUL: Bool, blankA0: Bool) {
     self.range = range
-    self.bytes = bytes
     self.blankA0 = blankA0
     var end = range.upperBound
     if end > range.lowerBound, bytes[end - 1] == .lineFeed { end -= 1 }
@@ -176,18 +180,18 @@ struct LineScanner {
     }
     // A CR at the end of the file is not a line end, but the daemon removes it.
     contentEnd = endsLine ? end : range.upperBound
-    var visible = bytes.firstIndex(of: 0, in: range.lowerBound..<end) ?? end
+    var visible = hasNUL ? bytes.firstIndex(of: 0, in: range.lowerBound..<end) ?? end : end
     isCut = visible < end
     if isCut, visible > range.lowerBound, bytes[visible - 1] == .carriageReturn { visible -= 1 }
     trimmed = range.lowerBound..<visible
-    trimmed = trim(trimmed)
+    trimmed = trim(trimmed, bytes)
   }
 
   /// True if the daemon reports "Line too long": the line does not fit into its buffer, or a NUL
   /// hides the line end.
-  func isTooLong(limit: Int, atEndOfFile: Bool) -> Bool {
+  func isTooLong(limit: Int, in bytes: [UInt8]) -> Bool {
     if range.isEmpty || bytes[range.lowerBound] == 0 { return false }
-    let endsFile = atEndOfFile && bytes[range.upperBound - 1] != .lineFeed
+    let endsFile = range.upperBound == bytes.count && bytes[range.upperBound - 1] != .lineFeed
     if endsFile { return range.count >= limit }
     return range.count > limit || isCut
   }
@@ -195,19 +199,19 @@ struct LineScanner {
   /// The kind of the line, its name, and the text behind the separator.
   ///
   /// Both ranges are empty if the line has no separator.
-  func classify() -> (kind: Line.Kind, name: Range<Int>, rest: Range<Int>) {
+  func classify(in bytes: [UInt8]) -> (kind: Line.Kind, name: Range<Int>, rest: Range<Int>) {
     let nowhere = contentEnd..<contentEnd
     guard let first = trimmed.first else { return (.blank, nowhere, nowhere) }
     if bytes[first] == .numberSign { return (.comment, nowhere, nowhere) }
     if let brace = bytes.firstIndex(of: .openBrace, in: trimmed) {
-      let (name, rest) = split(at: brace)
+      let (name, rest) = split(at: brace, bytes)
       return (.open, name, rest)
     }
     guard let colon = bytes.firstIndex(of: .colon, in: trimmed) else {
       let isClose = bytes.firstIndex(of: .closeBrace, in: trimmed) != nil
       return (isClose ? .close : .invalid, nowhere, nowhere)
     }
-    let (name, value) = split(at: colon)
+    let (name, value) = split(at: colon, bytes)
     return (.pair, name, value)
   }
 
@@ -216,17 +220,17 @@ struct LineScanner {
   /// For the daemon the name ends one byte before the rest, not at the separator. If a blank
   /// follows the separator, the name includes the separator until it is trimmed. Trimming never
   /// removes the first byte: `: v` has the key `:`.
-  private func split(at separator: Int) -> (name: Range<Int>, rest: Range<Int>) {
-    let rest = trim(separator + 1..<trimmed.upperBound)
+  private func split(at separator: Int, _ bytes: [UInt8]) -> (name: Range<Int>, rest: Range<Int>) {
+    let rest = trim(separator + 1..<trimmed.upperBound, bytes)
     let nameEnd = rest.isEmpty ? separator : rest.lowerBound - 1
-    return (trimName(trimmed.lowerBound..<nameEnd), rest)
+    return (trimName(trimmed.lowerBound..<nameEnd, bytes), rest)
   }
 
   private func isBlank(_ byte: UInt8) -> Bool {
     byte.isBlank || (byte == 0xA0 && blankA0)
   }
 
-  private func trim(_ range: Range<Int>) -> Range<Int> {
+  private func trim(_ range: Range<Int>, _ bytes: [UInt8]) -> Range<Int> {
     var start = range.lowerBound
     var end = range.upperBound
     while start < end, isBlank(bytes[start]) { start += 1 }
@@ -236,16 +240,14 @@ struct LineScanner {
 
   /// Trims a name as the daemon's `remove_whitespace` does.
   ///
-  /// Removes blanks before the name, and blanks, colons and opening braces behind it. The first
-  /// byte of the name always stays.
-  private func trimName(_ range: Range<Int>) -> Range<Int> {
-    let start = trim(range).lowerBound
+  /// Removes blanks, colons and opening braces behind the name, but never its first byte.
+  private func trimName(_ range: Range<Int>, _ bytes: [UInt8]) -> Range<Int> {
     var end = range.upperBound
-    while end > start + 1 {
+    while end > range.lowerBound + 1 {
       let byte = bytes[end - 1]
       guard isBlank(byte) || byte == .colon || byte == .openBrace else { break }
       end -= 1
     }
-    return start..<end
+    return range.lowerBound..<end
   }
 }

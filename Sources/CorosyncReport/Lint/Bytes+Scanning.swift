@@ -13,7 +13,7 @@ extension ArraySlice<UInt8> {
   /// True if the bytes begin with a text.
   func has(_ text: String) -> Bool { starts(with: text.utf8) }
 
-  func equals(_ text: String) -> Bool { elementsEqual(text.utf8) }
+  func equals(_ text: String) -> Bool { count == text.utf8.count && has(text) }
 
   /// True if a short text occurs anywhere.
   func includes(_ text: String) -> Bool {
@@ -40,4 +40,9 @@ extension ArraySlice<UInt8> {
     }
     return Swift.min(index + 1, endIndex)
   }
+}
+
+extension Document {
+  /// True if the file has a `<` anywhere, as scripts and some templates have; a quick test.
+  var hasAngle: Bool { bytes.firstIndex(of: UInt8(ascii: "<"), in: bytes.indices) != nil }
 }

@@ -24,9 +24,8 @@ public struct FileReport: Sendable {
   /// is no configuration yet.
   public let traits: ClusterTraits?
 
-  /// A hash of the file's content, which is the same for equal files, but only within one run of
-  /// the program.
-  let content: Int
+  /// A hash of the file's content, which is the same for equal files.
+  let content: UInt64
 
   let suppressions: SuppressionList
 
@@ -46,9 +45,7 @@ public struct FileReport: Sendable {
     identity = source.identity
     self.findings = findings
     self.traits = traits
-    var hasher = Hasher()
-    source.bytes.withUnsafeBytes { hasher.combine(bytes: $0) }
-    content = hasher.finalize()
+    content = source.bytes.span.code()
     self.suppressions = suppressions
     self.knownCount = knownCount
     self.isTemplate = isTemplate
@@ -120,7 +117,7 @@ public struct CrossFileCheck: Sendable {
   /// Compares the files of the reports; of several files with the same content, only the first
   /// counts.
   public init(_ reports: [FileReport]) {
-    var seen: Set<Int> = []
+    var seen: Set<UInt64> = []
     let compared = reports.indices.compactMap { index -> (index: Int, traits: ClusterTraits)? in
       guard let traits = reports[index].traits, seen.insert(reports[index].content).inserted else {
         return nil

@@ -11,11 +11,23 @@ struct OtherText {
 
   /// Returns the one finding that says what a text is; nil if it is none of the known kinds.
   static func finding(in document: Document) -> Diagnostic? {
+    if isPlainConfiguration(document) { return nil }
     let lines = document.lines.filter { $0.kind != .blank && $0.kind != .comment }
     let text = OtherText(document: document, lines: lines.map { document[$0.content].trimmed })
     return text.hasSections
       ? text.configMap ?? text.script ?? text.page ?? text.nodesOfYAML
       : text.cmapctl ?? text.status ?? text.log ?? text.nodesOfYAML
+  }
+
+  /// True if corosync can read a text, and no line is outside of the sections or like one of YAML.
+  private static func isPlainConfiguration(_ document: Document) -> Bool {
+    let bytes = document.bytes
+    return document.isWellFormed && !document.hasAngle
+      && document.lines.allSatisfy { line in
+        line.name.isEmpty
+          || line.section > 0 && bytes[line.name.lowerBound] != UInt8(ascii: "-")
+            && !(line.name.count == 4 && bytes[line.name].equals("kind"))
+      }
   }
 
   private var hasSections: Bool {

@@ -24,9 +24,7 @@ enum DeviceEndedRule: HazardRule {
     settings(of: old, new).compactMap { setting in
       guard let value = setting.new, value.value != setting.old?.value,
         let key = Catalogue.key(setting.name, inSection: section),
-        key.constraints(in: release).contains(where: {
-          $0.otherwise == .refusedByQdevice && $0.values.contains(value.value) == false
-        })
+        key.constraint(.refusedByQdevice, brokenBy: value.value, in: release) != nil
       else { return nil }
       return hazard(
         "corosync-qdevice ends on every node at the reload, and its votes are lost: it refuses "

@@ -99,21 +99,23 @@ public enum CrossFileRules {
   /// Returns findings about clusters with an address of an earlier cluster, one for each pair.
   private static func addresses(_ clusters: [Cluster]) -> [CrossFileFinding] {
     let owners = owners(clusters)
+    if owners.isEmpty { return [] }
     var findings: [CrossFileFinding] = []
     for cluster in clusters {
       var others: Set<Int> = []
       for address in cluster.traits.addresses {
-        guard let known = owners[address.identity], known.count > 1, let owner = known.first,
+        guard let known = owners[address.meaning], known.count > 1, let owner = known.first,
           owner.cluster.file < cluster.file, !cluster.isCopy(of: owner.cluster),
           address.isOnlyOneEverywhere || known.count == 2 && cluster.isApart(from: owner.cluster),
           others.insert(owner.cluster.file).inserted
         else { continue }
-        let isSamePort = address.port == owner.address.port
+        let port = cluster.traits.port(of: address)
+        let isSamePort = port == owner.cluster.traits.port(of: owner.address)
         findings.append(
           finding(
             "address-shared", cluster, at: address.range,
-            "address \"\(redacted(address.text))\" is also that of a node of "
-              + "\(owner.cluster.label)\(isSamePort ? ", with the same port \(address.port)" : "")",
+            "address \"\(redacted(address.value))\" is also that of a node of "
+              + "\(owner.cluster.label)\(isSamePort ? ", with the same port \(port)" : "")",
             owner.cluster, at: owner.address.range))
       }
     }
@@ -125,18 +127,18 @@ public enum CrossFileRules {
   /// A private address that more than two clusters have is reused in separate networks.
   private static func owners(
     _ clusters: [Cluster]
-  ) -> [AddressText: [(cluster: Cluster, address: ClusterTraits.Address)]] {
-    var owners: [AddressText: [(cluster: Cluster, address: ClusterTraits.Address)]] = [:]
-    let codes = clusters.flatMap { $0.traits.addresses.map(\.identity.hashValue) }.sorted()
+  ) -> [AddressText: [(cluster: Cluster, address: NodeAddress)]] {
+    var owners: [AddressText: [(cluster: Cluster, address: NodeAddress)]] = [:]
+    let codes = clusters.flatMap { $0.traits.addresses.map { $0.code ?? 0 } }.sorted()
     let repeated = Set(zip(codes, codes.dropFirst()).filter(==).map(\.0))
     for cluster in clusters where !repeated.isEmpty {
-      for address in cluster.traits.addresses where repeated.contains(address.identity.hashValue) {
-        let known = owners[address.identity] ?? []
+      for address in cluster.traits.addresses where repeated.contains(address.code ?? 0) {
+        let known = owners[address.meaning] ?? []
         let isKnown = known.contains {
           $0.cluster.file == cluster.file || cluster.isCopy(of: $0.cluster)
         }
         if known.count < 3, !isKnown {
-          owners[address.identity, default: []].append((cluster, address))
+          owners[address.meaning, default: []].append((cluster, address))
         }
       }
     }
@@ -180,36 +182,20 @@ public struct CrossFileFinding: Sendable, Hashable {
 ///
 /// A small object, so that thousands of files can be compared.
 public final class ClusterTraits: Sendable {
-  struct Address: Sendable {
-    let text: String
-    let identity: AddressText
-
-    /// The port of the link.
-    let port: Int
-    let range: Range<Int>
-
-    /// True if the address means the same machine in every network: it is neither private nor a
-    /// short name.
-    var isOnlyOneEverywhere: Bool {
-      switch identity {
-      case .address(let address): !address.isPrivate
-      case .name(let name): name.contains(".")
-      case .invalid: false
-      }
-    }
-  }
-
   let name: String
   let nameRange: Range<Int>
   let version: Sourced<UInt64>?
 
   /// The addresses by node and link, without those that every machine has, such as loopback
   /// addresses.
-  let addresses: [Address]
+  let addresses: [NodeAddress]
+  private let ports: [LinkNumber: Int]
 
   /// All addresses, to tell whether two files with one cluster name are copies.
-  var identities: Set<AddressText> { madeIdentities { Identities(all: Set(meanings)) }.all }
-  private let meanings: [AddressText]
+  var identities: Set<AddressText> {
+    madeIdentities { Identities(all: Set(allAddresses.map(\.meaning))) }.all
+  }
+  private let allAddresses: [NodeAddress]
   private let madeIdentities = LazyValue<Identities>()
 
   /// Wraps the set so that Swift need not search all conformances at each start, as ``ValueSinceRelease``
@@ -219,8 +205,9 @@ public final class ClusterTraits: Sendable {
   /// The multicast group of the cluster; nil unless the transport is udp.
   let group: Group?
 
-  /// A hash of all keys and values, which is only comparable within one run of a program.
-  let contents: Int
+  /// A hash of all keys and values, which is only comparable within one run of a program; 0 for a
+  /// file without a version, whose copies are not compared.
+  let contents: UInt64
 
   /// Creates the traits of a configuration.
   public init(_ configuration: Configuration) {
@@ -228,33 +215,43 @@ public final class ClusterTraits: Sendable {
     self.name = name?.value ?? ""
     nameRange = name?.range ?? configuration.place(ofSection: "totem")
     version = configuration.totem.configVersion
-    let all = configuration.nodes.flatMap { node in
-      zip(node.addresses.keys, node.linkAddresses).map { link, address in
-        Address(
-          text: address.value, identity: address.meaning, port: configuration.port(of: link),
-          range: address.range)
-      }
-    }
-    meanings = all.map(\.identity)
-    addresses = all.filter { address in
-      switch address.identity {
+    allAddresses = configuration.addresses
+    ports = Dictionary(
+      uniqueKeysWithValues: configuration.links.map { ($0, configuration.port(of: $0)) })
+    addresses = allAddresses.filter { address in
+      switch address.meaning {
       case .address(let own): own.specialKind == nil
       case .name: true
       case .invalid: false
       }
     }
     group = configuration.totem.transport == .udp ? Group(configuration) : nil
-    var hasher = Hasher()
-    for entry in configuration.projection.entries {
-      hasher.combine(entry.key)
-      // An array would be hashed byte by byte.
-      if let text = entry.value.stringBytes {
-        hasher.combine(text.code)
-      } else {
-        hasher.combine(entry.value)
-      }
+    let entries = version?.value ?? 0 > 0 ? configuration.projection.entries : []
+    contents = entries.indices.reduce(0) {
+      $0.mixed(with: entries[$1].key.description.code()).mixed(with: entries[$1].value.code)
     }
-    contents = hasher.finalize()
+  }
+
+  func port(of address: NodeAddress) -> Int { ports[address.linkNumber] ?? 0 }
+}
+
+extension CmapValue {
+  /// A hash of the value, which is only comparable within one run of a program.
+  fileprivate var code: UInt64 {
+    if case .string(let bytes) = self { return bytes.span.code() }
+    return UInt64(type.rawValue).mixed(with: unsigned ?? UInt64(truncatingIfNeeded: hashValue))
+  }
+}
+
+extension NodeAddress {
+  /// True if the address means the same machine in every network: it is neither private nor a
+  /// short name.
+  fileprivate var isOnlyOneEverywhere: Bool {
+    switch meaning {
+    case .address(let address): !address.isPrivate
+    case .name(let name): name.contains(".")
+    case .invalid: false
+    }
   }
 }
 

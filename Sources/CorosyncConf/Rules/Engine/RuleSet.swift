@@ -56,8 +56,11 @@ public struct RuleSet: Sendable {
 
   /// Returns the findings about the file as it is, except those about its layout.
   private func findings(about subject: RuleSubject) -> [Diagnostic] {
-    let findings = rules.flatMap { $0 is LayoutRule.Type ? [] : $0.check(subject) }
-      .sortedByPosition()
+    var findings: [Diagnostic] = []
+    for rule in rules where rule != LayoutRule.self {
+      for finding in rule.check(subject) { findings.append(finding) }
+    }
+    findings = findings.sortedByPosition()
     let cause =
       findings.first { $0.rule == UnrelatedFileRule.foreign }
       ?? findings.first { CopiedTextRule.ids.contains($0.rule) }

@@ -23,6 +23,9 @@ public struct RuleSubject: Sendable {
   /// The marks that at least one key has.
   let marks: KeyFeatures
 
+  /// The keys that are unknown, in sections that are known.
+  let unknownKeys: [KeyInSection]
+
   /// True if a name is repeated in a section, or in sections that the daemon merges.
   ///
   /// Only hashes are compared, so in rare cases it is true without a repetition.
@@ -61,10 +64,10 @@ public struct RuleSubject: Sendable {
     self.isReload = isReload
     let release = configuration.document.release
     transport = configuration.totem.transport ?? (release < Release(3, 1, 0) ? .knet : nil)
-    (marks, hasRepeatedKeys) = Self.marks(of: configuration)
+    (marks, unknownKeys, hasRepeatedKeys) = Self.surveyKeys(of: configuration)
     links = DaemonLinks(configuration, options: options, isReload: isReload)
     logSubsystems = LogSubsystem.names(in: configuration.projection)
-    repeatedAddresses = RepeatedAddresses(configuration.nodes)
+    repeatedAddresses = RepeatedAddresses(configuration)
     repeatedNodeIDs = RepeatedNodeIDs(configuration, transport, options.resolver)
     votequorum = QuorumSettings(configuration)
   }
@@ -89,35 +92,36 @@ public struct RuleSubject: Sendable {
     }
   }
 
-  /// Returns the marks of all keys, and true if a name may be repeated.
-  private static func marks(of configuration: Configuration) -> (KeyFeatures, hasRepetition: Bool) {
+  /// Returns the marks of all keys, the unknown keys, and true if a name may be repeated.
+  private static func surveyKeys(
+    of configuration: Configuration
+  ) -> (KeyFeatures, unknown: [KeyInSection], hasRepetition: Bool) {
     let (document, sections) = (configuration.document, configuration.projection.sections)
     let bytes = document.bytes
     var marks: KeyFeatures = []
+    var unknown: [KeyInSection] = []
     var codes: [UInt64] = []
-    codes.reserveCapacity(document.lines.count / 2)
-    for line in document.lines where line.kind == .pair {
+    codes.reserveCapacity(document.lines.count)
+    for (index, line) in document.lines.enumerated() where line.kind == .pair {
       let home = sections[line.section]
-      marks.formUnion(KeyFeatures(line, home, in: bytes))
+      let own = KeyFeatures(line, home, in: bytes)
+      marks.formUnion(own)
+      if own.contains(.unknown) { unknown.append(KeyInSection(line: index, of: configuration)) }
+      // With the section in their high bits, the codes are nearly sorted.
       let section = home.sharesKeys ? home.code : UInt64(line.section)
-      codes.append(section &* 31 ^ line.name.lazy.map { bytes[$0] }.code)
+      codes.append(section << 40 | bytes.span.extracting(line.name).code() >> 24)
     }
-    return (marks, codes.hasRepetition)
+    return (marks, unknown.filter(\.isUnknown), codes.hasRepetition)
   }
 
   /// The keys of the file, line by line.
-  var keys: [KeyInSection] {
-    madeKeys {
-      let document = configuration.document
-      return document.lines.enumerated().compactMap { index, line in
-        guard line.kind == .pair else { return nil }
-        let home = sections[line.section]
-        let name = document[line.name]
-        return KeyInSection(
-          line: index, section: line.section, home: home, name: document.text(line.name),
-          known: home.key(name.span), nameRange: line.name, valueRange: line.value)
-      }
-    }
+  var keys: [KeyInSection] { madeKeys { keys(in: { _ in true }) } }
+
+  /// Returns the keys of some sections, line by line.
+  func keys(in isWanted: (SectionPathFacts) -> Bool) -> [KeyInSection] {
+    let (lines, wanted) = (configuration.document.lines, sections.map(isWanted))
+    return lines.indices.filter { lines[$0].kind == .pair && wanted[lines[$0].section] }
+      .map { KeyInSection(line: $0, of: configuration) }
   }
 
   var sections: [SectionPathFacts] { configuration.projection.sections }
@@ -211,12 +215,10 @@ extension RuleSubject {
   }
 
   private func hasMisspelling(of path: ConfigurationPath) -> Bool {
-    guard marks.contains(.unknown), let section = path.parent?.names,
-      RepeatableSection(names: section) == nil
-    else { return false }
-    return keys.contains {
-      $0.path == section && $0.isUnknown && $0.nearestNames.first == path.last.name
+    guard let section = path.parent?.names, RepeatableSection(names: section) == nil else {
+      return false
     }
+    return unknownKeys.contains { $0.path == section && $0.nearestNames.first == path.last.name }
   }
 
   /// Returns a repair that removes a key everywhere; empty if that is impossible.

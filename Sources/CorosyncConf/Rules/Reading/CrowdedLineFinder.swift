@@ -14,7 +14,9 @@ struct CrowdedLineFinder {
 
   static func faults(in document: Document) -> [CorrectedLayout.Fault] {
     var lines = CrowdedLineFinder(document)
-    for index in document.lines.indices { lines.read(index) }
+    for (index, line) in document.lines.enumerated() where mayHaveSeveral(line, in: document) {
+      lines.read(index)
+    }
     return lines.faults
   }
 
@@ -26,10 +28,9 @@ struct CrowdedLineFinder {
 
   private mutating func read(_ index: Int) {
     let line = document.lines[index]
-    guard line.kind != .comment, line.kind != .blank else { return }
     let brace = joinedBrace
     joinedBrace = nil
-    guard line.range.count <= FileSizeLimit.correctedLine, mayHaveSeveral(line) else { return }
+    guard line.range.count <= FileSizeLimit.correctedLine else { return }
     var scanner = StatementScanner(document, line, behind: brace)
     guard scanner.run() else { return }
     let parts = scanner.parts
@@ -57,12 +58,14 @@ struct CrowdedLineFinder {
 
   /// Returns true if a line can have more than one statement.
   ///
-  /// In a file that corosync can read, these are only lines with a semicolon at their end or a
-  /// colon in their value.
-  private func mayHaveSeveral(_ line: Line) -> Bool {
-    if !document.isWellFormed { return true }
-    guard line.kind == .pair, let last = document[line.value].last else { return false }
-    return last == .semicolon || document.bytes.firstIndex(of: .colon, in: line.value) != nil
+  /// In a file that corosync can read, these are only lines with a semicolon at their end, or with
+  /// a colon in their value. One word with colons, such as an IPv6 address, is a single value.
+  private static func mayHaveSeveral(_ line: Line, in document: Document) -> Bool {
+    if !document.isWellFormed { return line.kind != .comment && line.kind != .blank }
+    guard line.kind == .pair, let last = line.value.last else { return false }
+    if document.bytes[last] == .semicolon { return true }
+    guard document.bytes.firstIndex(of: .colon, in: line.value) != nil else { return false }
+    return document[line.name].first == .closeBrace || document[line.value].contains { $0.isBlank }
   }
 
   /// Returns the position of the `{` with which the next non-blank line starts; nil if it starts

@@ -43,9 +43,12 @@ struct DaemonLinks: Sendable {
     let inMapOrder = nodes.inMapOrder
     local = LocalNodeFinder.find(in: inMapOrder, options)
     ignoresBindAddress =
-      nodes.first.map { $0.position == 0 && $0.addresses[.lowest] != nil } ?? false
+      nodes.first.map { $0.position == 0 && $0.linkAddresses.first?.link == 0 } ?? false
       || projection["totem.interface.0.bindnetaddr"] == nil
-    if isReload || configuration.nodeListCounts { readAddresses(inMapOrder) }
+    if isReload || configuration.nodeListCounts {
+      for link in configuration.links { byLink[Int(link.rawValue)].reserveCapacity(nodes.count) }
+      readAddresses(inMapOrder)
+    }
     readSettings(projection, isUDP: configuration.totem.transport == .udp)
     configured = Self.numbers.filter {
       addressCount(on: $0) > 0 || hasSettings($0) || local?.address(on: $0) != nil
@@ -95,6 +98,11 @@ extension DaemonLinks {
     Self.numbers.contains(link) ? byLink[Int(link)].count : 0
   }
 
+  /// True if all configured links have the same number of addresses.
+  var haveEqualCounts: Bool {
+    configured.allSatisfy { addressCount(on: $0) == addressCount(on: configured[0]) }
+  }
+
   var hasAddresses: Bool { !strays.isEmpty || byLink.contains { !$0.isEmpty } }
 
   func hasSettings(_ link: UInt32) -> Bool { settings[Int(link)] != nil }
@@ -140,8 +148,8 @@ extension [Node] {
   /// before 2.
   var inMapOrder: [Node] {
     guard let last, last.position > 9 else { return self }
-    return map { (order: Self.order($0.position), node: $0) }.sorted { $0.order < $1.order }
-      .map(\.node)
+    let orders = map { Self.order($0.position) }
+    return indices.sorted { orders[$0] < orders[$1] }.map { self[$0] }
   }
 
   /// Returns a value by which numbers sort as text.

@@ -24,6 +24,18 @@ struct KeyInSection: Sendable {
   var ownEntry: CatalogueKey? { known?.isWildcard == false ? known : nil }
 }
 
+extension KeyInSection {
+  /// Reads the line with this index, which must have a key.
+  init(line index: Int, of configuration: Configuration) {
+    let (line, bytes) = (configuration.document.lines[index], configuration.document.bytes)
+    let home = configuration.projection.sections[line.section]
+    self.init(
+      line: index, section: line.section, home: home, name: configuration.document.text(line.name),
+      known: home.key(bytes.span.extracting(line.name)), nameRange: line.name,
+      valueRange: line.value)
+  }
+}
+
 /// Features of keys that some rules look for, so that a rule can stop at once if no key has its
 /// feature.
 ///
@@ -180,6 +192,13 @@ struct KeysBySection {
 }
 
 extension CatalogueKey {
+  /// Returns the first limit with this outcome that a value breaks; nil if there is none.
+  func constraint(_ outcome: Outcome, brokenBy value: String, in release: Release) -> Constraint? {
+    constraints.first {
+      $0.otherwise == outcome && $0.holds(in: release) && $0.values.contains(value) == false
+    }
+  }
+
   /// Returns true if the daemon refuses any file in which the key has this value.
   func isRefused(_ value: String, by subject: RuleSubject) -> Bool {
     let release = subject.release

@@ -30,12 +30,8 @@ struct LookalikeCharacterFinder {
   /// Returns the replacements for each line that is no comment, and for the byte order mark of the
   /// file; none if there are too many.
   static func faults(in document: Document) -> [CorrectedLayout.Fault] {
-    // A local copy, because each use of a static property checks if it is initialised.
-    let suspicious = suspicious
     let hasEqualsSign = document.bytes.firstIndex(of: equalsSign, in: document.bytes.indices) != nil
-    guard hasEqualsSign || document.bytes.contains(where: { suspicious[Int($0)] }) else {
-      return []
-    }
+    guard hasEqualsSign || !harmless.containsAll(document.bytes.span) else { return [] }
     var faults: [CorrectedLayout.Fault] = []
     var count = 0
     for line in document.lines where line.kind != .comment && line.kind != .blank {
@@ -58,8 +54,7 @@ struct LookalikeCharacterFinder {
     return isControl || byte >= 0x7F || "&<\\".utf8.contains(byte)
   }
 
-  /// The answers of ``isSuspicious(_:)`` for all bytes; most files are searched to their end.
-  private static let suspicious = (UInt8.min...UInt8.max).map(isSuspicious)
+  private static let harmless = ByteSet { !isSuspicious($0) }
 
   /// The faults of the line: one for each kind, with its replacements in the whole line.
   private var faults: [CorrectedLayout.Fault] {

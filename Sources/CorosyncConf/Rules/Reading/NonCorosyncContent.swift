@@ -107,7 +107,7 @@ struct NonCorosyncContent {
   /// `isReadable` is true if corosync can read the file without a correction.
   private static func otherLines(in document: Document, isReadable: Bool) -> [Line] {
     document.lines.filter { line in
-      let name = document[line.name]
+      var name: ArraySlice<UInt8> { document[line.name] }
       switch line.kind {
       case .open where document.sections[line.section].depth == 1:
         return !name.allSatisfy(StatementScanner.isLetter)

@@ -21,11 +21,10 @@ struct RepeatedAddresses: Sendable {
   private(set) var within: [Finding] = []
 
   /// Finds the repeated addresses, in time proportional to the nodes except for sorting.
-  init(_ nodes: [Node]) {
-    guard nodes.lazy.flatMap(\.linkAddresses).filter({ !$0.value.isEmpty }).mayRepeat(by: Self.code)
-    else { return }
+  init(_ configuration: Configuration) {
+    guard configuration.addresses.mayRepeat(by: { $0.code }) else { return }
     var first: [AddressText: Use] = [:]
-    for node in nodes {
+    for node in configuration.nodes {
       for (link, address) in node.addresses where !address.value.isEmpty {
         let identity = Self.identity(address.value)
         guard let other = first[identity] else {
@@ -50,22 +49,16 @@ struct RepeatedAddresses: Sendable {
     let address = AddressText(text)
     return address == .invalid ? .name(text.lowercased()) : address.identity
   }
-
-  /// Returns a hash that equal addresses share; nil if there is no simple one.
-  private static func code(_ address: NodeAddress) -> UInt64? {
-    guard case .address(let meaning) = address.meaning else { return address.value.caselessCode }
-    let number = meaning.unmapped.number
-    return UInt64(truncatingIfNeeded: number ^ number >> 64)
-  }
 }
 
-extension Sequence {
+extension Array {
   /// Returns true if two elements may be equal.
   ///
   /// `code` returns a hash that equal elements share, or nil for an element that may equal any
   /// other one.
   func mayRepeat(by code: (Element) -> UInt64?) -> Bool {
     var codes: [UInt64] = []
+    codes.reserveCapacity(count)
     for element in self {
       guard let code = code(element) else { return true }
       codes.append(code)
@@ -77,7 +70,7 @@ extension Sequence {
 extension String {
   /// A hash that ignores case; nil if the text is not all ASCII.
   var caselessCode: UInt64? {
-    utf8.contains { $0 >= 0x80 } ? nil : utf8.lazy.map(EditDistance.lowercased).code
+    ByteSet.ascii.containsAll(self) ? code(ignoringCase: true) : nil
   }
 }
 
@@ -107,8 +100,9 @@ struct RepeatedNodeIDs: Sendable {
     let candidate = { (node: Node) in
       Self.candidate(node, clears: clears, isKnet: transport == .knet, resolver)
     }
-    let ids = configuration.nodes.lazy.compactMap { candidate($0)?.id }
-    guard ids.mayRepeat(by: { UInt64($0) }) else { return }
+    guard configuration.nodes.mayRepeat(by: { $0.id.map { UInt64($0.value.rawValue) } }) else {
+      return
+    }
     // The daemon reads the nodes in the order of its map, which sorts positions as text.
     let inTextOrder = configuration.nodes.inMapOrder
     var highest: [Int] = []

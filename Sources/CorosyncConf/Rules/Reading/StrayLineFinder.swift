@@ -37,6 +37,7 @@ enum StrayLineFinder {
   /// of the file.
   private static func forumMark(in text: ArraySlice<UInt8>, of line: Line) -> CorrectedLayout.Fault?
   {
+    guard text.count > 5, text.first?.isAlphanumeric == false else { return nil }
     let mark: ArraySlice<UInt8>
     if let start = forumMarks.first(where: { text.starts(with: $0.utf8) }) {
       mark = text.prefix(start.utf8.count)

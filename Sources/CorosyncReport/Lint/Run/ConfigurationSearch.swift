@@ -103,7 +103,7 @@ struct ConfigurationSearch {
         failures.append((folder.string, error.description))
         continue
       }
-      let entry = settings.entry(for: folder.string)
+      let entry = settings.entry(for: folder.string, names: names)
       for name in names {
         let path = folder == "." ? FilePath(root: nil, components: name) : folder.appending(name)
         guard let status = try? fileSystem.status(at: path) else { continue }
@@ -131,15 +131,15 @@ struct ConfigurationSearch {
 
   /// The name of the file that a template makes: `corosync.conf` for `corosync.conf.j2` and
   /// `corosync.j2`.
-  private static func made(of name: FilePath.Component) -> String {
-    guard TemplateCheck.extensions.contains(name.extension ?? "") else { return name.string }
-    return name.stem == "corosync" ? "corosync.conf" : name.stem
+  private static func made(of name: String) -> String {
+    guard let stem = TemplateCheck.withoutExtension(name) else { return name }
+    return stem == "corosync" ? "corosync.conf" : String(stem)
   }
 
   private func isWanted(
     _ path: FilePath, _ name: FilePath.Component, _ entry: SettingsFinder.Entry
   ) -> Bool {
-    let name = Self.made(of: name)
+    let name = Self.made(of: name.string)
     if name == "corosync.conf" || name.hasSuffix(".corosync.conf") { return true }
     guard let home = entry.home, !entry.settings.files.isEmpty else { return false }
     var relative = settings.absolute(path)

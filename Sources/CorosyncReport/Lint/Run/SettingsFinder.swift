@@ -32,7 +32,8 @@ final class SettingsFinder: Sendable {
 
   init(_ ruleNames: RuleNames) { self.ruleNames = ruleNames }
 
-  func entry(for folder: String) -> Entry {
+  /// Returns the settings of a folder; `names` are the names in it, if the caller has read them.
+  func entry(for folder: String, names: [FilePath.Component]? = nil) -> Entry {
     if let entry = known.withLock({ $0[folder] }) { return entry }
     var passed = [folder]
     var entry = Entry()
@@ -43,7 +44,7 @@ final class SettingsFinder: Sendable {
         break
       }
       passed.append(current)
-      if let own = read(in: current) {
+      if let own = read(in: current, names: passed.count == 2 ? names : nil) {
         entry = own
         break
       }
@@ -80,13 +81,16 @@ final class SettingsFinder: Sendable {
     return slash == path.startIndex ? "/" : String(path[..<slash])
   }
 
-  private func read(in folder: String) -> Entry? {
+  private func read(in folder: String, names: [FilePath.Component]?) -> Entry? {
     let path = folder == "/" ? "/\(LintSettings.fileName)" : "\(folder)/\(LintSettings.fileName)"
-    if let other = misnamedFile(in: folder) {
+    let names = (names ?? (try? BoundedFileSystem().names(in: FilePath(folder))))?.map(\.string)
+    if let other = misnamedFile(in: folder, among: names ?? []) {
       let failure =
         "\"\(escaped(other))\" is not read; settings are in a file named \"\(LintSettings.fileName)\", with lines \"key: value\": move them there"
       return Entry(home: FilePath(folder), failure: failure)
     }
+    // A folder that can't be listed may still have the file.
+    if names?.contains(LintSettings.fileName) == false { return nil }
     do {
       guard let bytes = try InputReader.readIfPresent(path) else { return nil }
       return Entry(settings: try LintSettings(parsing: bytes, ruleNames), home: FilePath(folder))
@@ -98,9 +102,8 @@ final class SettingsFinder: Sendable {
   }
 
   /// The path of a file that was meant as a settings file, but has another name; nil if none has.
-  private func misnamedFile(in folder: String) -> String? {
-    let names = (try? BoundedFileSystem().names(in: FilePath(folder))) ?? []
-    return names.filter { Self.isNearName($0.string) }.map { FilePath(folder).appending($0).string }
+  private func misnamedFile(in folder: String, among names: [String]) -> String? {
+    names.filter(Self.isNearName).map { FilePath(folder).appending($0).string }
       .sorted().first { path in
         (try? InputReader.readIfPresent(path)).map { !$0.starts(with: Baseline.header.utf8) }
           ?? false

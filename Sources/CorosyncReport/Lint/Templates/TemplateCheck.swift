@@ -1,5 +1,4 @@
 import CorosyncConf
-import SystemPackage
 
 /// Finds the mistakes that a template has whatever its variables hold.
 ///
@@ -15,6 +14,15 @@ package struct TemplateCheck {
     "tpl",
   ]
 
+  /// Returns the name or path of a template without its extension; nil for those of other files.
+  static func withoutExtension(_ name: String) -> Substring? {
+    guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")),
+      extensions.contains(String(decoding: name.utf8[dot...].dropFirst(), as: UTF8.self)),
+      name.utf8[..<dot].last ?? UInt8(ascii: "/") != UInt8(ascii: "/")
+    else { return nil }
+    return name[..<dot]
+  }
+
   let rules: RuleSet
   let options: LintOptions
 
@@ -25,12 +33,13 @@ package struct TemplateCheck {
     -> [Diagnostic]?
   {
     let bytes = file.document.bytes
-    let isNamed = Self.extensions.contains(FilePath(name).extension ?? "")
+    let isNamed = Self.withoutExtension(name) != nil
     let isRecognized = asPlainFile.first?.rule == Self.id
     // corosync itself reads the file of this machine, and fills nothing in.
     guard options.rules.machine == nil,
       isRecognized || !asPlainFile.contains(where: SyntaxRule.isAboutWholeText),
-      isNamed || isRecognized || !asPlainFile.isEmpty && bytes[...].includes("<%")
+      isNamed || isRecognized
+        || !asPlainFile.isEmpty && file.document.hasAngle && bytes[...].includes("<%")
     else { return nil }
     do {
       let scanner = try TemplateScanner(bytes, takesAngles: isNamed)
