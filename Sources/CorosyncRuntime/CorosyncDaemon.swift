@@ -14,7 +14,7 @@ public import CorosyncConf
 /// allowed to connect. While the daemon is starting or busy, a call is repeated until the limit is
 /// over.
 public final class CorosyncDaemon: Sendable {
-  let thread = CallThread()
+  let thread = DaemonCallThread()
 
   /// Makes an object without a connection; this can't fail.
   public init() {}
@@ -169,7 +169,7 @@ public final class CorosyncDaemon: Sendable {
 
   private func withMap<Value: Sendable>(
     _ map: CmapMap, within limit: Duration,
-    _ body: @escaping @Sendable (inout CmapHandle, CallPolicy) throws(RuntimeError) -> Value
+    _ body: @escaping @Sendable (inout CmapHandle, DaemonCallPolicy) throws(RuntimeError) -> Value
   ) throws(RuntimeError) -> Value {
     try thread.perform(within: limit) { (session, policy) throws(RuntimeError) in
       try session.withCmap(map, policy) { (handle) throws(RuntimeError) in
@@ -180,7 +180,7 @@ public final class CorosyncDaemon: Sendable {
 
   private func withCfg<Value: Sendable>(
     within limit: Duration,
-    _ body: @escaping @Sendable (UInt64, CallPolicy) throws(RuntimeError) -> Value
+    _ body: @escaping @Sendable (UInt64, DaemonCallPolicy) throws(RuntimeError) -> Value
   ) throws(RuntimeError) -> Value {
     try thread.perform(within: limit) { (session, policy) throws(RuntimeError) in
       try session.withCfg(policy) { (handle) throws(RuntimeError) in try body(handle, policy) }
@@ -216,7 +216,7 @@ public final class CorosyncDaemon: Sendable {
 /// value is not a change. Changes in the map of statistics come late, because the daemon looks for
 /// them on a timer.
 public final class CmapWatch: Sendable {
-  private let thread = CallThread()
+  private let thread = DaemonCallThread()
 
   /// Extra time that a call can take beyond its limit before its thread is abandoned.
   private static let grace = Duration.seconds(1)

@@ -44,7 +44,7 @@ struct CorosyncEditCommand: ParsableCommand {
     Glibc.exit(code)
   }
 
-  /// Runs the command and returns its exit code; for a ``Failure`` this is the status of the
+  /// Runs the command and returns its exit code; for a ``CommandError`` this is the status of the
   /// failure.
   private static func run() -> Int32 {
     var console = Console()
@@ -57,11 +57,11 @@ struct CorosyncEditCommand: ParsableCommand {
       }
       try RunOnMember.relay(arguments)
       var command = try parsed(arguments)
-      if let command = command as? any PrintingCommand {
+      if let command = command as? any CommandWithConsole {
         console = command.console
         // These notes are only for a terminal; they would clutter a log or a mail from cron.
         if console.showsProgress {
-          WaitNotice.show { [console] names in
+          LongWaitNotice.show { [console] names in
             console.note("waiting for \(list(names.map { escaped($0) }))")
           }
           if command is any ReadOnlyCommand { ProgressLine.showIfSilent() }
@@ -77,7 +77,7 @@ struct CorosyncEditCommand: ParsableCommand {
       }
       return ExitStatus.done.rawValue
     } catch {
-      if let failure = Failure(error) {
+      if let failure = CommandError(error) {
         console.complain("error: \(failure)")
         return code(failure.status.rawValue, "\(failure)", for: arguments, console)
       }

@@ -24,7 +24,7 @@ enum ExitStatus: Int32 {
 }
 
 /// An error to print, with the exit status.
-struct Failure: Error, CustomStringConvertible {
+struct CommandError: Error, CustomStringConvertible {
   let status: ExitStatus
 
   /// The error in one clause.
@@ -38,7 +38,7 @@ struct Failure: Error, CustomStringConvertible {
   /// The failure for an error of the libraries; nil for others, such as wrong usage.
   init?(_ error: any Error) {
     switch error {
-    case let failure as Failure: self = failure
+    case let failure as CommandError: self = failure
     case let error as SafeEditError: self.init(error.exitStatus, error.description)
     case let error as InputError: self.init(.files, error.description)
     case let error as StoreError: self.init(.files, error.description)

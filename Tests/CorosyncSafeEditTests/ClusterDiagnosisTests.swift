@@ -10,7 +10,7 @@ extension PathSample {
     PathSample(
       peer: peer, link: 0, localAddress: "10.0.0.\(node)", remoteAddress: "10.0.0.\(peer)",
       pingsSent: 5, pongsReceived: 5, pingsReceived: 5,
-      echo: EchoResult(sent: 240, answered: 240, latency: 0.2, passedSize: 1500))
+      echo: ICMPPingResult(sent: 240, answered: 240, latency: 0.2, passedSize: 1500))
   }
 }
 
@@ -42,7 +42,7 @@ struct ClusterDiagnosisTests {
         path(near, far) {
           ($0.isConnected, $0.pongsReceived) = (false, 0)
           if near == peer { $0.pingsReceived = 0 }
-          if !passesOthers { $0.echo = EchoResult(sent: 30) }
+          if !passesOthers { $0.echo = ICMPPingResult(sent: 30) }
         }
       }
     }
@@ -70,12 +70,13 @@ struct ClusterDiagnosisTests {
     var report: DoctorReport {
       let file = Configuration(Document(Array(Bench.old.utf8)))
       let machines = zip(1..., file.nodes).map { (id: UInt32, node) in
-        ClusterPicture.Machine(
+        StatesOfAllMachines.Machine(
           label: node.label, node: node, state: states[id],
           failure: states[id] == nil
             ? UnreachableNode(label: node.label, reason: "timed out", advice: nil) : nil)
       }
-      var picture = ClusterPicture(here: machines[0], others: Array(machines[1...]), file: file)
+      var picture = StatesOfAllMachines(
+        here: machines[0], others: Array(machines[1...]), file: file)
       picture.tryAddresses { _ in [] }
       return ClusterDiagnosis(picture).report()
     }
@@ -125,11 +126,11 @@ struct ClusterDiagnosisTests {
     },
     Case("the firewall of dos drops packets for or from 10.0.0.3") {
       $0.drop(from: 3, to: 2)
-      $0.states[2]?.packetFilter = PacketFilter(
+      $0.states[2]?.packetFilter = PacketFilterEvidence(
         rules: "ip saddr 10.0.0.3 drop\nudp dport 5405 accept", lookingFor: ["10.0.0.3", "5405"])
     },
     Case("link 0 of tres loses packets: 10% of the pings") {
-      $0.pathsOfTres { $0.echo = EchoResult(sent: 240, answered: 216, gaps: 20, latency: 0.2) }
+      $0.pathsOfTres { $0.echo = ICMPPingResult(sent: 240, answered: 216, gaps: 20, latency: 0.2) }
     },
     Case("link 0 of tres loses packets of corosync: 4 pings") {
       $0.pathsOfTres { $0.pingsLost = 1 }
@@ -187,9 +188,9 @@ struct ClusterDiagnosisTests {
   static let noFaults = [
     Case("all is well") { _ in },
     Case("one ping of corosync is lost") { $0.path(1, 2) { $0.pingsLost = 1 } },
-    Case("a firewall drops all pings") { $0.pathsOfTres { $0.echo = EchoResult(sent: 15) } },
+    Case("a firewall drops all pings") { $0.pathsOfTres { $0.echo = ICMPPingResult(sent: 15) } },
     Case("a firewall limits pings") {
-      $0.pathsOfTres { $0.echo = EchoResult(sent: 240, answered: 30, gaps: 25, latency: 0.2) }
+      $0.pathsOfTres { $0.echo = ICMPPingResult(sent: 240, answered: 30, gaps: 25, latency: 0.2) }
     },
     Case("another card of the node answers for its address") {
       $0.states[3]?.interfaces[0].hardwareAddress = "02:00:00:00:00:09"
@@ -263,7 +264,7 @@ struct ClusterDiagnosisTests {
   @Test func aSplitHasTwoSides() {
     let all = Set(
       (1...4).flatMap { (a: UInt32) in (1...4).map { Set([a, $0]) } }.filter { $0.count == 2 })
-    let scopes = FaultScope.explaining([[1, 3], [1, 4], [2, 3], [2, 4]], among: all)
+    let scopes = LinkFaultScope.explaining([[1, 3], [1, 4], [2, 3], [2, 4]], among: all)
     #expect(scopes == [.between([1, 2], [3, 4])])
   }
 }

@@ -21,7 +21,8 @@ struct ClusterHistoryTests {
   private static func incidents(_ logs: [UInt32: [String]]) -> [Incident] {
     let events = logs.mapValues { lines in
       let lines = lines.map { $0.replacing(" ", with: ".0 host ", maxReplacements: 1) }
-      return EventLog(system: lines, file: [], since: LocalTime(seconds: 0), now: .now).events
+      return MachineEventLog(system: lines, file: [], since: LocalTime(seconds: 0), now: .now)
+        .events
     }
     return ClusterHistory(logs: events, names: [1: "uno", 2: "dos", 3: "tres"]).incidents
   }

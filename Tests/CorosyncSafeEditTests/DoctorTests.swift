@@ -35,17 +35,17 @@ struct DoctorTests {
         quorum: .init(
           isQuorate: true, votes: 3, expected: 3, needed: 2, waitsForAll: false, device: nil)),
       hasDeviceCertificates: false, deviceHost: nil, logged: [:], proxmox: nil,
-      watch: LinkWatch(
+      watch: LinkMeasurement(
         paths: (1...3).filter { $0 != number }.map { .working(from: number, to: $0) }))
   }
 
   private static func causes(_ machine: MachineState) -> [Cause] {
     let others = (1...2).map { (number: UInt32) in
       let state = Self.state(number, file: machine.report.file)
-      return MachineCheckInput.Other(
+      return MachineCheckInput.OtherMachine(
         label: state.report.hostName, report: state.report, state: state, asked: 999...1001)
     }
-    return Diagnosis(
+    return MachineDiagnosis(
       MachineCheckInput(
         machine.report, state: machine, asked: 999...1001, others: others, isHere: true)
     ).causes
@@ -227,18 +227,18 @@ struct DoctorTests {
   @Test(arguments: 0..<3) func theKeyOfMostMembersIsRight(index: Int) {
     var members = ["a", "b", "a"].enumerated().map { index, key in
       let report = Self.state(UInt32(index + 1), key: key).report
-      return MachineCheckInput.Other(label: report.hostName, report: report)
+      return MachineCheckInput.OtherMachine(label: report.hostName, report: report)
     }
     let machine = members.remove(at: index).report
-    let causes = Diagnosis(MachineCheckInput(machine, others: members, isHere: true)).causes
+    let causes = MachineDiagnosis(MachineCheckInput(machine, others: members, isHere: true)).causes
     #expect(causes.map(\.kind) == (index == 1 ? [.keyDiffers] : []), "\(causes)")
     #expect(causes.flatMap(\.commands) == (index == 1 ? ["corosync-edit key renew"] : []))
   }
 
   /// Diagnoses tres beside uno, a member with the usual file.
   private static func causes(besideUno machine: MachineReport) -> [Cause] {
-    let uno = MachineCheckInput.Other(label: "uno", report: state(1).report)
-    return Diagnosis(MachineCheckInput(machine, others: [uno], isHere: true)).causes
+    let uno = MachineCheckInput.OtherMachine(label: "uno", report: state(1).report)
+    return MachineDiagnosis(MachineCheckInput(machine, others: [uno], isHere: true)).causes
   }
 
   @Test func aWorkingMemberIsNeverToldToStop() {

@@ -43,11 +43,11 @@ struct LibraryTests {
   @Test func `dead links travel between nodes, but are no check that a user can force`() {
     var options = EditOptions()
     options.forced = ["links", "dead-links"]
-    var mode = ChangeMode(options)
+    var mode = PerChangeOptions(options)
     #expect(!mode.acceptsDeadLinks && mode.namesForNodes == ["links"])
     mode.acceptsDeadLinks = true
     #expect(mode.namesForNodes == ["dead-links", "links"])
-    let received = ChangeMode(sent: mode.namesForNodes)
+    let received = PerChangeOptions(sent: mode.namesForNodes)
     #expect(received.acceptsDeadLinks && received.forced == ["links"])
   }
 }

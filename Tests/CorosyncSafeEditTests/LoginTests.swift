@@ -16,12 +16,12 @@ struct LoginTests {
   private static let slow = "Connection to 10.0.0.2 port 22 timed out"
 
   /// Lets all routes fail with the message for their host; returns the hosts of each round.
-  private func fail(_ plan: inout LoginPlan, with message: (String) -> String) -> [[String]] {
+  private func fail(_ plan: inout SSHLoginOrder, with message: (String) -> String) -> [[String]] {
     var rounds: [[String]] = []
     while case let routes = plan.next(), !routes.isEmpty {
       rounds.append(routes.map(\.target.host))
       for route in routes.reversed() {
-        let end = Program.Result(SSHCommand.ownFailure, errors: message(route.target.host))
+        let end = ExternalProgram.Result(SSHCommand.ownFailure, errors: message(route.target.host))
         var failure = NodeConnection.Failure(of: end)
         failure.target = route.target
         plan.add(failure)
@@ -30,8 +30,10 @@ struct LoginTests {
     return rounds
   }
 
-  private func plan(_ need: LoginPlan.Need = .needed, in folder: String? = nil) -> LoginPlan {
-    LoginPlan(Self.dos, need, folder: folder.map { FilePath($0) }, isInteractive: false)
+  private func plan(_ need: SSHLoginOrder.MachineImportance = .needed, in folder: String? = nil)
+    -> SSHLoginOrder
+  {
+    SSHLoginOrder(Self.dos, need, folder: folder.map { FilePath($0) }, isInteractive: false)
   }
 
   @Test func aForbiddenRouteIsNoMissingPassword() {
@@ -75,8 +77,8 @@ struct LoginTests {
 }
 
 /// The commands that the user is told to type on another machine.
-struct MachineShellTests {
-  private static let bare = MachineShell(needsSudo: true, program: "/copy/corosync-edit")
+struct SudoAndProgramPathTests {
+  private static let bare = SudoAndProgramPath(needsSudo: true, program: "/copy/corosync-edit")
 
   @Test func eachPartGetsSudoAndTheCopyOfTheProgram() throws {
     let targets = ["dos": try #require(SSHTarget("ann@dos"))]
@@ -101,7 +103,7 @@ struct MachineShellTests {
     #expect(result.output == "-p 2222 ann@dos\n<\(word)>", "\(line)")
   }
 
-  @Test(arguments: MachineShell.commandsWithSSH)
+  @Test(arguments: SudoAndProgramPath.commandsWithSSH)
   func theseCommandsTakeTheOption(_ command: String) throws {
     let words = command.split(separator: " ").map(String.init)
     let help = try CommandProcess.run(try LabCluster.program + ["help"] + words)

@@ -310,10 +310,10 @@ import Testing
       }
     }
     giveTres(key.uppercased())
-    #expect(try verify(bench) == ["tres: \(KeyComparison.otherKey)"])
+    #expect(try verify(bench) == ["tres: \(KeyFileComparison.otherKey)"])
     let before = try bench.identity()
-    #expect { try bench.setToken() } throws: { "\($0)".contains(KeyComparison.otherKey) }
-    #expect { try bench.editor().reload() } throws: { "\($0)".contains(KeyComparison.otherKey) }
+    #expect { try bench.setToken() } throws: { "\($0)".contains(KeyFileComparison.otherKey) }
+    #expect { try bench.editor().reload() } throws: { "\($0)".contains(KeyFileComparison.otherKey) }
     #expect(try bench.identity() == before)
     #expect(bench.cluster.reloads.isEmpty)
     giveTres(key)

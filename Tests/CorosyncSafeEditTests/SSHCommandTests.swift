@@ -93,7 +93,7 @@ struct SSHCommandTests {
     #expect(result.lines.last == "runs agent 1", "\(result)")
     let refused = try run("/bin/sh", in: ["/proc/none"])
     #expect(refused.status == 1 && refused.errors.contains("install corosync-edit"), "\(refused)")
-    let failure = NodeConnection.Failure(of: Program.Result(1, errors: refused.errors))
+    let failure = NodeConnection.Failure(of: ExternalProgram.Result(1, errors: refused.errors))
     #expect(failure.kind == .machine)
   }
 

@@ -12,14 +12,14 @@ struct WorkloadTests {
 
   init() throws { folder = try CommandFolder() }
 
-  private func machine(with files: [String: String]) throws -> MachineFiles {
+  private func machine(with files: [String: String]) throws -> WorkloadFileReader {
     for (path, text) in files {
       let parent = String(
         folder["root" + path].dropLast(path.split(separator: "/").last?.count ?? 0))
       try FileManager.default.createDirectory(atPath: parent, withIntermediateDirectories: true)
       try folder.write("root" + path, text)
     }
-    return MachineFiles(root: folder["root"])
+    return WorkloadFileReader(root: folder["root"])
   }
 
   // MARK: Reading
@@ -143,7 +143,7 @@ struct WorkloadTests {
       "/etc/pve/priv/authorized_keys": "ssh-rsa AAAA root@n1\nssh-rsa BBBB root@n3\n",
     ])
     let found = try hazards(removing: 3) {
-      $0.usesInProxmox = ProxmoxNodeUse.all(in: files, ProxmoxHA(in: files))
+      $0.usesInProxmox = ProxmoxNodeReferences.all(in: files, ProxmoxHA(in: files))
     }
     #expect(found.map(\.kind) == [.accepted, .notice, .notice, .notice, .notice])
     #expect(found.first?.advice.hasPrefix("first: pvesr delete 100-0;") == true)
@@ -164,6 +164,6 @@ struct WorkloadTests {
   }
 }
 
-private func watchdog(in files: MachineFiles) -> Watchdog? {
+private func watchdog(in files: WorkloadFileReader) -> Watchdog? {
   Watchdog(ProxmoxHA(in: files), SBD(in: files))
 }

@@ -259,8 +259,8 @@ struct SimulatedStream: ByteStream {
   let pipe: Int
   let side: Pipe.Side
 
-  func hasInput(within limit: Duration) throws(NodeChannel.Lost) -> Bool {
-    guard program.world.step(program.number, "poll") else { throw NodeChannel.Lost() }
+  func hasInput(within limit: Duration) throws(NodeChannel.ConnectionLost) -> Bool {
+    guard program.world.step(program.number, "poll") else { throw NodeChannel.ConnectionLost() }
     if limit > .zero {
       let until = program.world.now + Time(limit)
       program.world.wait(
@@ -276,10 +276,10 @@ struct SimulatedStream: ByteStream {
     return program.world.state.withLock { $0.read(pipe, side) }
   }
 
-  func write(_ bytes: [UInt8]) throws(NodeChannel.Lost) {
+  func write(_ bytes: [UInt8]) throws(NodeChannel.ConnectionLost) {
     guard program.world.step(program.number, "send"),
       program.world.state.withLock({ $0.write(bytes, to: pipe, from: side) })
-    else { throw NodeChannel.Lost() }
+    else { throw NodeChannel.ConnectionLost() }
   }
 
   func close() {

@@ -71,17 +71,18 @@ extension Catalogue {
     }
 
   /// The two defaults of a missing key: `own` in the section `logging`, `inherited` in subsections.
-  private struct Absence {
+  private struct LoggingKeyDefaults {
     let own: CatalogueKey.DefaultValue
     var inherited: CatalogueKey.DefaultValue { .computed("the value in logging") }
   }
 
   /// The keys that `logging` and its subsections share.
   private static func destinations(
-    _ section: String, prefix: String, defaults: KeyPath<Absence, CatalogueKey.DefaultValue>
+    _ section: String, prefix: String,
+    defaults: KeyPath<LoggingKeyDefaults, CatalogueKey.DefaultValue>
   ) -> [CatalogueKeyDefinition] {
     func absent(_ value: String) -> CatalogueKey.DefaultValue {
-      Absence(own: .literal(value))[keyPath: defaults]
+      LoggingKeyDefaults(own: .literal(value))[keyPath: defaults]
     }
     return table(
       section, prefix: prefix, since: Release(1, 0, 0), man: .corosyncConf,
@@ -96,7 +97,7 @@ extension Catalogue {
 
       entry("logfile", .string, "Path of the log file.")
         .accepts(.path, else: .refusedAtStart)
-        .defaults(to: Absence(own: .none)[keyPath: defaults])
+        .defaults(to: LoggingKeyDefaults(own: .none)[keyPath: defaults])
         .live()
         .note(
           "Opened, and made, even without to_logfile and by corosync -t. At a reload a file that "

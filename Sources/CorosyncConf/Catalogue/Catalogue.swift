@@ -19,7 +19,7 @@ public enum Catalogue {
   /// The numbers of the keys, by their names in the daemon's map.
   ///
   /// The keys of links are missing, because their names include the number of the link.
-  static let mapNames = NameTable(
+  static let mapNames = NameHashTable(
     keys.map { $0.cmapKey.hasPrefix("totem.interface.N.") ? "" : $0.cmapKey })
 
   /// The entry for the name of a key in a section.

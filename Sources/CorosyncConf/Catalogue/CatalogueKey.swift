@@ -8,12 +8,12 @@ public final class CatalogueKey: Sendable {
   let number: Int
 
   /// The marks that every line with this key gets; a rule skips a file that lacks its mark.
-  let marks: KeyFeatures
+  let marks: KeyFlagsForRules
 
   init(_ entry: CatalogueKeyDefinition, number: Int) {
     self.entry = entry
     self.number = number
-    marks = KeyFeatures(entry)
+    marks = KeyFlagsForRules(entry)
   }
 
   /// The path of the section that the key belongs to, such as `totem.interface`; empty for the top

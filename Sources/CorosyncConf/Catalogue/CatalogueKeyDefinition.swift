@@ -211,7 +211,7 @@ extension CatalogueKeyDefinition {
 /// Unlike the elements of an array literal, the entries are type-checked one by one, which is much
 /// faster.
 @resultBuilder
-enum KeyListBuilder {
+enum CatalogueKeyListBuilder {
   static func buildBlock(_ entries: CatalogueKeyDefinition...) -> [CatalogueKeyDefinition] {
     entries
   }
@@ -241,7 +241,7 @@ extension Catalogue {
     _ section: String, prefix: String? = nil, since: Release? = nil,
     man: CatalogueKey.ManPage? = nil, source: String = "", only transport: Transport? = nil,
     effect: CatalogueKeyDefinition.Effect? = nil,
-    @KeyListBuilder _ entries: () -> [CatalogueKeyDefinition]
+    @CatalogueKeyListBuilder _ entries: () -> [CatalogueKeyDefinition]
   ) -> [CatalogueKeyDefinition] {
     let prefix = prefix ?? section
     return entries().map { entry in

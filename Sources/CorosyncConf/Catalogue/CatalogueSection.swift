@@ -139,13 +139,13 @@ enum ParserSectionKind: Int, Sendable, CaseIterable {
   }
 
   /// The rules for the keys whose values the parser checks or converts.
-  var valueRules: SectionValueReaders { Self.valueRules[rawValue] }
+  var valueRules: ValueReadersByKey { Self.valueRules[rawValue] }
 
-  private static let valueRules: [SectionValueReaders] = {
+  private static let valueRules: [ValueReadersByKey] = {
     var keys: [[CatalogueKey]] = allCases.map { _ in [] }
     for key in Catalogue.keys {
       if let handler = byPath[key.section] { keys[handler.rawValue].append(key) }
     }
-    return keys.map { SectionValueReaders($0) }
+    return keys.map { ValueReadersByKey($0) }
   }()
 }

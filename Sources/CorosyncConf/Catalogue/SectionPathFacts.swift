@@ -29,7 +29,7 @@ final class SectionPathFacts: Sendable {
   /// A hash of the path.
   let code: UInt64
 
-  /// The index in ``SectionKeys/all``; nil if the catalogue does not have the path.
+  /// The index in ``CatalogueSectionKeys/all``; nil if the catalogue does not have the path.
   private let number: Int?
 
   var isKnown: Bool { number != nil }
@@ -37,7 +37,7 @@ final class SectionPathFacts: Sendable {
   /// True if programs can keep their own keys in the section.
   var isFree: Bool { keys?.any != nil }
 
-  private var keys: SectionKeys? { number.map { SectionKeys.all[$0] } }
+  private var keys: CatalogueSectionKeys? { number.map { CatalogueSectionKeys.all[$0] } }
 
   private init(_ path: String, prefix: [UInt8], number: Int?, _ handler: ParserSectionKind?) {
     self.path = path
@@ -47,7 +47,7 @@ final class SectionPathFacts: Sendable {
     known = number.map { Catalogue.sections[$0] }
     isMerged = known?.repetition == .merged
     sharesKeys = isMerged || path == "logging.logger_subsys"
-    isReserved = ReservedNames.contains(path)
+    isReserved = ReservedCmapNames.contains(path)
     canReserve = path.isEmpty || path == "uidgid"
     code = path.code()
   }
@@ -62,9 +62,9 @@ final class SectionPathFacts: Sendable {
 ///
 /// These are not in ``SectionPathFacts`` itself, because finding a place in a file needs no table of
 /// keys.
-private final class SectionKeys: Sendable {
+private final class CatalogueSectionKeys: Sendable {
   let keys: [CatalogueKey]
-  let names: NameTable
+  let names: NameHashTable
 
   /// The entry for `ringX_addr` or `exec_NAME`, which stands for many names.
   let varying: CatalogueKey?
@@ -73,14 +73,14 @@ private final class SectionKeys: Sendable {
   let any: CatalogueKey?
 
   /// The keys of each section, in the order of ``Catalogue/sections``.
-  static let all: [SectionKeys] = {
+  static let all: [CatalogueSectionKeys] = {
     let keys = Dictionary(grouping: Catalogue.keys, by: \.section)
-    return Catalogue.sections.map { SectionKeys(keys[$0.name] ?? []) }
+    return Catalogue.sections.map { CatalogueSectionKeys(keys[$0.name] ?? []) }
   }()
 
   private init(_ keys: [CatalogueKey]) {
     self.keys = keys
-    names = NameTable(keys.map(\.name))
+    names = NameHashTable(keys.map(\.name))
     varying = keys.first { $0.name == "ringX_addr" || $0.name == "exec_NAME" }
     any = keys.first(where: \.isWildcard)
   }
@@ -102,7 +102,7 @@ extension SectionPathFacts {
       ParserSectionKind.ofSection(path))
   }
 
-  private static let paths = NameTable(Catalogue.sections.map(\.name))
+  private static let paths = NameHashTable(Catalogue.sections.map(\.name))
   static let top = named("") ?? SectionPathFacts("", prefix: [], number: nil, nil)
 
   /// The section with a path; nil if the catalogue does not have it.
@@ -162,7 +162,7 @@ struct RingNumber {
 }
 
 /// A hash table of names and their numbers, with a lookup by bytes that makes no strings.
-final class NameTable: Sendable {
+final class NameHashTable: Sendable {
   /// The numbers of the names, each at the place of its hash or behind it; negative if free.
   private let slots: [Int]
   private let names: [[UInt8]]

@@ -36,7 +36,7 @@ public enum ConfigurationTree: Sendable, Hashable {
   ///
   /// Secrets such as `totem.key` are hidden unless `showsSecrets` is true.
   public init(_ projection: Projection, showsSecrets: Bool = false) {
-    var builder = TreeBuilder(projection)
+    var builder = ConfigurationTreeBuilder(projection)
     for entry in projection.entries {
       let isHidden =
         !showsSecrets
@@ -91,22 +91,22 @@ extension ConfigurationTree: Encodable {
   }
 }
 
-struct TreeBuilder {
-  private enum Step {
+struct ConfigurationTreeBuilder {
+  private enum PathComponent {
     case name(Substring)
     /// An element of the list from the step before, by its number or name.
     case element(Substring)
   }
 
   /// A section, list or value of the unfinished tree, known by its index in ``places``.
-  private struct Place {
+  private struct TreeNode {
     var value: ConfigurationTree?
     var isList = false
     var children: [(name: String, place: Int)] = []
     var index: [String: Int] = [:]
   }
 
-  private var places = [Place()]
+  private var places = [TreeNode()]
 
   /// The names of the logging sections, which follow `logging.logger_subsys.` and
   /// `logging.logging_daemon.` in keys.
@@ -154,7 +154,7 @@ struct TreeBuilder {
   }
 
   /// The steps from the root to a key; nil if the key is inside a list but in none of its elements.
-  private func steps(of name: String, _ parts: [Substring]) -> [Step]? {
+  private func steps(of name: String, _ parts: [Substring]) -> [PathComponent]? {
     guard parts.count > 2 else { return parts.map { .name($0) } }
     switch (parts[0], parts[1]) {
     case ("nodelist", "node"):
@@ -168,11 +168,11 @@ struct TreeBuilder {
     }
   }
 
-  private static func steps(_ parts: [Substring], listDepth: Int) -> [Step] {
+  private static func steps(_ parts: [Substring], listDepth: Int) -> [PathComponent] {
     parts.enumerated().map { $0 == listDepth ? .element($1) : .name($1) }
   }
 
-  private static func interfaceSteps(_ parts: [Substring]) -> [Step] {
+  private static func interfaceSteps(_ parts: [Substring]) -> [PathComponent] {
     let steps = steps(parts, listDepth: 2)
     guard parts.count == 5, parts[3] == "member", parts[4].utf8.isNumber else { return steps }
     return steps.dropLast() + [.element(parts[4]), .name("memberaddr")]
@@ -181,7 +181,7 @@ struct TreeBuilder {
   /// The steps to a key of a logging section, whose name can have dots in it.
   private static func loggerSteps(
     _ parts: [Substring], in name: String, _ names: Set<Substring>
-  ) -> [Step]? {
+  ) -> [PathComponent]? {
     let start = parts[2].startIndex
     let last = (2..<max(2, parts.count - 1)).last { part in
       names.contains(name[start..<parts[part].endIndex])
@@ -193,7 +193,8 @@ struct TreeBuilder {
 
   /// Stores a value at the end of the steps; returns false if that conflicts with the tree so far.
   @discardableResult
-  private mutating func set(_ value: ConfigurationTree, at steps: ArraySlice<Step>) -> Bool {
+  private mutating func set(_ value: ConfigurationTree, at steps: ArraySlice<PathComponent>) -> Bool
+  {
     var place = 0
     for step in steps {
       guard places[place].value == nil else { return false }
@@ -215,7 +216,7 @@ struct TreeBuilder {
 
   private mutating func child(_ name: String, of place: Int) -> Int {
     if let known = places[place].index[name] { return known }
-    places.append(Place())
+    places.append(TreeNode())
     places[place].index[name] = places.count - 1
     places[place].children.append((name, places.count - 1))
     return places.count - 1
@@ -232,7 +233,7 @@ struct TreeBuilder {
     return trees[0] ?? .section([])
   }
 
-  private func tree(of place: Place, _ trees: [ConfigurationTree?]) -> ConfigurationTree? {
+  private func tree(of place: TreeNode, _ trees: [ConfigurationTree?]) -> ConfigurationTree? {
     if let value = place.value { return value }
     guard place.isList else {
       return .section(

@@ -150,7 +150,7 @@ extension CmapValue {
 }
 
 /// The keys of a section that has a number or name in the map, such as `totem.interface.0.`.
-struct KeyGroup {
+struct CmapKeysWithPrefix {
   let entries: ArraySlice<Projection.Entry>
   private let length: Int
 

@@ -159,7 +159,7 @@ public final class LogSettings: Sendable {
 
   /// Reads the settings whose keys start with `prefix`, which ends with a dot.
   init(_ projection: Projection, prefix: String) {
-    let keys = KeyGroup(projection, prefix: prefix)
+    let keys = CmapKeysWithPrefix(projection, prefix: prefix)
     toStandardError = keys["to_stderr"].text
     toSyslog = keys["to_syslog"].text
     toLogFile = keys["to_logfile"].text

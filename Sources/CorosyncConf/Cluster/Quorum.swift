@@ -193,12 +193,12 @@ package struct HeuristicsCommand: Sendable, Hashable {
   /// The first mistake in the command; nil if there is none.
   package private(set) var flaw: Flaw?
 
-  private enum Place {
+  private enum ScannerState {
     case between, word, afterBackslash, quoted, quotedAfterBackslash
   }
 
   package init(_ line: some Sequence<UInt8>) {
-    var place = Place.between
+    var place = ScannerState.between
     var word: [UInt8] = []
     for byte in line {
       switch place {
@@ -233,7 +233,7 @@ package struct HeuristicsCommand: Sendable, Hashable {
     if words.first?.first != UInt8(ascii: "/") { note(.noPath) }
   }
 
-  private static func place(after byte: UInt8) -> Place {
+  private static func place(after byte: UInt8) -> ScannerState {
     switch byte {
     case UInt8(ascii: "\\"): .afterBackslash
     case UInt8(ascii: "\""): .quoted

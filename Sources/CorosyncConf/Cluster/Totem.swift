@@ -210,7 +210,7 @@ public final class Interface: Sendable {
 
   init(_ link: LinkNumber, _ projection: Projection) {
     let prefix = "totem.interface.\(link.description)."
-    let keys = KeyGroup(projection, prefix: prefix)
+    let keys = CmapKeysWithPrefix(projection, prefix: prefix)
     self.link = link
     hasKeys = !keys.entries.isEmpty
     bindAddress = keys["bindnetaddr"].text

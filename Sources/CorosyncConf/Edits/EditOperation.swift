@@ -126,7 +126,7 @@ public enum EditError: Error, Sendable, Hashable, CustomStringConvertible {
 }
 
 /// Checks that the daemon would read a name or value back as it was given.
-enum WritabilityCheck {
+enum ValueRoundTripCheck {
   /// The highest number of bytes in a line, without its line feed.
   private static let lineLimit = 510
 

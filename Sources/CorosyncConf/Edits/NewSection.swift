@@ -25,13 +25,13 @@ struct NewSection {
   func lines(
     _ indentation: [UInt8], step: [UInt8], _ lineEnd: [UInt8]
   ) throws(EditError) -> [UInt8] {
-    try WritabilityCheck.check(name: name)
+    try ValueRoundTripCheck.check(name: name)
     var lines = indentation + Array("\(name) {".utf8) + lineEnd
     let inner = indentation + step
     for (key, value) in pairs {
-      try WritabilityCheck.check(name: key)
+      try ValueRoundTripCheck.check(name: key)
       let line = inner + Array("\(key): \(value)".utf8) + lineEnd
-      try WritabilityCheck.check(value: value, lineLength: line.count - 1)
+      try ValueRoundTripCheck.check(value: value, lineLength: line.count - 1)
       lines += line
     }
     for section in sections { lines += try section.lines(inner, step: step, lineEnd) }
@@ -166,11 +166,11 @@ extension DocumentIndex {
           document[document.sections[section].name])
       }
     }
-    let template = SectionTemplate(like: section, among: siblings ?? [section], in: self)
+    let template = SectionLayout(like: section, among: siblings ?? [section], in: self)
     return keys.flatMap { edits(before: $0, template) }
   }
 
-  private func edits(before key: Int, _ template: SectionTemplate) -> [SourceEdit] {
+  private func edits(before key: Int, _ template: SectionLayout) -> [SourceEdit] {
     var end = key
     while document.lines[end - 1].kind == .comment || document.lines[end - 1].kind == .blank {
       end -= 1

@@ -45,8 +45,8 @@ public struct SetKey: EditOperation, CustomStringConvertible {
     if let line = index.pair(path) {
       return try index.document.replacingValue(of: line, with: value)
     }
-    try WritabilityCheck.check(name: path.last.name)
-    try WritabilityCheck.check(lengthOf: path)
+    try ValueRoundTripCheck.check(name: path.last.name)
+    try ValueRoundTripCheck.check(lengthOf: path)
     if let section = sections.last {
       return [try index.inserting(path.last.name, value, inSection: section)]
     }
@@ -97,7 +97,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
       pairs = []
     }
     var lines = around == 0 && !document.bytes.isEmpty ? document.lineEnd : []
-    let indentation = around == 0 ? [] : SectionStyle.indentation(inside: around, of: document)
+    let indentation = around == 0 ? [] : SectionKeyLayout.indentation(inside: around, of: document)
     for section in inner {
       lines += try section.lines(indentation, step: document.indentationStep, document.lineEnd)
     }
@@ -196,7 +196,7 @@ public struct SetConfigVersion: EditOperation {
       return try set.edits(in: index)
     }
     // People look for `config_version` next to the key `version`.
-    let style = SectionStyle(section: version.section, in: index)
+    let style = SectionKeyLayout(section: version.section, in: index)
     let line = style.line("config_version", String(self.version).utf8)
     let lineIndex = index.document.lineIndex(at: version.range.lowerBound)
     return [InsertionPoint(behind: lineIndex, in: index.document).insert(line)]
@@ -209,7 +209,7 @@ extension Document {
     if self[line.value].elementsEqual(value.utf8) { return [] }
     let replacement = replacement(ofValueOf: line, by: value.utf8)
     let hasLineFeed = line.contentEnd < line.range.upperBound
-    try WritabilityCheck.check(
+    try ValueRoundTripCheck.check(
       value: value,
       lineLength: line.range.count - (hasLineFeed ? 1 : 0) - line.value.count + replacement.count)
     return [SourceEdit(range: line.value, replacement: replacement)]
@@ -240,8 +240,8 @@ extension DocumentIndex {
   func inserting(
     _ key: String, _ value: String, inSection section: Int
   ) throws(EditError) -> SourceEdit {
-    let line = SectionStyle(section: section, in: self).line(key, value.utf8)
-    try WritabilityCheck.check(value: value, lineLength: line.count - 1)
+    let line = SectionKeyLayout(section: section, in: self).line(key, value.utf8)
+    try ValueRoundTripCheck.check(value: value, lineLength: line.count - 1)
     return InsertionPoint(inSection: section, of: self).insert(line)
   }
 }

@@ -113,7 +113,7 @@ extension ConfigurationPath {
   /// Throws ``ConfigurationPathError`` if a name is missing, a bracket has no partner, or a
   /// selector is neither a number nor `key=value`.
   public init(parsing text: String) throws(ConfigurationPathError) {
-    var reader = PathReader(text)
+    var reader = ConfigurationPathParser(text)
     var parts: [Component] = []
     repeat { parts.append(try reader.component()) } while reader.skip(".")
     if let rest = reader.next { throw reader.error("unexpected \"\(rest)\"") }
@@ -166,7 +166,7 @@ extension ConfigurationPath: ExpressibleByStringLiteral {
   }
 }
 
-private struct PathReader {
+private struct ConfigurationPathParser {
   private let text: String
   private var rest: Substring
 

@@ -28,11 +28,11 @@ extension Projection {
     /// The line that the value comes from.
     public let origin: Origin
 
-    let place: Place
+    let place: ParsedKeyName
   }
 
   /// The meaning of a key's name, kept with the entry so that names are parsed only once.
-  enum Place: Sendable, Hashable {
+  enum ParsedKeyName: Sendable, Hashable {
     /// `nodelist.node.POSITION.NAME`.
     case node(Int, NodeKey)
     /// `totem.interface.LINK.NAME`, with the link number as the daemon reads it.
@@ -52,7 +52,7 @@ extension Projection {
   }
 }
 
-extension Projection.Place {
+extension Projection.ParsedKeyName {
   private static var nodePrefix: StaticString { "nodelist.node." }
   private static var linkPrefix: StaticString { "totem.interface." }
 
@@ -137,7 +137,8 @@ struct PartialProjection {
   ) -> Bool {
     guard let key = CmapKey(start, end) else { return false }
     entries.append(
-      Projection.Entry(key: key, value: value, origin: origin, place: Projection.Place(key)))
+      Projection.Entry(key: key, value: value, origin: origin, place: Projection.ParsedKeyName(key))
+    )
     return true
   }
 

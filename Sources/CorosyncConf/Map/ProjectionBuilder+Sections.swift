@@ -24,7 +24,7 @@ extension ProjectionBuilder {
   /// Up to 3.1.9 the closing brace of a subsection is handled as if it closed the enclosing
   /// section.
   mutating func end(_ line: Line, _ index: Int) {
-    let brace = Brace(line: index, range: line.content)
+    let brace = ClosingBrace(line: index, range: line.content)
     switch frame.handler {
     case .interface: storeLink(brace)
     case .loggerSubsystem: storeSubsystem(brace)
@@ -36,12 +36,12 @@ extension ProjectionBuilder {
   }
 
   /// The closing brace of a section, at which its problems are reported.
-  struct Brace {
+  struct ClosingBrace {
     let line: Int
     let range: Range<Int>
   }
 
-  private mutating func report(_ kind: ValueProblem.Kind, _ brace: Brace) {
+  private mutating func report(_ kind: ValueProblem.Kind, _ brace: ClosingBrace) {
     report(kind, key: frame.path, line: brace.line, range: brace.range)
   }
 
@@ -53,7 +53,7 @@ extension ProjectionBuilder {
 
   // MARK: Links
 
-  private mutating func storeLink(_ brace: Brace) {
+  private mutating func storeLink(_ brace: ClosingBrace) {
     defer { link.free() }
     if link.isFreed {
       report(.nestedInterface, brace)
@@ -86,7 +86,7 @@ extension ProjectionBuilder {
 
   // MARK: Logging
 
-  private mutating func storeSubsystem(_ brace: Brace) {
+  private mutating func storeSubsystem(_ brace: ClosingBrace) {
     guard let subsystem = logger.subsystem else { return refuse(.loggerWithoutSubsystem, brace) }
     if logger.isFreed { return refuse(.nestedLogger, brace) }
     let prefix = Array("logging.logger_subsys.".utf8) + subsystem.value + [UInt8(ascii: ".")]
@@ -94,7 +94,7 @@ extension ProjectionBuilder {
     note(.loggerSubsystem(name: subsystem.value), brace)
   }
 
-  private mutating func storeDaemon(_ brace: Brace) {
+  private mutating func storeDaemon(_ brace: ClosingBrace) {
     guard let name = logger.name else { return refuse(.daemonWithoutName, brace) }
     if logger.isFreed { return refuse(.nestedLogger, brace) }
     let dot = UInt8(ascii: ".")
@@ -112,11 +112,11 @@ extension ProjectionBuilder {
     note(.loggingDaemon(name: name.value, subsystem: subsystem?.value), brace)
   }
 
-  private mutating func note(_ role: Projection.SectionInstance.Role, _ brace: Brace) {
+  private mutating func note(_ role: Projection.SectionInstance.Role, _ brace: ClosingBrace) {
     instances.append(Projection.SectionInstance(section: frame.owner, role: role))
   }
 
-  private mutating func refuse(_ kind: ValueProblem.Kind, _ brace: Brace) {
+  private mutating func refuse(_ kind: ValueProblem.Kind, _ brace: ClosingBrace) {
     report(kind, brace)
     logger.begin()
   }
@@ -127,7 +127,7 @@ extension ProjectionBuilder {
   /// Reports only the first key that the map can't store: the section's name is usually at fault,
   /// and that name is part of every key.
   private mutating func storeLogger(
-    prefix: [UInt8], _ names: [OpenLoggerSection.Item], _ brace: Brace
+    prefix: [UInt8], _ names: [LoggerSectionBeingParsed.KeyAndValue], _ brace: ClosingBrace
   ) {
     defer { logger.free() }
     for item in logger.items.reversed() + names {
@@ -141,7 +141,7 @@ extension ProjectionBuilder {
 }
 
 /// The values of an open `interface` section, which are stored at its closing brace.
-struct OpenInterfaceSection {
+struct InterfaceSectionBeingParsed {
   /// The keys whose values are stored at the closing brace.
   enum Field: String, CaseIterable {
     case bindnetaddr, mcastaddr, broadcast, mcastport, ttl
@@ -153,7 +153,7 @@ struct OpenInterfaceSection {
     case transport = "knet_transport"
 
     private static let all = allCases
-    private static let names = NameTable(all.map(\.rawValue))
+    private static let names = NameHashTable(all.map(\.rawValue))
 
     init?(name: ArraySlice<UInt8>) {
       guard let number = Self.names[name] else { return nil }
@@ -171,14 +171,14 @@ struct OpenInterfaceSection {
     }
   }
 
-  struct Held {
+  struct PendingValue {
     let field: Field
     let name: ArraySlice<UInt8>
     let value: CmapValue
     let origin: Projection.Origin
   }
 
-  struct Member {
+  struct MemberAddress {
     let value: [UInt8]
     let origin: Projection.Origin
   }
@@ -186,8 +186,8 @@ struct OpenInterfaceSection {
   var number: UInt8 = 0
 
   /// The values so far, at most one for each field.
-  private(set) var fields: [Held] = []
-  var members: [Member] = []
+  private(set) var fields: [PendingValue] = []
+  var members: [MemberAddress] = []
 
   /// The `member` sections, each with the indices of its addresses in ``members``.
   var memberSections: [(section: Int, addresses: Range<Int>)] = []
@@ -199,10 +199,10 @@ struct OpenInterfaceSection {
   var isFreed: Bool { transportIsFreed || membersAreFreed }
 
   /// Removes everything, as the daemon does at the start of a section.
-  mutating func begin() { self = OpenInterfaceSection() }
+  mutating func begin() { self = InterfaceSectionBeingParsed() }
 
   /// Replaces the value of a field; `held` is nil if the daemon drops the new value.
-  mutating func take(_ field: Field, _ held: Held?) {
+  mutating func take(_ field: Field, _ held: PendingValue?) {
     fields.removeAll { $0.field == field }
     if let held { fields.append(held) }
     if field == .transport { transportIsFreed = false }
@@ -220,9 +220,9 @@ struct OpenInterfaceSection {
 
 /// The values of an open `logger_subsys` or `logging_daemon` section, which are stored at its
 /// closing brace.
-struct OpenLoggerSection {
+struct LoggerSectionBeingParsed {
   /// A key, without the path of its section, and its value.
-  struct Item {
+  struct KeyAndValue {
     let key: [UInt8]
     let value: [UInt8]
     let origin: Projection.Origin
@@ -230,9 +230,9 @@ struct OpenLoggerSection {
     var isFreed = false
   }
 
-  var name: Item?
-  var subsystem: Item?
-  var items: [Item] = []
+  var name: KeyAndValue?
+  var subsystem: KeyAndValue?
+  var items: [KeyAndValue] = []
   private var itemsAreFreed = false
 
   /// True if the daemon would use freed memory at the next closing brace.
@@ -241,7 +241,7 @@ struct OpenLoggerSection {
   }
 
   /// Removes everything, as the daemon does at the start of a section.
-  mutating func begin() { self = OpenLoggerSection() }
+  mutating func begin() { self = LoggerSectionBeingParsed() }
 
   /// Marks everything as freed, as the daemon does at a closing brace.
   ///

@@ -2,14 +2,14 @@
 ///
 /// Unlike the daemon, it continues after an error.
 struct ProjectionBuilder {
-  struct Frame {
+  struct OpenSection {
     let section: Int
     /// The section's path and catalogue entry; nil if the path is too long for the daemon.
     let home: SectionPathFacts?
     /// The handler for the section's keys; nil if the section was refused and its keys are ignored.
     var handler: ParserSectionKind?
     /// The rules for keys that are not plain strings; nil if there are none.
-    let rules: SectionValueReaders?
+    let rules: ValueReadersByKey?
     /// True if the handler belongs to this section, false if it is inherited.
     var isOwn: Bool
     /// The section that the handler belongs to: this one or an enclosing one.
@@ -28,10 +28,10 @@ struct ProjectionBuilder {
   var instances: [Projection.SectionInstance] = []
 
   /// The innermost open section, and those around it.
-  private(set) var frame: Frame
-  private var outerFrames: [Frame] = []
-  var link = OpenInterfaceSection()
-  var logger = OpenLoggerSection()
+  private(set) var frame: OpenSection
+  private var outerFrames: [OpenSection] = []
+  var link = InterfaceSectionBeingParsed()
+  var logger = LoggerSectionBeingParsed()
 
   var nodePosition = 0 {
     didSet {
@@ -56,7 +56,7 @@ struct ProjectionBuilder {
     instances.reserveCapacity(document.sections.count)
     self.users = users
     self.knet = knet
-    frame = Frame(
+    frame = OpenSection(
       section: 0, home: sections[0], handler: .plain, rules: nil, isOwn: true, owner: 0,
       isInInterface: false)
   }
@@ -75,7 +75,7 @@ struct ProjectionBuilder {
   private mutating func read(_ line: Line, _ index: Int) {
     if frame.handler == nil || line.name.isEmpty && release.refusesEmptyKeys { return }
     guard let home = frame.home, fits(line.name, in: home) else { return }
-    read(Item(prefix: home.prefix, line: line, index: index, bytes: document.bytes))
+    read(KeyValueLine(prefix: home.prefix, line: line, index: index, bytes: document.bytes))
   }
 
   private mutating func open(_ line: Line, _ index: Int) {
@@ -85,7 +85,7 @@ struct ProjectionBuilder {
     let home = fits ? sections[line.section] : nil
     let own = home?.handler
     let handler = home == nil ? nil : own ?? around.handler
-    frame = Frame(
+    frame = OpenSection(
       section: line.section, home: home, handler: handler,
       rules: own?.valueRules ?? inheritedRules(handler), isOwn: own != nil,
       owner: own == nil ? around.owner : line.section,
@@ -94,7 +94,7 @@ struct ProjectionBuilder {
   }
 
   /// The value rules for a section that inherits `handler`.
-  private func inheritedRules(_ handler: ParserSectionKind?) -> SectionValueReaders? {
+  private func inheritedRules(_ handler: ParserSectionKind?) -> ValueReadersByKey? {
     guard let handler, handler.reachesSubsections(in: release) else { return nil }
     return handler.valueRules
   }
@@ -132,7 +132,7 @@ struct ProjectionBuilder {
 }
 
 /// A key with its value, from one line.
-struct Item {
+struct KeyValueLine {
   /// The start of the key's full path: the section's path and a dot, or nothing at the top level.
   let prefix: [UInt8]
   let key: ArraySlice<UInt8>
@@ -178,7 +178,7 @@ struct Item {
 
 extension ProjectionBuilder {
   /// Stores the value of a line; some handlers keep the value and store it when the section ends.
-  mutating func read(_ item: Item) {
+  mutating func read(_ item: KeyValueLine) {
     switch frame.handler {
     case .interface: readInterface(item)
     case .member: readMember(item)
@@ -190,7 +190,7 @@ extension ProjectionBuilder {
     }
   }
 
-  private mutating func readPlain(_ item: Item) {
+  private mutating func readPlain(_ item: KeyValueLine) {
     if let value = value(item, key: item.path) { set(item.prefix, item.key, value, item) }
   }
 
@@ -198,7 +198,7 @@ extension ProjectionBuilder {
   ///
   /// If the daemon refuses the value, reports a problem under the name `key` and returns nil.
   private mutating func value(
-    _ item: Item, key: @autoclosure () -> [UInt8]
+    _ item: KeyValueLine, key: @autoclosure () -> [UInt8]
   ) -> CmapValue? {
     guard let rule = frame.rules?[item.key] else { return .string(Array(item.value)) }
     do throws(ValueProblem.Kind) {
@@ -210,7 +210,7 @@ extension ProjectionBuilder {
   }
 
   private mutating func set(
-    _ start: [UInt8], _ end: ArraySlice<UInt8>, _ value: CmapValue, _ item: Item
+    _ start: [UInt8], _ end: ArraySlice<UInt8>, _ value: CmapValue, _ item: KeyValueLine
   ) {
     if !store.set(start, end, value, item.origin) {
       store.report(item.problem(.unstorableName, key: start + end, isAboutKey: true))
@@ -219,14 +219,14 @@ extension ProjectionBuilder {
 
   // MARK: Links
 
-  private mutating func readInterface(_ item: Item) {
+  private mutating func readInterface(_ item: KeyValueLine) {
     guard let value = value(item, key: item.path) else { return }
     let name = item.path(behind: "totem.interface.".utf8.count)
     if name.elementsEqual("linknumber".utf8) {
       if case .uint8(let number) = value { link.number = number }
       return
     }
-    guard let field = OpenInterfaceSection.Field(name: name) else {
+    guard let field = InterfaceSectionBeingParsed.Field(name: name) else {
       set(item.prefix, item.key, value, item)
       return
     }
@@ -235,10 +235,11 @@ extension ProjectionBuilder {
       field,
       isDropped
         ? nil
-        : OpenInterfaceSection.Held(field: field, name: name, value: value, origin: item.origin))
+        : InterfaceSectionBeingParsed.PendingValue(
+          field: field, name: name, value: value, origin: item.origin))
   }
 
-  private mutating func readMember(_ item: Item) {
+  private mutating func readMember(_ item: KeyValueLine) {
     guard item.key.elementsEqual("memberaddr".utf8) else {
       store.report(item.problem(.memberItem, key: item.path, isAboutKey: true))
       return
@@ -251,12 +252,13 @@ extension ProjectionBuilder {
       }
       return
     }
-    link.members.append(OpenInterfaceSection.Member(value: Array(item.value), origin: item.origin))
+    link.members.append(
+      InterfaceSectionBeingParsed.MemberAddress(value: Array(item.value), origin: item.origin))
   }
 
   // MARK: Nodes
 
-  private mutating func readNode(_ item: Item) {
+  private mutating func readNode(_ item: KeyValueLine) {
     noteNode(section: frame.owner)
     let separates = release.separatesSubsections
     let key = separates ? item.path(behind: "nodelist.node.".utf8.count) : item.key
@@ -275,10 +277,10 @@ extension ProjectionBuilder {
 
   // MARK: Logging
 
-  private mutating func readLogger(_ item: Item, prefix: String, hasName: Bool) {
+  private mutating func readLogger(_ item: KeyValueLine, prefix: String, hasName: Bool) {
     let separates = release.separatesSubsections
     let key = separates ? item.path(behind: prefix.utf8.count) : item.key
-    let entry = OpenLoggerSection.Item(
+    let entry = LoggerSectionBeingParsed.KeyAndValue(
       key: Array(key), value: Array(item.value), origin: item.origin)
     if key.elementsEqual("subsys".utf8) {
       logger.subsystem = entry

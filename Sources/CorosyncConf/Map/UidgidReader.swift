@@ -51,7 +51,7 @@ struct UidgidReader {
     let length = document.sections[line.section].pathLength + line.name.count
     guard length + 1 < Section.pathLimit else { return }
     let prefix = Array("uidgid.".utf8)
-    let item = Item(
+    let item = KeyValueLine(
       prefix: line.section == 0 ? [] : prefix, line: line, index: index, bytes: document.bytes,
       source: source)
     let path = item.path
@@ -59,7 +59,7 @@ struct UidgidReader {
   }
 }
 
-extension Item {
+extension KeyValueLine {
   /// The length in bytes of the longest user or group name that the daemon can report.
   ///
   /// With a longer name, the daemon's message overflows a buffer.

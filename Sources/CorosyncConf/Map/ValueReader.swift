@@ -1,11 +1,11 @@
 /// The rules for those keys of a section whose values the daemon's parser checks or converts.
-final class SectionValueReaders: Sendable {
-  private let names: NameTable
+final class ValueReadersByKey: Sendable {
+  private let names: NameHashTable
   private let readers: [ValueReader]
 
   init(_ keys: [CatalogueKey]) {
     let known = keys.compactMap { key in ValueReader(key).map { (name: key.name, reader: $0) } }
-    names = NameTable(known.map(\.name))
+    names = NameHashTable(known.map(\.name))
     readers = known.map(\.reader)
   }
 

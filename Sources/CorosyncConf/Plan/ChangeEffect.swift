@@ -39,7 +39,7 @@ public enum ChangeEffect: String, Sendable, Hashable, CaseIterable, Comparable {
 /// Predicts the effect of a reload on each changed key.
 ///
 /// The effect follows from the catalogue, and from the nodes and links that both files have.
-struct EffectPredictor {
+struct ReloadEffectPredictor {
   private typealias Change = ConfigurationDifference.Change
 
   private let subject: HazardSubject
@@ -142,7 +142,7 @@ struct EffectPredictor {
 
 // MARK: Addresses and links
 
-extension EffectPredictor {
+extension ReloadEffectPredictor {
   /// Returns the effect of a changed `ringX_addr`.
   ///
   /// A reload refuses another address if both files have the node and the link.

@@ -69,11 +69,11 @@ public struct ConfigurationDifference: Sendable {
 
 /// The entries of a configuration by readable names, such as `nodelist.node[nodeid=2].ring0_addr`.
 private struct ValuesByPath {
-  let names: NodeKeyNamer
+  let names: NodeKeyPathBuilder
   let entries: [String: Projection.Entry]
 
   init(_ configuration: Configuration, _ sections: Set<String>?) {
-    let names = NodeKeyNamer(configuration)
+    let names = NodeKeyPathBuilder(configuration)
     self.names = names
     let compared = configuration.projection.entries.filter { entry in
       let section = entry.key.description.prefix { $0 != "." }
@@ -123,8 +123,8 @@ struct DifferenceGrouper {
     case link(LinkNumber)
   }
 
-  private let before: NodeKeyNamer
-  private let after: NodeKeyNamer
+  private let before: NodeKeyPathBuilder
+  private let after: NodeKeyPathBuilder
 
   /// The group of each node that is added, removed or renumbered, by its selector, such as
   /// `nodeid=2`.
@@ -132,7 +132,8 @@ struct DifferenceGrouper {
   private var kinds: [Group: Kind] = [:]
 
   init(
-    from old: Configuration, _ before: NodeKeyNamer, to new: Configuration, _ after: NodeKeyNamer
+    from old: Configuration, _ before: NodeKeyPathBuilder, to new: Configuration,
+    _ after: NodeKeyPathBuilder
   ) {
     (self.before, self.after) = (before, after)
     findNodes(former: NodeMatcher(old.nodes))
@@ -197,7 +198,7 @@ struct DifferenceGrouper {
 
   private func group(of change: Change) -> Group? {
     let parts = change.name.split(separator: ".")
-    if let selector = NodeKeyNamer.selector(in: change.name) {
+    if let selector = NodeKeyPathBuilder.selector(in: change.name) {
       if let group = nodes[selector] { return group }
       guard let key = parts.last, key.hasPrefix("ring"), key.hasSuffix("_addr") else { return nil }
       return group(ofLink: key.dropFirst(4).dropLast(5))
@@ -225,7 +226,7 @@ struct DifferenceGrouper {
 }
 
 /// Names keys of nodes by the node's id instead of its position in the file.
-struct NodeKeyNamer {
+struct NodeKeyPathBuilder {
   private static let prefix = "nodelist.node."
   private let selectors: [String: String]
 
@@ -280,15 +281,15 @@ extension Configuration {
 /// A node is recognised by its name. If one of the two nodes has no name, an address on the same
 /// link decides.
 struct NodeMatcher {
-  private struct Place: Hashable {
+  private struct AddressOnLink: Hashable {
     let link: LinkNumber
     let address: String
   }
 
   private let nodes: [Node]
   private var byName: [String: Int] = [:]
-  private var byPlace: [Place: Int] = [:]
-  private var namelessByPlace: [Place: Int] = [:]
+  private var byPlace: [AddressOnLink: Int] = [:]
+  private var namelessByPlace: [AddressOnLink: Int] = [:]
 
   init(_ nodes: [Node]) {
     self.nodes = nodes
@@ -310,7 +311,7 @@ struct NodeMatcher {
     return candidates.min().map { nodes[$0] }
   }
 
-  private static func places(of node: Node) -> [Place] {
-    node.addresses.map { Place(link: $0, address: $1.value) }
+  private static func places(of node: Node) -> [AddressOnLink] {
+    node.addresses.map { AddressOnLink(link: $0, address: $1.value) }
   }
 }

@@ -161,7 +161,7 @@ public struct HostFacts: Sendable, Hashable {
     package var watchdog: Watchdog?
 
     /// The uses that Proxmox VE has for nodes, by their names.
-    package var usesInProxmox: [String: ProxmoxNodeUse] = [:]
+    package var usesInProxmox: [String: ProxmoxNodeReferences] = [:]
 
     /// Creates a machine from its node id and the addresses of its interfaces.
     public init(node: NodeID, addresses: [IPAddress]) {

@@ -86,7 +86,7 @@ public final class Plan: Sendable {
   ) {
     let (old, new) = (subject.old, subject.new)
     let difference = ConfigurationDifference(from: old, to: new, in: sections)
-    let judge = EffectPredictor(subject)
+    let judge = ReloadEffectPredictor(subject)
     let items = difference.items.map { Item($0, judge) }
       .filter { $0.steps.map(\.change.name) != ["totem.config_version"] }
     self.items = items.enumerated()
@@ -134,7 +134,7 @@ public final class Plan: Sendable {
 }
 
 extension Plan.Item {
-  init(_ item: ConfigurationDifference.Item, _ judge: EffectPredictor) {
+  init(_ item: ConfigurationDifference.Item, _ judge: ReloadEffectPredictor) {
     kind = item.kind
     steps = item.changes.map { Plan.Step(change: $0, effect: judge.effect(of: $0)) }
     effect =

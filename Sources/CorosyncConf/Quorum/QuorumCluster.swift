@@ -12,13 +12,13 @@ public struct QuorumCluster: Sendable {
   /// The settings with which the nodes start.
   public let settings: QuorumSettings
 
-  private(set) var nodes: VotequorumStates
+  private(set) var nodes: VotequorumOfAllNodes
 
   /// The groups of running nodes that see each other; empty if no node runs.
   ///
   /// A node is given by its place, which is its index in `settings.members`.
   private(set) var groups: [[Int]] = []
-  var device: QnetdModel?
+  var device: SimulatedQnetd?
 
   /// The settings that the nodes read at their last start or reload.
   private var current: QuorumSettings
@@ -27,8 +27,8 @@ public struct QuorumCluster: Sendable {
   public init(_ settings: QuorumSettings) {
     self.settings = settings
     current = settings
-    nodes = VotequorumStates(count: settings.members.count)
-    device = settings.deviceFault == nil ? settings.device.map { _ in QnetdModel() } : nil
+    nodes = VotequorumOfAllNodes(count: settings.members.count)
+    device = settings.deviceFault == nil ? settings.device.map { _ in SimulatedQnetd() } : nil
   }
 
   /// Makes a cluster in which all nodes run, and see each other and the device.
@@ -164,7 +164,8 @@ extension QuorumCluster {
   private mutating func start(_ places: [Int], areAlone: Bool) {
     let listed = Set(VotequorumSettings(settings).listed.compactMap(\.self))
     let alike = Dictionary(grouping: places) { place in
-      StartKind(votes: settings.members[place].votes, listed: listed.contains(place) ? place : nil)
+      NodeStartSettings(
+        votes: settings.members[place].votes, listed: listed.contains(place) ? place : nil)
     }
     for places in alike.values.sorted(by: { $0[0] < $1[0] }) {
       let example = started(at: places[0])
@@ -179,7 +180,7 @@ extension QuorumCluster {
     }
   }
 
-  private struct StartKind: Hashable {
+  private struct NodeStartSettings: Hashable {
     let votes: UInt32
     let listed: Int?
   }
@@ -220,7 +221,7 @@ extension QuorumCluster {
 
   private mutating func askDevice(_ connected: Set<Int>, changed: Set<Int>) {
     guard let settings = current.device, var server = device else { return }
-    let view = QnetdModel.View(
+    let view = SimulatedQnetd.ReportedMemberships(
       groups: groups, connected: connected, changed: changed,
       quorate: Set(nodes.places.filter { nodes[$0]?.isQuorate == true }),
       ids: self.settings.members.map(\.id), waitsForAll: self.settings.waitForAll ?? false)

@@ -39,7 +39,7 @@ struct Votequorum: Sendable, Hashable {
 
   /// The state of each node, by place; change everything but flags only through ``update(_:_:)``.
   private(set) var peers: [Peer]
-  private(set) var present = Present()
+  private(set) var present = MemberTotals()
   var deviceVotes: UInt32
   var isQuorate = false
   var quorum: UInt8 = 0
@@ -116,7 +116,7 @@ struct Votequorum: Sendable, Hashable {
   }
 
   /// The sums over all members, which are kept because a large cluster needs them often.
-  struct Present: Sendable, Hashable {
+  struct MemberTotals: Sendable, Hashable {
     private(set) var votes: UInt32 = 0
     private(set) var count: UInt32 = 0
 

@@ -6,7 +6,7 @@ enum AddressInvalidRule: Rule {
       + "host.",
     why: "The daemon refuses the file, at start and at a reload. The message names bindnetaddr if "
       + "the address belongs to the daemon's own node.",
-    example: Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.300" },
+    example: RuleExample.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.300" },
     fix: "Write the node's IPv4 or IPv6 address.",
     source: "totemconfig.c put_nodelist_members_to_config; totemip.c totemip_parse")
 
@@ -27,7 +27,7 @@ enum AddressInvalidRule: Rule {
   }
 
   /// Returns advice to append to the message if the address only contradicts `ip_version`.
-  private static func otherWay(_ text: AddressText, _ subject: RuleSubject) -> String {
+  private static func otherWay(_ text: ParsedAddress, _ subject: RuleSubject) -> String {
     guard case .address = text, subject.transport != .udp,
       let version = subject.totem.ipVersion?.value
     else { return "" }
@@ -35,7 +35,7 @@ enum AddressInvalidRule: Rule {
   }
 
   static func message(
-    _ value: String, _ text: AddressText, _ families: [IPAddress.Family]
+    _ value: String, _ text: ParsedAddress, _ families: [IPAddress.Family]
   ) -> String {
     let value = "\"\(redacted(value))\""
     let wanted = families.map(\.rawValue).joined(separator: " or ")

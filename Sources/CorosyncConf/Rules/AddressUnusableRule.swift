@@ -8,7 +8,7 @@ enum AddressUnusableRule: Rule {
       + "IPv6 addresses corosync ignores the network interface that is named, and uses the one "
       + "with index 2. With several links a broadcast address can keep the daemon from ever coming "
       + "up.",
-    example: Example.with { $0.nodes[2][2] = "ring0_addr: 127.0.0.1" },
+    example: RuleExample.with { $0.nodes[2][2] = "ring0_addr: 127.0.0.1" },
     fix: "Write the address by which the other nodes reach this one.",
     source: "totemip.c; RFC 1122, RFC 4291")
 
@@ -30,7 +30,7 @@ enum AddressUnusableRule: Rule {
   }
 }
 
-extension AddressText {
+extension ParsedAddress {
   /// The loopback address, if the text is a name such as `localhost`; nil for other texts.
   fileprivate var localAddress: IPAddress? {
     guard case .name(let name) = self, "lL".utf8.contains(name.utf8.first ?? 0) else { return nil }

@@ -4,7 +4,7 @@ enum DeviceHostInClusterRule: Rule {
     finds: "A quorum.device.net.host that is a name or an address of a node of the cluster.",
     why: "If that machine fails, the cluster loses the votes of a node and those of the device at "
       + "once. So the cluster is weaker with the device than without it.",
-    example: Example.with {
+    example: RuleExample.with {
       $0.device = ["model: net"]
       $0.net = ["host: 10.0.0.1", "algorithm: lms"]
     },
@@ -15,11 +15,11 @@ enum DeviceHostInClusterRule: Rule {
     guard let device = subject.quorum.device, device.model.value == "net",
       let host = device.net.host, !host.value.isEmpty
     else { return [] }
-    let identity = AddressText(host.value).identity
+    let identity = ParsedAddress(host.value).identity
     guard identity != .invalid else { return [] }
     for node in subject.nodes {
       var places = node.linkAddresses.filter { $0.meaning.identity == identity }.map(\.range)
-      if let name = node.name, AddressText(name.value).identity == identity {
+      if let name = node.name, ParsedAddress(name.value).identity == identity {
         places.append(name.range)
       }
       guard let place = places.min(by: { $0.lowerBound < $1.lowerBound }) else { continue }

@@ -6,7 +6,7 @@ enum DuplicateKeyRule: Rule {
       + "name that the daemon merges.",
     why: "Only one value counts: the last one, but in a section logger_subsys the first one. Other "
       + "tools may use the other value: crmsh uses the first.",
-    example: Example.totem("token: 3000", "token: 5000"),
+    example: RuleExample.totem("token: 3000", "token: 5000"),
     fix: "Remove the line that does not count, or the other line if its value is the wrong one.",
     source: "coroparse.c main_config_parser_cb, logger_subsys_items")
 
@@ -15,7 +15,7 @@ enum DuplicateKeyRule: Rule {
     let grownTogether = Set(SectionsGrownTogether.all(in: subject).map(\.section))
     let keys = subject.keys.filter { $0.path != "uidgid" && !grownTogether.contains($0.section) }
     let subsystems = subsystems(keys, subject)
-    let places = keys.map { Place($0, subsystem: subsystems[$0.section]) }
+    let places = keys.map { KeyIdentity($0, subsystem: subsystems[$0.section]) }
     let counted = Dictionary(zip(places, keys)) { first, last in
       first.section == last.section && isReadBackwards(first) ? first : last
     }
@@ -34,7 +34,7 @@ enum DuplicateKeyRule: Rule {
   }
 
   /// The identity of a key: only one of the lines that share it counts.
-  private struct Place: Hashable {
+  private struct KeyIdentity: Hashable {
     /// The index of the section; nil for sections that the daemon merges.
     let section: Int?
 

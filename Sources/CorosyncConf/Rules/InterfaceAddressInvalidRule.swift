@@ -5,7 +5,7 @@ enum InterfaceAddressInvalidRule: Rule {
     finds: "A bindnetaddr, mcastaddr or memberaddr that is not an address of the wanted family "
       + "and can't be the name of a host.",
     why: "The daemon does not start, with any transport; a running one does not check these keys.",
-    example: Example.udp("udp") { $0.interfaces = [["mcastaddr: 239.255.1.300"]] },
+    example: RuleExample.udp("udp") { $0.interfaces = [["mcastaddr: 239.255.1.300"]] },
     fix: "Write an address, or remove the key: the node list has the addresses.",
     source: "totemconfig.c get_interface_params")
 
@@ -25,7 +25,7 @@ enum InterfaceAddressInvalidRule: Rule {
         + members
     }.compactMap { key in
       guard let written = key.flatMap({ subject.text($0) }) else { return nil }
-      let address = AddressText(written.value)
+      let address = ParsedAddress(written.value)
       guard address.isUsable(links.families, subject.options.resolver) == false else { return nil }
       return finding(
         at: written.range, AddressInvalidRule.message(written.value, address, links.families))

@@ -3,12 +3,12 @@ enum KeyNewerThanReleaseRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A key that is newer than the release that the file is checked for.",
     why: "The older daemon stores the key as text and never looks at it.",
-    example: Example.totem("ip_dscp: ef"),
+    example: RuleExample.totem("ip_dscp: ef"),
     fix: "Remove the key, or update corosync.",
     source: "corosync.conf(5) of the releases")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.marks.contains(.recent) || subject.release < KeyFeatures.oldRelease else {
+    guard subject.marks.contains(.recent) || subject.release < KeyFlagsForRules.oldRelease else {
       return []
     }
     return subject.keys.compactMap { key in

@@ -5,8 +5,10 @@ enum LinkAddressMissingRule: Rule {
     finds: "A link on which fewer nodes have an address than on another link.",
     why: "The daemon refuses the file, at start and at a reload: every node needs an address for "
       + "every link.",
-    example: Example.with {
-      $0.nodes = [Example.node(1, links: 0...1), Example.node(2), Example.node(3, links: 0...1)]
+    example: RuleExample.with {
+      $0.nodes = [
+        RuleExample.node(1, links: 0...1), RuleExample.node(2), RuleExample.node(3, links: 0...1),
+      ]
     },
     fix: "Add the address, or remove the link from all nodes.",
     source: "corosync.conf(5); totemconfig.c totem_volatile_config_validate")

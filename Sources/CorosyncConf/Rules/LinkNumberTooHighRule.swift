@@ -4,7 +4,9 @@ enum LinkNumberTooHighRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A ringX_addr with a number above 7.",
     why: "The daemon refuses the file, at start and at a reload.",
-    example: Example.with { for i in 0..<3 { $0.nodes[i].append("ring8_addr: 10.8.0.\(i + 1)") } },
+    example: RuleExample.with {
+      for i in 0..<3 { $0.nodes[i].append("ring8_addr: 10.8.0.\(i + 1)") }
+    },
     fix: "Number the links from 0 to 7.",
     source: "totemconfig.c put_nodelist_members_to_config")
 

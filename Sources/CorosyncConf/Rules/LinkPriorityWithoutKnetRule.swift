@@ -5,7 +5,7 @@ enum LinkPriorityWithoutKnetRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A knet_link_priority above 1 with udp or udpu.",
     why: "The daemon does not start.",
-    example: Example.udp("udpu") { $0.interfaces = [["knet_link_priority: 5"]] },
+    example: RuleExample.udp("udpu") { $0.interfaces = [["knet_link_priority: 5"]] },
     fix: "Remove the key.",
     source: "totemconfig.c totem_config_validate")
 

@@ -5,8 +5,8 @@ enum LinksShareNetworkRule: Rule {
       + "addresses or one IPv6 network of 64 bits.",
     why: "Both links go through the same network and fail together; the host may also send both "
       + "through one interface.",
-    example: Example.with {
-      $0.nodes = (1...3).map { Example.node($0) }
+    example: RuleExample.with {
+      $0.nodes = (1...3).map { RuleExample.node($0) }
       for index in 0..<3 { $0.nodes[index].append("ring1_addr: 10.0.0.\(5 - index)") }
       $0.nodes[2][2] = "ring0_addr: 10.0.0.6"
     },
@@ -19,7 +19,7 @@ enum LinksShareNetworkRule: Rule {
     guard wide.count > 1 else { return [] }
     let links = wide.compactMap { link in
       let addresses = subject.links.addresses(on: link)
-      return Extent(addresses, subject).map { (link, $0, addresses) }
+      return AddressRange(addresses, subject).map { (link, $0, addresses) }
     }
     for (index, (link, extent, _)) in links.enumerated() {
       for (otherLink, other, addresses) in links[(index + 1)...] where extent.interleaves(other) {
@@ -33,7 +33,7 @@ enum LinksShareNetworkRule: Rule {
   }
 
   /// The lowest and highest address of a link whose addresses are all in one network.
-  private struct Extent {
+  private struct AddressRange {
     let lowest: UInt128
     let highest: UInt128
     let network: UInt128
@@ -56,7 +56,7 @@ enum LinksShareNetworkRule: Rule {
       (lowest, highest, network) = (low, high, low >> bits)
     }
 
-    func interleaves(_ other: Extent) -> Bool {
+    func interleaves(_ other: AddressRange) -> Bool {
       isV4 == other.isV4 && network == other.network && lowest <= other.highest
         && other.lowest <= highest && !(lowest == other.lowest && highest == other.highest)
     }

@@ -7,7 +7,7 @@ enum LoggingValueUnknownRule: Rule {
       + "log files.",
     why: "The daemon does not start. A running one that reloads the file stops reading its log "
       + "settings at this place, without a message.",
-    example: Example.tail("logging {", "  fileline: yes", "}"),
+    example: RuleExample.tail("logging {", "  fileline: yes", "}"),
     fix: "Write a value that the key accepts: some keys take only \"on\" and \"off\", others also "
       + "\"yes\" and \"no\".",
     source: "logconfig.c corosync_main_config_set")

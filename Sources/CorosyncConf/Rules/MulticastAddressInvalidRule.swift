@@ -5,7 +5,7 @@ enum MulticastAddressInvalidRule: Rule {
     finds: "With transport udp, a mcastaddr outside of 224.0.0.0/4, or of another family than the "
       + "nodes' addresses.",
     why: "The daemon does not start.",
-    example: Example.udp("udp") { $0.interfaces = [["mcastaddr: 192.168.1.1"]] },
+    example: RuleExample.udp("udp") { $0.interfaces = [["mcastaddr: 192.168.1.1"]] },
     fix: "Write an address such as 239.255.1.1, or remove the key: corosync derives an address "
       + "from cluster_name.",
     source: "totemconfig.c totem_config_validate; totemip.c totemip_is_mcast")
@@ -16,7 +16,7 @@ enum MulticastAddressInvalidRule: Rule {
     return subject.interfaces.values.compactMap { interface in
       let link = UInt32(interface.link.rawValue)
       guard links.readsUDP(link), let written = interface.multicastAddress,
-        let address = AddressText(written.value).address(links.families, subject.options.resolver)
+        let address = ParsedAddress(written.value).address(links.families, subject.options.resolver)
       else { return nil }
       if case .v4(let number) = address, number >> 28 != 0xE {
         return finding(at: written.range, "\"\(redacted(written.value))\" is no multicast address")
@@ -36,7 +36,7 @@ enum MulticastAddressInvalidRule: Rule {
     let interface = subject.interfaces[LinkNumber(rawValue: UInt8(link))]
     let text = links.ignoresBindAddress ? node ?? interface?.bindAddress : interface?.bindAddress
     return text.flatMap {
-      AddressText($0.value).address(links.families, subject.options.resolver)
+      ParsedAddress($0.value).address(links.families, subject.options.resolver)
     }
   }
 }

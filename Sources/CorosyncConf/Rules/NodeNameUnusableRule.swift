@@ -4,7 +4,7 @@ enum NodeNameUnusableRule: Rule {
     finds: "Names of nodes with other characters than letters, digits, \"-\", \".\" and \"_\".",
     why: "No host has such a name, so that a daemon does not find its own node by it, and the "
       + "tools around corosync take a blank for the end of the name.",
-    example: Example.with { $0.nodes[2][0] = "name: tres (old)" },
+    example: RuleExample.with { $0.nodes[2][0] = "name: tres (old)" },
     fix: "Write the host name as \"uname -n\" prints it, and put remarks into comments.",
     source: "hostname(7); totemconfig.c find_local_node")
 

@@ -5,7 +5,9 @@ enum SectionsGrownTogetherRule: Rule {
     finds: "Two nodes in one section node, two links in one section interface or two subsystems in "
       + "one section logger_subsys: the lines between them got lost.",
     why: "Only one value of each key counts, so corosync sees a single node with values from both.",
-    example: Example.with { $0.nodes = [Example.node(1), Example.node(2) + Example.node(3)] },
+    example: RuleExample.with {
+      $0.nodes = [RuleExample.node(1), RuleExample.node(2) + RuleExample.node(3)]
+    },
     fix: "Write \"}\" and the line that opens a section between them.",
     source: "coroparse.c main_config_parser_cb")
 

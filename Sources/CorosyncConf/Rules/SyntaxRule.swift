@@ -7,7 +7,7 @@ package enum SyntaxRule: Rule {
     finds: "Lines that the daemon's reader refuses.",
     why: "The daemon stops at the first such line: it does not start, and a reload is refused and "
       + "leaves the flag config.totemconfig_reload_in_progress set until a reload succeeds.",
-    example: Example.tail("to be done"),
+    example: RuleExample.tail("to be done"),
     fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" a line.",
     source: "coroparse.c parse_section")
 
@@ -32,7 +32,7 @@ package enum SyntaxRule: Rule {
   /// There is only one finding if the file is a template or an unfinished merge, or is in a form
   /// that the daemon can't read.
   package static func findings(in document: Document) -> [Diagnostic] {
-    if let copied = CopiedText(document) { return [copied.finding] }
+    if let copied = UnreadableText(document) { return [copied.finding] }
     if document.isWellFormed { return unreadNames(in: document) }
     if let draft = TemplateOrConflictFile(document) { return [finding(draft)] }
     let secrets = Secrets(in: document)
@@ -89,12 +89,12 @@ package enum SyntaxRule: Rule {
   /// Returns true if findings with this name are about the whole text.
   package static func isAboutWholeText(_ rule: RuleID) -> Bool {
     TemplateOrConflictFile.Kind(rawValue: rule.rawValue) != nil
-      || CopiedText.Kind(rawValue: rule.rawValue) != nil
+      || UnreadableText.Kind(rawValue: rule.rawValue) != nil
   }
 
   /// Returns true if a finding says that corosync sees other sections than a person does, or none.
   package static func hidesSections(_ finding: Diagnostic) -> Bool {
-    CopiedText.Kind(rawValue: finding.rule.rawValue) != nil
+    UnreadableText.Kind(rawValue: finding.rule.rawValue) != nil
       || finding.rule.rawValue == CorrectedLayout.Fault.Kind.byteOrderMark.rawValue
   }
 
@@ -188,46 +188,46 @@ extension SyntaxRule {
       "A template in place of a cluster's file, a placeholder that was not replaced, or a template "
         + "that lint can't check: a tag or block is not closed, or it has too many branches.",
       fix: "Write the value, correct the tag, or lint the file that the template makes.",
-      example: Example.totem("token: <milliseconds>")),
+      example: RuleExample.totem("token: <milliseconds>")),
     "unfinished-merge": explanation.about(
       "Lines that git and others leave where two versions of a file were not brought together.",
       fix: "Keep one of the two versions, and remove the lines between them.",
-      example: Example.totem(
+      example: RuleExample.totem(
         "<<<<<<< HEAD", "token: 5000", "=======", "token: 10000", ">>>>>>> slow-network")),
     "line-too-long": explanation.about(
       "A line of more than 510 bytes, comments included, or one with a NUL byte.",
       fix: "Make the line shorter, or remove the byte.",
-      example: Example.tail("# " + String(repeating: "-", count: 509))),
+      example: RuleExample.tail("# " + String(repeating: "-", count: 509))),
     "section-name-missing": explanation.about(
       "An opening brace without a name before it.", fix: "Write the section's name before it.",
-      example: Example.tail("{", "}")),
+      example: RuleExample.tail("{", "}")),
     "text-after-opening-brace": explanation.about(
       "Text after an opening brace, also after one in a value.",
       fix: "End the line with the brace, and write no brace in values.",
-      example: Example.tail("logging { to the journal", "  to_syslog: yes", "}")),
+      example: RuleExample.tail("logging { to the journal", "  to_syslog: yes", "}")),
     "section-path-too-long": explanation.about(
       "A section whose path, with the names of the sections around it, is longer than 254 bytes.",
       fix: "Write a shorter name.",
-      example: Example.tail(String(repeating: "x", count: 255) + " {", "}")),
+      example: RuleExample.tail(String(repeating: "x", count: 255) + " {", "}")),
     "key-name-missing": explanation.about(
       "A line that starts with a colon and has no blank after it, from 3.1.10 on.",
       fix: "Write the key before the colon.",
-      example: Example.tail("logging {", "  :yes", "}")),
+      example: RuleExample.tail("logging {", "  :yes", "}")),
     "key-path-too-long": explanation.about(
       "A key whose path, with the names of the sections around it, is longer than 254 bytes.",
       fix: "Write a shorter name.",
-      example: Example.totem(String(repeating: "x", count: 255) + ": 1")),
+      example: RuleExample.totem(String(repeating: "x", count: 255) + ": 1")),
     "text-around-closing-brace": explanation.about(
       "Text beside a closing brace.", fix: "Put the brace alone on its line.",
-      example: Example.tail("logging {", "  to_syslog: yes", "} of logging")),
+      example: RuleExample.tail("logging {", "  to_syslog: yes", "} of logging")),
     "unexpected-closing-brace": explanation.about(
       "A closing brace that closes nothing.", fix: "Remove it, or open its section above.",
-      example: Example.tail("}")),
+      example: RuleExample.tail("}")),
     "section-not-closed": explanation.about(
       "A section that is never closed.", fix: "Add a closing brace where the section ends.",
-      example: Example.tail("logging {", "  to_syslog: yes")),
+      example: RuleExample.tail("logging {", "  to_syslog: yes")),
     "not-a-statement": explanation.about(
       "A line that is not a key with a value, opens and closes no section, and is not a comment.",
-      example: Example.tail("to be done")),
+      example: RuleExample.tail("to be done")),
   ]
 }

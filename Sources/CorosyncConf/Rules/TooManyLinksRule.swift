@@ -4,7 +4,9 @@ enum TooManyLinksRule: Rule {
   static let explanation = RuleExplanation(
     finds: "More than one link with udp or udpu.",
     why: "The daemon does not start: from corosync 3 on only knet has several links.",
-    example: Example.udp("udpu") { $0.nodes = (1...3).map { Example.node($0, links: 0...1) } },
+    example: RuleExample.udp("udpu") {
+      $0.nodes = (1...3).map { RuleExample.node($0, links: 0...1) }
+    },
     fix: "Use transport knet, or remove all links but 0.",
     source: "totemconfig.c totem_config_validate")
 

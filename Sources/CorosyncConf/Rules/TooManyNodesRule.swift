@@ -5,7 +5,7 @@ enum TooManyNodesRule: Rule {
     finds: "More than \(Node.highestCount) addresses on a link.",
     why: "The daemon writes past the end of its list: it dies, or refuses the file with a message "
       + "about something else.",
-    example: Example.with {
+    example: RuleExample.with {
       $0.nodes = (1...(Node.highestCount + 1)).map {
         [
           "name: \($0 == 1 ? "uno" : "n\($0)")", "nodeid: \($0)",

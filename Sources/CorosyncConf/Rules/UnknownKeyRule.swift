@@ -6,7 +6,7 @@ enum UnknownKeyRule: Rule {
       + "may have their own keys; there only misspelt names are found.",
     why: "The daemon stores the key as text and never looks at it, so the setting has no effect. "
       + "Names differ by case: Token is not token.",
-    example: Example.totem("tokne: 5000"),
+    example: RuleExample.totem("tokne: 5000"),
     fix: "Write the name as corosync.conf(5) has it, or remove the key.",
     source: "corosync.conf(5); coroparse.c main_config_parser_cb")
 
@@ -15,7 +15,9 @@ enum UnknownKeyRule: Rule {
     if unknown.isEmpty { return [] }
     let places = KeysBySection(subject)
     let meant = Dictionary(
-      unknown.map { key, near in (Meant(name: near.first, section: places.section(of: key)), 1) },
+      unknown.map { key, near in
+        (SuggestedKey(name: near.first, section: places.section(of: key)), 1)
+      },
       uniquingKeysWith: +)
     return unknown.compactMap { key, near in
       if key.home.isFree, near.isEmpty { return nil }
@@ -25,7 +27,7 @@ enum UnknownKeyRule: Rule {
         at: key.nameRange,
         "key \"\(subject.secrets.redacted(key.name))\" is unknown \(key.place(subject.secrets)); \(proposal)",
         fixIts: near.prefix(1).filter {
-          meant[Meant(name: $0, section: places.section(of: key))] == 1
+          meant[SuggestedKey(name: $0, section: places.section(of: key))] == 1
         }.flatMap { fixIts($0, key, places, subject) })
     }
   }
@@ -33,7 +35,7 @@ enum UnknownKeyRule: Rule {
   /// The key that a misspelt line probably meant.
   ///
   /// If several lines meant the same key, none is renamed, since only one of them would count.
-  private struct Meant: Hashable {
+  private struct SuggestedKey: Hashable {
     let name: String?
     let section: Int
   }

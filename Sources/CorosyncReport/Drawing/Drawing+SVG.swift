@@ -54,7 +54,8 @@ extension Drawing {
       let stations = links.indices.flatMap {
         SVGLinkEndpoint(node.stations[$0]).elements(x: layout.rails[$0], y: y, links[$0])
       }
-      let card = SVGCard(node: node).elements(x: layout.cardX, middle: y, width: layout.cardWidth)
+      let card = SVGNodeBox(node: node).elements(
+        x: layout.cardX, middle: y, width: layout.cardWidth)
       return wire(node, y, layout) + card + stations
     }
   }
@@ -76,7 +77,7 @@ extension Drawing {
     let start = "M\(number(x)) \(number(middles[0]))V\(number(layout.deviceMiddle))"
     let arms = middles.map { "M\(number(x)) \(number($0))H\(number(layout.cardX))" }.joined()
     return ["<path class=\"votes\" d=\"\(start)\(arms)\"/>"]
-      + SVGCard(deviceOf: self).elements(
+      + SVGNodeBox(deviceOf: self).elements(
         x: layout.cardX, middle: layout.deviceMiddle, width: layout.deviceWidth)
   }
 }
@@ -120,8 +121,9 @@ struct SVGLayout {
         + DrawingLabels.lines(link, mode: drawing.mode).map { SVGText($0, .small) }
     }
     cardX = Self.margin + (drawing.device == nil ? 0 : 22)
-    cardWidth = Self.cardWidth(drawing.nodes.flatMap { SVGCard(node: $0).texts })
-    deviceWidth = drawing.device.map { _ in Self.cardWidth(SVGCard(deviceOf: drawing).texts) } ?? 0
+    cardWidth = Self.cardWidth(drawing.nodes.flatMap { SVGNodeBox(node: $0).texts })
+    deviceWidth =
+      drawing.device.map { _ in Self.cardWidth(SVGNodeBox(deviceOf: drawing).texts) } ?? 0
     var x = cardX + cardWidth + 52
     rails = drawing.links.indices.map { [linkHeads] link in
       let place = x

@@ -79,15 +79,15 @@ enum SVGStyle {
 
 /// Text in a picture whose width is known well enough to leave room for it.
 struct SVGText {
-  enum Look: String { case title, name, head, small, alarm, mono }
+  enum TextClass: String { case title, name, head, small, alarm, mono }
 
   let text: String
-  let look: Look
+  let look: TextClass
 
   /// The whole text if `text` was shortened; nil otherwise.
   private let full: String?
 
-  init(_ text: String, _ look: Look, limit: Int? = nil) {
+  init(_ text: String, _ look: TextClass, limit: Int? = nil) {
     let pieces = limit.map { LineWrapping.pieces(text, width: $0 - 1) } ?? []
     let isCut = pieces.count > 1 && displayWidth(text) > limit ?? 0
     self.text = isCut ? "\(pieces[0])…" : text
@@ -187,7 +187,7 @@ struct SVGLinkEndpoint {
 }
 
 /// The card of a node or of the quorum device.
-struct SVGCard {
+struct SVGNodeBox {
   /// The text of the card, line by line.
   let texts: [SVGText]
 

@@ -6,7 +6,7 @@ extension EditorFile {
   ///
   /// Behind a colon these are the values that the key accepts. Elsewhere they are the keys and
   /// sections that the section around the position accepts and does not have yet.
-  func completions(at position: EditorPosition, withCursor hasCursor: Bool) -> [EditorCompletion] {
+  func completions(at position: LSPPosition, withCursor hasCursor: Bool) -> [LSPCompletionItem] {
     if isTooLarge { return [] }
     let line = text.line(position.line)
     let cursor = text.offset(of: position)
@@ -42,7 +42,7 @@ extension EditorFile {
 
   private func words(
     of name: Range<Int>, in section: Int, at cursor: Int, behind colon: Int, to end: Int
-  ) -> [EditorCompletion] {
+  ) -> [LSPCompletionItem] {
     let name = document.text(name).filter { !$0.isWhitespace }
     guard let key = Catalogue.key(name, inSection: path(ofSection: section)) else { return [] }
     // Editors ignore a completion that begins behind the cursor.
@@ -50,9 +50,9 @@ extension EditorFile {
     let range = text.range(start..<end)
     return key.meantValues(transport: configuration.totem.transport, in: document.release).words
       .map { word in
-        EditorCompletion(
+        LSPCompletionItem(
           label: word, kind: .word, detail: key.summary, documentation: nil,
-          textEdit: EditorEdit(range: range, newText: start == colon + 1 ? " \(word)" : word),
+          textEdit: LSPTextEdit(range: range, newText: start == colon + 1 ? " \(word)" : word),
           insertTextFormat: 1)
       }
   }
@@ -60,8 +60,8 @@ extension EditorFile {
   // MARK: Names
 
   private func keys(
-    in section: Int, besides line: Range<Int>, at range: EditorRange, isNamed: Bool
-  ) -> [EditorCompletion] {
+    in section: Int, besides line: Range<Int>, at range: LSPRange, isNamed: Bool
+  ) -> [LSPCompletionItem] {
     let path = path(ofSection: section)
     let isMerged = Catalogue.section(path)?.repetition == .merged
     let index = configuration.index
@@ -73,11 +73,11 @@ extension EditorFile {
       // Numbered keys such as `ringX_addr` are offered for one more link than the file has.
       let names = Catalogue.spellings(of: key.name).prefix(configuration.links.count + 1)
       return names.filter { !present.contains($0) || key.isCollected }.map { name in
-        EditorCompletion(
+        LSPCompletionItem(
           label: name, kind: .key, detail: key.summary,
           documentation: KeyExplanation(key, in: document.release).lines.dropFirst()
             .joined(separator: "\n"),
-          textEdit: EditorEdit(range: range, newText: isNamed ? name : "\(name): "),
+          textEdit: LSPTextEdit(range: range, newText: isNamed ? name : "\(name): "),
           insertTextFormat: 1)
       }
     }
@@ -90,8 +90,8 @@ extension EditorFile {
   }
 
   private func sections(
-    in section: Int, at range: EditorRange, isNamed: Bool, hasCursor: Bool
-  ) -> [EditorCompletion] {
+    in section: Int, at range: LSPRange, isNamed: Bool, hasCursor: Bool
+  ) -> [LSPCompletionItem] {
     let path = path(ofSection: section)
     return Catalogue.sections.filter { inner in
       inner.parent == path
@@ -102,9 +102,9 @@ extension EditorFile {
     }.map { inner in
       let name = String(inner.name.split(separator: ".").last ?? "")
       let end = isNamed ? "" : hasCursor ? " {\n\t$0\n}" : " {"
-      return EditorCompletion(
+      return LSPCompletionItem(
         label: name, kind: .section, detail: inner.summary, documentation: nil,
-        textEdit: EditorEdit(range: range, newText: name + end),
+        textEdit: LSPTextEdit(range: range, newText: name + end),
         insertTextFormat: hasCursor ? 2 : 1)
     }
   }

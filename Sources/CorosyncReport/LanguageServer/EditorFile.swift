@@ -29,7 +29,7 @@ final class EditorFile {
   }
 
   /// Returns the file after some changes.
-  func changed(by changes: [FileChangedParameters.Change], version: Int?) -> EditorFile {
+  func changed(by changes: [LSPFileChangedParameters.Change], version: Int?) -> EditorFile {
     var text = text
     for change in changes { text.replace(change.range, with: change.text) }
     return EditorFile(uri, version: version, text, standard)
@@ -37,7 +37,9 @@ final class EditorFile {
 
   // MARK: Findings
 
-  var notice: JSONObject { ServerMessage.findings(findings.map(shown), of: uri, version: version) }
+  var notice: JSONObject {
+    LSPServerMessage.findings(findings.map(shown), of: uri, version: version)
+  }
 
   private func shown(_ finding: Diagnostic) -> JSONObject {
     let notes = finding.notes.map { note -> JSONObject in
@@ -46,17 +48,17 @@ final class EditorFile {
     let severity = finding.severity == .error ? 1 : 2
     return [
       "range": text.range(finding.range), "severity": severity, "code": finding.rule.rawValue,
-      "codeDescription": RulePage.url(of: finding.rule).map { ["href": $0] },
+      "codeDescription": RuleDocumentationLinks.url(of: finding.rule).map { ["href": $0] },
       "source": "corosync-edit", "message": finding.message, "relatedInformation": notes,
     ]
   }
 
-  private func place(_ range: Range<Int>) -> EditorPlace {
-    EditorPlace(uri: uri, range: text.range(range))
+  private func place(_ range: Range<Int>) -> LSPLocation {
+    LSPLocation(uri: uri, range: text.range(range))
   }
 
   /// Returns the findings about lines that overlap with a range.
-  private func findings(in range: EditorRange) -> [Diagnostic] {
+  private func findings(in range: LSPRange) -> [Diagnostic] {
     let lines = text.line(range.start.line).lowerBound...text.line(range.end.line).upperBound
     return findings.filter {
       $0.range.lowerBound <= lines.upperBound && $0.range.upperBound >= lines.lowerBound
@@ -64,15 +66,15 @@ final class EditorFile {
   }
 
   /// Returns the other places that the findings about a line refer to in their notes.
-  func otherPlaces(at position: EditorPosition) -> [EditorPlace] {
-    findings(in: EditorRange(start: position, end: position)).flatMap { finding in
+  func otherPlaces(at position: LSPPosition) -> [LSPLocation] {
+    findings(in: LSPRange(start: position, end: position)).flatMap { finding in
       finding.notes.map { place($0.range) }
     }
   }
 
-  func shown(_ edits: [SourceEdit]) -> [EditorEdit] {
+  func shown(_ edits: [SourceEdit]) -> [LSPTextEdit] {
     edits.map {
-      EditorEdit(
+      LSPTextEdit(
         range: text.range($0.range), newText: String(decoding: $0.replacement, as: UTF8.self))
     }
   }
@@ -83,7 +85,7 @@ final class EditorFile {
 
   /// Returns the repairs for findings in the lines of a range, without those whose text would show
   /// a secret.
-  func fixes(in range: EditorRange, versioned isVersioned: Bool) -> [JSONObject] {
+  func fixes(in range: LSPRange, versioned isVersioned: Bool) -> [JSONObject] {
     findings(in: range).flatMap { finding in
       let best = finding.fixIts.firstIndex(where: \.isSafe)
       return finding.fixIts.enumerated().compactMap { index, fix -> JSONObject? in
@@ -101,10 +103,10 @@ final class EditorFile {
   ///
   /// If the editor supports it, they name the version of the text, so that the editor doesn't apply
   /// them to another version.
-  private func change(_ edits: [EditorEdit], versioned isVersioned: Bool) -> JSONObject {
+  private func change(_ edits: [LSPTextEdit], versioned isVersioned: Bool) -> JSONObject {
     guard isVersioned else { return ["changes": [uri: edits]] }
     // The protocol requires null for an unknown version, not a missing member.
-    let file: JSONObject = ["uri": uri, "version": OrNull(version)]
+    let file: JSONObject = ["uri": uri, "version": NullableJSONValue(version)]
     let change: JSONObject = ["textDocument": file, "edits": edits]
     return ["documentChanges": [change]]
   }
@@ -127,7 +129,7 @@ final class EditorFile {
 /// Information about the file: the explanation of a line, and the outline.
 extension EditorFile {
   /// Returns the explanation of the key or section in a line; nil for other lines.
-  func hover(at position: EditorPosition) -> JSONObject? {
+  func hover(at position: LSPPosition) -> JSONObject? {
     let offset = text.offset(of: position)
     guard let line = document.lineIndex(at: offset).map({ document.lines[$0] }),
       offset <= line.contentEnd
@@ -164,9 +166,9 @@ extension EditorFile {
   private static let depthLimit = 8
 
   /// The sections of the file, with nodes and links by their names.
-  var outline: [EditorOutline] {
+  var outline: [LSPDocumentSymbol] {
     let names = names
-    var inner = [[EditorOutline]](repeating: [], count: document.sections.count)
+    var inner = [[LSPDocumentSymbol]](repeating: [], count: document.sections.count)
     // Each section comes after the one around it, so the inner ones are complete first.
     for (index, section) in document.sections.enumerated().reversed() {
       guard let parent = section.parent, let open = section.openLine,
@@ -175,7 +177,7 @@ extension EditorFile {
       let start = document.lines[open].content.lowerBound
       let end = section.closeLine.map { document.lines[$0].contentEnd } ?? text.bytes.count
       inner[parent].append(
-        EditorOutline(
+        LSPDocumentSymbol(
           name: names[index]
             ?? (section.name.isEmpty ? "{" : secrets.redacted(document[section.name])),
           kind: names[index] == nil ? .section : .thing, range: text.range(start..<end),

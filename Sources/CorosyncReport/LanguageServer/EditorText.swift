@@ -3,15 +3,15 @@ import CorosyncConf
 /// A position in a text as editors count it: line and column, both from 0.
 ///
 /// The column counts code units of the encoding that was agreed with the editor.
-struct EditorPosition: Codable, Sendable, Hashable {
+struct LSPPosition: Codable, Sendable, Hashable {
   let line: Int
   let character: Int
 }
 
 /// A part of a text, from `start` up to but not including `end`.
-struct EditorRange: Codable, Sendable, Hashable {
-  let start: EditorPosition
-  let end: EditorPosition
+struct LSPRange: Codable, Sendable, Hashable {
+  let start: LSPPosition
+  let end: LSPPosition
 }
 
 /// A text in an editor, which converts between byte offsets and the editor's positions.
@@ -48,7 +48,7 @@ struct EditorText: Sendable {
   /// Replaces a part of the text, or all of it if `range` is nil.
   ///
   /// Only the lines around the change are read again.
-  mutating func replace(_ range: EditorRange?, with text: String) {
+  mutating func replace(_ range: LSPRange?, with text: String) {
     guard let range else {
       self = EditorText(text, encoding)
       return
@@ -89,7 +89,7 @@ struct EditorText: Sendable {
   ///
   /// A position behind the end of a line counts as the end of that line, and a position within a
   /// character as the start of that character.
-  func offset(of position: EditorPosition) -> Int {
+  func offset(of position: LSPPosition) -> Int {
     let line = line(position.line)
     var offset = line.lowerBound
     var left = max(position.character, 0)
@@ -107,7 +107,7 @@ struct EditorText: Sendable {
     byte < 0x80 ? 1 : byte < 0xE0 ? 2 : byte < 0xF0 ? 3 : 4
   }
 
-  func position(of offset: Int) -> EditorPosition {
+  func position(of offset: Int) -> LSPPosition {
     let line = line(at: offset)
     let before = bytes[starts[line]..<offset]
     let count =
@@ -115,16 +115,16 @@ struct EditorText: Sendable {
       // All bytes of a character but the first start with the bits 10; a character of four bytes is
       // two UTF-16 units.
       ? before.count : before.reduce(0) { $0 + ($1 & 0xC0 == 0x80 ? 0 : $1 >= 0xF0 ? 2 : 1) }
-    return EditorPosition(line: line, character: count)
+    return LSPPosition(line: line, character: count)
   }
 
-  func range(_ range: Range<Int>) -> EditorRange {
-    EditorRange(start: position(of: range.lowerBound), end: position(of: range.upperBound))
+  func range(_ range: Range<Int>) -> LSPRange {
+    LSPRange(start: position(of: range.lowerBound), end: position(of: range.upperBound))
   }
 }
 
 /// Splits the data from an editor into messages, each of which follows a header with its length.
-struct MessageBuffer {
+struct LSPMessageBuffer {
   /// The highest number of bytes in a message, far above the largest configuration that corosync
   /// accepts.
   static let limit = 4 << 20

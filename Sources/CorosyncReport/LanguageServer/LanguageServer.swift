@@ -12,7 +12,7 @@ package struct LanguageServer {
   /// Returns the checks for a file; the path is nil for a text that is in no file.
   private let standard: (_ path: String?) -> EditorChecks
 
-  private var messages = MessageBuffer()
+  private var messages = LSPMessageBuffer()
 
   /// The texts that are open in the editor, by their URI.
   private var files: [String: EditorFile] = [:]
@@ -21,7 +21,7 @@ package struct LanguageServer {
   private var unjudged: [String] = []
 
   /// The abilities of the editor; nil before it has sent them.
-  private var abilities: ClientAbilities?
+  private var abilities: LSPClientCapabilities?
 
   private var isShutDown = false
 
@@ -49,7 +49,7 @@ package struct LanguageServer {
         answers += answer(try read(message.get()))
       } catch {
         if error.code == .tooLong { answers += forget() }
-        answers += Self.framed(ServerMessage.response(to: nil, error: error))
+        answers += Self.framed(LSPServerMessage.response(to: nil, error: error))
       }
     }
     return answers
@@ -62,9 +62,9 @@ package struct LanguageServer {
     return files[uri].map { Self.framed($0.notice) } ?? []
   }
 
-  private func read(_ message: ArraySlice<UInt8>) throws(LanguageServerError) -> ClientMessage {
+  private func read(_ message: ArraySlice<UInt8>) throws(LanguageServerError) -> LSPClientMessage {
     do {
-      return try JSONDecoder().decode(ClientMessage.self, from: Data(message))
+      return try JSONDecoder().decode(LSPClientMessage.self, from: Data(message))
     } catch DecodingError.dataCorrupted {
       throw LanguageServerError(.parseError, "the message is no JSON")
     } catch {
@@ -81,21 +81,21 @@ package struct LanguageServer {
 
   // MARK: Answers
 
-  private mutating func answer(_ message: ClientMessage) -> [UInt8] {
+  private mutating func answer(_ message: LSPClientMessage) -> [UInt8] {
     do throws(LanguageServerError) {
       let call = try message.call.get()
       guard let id = message.id else { return take(call) }
-      return Self.framed(ServerMessage.response(to: id, result: try result(of: call)))
+      return Self.framed(LSPServerMessage.response(to: id, result: try result(of: call)))
     } catch {
       let lost = error.code == .changeLost ? forget() : []
       // A notification gets no answer.
       return lost
-        + (message.id.map { Self.framed(ServerMessage.response(to: $0, error: error)) } ?? [])
+        + (message.id.map { Self.framed(LSPServerMessage.response(to: $0, error: error)) } ?? [])
     }
   }
 
   /// Handles a notification, and returns the notifications that it causes.
-  private mutating func take(_ call: ClientMessage.Call) -> [UInt8] {
+  private mutating func take(_ call: LSPClientMessage.Method) -> [UInt8] {
     switch call {
     case .exit: hasEnded = true
     case .open(let open) where abilities != nil:
@@ -108,7 +108,7 @@ package struct LanguageServer {
       set(old.changed(by: change.contentChanges, version: file.version))
     case .close(let file):
       guard files.removeValue(forKey: file.textDocument.uri) != nil else { break }
-      return Self.framed(ServerMessage.findings([], of: file.textDocument.uri))
+      return Self.framed(LSPServerMessage.findings([], of: file.textDocument.uri))
     default: break
     }
     return []
@@ -122,17 +122,17 @@ package struct LanguageServer {
   /// Closes all texts after a change of one of them was lost, since findings would be in wrong
   /// places.
   private mutating func forget() -> [UInt8] {
-    let notices = files.keys.sorted().flatMap { Self.framed(ServerMessage.findings([], of: $0)) }
+    let notices = files.keys.sorted().flatMap { Self.framed(LSPServerMessage.findings([], of: $0)) }
     files = [:]
     return notices
   }
 
-  private mutating func result(of call: ClientMessage.Call) throws(LanguageServerError) -> (
+  private mutating func result(of call: LSPClientMessage.Method) throws(LanguageServerError) -> (
     any Encodable
   )? {
     if case .initialize(let abilities) = call, self.abilities == nil {
       self.abilities = abilities
-      return ServerMessage.abilities(abilities.encoding)
+      return LSPServerMessage.abilities(abilities.encoding)
     }
     guard let abilities else {
       throw LanguageServerError(.notInitialized, "\"initialize\" comes first")
@@ -160,7 +160,7 @@ package struct LanguageServer {
     }
   }
 
-  private func file(_ file: FileRequestParameters.File) throws(LanguageServerError) -> EditorFile {
+  private func file(_ file: LSPFileParameters.File) throws(LanguageServerError) -> EditorFile {
     guard let open = files[file.uri] else {
       throw LanguageServerError(.invalidParameters, "\"\(file.uri)\" is not open")
     }
@@ -168,7 +168,7 @@ package struct LanguageServer {
   }
 
   /// Returns the edits that `fmt` would make.
-  private func formatted(_ file: EditorFile) throws(LanguageServerError) -> [EditorEdit] {
+  private func formatted(_ file: EditorFile) throws(LanguageServerError) -> [LSPTextEdit] {
     do throws(EditError) {
       if let objection = file.document.objection(to: .rewrite) { throw objection }
       return file.shown(try FormatDocument(layout).edits(in: file.configuration.index))

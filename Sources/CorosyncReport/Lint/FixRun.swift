@@ -103,7 +103,7 @@ public struct FixRun: Sendable {
       _ file: CheckedFile, without futile: Set<RuleID>, _ harmful: Set<Fingerprint>,
       atMost most: Int, allowingUnsafe isUnsafeAllowed: Bool
     ) {
-      var selection = FixSelection()
+      var selection = CompatibleFixes()
       for found in file.findings where !harmful.contains(found.fingerprint) {
         let finding = found.diagnostic
         if futile.contains(finding.rule) { continue }
@@ -151,7 +151,7 @@ extension LintSource {
 }
 
 /// A set of repairs that can be made together.
-struct FixSelection {
+struct CompatibleFixes {
   private(set) var edits: [SourceEdit] = []
 
   /// The ranges that the chosen repairs change, in order.

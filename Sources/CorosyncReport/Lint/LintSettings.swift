@@ -34,7 +34,7 @@ public struct LintSettings: Sendable, Hashable {
   public var failsOn: Diagnostic.Severity?
 
   /// `require`: the team's own rules.
-  var requirements: [Requirement] = []
+  var requirements: [LintRequirement] = []
 
   /// Creates empty settings.
   public init() {}
@@ -117,7 +117,7 @@ extension LintSettings {
     case "ignore": ignored = (ignored ?? []).union(try Self.rules(value, names))
     case "files": files += Self.items(value).map { GlobPattern($0) }
     case "exclude": excluded += Self.items(value).map { GlobPattern($0) }
-    case "require": requirements.append(try Requirement(parsing: value))
+    case "require": requirements.append(try LintRequirement(parsing: value))
     case "fail-on": failsOn = try Self.word(key, value, Diagnostic.Severity.self)
     case "severity": severity = try Self.word(key, value, Diagnostic.Severity.self)
     case "for": profile = try Self.word(key, value, Profile.self)

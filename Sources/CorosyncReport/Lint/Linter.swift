@@ -77,7 +77,7 @@ public struct Linter: Sendable {
 
   /// Checks a file that was already read as a configuration.
   func check(_ configuration: Configuration, _ source: LintSource) -> CheckedFile {
-    let change = FileChange(source, as: configuration, options.rules)
+    let change = ChangeFromLintBase(source, as: configuration, options.rules)
     let base = change?.versionBase
     let rules = options.daemonOnly ? RuleSet.daemonOnly : rules
     let asPlainFile = rules.check(configuration, replacing: base, options: options.rules)
@@ -105,7 +105,8 @@ public struct Linter: Sendable {
     }
     let isKnown = { (finding: CheckedFile.Finding) in
       // A baseline would accept every later change at the same line too.
-      baseline?.contains(finding.fingerprint) == true && ChangeRule[finding.diagnostic.rule] == nil
+      baseline?.contains(finding.fingerprint) == true
+        && HazardRuleForLint[finding.diagnostic.rule] == nil
     }
     return CheckedFile(
       configuration: configuration, suppressions: suppressions,
@@ -121,7 +122,7 @@ public struct Linter: Sendable {
   {
     let document = configuration.document
     if !found.isEmpty, !found.contains(where: SyntaxRule.hidesSections),
-      let other = OtherText.finding(in: document)
+      let other = NonConfigurationText.finding(in: document)
     {
       return [other]
     }
@@ -135,9 +136,9 @@ public struct Linter: Sendable {
   private func idleRules(hasBase: Bool) -> Set<RuleID> {
     let profile = options.rules.profile
     // A comment that accepts a change stays in the file after the change is merged.
-    var idle = Set(ChangeRule.all.map(\.id))
+    var idle = Set(HazardRuleForLint.all.map(\.id))
     if !hasBase { idle.insert("config-version-not-raised") }
-    if options.requirements.isEmpty { idle.insert(Requirement.id) }
+    if options.requirements.isEmpty { idle.insert(LintRequirement.id) }
     if profile?.guide == nil { idle.insert("differs-from-guide") }
     if profile == nil || profile?.guide != nil { idle.insert("read-differently") }
     if profile != .proxmox {
@@ -210,9 +211,9 @@ public struct LintOptions: Sendable {
   public var failsOn = Diagnostic.Severity.warning
 
   /// The team's own rules.
-  var requirements: [Requirement] = []
+  var requirements: [LintRequirement] = []
 
-  var checkedRequirements: [Requirement] { daemonOnly ? [] : requirements }
+  var checkedRequirements: [LintRequirement] { daemonOnly ? [] : requirements }
 
   /// True if only the faults are shown for which the daemon itself refuses the file.
   public var daemonOnly = false
@@ -243,8 +244,8 @@ public enum LintRules {
 
   /// All names: those of the rules for one file, between files and for changes, and of linting itself.
   public static let ids: [RuleID] =
-    RuleSet.standard.ids + CrossFileRules.ids + ChangeRule.all.map(\.id)
-    + [OldReleaseFinding.id, Requirement.id, unusedSuppression]
+    RuleSet.standard.ids + CrossFileRules.ids + HazardRuleForLint.all.map(\.id)
+    + [OldReleaseFinding.id, LintRequirement.id, unusedSuppression]
 
   /// Returns true if a finding can have this name.
   public static func isKnown(_ id: RuleID) -> Bool { known.contains(id) }

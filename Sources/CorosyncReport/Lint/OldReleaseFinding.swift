@@ -42,7 +42,7 @@ enum OldReleaseFinding {
 
   /// Returns the repair that is possible without knowing the nodes.
   private static func repair(_ fixIts: [Diagnostic.FixIt]) -> [Diagnostic.FixIt] {
-    var selection = FixSelection()
+    var selection = CompatibleFixes()
     for fixIt in fixIts { _ = selection.take(fixIt) }
     if selection.edits.isEmpty { return [] }
     return [

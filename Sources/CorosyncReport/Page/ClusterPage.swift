@@ -93,7 +93,7 @@ public struct ClusterPage: Sendable {
       FailuresPageSection(configuration).html,
       TimerPageSection(configuration).html,
       section(
-        "findings", "Findings", FindingList(report.findings).html,
+        "findings", "Findings", HTMLFindingList(report.findings).html,
         look: report.findings.isEmpty ? "" : "wide"),
     ].compactMap(\.self)
   }
@@ -161,9 +161,9 @@ struct HTML: ExpressibleByStringInterpolation {
 
   init(stringLiteral markup: String) { self.markup = markup }
 
-  init(stringInterpolation pieces: Pieces) { markup = pieces.markup }
+  init(stringInterpolation pieces: Interpolation) { markup = pieces.markup }
 
-  struct Pieces: StringInterpolationProtocol {
+  struct Interpolation: StringInterpolationProtocol {
     fileprivate var markup = ""
 
     init(literalCapacity: Int, interpolationCount: Int) {

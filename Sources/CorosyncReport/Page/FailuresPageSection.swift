@@ -33,7 +33,7 @@ struct FailuresPageSection {
     let groups: [(String, [SurvivedFailuresTable.Row])] = [
       ("nodes that fail at once", table.failures),
       ("the quorum device is lost", table.deviceFailures),
-      ("a link fails", LinkFailures(configuration: configuration, settings: settings).rows),
+      ("a link fails", LinkFailureEffects(configuration: configuration, settings: settings).rows),
       ("the cluster splits in two", table.splits),
     ]
     return """
@@ -69,7 +69,7 @@ struct FailuresPageSection {
 /// The effects on a cluster when a whole link fails.
 ///
 /// Nodes that have no other link in common don't see each other any more.
-struct LinkFailures {
+struct LinkFailureEffects {
   let configuration: Configuration
   let settings: QuorumSettings
 

@@ -5,7 +5,7 @@ import CorosyncStore
 
 /// A connection to one of the daemon's maps.
 struct CmapHandle: DaemonHandle, ~Copyable {
-  private let service: ServiceHandle
+  private let service: DaemonServiceHandle
   /// The changes that the daemon has reported; alive until the handle is closed.
   private let log = ChangeLog()
   private var buffer = [UInt8](repeating: 0, count: 512)
@@ -13,8 +13,8 @@ struct CmapHandle: DaemonHandle, ~Copyable {
   var handle: cmap_handle_t { service.number }
   var descriptor: PolledDescriptor { service.descriptor }
 
-  init(_ map: CmapMap, _ policy: CallPolicy) throws(RuntimeError) {
-    service = try ServiceHandle(
+  init(_ map: CmapMap, _ policy: DaemonCallPolicy) throws(RuntimeError) {
+    service = try DaemonServiceHandle(
       .cmapInitialize, policy,
       open: { handle in
         // Choosing the default map would cost a round trip and change nothing.
@@ -30,7 +30,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
   ///
   /// This takes one round trip if the value fits into the buffer or has the expected length.
   mutating func value(
-    of key: CmapKey, expecting length: Int = 0, _ policy: CallPolicy
+    of key: CmapKey, expecting length: Int = 0, _ policy: DaemonCallPolicy
   ) throws(RuntimeError) -> CmapValue? {
     let site = CallSite(.cmapGet, .key(key))
     reserve(length)
@@ -55,7 +55,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
   }
 
   private func length(
-    of site: CallSite, _ key: CmapKey, _ policy: CallPolicy
+    of site: CallSite, _ key: CmapKey, _ policy: DaemonCallPolicy
   ) throws(RuntimeError) -> Int? {
     var count = 0
     let code = try policy.attempt(site) { cmap_get(handle, key.description, nil, &count, nil) }
@@ -83,7 +83,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
   ///
   /// This takes two round trips for each key. Keys that are deleted meanwhile are left out.
   mutating func entries(
-    _ prefix: String?, _ policy: CallPolicy
+    _ prefix: String?, _ policy: DaemonCallPolicy
   ) throws(RuntimeError) -> [CmapEntry] {
     let site = CallSite(.cmapIterate, .prefix(prefix))
     let handle = handle
@@ -100,7 +100,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
   }
 
   private func nextKey(
-    _ iteration: cmap_iter_handle_t, _ site: CallSite, _ policy: CallPolicy
+    _ iteration: cmap_iter_handle_t, _ site: CallSite, _ policy: DaemonCallPolicy
   ) throws(RuntimeError) -> (key: CmapKey, length: Int)? {
     var name = [CChar](repeating: 0, count: Int(CMAP_KEYNAME_MAXLEN) + 1)
     var length = 0
@@ -115,7 +115,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
     return (key, length)
   }
 
-  func track(_ prefix: String, _ policy: CallPolicy) throws(RuntimeError) {
+  func track(_ prefix: String, _ policy: DaemonCallPolicy) throws(RuntimeError) {
     let kinds = CMAP_TRACK_ADD | CMAP_TRACK_MODIFY | CMAP_TRACK_DELETE | CMAP_TRACK_PREFIX
     var tracker: cmap_track_handle_t = 0
     // The log outlives the tracker, because this handle owns the log and ends all trackers on
@@ -130,7 +130,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
 
   /// Waits for changes and returns them; empty if there are none by `end`.
   func nextChanges(
-    until end: ContinuousClock.Instant, _ policy: CallPolicy
+    until end: ContinuousClock.Instant, _ policy: DaemonCallPolicy
   ) throws(RuntimeError) -> [CmapChange] {
     while descriptor.waitForInput(until: end) {
       let site = CallSite(.cmapDispatch)

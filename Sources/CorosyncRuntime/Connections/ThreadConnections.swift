@@ -10,15 +10,15 @@ import Synchronization
 struct ThreadConnections: ~Copyable {
   private var configuration: CmapHandle?
   private var statistics: CmapHandle?
-  private var cfg: ServiceHandle?
-  private var votequorum: ServiceHandle?
+  private var cfg: DaemonServiceHandle?
+  private var votequorum: DaemonServiceHandle?
   /// The connection with the trackers of a watch; it is never replaced.
   private var watching: CmapHandle?
 
   init() {}
 
   mutating func withCmap<Value>(
-    _ map: CmapMap, _ policy: CallPolicy,
+    _ map: CmapMap, _ policy: DaemonCallPolicy,
     _ body: (inout CmapHandle) throws(RuntimeError) -> Value
   ) throws(RuntimeError) -> Value {
     switch map {
@@ -28,7 +28,7 @@ struct ThreadConnections: ~Copyable {
   }
 
   mutating func withCfg<Value>(
-    _ policy: CallPolicy, _ body: (UInt64) throws(RuntimeError) -> Value
+    _ policy: DaemonCallPolicy, _ body: (UInt64) throws(RuntimeError) -> Value
   ) throws(RuntimeError) -> Value {
     try Self.use(&cfg, or: .cfg(policy)) { (service) throws(RuntimeError) in
       try body(service.number)
@@ -36,7 +36,7 @@ struct ThreadConnections: ~Copyable {
   }
 
   mutating func withVotequorum<Value>(
-    _ policy: CallPolicy, _ body: (UInt64) throws(RuntimeError) -> Value
+    _ policy: DaemonCallPolicy, _ body: (UInt64) throws(RuntimeError) -> Value
   ) throws(RuntimeError) -> Value {
     try Self.use(&votequorum, or: .votequorum(policy)) { (service) throws(RuntimeError) in
       try body(service.number)
@@ -62,7 +62,7 @@ struct ThreadConnections: ~Copyable {
 
   /// Opens the connection for a watch, and runs `body` to add trackers to it.
   mutating func startWatching(
-    _ map: CmapMap, _ policy: CallPolicy,
+    _ map: CmapMap, _ policy: DaemonCallPolicy,
     _ body: (inout CmapHandle) throws(RuntimeError) -> Void
   ) throws(RuntimeError) {
     var handle = try CmapHandle(map, policy)

@@ -184,7 +184,7 @@ extension MachineAgent {
     return true
   }
 
-  private func replaceFiles(with new: NodeFiles) throws -> [String] {
+  private func replaceFiles(with new: FilesForNewcomer) throws -> [String] {
     let path = FilePath(Daemon.defaultFile)
     var replaced = try folder.replacedFiles() ?? formerFiles(at: path, besides: new)
     try folder.write(replaced)
@@ -195,7 +195,7 @@ extension MachineAgent {
     return try take(new)
   }
 
-  private func formerFiles(at path: FilePath, besides new: NodeFiles) throws
+  private func formerFiles(at path: FilePath, besides new: FilesForNewcomer) throws
     -> JobFolder.ReplacedFiles
   {
     var keyPath = Configuration(Document(Array(new.configuration))).keyPath
@@ -226,7 +226,7 @@ extension MachineAgent {
   }
 
   /// Writes the files of a cluster if no corosync runs; returns warnings.
-  private func take(_ new: NodeFiles) throws -> [String] {
+  private func take(_ new: FilesForNewcomer) throws -> [String] {
     guard !machine.report().isRunning else { throw NodeRefusal("corosync runs there") }
     let bytes = Array(new.configuration)
     let configuration = Configuration(Document(bytes))

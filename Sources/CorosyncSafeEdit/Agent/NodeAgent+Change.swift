@@ -33,8 +33,8 @@ extension NodeAgent {
     if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
     let watcher = live.machine.startGuard(of: id, state: store.journal.directory.path)
     let loader = ContentLoader(
-      context: editor.context, mode: ChangeMode(sent: staging.forced), cluster: cluster)
-    staged = Staged(
+      context: editor.context, mode: PerChangeOptions(sent: staging.forced), cluster: cluster)
+    staged = RecordedChange(
       held: held, loader: loader, watcher: watcher, old: old, new: new, wayBack: wayBack,
       before: before, starter: NodeID(rawValue: staging.starter),
       log: live.machine.faultLog(old.logging.settings))
@@ -66,7 +66,7 @@ extension NodeAgent {
   }
 
   /// Restores the exact old content; throws if this node's daemon has loaded the new one.
-  func restoreExactContent(_ staged: Staged) throws -> [String] {
+  func restoreExactContent(_ staged: RecordedChange) throws -> [String] {
     guard staged.held.entry.stage != .staged else { return [] }
     let warnings = try place(.old)
     // Anybody can reload at any time, and the other nodes don't see it if this one is cut off.
@@ -78,7 +78,7 @@ extension NodeAgent {
     return warnings
   }
 
-  func verify(_ staged: Staged) throws -> NodeLoadResult {
+  func verify(_ staged: RecordedChange) throws -> NodeLoadResult {
     let isBack = try store.liveContent(of: staged.held.entry).content == .wayBack
     let (content, former) = isBack ? (staged.wayBack, staged.new) : (staged.new, staged.old)
     let start = clock.uptime()
@@ -103,7 +103,7 @@ extension NodeAgent {
   /// Returns the reason to undo the change at once, because waiting does not help; nil if there is
   /// none.
   private func loss(
-    in state: ClusterState, _ staged: Staged, since start: Duration
+    in state: ClusterState, _ staged: RecordedChange, since start: Duration
   ) -> String? {
     let kept = Set(staged.new.nodes.compactMap(\.id?.value))
     let members = staged.before.joinedIDs.intersection(kept)
@@ -120,7 +120,7 @@ extension NodeAgent {
   }
 
   /// Returns a known error from the daemon's log, with its solution; nil if there is none.
-  private func loggedFault(_ staged: Staged) -> String? {
+  private func loggedFault(_ staged: RecordedChange) -> String? {
     // While the encryption changes, a slow node can't read some packets of the others.
     let encryptsAnew = staged.old.encryptsDifferently(than: staged.new)
     return staged.log().lazy.filter { !encryptsAnew || !$0.contains("crypto") }.compactMap { text in
@@ -128,7 +128,7 @@ extension NodeAgent {
     }.first
   }
 
-  func stand(_ staged: Staged) throws {
+  func stand(_ staged: RecordedChange) throws {
     let version = staged.new.configVersion
     guard try store.liveContent(of: staged.held.entry).content == .new,
       try cluster.state(within: Daemon.askLimit).loadedVersion == version
@@ -138,7 +138,7 @@ extension NodeAgent {
     try staged.held.advance(to: .stands)
   }
 
-  func close(_ staged: Staged) throws {
+  func close(_ staged: RecordedChange) throws {
     switch try store.liveContent(of: staged.held.entry).content {
     case .new: try staged.held.advance(to: .verified)
     case .wayBack: try staged.held.advance(to: .rolledBack)

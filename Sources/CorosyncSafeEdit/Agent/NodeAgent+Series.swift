@@ -12,7 +12,7 @@ extension NodeAgent {
   }
 
   /// Records the series to which a change belongs.
-  func keep(_ series: NodeSeries?, under lock: WriteLock) throws {
+  func keep(_ series: SeriesMessage?, under lock: WriteLock) throws {
     guard let series, let id = EntryID(series.id) else { return }
     try live.store.journal.keep(
       Array(series.record), as: id, of: live.store.file.realPath, under: lock)

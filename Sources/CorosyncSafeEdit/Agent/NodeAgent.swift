@@ -16,7 +16,7 @@ package final class NodeAgent {
   package static var version: Int { NodeProtocol.version }
 
   /// The node's record of the change, with what is needed to carry it out.
-  struct Staged {
+  struct RecordedChange {
     let held: HeldEntry
     let loader: ContentLoader
     let watcher: any RunningGuard
@@ -47,7 +47,7 @@ package final class NodeAgent {
   var clock: any StoreClock { live.store.clock }
   let advice: MessageAdvice
   var snapshot: Snapshot?
-  var staged: Staged?
+  var staged: RecordedChange?
 
   /// True once the guard has to take over, to wait for the user's confirmation.
   private var isLeftToGuard = false
@@ -111,7 +111,7 @@ package final class NodeAgent {
   /// Leaves the change to the guard, which is restarted until it has taken over.
   ///
   /// From then on the guard has a second guard of its own.
-  private func handOver(_ staged: Staged) {
+  private func handOver(_ staged: RecordedChange) {
     staged.held.release()
     let isTaken = clock.poll(every: .milliseconds(200), within: .seconds(5)) { () -> Bool? in
       let entry = try? live.store.journal.entry(staged.held.entry.id)
@@ -195,7 +195,7 @@ package final class NodeAgent {
   }
 
   /// Returns the recorded change; throws if there is none.
-  func change() throws -> Staged {
+  func change() throws -> RecordedChange {
     guard let staged else { throw NodeRefusal("no change is in progress there") }
     return staged
   }
@@ -264,7 +264,7 @@ extension NodeAgent {
   /// Returns the objections of this machine, its links and its daemon to a content.
   ///
   /// The content itself has already been checked.
-  private func check(_ candidate: NodeCandidate) throws -> NodeAnswer {
+  private func check(_ candidate: CandidateForNode) throws -> NodeAnswer {
     let editor = editor(candidate.forced, proof: Daemon.askLimit)
     let bytes = Array(candidate.bytes)
     let base = try live.store.read().bytes

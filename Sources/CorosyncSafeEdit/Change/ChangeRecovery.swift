@@ -3,9 +3,9 @@ import CorosyncStore
 import SystemPackage
 
 /// Completes or undoes the changes that dead programs left unfinished.
-struct ChangeRecovery: EditPart {
+struct ChangeRecovery: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
 
   private var rollback: Rollback { Rollback(context: context, mode: mode) }
 
@@ -318,7 +318,8 @@ private struct UnverifiedChange {
   /// True if the file has exactly the bytes from before the user's change.
   var isExact: Bool { live.document.bytes == original.document.bytes }
 
-  init(_ held: HeldEntry, _ snapshot: Snapshot, in part: some EditPart) throws(SafeEditError) {
+  init(_ held: HeldEntry, _ snapshot: Snapshot, in part: some UsesEditContext) throws(SafeEditError)
+  {
     let journal = part.store.journal
     self.held = held
     if let undone = held.entry.change.undoes {

@@ -48,7 +48,7 @@ package struct ChangesOfOneCommand {
       return entry.change.job == job && first.change.job == job
     }
     let (former, next) = (
-      RecordedStepCommand(first.change.command), RecordedStepCommand(entry.change.command)
+      SeriesStepCommandLine(first.change.command), SeriesStepCommandLine(entry.change.command)
     )
     if let next { return former?.purpose == next.purpose && !next.isFirst }
     guard entry.change.command == command else { return false }
@@ -61,14 +61,14 @@ package struct ChangesOfOneCommand {
 
   /// The command, without the number of a step.
   package var command: String {
-    RecordedStepCommand(first.change.command)?.purpose ?? first.change.command
+    SeriesStepCommandLine(first.change.command)?.purpose ?? first.change.command
   }
 
   /// True if the change was made in steps.
-  package var isInSteps: Bool { RecordedStepCommand(first.change.command) != nil }
+  package var isInSteps: Bool { SeriesStepCommandLine(first.change.command) != nil }
 
   /// True if the first steps are missing, because they were made on another node or are too old.
-  package var lacksFirstStep: Bool { RecordedStepCommand(first.change.command)?.isFirst == false }
+  package var lacksFirstStep: Bool { SeriesStepCommandLine(first.change.command)?.isFirst == false }
 
   /// The last entry whose content got into place and stayed; nil if there is none.
   package var last: JournalEntry? {
@@ -92,7 +92,7 @@ package struct ChangesOfOneCommand {
 }
 
 /// The command that the journal records for a step of a series.
-struct RecordedStepCommand {
+struct SeriesStepCommandLine {
   private static let mark = " (step "
   private static let undo = "undo \""
 

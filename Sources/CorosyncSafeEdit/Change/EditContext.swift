@@ -40,11 +40,11 @@ final class EditContext: Sendable {
 }
 
 /// A part of the work of a ``SafeEditor``, with short ways to read the file and the cluster.
-protocol EditPart {
+protocol UsesEditContext {
   var context: EditContext { get }
 }
 
-extension EditPart {
+extension UsesEditContext {
   var store: ConfigurationStore { context.store }
   var cluster: (any ClusterRuntime)? { context.cluster }
   var options: EditOptions { context.options }
@@ -79,7 +79,7 @@ extension EditPart {
     // If the daemon runs the file already, the file is returned, because the daemon's map has no
     // layout.
     if ExpectedCmap(reloading: file, over: file).differences(in: map).isEmpty { return file }
-    return Configuration(RunningDocument(map, release: options.release, besides: file).document)
+    return Configuration(DocumentFromCmap(map, release: options.release, besides: file).document)
   }
 
   /// True if changes are made on all members, each of which has its own file or its own copy.

@@ -57,7 +57,8 @@ public struct EditOptions: Sendable {
   /// The reader of the copies that other nodes have of a shared file.
   package var copyReader = ProxmoxCopyReader.ssh
 
-  /// True if changes on Proxmox VE are made in the nodes' own copies first: see ``ProxmoxRoute``.
+  /// True if changes on Proxmox VE are made in the nodes' own copies first: see
+  /// ``ProxmoxFileChoice``.
   package var changesOwnCopies = true
 
   /// The log for changes of a shared file.
@@ -108,6 +109,6 @@ public struct EditOptions: Sendable {
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
       .union(Workloads.Check.allCases.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue)).union(
-        ["base", "hard-links", DaemonFileCheck.name, LinkTrial.checkName])
+        ["base", "hard-links", DaemonFileCheck.name, NewLinkTrial.checkName])
   }
 }

@@ -3,9 +3,9 @@ import CorosyncStore
 
 /// Adds the short timers of ``ShortTimers`` to a change of the encryption, and removes them
 /// afterwards.
-struct EncryptionChange: EditPart {
+struct EncryptionChange: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
 
   private var single: SingleChange { SingleChange(context: context, mode: mode) }
 
@@ -84,7 +84,8 @@ struct EncryptionChange: EditPart {
     else { return first }
     let warning = protection.warning(about: live)
     do throws(SafeEditError) {
-      let context = context.with(observer: FollowUpObserver(base: observer, isPartOfChange: true))
+      let context = context.with(
+        observer: FollowUpChangeObserver(base: observer, isPartOfChange: true))
       let last = try SingleChange(context: context, mode: mode).run(
         request.with(.operations(operations)))
       if last.result != .verified { return first.adding([warning]) }

@@ -7,11 +7,11 @@ import Glibc
 /// In the end either the whole cluster runs the new content, or the old content is restored. The
 /// steps are: read the file, make the new content, check it and the cluster, lock and record the
 /// change, replace the file, reload, and wait until all nodes run the new content.
-public struct SafeEditor: Sendable, EditPart {
+public struct SafeEditor: Sendable, UsesEditContext {
   let context: EditContext
 
   /// The mode of a change that the user asks for.
-  var mode: ChangeMode { ChangeMode(options) }
+  var mode: PerChangeOptions { PerChangeOptions(options) }
 
   /// The file, with its lock and journal.
   public var store: ConfigurationStore { context.store }
@@ -226,7 +226,7 @@ extension SafeEditor {
   /// If a shared file was replaced in the last seconds, waits up to five seconds for the nodes to
   /// load it. Throws ``SafeEditError/store(_:)`` or ``SafeEditError/cluster(_:)``.
   public func runningProof() throws(SafeEditError) -> RunningProof? {
-    try ClusterComparison(context: context).compare()
+    try FileToClusterComparison(context: context).compare()
   }
 
   /// Checks the copies that the other members have of a shared file, and their key files.
@@ -236,7 +236,7 @@ extension SafeEditor {
   public func copyFaults(
     in proof: RunningProof
   ) -> (messages: [String], missing: [UnreachableNode]) {
-    ClusterComparison(context: context).copyFaults(in: proof)
+    FileToClusterComparison(context: context).copyFaults(in: proof)
   }
 
   /// Returns the states of the other members, if they have their own files.
@@ -288,7 +288,7 @@ extension SafeEditor {
   /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` for the first node with another key file,
   ///   and other cases if the local file or the daemon can't be read.
   public func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
-    try KeyComparison(context: context).requireSameKeys(by: reach)
+    try KeyFileComparison(context: context).requireSameKeys(by: reach)
   }
 }
 

@@ -5,9 +5,9 @@ import CorosyncStore
 ///
 /// A change replaces ``OneFile`` or the ``FilesOfAllNodes``. If its program dies in step 5 or
 /// later, ``ChangeRecovery`` or the ``ChangeGuard`` of each node does the rest.
-struct SingleChange: EditPart {
+struct SingleChange: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
 
   /// The number of times that a change is made again because others changed the file meanwhile.
   static let tries = 20
@@ -15,7 +15,7 @@ struct SingleChange: EditPart {
   /// Makes a single change or a step of a series.
   func run(_ request: EditRequest, isConfirmed: Bool = true) throws(SafeEditError) -> EditOutcome {
     guard store.backend.distributes else { return try runSteps(request, isConfirmed: isConfirmed) }
-    let (context, caveats) = try ProxmoxRoute(context: context, mode: mode).choose()
+    let (context, caveats) = try ProxmoxFileChoice(context: context, mode: mode).choose()
     let needsCopies = !context.options.changesOwnCopies || options.isDryRun
     let (newer, warnings) =
       needsCopies ? try OtherMachineCheck(context: context).newerCopies() : ([], [])

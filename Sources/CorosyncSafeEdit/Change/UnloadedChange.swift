@@ -3,9 +3,9 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// A change whose content the file already has, but which the cluster may not run.
-struct UnloadedChange: EditPart {
+struct UnloadedChange: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
 
   private var copies: ProxmoxCopies {
     ProxmoxCopies(context: context, highestOfOthers: mode.highestCopyVersion)
@@ -24,7 +24,7 @@ struct UnloadedChange: EditPart {
     let running = try running(besides: edit.live)
     let wanted = wanted(by: request, over: running, edit.live)
     func isSame(_ old: Configuration, _ new: Configuration) -> Bool {
-      RunningDifference(from: old, to: new, isExact: request.setsVersion).isEmpty
+      DifferenceFromRunningCluster(from: old, to: new, isExact: request.setsVersion).isEmpty
     }
     let runEverywhere = state.joined.allSatisfy { $0.configVersion == state.loadedVersion }
     if runEverywhere, let wanted, isSame(running, wanted) {

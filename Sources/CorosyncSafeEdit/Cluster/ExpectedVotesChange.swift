@@ -32,7 +32,7 @@ package struct ExpectedVotesChange {
     let members = try runtime.state(within: Self.limit).joinedIDs
     check = ExpectedVotesCheck(
       self.votes, status: status, members: members, settings: QuorumSettings(configuration),
-      manager: Workloads.manager(in: MachineFiles()))
+      manager: Workloads.manager(in: WorkloadFileReader()))
   }
 
   package var isDone: Bool {

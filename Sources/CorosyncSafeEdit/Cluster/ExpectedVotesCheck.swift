@@ -65,9 +65,9 @@ package struct ExpectedVotesCheck {
     risks = Self.risks(votes, needed: needed, away: away.map { names.name($0) }, status)
   }
 
-  private static func adviceOnDevice(_ rescue: QuorumRescue, _ members: String) -> [String] {
+  private static func adviceOnDevice(_ rescue: WayToRegainQuorum, _ members: String) -> [String] {
     [
-      "first take the device's votes away, on \(members): \(QuorumRescue.silencingDevice)",
+      "first take the device's votes away, on \(members): \(WayToRegainQuorum.silencingDevice)",
       "then, on one node: \(rescue.command)",
       "when the others and the device are back, on one node: corosync-cfgtool -R",
       "and then on every node: systemctl restart corosync-qdevice",
@@ -108,7 +108,8 @@ package struct ExpectedVotesCheck {
 }
 
 extension QuorumStatus {
-  var rescue: QuorumRescue {
-    QuorumRescue(votes: totalVotes, uncastVotes: flags.contains(.deviceCastsVote) ? 0 : deviceVotes)
+  var rescue: WayToRegainQuorum {
+    WayToRegainQuorum(
+      votes: totalVotes, uncastVotes: flags.contains(.deviceCastsVote) ? 0 : deviceVotes)
   }
 }

@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
 
-/// Makes a ``LinkWatch``: reads corosync's counters twice, and sends pings in between.
+/// Makes a ``LinkMeasurement``: reads corosync's counters twice, and sends pings in between.
 ///
 /// The first look is short. If it shows a sign of trouble, a second one lasts for several of
 /// corosync's own pings. Packets go only to the addresses of the links.
@@ -20,7 +20,7 @@ final class LinkWatcher {
   private let configuration: Configuration
   private var counters: [LinkCounters]
   private var paths: [PathSample]
-  private var probes: [EchoProbe?] = []
+  private var probes: [ICMPPingProbe?] = []
 
   /// The name and the listener of the interface with each of this node's addresses.
   private var interfaces: [String: (name: String, listener: ARPListener?)] = [:]
@@ -63,7 +63,7 @@ final class LinkWatcher {
   private func openSockets() {
     probes = paths.map { path in
       guard let local = path.local, let remote = path.remote else { return nil }
-      return EchoProbe(from: local, to: remote)
+      return ICMPPingProbe(from: local, to: remote)
     }
     let all = NetworkInterface.all()
     for local in Set(paths.compactMap(\.local)) {
@@ -78,7 +78,7 @@ final class LinkWatcher {
   /// miss a fault that spares other packets.
   func watch(
     where matter: (PathSample) -> Bool = { _ in true }, hadTrouble: () -> Bool = { false }
-  ) -> LinkWatch {
+  ) -> LinkMeasurement {
     let (start, traffic) = (ContinuousClock.now, NetworkInterface.traffic())
     let before = retransmits
     func resent() -> Int {
@@ -95,7 +95,7 @@ final class LinkWatcher {
     let seconds = (ContinuousClock.now - start) / .seconds(1)
     note(trafficSince: traffic, seconds: seconds)
     noteAnswersToTCP()
-    return LinkWatch(
+    return LinkMeasurement(
       paths: paths, seconds: seconds, retransmits: members == nil ? 0 : resent(), pauses: pauses(),
       isProlonged: isProlonged, isHeldUp: members == nil && isAlive())
   }
@@ -177,7 +177,7 @@ final class LinkWatcher {
 
   private func noteAnswersToTCP() {
     let silent = paths.indices.filter { !paths[$0].works && !paths[$0].isAnswered }
-    let answering = Reachability.answering(
+    let answering = ReachabilityProbe.answering(
       silent.compactMap { paths[$0].remote }, within: .milliseconds(500))
     for index in silent {
       paths[index].answersTCP = paths[index].remote.map(answering.contains) == true
@@ -185,7 +185,7 @@ final class LinkWatcher {
   }
 
   /// Returns the pauses in the keys `stats.schedmiss.N.*`, and one that the watch has seen.
-  private func pauses() -> [LinkWatch.Pause] {
+  private func pauses() -> [LinkMeasurement.SchedulingPause] {
     let entries = try? cluster.daemon.entries(
       prefix: "stats.schedmiss.", in: .statistics, within: Self.answerLimit)
     func values(_ name: String) -> [Double] {
@@ -194,10 +194,10 @@ final class LinkWatcher {
     }
     let now = LocalTime.now.seconds
     let noted = zip(values(".timestamp"), values(".delay")).map {
-      LinkWatch.Pause(age: now - $0, seconds: $1)
+      LinkMeasurement.SchedulingPause(age: now - $0, seconds: $1)
     }
     guard longestStall > .seconds(1), !noted.contains(where: { $0.age < 15 }) else { return noted }
-    return noted + [LinkWatch.Pause(age: 0, seconds: longestStall / .seconds(1))]
+    return noted + [LinkMeasurement.SchedulingPause(age: 0, seconds: longestStall / .seconds(1))]
   }
 
   private func listener(of path: PathSample) -> ARPListener? {

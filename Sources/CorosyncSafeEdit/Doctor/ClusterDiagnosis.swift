@@ -1,6 +1,6 @@
 import CorosyncConf
 
-/// The way from a ``ClusterPicture`` to the report; it asks no machine.
+/// The way from a ``StatesOfAllMachines`` to the report; it asks no machine.
 ///
 /// First each machine is checked alone. The network is then judged between those that have no
 /// problem of their own, so that a stopped corosync is not reported as a dead link, too.
@@ -10,22 +10,22 @@ struct ClusterDiagnosis {
 
   private typealias Finding = DoctorReport.Finding
 
-  private let picture: ClusterPicture
+  private let picture: StatesOfAllMachines
 
   /// The diagnosis of each machine; nil for those without an answer.
-  private let diagnoses: [Diagnosis?]
+  private let diagnoses: [MachineDiagnosis?]
   private let network: NetworkDiagnosis
   private let renumbering: Cause?
   private let history: HistoryReport
   private let showsHistory: Bool
 
   /// Diagnoses a cluster; `since` is the time from which on the user wants to know its history.
-  init(_ picture: ClusterPicture, since: LocalTime? = nil) {
+  init(_ picture: StatesOfAllMachines, since: LocalTime? = nil) {
     self.picture = picture
     let inputs = picture.machines.indices.map(picture.checkInput)
-    let diagnoses = inputs.map { $0.map { Diagnosis($0) } }
+    let diagnoses = inputs.map { $0.map { MachineDiagnosis($0) } }
     self.diagnoses = diagnoses
-    renumbering = RenumberingCheck.cause(
+    renumbering = MovedNetworkCheck.cause(
       zip(picture.machines, inputs).compactMap { machine, input in input.map { (machine.label, $0) }
       })
     let incidents = picture.history.incidents
@@ -76,7 +76,7 @@ struct ClusterDiagnosis {
   private func soundSubjects(on positions: [Int]) -> [String] {
     let wanted = positions.filter { diagnoses[$0] != nil || picture.machines[$0].failure != nil }
     let states = wanted.map { picture.machines[$0].state }
-    var subjects = Diagnosis.checks.map { $0.subject }.filter { subject in
+    var subjects = MachineDiagnosis.checks.map { $0.subject }.filter { subject in
       wanted.allSatisfy { diagnoses[$0]?.sound.contains(subject) == true }
     }
     let paths = states.flatMap { $0?.watch?.paths ?? [] }
@@ -90,7 +90,7 @@ struct ClusterDiagnosis {
   }
 
   /// Returns what is known of a machine that has not answered.
-  private func absence(of machine: ClusterPicture.Machine) -> [Cause] {
+  private func absence(of machine: StatesOfAllMachines.Machine) -> [Cause] {
     let isSilent = machine.id.map(network.silentNodes.contains) ?? true
     if isSilent, !picture.isMember(machine) { return [silence(of: machine)] }
     guard let failure = machine.failure else { return [] }
@@ -115,7 +115,7 @@ struct ClusterDiagnosis {
   }
 
   /// Returns the cause for a machine that is no member, and whose corosync nobody hears.
-  private func silence(of machine: ClusterPicture.Machine) -> Cause {
+  private func silence(of machine: StatesOfAllMachines.Machine) -> Cause {
     guard machine.isThere || machine.addresses.isEmpty else {
       return Cause(
         kind: .machineAway,
@@ -132,7 +132,7 @@ struct ClusterDiagnosis {
   }
 }
 
-extension Diagnosis {
+extension MachineDiagnosis {
   /// True if a problem of the machine keeps its corosync from running or joining.
   fileprivate var isBlocked: Bool { causes.contains(where: \.kind.isBlocking) }
 }

@@ -7,7 +7,7 @@ package struct ClusterStatus {
   package let cluster: FileAndCluster
 
   /// Nil if no running daemon uses the file.
-  package let running: Running?
+  package let running: RunningCluster?
 
   /// The reports of the other nodes; nil if they were not asked.
   package private(set) var nodes: [ReportedNode]?
@@ -35,7 +35,7 @@ package struct ClusterStatus {
     of cluster: FileAndCluster, by editor: SafeEditor, asksMembers: Bool, explainsStop: Bool
   ) throws(SafeEditError) {
     self.cluster = cluster
-    running = cluster.state.map { Running($0, cluster.configuration) }
+    running = cluster.state.map { RunningCluster($0, cluster.configuration) }
     removedNames = editor.removedNames(in: cluster)
     workloads = running == nil ? [] : Workloads.here().descriptions
     if let own = cluster.configuration.node(cluster.state?.localNode),
@@ -73,7 +73,7 @@ package struct ClusterStatus {
 
 extension ClusterStatus {
   /// The cluster as this node sees it.
-  package struct Running {
+  package struct RunningCluster {
     package let state: ClusterState
 
     /// The nodes that corosync reports, and the others in the file.
@@ -204,7 +204,7 @@ extension SafeEditor {
     }
     if missing.isEmpty { return names }
     if let map = try? cluster?.configuration(within: Daemon.askLimit) {
-      search(Configuration(RunningDocument(map, release: options.release).document))
+      search(Configuration(DocumentFromCmap(map, release: options.release).document))
     }
     for entry in (try? store.journal.list().entries) ?? []
     where store.isAbout(entry) && !missing.isEmpty {

@@ -56,25 +56,25 @@ public struct Doctor: Sendable {
   }
 
   /// Asks all machines; also returns the position of the one with this name in the picture.
-  private func picture(with name: String?, since: LocalTime?) -> (ClusterPicture, Int?) {
+  private func picture(with name: String?, since: LocalTime?) -> (StatesOfAllMachines, Int?) {
     let file = (try? FileContent.read(Daemon.find()?.configurationFile ?? Daemon.defaultFile))
       .map { Configuration(Document($0)) }
     let own = file.flatMap { RuleOptions.Machine.here.node(in: $0) }
     let named = name.flatMap { file?.node(nameOrID: $0) }
     let isHere = own.map { $0 === named } ?? (name == hostName())
     var others = (file?.nodes ?? []).filter { $0 !== own }.map {
-      ClusterPicture.Machine(label: $0.label, node: $0)
+      StatesOfAllMachines.Machine(label: $0.label, node: $0)
     }
-    if let name, !isHere, named == nil { others.append(ClusterPicture.Machine(label: name)) }
+    if let name, !isHere, named == nil { others.append(StatesOfAllMachines.Machine(label: name)) }
 
     let age = since.map { LocalTime.now.seconds - $0.seconds } ?? 0
     let request = MachineState.Request(logAge: max(age, ClusterDiagnosis.recentPast))
-    let state = AwaitedResult(onThread: true) { MachineState.here(request) }
+    let state = BackgroundResult(onThread: true) { MachineState.here(request) }
     if let reach = reach ?? name.map({ _ in NodeReach() }) { Self.ask(&others, request, by: reach) }
-    let here = ClusterPicture.Machine(
+    let here = StatesOfAllMachines.Machine(
       label: own?.label ?? state.value.report.hostName, node: own, state: state.value)
-    var picture = ClusterPicture(here: here, others: others, file: file)
-    picture.tryAddresses { Reachability.answering($0, within: .seconds(1)) }
+    var picture = StatesOfAllMachines(here: here, others: others, file: file)
+    picture.tryAddresses { ReachabilityProbe.answering($0, within: .seconds(1)) }
     let position = picture.machines.lastIndex {
       named == nil ? $0.label == name : $0.node === named
     }
@@ -82,7 +82,8 @@ public struct Doctor: Sendable {
   }
 
   private static func ask(
-    _ machines: inout [ClusterPicture.Machine], _ request: MachineState.Request, by reach: NodeReach
+    _ machines: inout [StatesOfAllMachines.Machine], _ request: MachineState.Request,
+    by reach: NodeReach
   ) {
     let destinations = machines.map { machine in
       machine.node.map { reach.destination(of: $0) }

@@ -22,8 +22,8 @@ package struct JoinCheck: Sendable {
   package init(
     _ machine: MachineReport, others: [(label: String, report: MachineReport)], isHere: Bool
   ) {
-    let others = others.map { MachineCheckInput.Other(label: $0.label, report: $0.report) }
-    let causes = Diagnosis(MachineCheckInput(machine, others: others, isHere: isHere)).causes
+    let others = others.map { MachineCheckInput.OtherMachine(label: $0.label, report: $0.report) }
+    let causes = MachineDiagnosis(MachineCheckInput(machine, others: others, isHere: isHere)).causes
       .filter(\.kind.isBlocking)
     problems = causes.map(\.message)
     commands = causes.filter { $0.place == nil }.flatMap(\.commands)

@@ -4,7 +4,7 @@ import Glibc
 /// A machine whose corosync does not start or join, with the known facts about it and the others.
 struct MachineCheckInput {
   /// Another machine of the cluster.
-  struct Other {
+  struct OtherMachine {
     let label: String
     let report: MachineReport
 
@@ -23,10 +23,10 @@ struct MachineCheckInput {
   /// The times of the request and the answer, in seconds since 1970; nil for this machine.
   var asked: ClosedRange<Double>?
 
-  let others: [Other]
+  let others: [OtherMachine]
 
   /// A member of the largest cluster, whose files count as correct; nil if there is none.
-  let member: Other?
+  let member: OtherMachine?
 
   /// True if the machine is the one on which this program runs.
   let isHere: Bool
@@ -45,7 +45,7 @@ struct MachineCheckInput {
 
   init(
     _ machine: MachineReport, state: MachineState? = nil, asked: ClosedRange<Double>? = nil,
-    others: [Other], isHere: Bool
+    others: [OtherMachine], isHere: Bool
   ) {
     (self.report, self.state, self.asked, self.others) = (machine, state, asked, others)
     self.isHere = isHere

@@ -106,7 +106,7 @@ package struct MachineState: Codable, Sendable {
   var hasDeviceCertificates: Bool
 
   /// The answer of the quorum device's host; nil if the device votes or if there is none.
-  var deviceHost: Reachability.Answer?
+  var deviceHost: ReachabilityProbe.Answer?
 
   /// The errors that programs have logged since their last start, by the names of their services.
   var logged: [String: [String]]
@@ -123,9 +123,9 @@ package struct MachineState: Codable, Sendable {
   var hasEndedAbruptly = false
 
   /// The links during some seconds; nil if corosync does not run or answer.
-  var watch: LinkWatch?
-  var packetFilter = PacketFilter()
-  var eventLog = EventLog()
+  var watch: LinkMeasurement?
+  var packetFilter = PacketFilterEvidence()
+  var eventLog = MachineEventLog()
 
   /// The cluster as Pacemaker sees it; nil if it does not run, or does not answer.
   var pacemaker: PacemakerStatus?
@@ -149,7 +149,7 @@ extension MachineState {
   package static func tell() {
     let channel = NodeChannel(reading: .standardInput, writing: .standardOutput)
     defer { ProgramCopy.remove() }
-    guard (try? channel.send(NodeConnection.StateGreeting())) != nil,
+    guard (try? channel.send(NodeConnection.MachineStateGreeting())) != nil,
       let request = try? channel.message(Request.self, within: .seconds(60))
     else { return }
     try? channel.send(here(request))
@@ -164,7 +164,7 @@ extension MachineState {
     let names = names(in: file, besides: machine.hostName)
     let own = file.flatMap { machine.facts(names: names).node(in: $0) }
     let ownID = own?.id?.value
-    let watch = AwaitedResult(onThread: true) {
+    let watch = BackgroundResult(onThread: true) {
       process == nil || isStopped ? nil : file.flatMap { Self.watch($0, from: ownID, names ?? [:]) }
     }
     let (services, proxmox) = (ServiceState.all(), ProxmoxState.here())
@@ -208,12 +208,12 @@ extension MachineState {
 
   private static func watch(
     _ file: Configuration, from node: NodeID?, _ names: [String: [String]]
-  ) -> LinkWatch? {
+  ) -> LinkMeasurement? {
     #if Runtime
     let node = node ?? (try? LocalCluster().state(within: Daemon.askLimit))?.localNode
     let watcher = node.map { LinkWatcher(file, from: $0, resolve: names.address) }
     return watcher?.watch(hadTrouble: {
-      let log = EventLog.here(
+      let log = MachineEventLog.here(
         since: LocalTime(seconds: LocalTime.now.seconds - 60), file.logging.settings)
       return log.events.contains { [.retransmits, .tokenLate, .linkDown].contains($0.kind) }
     })
@@ -228,8 +228,8 @@ extension MachineState {
     let address = device.net.host.flatMap { (names ?? [:]).address(of: $0.value) }
     let port = device.net.port.flatMap { UInt16($0.value) } ?? 5403
     deviceHost =
-      address.map { Reachability.answers(of: [($0, port)], within: .seconds(1))[0] }
-      ?? Reachability.Answer.none
+      address.map { ReachabilityProbe.answers(of: [($0, port)], within: .seconds(1))[0] }
+      ?? ReachabilityProbe.Answer.none
   }
 
   /// Reads the events of the logs, and adds the changes that this program has made.

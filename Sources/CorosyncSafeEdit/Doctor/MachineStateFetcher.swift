@@ -15,7 +15,7 @@ enum MachineStateFetcher {
   ) -> [Answer] {
     stride(from: 0, to: destinations.count, by: 2 * NodeReach.atOnce).flatMap { start in
       destinations.dropFirst(start).prefix(2 * NodeReach.atOnce).map { destination in
-        AwaitedResult(onThread: true) { answer(of: destination.asked(as: .state), to: request) }
+        BackgroundResult(onThread: true) { answer(of: destination.asked(as: .state), to: request) }
       }.map(\.value)
     }
   }

@@ -46,7 +46,8 @@ enum DaemonFileCheck {
   static func refusal(of bytes: [UInt8], in folder: FilePath) -> String? {
     guard let file = try? file(of: bytes + Array(logging.utf8), in: folder) else { return nil }
     defer { try? file.close() }
-    let test = Program("corosync", ["-t", "-c", "/dev/stdin"], input: .file(file), limit: 60)
+    let test = ExternalProgram(
+      "corosync", ["-t", "-c", "/dev/stdin"], input: .file(file), limit: 60)
     guard let result = try? test.run(), !result.isSuccess else { return nil }
     return Secrets(in: bytes).hidden(in: reason(in: result.errors) ?? "")
   }

@@ -61,7 +61,7 @@ enum DeviceTask: Codable, Hashable, Sendable {
 
     """
 
-  var script: MachineScript { MachineScript(text: Self.start + text, input: input, limit: 60) }
+  var script: RootShellScript { RootShellScript(text: Self.start + text, input: input, limit: 60) }
 
   private var input: Data {
     switch self {

@@ -11,9 +11,9 @@ package enum DeviceTool {
 
   /// Returns the status of corosync-qdevice; throws the reason why it is not known.
   package static func status() throws(Objection) -> DeviceStatus {
-    let result: Program.Result
+    let result: ExternalProgram.Result
     do {
-      result = try Program(name, ["-s", "-v"]).run()
+      result = try ExternalProgram(name, ["-s", "-v"]).run()
     } catch {
       switch error {
       case .notInstalled: throw Objection(message: "\(name) is not installed on this node")

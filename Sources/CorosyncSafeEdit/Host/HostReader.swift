@@ -53,7 +53,7 @@ extension HostReader {
     return files.enumerated().flatMap { index, file in
       let secrets = Secrets(in: file.document)
       let values = problems.filter { $0.source == .uidgidFile(index) }.map {
-        ValueRule.finding($0, secrets)
+        RefusedValueRule.finding($0, secrets)
       }
       return (SyntaxRule.findings(in: file.document) + values).sortedByPosition().map { finding in
         let line = file.document.position(of: finding.range.lowerBound).line
@@ -75,12 +75,12 @@ extension HostReader {
       machine: {
         guard let node = node() else { return nil }
         var machine = HostFacts.Machine(node: node, addresses: NetworkInterfaces.addresses())
-        let (pacemaker, files) = (Pacemaker.here(), MachineFiles())
+        let (pacemaker, files) = (Pacemaker.here(), WorkloadFileReader())
         let ha = ProxmoxHA(in: files)
         machine.namesInPacemaker = pacemaker?.runningNames
         machine.floatingAddresses = pacemaker?.floatingAddresses ?? []
         machine.watchdog = Watchdog(ha, SBD(in: files))
-        machine.usesInProxmox = ProxmoxNodeUse.all(in: files, ha)
+        machine.usesInProxmox = ProxmoxNodeReferences.all(in: files, ha)
         return machine
       }, daemonStart: { Daemon.find().flatMap { ProcessStatus(of: $0.processID) }?.startTime })
   }

@@ -17,6 +17,6 @@ enum LoginSession {
       "corosync-edit-\(process).scope", "fail", "2", "PIDs", "au", "1", "\(process)",
       "Description", "s", "Finish or undo a change of the corosync cluster", "0",
     ]
-    _ = await Program("busctl", call, limit: 2).outcome()
+    _ = await ExternalProgram("busctl", call, limit: 2).outcome()
   }
 }

@@ -15,6 +15,7 @@ package struct ProxmoxLog: Sendable {
       use PVE::Cluster; use PVE::SafeSyslog;
       initlog('corosync-edit'); PVE::Cluster::log_msg('notice', $ARGV[0], $ARGV[1]);
       """
-    _ = try? Program("perl", ["-CA", "-e", program, "--", "\(login)@pam", text], limit: 10).run()
+    _ = try? ExternalProgram("perl", ["-CA", "-e", program, "--", "\(login)@pam", text], limit: 10)
+      .run()
   }
 }

@@ -50,7 +50,7 @@ extension Release {
 
   /// Runs the program to read its release, which is needed for a build between two releases.
   private static func printed(by program: String) -> Release? {
-    let text = (try? Program(program, ["-v"]).run())?.text
+    let text = (try? ExternalProgram(program, ["-v"]).run())?.text
     // The output is: Corosync Cluster Engine, version '3.1.7'
     guard let text, let quote = text.firstIndex(of: "'") else { return nil }
     return Release(text[text.index(after: quote)...])

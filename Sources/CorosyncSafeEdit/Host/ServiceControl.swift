@@ -83,13 +83,15 @@ package struct ServiceControl: Codable, Sendable, Hashable, CustomStringConverti
     guard result.isSuccess else { throw refusal("did not \(action.rawValue)", result) }
   }
 
-  private func refusal(_ what: String, _ result: Program.Result) -> NodeRefusal {
+  private func refusal(_ what: String, _ result: ExternalProgram.Result) -> NodeRefusal {
     NodeRefusal("the service \(name) \(what)" + (result.lastError.map { ": \(escaped($0))" } ?? ""))
   }
 
-  private static func run(_ program: String, _ arguments: String...) throws -> Program.Result {
+  private static func run(_ program: String, _ arguments: String...) throws
+    -> ExternalProgram.Result
+  {
     do {
-      return try Program(program, arguments, limit: limit).run()
+      return try ExternalProgram(program, arguments, limit: limit).run()
     } catch .notInstalled {
       throw NodeRefusal("there is no command \(program) that starts services")
     } catch {

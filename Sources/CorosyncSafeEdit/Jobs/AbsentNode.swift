@@ -56,7 +56,7 @@ struct AbsentNode {
     if isAnnounced, obstacle == nil, let machine,
       let key = try? runner.state.fileSystem.contentIfPresent(of: FilePath(path))
     {
-      let files = NodeFiles(
+      let files = FilesForNewcomer(
         configuration: Data(live.document.bytes), key: nil, command: runner.command)
       for task in [MachineTask.putKey(Data(key), path: path), .putFile(files)] {
         guard (try? machine.answer(to: .machine(task))) != nil else { break }

@@ -161,7 +161,7 @@ private struct SendFilesToNewcomers: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     let (file, key) = try job.files(context)
-    let files = NodeFiles(
+    let files = FilesForNewcomer(
       configuration: Data(file.document.bytes),
       key: key.map { Data($0) },
       command: context.runner.command)

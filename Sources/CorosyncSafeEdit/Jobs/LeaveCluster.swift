@@ -35,12 +35,12 @@ struct LeaveCluster: Job {
 
   var steps: [any JobStep] {
     [
-      StopForGood(title: "stop \(nodes), now and at boot", former: former),
+      StopAndDisableServices(title: "stop \(nodes), now and at boot", former: former),
       ChangeFile(title: "remove \(nodes) from the file", contents: contents),
     ]
   }
 
-  var finalSteps: [any JobStep] { hasPacemaker ? [ForgetInPacemaker()] : [] }
+  var finalSteps: [any JobStep] { hasPacemaker ? [RemoveNodesFromPacemaker()] : [] }
 
   func finish(_ context: JobContext) -> [Objection] {
     guard putsFilesAside else { return [] }
@@ -149,7 +149,7 @@ extension LeaveCluster {
 // MARK: The steps
 
 /// The step that stops and disables corosync and the services that need it on the leaving machines.
-private struct StopForGood: JobStep {
+private struct StopAndDisableServices: JobStep {
   let title: String
   let former: ServiceStatesBeforeJob
 
@@ -197,7 +197,8 @@ private struct StopForGood: JobStep {
     let outdated = try context.states(of: leaving).filter {
       !$0.state.report.isRunning && $0.state.report.bytes != file
     }
-    let files = NodeFiles(configuration: Data(file), key: nil, command: context.runner.command)
+    let files = FilesForNewcomer(
+      configuration: Data(file), key: nil, command: context.runner.command)
     try context.perform(.putFile(files), on: outdated.map(\.machine))
     for service in ServiceControl.stack.reversed() {
       try context.perform(
@@ -213,7 +214,7 @@ private struct StopForGood: JobStep {
 }
 
 /// The step that makes the Pacemaker of a member forget the machines that have left.
-private struct ForgetInPacemaker: JobStep {
+private struct RemoveNodesFromPacemaker: JobStep {
   let title = "make Pacemaker forget the node"
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try ask(context).known.isEmpty }
 

@@ -32,7 +32,8 @@ extension SafeEditor {
   package func give(_ newcomer: ReachedMachine, withKey: Bool, command: String) throws {
     let live = try liveConfiguration()
     let key = try (withKey ? live.keyPath : nil).map { Data(try FileContent.read($0)) }
-    let files = NodeFiles(configuration: Data(live.document.bytes), key: key, command: command)
+    let files = FilesForNewcomer(
+      configuration: Data(live.document.bytes), key: key, command: command)
     _ = try newcomer.answer(to: .join(files))
   }
 

@@ -61,7 +61,7 @@ typealias AgentCommand = (executable: Executable, arguments: [String])
 struct ThisMachine: Machine {
   var clock: any StoreClock { SystemClock() }
   var addresses: [IPAddress] { NetworkInterfaces.addresses() }
-  var loginFolder: FilePath? { TerminalLogin.folder }
+  var loginFolder: FilePath? { SSHPasswordLogin.folder }
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
 

@@ -95,9 +95,10 @@ package struct MachineReport: Codable, Sendable, Hashable {
         || access("/usr/sbin/corosync", X_OK) == 0, isRunning: daemon != nil,
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
-      needsSudo: MachineShell.here.needsSudo, job: try? jobs?.unfinishedJob(besides: configuration),
+      needsSudo: SudoAndProgramPath.here.needsSudo,
+      job: try? jobs?.unfinishedJob(besides: configuration),
       pacemaker: .here(), cannotAsk: !Daemon.canBeAsked,
-      program: MachineShell.here.program,
+      program: SudoAndProgramPath.here.program,
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID)
   }
 
@@ -170,7 +171,8 @@ extension Configuration {
 }
 
 extension MachineReport {
-  /// Returns what to type on the machine to run a command as root: see ``MachineShell/line(_:)``.
+  /// Returns what to type on the machine to run a command as root: see
+  /// ``SudoAndProgramPath/line(_:)``.
   package func line(_ command: ShellCommand) -> ShellCommand { shell.line(command) }
 
   /// Returns the command that starts or stops corosync there, and Pacemaker if the machine uses it.
@@ -184,5 +186,5 @@ extension MachineReport {
       words: ["systemctl", action.rawValue] + (action == .stop ? services.reversed() : services))
   }
 
-  var shell: MachineShell { MachineShell(needsSudo: needsSudo, program: program) }
+  var shell: SudoAndProgramPath { SudoAndProgramPath(needsSudo: needsSudo, program: program) }
 }

@@ -31,9 +31,9 @@ enum MachineTask: Codable, Hashable, Sendable {
   case putPacemakerKey(Data)
 
   /// Write another file of the cluster that the machine is a node of; corosync must be stopped.
-  case putFile(NodeFiles)
+  case putFile(FilesForNewcomer)
   /// Write the files of a cluster, and keep the former ones until the record is closed.
-  case replaceFiles(NodeFiles)
+  case replaceFiles(FilesForNewcomer)
   /// Stop corosync and bring the former files back, if they were replaced.
   case restoreFiles
 }

@@ -8,11 +8,11 @@ import SystemPackage
 protocol ByteStream: Sendable {
   /// Waits for input; returns true if there is some or if the connection has ended, false after the
   /// limit.
-  func hasInput(within limit: Duration) throws(NodeChannel.Lost) -> Bool
+  func hasInput(within limit: Duration) throws(NodeChannel.ConnectionLost) -> Bool
 
   /// Returns the available bytes; empty at the end.
   func read() -> [UInt8]
-  func write(_ bytes: [UInt8]) throws(NodeChannel.Lost)
+  func write(_ bytes: [UInt8]) throws(NodeChannel.ConnectionLost)
 
   /// Closes the connection; must be called only once.
   func close()
@@ -24,7 +24,7 @@ protocol ByteStream: Sendable {
 /// open until that wait is over.
 final class NodeChannel: Sendable {
   /// The error if the other side is gone or does not use the protocol.
-  struct Lost: Error {}
+  struct ConnectionLost: Error {}
 
   private struct State {
     var bytes: [UInt8] = []
@@ -64,10 +64,10 @@ final class NodeChannel: Sendable {
 
   /// Uses the stream, and closes it afterwards if ``close()`` was called meanwhile.
   private func withStream<Value>(
-    _ body: (any ByteStream) throws(Lost) -> Value
-  ) throws(Lost) -> Value {
-    try state.withLock { state throws(Lost) in
-      guard !state.isClosed else { throw Lost() }
+    _ body: (any ByteStream) throws(ConnectionLost) -> Value
+  ) throws(ConnectionLost) -> Value {
+    try state.withLock { state throws(ConnectionLost) in
+      guard !state.isClosed else { throw ConnectionLost() }
       state.uses += 1
     }
     defer {
@@ -88,12 +88,12 @@ final class NodeChannel: Sendable {
     return Array(try encoder.encode(message)) + [UInt8(ascii: "\n")]
   }
 
-  func send(_ bytes: [UInt8]) throws(Lost) {
-    try withStream { stream throws(Lost) in try stream.write(bytes) }
+  func send(_ bytes: [UInt8]) throws(ConnectionLost) {
+    try withStream { stream throws(ConnectionLost) in try stream.write(bytes) }
   }
 
   /// Returns the next line without its end; nil if none arrives within the limit.
-  func line(within limit: Duration) throws(Lost) -> [UInt8]? {
+  func line(within limit: Duration) throws(ConnectionLost) -> [UInt8]? {
     let deadline = clock.uptime() + limit
     while true {
       if let line = takeLine() { return line }
@@ -107,13 +107,13 @@ final class NodeChannel: Sendable {
   /// Other lines, such as the greeting of a login shell, are skipped.
   func message<Message: Decodable & Sendable>(
     _ type: Message.Type, within limit: Duration
-  ) throws(Lost) -> Message? {
+  ) throws(ConnectionLost) -> Message? {
     let deadline = clock.uptime() + limit
     for _ in 0..<100 {
       guard let line = try line(within: clock.remaining(until: deadline)) else { return nil }
       if let message = decode(type, from: line) { return message }
     }
-    throw Lost()
+    throw ConnectionLost()
   }
 
   /// Returns the message in a line; nil if the line has no message of this type.
@@ -123,9 +123,9 @@ final class NodeChannel: Sendable {
 
   /// Waits for input; returns true if there is some or if the connection has ended, false after the
   /// limit.
-  func hasInput(within limit: Duration = .zero) throws(Lost) -> Bool {
+  func hasInput(within limit: Duration = .zero) throws(ConnectionLost) -> Bool {
     if state.withLock({ $0.bytes.count > $0.seen }) { return true }
-    return try withStream { stream throws(Lost) in try stream.hasInput(within: limit) }
+    return try withStream { stream throws(ConnectionLost) in try stream.hasInput(within: limit) }
   }
 
   private func takeLine() -> [UInt8]? {
@@ -141,11 +141,11 @@ final class NodeChannel: Sendable {
     }
   }
 
-  private func fill() throws(Lost) {
-    let part = try withStream { stream throws(Lost) in stream.read() }
-    guard !part.isEmpty else { throw Lost() }
-    try state.withLock { state throws(Lost) in
-      guard state.bytes.count + part.count <= NodeProtocol.lineLimit else { throw Lost() }
+  private func fill() throws(ConnectionLost) {
+    let part = try withStream { stream throws(ConnectionLost) in stream.read() }
+    guard !part.isEmpty else { throw ConnectionLost() }
+    try state.withLock { state throws(ConnectionLost) in
+      guard state.bytes.count + part.count <= NodeProtocol.lineLimit else { throw ConnectionLost() }
       state.bytes += part
       state.hasReceived = true
     }
@@ -157,7 +157,7 @@ private struct FileDescriptorStream: ByteStream {
   let input: FileDescriptor
   let output: FileDescriptor
 
-  func hasInput(within limit: Duration) throws(NodeChannel.Lost) -> Bool {
+  func hasInput(within limit: Duration) throws(NodeChannel.ConnectionLost) -> Bool {
     var wanted = pollfd(fd: input.rawValue, events: Int16(POLLIN), revents: 0)
     let deadline = ContinuousClock.now + limit
     while true {
@@ -165,7 +165,7 @@ private struct FileDescriptorStream: ByteStream {
       let milliseconds = left.seconds * 1000 + left.attoseconds / 1_000_000_000_000_000
       let count = poll(&wanted, 1, Int32(clamping: milliseconds))
       if count >= 0 { return count > 0 }
-      guard errno == EINTR else { throw NodeChannel.Lost() }
+      guard errno == EINTR else { throw NodeChannel.ConnectionLost() }
     }
   }
 
@@ -175,11 +175,11 @@ private struct FileDescriptorStream: ByteStream {
     }
   }
 
-  func write(_ bytes: [UInt8]) throws(NodeChannel.Lost) {
+  func write(_ bytes: [UInt8]) throws(NodeChannel.ConnectionLost) {
     do {
       try output.writeAll(bytes)
     } catch {
-      throw NodeChannel.Lost()
+      throw NodeChannel.ConnectionLost()
     }
   }
 

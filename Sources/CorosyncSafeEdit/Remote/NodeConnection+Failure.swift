@@ -38,7 +38,7 @@ extension NodeConnection {
 
 extension NodeConnection.Failure {
   /// Recognizes a failure by the exit status of ssh, and by the last message of ssh or sudo.
-  init(of ssh: Program.Result) {
+  init(of ssh: ExternalProgram.Result) {
     guard ssh.status == SSHCommand.ownFailure else {
       self.init(reason: ssh.lastError ?? "the program there ended without a message")
       isOfSudo = ssh.lastError?.contains("sudo:") ?? false

@@ -23,7 +23,7 @@ final class NodeConnection: Sendable {
   let target: SSHTarget?
 
   /// The first message of the program; nil if none arrived in time.
-  private let greeting: AwaitedResult<Result<Greeting?, NodeChannel.Lost>>
+  private let greeting: BackgroundResult<Result<Greeting?, NodeChannel.ConnectionLost>>
 
   /// The report that the machine sent; nil if it was asked as a node.
   var machine: MachineReport? {
@@ -31,7 +31,7 @@ final class NodeConnection: Sendable {
   }
 
   /// The way to type a command on the machine.
-  var shell: MachineShell {
+  var shell: SudoAndProgramPath {
     guard case .success(.node(let node)) = greeting.value else { return machine?.shell ?? .plain }
     return node.shell ?? .plain
   }
@@ -45,7 +45,7 @@ final class NodeConnection: Sendable {
     var unanswered: Int?
 
     /// The notice to show if the answer takes long; nil if the user already expects a wait.
-    var notice: WaitNotice?
+    var notice: LongWaitNotice?
   }
 
   private let state = Mutex(State())
@@ -70,8 +70,8 @@ final class NodeConnection: Sendable {
       throw Failure(reason: "\(error)")
     }
     self.process = process
-    greeting = AwaitedResult(onThread: process.isReal) { [channel = process.channel] in
-      Result { () throws(NodeChannel.Lost) in
+    greeting = BackgroundResult(onThread: process.isReal) { [channel = process.channel] in
+      Result { () throws(NodeChannel.ConnectionLost) in
         try Greeting(of: channel, destination.role)
       }
     }
@@ -92,7 +92,7 @@ final class NodeConnection: Sendable {
   ///
   /// A lost node gets no more requests, because it may have undone the change in the meantime.
   func ask(_ task: NodeTask) {
-    let notice = task.isAnnounced ? nil : WaitNotice(from: clock.uptime())
+    let notice = task.isAnnounced ? nil : LongWaitNotice(from: clock.uptime())
     let number = state.withLock { state in
       state.number += 1
       state.notice = notice
@@ -112,7 +112,7 @@ final class NodeConnection: Sendable {
   func answer(within limit: Duration, isStopped: () -> Bool = { false }) -> NodeAnswer {
     let deadline = clock.uptime() + limit
     while !state.withLock({ $0.isLost }) {
-      do throws(NodeChannel.Lost) {
+      do throws(NodeChannel.ConnectionLost) {
         let reply = try process.channel.message(NodeReply.self, within: .milliseconds(100))
         if let reply, reply.number == state.withLock({ $0.number }) { return reply.answer }
       } catch {
@@ -135,7 +135,7 @@ final class NodeConnection: Sendable {
 
 extension NodeConnection {
   /// The first message of a program that reports the state of its machine.
-  struct StateGreeting: Codable { var isThere = true }
+  struct MachineStateGreeting: Codable { var isThere = true }
 
   /// The first message of the program on a machine.
   enum Greeting: Sendable {
@@ -145,8 +145,10 @@ extension NodeConnection {
 
     /// Reads the message, and sends the executable if the machine asks for it; nil if no message
     /// arrives in time.
-    fileprivate init?(of channel: NodeChannel, _ role: AgentRole) throws(NodeChannel.Lost) {
-      func read<Message: Decodable & Sendable>(_ type: Message.Type) throws(NodeChannel.Lost)
+    fileprivate init?(of channel: NodeChannel, _ role: AgentRole) throws(NodeChannel.ConnectionLost)
+    {
+      func read<Message: Decodable & Sendable>(_ type: Message.Type) throws(NodeChannel
+        .ConnectionLost)
         -> Message?
       {
         try SSHCommand.greeting(type, of: channel)
@@ -155,7 +157,7 @@ extension NodeConnection {
         switch role {
         case .node: try read(NodeGreeting.self).map { .node($0) }
         case .machine: try read(MachineReport.self).map { .machine($0) }
-        case .state: try read(StateGreeting.self).map { _ in .state }
+        case .state: try read(MachineStateGreeting.self).map { _ in .state }
         }
       guard let greeting else { return nil }
       self = greeting
@@ -175,7 +177,7 @@ extension NodeConnection {
 
   /// Starts the program on another machine with ssh.
   static func remote(
-    _ destination: NodeDestination, _ route: SSHRoute, by reach: NodeReach
+    _ destination: NodeDestination, _ route: SSHLoginMethod, by reach: NodeReach
   ) throws(Failure) -> NodeConnection {
     try NodeConnection(destination, route.target, by: reach) {
       let start = "\(command) \(NodeProtocol.version)\(destination.role.rawValue)"

@@ -118,7 +118,7 @@ extension NodeReach {
 
   /// The started connections to the addresses of one machine; the first that answers is used.
   struct Attempts {
-    fileprivate var plan: LoginPlan
+    fileprivate var plan: SSHLoginOrder
     fileprivate var running: [Connecting] = []
     fileprivate var result: Connecting?
 
@@ -162,7 +162,7 @@ extension NodeReach {
     let connection = Result { () throws(NodeConnection.Failure) in
       try NodeConnection.local(destination, state: state, by: self)
     }
-    return Attempts(plan: LoginPlan(withoutLoginOn: destination), running: [connection])
+    return Attempts(plan: SSHLoginOrder(withoutLoginOn: destination), running: [connection])
   }
 
   /// Begins connections to a machine without which the command can go on.
@@ -170,17 +170,19 @@ extension NodeReach {
     attempts(by: plan(for: destination, .optionalAtOnce))
   }
 
-  func plan(for destination: NodeDestination, _ need: LoginPlan.Need) -> LoginPlan {
-    LoginPlan(destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
+  func plan(for destination: NodeDestination, _ need: SSHLoginOrder.MachineImportance)
+    -> SSHLoginOrder
+  {
+    SSHLoginOrder(destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
   }
 
-  private func attempts(by plan: LoginPlan) -> Attempts {
+  private func attempts(by plan: SSHLoginOrder) -> Attempts {
     var attempts = Attempts(plan: plan)
     start(attempts.plan.next(), &attempts)
     return attempts
   }
 
-  private func start(_ routes: [SSHRoute], _ attempts: inout Attempts) {
+  private func start(_ routes: [SSHLoginMethod], _ attempts: inout Attempts) {
     let destination = attempts.destination
     attempts.running += routes.map { route in
       Result { () throws(NodeConnection.Failure) in
@@ -194,7 +196,7 @@ extension NodeReach {
   func firstAnswers(of machines: [Attempts]) -> [Connecting] {
     let clock = machine.clock
     let begin = clock.uptime()
-    var notice = WaitNotice(from: begin)
+    var notice = LongWaitNotice(from: begin)
     var machines = machines
     var open: [Int] { machines.indices.filter { machines[$0].result == nil } }
     while !open.isEmpty {

@@ -10,7 +10,7 @@ final class PipedProcess: Sendable {
   let channel: NodeChannel
 
   /// The way in which the program ended; nil while it runs.
-  private let end = Mutex<Program.Result?>(nil)
+  private let end = Mutex<ExternalProgram.Result?>(nil)
 
   /// False for a simulated program, which can be used by one thread only.
   let isReal: Bool
@@ -24,7 +24,7 @@ final class PipedProcess: Sendable {
     channel = NodeChannel(reading: output.readEnd, writing: input.writeEnd)
     isReal = true
     Task.detached { [self] in
-      let end: Program.Result
+      let end: ExternalProgram.Result
       do {
         var options = PlatformOptions()
         options.createSession = true
@@ -33,16 +33,16 @@ final class PipedProcess: Sendable {
           input: .fileDescriptor(input.readEnd, closeAfterSpawningProcess: true),
           output: .fileDescriptor(output.writeEnd, closeAfterSpawningProcess: true),
           error: .string(limit: 1 << 16))
-        end = Program.Result(result.terminationStatus.code, errors: result.standardError)
+        end = ExternalProgram.Result(result.terminationStatus.code, errors: result.standardError)
       } catch {
-        end = Program.Result(SSHCommand.ownFailure, errors: "\(error)")
+        end = ExternalProgram.Result(SSHCommand.ownFailure, errors: "\(error)")
       }
       self.end.withLock { $0 = end }
     }
   }
 
   /// Returns the way in which the program ended; nil if it still runs after the limit.
-  func end(within limit: Duration = .seconds(2)) -> Program.Result? {
+  func end(within limit: Duration = .seconds(2)) -> ExternalProgram.Result? {
     channel.clock.poll(every: .milliseconds(10), within: limit) { end.withLock { $0 } }
   }
 }

@@ -42,7 +42,7 @@ struct ProgramCopy: Sendable {
     // In timeout(1), /proc/self is not this process.
     let own = try? LocalFileSystem().resolve("/proc/self")
     let file = OwnExecutable.path.string.replacing("/proc/self", with: own?.string ?? "/proc/self")
-    return ((try? Program(file, ["--version"], limit: 60).run())?.text ?? "").filter {
+    return ((try? ExternalProgram(file, ["--version"], limit: 60).run())?.text ?? "").filter {
       $0.isLetter || $0.isNumber || " .,()+-_".contains($0)
     }
   }()
@@ -61,7 +61,7 @@ struct ProgramCopy: Sendable {
     guard let file = try? FileDescriptor.open(OwnExecutable.path, .readOnly, options: .closeOnExec)
     else { return nil }
     defer { try? file.close() }
-    var program = Program(name, arguments, input: .file(file), limit: 120)
+    var program = ExternalProgram(name, arguments, input: .file(file), limit: 120)
     program.outputLimit = 1 << 30
     return program.successfulRun()?.output
   }

@@ -29,10 +29,10 @@ package struct ProxmoxCopyReader: Sendable {
     let destinations = nodes.map { reach.destination(of: $0) }
     return stride(from: 0, to: destinations.count, by: NodeReach.atOnce).flatMap { start in
       let part = Array(destinations.dropFirst(start).prefix(NodeReach.atOnce))
-      let copies = AwaitedResult.values(
+      let copies = BackgroundResult.values(
         of: part.map { destination in
           let plan = reach.plan(for: destination, .optional)
-          return (destination.label, AwaitedResult(onThread: true) { script.run(by: plan) })
+          return (destination.label, BackgroundResult(onThread: true) { script.run(by: plan) })
         })
       return zip(part, copies).map { destination, copy in
         copy.map { $0.isEmpty ? nil : $0 }.mapError { UnreachableNode(destination, $0) }

@@ -19,13 +19,13 @@ struct RemoteScript: Sendable {
   /// Runs the script over the first route of a plan that works; returns what it printed.
   ///
   /// If the plan has several addresses, the script may run more than once.
-  func run(by plan: LoginPlan) -> Outcome {
+  func run(by plan: SSHLoginOrder) -> Outcome {
     var plan = plan
     while case let routes = plan.next(), !routes.isEmpty {
-      let runs = routes.map { route in AwaitedResult(onThread: true) { run(over: route) } }
+      let runs = routes.map { route in BackgroundResult(onThread: true) { run(over: route) } }
       let outcomes =
         tellsOfWait
-        ? AwaitedResult.values(of: runs.map { (plan.destination.label, $0) }) : runs.map(\.value)
+        ? BackgroundResult.values(of: runs.map { (plan.destination.label, $0) }) : runs.map(\.value)
       for (route, outcome) in zip(routes, outcomes) {
         guard case .failure(var failure) = outcome else { return outcome }
         failure.target = route.target
@@ -35,7 +35,7 @@ struct RemoteScript: Sendable {
     return .failure(plan.failure)
   }
 
-  private func run(over route: SSHRoute) -> Outcome {
+  private func run(over route: SSHLoginMethod) -> Outcome {
     typealias Failure = NodeConnection.Failure
     // The script is sent as base64, so that no shell on the way interprets it.
     let code = Data(text.utf8).base64EncodedString()
@@ -43,9 +43,9 @@ struct RemoteScript: Sendable {
     let seconds = SSHCommand.loginSeconds + limit
     let arguments = route.arguments + [SSHCommand.asRoot(command)]
     let mark = Array("\(SSHCommand.startMark)\n".utf8)
-    let result: Program.Result
+    let result: ExternalProgram.Result
     do {
-      result = try Program("ssh", arguments, input: .bytes(input), limit: seconds).run()
+      result = try ExternalProgram("ssh", arguments, input: .bytes(input), limit: seconds).run()
     } catch .timedOut(_, _, let output) {
       let hasBegun = output.contains(mark)
       return .failure(
@@ -61,7 +61,7 @@ struct RemoteScript: Sendable {
       // Messages of sudo arrive on the error output.
       let hasOutput = start != nil && !output.isEmpty
       let text = hasOutput ? String(decoding: output, as: UTF8.self) : result.errors
-      failure.reason = MachineScript.reason(text, result.status)
+      failure.reason = RootShellScript.reason(text, result.status)
     }
     // A script that has begun must not be tried again.
     if start != nil { failure.kind = .machine }

@@ -28,7 +28,7 @@ package enum SSHCommand {
 
   /// The options of all connections; the user's ssh configuration applies to everything else.
   ///
-  /// ssh never asks for a password here, because ``TerminalLogin`` does that before.
+  /// ssh never asks for a password here, because ``SSHPasswordLogin`` does that before.
   static let options =
     ["-T"] + session + ["-o", "BatchMode=yes", "-o", "ControlMaster=no", "-o", "LogLevel=ERROR"]
 
@@ -129,7 +129,7 @@ package enum SSHCommand {
   /// Sends this program to the machine if the machine asks for it.
   static func greeting<Greeting: Decodable & Sendable>(
     _ type: Greeting.Type, of channel: NodeChannel
-  ) throws(NodeChannel.Lost) -> Greeting? {
+  ) throws(NodeChannel.ConnectionLost) -> Greeting? {
     let limit = Duration.seconds(loginSeconds)
     var deadline = channel.clock.uptime() + limit
     var isStarted = false
@@ -152,7 +152,7 @@ package enum SSHCommand {
   /// Answers a line of ``script(_:version:in:)``; returns false if the line is not from the script.
   private static func answer(
     _ line: String, on channel: NodeChannel
-  ) throws(NodeChannel.Lost) -> Bool {
+  ) throws(NodeChannel.ConnectionLost) -> Bool {
     let words = line.split(separator: " ")
     switch words.first {
     case "program": try channel.send(Array("\(ProgramCopy.checksum)\n".utf8))

@@ -14,9 +14,9 @@ protocol DeviceHost {
 ///
 /// It may be another kind of system than the nodes, so this program may not run there.
 struct ShellOnlyHost: DeviceHost {
-  private let plan: LoginPlan
+  private let plan: SSHLoginOrder
   private let target: SSHTarget
-  private let shell: MachineShell
+  private let shell: SudoAndProgramPath
 
   /// Reaches a host; throws the reason if that fails.
   ///
@@ -29,7 +29,7 @@ struct ShellOnlyHost: DeviceHost {
     let plan = reach.plan(for: destination, .needed)
     let login = try RemoteScript(text: "printf %s \"$SUDO_USER\"", limit: 10).run(by: plan)
       .mapError { UnreachableNode(destination, $0) }.get()
-    (self.plan, self.target, shell) = (plan, target, MachineShell(needsSudo: !login.isEmpty))
+    (self.plan, self.target, shell) = (plan, target, SudoAndProgramPath(needsSudo: !login.isEmpty))
   }
 
   func line(_ command: ShellCommand) -> ShellCommand { target.line(shell.line(command)) }
@@ -37,7 +37,7 @@ struct ShellOnlyHost: DeviceHost {
   func perform(_ task: DeviceTask) throws(Objection) -> [UInt8] {
     let script = task.script
     return try RemoteScript(
-      text: MachineScript.start + script.text, input: Array(script.input), limit: script.limit
+      text: RootShellScript.start + script.text, input: Array(script.input), limit: script.limit
     ).run(by: plan).mapError {
       Objection(node: plan.destination.label, message: escaped($0.reason))
     }.get()

@@ -153,7 +153,7 @@ extension ConfigurationFile {
       fileSystem.open(fileSystem.resolve(parent.isEmpty ? "." : parent), for: .folder))
     defer { fileSystem.close(folder) }
     let target = folder.path.appending(path.lastComponent ?? name)
-    let replacement = Replacement(
+    let replacement = AtomicFileReplacement(
       target: target, temporary: folder.path.appending(name),
       fileSystem: fileSystem.staying(in: folder), retry: .short)
     do throws(FileSystemError) {

@@ -96,14 +96,16 @@ struct FileWriter {
     }
   }
 
-  private func replacement(of target: FilePath, by name: FilePath.Component) -> Replacement {
-    Replacement(
+  private func replacement(of target: FilePath, by name: FilePath.Component)
+    -> AtomicFileReplacement
+  {
+    AtomicFileReplacement(
       target: target, temporary: target.sibling(name), fileSystem: file.fileSystem, retry: retry)
   }
 
   private func prepare(
-    _ bytes: [UInt8], like live: LiveFile, _ replacement: Replacement
-  ) throws(AbortedWrite) -> Replacement.Prepared {
+    _ bytes: [UInt8], like live: LiveFile, _ replacement: AtomicFileReplacement
+  ) throws(AbortedWrite) -> AtomicFileReplacement.PreparedFile {
     do {
       return try replacement.prepare(bytes, like: backend.distributes ? nil : live)
     } catch {
@@ -116,7 +118,8 @@ struct FileWriter {
   ///
   /// A network or cluster file system can report a failure although the call succeeded.
   private func judge(
-    _ error: FileSystemError, from old: [UInt8], to new: [UInt8], by replacement: Replacement
+    _ error: FileSystemError, from old: [UInt8], to new: [UInt8],
+    by replacement: AtomicFileReplacement
   ) throws(AbortedWrite) {
     let now = try? file.read().bytes
     if now == new, replacement.discard() { return }
@@ -128,7 +131,7 @@ struct FileWriter {
   // MARK: Failures before the file was touched
 
   private func aborted(
-    by error: FileSystemError, discarding replacement: Replacement
+    by error: FileSystemError, discarding replacement: AtomicFileReplacement
   ) -> AbortedWrite {
     // If the temporary file existed already, it belongs to another program and is not removed.
     let isForeign = error.call == "open" && error.errno == .fileExists
@@ -138,7 +141,7 @@ struct FileWriter {
     return AbortedWrite(error: .write(failure), isClean: isGone, stage: .failed)
   }
 
-  private func abortedByOthers(discarding replacement: Replacement) -> AbortedWrite {
+  private func abortedByOthers(discarding replacement: AtomicFileReplacement) -> AbortedWrite {
     let isGone = replacement.discard()
     let reason: StoreError
     do {

@@ -165,18 +165,18 @@ public struct StateDirectory: Sendable {
 /// The lock ends with ``release()``, or when the last reference to it is gone. The kernel drops the
 /// lock of this machine when the process ends, even by a crash.
 public final class WriteLock: Sendable {
-  private struct Held {
+  private struct HeldLocks {
     var file: OpenFile
     var clusterLock: FilePath?
   }
 
-  private let held: Mutex<Held?>
+  private let held: Mutex<HeldLocks?>
   private let fileSystem: any FileSystem
   private let retry: RetryPolicy
 
   init(file: OpenFile, clusterLock: FilePath?, fileSystem: any FileSystem, retry: RetryPolicy) {
     self.retry = retry
-    self.held = Mutex(Held(file: file, clusterLock: clusterLock))
+    self.held = Mutex(HeldLocks(file: file, clusterLock: clusterLock))
     self.fileSystem = fileSystem
   }
 

@@ -9,7 +9,7 @@ import Synchronization
 package func blocking<Value: Sendable, Failure>(
   _ work: @Sendable @escaping () async throws(Failure) -> Value
 ) throws(Failure) -> Value {
-  let outcome = Outcome<Value, Failure>()
+  let outcome = TaskResultBox<Value, Failure>()
   let done = DispatchSemaphore(value: 0)
   Task.detached {
     let result: Result<Value, Failure>
@@ -29,6 +29,6 @@ package func blocking<Value: Sendable, Failure>(
 }
 
 /// A box that carries the result from the task to the waiting thread.
-private final class Outcome<Value: Sendable, Failure: Error>: Sendable {
+private final class TaskResultBox<Value: Sendable, Failure: Error>: Sendable {
   let result = Mutex<Result<Value, Failure>?>(nil)
 }

@@ -6,7 +6,7 @@ package enum DetachedThread {
   /// The stack size of each thread, 4 MiB; corosync's `*_dispatch` functions need 1 MiB.
   private static let stackSize = 4 << 20
 
-  private final class Entry {
+  private final class ThreadBody {
     let body: @Sendable () -> Void
 
     init(_ body: @escaping @Sendable () -> Void) {
@@ -34,7 +34,7 @@ package enum DetachedThread {
     pthread_sigmask(SIG_BLOCK, &blocked, &previous)
     defer { pthread_sigmask(SIG_SETMASK, &previous, nil) }
 
-    let entry = Unmanaged.passRetained(Entry(body))
+    let entry = Unmanaged.passRetained(ThreadBody(body))
     var thread = pthread_t()
     let failure = pthread_create(&thread, attributes, run, entry.toOpaque())
     guard failure == 0 else {
@@ -45,7 +45,7 @@ package enum DetachedThread {
 
   private static let run: @convention(c) (UnsafeMutableRawPointer?) -> UnsafeMutableRawPointer? = {
     guard let pointer = $0 else { return nil }
-    Unmanaged<Entry>.fromOpaque(pointer).takeRetainedValue().body()
+    Unmanaged<ThreadBody>.fromOpaque(pointer).takeRetainedValue().body()
     return nil
   }
 }

@@ -6,7 +6,7 @@ import SystemPackage
 
 /// Runs a command that changes a file, and shows the result.
 struct ChangeRunner {
-  let workspace: Workspace
+  let workspace: TargetFile
   let options: ChangeOptions
   let output: OutputOptions
 
@@ -23,7 +23,7 @@ struct ChangeRunner {
   var throwsStaleCandidates = false
 
   /// The meaning of the `config_version` in a complete file.
-  var versionRole = EditRequest.VersionRole.content
+  var versionRole = EditRequest.ConfigVersionMeaning.content
 
   /// True if nodes may have different files before the change.
   var unifiesFiles = false
@@ -39,7 +39,7 @@ struct ChangeRunner {
   private var console: Console { output.console }
 
   init(
-    _ workspace: Workspace, _ options: ChangeOptions, _ output: OutputOptions,
+    _ workspace: TargetFile, _ options: ChangeOptions, _ output: OutputOptions,
     beforehand: [String] = []
   ) {
     self.workspace = workspace
@@ -78,7 +78,7 @@ struct ChangeRunner {
         "--output - prints the file, --format json does not; choose one of them")
     }
     if options.noReload, workspace.cluster != nil, workspace.store.backend.distributes {
-      throw Failure(
+      throw CommandError(
         .refused,
         "--no-reload is not possible here: Proxmox VE loads the file on every node by itself; to "
           + "write another file: --output FILE")

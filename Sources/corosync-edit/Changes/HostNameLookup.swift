@@ -10,7 +10,7 @@ enum HostNameLookup {
 
   /// The address of a host name; any other text is returned unchanged.
   ///
-  /// Throws ``Failure`` for a name without an address, and for one with several.
+  /// Throws ``CommandError`` for a name without an address, and for one with several.
   static func address(of text: String) throws -> String {
     // A text that looks like an address is checked later, together with the file.
     guard IPAddress(text) == nil, text.contains(where: \.isLetter), !text.contains(":") else {
@@ -19,18 +19,18 @@ enum HostNameLookup {
     #if Runtime
     let found = addresses(of: text).filter { !$0.isLoopback }
     guard let address = found.first else {
-      throw Failure(
+      throw CommandError(
         .refused,
         "\"\(text)\" is not an address, and no host of this name is known; give its address")
     }
     guard found.count == 1 else {
-      throw Failure(
+      throw CommandError(
         .refused,
         "\"\(text)\" stands for \(found.map { "\($0)" }.joined(separator: ", ")); give one of them")
     }
     return "\(address)"
     #else
-    throw Failure(.refused, "\"\(text)\" can't be looked up by this program; give its address")
+    throw CommandError(.refused, "\"\(text)\" can't be looked up by this program; give its address")
     #endif
   }
 }

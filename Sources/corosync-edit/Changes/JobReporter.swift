@@ -35,16 +35,16 @@ struct JobReporter {
 
   /// Sets up the runner of a job that changes the running cluster of a workspace.
   init(
-    _ job: some JobSettings, _ workspace: Workspace, _ files: FileOptions, _ output: OutputOptions,
+    _ job: some JobSettings, _ workspace: TargetFile, _ files: FileOptions, _ output: OutputOptions,
     isHere: Bool = false, signals: StopSignals? = nil
   ) throws {
     if let reason = workspace.reasonForNoCluster {
-      throw Failure(.daemon, "\(reason); run this on a member of the cluster")
+      throw CommandError(.daemon, "\(reason); run this on a member of the cluster")
     }
     if isHere || variable("COROSYNC_EDIT_HERE") ?? "" != "",
       try workspace.configuration().nodes.count > 1
     {
-      throw Failure(
+      throw CommandError(
         .refused, "this command needs all nodes; leave out --here and COROSYNC_EDIT_HERE")
     }
     try self.init(
@@ -70,10 +70,10 @@ struct JobReporter {
     guard console.isInteractive else {
       let reason = "not confirmed; give --yes to begin without being asked"
       try output.printFailure(path, [reason])
-      throw Failure(.refused, reason)
+      throw CommandError(.refused, reason)
     }
     guard console.ask("\(question) [y/N]")?.hasPrefix("y") ?? false else {
-      throw Failure(.refused, stateIfRefused ?? "nothing was changed")
+      throw CommandError(.refused, stateIfRefused ?? "nothing was changed")
     }
     return prepared
   }

@@ -19,7 +19,7 @@ struct LoadedConfiguration {
 
   /// Reads a file, or the standard input for `-`, and the files of `uidgid.d` beside it.
   ///
-  /// Throws ``Failure`` if the text was saved or copied in a form that hides its sections.
+  /// Throws ``CommandError`` if the text was saved or copied in a form that hides its sections.
   init(_ path: String, for release: Release) throws {
     self.path = path == "-" ? "<stdin>" : path
     let document = Document(try InputReader.read(path), release: release)
@@ -51,7 +51,7 @@ struct LoadedConfiguration {
     let values = configuration.projection.problems.filter { $0.source == .uidgidFile(index) }
     let secrets = Secrets(in: file.document)
     let findings =
-      SyntaxRule.findings(in: file.document) + values.map { ValueRule.finding($0, secrets) }
+      SyntaxRule.findings(in: file.document) + values.map { RefusedValueRule.finding($0, secrets) }
     return findings.sortedByPosition().flatMap { text.lines($0) }
   }
 
@@ -80,7 +80,7 @@ struct LoadedConfiguration {
 }
 
 extension Document {
-  /// Throws ``Failure`` with the cause if corosync can't see the sections of the text.
+  /// Throws ``CommandError`` with the cause if corosync can't see the sections of the text.
   ///
   /// Either the text has no sections, or it was saved or copied in a form that corosync can't read.
   func requireSections(in path: String) throws {
@@ -91,11 +91,11 @@ extension Document {
           isPlainText ? findings.first { lineIndex(at: $0.range.lowerBound) == line } : nil
         })
     else {
-      if isPlainText { throw Failure(.refused, "\(escaped(path)): \(EditError.foreignFile)") }
+      if isPlainText { throw CommandError(.refused, "\(escaped(path)): \(EditError.foreignFile)") }
       return
     }
     let place = FindingText(path: path, document: self).place(finding.range)
-    throw Failure(.refused, "\(place): \(finding.message) [\(finding.rule)]")
+    throw CommandError(.refused, "\(place): \(finding.message) [\(finding.rule)]")
   }
 }
 
@@ -110,7 +110,7 @@ struct LiveClusterState {
     do {
       state = try LocalCluster().state(within: Daemon.askLimit)
     } catch {
-      throw Failure(.daemon, "\(error); \"--offline\" draws the file alone")
+      throw CommandError(.daemon, "\(error); \"--offline\" draws the file alone")
     }
     #else
     return nil
@@ -131,7 +131,7 @@ struct LiveClusterState {
       let transport = try LocalCluster().value(of: "totem.transport", within: Daemon.askLimit)
       return transport == nil || transport == .text("knet")
     } catch {
-      throw Failure(.daemon, "\(error); copy the file, and convert the copy")
+      throw CommandError(.daemon, "\(error); copy the file, and convert the copy")
     }
     #else
     return false

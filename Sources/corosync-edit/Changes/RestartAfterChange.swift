@@ -8,7 +8,7 @@ struct RestartAfterChange {
   private let signals: StopSignals
 
   init(
-    _ workspace: Workspace, _ options: ChangeOptions, _ output: OutputOptions,
+    _ workspace: TargetFile, _ options: ChangeOptions, _ output: OutputOptions,
     _ signals: StopSignals
   ) throws {
     reporter = try JobReporter(options, workspace, workspace.files, output, signals: signals)

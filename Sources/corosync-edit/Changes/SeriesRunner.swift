@@ -5,7 +5,7 @@ import CorosyncStore
 
 /// Runs changes in steps, and shows how far they got.
 struct SeriesRunner {
-  let workspace: Workspace
+  let workspace: TargetFile
   let editor: SafeEditor
   let output: OutputOptions
 

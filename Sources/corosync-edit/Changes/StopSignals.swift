@@ -32,7 +32,7 @@ final class StopSignals: Sendable {
   /// If a signal arrives before anything is written, the program prints `finalLines` and exits with
   /// `status`.
   convenience init(
-    _ workspace: Workspace, _ console: Console, finalLines: [String], status: ExitStatus = .refused
+    _ workspace: TargetFile, _ console: Console, finalLines: [String], status: ExitStatus = .refused
   ) {
     let (store, path, release) = (workspace.store, workspace.path, workspace.release)
     self.init(console, State(finalLines: finalLines, status: status)) {

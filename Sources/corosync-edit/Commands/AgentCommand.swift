@@ -87,7 +87,8 @@ enum RunOnMember {
   /// is not given.
   ///
   /// - Parameter arguments: The arguments of this program, without its name.
-  /// - Throws: `ValidationError` if the host is not valid, ``Failure`` if ssh can't be started.
+  /// - Throws: `ValidationError` if the host is not valid, ``CommandError`` if ssh can't be
+  ///   started.
   static func relay(_ arguments: [String]) throws {
     guard let (host, rest) = taken(from: arguments) else { return }
     guard let host, let target = SSHTarget(host) else {
@@ -125,7 +126,8 @@ enum RunOnMember {
     var pointers = words.map { strdup($0) }
     pointers.append(nil)
     execvp(path, pointers)
-    throw Failure(.files, "cannot run \(words.first ?? path): \(String(cString: strerror(errno)))")
+    throw CommandError(
+      .files, "cannot run \(words.first ?? path): \(String(cString: strerror(errno)))")
   }
 }
 

@@ -67,7 +67,7 @@ struct ApplyCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     var runner = ChangeRunner(workspace, change, output)
     runner.throwsStaleCandidates = true
     runner.versionRole = owned ? .ignored : .age
@@ -95,7 +95,7 @@ struct ApplyCommand: ChangingCommand {
   }
 
   /// Removes the candidate if it is a copy that `edit` kept, with no unsaved text beside it.
-  private func removeKeptCopy(_ workspace: Workspace) {
+  private func removeKeptCopy(_ workspace: TargetFile) {
     for copy in UnfinishedEditCopy.all(in: workspace, files)
     where copy.path == candidate && copy.unsaved.isEmpty {
       UnfinishedEditCopy.remove(FilePath(candidate).removingLastComponent())
@@ -103,10 +103,10 @@ struct ApplyCommand: ChangingCommand {
   }
 
   private func merging(
-    _ bytes: [UInt8], _ base: [UInt8]?, _ workspace: Workspace
+    _ bytes: [UInt8], _ base: [UInt8]?, _ workspace: TargetFile
   ) throws -> MergeChanges {
     guard let base else {
-      throw Failure(
+      throw CommandError(
         .refused, "--merge needs the file that the candidate was made from; give it with --base")
     }
     let sides = mine.map { ($0, MergeChanges.Side.mine) } + theirs.map { ($0, .theirs) }
@@ -116,7 +116,7 @@ struct ApplyCommand: ChangingCommand {
       choices: Dictionary(sides, uniquingKeysWith: { $1 }))
   }
 
-  private func baseBytes(_ workspace: Workspace) throws -> [UInt8]? {
+  private func baseBytes(_ workspace: TargetFile) throws -> [UInt8]? {
     guard let base else {
       return candidate == "-"
         ? nil
@@ -132,7 +132,7 @@ struct ApplyCommand: ChangingCommand {
   ///
   /// `hasBase` is true if the user gave the content from which the candidate was made.
   private func advice(
-    _ candidate: [UInt8], hasBase: Bool, madeFrom base: [UInt8]?, _ workspace: Workspace
+    _ candidate: [UInt8], hasBase: Bool, madeFrom base: [UInt8]?, _ workspace: TargetFile
   ) -> [String] {
     var words = CommandLine.arguments.dropFirst() + ["--merge"]
     let owning =
@@ -158,7 +158,7 @@ struct ApplyCommand: ChangingCommand {
   /// If `base` is nil, the change is found by the `config_version` of the candidate, and exactly
   /// one change must fit. Nil if no change is found.
   private func changeAfter(
-    _ base: [UInt8]?, _ candidate: [UInt8], _ workspace: Workspace
+    _ base: [UInt8]?, _ candidate: [UInt8], _ workspace: TargetFile
   ) -> EntryID? {
     let journal = workspace.store.journal
     let changes = (try? journal.list().entries) ?? []

@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 
-struct CmapCommand: ResultCommand {
+struct CmapCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "cmap", abstract: "Print the keys that corosync would load from a file.",
     discussion: """

@@ -53,7 +53,7 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
 }
 
 /// A command that decides about a change which waits for a confirmation.
-protocol ConfirmOrRollbackCommand: ResultCommand {
+protocol ConfirmOrRollbackCommand: CommandWithOutput {
   var nodes: NodeReachOptions { get }
   var files: FileOptions { get }
 }
@@ -62,7 +62,7 @@ extension ConfirmOrRollbackCommand {
   /// Sends the decision to all nodes; returns the id of the change.
   fileprivate func decide(_ decision: UserDecision) throws -> EntryID {
     let options = EditOptions(reach: nodes.reach(for: console))
-    let editor = try Workspace(files).editor(options, console: console)
+    let editor = try TargetFile(files).editor(options, console: console)
     let entry: JournalEntry?
     do throws(SafeEditError) {
       entry = try editor.decide(decision)
@@ -73,12 +73,12 @@ extension ConfirmOrRollbackCommand {
         console.complain(objections.flatMap(\.lines))
         throw ExitStatus.refused.code
       case .nodeRefused(let node, let reason):
-        throw Failure(.refused, "\(escaped(node)): \(escaped(reason))")
+        throw CommandError(.refused, "\(escaped(node)): \(escaped(reason))")
       default: throw error
       }
     }
     guard let entry else {
-      throw Failure(
+      throw CommandError(
         .refused,
         "no change waits to be confirmed; \"corosync-edit history\" lists the changes, and "
           + "\"corosync-edit restore last\" takes back the last one")

@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
 
-struct ConvertCommand: ResultCommand {
+struct ConvertCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "convert",
     abstract: "Convert a file for corosync 1.x, 2.x, udp or udpu to knet.",
@@ -53,7 +53,7 @@ struct ConvertCommand: ResultCommand {
 
   func run() throws {
     let files = input.files
-    let workspace = inPlace ? try Workspace(files) : nil
+    let workspace = inPlace ? try TargetFile(files) : nil
     let path = workspace?.path ?? files.file ?? Daemon.file()
     let bytes = try InputReader.read(path)
     let release = workspace?.release ?? files.target.release
@@ -107,11 +107,11 @@ struct ConvertCommand: ResultCommand {
       names: named, nodes: try nodes.map { try NewNode(option: $0) }, runsKnet: runsKnet)
   }
 
-  private func refuseReload(_ workspace: Workspace?) throws {
+  private func refuseReload(_ workspace: TargetFile?) throws {
     guard workspace?.cluster != nil, !change.noReload, !change.dryRun, !change.restart else {
       return
     }
-    throw Failure(
+    throw CommandError(
       .refused,
       "the running corosync can't change its transport by a reload; \"--restart\" stops all nodes "
         + "for it, \"--no-reload\" only writes this node's file, \"--output\" writes a copy")
@@ -148,7 +148,7 @@ struct ConvertCommand: ResultCommand {
     let lines = errors.flatMap(text.lines)
     try output.printFailure(path, lines)
     console.complain(lines)
-    throw Failure(
+    throw CommandError(
       .refused, "corosync or the cluster would not work with the result; nothing was written")
   }
 

@@ -4,7 +4,7 @@ import CorosyncSafeEdit
 import Glibc
 import SystemPackage
 
-struct CreateCommand: PrintingCommand {
+struct CreateCommand: CommandWithConsole {
   static let configuration = CommandConfiguration(
     commandName: "create",
     abstract: "Write the file of a new cluster; --start also starts the cluster.",
@@ -123,7 +123,7 @@ struct CreateCommand: PrintingCommand {
 
   private func start(_ new: NewConfiguration) throws {
     if profile == .proxmox || Daemon.file().hasPrefix("/etc/pve/") {
-      throw Failure(
+      throw CommandError(
         .refused,
         "on Proxmox VE a cluster is made by its own command; on the first machine: "
           + "\(command: "pvecm create \(name)"); then on each other one: pvecm add ADDRESS")
@@ -133,7 +133,7 @@ struct CreateCommand: PrintingCommand {
     let reporter = try JobReporter(options, nil, shown, asks: !yes && !dryRun)
     let job = try reporter.prepare(.createCluster(new), asking: "Start the cluster?")
     if dryRun { return try reporter.show(try reporter.run(job), adding: [json(new)]) }
-    guard let bytes = job.clusterKey else { throw Failure(.files, "the key can't be read") }
+    guard let bytes = job.clusterKey else { throw CommandError(.files, "the key can't be read") }
     var outcome: JobOutcome?
     try writingFiles(of: new, key: bytes) { outcome = try reporter.run(job) }
     if let key { NewFileWriter.tell(key, console) }
@@ -184,7 +184,7 @@ struct CreateCommand: PrintingCommand {
         clusterName: name, nodes: nodes, links: links, allowsHostNames: keepNames,
         profile: profile)
     } catch {
-      throw Failure(.refused, error.description)
+      throw CommandError(.refused, error.description)
     }
   }
 

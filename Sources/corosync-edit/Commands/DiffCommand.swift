@@ -6,7 +6,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 import SystemPackage
 
-struct DiffCommand: ResultCommand, ReadOnlyCommand {
+struct DiffCommand: CommandWithOutput, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "diff", abstract: "Compare the meaning of two files, and predict the effect.",
     discussion: """
@@ -62,7 +62,7 @@ struct DiffReport {
   init(from old: DiffSide, to new: DiffSide) {
     self.old = old
     self.new = new
-    let compared = old.isRunning || new.isRunning ? RunningDocument.sections : nil
+    let compared = old.isRunning || new.isRunning ? DocumentFromCmap.sections : nil
     plan = Plan(Self.subject(from: old, to: new), in: compared)
     let isSame = old.configuration.document.bytes == new.configuration.document.bytes
     let means = !plan.items.isEmpty || plan.oldVersion != plan.newVersion
@@ -176,7 +176,7 @@ struct DiffSide {
   let cluster: ClusterState?
   let isRunning: Bool
 
-  /// Reads both sides; throws ``Failure`` if one of them can't be read.
+  /// Reads both sides; throws ``CommandError`` if one of them can't be read.
   static func read(
     _ old: String, _ new: String, for release: Release
   ) throws -> (old: DiffSide, new: DiffSide) {
@@ -201,7 +201,7 @@ struct DiffSide {
       configuration = Configuration(document)
     } catch {
       throw Self.isFolder(name)
-        ? Failure(.files, "\"\(name)\" is a folder; name the file in it") : error
+        ? CommandError(.files, "\"\(name)\" is a folder; name the file in it") : error
     }
     cluster = Self.state(ifDaemonUses: name)
   }
@@ -225,13 +225,13 @@ struct DiffSide {
     let cluster = LocalCluster()
     do {
       let map = try cluster.configuration(within: Daemon.askLimit)
-      let document = RunningDocument(map, release: release, besides: other).document
+      let document = DocumentFromCmap(map, release: release, besides: other).document
       return (Configuration(document), try cluster.state(within: Daemon.askLimit))
     } catch {
-      throw Failure(.daemon, "cannot read what the running corosync has loaded: \(error)")
+      throw CommandError(.daemon, "cannot read what the running corosync has loaded: \(error)")
     }
     #else
-    throw Failure(.daemon, "this program was built without the parts that talk to corosync")
+    throw CommandError(.daemon, "this program was built without the parts that talk to corosync")
     #endif
   }
 

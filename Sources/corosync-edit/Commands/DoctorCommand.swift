@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 
-struct DoctorCommand: ResultCommand, ReadOnlyCommand {
+struct DoctorCommand: CommandWithOutput, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor",
     abstract: "Find out why corosync fails, a node is lost or a link is bad.",
@@ -47,8 +47,8 @@ struct DoctorCommand: ResultCommand, ReadOnlyCommand {
       report = try Doctor(reach: nodes.reach(for: console)).examine(node, since: since)
     } catch {
       switch error {
-      case .notRoot: throw Failure(.files, "\(error): sudo corosync-edit doctor")
-      case .fileTooLarge: throw Failure(.files, error.description)
+      case .notRoot: throw CommandError(.files, "\(error): sudo corosync-edit doctor")
+      case .fileTooLarge: throw CommandError(.files, error.description)
       case .invalidNode: throw ValidationError(error.description)
       }
     }

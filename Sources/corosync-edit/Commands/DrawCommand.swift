@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
 
-struct DrawCommand: PrintingCommand, ReadOnlyCommand {
+struct DrawCommand: CommandWithConsole, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "draw", abstract: "Draw the nodes and the links between them.",
     discussion: """

@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncReport
 
-struct ExplainCommand: ResultCommand {
+struct ExplainCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "explain",
     abstract: "Explain a key, a log message of corosync, or a rule of lint.",
@@ -33,7 +33,7 @@ struct ExplainCommand: ResultCommand {
     if text == "-" { return try explainLog() }
     guard let explanation = Explanation(text, release: corosync ?? .newest) else {
       let nearest = Explanation.nearest(to: text).prefix(3).map { "\"\($0)\"" }
-      throw Failure(
+      throw CommandError(
         .refused,
         "\"\(redacted(text))\" is not a known rule, key or message"
           + (nearest.isEmpty
@@ -55,7 +55,7 @@ struct ExplainCommand: ResultCommand {
     let entries = log.entries
     try output.print(entries, Self.blocks(entries.map(\.lines)))
     if entries.isEmpty {
-      throw Failure(.refused, "no known message in \(counted(log.lineCount, "line"))")
+      throw CommandError(.refused, "no known message in \(counted(log.lineCount, "line"))")
     }
   }
 

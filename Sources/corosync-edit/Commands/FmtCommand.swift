@@ -5,7 +5,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 import SystemPackage
 
-struct FmtCommand: PrintingCommand {
+struct FmtCommand: CommandWithConsole {
   static let configuration = CommandConfiguration(
     commandName: "fmt", abstract: "Format files: only indentation, spaces and line ends change.",
     discussion: """
@@ -35,7 +35,7 @@ struct FmtCommand: PrintingCommand {
       do {
         status = try format(path, for: release)
       } catch {
-        guard let failure = Failure(error) else { throw error }
+        guard let failure = CommandError(error) else { throw error }
         console.complain("error: \(failure)")
         status = failure.status
       }
@@ -76,7 +76,7 @@ struct FmtCommand: PrintingCommand {
       return check ? .refused : .done
     }
     guard let file, let snapshot else { return .done }
-    if let reason = try reasonNotToWrite(file) { throw Failure(.refused, reason) }
+    if let reason = try reasonNotToWrite(file) { throw CommandError(.refused, reason) }
     console.complain(try file.replace(with: new, over: snapshot).map { "warning: \($0)" })
     console.note("formatted \(escaped(path))")
     return .done

@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
 
-struct GetCommand: ResultCommand {
+struct GetCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "get", abstract: "Print the value of a key of the file, or all keys of a section.",
     discussion: """
@@ -52,13 +52,13 @@ struct GetCommand: ResultCommand {
       let cause = SyntaxRule.findings(in: document).first.map {
         "; \(FindingText(path: file, document: document).place($0.range)): \($0.message)"
       }
-      if document.bytes.isEmpty { throw Failure(.refused, "\"\(escaped(file))\" is empty") }
-      throw Failure(
+      if document.bytes.isEmpty { throw CommandError(.refused, "\"\(escaped(file))\" is empty") }
+      throw CommandError(
         .refused, "\"\(escaped(file))\" has no \"\(path.label)\"\(cause ?? path.didYouMean)")
     }
     let isOne = values.count == 1 && values[0].path == path
     if isOne, isHidden(values[0]) {
-      throw Failure(.refused, "\"\(path.label)\" is a secret; --show-secrets prints it")
+      throw CommandError(.refused, "\"\(path.label)\" is a secret; --show-secrets prints it")
     }
     guard output.format == .text else { return }
     for found in values {

@@ -5,7 +5,7 @@ import CorosyncSafeEdit
 public import CorosyncStore
 import SystemPackage
 
-struct HistoryCommand: ResultCommand {
+struct HistoryCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "history", abstract: "List the changes of the file, or show one of them.")
 
@@ -16,11 +16,11 @@ struct HistoryCommand: ResultCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     if let id { try show(id, workspace) } else { try list(workspace) }
   }
 
-  private func list(_ workspace: Workspace) throws {
+  private func list(_ workspace: TargetFile) throws {
     let listing = try workspace.store.journal.list()
     let entries = listing.entries.filter { workspace.store.isAbout($0) }
     for damaged in listing.damaged { console.complain("warning: \(damaged.error)") }
@@ -34,7 +34,7 @@ struct HistoryCommand: ResultCommand {
     if entries.isEmpty { console.note("no changes of \(workspace.path) are on record") }
   }
 
-  private func show(_ id: EntryID, _ workspace: Workspace) throws {
+  private func show(_ id: EntryID, _ workspace: TargetFile) throws {
     let entry = try workspace.entry(id)
     let journal = workspace.store.journal
     try output.print(

@@ -74,7 +74,7 @@ struct EditorCheckChooser {
     guard let base = try? InputReader.readIfPresent("\(copy).base"),
       let path = try? InputReader.readIfPresent(origin.string),
       let live = try? StoreAndDaemon(
-        path: String(decoding: path, as: UTF8.self), command: Person.command)
+        path: String(decoding: path, as: UTF8.self), command: CurrentUser.command)
     else { return nil }
     return .replacement(
       of: Configuration(Document(base, release: release)),

@@ -4,7 +4,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 import SystemPackage
 
-struct RecoverCommand: ResultCommand {
+struct RecoverCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "recover", abstract: "Finish or undo a change or a job that was interrupted.",
     discussion: """
@@ -40,7 +40,7 @@ struct RecoverCommand: ResultCommand {
     if JobRunner.hasWork(path: files.file, state: files.stateDir.map { FilePath($0) }, direction) {
       return try endJob(options)
     }
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     let signals = StopSignals(
       workspace, output.console,
       finalLines: ["to finish or undo what is left: \(here: "corosync-edit recover")"],
@@ -83,7 +83,7 @@ struct RecoverCommand: ResultCommand {
 
   private func endJob(_ options: EditOptions) throws {
     guard options.reach != nil else {
-      throw Failure(
+      throw CommandError(
         .refused,
         "a job is unfinished, and needs all nodes; leave out --here and COROSYNC_EDIT_HERE")
     }

@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
-struct ReloadCommand: ResultCommand {
+struct ReloadCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "reload",
     abstract: "Make the running cluster load the file as it is, and verify it.",
@@ -26,13 +26,14 @@ struct ReloadCommand: ResultCommand {
 
   func run() throws {
     outliveTerminal()
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     let signals = StopSignals(
       workspace, output.console,
       finalLines: ["\"\(here: "corosync-edit verify")\" tells if the cluster runs the file"],
       status: .uncertain)
     guard let outcome = try reload(workspace, signals) else {
-      throw Failure(.daemon, "nothing to reload: \(workspace.reasonForNoCluster ?? "no cluster")")
+      throw CommandError(
+        .daemon, "nothing to reload: \(workspace.reasonForNoCluster ?? "no cluster")")
     }
     let (reasons, version) = (outcome.reasons, outcome.configuration.totem.configVersion?.value)
     if output.format == .json {
@@ -61,7 +62,7 @@ struct ReloadCommand: ResultCommand {
   }
 
   private func reload(
-    _ workspace: Workspace, _ signals: StopSignals
+    _ workspace: TargetFile, _ signals: StopSignals
   ) throws -> ReloadOutcome? {
     let options = EditOptions(
       reach: nodes.reach(for: console), forced: overridden.force, limit: proof.limit)
@@ -82,11 +83,11 @@ struct ReloadCommand: ResultCommand {
           try console.output(json: JSONObject("refused", edit))
         }
         console.complain(PreparedChangeText(edit: edit, path: workspace.path).objections)
-        throw Failure(.refused, "nothing was loaded")
+        throw CommandError(.refused, "nothing was loaded")
       }
       console.complain(error.details)
       if case .differentFiles = error {
-        throw Failure(.refused, "\(error); " + error.advice.joined(separator: "; "))
+        throw CommandError(.refused, "\(error); " + error.advice.joined(separator: "; "))
       }
       throw error
     }

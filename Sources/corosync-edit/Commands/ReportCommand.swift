@@ -4,7 +4,7 @@ import CorosyncReport
 import CorosyncSafeEdit
 import CorosyncStore
 
-struct ReportCommand: PrintingCommand, ReadOnlyCommand {
+struct ReportCommand: CommandWithConsole, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "report",
     abstract: "Write an HTML page about links, fault tolerance and mistakes.",

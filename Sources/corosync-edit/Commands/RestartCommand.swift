@@ -1,7 +1,7 @@
 import ArgumentParser
 import CorosyncSafeEdit
 
-struct RestartCommand: ResultCommand {
+struct RestartCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "restart",
     abstract: "Restart corosync on all nodes, while resources keep running.",

@@ -28,7 +28,7 @@ struct RestoreCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     let changes = try ChangesOfOneCommand.all(in: workspace.store)
     let chosen = try choice.change(among: changes, in: workspace)
     try refuseImpossible(chosen, workspace)
@@ -41,7 +41,7 @@ struct RestoreCommand: ChangingCommand {
     var runner = ChangeRunner(workspace, change, output)
     do {
       if !onlyThis {
-        runner.beforehand = try LaterChanges(than: chosen, among: changes, workspace).lines
+        runner.beforehand = try ChangesLostByRestore(than: chosen, among: changes, workspace).lines
       }
       try runner.run(
         onlyThis ? .operations([try undoing(chosen, workspace)]) : .restore(id),
@@ -53,19 +53,19 @@ struct RestoreCommand: ChangingCommand {
     }
   }
 
-  private func refuseImpossible(_ change: ChangesOfOneCommand, _ workspace: Workspace) throws {
+  private func refuseImpossible(_ change: ChangesOfOneCommand, _ workspace: TargetFile) throws {
     let (id, file) = (change.first.id, change.first.file)
     guard workspace.store.isAbout(change.first) else {
-      throw Failure(.refused, "change \(id) belongs to \"\(file)\", not to this file")
+      throw CommandError(.refused, "change \(id) belongs to \"\(file)\", not to this file")
     }
     if change.lacksFirstStep {
-      throw Failure(
+      throw CommandError(
         .refused,
         "the first step of \"\(escaped(change.command))\" is not on record here; take the change "
           + "back on the node where it began")
     }
     if change.renewsKey(in: workspace.store.journal) {
-      throw Failure(
+      throw CommandError(
         .refused,
         "change \(id) renewed the key, and the old key is gone; to take back another change, find "
           + "its id with: corosync-edit history")
@@ -73,7 +73,8 @@ struct RestoreCommand: ChangingCommand {
   }
 
   /// The operation that undoes one change in the current file.
-  private func undoing(_ change: ChangesOfOneCommand, _ workspace: Workspace) throws -> MergeChanges
+  private func undoing(_ change: ChangesOfOneCommand, _ workspace: TargetFile) throws
+    -> MergeChanges
   {
     let (old, new) = try change.documents(in: workspace)
     let undo = MergeChanges(from: new, to: old)
@@ -81,7 +82,7 @@ struct RestoreCommand: ChangingCommand {
       _ = try undo.apply(to: workspace.configuration().document)
     } catch EditError.conflicts(let conflicts) {
       let keys = list(conflicts.map { "\"\($0.path)\"" })
-      throw Failure(
+      throw CommandError(
         .refused,
         "\(keys) \(conflicts.count == 1 ? "was" : "were") changed again since; take that back first, "
           + "or with this: corosync-edit restore \(change.first.id)")
@@ -91,7 +92,7 @@ struct RestoreCommand: ChangingCommand {
 }
 
 /// The later changes of a file, which are lost if the content from before a change comes back.
-struct LaterChanges {
+struct ChangesLostByRestore {
   /// The highest number of changes that are listed one by one.
   private static let limit = 10
 
@@ -102,7 +103,7 @@ struct LaterChanges {
   /// The heading is the command, or says that the change was made without this program.
   private var changes: [(heading: String, differences: [String])] = []
 
-  init(than change: ChangesOfOneCommand, among all: [ChangesOfOneCommand], _ workspace: Workspace)
+  init(than change: ChangesOfOneCommand, among all: [ChangesOfOneCommand], _ workspace: TargetFile)
     throws
   {
     id = change.first.id
@@ -145,7 +146,7 @@ struct LaterChanges {
 
 extension ChangesOfOneCommand {
   /// Returns the contents before and after the change.
-  fileprivate func documents(in workspace: Workspace) throws -> (old: Document, new: Document) {
+  fileprivate func documents(in workspace: TargetFile) throws -> (old: Document, new: Document) {
     let journal = workspace.store.journal
     return (
       Document(try journal.oldBytes(of: first.id), release: workspace.release),
@@ -165,7 +166,7 @@ enum JournalEntryArgument: Sendable, Equatable {
     self = text == "last" ? .last : .id(try EntryID(named: text))
   }
 
-  func change(among changes: [ChangesOfOneCommand], in workspace: Workspace) throws
+  func change(among changes: [ChangesOfOneCommand], in workspace: TargetFile) throws
     -> ChangesOfOneCommand
   {
     if case .id(let id) = self {
@@ -173,7 +174,7 @@ enum JournalEntryArgument: Sendable, Equatable {
       return try change ?? ChangesOfOneCommand(workspace.entry(id))
     }
     guard let last = changes.last(where: { $0.stands(in: workspace.store.journal) }) else {
-      throw Failure(.refused, "there is no change of \(workspace.path) to take back")
+      throw CommandError(.refused, "there is no change of \(workspace.path) to take back")
     }
     return last
   }

@@ -35,7 +35,7 @@ struct SetCommand: ChangingCommand {
     } catch {
       throw ValidationError(error.description)
     }
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     do {
       try ChangeRunner(workspace, change, output).run(.operations(operations))
     } catch {
@@ -45,7 +45,7 @@ struct SetCommand: ChangingCommand {
   }
 
   /// Suggests a corrected command if the typed one would write a key that no program reads.
-  private func tellMeantPaths(_ operations: [SetKey], _ workspace: Workspace) {
+  private func tellMeantPaths(_ operations: [SetKey], _ workspace: TargetFile) {
     guard let live = try? workspace.configuration(),
       let document = try? operations.reduce(live.document, { try $1.apply(to: $0) })
     else { return }
@@ -71,7 +71,7 @@ struct SetCommand: ChangingCommand {
 
   private func assignments() throws -> [SetKey] {
     if let first = arguments.first, Self.split(first) == nil {
-      try MisplacedFileCheck.refuseConfiguration(among: arguments)
+      try FileArgumentCheck.refuseConfiguration(among: arguments)
       guard arguments.count > 1 else {
         throw ValidationError("the new value is missing; write it after \"\(redacted(first))\"")
       }
@@ -81,7 +81,7 @@ struct SetCommand: ChangingCommand {
             + "several keys, write each as PATH=VALUE; to mean that value, put it in quotes")
       }
       // The word is not shown, because it may be a part of a secret.
-      if arguments.dropFirst(2).contains(where: MisplacedFileCheck.mayBeFile) {
+      if arguments.dropFirst(2).contains(where: FileArgumentCheck.mayBeFile) {
         throw ValidationError(
           "a word after the value looks like a file; to change that file, write --file before it; "
             + "for a value of several words, put it in quotes")
@@ -143,7 +143,7 @@ struct UnsetCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     let index = try workspace.configuration().index
     let missing = paths.filter { !index.has($0) }
     if missing.count < paths.count { try refuseFiles(among: missing) }
@@ -160,10 +160,10 @@ struct UnsetCommand: ChangingCommand {
 
   /// Throws if a path that the file does not have was probably meant as a file.
   private func refuseFiles(among paths: [ConfigurationPath]) throws {
-    try MisplacedFileCheck.refuseConfiguration(among: paths.map(\.description))
+    try FileArgumentCheck.refuseConfiguration(among: paths.map(\.description))
     for path in paths
     where Catalogue.section(path.components[0].name) == nil
-      && MisplacedFileCheck.mayBeFile("\(path)")
+      && FileArgumentCheck.mayBeFile("\(path)")
     {
       throw ValidationError(
         "\"\(escaped(path.label))\" is no key of corosync, and looks like a file; to change that file, "

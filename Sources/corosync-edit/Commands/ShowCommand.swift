@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
 
-struct ShowCommand: ResultCommand {
+struct ShowCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Print the settings of a file, and the defaults in effect.",
     discussion: """

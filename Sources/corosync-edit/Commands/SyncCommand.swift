@@ -29,7 +29,7 @@ struct SyncCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     guard let reach = change.nodes.reach(for: console) else {
       throw ValidationError("sync reads the file of another node, so --here makes no sense")
     }
@@ -45,7 +45,7 @@ struct SyncCommand: ChangingCommand {
         let path = try MachineAgent.put(key: key, for: Configuration(Document(bytes)))
         if let path { console.note("\(escaped(path)) made, mode 0400") }
       } catch {
-        throw Failure(.files, "\(error)")
+        throw CommandError(.files, "\(error)")
       }
     }
     if isForStart { try editor.leaveToOthers() }
@@ -60,7 +60,7 @@ struct SyncCommand: ChangingCommand {
     do {
       try Pacemaker.putConfigurationAside()
     } catch {
-      throw Failure(
+      throw CommandError(
         .files, "\(Pacemaker.folder) is still there; move it before corosync starts: \(error)")
     }
   }

@@ -42,9 +42,9 @@ enum NewFileWriter {
     } catch StoreError.call(let error) {
       let reason =
         error.errno == .fileExists ? "it already exists; choose another name" : "\(error.errno)"
-      throw Failure(.files, "cannot write \"\(path)\": \(reason)")
+      throw CommandError(.files, "cannot write \"\(path)\": \(reason)")
     } catch {
-      throw Failure(.files, error.description)
+      throw CommandError(.files, error.description)
     }
   }
 

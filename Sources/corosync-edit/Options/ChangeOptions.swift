@@ -10,7 +10,7 @@ struct CommonChangeOptions: ParsableArguments {
   @OptionGroup var output: OutputOptions
 }
 
-protocol ChangingCommand: ResultCommand {
+protocol ChangingCommand: CommandWithOutput {
   var options: CommonChangeOptions { get }
 }
 
@@ -78,7 +78,7 @@ extension ChangeOptions {
   }
 
   /// True if the change is for a running cluster, now or as a dry run.
-  func reachesCluster(of workspace: Workspace) -> Bool {
+  func reachesCluster(of workspace: TargetFile) -> Bool {
     workspace.cluster != nil && !noReload && output == nil
   }
 
@@ -86,7 +86,7 @@ extension ChangeOptions {
   /// cluster's.
   ///
   /// Nil if nodes share one file, or if nothing is changed.
-  func reachOutside(_ workspace: Workspace, _ console: Console) -> NodeReach? {
+  func reachOutside(_ workspace: TargetFile, _ console: Console) -> NodeReach? {
     guard reachesCluster(of: workspace), !dryRun, !workspace.store.backend.distributes else {
       return nil
     }
@@ -99,8 +99,8 @@ struct IfNeededOption: ParsableArguments {
   @Flag(name: .customLong("if-needed"), help: "Succeed without a change if it is so already.")
   var isGiven = false
 
-  func applied(to operation: any OneTimeEdit) -> any EditOperation {
-    isGiven ? IfNeeded(operation) : operation
+  func applied(to operation: any AddOrRemoveOperation) -> any EditOperation {
+    isGiven ? EditIfNeeded(operation) : operation
   }
 }
 
@@ -164,7 +164,7 @@ struct SSHOptions: ParsableArguments {
       valueName: "node=[user@]host[:port]"))
   var targets: [String] = []
 
-  func validate() throws { MachineShell.repeatInAdvice(try pairs()) }
+  func validate() throws { SudoAndProgramPath.repeatInAdvice(try pairs()) }
 
   func reach(for console: Console) -> NodeReach {
     var reach = NodeReach()

@@ -62,19 +62,19 @@ struct ConsoleOptions: ParsableArguments {
   }
 }
 
-protocol PrintingCommand: ParsableCommand {
+protocol CommandWithConsole: ParsableCommand {
   var console: Console { get }
 }
 
 /// A command that changes nothing and asks no questions.
-protocol ReadOnlyCommand: PrintingCommand {}
+protocol ReadOnlyCommand: CommandWithConsole {}
 
 /// A command with the usual options for its output.
-protocol ResultCommand: PrintingCommand {
+protocol CommandWithOutput: CommandWithConsole {
   var output: OutputOptions { get }
 }
 
-extension ResultCommand {
+extension CommandWithOutput {
   var console: Console { output.console }
 }
 

@@ -71,7 +71,7 @@ struct QuorumAnswerTests {
       quorum: .init(
         isQuorate: simulated.isQuorate, totalVotes: simulated.votes,
         expectedVotes: simulated.expectedVotes, quorum: simulated.quorum))
-    let running = ClusterStatus.Running(state, configuration)
+    let running = ClusterStatus.RunningCluster(state, configuration)
     let status = try printed(PrintedStatus.self, running.json).quorum
     return [
       (

@@ -98,7 +98,7 @@ struct FixTests {
   }
 
   @Test func repairsInEachOthersWayAreNotMadeTogether() {
-    var selection = FixSelection()
+    var selection = CompatibleFixes()
     let repairs = [
       fix(10..<20),
       fix(15..<16),

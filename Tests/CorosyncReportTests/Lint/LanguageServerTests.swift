@@ -64,13 +64,13 @@ struct LanguageServerTests {
         (0..<12).map { _ in random.pick(pieces) }.joined(), random.pick([.utf8, .utf16]))
       for _ in 0..<8 {
         let places = (0..<2).map { _ in
-          EditorPosition(line: random.number(-1...8), character: random.number(-1...5))
+          LSPPosition(line: random.number(-1...8), character: random.number(-1...5))
         }
         let new = random.pick(pieces) + random.pick(pieces)
         let start = text.offset(of: places[0])
         let end = max(start, text.offset(of: places[1]))
         let expected = text.bytes[..<start] + Array(new.utf8) + text.bytes[end...]
-        text.replace(EditorRange(start: places[0], end: places[1]), with: new)
+        text.replace(LSPRange(start: places[0], end: places[1]), with: new)
         #expect(text.bytes == Array(expected))
         let whole = EditorText(String(decoding: expected, as: UTF8.self), text.encoding)
         for offset in 0...expected.count {
@@ -199,9 +199,9 @@ struct LanguageServerTests {
     // Editors don't show choices whose range is not around the cursor.
     #expect(range.start.character <= cursor && cursor <= range.end.character)
     result.replace(
-      EditorRange(
-        start: EditorPosition(line: range.start.line - 2, character: range.start.character),
-        end: EditorPosition(line: range.end.line - 2, character: range.end.character)),
+      LSPRange(
+        start: LSPPosition(line: range.start.line - 2, character: range.start.character),
+        end: LSPPosition(line: range.end.line - 2, character: range.end.character)),
       with: choice.textEdit.newText)
     #expect(String(decoding: result.bytes, as: UTF8.self) == line)
     // Keys that the section already has, and obsolete ones, are not offered.

@@ -36,7 +36,7 @@ struct OldReleaseFindingTests {
 
   /// In a file for corosync 3 each leftover is reported separately.
   @Test func aFileForKnetKeepsItsFindings() {
-    let text = Example.with {
+    let text = RuleExample.with {
       $0.totem += ["rrp_mode: passive"]
       $0.tail = Self.service.split(separator: "\n").map(String.init)
     }
@@ -58,7 +58,7 @@ struct OldReleaseFindingTests {
     ("secauth: off", "refuses"),
     ("crypto_cipher: none\n  crypto_hash: none", "refuses"), ("token: 3000", "can't join"),
   ]) func whatTheNextReleaseDoesIsTold(line: String, word: String) throws {
-    let text = Example.with {
+    let text = RuleExample.with {
       $0.removeCrypto()
       $0.totem.append(line)
     }
@@ -67,9 +67,9 @@ struct OldReleaseFindingTests {
   }
 
   @Test func anAddressOfTheOtherFamilyNamesBothWays() {
-    let text = Example.with {
+    let text = RuleExample.with {
       $0.totem.append("ip_version: ipv4")
-      $0.nodes = (1...3).map { Example.node($0) + ["ring1_addr: fd00::\($0)"] }
+      $0.nodes = (1...3).map { RuleExample.node($0) + ["ring1_addr: fd00::\($0)"] }
     }
     let found = findings(text)
     #expect(!found.isEmpty && found.allSatisfy { $0.message.contains("or remove \"ip_version") })

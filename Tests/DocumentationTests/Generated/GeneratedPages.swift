@@ -70,13 +70,16 @@ enum RulesPage {
     (rules(of: ["parse"]), "corosync can't read the file"),
     (rules(of: ["reload", "test", "start"]), "corosync refuses to load the file or to start"),
     (rules(of: [nil]), "corosync takes the file, and does not do what was meant"),
-    (ChangeRule.all.compactMap { RuleDescription($0.id) }, "lint --base finds a dangerous change"),
+    (
+      HazardRuleForLint.all.compactMap { RuleDescription($0.id) },
+      "lint --base finds a dangerous change"
+    ),
   ]
 
   /// The rules about files whose `daemon` is one of `stages`.
   private static func rules(of stages: Set<String?>) -> [RuleDescription] {
     RuleDescription.all.filter {
-      stages.contains($0.daemon) && ChangeRule[RuleID(rawValue: $0.rule)] == nil
+      stages.contains($0.daemon) && HazardRuleForLint[RuleID(rawValue: $0.rule)] == nil
     }
   }
 

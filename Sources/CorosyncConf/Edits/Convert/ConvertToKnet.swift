@@ -72,7 +72,7 @@ public struct ConvertToKnet: EditOperation {
   private func conversion(
     of index: DocumentIndex, _ sign: KnetEvidence?
   ) throws(EditError) -> Conversion {
-    var draft = ConversionDraft(index, isForKnet: sign != nil)
+    var draft = KnetConversionBuilder(index, isForKnet: sign != nil)
     draft.refuseValues()
     let interfaces = draft.convertInterfaces()
     let links = draft.convertNodes(interfaces, self)
@@ -243,9 +243,9 @@ struct Misspellings {
 
   /// The number of lines with each corrected key; sections that the daemon keeps apart count
   /// separately.
-  private var names: [Place: Int] = [:]
+  private var names: [KeyLocation: Int] = [:]
 
-  private struct Place: Hashable {
+  private struct KeyLocation: Hashable {
     let path: String
     let section: Int?
     let name: String
@@ -289,16 +289,16 @@ struct Misspellings {
   /// Returns the corrected name of a key; nil if the key is unknown.
   private func key(
     onLine line: Int, in section: Int
-  ) -> (place: Place, line: Int, isMisspelt: Bool)? {
+  ) -> (place: KeyLocation, line: Int, isMisspelt: Bool)? {
     guard let path = paths[section], let known = Catalogue.section(path) else { return nil }
     let name = document.text(document.lines[line].name)
     let own = known.repetition == .merged ? nil : section
     let key = Catalogue.key(name, inSection: path)
     if key?.isWildcard == false {
-      return (Place(path: path, section: own, name: name), line, false)
+      return (KeyLocation(path: path, section: own, name: name), line, false)
     }
     guard !name.contains("."), let near = Self.meant(by: name, inSection: path) else { return nil }
-    return (Place(path: path, section: own, name: near), line, true)
+    return (KeyLocation(path: path, section: own, name: near), line, true)
   }
 
   private static func meant(by name: String, inSection path: String) -> String? {

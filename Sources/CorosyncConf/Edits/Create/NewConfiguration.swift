@@ -31,7 +31,7 @@ public struct NewConfiguration: Sendable, Hashable {
     try Self.check(addressesOf: nodes, allowsHostNames)
     try Self.check(links, count: nodes[0].addresses.count)
     self.clusterName = clusterName
-    self.nodes = NodeNumbering(used: nodes.compactMap(\.id)).number(nodes)
+    self.nodes = NodeIDAllocator(used: nodes.compactMap(\.id)).number(nodes)
     self.profile = profile
     // Proxmox VE refuses new nodes if only some links have settings.
     let needed = profile == .proxmox && !links.isEmpty ? nodes[0].addresses.count : 0
@@ -46,7 +46,7 @@ public struct NewConfiguration: Sendable, Hashable {
 
   private static func check(clusterName name: String) throws(EditError) {
     do {
-      try WritabilityCheck.check(
+      try ValueRoundTripCheck.check(
         value: name, lineLength: "\tcluster_name: ".utf8.count + name.utf8.count)
     } catch {
       throw .refused("the cluster's name: \(error)")
@@ -69,7 +69,7 @@ public struct NewConfiguration: Sendable, Hashable {
     addressesOf nodes: [NewNode], _ allowsHostNames: Bool
   ) throws(EditError) {
     let first = nodes[0]
-    var owners: [AddressText: String] = [:]
+    var owners: [ParsedAddress: String] = [:]
     var families: [LinkNumber: (family: IPAddress.Family, text: String)] = [:]
     for node in nodes {
       let count = node.addresses.count
@@ -89,7 +89,7 @@ public struct NewConfiguration: Sendable, Hashable {
           throw .refused(
             "\"\(text)\" of node \"\(node.name)\" is neither an IPv4 nor an IPv6 address")
         }
-        if let other = owners.updateValue(node.name, forKey: AddressText(text).identity) {
+        if let other = owners.updateValue(node.name, forKey: ParsedAddress(text).identity) {
           throw .refused(
             other == node.name
               ? "node \"\(other)\" has the address \"\(text)\" twice; links need networks of their own"
@@ -156,7 +156,7 @@ public struct NewNode: Sendable, Hashable {
 }
 
 /// Gives nodes the lowest free ids.
-struct NodeNumbering {
+struct NodeIDAllocator {
   /// The highest id that knet accepts.
   static let highest: UInt32 = 65535
 

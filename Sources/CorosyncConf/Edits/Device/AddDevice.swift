@@ -42,7 +42,7 @@ public struct AddDevice: EditOperation {
         NewSection("net", settings.netPairs), NewSection("heuristics", settings.heuristics.pairs),
       ].filter { !$0.pairs.isEmpty })
     return try withoutTwoNode(configuration)
-      + QuorumAdjustment(configuration).expectedVotesEdits(deviceVotes: votes ?? 0)
+      + QuorumSectionUpdater(configuration).expectedVotesEdits(deviceVotes: votes ?? 0)
       + [index.adding(device, to: .quorum)]
   }
 
@@ -83,7 +83,7 @@ public struct RemoveDevice: EditOperation {
       let isPresent = !Projection(index.document).entries(prefix: "quorum.device.").isEmpty
       throw isPresent ? .deviceWrittenOtherwise : .noDevice
     }
-    let adjustment = QuorumAdjustment(Configuration(index.document))
+    let adjustment = QuorumSectionUpdater(Configuration(index.document))
     let removal =
       try UnsetKey(.device).edits(in: index) + adjustment.expectedVotesEdits(deviceVotes: 0)
     guard restoresTwoNode else { return try removal + adjustment.twoNodeEdits(after: removal) }
@@ -154,7 +154,7 @@ public struct SetDevice: EditOperation {
     let index = configuration.index
     if let votes {
       return try SetKey(path, to: "\(votes)").edits(in: index)
-        + QuorumAdjustment(configuration).expectedVotesEdits(deviceVotes: votes)
+        + QuorumSectionUpdater(configuration).expectedVotesEdits(deviceVotes: votes)
     }
     return index.pair(path) == nil ? [] : try UnsetKey(path).edits(in: index)
   }
@@ -238,10 +238,10 @@ private struct DeviceRequirements {
         "host \"\(redacted(host))\" is neither an address nor a host name",
         instead: "names have letters, digits, \"-\", \"_\" and dots")
     }
-    let identities = ([AddressText(name)] + known.map(AddressText.address)).map(\.identity)
+    let identities = ([ParsedAddress(name)] + known.map(ParsedAddress.address)).map(\.identity)
     for node in configuration.nodes {
       let texts = node.addresses.values.map(\.value) + [node.name?.value].compactMap(\.self)
-      if texts.contains(where: { identities.contains(AddressText($0).identity) }) {
+      if texts.contains(where: { identities.contains(ParsedAddress($0).identity) }) {
         throw .refused(
           "host \"\(redacted(host))\" is node '\(escaped(node.label))' of this cluster",
           instead: "corosync-qnetd must run outside of it")
@@ -309,7 +309,7 @@ extension DocumentIndex {
     _ section: NewSection, to parent: ConfigurationPath
   ) throws(EditError) -> SourceEdit {
     guard let around = sections(parent).last else { throw .noSuchSection(parent) }
-    let indentation = SectionStyle(section: around, in: self).indentation
+    let indentation = SectionKeyLayout(section: around, in: self).indentation
     return InsertionPoint(atEndOfSection: around, of: document)
       .insert(
         try section.lines(indentation, step: document.indentationStep, document.lineEnd))

@@ -128,9 +128,9 @@ public struct AddLink: EditOperation {
       }
       return try nodes.index.inserting(link.addressKey, address, inSection: section)
     }
-    let line = SectionStyle(of: document.lines[neighbour.line], in: document)
+    let line = SectionKeyLayout(of: document.lines[neighbour.line], in: document)
       .line(link.addressKey, address.utf8)
-    try WritabilityCheck.check(value: address, lineLength: line.count - 1)
+    try ValueRoundTripCheck.check(value: address, lineLength: line.count - 1)
     let place = lower == nil ? neighbour.line - 1 : neighbour.line
     return InsertionPoint(behind: place, in: document).insert(line)
   }

@@ -196,7 +196,7 @@ struct AddressTable {
 
   private func text(_ cell: Cell) -> String { rows[cell.row].addresses[cell.link] ?? "" }
 
-  private func identity(_ cell: Cell) -> AddressText { AddressText(text(cell)).identity }
+  private func identity(_ cell: Cell) -> ParsedAddress { ParsedAddress(text(cell)).identity }
 
   private func subject(_ cell: Cell) -> String {
     "\"\(text(cell))\" for node \(rows[cell.row].label) on link \(cell.link)"
@@ -279,7 +279,7 @@ struct AddressTable {
   // MARK: All links
 
   private func checkRepetition() throws(EditError) {
-    var uses: [AddressText: [Cell]] = [:]
+    var uses: [ParsedAddress: [Cell]] = [:]
     for (row, content) in rows.enumerated() {
       for link in content.addresses.keys.sorted() {
         let cell = Cell(row: row, link: link)

@@ -53,7 +53,7 @@ struct LinkTable {
     let all = sections.flatMap { number, sections in sections.map { (number, $0) } }
     let lower = all.filter { $0.0 < link.rawValue }.max { ($0.0, $0.1) < ($1.0, $1.1) }
     if let model = lower?.1 ?? all.map(\.1).max() {
-      let template = SectionTemplate(like: model, among: all.map(\.1).sorted(), in: index)
+      let template = SectionLayout(like: model, among: all.map(\.1).sorted(), in: index)
       // The lowest link comes first, unless the sections are separated by blank lines.
       if lower == nil, !template.isSpaced, let first = all.map(\.1).min(),
         let open = index.document.sections[first].openLine
@@ -77,7 +77,7 @@ struct LinkTable {
       throw .refused(
         "the file has no section totem", instead: "give it one with \"version: 2\" first")
     }
-    let template = SectionTemplate("interface", in: totem, of: index)
+    let template = SectionLayout("interface", in: totem, of: index)
     return try template.insertion(of: pairs, behind: close - 1, in: document)
   }
 }

@@ -44,11 +44,14 @@ public struct MergeChanges: EditOperation {
     where !document.isWellFormed {
       throw .notMergeable("\(name) has lines that corosync can't read")
     }
-    let tables = (base: MergeIndex(base), theirs: MergeIndex(document), mine: MergeIndex(mine))
+    let tables = (
+      base: DocumentIndexForMerge(base), theirs: DocumentIndexForMerge(document),
+      mine: DocumentIndexForMerge(mine)
+    )
     let plan = MergePlan(
       base: tables.base, theirs: tables.theirs, mine: tables.mine, choices: choices)
     guard plan.conflicts.isEmpty else { throw .conflicts(plan.conflicts) }
-    let comments = MergeComments(
+    let comments = CommentsToMerge(
       base: tables.base, theirs: tables.theirs, mine: tables.mine, without: plan.settled)
     let writer = MergeWriter(plan: plan, comments: comments, mine: tables.mine)
     let result: [UInt8]
@@ -56,12 +59,12 @@ public struct MergeChanges: EditOperation {
       let reduced = Document(
         try writer.reductions(of: tables.theirs).apply(to: document.bytes),
         release: document.release)
-      result = try writer.additions(to: MergeIndex(reduced)).apply(to: reduced.bytes)
+      result = try writer.additions(to: DocumentIndexForMerge(reduced)).apply(to: reduced.bytes)
     } catch {
       throw .notMergeable("\(error)")
     }
     // The result must have exactly the planned values; otherwise nothing is changed.
-    let check = MergeIndex(Document(result, release: document.release))
+    let check = DocumentIndexForMerge(Document(result, release: document.release))
     guard check.document.isWellFormed, check.keys.mapValues(\.value) == plan.values else {
       throw .notMergeable("corosync would not read the result as it is meant")
     }
@@ -115,7 +118,7 @@ extension MergeConflict: CustomStringConvertible {
 ///
 /// A node is identified by its `nodeid` and a link by its number. Sections that the daemon merges
 /// have one path. The document is read once.
-struct MergeIndex {
+struct DocumentIndexForMerge {
   struct Key {
     /// The path of the key's section; nil for the top level.
     let section: ConfigurationPath?

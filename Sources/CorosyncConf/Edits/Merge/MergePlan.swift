@@ -12,16 +12,16 @@ struct MergePlan {
   /// The new values of keys in sections that stay, in the order of the file; nil removes a key.
   private(set) var changes: [(path: ConfigurationPath, value: [UInt8]?)] = []
 
-  private let base: MergeIndex
-  private let theirs: MergeIndex
-  private let mine: MergeIndex
+  private let base: DocumentIndexForMerge
+  private let theirs: DocumentIndexForMerge
+  private let mine: DocumentIndexForMerge
   private let choices: [ConfigurationPath: MergeChanges.Side]
 
   /// The sections that are added, removed or kept as a whole.
   private(set) var settled: Set<ConfigurationPath> = []
 
   init(
-    base: MergeIndex, theirs: MergeIndex, mine: MergeIndex,
+    base: DocumentIndexForMerge, theirs: DocumentIndexForMerge, mine: DocumentIndexForMerge,
     choices: [ConfigurationPath: MergeChanges.Side]
   ) {
     (self.base, self.theirs, self.mine, self.choices) = (base, theirs, mine, choices)
@@ -31,12 +31,14 @@ struct MergePlan {
   }
 
   /// Returns the sections in which any key differs, and those around them.
-  private static func changed(_ old: MergeIndex, _ new: MergeIndex) -> Set<ConfigurationPath> {
+  private static func changed(_ old: DocumentIndexForMerge, _ new: DocumentIndexForMerge) -> Set<
+    ConfigurationPath
+  > {
     var changed: Set<ConfigurationPath> = []
     for path in union(old.keyOrder, new.keyOrder)
     where old.keys[path]?.value != new.keys[path]?.value {
       let section = new.keys[path]?.section ?? old.keys[path]?.section
-      for around in MergeIndex.chain(from: section) {
+      for around in DocumentIndexForMerge.chain(from: section) {
         guard changed.insert(around).inserted else { break }
       }
     }
@@ -111,8 +113,9 @@ struct MergePlan {
   /// The values of all keys in the merged file.
   var values: [ConfigurationPath: [UInt8]] {
     let (removed, added) = (Set(removed), Set(added))
-    func isIn(_ sections: Set<ConfigurationPath>, _ key: MergeIndex.Key) -> Bool {
-      !sections.isEmpty && MergeIndex.chain(from: key.section).contains(where: sections.contains)
+    func isIn(_ sections: Set<ConfigurationPath>, _ key: DocumentIndexForMerge.Key) -> Bool {
+      !sections.isEmpty
+        && DocumentIndexForMerge.chain(from: key.section).contains(where: sections.contains)
     }
     var values = theirs.keys.filter { !isIn(removed, $0.value) }.mapValues(\.value)
     for (path, key) in mine.keys where isIn(added, key) { values[path] = key.value }
@@ -122,9 +125,9 @@ struct MergePlan {
 }
 
 /// The comments that one side of a merge added and removed.
-struct MergeComments {
+struct CommentsToMerge {
   /// The position of a comment in a file.
-  enum Place: Hashable {
+  enum Position: Hashable {
     case before(ConfigurationPath)
     case end(of: ConfigurationPath?)
   }
@@ -136,10 +139,10 @@ struct MergeComments {
   }
 
   /// The lines to add, without their line ends, by their position.
-  private(set) var added: [Place: [[UInt8]]] = [:]
+  private(set) var added: [Position: [[UInt8]]] = [:]
 
   /// The positions in ``added``, in the order of the file.
-  private(set) var places: [Place] = []
+  private(set) var places: [Position] = []
 
   /// The comment lines to remove from `theirs`.
   private(set) var removed: [Line] = []
@@ -147,9 +150,10 @@ struct MergeComments {
   /// Compares the comments outside of the sections in `settled`, which are added, removed or kept
   /// as a whole.
   init(
-    base: MergeIndex, theirs: MergeIndex, mine: MergeIndex, without settled: Set<ConfigurationPath>
+    base: DocumentIndexForMerge, theirs: DocumentIndexForMerge, mine: DocumentIndexForMerge,
+    without settled: Set<ConfigurationPath>
   ) {
-    func counts(_ line: Line, in table: MergeIndex) -> Bool {
+    func counts(_ line: Line, in table: DocumentIndexForMerge) -> Bool {
       line.kind == .comment && !(table.paths[line.section].map(settled.contains) ?? false)
     }
     let (old, others, own) = (Self.count(base), Self.count(theirs), Self.count(mine))
@@ -190,14 +194,15 @@ struct MergeComments {
   }
 
   private mutating func place(
-    _ waiting: inout [ConfigurationPath?: [[UInt8]]], of section: ConfigurationPath?, _ place: Place
+    _ waiting: inout [ConfigurationPath?: [[UInt8]]], of section: ConfigurationPath?,
+    _ place: Position
   ) {
     guard let lines = waiting.removeValue(forKey: section) else { return }
     if added[place] == nil { places.append(place) }
     added[place, default: []] += lines
   }
 
-  private static func count(_ table: MergeIndex) -> [Comment: Int] {
+  private static func count(_ table: DocumentIndexForMerge) -> [Comment: Int] {
     table.document.lines.reduce(into: [:]) { counts, line in
       guard line.kind == .comment else { return }
       let comment = Comment(section: table.paths[line.section], text: text(line, in: table))
@@ -205,7 +210,7 @@ struct MergeComments {
     }
   }
 
-  private static func text(_ line: Line, in table: MergeIndex) -> [UInt8] {
+  private static func text(_ line: Line, in table: DocumentIndexForMerge) -> [UInt8] {
     Array(table.document[line.content].drop(while: \.isBlank))
   }
 }
@@ -213,13 +218,13 @@ struct MergeComments {
 /// Carries out a ``MergePlan`` in two passes, so that no edits overlap.
 struct MergeWriter {
   let plan: MergePlan
-  let comments: MergeComments
+  let comments: CommentsToMerge
 
   /// The source of the new keys and sections.
-  let mine: MergeIndex
+  let mine: DocumentIndexForMerge
 
   /// Returns the edits that remove lines and give keys their new values.
-  func reductions(of theirs: MergeIndex) -> [SourceEdit] {
+  func reductions(of theirs: DocumentIndexForMerge) -> [SourceEdit] {
     var removal = SectionRemoval(from: theirs.document)
     for path in plan.removed {
       for section in theirs.sections[path] ?? [] { removal.add(section: section) }
@@ -241,14 +246,14 @@ struct MergeWriter {
   }
 
   /// Returns the edits that add the new keys, sections and comments.
-  func additions(to theirs: MergeIndex) -> [SourceEdit] {
+  func additions(to theirs: DocumentIndexForMerge) -> [SourceEdit] {
     var left = comments.added
     func lines(before path: ConfigurationPath) -> [UInt8] {
       self.lines(left.removeValue(forKey: .before(path)) ?? [], in: theirs.document)
     }
     var edits: [SourceEdit] = []
     for (section, keys) in newKeys(in: theirs).sorted(by: { $0.key < $1.key }) {
-      let style = SectionStyle(section: section, in: theirs.index)
+      let style = SectionKeyLayout(section: section, in: theirs.index)
       let new = keys.flatMap { path, value in
         lines(before: path) + style.line(path.last.name, value)
       }
@@ -270,7 +275,7 @@ struct MergeWriter {
 
   /// Returns the new keys for existing sections of the file, by section.
   private func newKeys(
-    in theirs: MergeIndex
+    in theirs: DocumentIndexForMerge
   ) -> [Int: [(path: ConfigurationPath, value: [UInt8])]] {
     plan.changes.reduce(into: [:]) { keys, change in
       guard let value = change.value, theirs.keys[change.path] == nil else { return }
@@ -280,7 +285,7 @@ struct MergeWriter {
   }
 
   /// Returns the lines of a section with everything in it, as written in ``mine``.
-  private func section(_ path: ConfigurationPath, in theirs: MergeIndex) -> [UInt8] {
+  private func section(_ path: ConfigurationPath, in theirs: DocumentIndexForMerge) -> [UInt8] {
     let document = mine.document
     return (mine.sections[path] ?? []).flatMap { section -> [UInt8] in
       guard let open = document.sections[section].openLine,
@@ -292,7 +297,9 @@ struct MergeWriter {
   }
 
   /// Returns a line end if the section had a blank line before it.
-  private func blankLine(before path: ConfigurationPath, in theirs: MergeIndex) -> [UInt8] {
+  private func blankLine(before path: ConfigurationPath, in theirs: DocumentIndexForMerge)
+    -> [UInt8]
+  {
     guard let section = mine.sections[path]?.first,
       let open = mine.document.sections[section].openLine
     else { return [] }
@@ -305,7 +312,9 @@ struct MergeWriter {
   }
 
   /// Returns the place for a comment: before the same key or section, or at the end of the section.
-  private func point(for place: MergeComments.Place, in theirs: MergeIndex) -> InsertionPoint {
+  private func point(for place: CommentsToMerge.Position, in theirs: DocumentIndexForMerge)
+    -> InsertionPoint
+  {
     let around: ConfigurationPath?
     switch place {
     case .end(let section): around = section

@@ -39,7 +39,7 @@ public struct AddNode: EditOperation {
 
   /// Returns true if the change also switches `two_node` on.
   public func switchesTwoNodeOn(in configuration: Configuration) -> Bool {
-    QuorumAdjustment(configuration).needsTwoNode(secondNodeVotes: votes ?? 1)
+    QuorumSectionUpdater(configuration).needsTwoNode(secondNodeVotes: votes ?? 1)
   }
 
   /// Returns the edits that add the node.
@@ -53,7 +53,7 @@ public struct AddNode: EditOperation {
     try nodes.check(newName: name)
     let id = try checkedID(in: nodes)
     try checkAddresses(in: nodes)
-    let adjustment = QuorumAdjustment(nodes.configuration)
+    let adjustment = QuorumSectionUpdater(nodes.configuration)
     return [try insertion(id, in: nodes)]
       + (try adjustment.nodeChangeEdits(
         voteChange: Int64(votes ?? 1), newNodeCount: nodes.nodes.count + 1))
@@ -130,7 +130,7 @@ public struct AddNode: EditOperation {
     let siblings = nodes.index.sections("nodelist.node").filter {
       nodes.document.sections[$0].parent == parent
     }
-    let template = SectionTemplate(like: model, among: siblings, in: nodes.index)
+    let template = SectionLayout(like: model, among: siblings, in: nodes.index)
     let close = nodes.document.sections[last].closeLine
     return try template.insertion(of: pairs, behind: close, in: nodes.document)
   }

@@ -215,8 +215,8 @@ public struct RenameNode: EditOperation {
     guard let section = nodes.sections(of: node).first else {
       throw .refused("node \(node.label) has no section", instead: "write one first")
     }
-    let line = SectionStyle(section: section, in: nodes.index).line("name", name.utf8)
-    try WritabilityCheck.check(value: name, lineLength: line.count - 1)
+    let line = SectionKeyLayout(section: section, in: nodes.index).line("name", name.utf8)
+    try ValueRoundTripCheck.check(value: name, lineLength: line.count - 1)
     return InsertionPoint(behind: document.sections[section].openLine, in: document).insert(line)
   }
 }

@@ -24,7 +24,7 @@ public struct RemoveNode: EditOperation {
     let nodes = try NodeTable(index)
     let node = try nodes.node(id)
     try checkRest(of: nodes, without: node)
-    let adjustment = QuorumAdjustment(nodes.configuration)
+    let adjustment = QuorumSectionUpdater(nodes.configuration)
     var removal = SectionRemoval(from: nodes.document)
     for section in nodes.sections(of: node) { removal.add(section: section, withComments: true) }
     let edits =

@@ -34,18 +34,18 @@ enum DeviceEndedRule: HazardRule {
     }
   }
 
-  private struct Setting {
+  private struct ChangedSetting {
     let name: String
     let old: Sourced<String>?
     let new: Sourced<String>?
   }
 
-  private static func settings(of old: Heuristics, _ new: Heuristics) -> [Setting] {
+  private static func settings(of old: Heuristics, _ new: Heuristics) -> [ChangedSetting] {
     [
-      Setting(name: "mode", old: old.mode, new: new.mode),
-      Setting(name: "timeout", old: old.timeout, new: new.timeout),
-      Setting(name: "sync_timeout", old: old.syncTimeout, new: new.syncTimeout),
-      Setting(name: "interval", old: old.interval, new: new.interval),
+      ChangedSetting(name: "mode", old: old.mode, new: new.mode),
+      ChangedSetting(name: "timeout", old: old.timeout, new: new.timeout),
+      ChangedSetting(name: "sync_timeout", old: old.syncTimeout, new: new.syncTimeout),
+      ChangedSetting(name: "interval", old: old.interval, new: new.interval),
     ]
   }
 

@@ -6,7 +6,7 @@ enum NeverQuorateRule: HazardRule {
   static let ids: [Hazard.ID] = ["never-quorate"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let change = QuorumChange(subject)
+    let change = QuorumSettingsChange(subject)
     // If the present members lose quorum, another rule reports it.
     guard case .neverQuorate(let verdict)? = change.newDanger,
       QuorumLostRule.hazards(of: subject).isEmpty

@@ -24,7 +24,7 @@ enum QuorumLostRule: HazardRule {
   }
 
   private static func advice(_ state: ClusterState, _ subject: HazardSubject) -> String {
-    let change = QuorumChange(subject)
+    let change = QuorumSettingsChange(subject)
     if case .neverQuorate? = change.newDanger { return change.advice }
     if !state.joinedIDs.isSuperset(of: subject.old.nodes.compactMap(\.id?.value)) {
       return

@@ -17,27 +17,28 @@ enum TieBreakerRemovedRule: HazardRule {
     }
   }
 
-  private struct NamingKey {
+  private struct TieBreakerKey {
     let name: String
     let program: String
     let nodes: Set<NodeID>
   }
 
-  private static func namingKeys(in configuration: Configuration) -> [NamingKey] {
+  private static func namingKeys(in configuration: Configuration) -> [TieBreakerKey] {
     let settings = QuorumSettings(configuration)
-    var keys: [NamingKey] = []
+    var keys: [TieBreakerKey] = []
     if case .nodes(let ids) = settings.tieBreaker {
       keys.append(
-        NamingKey(name: "quorum.auto_tie_breaker_node", program: "corosync", nodes: Set(ids)))
+        TieBreakerKey(name: "quorum.auto_tie_breaker_node", program: "corosync", nodes: Set(ids)))
     }
     if case .node(let id) = settings.device?.tieBreaker {
       keys.append(
-        NamingKey(name: "quorum.device.net.tie_breaker", program: "corosync-qdevice", nodes: [id]))
+        TieBreakerKey(
+          name: "quorum.device.net.tie_breaker", program: "corosync-qdevice", nodes: [id]))
     }
     return keys
   }
 
-  private static func hazard(of node: Node, _ key: NamingKey) -> Hazard {
+  private static func hazard(of node: Node, _ key: TieBreakerKey) -> Hazard {
     hazard(
       "node '\(escaped(node.label))' is the tie breaker (\(key.name)); without it no half of a split "
         + "cluster goes on",

@@ -11,7 +11,7 @@ enum VotesJumpRule: HazardRule {
     guard let votes = VoteChange(from: subject.old, to: subject.new, cluster: subject.cluster),
       let part = votes.jump
     else { return [] }
-    let change = QuorumChange(subject)
+    let change = QuorumSettingsChange(subject)
     // Settings that are dangerous in themselves are refused by other rules, and must be mendable.
     guard [subject.old, subject.new].allSatisfy({ QuorumSettings($0).danger == nil })
     else { return [] }

@@ -127,8 +127,8 @@ public enum CrossFileRules {
   /// A private address that more than two clusters have is reused in separate networks.
   private static func owners(
     _ clusters: [Cluster]
-  ) -> [AddressText: [(cluster: Cluster, address: NodeAddress)]] {
-    var owners: [AddressText: [(cluster: Cluster, address: NodeAddress)]] = [:]
+  ) -> [ParsedAddress: [(cluster: Cluster, address: NodeAddress)]] {
+    var owners: [ParsedAddress: [(cluster: Cluster, address: NodeAddress)]] = [:]
     let codes = clusters.flatMap { $0.traits.addresses.map { $0.code ?? 0 } }.sorted()
     let repeated = Set(zip(codes, codes.dropFirst()).filter(==).map(\.0))
     for cluster in clusters where !repeated.isEmpty {
@@ -147,7 +147,7 @@ public enum CrossFileRules {
 
   /// Returns findings about multicast clusters that receive each other's packets.
   private static func multicast(_ clusters: [Cluster]) -> [CrossFileFinding] {
-    var first: [ClusterTraits.Group: Cluster] = [:]
+    var first: [ClusterTraits.MulticastGroup: Cluster] = [:]
     return clusters.compactMap { cluster in
       guard let own = cluster.traits.group else { return nil }
       let near = [own, own.moved(by: 1), own.moved(by: -1)]
@@ -192,18 +192,18 @@ public final class ClusterTraits: Sendable {
   private let ports: [LinkNumber: Int]
 
   /// All addresses, to tell whether two files with one cluster name are copies.
-  var identities: Set<AddressText> {
-    madeIdentities { Identities(all: Set(allAddresses.map(\.meaning))) }.all
+  var identities: Set<ParsedAddress> {
+    madeIdentities { AddressSet(all: Set(allAddresses.map(\.meaning))) }.all
   }
   private let allAddresses: [NodeAddress]
-  private let madeIdentities = LazyValue<Identities>()
+  private let madeIdentities = LazyValue<AddressSet>()
 
   /// Wraps the set so that Swift need not search all conformances at each start, as ``ValueSinceRelease``
   /// explains.
-  private struct Identities { let all: Set<AddressText> }
+  private struct AddressSet { let all: Set<ParsedAddress> }
 
   /// The multicast group of the cluster; nil unless the transport is udp.
-  let group: Group?
+  let group: MulticastGroup?
 
   /// A hash of all keys and values, which is only comparable within one run of a program; 0 for a
   /// file without a version, whose copies are not compared.
@@ -225,7 +225,7 @@ public final class ClusterTraits: Sendable {
       case .invalid: false
       }
     }
-    group = configuration.totem.transport == .udp ? Group(configuration) : nil
+    group = configuration.totem.transport == .udp ? MulticastGroup(configuration) : nil
     let entries = version?.value ?? 0 > 0 ? configuration.projection.entries : []
     contents = entries.indices.reduce(0) {
       $0.mixed(with: entries[$1].key.description.code()).mixed(with: entries[$1].value.code)
@@ -256,8 +256,8 @@ extension NodeAddress {
 }
 
 extension ClusterTraits {
-  struct Group: Hashable, Sendable {
-    let address: AddressText
+  struct MulticastGroup: Hashable, Sendable {
+    let address: ParsedAddress
     let port: Int
 
     init?(_ configuration: Configuration) {
@@ -265,16 +265,18 @@ extension ClusterTraits {
       guard
         let address = written ?? configuration.totem.clusterName.map({ Self.made(of: $0.value) })
       else { return nil }
-      self.address = AddressText(address)
+      self.address = ParsedAddress(address)
       port = configuration.port(of: .lowest)
     }
 
-    private init(address: AddressText, port: Int) {
+    private init(address: ParsedAddress, port: Int) {
       self.address = address
       self.port = port
     }
 
-    func moved(by distance: Int) -> Group { Group(address: address, port: port + distance) }
+    func moved(by distance: Int) -> MulticastGroup {
+      MulticastGroup(address: address, port: port + distance)
+    }
 
     /// Returns the multicast address that the daemon makes from a cluster's name.
     ///

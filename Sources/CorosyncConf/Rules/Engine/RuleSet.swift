@@ -63,7 +63,7 @@ public struct RuleSet: Sendable {
     findings = findings.sortedByPosition()
     let cause =
       findings.first { $0.rule == UnrelatedFileRule.foreign }
-      ?? findings.first { CopiedTextRule.ids.contains($0.rule) }
+      ?? findings.first { UnreadableTextRule.ids.contains($0.rule) }
     if let whole = cause ?? findings.first(where: \.rule.isAboutWholeText) { return [whole] }
     guard findings.contains(where: { $0.rule == SectionsGrownTogetherRule.id }) else {
       return findings.withRepairsThatFit(subject.configuration.document)
@@ -124,14 +124,14 @@ extension RuleSet {
     rules.allSatisfy { $0.stage.isDaemonRefusal } ? [] : LayoutRule.findings(faults, .warning)
   }
 
-  private func refusals(among findings: [Diagnostic]) -> Set<Refusal> {
+  private func refusals(among findings: [Diagnostic]) -> Set<RefusalLocation> {
     Set(
       findings.lazy.filter {
         $0.severity == .error && stage(of: $0.rule)?.isDaemonRefusal ?? false
-      }.map { Refusal(rule: $0.rule, range: $0.range.lowerBound..<$0.range.lowerBound) })
+      }.map { RefusalLocation(rule: $0.rule, range: $0.range.lowerBound..<$0.range.lowerBound) })
   }
 
-  private struct Refusal: Hashable {
+  private struct RefusalLocation: Hashable {
     let rule: RuleID
     let range: Range<Int>
   }
@@ -164,7 +164,8 @@ extension RuleSet {
 
   private static let general: [any Rule.Type] = [
     // Text that the daemon's parser refuses.
-    CopiedTextRule.self, SyntaxRule.self, UnrelatedFileRule.self, LayoutRule.self, ValueRule.self,
+    UnreadableTextRule.self, SyntaxRule.self, UnrelatedFileRule.self, LayoutRule.self,
+    RefusedValueRule.self,
     // The transport and the links.
     TransportUnknownRule.self, LinkModeUnknownRule.self, InterfaceNumberTooHighRule.self,
     LinkNumberTooHighRule.self, KnetTransportUnknownRule.self, LinkAddressMissingRule.self,

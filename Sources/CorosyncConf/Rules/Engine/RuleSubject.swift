@@ -21,7 +21,7 @@ public struct RuleSubject: Sendable {
   private let madeKeys = LazyValue<[KeyInSection]>()
 
   /// The marks that at least one key has.
-  let marks: KeyFeatures
+  let marks: KeyFlagsForRules
 
   /// The keys that are unknown, in sections that are known.
   let unknownKeys: [KeyInSection]
@@ -95,16 +95,16 @@ public struct RuleSubject: Sendable {
   /// Returns the marks of all keys, the unknown keys, and true if a name may be repeated.
   private static func surveyKeys(
     of configuration: Configuration
-  ) -> (KeyFeatures, unknown: [KeyInSection], hasRepetition: Bool) {
+  ) -> (KeyFlagsForRules, unknown: [KeyInSection], hasRepetition: Bool) {
     let (document, sections) = (configuration.document, configuration.projection.sections)
     let bytes = document.bytes
-    var marks: KeyFeatures = []
+    var marks: KeyFlagsForRules = []
     var unknown: [KeyInSection] = []
     var codes: [UInt64] = []
     codes.reserveCapacity(document.lines.count)
     for (index, line) in document.lines.enumerated() where line.kind == .pair {
       let home = sections[line.section]
-      let own = KeyFeatures(line, home, in: bytes)
+      let own = KeyFlagsForRules(line, home, in: bytes)
       marks.formUnion(own)
       if own.contains(.unknown) { unknown.append(KeyInSection(line: index, of: configuration)) }
       // With the section in their high bits, the codes are nearly sorted.

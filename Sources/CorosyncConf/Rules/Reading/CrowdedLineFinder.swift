@@ -79,7 +79,7 @@ struct CrowdedLineFinder {
   }
 
   /// Returns edits that put each part on a line of its own and remove what follows the last one.
-  private func edits(_ parts: [StatementScanner.Part], _ end: Int, _ line: Line) -> [SourceEdit] {
+  private func edits(_ parts: [StatementScanner.Token], _ end: Int, _ line: Line) -> [SourceEdit] {
     let indent = Array(document[line.content].prefix(while: \.isBlank))
     var depth = 0
     var edits: [SourceEdit] = []
@@ -105,7 +105,7 @@ struct CrowdedLineFinder {
 
 /// Splits a line into statements by their form.
 struct StatementScanner {
-  struct Part {
+  struct Token {
     enum Kind { case open, close, pair, comment, name }
 
     let kind: Kind
@@ -113,7 +113,7 @@ struct StatementScanner {
   }
 
   /// The parts in order; a name without a brace can only be the last one.
-  private(set) var parts: [Part] = []
+  private(set) var parts: [Token] = []
 
   /// The end of the line without the blanks at its end.
   let end: Int
@@ -137,7 +137,7 @@ struct StatementScanner {
     self.end = end
     place = line.range.lowerBound
     if let brace {
-      parts = [Part(kind: .open, range: brace..<brace + 1)]
+      parts = [Token(kind: .open, range: brace..<brace + 1)]
       place = brace + 1
     }
   }
@@ -198,7 +198,7 @@ struct StatementScanner {
       if place > word.lowerBound { last = place }
       if place < word.upperBound { break }
     }
-    parts.append(Part(kind: .pair, range: name.lowerBound..<last))
+    parts.append(Token(kind: .pair, range: name.lowerBound..<last))
     return true
   }
 
@@ -234,8 +234,8 @@ struct StatementScanner {
   private static let names = Set(
     Catalogue.keys.filter { $0.origin == .file && !$0.isWildcard }.map(\.name))
 
-  private mutating func add(_ kind: Part.Kind, from start: Int, to end: Int) {
-    parts.append(Part(kind: kind, range: start..<end))
+  private mutating func add(_ kind: Token.Kind, from start: Int, to end: Int) {
+    parts.append(Token(kind: kind, range: start..<end))
     place = end
   }
 

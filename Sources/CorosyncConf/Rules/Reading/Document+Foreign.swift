@@ -81,7 +81,7 @@ extension Document {
   static let sectionNames = Set(
     Catalogue.sections.compactMap { $0.name.split(separator: ".").last.map(String.init) })
 
-  private static let known = NameTable(Array(sectionNames))
+  private static let known = NameHashTable(Array(sectionNames))
 
   private static let longestSectionName = sectionNames.map(\.utf8.count).max() ?? 0
 }

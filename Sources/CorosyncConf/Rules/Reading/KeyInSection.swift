@@ -40,38 +40,38 @@ extension KeyInSection {
 /// feature.
 ///
 /// A mark means that a rule may find something, not that it does.
-struct KeyFeatures: OptionSet, Sendable {
+struct KeyFlagsForRules: OptionSet, Sendable {
   let rawValue: UInt16
 
   /// Keys whose name is not in the catalogue.
-  static let unknown = KeyFeatures(rawValue: 1)
+  static let unknown = KeyFlagsForRules(rawValue: 1)
   /// Keys that may belong to other parts of the map, or that other programs set.
-  static let reserved = KeyFeatures(rawValue: 2)
-  static let dotted = KeyFeatures(rawValue: 4)
-  static let retired = KeyFeatures(rawValue: 8)
+  static let reserved = KeyFlagsForRules(rawValue: 2)
+  static let dotted = KeyFlagsForRules(rawValue: 4)
+  static let retired = KeyFlagsForRules(rawValue: 8)
   /// Keys with a value that corosync ignores.
-  static let ignoring = KeyFeatures(rawValue: 16)
+  static let ignoring = KeyFlagsForRules(rawValue: 16)
 
   /// Values with a `#`, values in quotation marks, and values that end with a byte A0.
-  static let numberSign = KeyFeatures(rawValue: 32)
-  static let quoted = KeyFeatures(rawValue: 64)
-  static let cut = KeyFeatures(rawValue: 128)
+  static let numberSign = KeyFlagsForRules(rawValue: 32)
+  static let quoted = KeyFlagsForRules(rawValue: 64)
+  static let cut = KeyFlagsForRules(rawValue: 128)
 
   /// Keys that were added in a release after ``oldRelease``.
-  static let recent = KeyFeatures(rawValue: 2048)
+  static let recent = KeyFlagsForRules(rawValue: 2048)
   static let oldRelease = Release(3, 1, 0)
 
   /// Keys that a transport does not use.
-  static func unused(by transport: Transport) -> KeyFeatures {
+  static func unused(by transport: Transport) -> KeyFlagsForRules {
     switch transport {
-    case .knet: KeyFeatures(rawValue: 256)
-    case .udpu: KeyFeatures(rawValue: 512)
-    case .udp: KeyFeatures(rawValue: 1024)
+    case .knet: KeyFlagsForRules(rawValue: 256)
+    case .udpu: KeyFlagsForRules(rawValue: 512)
+    case .udp: KeyFlagsForRules(rawValue: 1024)
     }
   }
 }
 
-extension KeyFeatures {
+extension KeyFlagsForRules {
   /// Creates the marks that every line with this key has.
   init(_ entry: CatalogueKeyDefinition) {
     self = []
@@ -111,7 +111,7 @@ extension KeyFeatures {
 }
 
 /// Parts of the daemon's map that don't belong in files.
-enum ReservedNames {
+enum ReservedCmapNames {
   private static let roots = [
     "runtime.", "config.", "internal_configuration.", "stats.", "cfg.", "uidgid.uid.",
     "uidgid.gid.", "uidgid.config.",
@@ -132,7 +132,7 @@ extension KeyInSection {
   var isReserved: Bool {
     if home.isReserved { return true }
     guard home.canReserve else { return false }
-    return ReservedNames.contains(fullPath) && !["uid", "gid"].contains(name)
+    return ReservedCmapNames.contains(fullPath) && !["uid", "gid"].contains(name)
   }
 }
 
@@ -151,14 +151,14 @@ extension Document {
 /// Such a repair must not make a second line for a key, since only one of the two would count.
 struct KeysBySection {
   /// A name in a section, or in sections that the daemon merges.
-  private struct Place: Hashable {
+  private struct NameInSection: Hashable {
     let section: Int
     let name: String
   }
 
   /// Maps the index of each merged section to the index of the first section it is merged with.
   private let firsts: [Int: Int]
-  private let places: Set<Place>
+  private let places: Set<NameInSection>
 
   /// The full names of the keys in sections that the daemon merges by their path.
   private let merged: Set<String>
@@ -175,7 +175,7 @@ struct KeysBySection {
     }
     self.firsts = firsts
     places = Set(
-      subject.keys.map { Place(section: firsts[$0.section] ?? $0.section, name: $0.name) })
+      subject.keys.map { NameInSection(section: firsts[$0.section] ?? $0.section, name: $0.name) })
     merged = Set(subject.keys.filter(\.home.isMerged).map(\.fullPath))
   }
 
@@ -184,7 +184,7 @@ struct KeysBySection {
 
   /// Returns true if the section of `key` has a key with this name.
   func has(_ name: String, besides key: KeyInSection) -> Bool {
-    places.contains(Place(section: section(of: key), name: name))
+    places.contains(NameInSection(section: section(of: key), name: name))
   }
 
   /// Returns true if sections that the daemon merges have a key with this full name.

@@ -2,7 +2,7 @@
 ///
 /// They come from web pages, mails, word processors, and keyboards for other scripts.
 struct LookalikeCharacterFinder {
-  private struct Place {
+  private struct Match {
     let range: Range<Int>
     let kind: CorrectedLayout.Fault.Kind
 
@@ -13,7 +13,7 @@ struct LookalikeCharacterFinder {
 
   private let document: Document
   private let line: Line
-  private var found: [Place] = []
+  private var found: [Match] = []
 
   /// The start of the value: behind the colon, or behind a character that was meant as one.
   private var valueStart: Int
@@ -187,7 +187,7 @@ extension LookalikeCharacterFinder {
   private mutating func add(
     _ kind: CorrectedLayout.Fault.Kind, _ range: Range<Int>, _ text: String, _ message: String
   ) {
-    found.append(Place(range: range, kind: kind, text: text, message: message))
+    found.append(Match(range: range, kind: kind, text: text, message: message))
     if text == ":", range.lowerBound < valueStart { beginValue(at: range.upperBound) }
   }
 

@@ -9,7 +9,7 @@ struct NonCorosyncContent {
     case otherProgram
     /// The file has only sections that other programs have too, and most of its keys are unknown.
     case otherKeys
-    /// The file is an archive, a document or a patch; ``CopiedTextRule`` reports it.
+    /// The file is an archive, a document or a patch; ``UnreadableTextRule`` reports it.
     case otherFormat
     /// The file has lines around a configuration, such as a shell's prompt or sentences.
     case otherLines
@@ -31,7 +31,7 @@ struct NonCorosyncContent {
     {
       return nil
     }
-    let decoded = CopiedText.decoding(document)
+    let decoded = UnreadableText.decoding(document)
     if let remaining = decoded.remaining {
       (kind, reason) = (.otherFormat, remaining.message)
       return
@@ -140,7 +140,7 @@ struct NonCorosyncContent {
 
 extension Document {
   /// The ways in which commands write a file.
-  package enum Writing {
+  package enum WriteMode {
     /// The text takes the place of a live file, as with `apply`; the rules judge its lines.
     case install
     /// Keys and sections are changed, as by `set`; all other lines stay.
@@ -150,7 +150,7 @@ extension Document {
   }
 
   /// The reason why this text must not be written in some way; nil if it may be.
-  package func objection(to writing: Writing) -> EditError? {
+  package func objection(to writing: WriteMode) -> EditError? {
     // A cluster may be running with any file that corosync can read, and has to stay changeable.
     let isStrict = writing == .rewrite || writing == .edit && !isWellFormed
     if let content = NonCorosyncContent(self) {
@@ -162,7 +162,8 @@ extension Document {
       case .otherKeys, .otherLines, .strayLine: break
       }
     }
-    guard isStrict, TemplateOrConflictFile(CopiedText.decoding(self).text)?.kind == .template else {
+    guard isStrict, TemplateOrConflictFile(UnreadableText.decoding(self).text)?.kind == .template
+    else {
       return nil
     }
     return .refused("this is a template", instead: "change it by hand")

@@ -12,13 +12,13 @@ struct ProxmoxMisreadLineFinder {
   }
 
   /// A name in a section; Proxmox VE keeps keys and sections in the same table.
-  private struct Slot: Hashable {
+  private struct NameInSection: Hashable {
     let section: Int
     let name: ArraySlice<UInt8>
   }
 
   private let configuration: Configuration
-  private var kinds: [Slot: Line.Kind] = [:]
+  private var kinds: [NameInSection: Line.Kind] = [:]
 
   private var document: Document { configuration.document }
 
@@ -118,7 +118,7 @@ struct ProxmoxMisreadLineFinder {
     let parent = configuration.projection.sections[section].path
     let path = parent.isEmpty ? name : "\(parent).\(name)"
     let former = kinds.updateValue(
-      line.kind, forKey: Slot(section: section, name: document[line.name]))
+      line.kind, forKey: NameInSection(section: section, name: document[line.name]))
     switch (former, line.kind) {
     case (.open?, .open) where !Self.repeatable.contains(name):
       return .unreadable("a second section of this name", instead: "keep only one")

@@ -8,7 +8,7 @@ struct RepeatedAddresses: Sendable {
     let note: Diagnostic.Note
   }
 
-  private struct Use {
+  private struct Occurrence {
     let node: Node
     let link: LinkNumber
     let range: Range<Int>
@@ -23,12 +23,12 @@ struct RepeatedAddresses: Sendable {
   /// Finds the repeated addresses, in time proportional to the nodes except for sorting.
   init(_ configuration: Configuration) {
     guard configuration.addresses.mayRepeat(by: { $0.code }) else { return }
-    var first: [AddressText: Use] = [:]
+    var first: [ParsedAddress: Occurrence] = [:]
     for node in configuration.nodes {
       for (link, address) in node.addresses where !address.value.isEmpty {
         let identity = Self.identity(address.value)
         guard let other = first[identity] else {
-          first[identity] = Use(node: node, link: link, range: address.range)
+          first[identity] = Occurrence(node: node, link: link, range: address.range)
           continue
         }
         let finding = Finding(
@@ -45,8 +45,8 @@ struct RepeatedAddresses: Sendable {
 
   /// Returns the address in a form that is equal for all its spellings; names and invalid texts
   /// ignore case.
-  private static func identity(_ text: String) -> AddressText {
-    let address = AddressText(text)
+  private static func identity(_ text: String) -> ParsedAddress {
+    let address = ParsedAddress(text)
     return address == .invalid ? .name(text.lowercased()) : address.identity
   }
 }
@@ -85,7 +85,7 @@ struct RepeatedNodeIDs: Sendable {
     let isSeen: Bool
   }
 
-  private struct Candidate {
+  private struct Occurrence {
     let node: Node
     let id: UInt32
     let range: Range<Int>
@@ -116,7 +116,7 @@ struct RepeatedNodeIDs: Sendable {
     let order = candidates.indices.sorted {
       inTextOrder[$0].position < inTextOrder[$1].position
     }
-    var known: [UInt32: Candidate] = [:]
+    var known: [UInt32: Occurrence] = [:]
     for index in order {
       guard let candidate = candidates[index] else { continue }
       // The daemon stops at the first node whose position is not lower than the candidate's.
@@ -132,19 +132,20 @@ struct RepeatedNodeIDs: Sendable {
 
   private static func candidate(
     _ node: Node, clears: Bool, isKnet: Bool, _ resolver: Resolver?
-  ) -> Candidate? {
+  ) -> Occurrence? {
     if let id = node.id {
-      return Candidate(node: node, id: id.value.rawValue, range: id.range, isWritten: true)
+      return Occurrence(node: node, id: id.value.rawValue, range: id.range, isWritten: true)
     }
     guard let address = node.linkAddresses.first, address.link == 0,
       case .v4(let number) = address.meaning.address([.v4], resolver), number != .max
     else { return nil }
-    return Candidate(
+    return Occurrence(
       node: node, id: clears ? number & 0x7FFF_FFFF : number, range: address.range,
       isWritten: !isKnet)
   }
 
-  private static func finding(_ candidate: Candidate, _ other: Candidate, isSeen: Bool) -> Finding {
+  private static func finding(_ candidate: Occurrence, _ other: Occurrence, isSeen: Bool) -> Finding
+  {
     let made = candidate.node.id == nil ? ", which is made of its address," : ""
     return Finding(
       range: candidate.range,

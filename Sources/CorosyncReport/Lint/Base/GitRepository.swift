@@ -26,7 +26,7 @@ struct GitRepository: Sendable {
   }
 
   /// Runs git; throws only if it can't be run.
-  func run(_ arguments: String...) throws(InputError) -> Program.Result {
+  func run(_ arguments: String...) throws(InputError) -> ExternalProgram.Result {
     try Self.run(arguments, in: top)
   }
 
@@ -92,8 +92,9 @@ struct GitRepository: Sendable {
 
   private static func run(
     _ arguments: [String], in folder: FilePath
-  ) throws(InputError) -> Program.Result {
-    var git = Program("git", ["-C", folder.isEmpty ? "." : folder.string] + arguments, limit: 60)
+  ) throws(InputError) -> ExternalProgram.Result {
+    var git = ExternalProgram(
+      "git", ["-C", folder.isEmpty ? "." : folder.string] + arguments, limit: 60)
     // The list of files can be long.
     git.outputLimit = 256 << 20
     do {
@@ -104,7 +105,7 @@ struct GitRepository: Sendable {
   }
 }
 
-extension Program.Result {
+extension ExternalProgram.Result {
   /// The first line of git's error output, in brackets; empty if there is none.
   fileprivate var gitReason: String {
     errors.split(separator: "\n").first.map { " (git: \(escaped(String($0))))" } ?? ""

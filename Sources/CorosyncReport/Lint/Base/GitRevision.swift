@@ -19,7 +19,7 @@ final class GitRevision: Sendable {
   /// The ids of the symbolic links at the start of the change, by their paths.
   private let links: [String: String]
 
-  private let removed = Mutex<Result<RemovedFiles, InputError>?>(nil)
+  private let removed = Mutex<Result<FilesRemovedSinceCommit, InputError>?>(nil)
 
   /// Finds the commit; throws an error that says what to fetch if the repository lacks it.
   init(_ text: String, in repository: GitRepository) throws(InputError) {
@@ -77,10 +77,13 @@ final class GitRevision: Sendable {
     throw InputError("\"\(escaped(path))\" has \(FileSizeLimit.excess) there")
   }
 
-  private func removedFiles() throws(InputError) -> RemovedFiles {
+  private func removedFiles() throws(InputError) -> FilesRemovedSinceCommit {
     try removed.withLock { known in
       let found =
-        known ?? Result { () throws(InputError) in try RemovedFiles(among: files, in: repository) }
+        known
+        ?? Result { () throws(InputError) in
+          try FilesRemovedSinceCommit(among: files, in: repository)
+        }
       known = found
       return found
     }.get()

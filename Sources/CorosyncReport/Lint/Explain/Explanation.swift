@@ -113,7 +113,7 @@ public struct RuleDescription: Sendable, Encodable {
       (why, example, fix) = (explanation.why, explanation.example, explanation.fix)
       (daemon, source) = (nil, explanation.source)
       repair = RuleRepair.changesMap.rawValue
-    } else if id == Requirement.id {
+    } else if id == LintRequirement.id {
       severity = "error"
       finds = "A value in effect that does not meet a line \"require:\" of the settings file."
       why = "Your team has asked for it in .corosync-edit; corosync itself accepts the file."
@@ -129,7 +129,7 @@ public struct RuleDescription: Sendable, Encodable {
       fix = "Remove the comment, or put it right above the line of the finding."
       (daemon, example, source) = (nil, nil, nil)
       repair = RuleRepair.keepsMap.rawValue
-    } else if let change = ChangeRule[id] {
+    } else if let change = HazardRuleForLint[id] {
       (severity, finds, fix) = (change.severity.rawValue, change.finds, change.fix)
       (daemon, why, example, source) = (nil, nil, nil, nil)
       repair = RuleRepair.byHand.rawValue

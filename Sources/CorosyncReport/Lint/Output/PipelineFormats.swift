@@ -8,7 +8,7 @@ public enum GitHubCommands {
   public static func line(_ finding: LintFinding) -> String {
     let span = finding.span
     var properties = [
-      ("file", LintPath.relative(finding.file)), ("line", String(span.start.line)),
+      ("file", PathInLintReport.relative(finding.file)), ("line", String(span.start.line)),
       ("endLine", String(span.end.line)),
     ]
     // GitHub only accepts columns if the finding is within one line.
@@ -25,7 +25,7 @@ public enum GitHubCommands {
 
   /// Returns the command for a file that could not be read.
   public static func line(file: String, failure: String) -> String {
-    command("error", [("file", LintPath.relative(file))], failure)
+    command("error", [("file", PathInLintReport.relative(file))], failure)
   }
 
   private static func command(
@@ -67,7 +67,7 @@ public struct GitLabIssue: Encodable, Sendable {
       case .warning: "minor"
       }
     let lines = ["begin": finding.span.start.line, "end": finding.span.end.line]
-    let location: JSONObject = ["path": LintPath.relative(finding.file), "lines": lines]
+    let location: JSONObject = ["path": PathInLintReport.relative(finding.file), "lines": lines]
     let issue: JSONObject = [
       "description": finding.message, "check_name": finding.rule.rawValue,
       "fingerprint": finding.fingerprint.description, "severity": severity, "location": location,

@@ -45,7 +45,7 @@ public struct SarifLog: Encodable, Sendable {
   }
 
   private func rule(_ id: RuleID) -> JSONObject {
-    let rule: JSONObject = ["id": id.rawValue, "helpUri": RulePage.url(of: id)]
+    let rule: JSONObject = ["id": id.rawValue, "helpUri": RuleDocumentationLinks.url(of: id)]
     guard let description = RuleDescription(id) else { return rule }
     let full = [description.finds, description.why].compactMap(\.self).joined(separator: " ")
     return rule.adding([
@@ -73,7 +73,7 @@ public struct SarifLog: Encodable, Sendable {
       ["deletedRegion": region(edit.span), "insertedContent": ["text": edit.text]]
     }
     let change: JSONObject = [
-      "artifactLocation": ["uri": LintPath.uri(file)], "replacements": replacements,
+      "artifactLocation": ["uri": PathInLintReport.uri(file)], "replacements": replacements,
     ]
     return [
       "description": message(fix.title), "artifactChanges": [change],
@@ -90,7 +90,7 @@ public struct SarifLog: Encodable, Sendable {
 
   private func location(_ file: String, _ span: SourceSpan? = nil) -> JSONObject {
     let physical: JSONObject = [
-      "artifactLocation": ["uri": LintPath.uri(file)], "region": span.map(region),
+      "artifactLocation": ["uri": PathInLintReport.uri(file)], "region": span.map(region),
     ]
     return ["physicalLocation": physical]
   }
@@ -104,7 +104,7 @@ public struct SarifLog: Encodable, Sendable {
   }
 }
 
-enum LintPath {
+enum PathInLintReport {
   /// Returns a path without `./` at its start.
   static func relative(_ path: String) -> String {
     var rest = path[...]

@@ -92,7 +92,8 @@ public struct LintFindingJSON: Encodable, Sendable {
     let json: JSONObject = [
       "file": finding.file, "severity": finding.severity.rawValue, "rule": finding.rule.rawValue,
       "message": finding.message, "notes": notes, "fixes": fixes,
-      "daemon": OrNull(finding.stage?.daemonField), "url": OrNull(RulePage.url(of: finding.rule)),
+      "daemon": NullableJSONValue(finding.stage?.daemonField),
+      "url": NullableJSONValue(RuleDocumentationLinks.url(of: finding.rule)),
     ]
     try place(finding.span).adding(json).encode(to: encoder)
   }

@@ -15,7 +15,7 @@ package struct LintRun: Sendable {
 
   /// The linter whose options apply unless a settings file changes them.
   private var standard: Linter
-  private let settings: SettingsFinder
+  private let settings: LintSettingsFinder
   private let base: LintBase?
 
   /// The baseline that has to be written; nil if there is none, or if it stays.
@@ -32,7 +32,7 @@ package struct LintRun: Sendable {
     updatesBaseline: Bool = false, needsBaseline: Bool = false
   ) throws {
     standard = linter
-    settings = SettingsFinder(linter.ruleNames)
+    settings = LintSettingsFinder(linter.ruleNames)
     home = settings.absolute(baselineFile.map { FilePath($0).removingLastComponent() } ?? ".")
     if let baselineFile {
       let stored = try Baseline(file: baselineFile)
@@ -51,7 +51,7 @@ package struct LintRun: Sendable {
   package func lint(
     _ paths: [String], progress: (_ done: Int, _ count: Int) -> Void = { _, _ in }
   ) throws -> LintResult {
-    let search = ConfigurationSearch(paths, settings: settings)
+    let search = ConfigurationFileSearch(paths, settings: settings)
     let files = search.files
     try base?.requireFitting(files)
     var result = LintResult()
@@ -83,7 +83,7 @@ package struct LintRun: Sendable {
 
   /// The linter for a file, with the settings of its folder; throws if these can't be used.
   package func linter(for file: String) throws -> Linter {
-    let entry = settings.entry(for: SettingsFinder.folder(of: file))
+    let entry = settings.entry(for: LintSettingsFinder.folder(of: file))
     if let failure = entry.failure { throw InputError(failure) }
     var linter = standard
     linter.options.apply(entry.settings)

@@ -48,19 +48,19 @@ package struct TemplateCheck {
     } catch {
       guard isNamed || isRecognized else { return nil }
       return [
-        OtherText.finding(in: file.document)
+        NonConfigurationText.finding(in: file.document)
           ?? Diagnostic(Self.id, .error, at: error.range, error.message)
       ]
     }
   }
 
   /// A finding in the template, which is certain if its inputs are known.
-  private struct Candidate {
+  private struct PossibleFinding {
     let finding: Diagnostic
-    let inputs: [TemplateUnknowns.Input]
+    let inputs: [UnknownKeysOfTemplate.RuleInput]
   }
 
-  private struct Place: Hashable {
+  private struct FindingKey: Hashable {
     let rule: RuleID
     let start: Int
     /// Tells the requirements apart that fail at one place.
@@ -68,11 +68,11 @@ package struct TemplateCheck {
   }
 
   private func findings(in template: Template, _ file: Configuration) -> [Diagnostic] {
-    var unknowns = TemplateUnknowns()
-    var candidates: [Place: Candidate] = [:]
+    var unknowns = UnknownKeysOfTemplate()
+    var candidates: [FindingKey: PossibleFinding] = [:]
     for variant in (0..<template.root.variantCount).lazy.flatMap(template.variants) {
       let configuration = Configuration(Document(variant.bytes, release: options.release))
-      let judged = JudgedVariant(variant, configuration.document, of: template, file)
+      let judged = TemplateFindingFilter(variant, configuration.document, of: template, file)
       let found = rules.check(configuration, options: options.rules)
       if let whole = judged.findingAboutWholeText(among: found) { return [whole] }
       unknowns.add(variant, configuration.document)
@@ -83,10 +83,10 @@ package struct TemplateCheck {
       for (finding, reach) in (found + hidden).map({ ($0, RuleReach($0.rule)) }) + required {
         guard let inputs = judged.inputs(of: finding, reach) else { continue }
         let moved = judged.inTemplate(finding)
-        let place = Place(
+        let place = FindingKey(
           rule: moved.rule, start: moved.range.lowerBound,
-          requirement: moved.rule == Requirement.id ? moved.message : nil)
-        candidates[place] = candidates[place] ?? Candidate(finding: moved, inputs: inputs)
+          requirement: moved.rule == LintRequirement.id ? moved.message : nil)
+        candidates[place] = candidates[place] ?? PossibleFinding(finding: moved, inputs: inputs)
       }
     }
     let known = Set(candidates.values.map(\.inputs)).filter(unknowns.areKnown)

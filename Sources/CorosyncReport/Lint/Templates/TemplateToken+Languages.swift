@@ -44,9 +44,9 @@ extension TemplateToken.Kind {
   /// The meaning of a tag of ERB or EPP, which can open and close several blocks.
   static func ofEmbeddedCode(_ code: ArraySlice<UInt8>, isPuppet: Bool) -> [Self] {
     if code.has("=") {
-      return [.placeholder] + RubyBlocks(code.dropFirst(), isPuppet: isPuppet).kinds
+      return [.placeholder] + RubyTemplateBlocks(code.dropFirst(), isPuppet: isPuppet).kinds
     }
-    let kinds = RubyBlocks(code, isPuppet: isPuppet).kinds
+    let kinds = RubyTemplateBlocks(code, isPuppet: isPuppet).kinds
     return kinds.isEmpty ? [.silent] : kinds
   }
 }

@@ -33,7 +33,7 @@ struct TemplateVariant {
   private var origins: [Range<Int>] = []
 
   /// A byte of the template's text, or a placeholder if `byte` is nil.
-  private struct Cell {
+  private struct ByteOrPlaceholder {
     let byte: UInt8?
     let origin: Range<Int>
     let branch: Int
@@ -45,8 +45,8 @@ struct TemplateVariant {
   private let transport: Transport
 
   /// The line that is being written, and its first cell that is no blank.
-  private var cells: [Cell] = []
-  private var firstVisible: Cell?
+  private var cells: [ByteOrPlaceholder] = []
+  private var firstVisible: ByteOrPlaceholder?
 
   /// True if the line so far ends with the colon of a key.
   private var awaitsValue = false
@@ -82,9 +82,11 @@ struct TemplateVariant {
           range = source[range].drop(while: \.isSpace).indices
         }
         for place in range {
-          write(Cell(byte: source[place], origin: place..<place + 1, branch: branch.id))
+          write(
+            ByteOrPlaceholder(byte: source[place], origin: place..<place + 1, branch: branch.id))
         }
-      case .placeholder(let range): write(Cell(byte: nil, origin: range, branch: branch.id))
+      case .placeholder(let range):
+        write(ByteOrPlaceholder(byte: nil, origin: range, branch: branch.id))
       case .block(let branches):
         var number = variant % branches.reduce(0) { $0 + $1.variantCount }
         for inner in branches {
@@ -95,7 +97,7 @@ struct TemplateVariant {
     }
   }
 
-  private mutating func write(_ cell: Cell) {
+  private mutating func write(_ cell: ByteOrPlaceholder) {
     cells.append(cell)
     if !cell.isSpace {
       firstVisible = firstVisible ?? cell
@@ -121,9 +123,9 @@ struct TemplateVariant {
   }
 
   /// Finds what is not known of a line, and the name of its key.
-  private func classify(_ visible: [Cell]) -> (LineFacts.Unknown, key: String) {
+  private func classify(_ visible: [ByteOrPlaceholder]) -> (LineFacts.Unknown, key: String) {
     guard let first = visible.first, first.byte != .numberSign else { return (.nothing, "") }
-    let isFixed = { (cells: ArraySlice<Cell>) in
+    let isFixed = { (cells: ArraySlice<ByteOrPlaceholder>) in
       cells.allSatisfy { $0.byte != nil && $0.branch == cells.first?.branch }
     }
     let name = visible.prefix { $0.byte != .colon && $0.byte != .openBrace }
@@ -141,7 +143,7 @@ struct TemplateVariant {
     return (isAddress ? .linkNumber : .everything, key)
   }
 
-  private func unknown(inLineWithoutName visible: [Cell]) -> LineFacts.Unknown {
+  private func unknown(inLineWithoutName visible: [ByteOrPlaceholder]) -> LineFacts.Unknown {
     guard let place = cells.lastIndex(where: { $0.byte == nil }),
       !visible.contains(where: { $0.byte == .closeBrace })
     else { return .nothing }

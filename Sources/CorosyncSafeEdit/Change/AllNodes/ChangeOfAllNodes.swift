@@ -6,7 +6,7 @@ import FoundationEssentials
 ///
 /// In the end all nodes run the new file, or all run the old one. On Proxmox VE this program has
 /// the lock of the shared file until it has given that the same content.
-struct ChangeOfAllNodes: WrittenChange, EditPart {
+struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
   /// The time limit for requests that don't wait for the cluster.
   static let stepLimit = Duration.seconds(20)
 

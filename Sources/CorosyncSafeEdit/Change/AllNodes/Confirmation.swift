@@ -2,7 +2,7 @@ import CorosyncConf
 package import CorosyncStore
 
 /// The user's decision about a change of all nodes that is undone unless it is confirmed in time.
-struct Confirmation: EditPart {
+struct Confirmation: UsesEditContext {
   let context: EditContext
 
   /// Returns the change that waits for the user's confirmation; nil if there is none.

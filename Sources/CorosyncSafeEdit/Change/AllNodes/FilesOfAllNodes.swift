@@ -5,9 +5,9 @@ import FoundationEssentials
 /// The files of all members, each of which the ``NodeAgent`` of its node replaces.
 ///
 /// On Proxmox VE these are the nodes' own copies.
-final class FilesOfAllNodes: FilesToChange, EditPart {
+final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   let context: EditContext
-  private let mode: ChangeMode
+  private let mode: PerChangeOptions
   private let request: EditRequest
   private let group: [NodeConnection]
 
@@ -22,7 +22,8 @@ final class FilesOfAllNodes: FilesToChange, EditPart {
 
   /// Starts the agents; returns nil if the change replaces only this node's file.
   init?(
-    for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext, _ mode: ChangeMode,
+    for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext,
+    _ mode: PerChangeOptions,
     isRepeated: Bool
   ) throws(SafeEditError) {
     let members = OtherMemberReader(context: context)
@@ -105,7 +106,7 @@ final class FilesOfAllNodes: FilesToChange, EditPart {
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
     // These hazards don't apply if all nodes change at the same time and use the same key file.
     let forced = mode.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
-    let candidate = NodeCandidate(bytes: Data(edit.bytes), forced: forced.sorted())
+    let candidate = CandidateForNode(bytes: Data(edit.bytes), forced: forced.sorted())
     var all: [Objection] = []
     var keyFile: String??
     for (node, answer) in group.ask(.check(candidate), within: .seconds(30)) {
@@ -113,7 +114,7 @@ final class FilesOfAllNodes: FilesToChange, EditPart {
         throw .nodeRefused(node.label, reason: answer.refusal ?? "it can't check the change now")
       }
       guard key == keyFile ?? key else {
-        throw .nodeRefused(node.label, reason: KeyComparison.otherKey)
+        throw .nodeRefused(node.label, reason: KeyFileComparison.otherKey)
       }
       keyFile = key
       all += objections.map { $0.on(node.label) }
@@ -163,7 +164,7 @@ final class FilesOfAllNodes: FilesToChange, EditPart {
       forced: mode.namesForNodes, proofSeconds: Int(options.proofLimit.components.seconds),
       starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
       needsWord: mode.confirmWithin != nil,
-      series: store.backend.distributes ? nil : mode.series.map { NodeSeries($0) },
+      series: store.backend.distributes ? nil : mode.series.map { SeriesMessage($0) },
       job: options.job)
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {

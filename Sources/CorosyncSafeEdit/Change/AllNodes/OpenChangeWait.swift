@@ -3,7 +3,7 @@ import CorosyncStore
 import FoundationEssentials
 
 /// Waits until nodes with their own files have no unfinished change, and compares their files.
-struct OpenChangeWait: EditPart {
+struct OpenChangeWait: UsesEditContext {
   let context: EditContext
 
   private var members: OtherMemberReader { OtherMemberReader(context: context) }
@@ -96,7 +96,7 @@ struct OpenChangeWait: EditPart {
     // Different configurations can name different key files; the key files of the new content are
     // compared later.
     if others.isEmpty, let other = views.first(where: { $0.view.keyFile != own.keyFile }) {
-      throw .nodeRefused(other.node.label, reason: KeyComparison.otherKey)
+      throw .nodeRefused(other.node.label, reason: KeyFileComparison.otherKey)
     }
     return views.map(\.view)
   }

@@ -22,14 +22,14 @@ public struct OtherNode: Sendable {
 }
 
 /// Connects to the members that have their own files, and reads these.
-struct OtherMemberReader: EditPart {
+struct OtherMemberReader: UsesEditContext {
   let context: EditContext
 
   /// Returns the other members' files and states, and the nodes that can't be reached.
   func states(
     seesCluster: Bool = true
   ) throws(SafeEditError) -> (nodes: [OtherNode], missing: [UnreachableNode]) {
-    // `ClusterComparison.copyFaults` judges the nodes of Proxmox VE.
+    // `FileToClusterComparison.copyFaults` judges the nodes of Proxmox VE.
     if seesCluster, store.backend.distributes { return ([], []) }
     let state = try clusterState()
     guard let (group, missing) = try connect(in: state, besides: state?.localNode) else {
@@ -44,7 +44,7 @@ struct OtherMemberReader: EditPart {
       if seesCluster, case .sight(let told) = sights[index] {
         sight = told
         if let host = options.host, seen.keyFile != host.keyDigest(of: own) {
-          sight?.messages.append(KeyComparison.otherKey)
+          sight?.messages.append(KeyFileComparison.otherKey)
         }
       }
       return OtherNode(

@@ -5,7 +5,7 @@ import Glibc
 package import SystemPackage
 
 /// Completes or undoes a change of all nodes on this node, after the program that made it is gone.
-package struct ChangeGuard: EditPart {
+package struct ChangeGuard: UsesEditContext {
   /// The time without further work after which a change counts as complete.
   ///
   /// By then the other nodes have also noticed that the program is gone, and have done their part.

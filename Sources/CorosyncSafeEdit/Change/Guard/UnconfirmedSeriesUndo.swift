@@ -22,7 +22,7 @@ struct UnconfirmedSeriesUndo {
     case .rolledBack, .notWritten: break
     default: return nil
     }
-    guard change.deadline != nil, let step = RecordedStepCommand(change.change.command) else {
+    guard change.deadline != nil, let step = SeriesStepCommandLine(change.change.command) else {
       return nil
     }
     var options = EditOptions(reachingFrom: live.machine)
@@ -46,7 +46,7 @@ struct UnconfirmedSeriesUndo {
       let now = try? editor.position(in: series)
       if now != position { (position, since) = (now, editor.clock.uptime()) }
       if editor.clock.uptime() - since >= Self.patience * turn(in: series) {
-        ClusterComparison(context: editor.context).waitForRest()
+        FileToClusterComparison(context: editor.context).waitForRest()
         if case .completed? = try? editor.resume(series, .back).ending { return }
       }
       editor.cluster?.rest(for: .seconds(5))

@@ -3,9 +3,9 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// Makes the cluster load a content that is in the file, and verifies that it runs it.
-struct ContentLoader: EditPart {
+struct ContentLoader: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
   let cluster: any ClusterRuntime
 
   var copies: ProxmoxCopies { ProxmoxCopies(context: context) }
@@ -184,11 +184,11 @@ struct ContentLoader: EditPart {
     }
     let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated ?? [])).faults
     let trial = end == nil ? trial(of: configuration, before: before) : nil
-    let acceptsFaults = mode.forced.contains(LinkTrial.checkName)
+    let acceptsFaults = mode.forced.contains(NewLinkTrial.checkName)
     let reasons =
       failures.map {
         $0.message(in: configuration, version: version) + (trial?.explanation(of: $0) ?? "")
-      } + (acceptsFaults ? [] : trial?.faults.map { "\($0); \(LinkTrial.override)" } ?? [])
+      } + (acceptsFaults ? [] : trial?.faults.map { "\($0); \(NewLinkTrial.override)" } ?? [])
     return LoadResult(
       reasons: (end.map { [$0] } ?? reasons) + faults.map(\.reason),
       keptVersions: faults.map(\.version),
@@ -199,13 +199,14 @@ struct ContentLoader: EditPart {
 
   /// This loader for a reload, a rollback or a recovery, in which a bad link is only a warning.
   private var acceptingBadLinks: ContentLoader {
-    ContentLoader(context: context, mode: mode.forcing([LinkTrial.checkName]), cluster: cluster)
+    ContentLoader(context: context, mode: mode.forcing([NewLinkTrial.checkName]), cluster: cluster)
   }
 
   /// Tries the new links of a content; nil if there are none, or if a change is being undone.
-  private func trial(of configuration: Configuration, before: ClusterState?) -> LinkTrial? {
+  private func trial(of configuration: Configuration, before: ClusterState?) -> NewLinkTrial? {
     if mode.acceptsDeadLinks { return nil }
-    return LinkTrial(of: configuration, on: cluster, before: before, isProxmox: store.isOfProxmox)
+    return NewLinkTrial(
+      of: configuration, on: cluster, before: before, isProxmox: store.isOfProxmox)
   }
 
   private func isDispensable(_ failure: Verification.Failure) -> Bool {

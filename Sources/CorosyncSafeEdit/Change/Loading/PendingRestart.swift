@@ -19,7 +19,7 @@ struct PendingRestart: Codable, Hashable, Sendable {
   let formerFile: Data?
 }
 
-extension EditPart {
+extension UsesEditContext {
   /// Returns what this node's daemon will use only after a restart; nil if there is nothing.
   func pendingRestart() throws(SafeEditError) -> PendingRestart? {
     guard let cluster else { return nil }
@@ -35,7 +35,7 @@ extension EditPart {
     let waiting = Set(ExpectedCmap(reloading: file, over: file).waiting(in: map))
     let running =
       waiting.isEmpty
-      ? nil : Configuration(RunningDocument(map, release: options.release, besides: file).document)
+      ? nil : Configuration(DocumentFromCmap(map, release: options.release, besides: file).document)
     let started = contentAtStart().flatMap { $0 == file.document.bytes ? nil : configuration($0) }
     func plan(from old: Configuration?) -> Plan? {
       old.map { Plan(from: $0, to: file, rules: HazardRuleSet([])) }

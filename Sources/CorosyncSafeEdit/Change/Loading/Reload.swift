@@ -14,9 +14,9 @@ public struct ReloadOutcome: Sendable {
 }
 
 /// Makes all members load files that no change of this program has written.
-struct Reload: EditPart {
+struct Reload: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
 
   /// Reloads and verifies; returns nil if no running daemon uses the file.
   func run() throws(SafeEditError) -> ReloadOutcome? {
@@ -30,7 +30,7 @@ struct Reload: EditPart {
       throw .edit(.refused(fault.reason, instead: fault.advice))
     }
     if store.backend.distributes, let reach = options.reach {
-      _ = try KeyComparison(context: context).requireSameKeys(
+      _ = try KeyFileComparison(context: context).requireSameKeys(
         for: configuration, in: before, by: reach)
     }
     let running = try running(besides: configuration)

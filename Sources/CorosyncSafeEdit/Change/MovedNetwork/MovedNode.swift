@@ -21,7 +21,7 @@ struct MovedNode {
 }
 
 /// The search for the machines of all nodes at their names and new addresses.
-struct MovedNodeSearch: EditPart {
+struct MovedNodeSearch: UsesEditContext {
   let context: EditContext
   let link: LinkNumber
   let wanted: LinkAddresses

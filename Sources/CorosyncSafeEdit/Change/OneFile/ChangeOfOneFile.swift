@@ -2,9 +2,9 @@ import CorosyncConf
 import CorosyncStore
 
 /// A change that has replaced ``OneFile``.
-struct ChangeOfOneFile: WrittenChange, EditPart {
+struct ChangeOfOneFile: WrittenChange, UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
   let edit: PreparedEdit
   let held: HeldEntry
   var warnings: [String]

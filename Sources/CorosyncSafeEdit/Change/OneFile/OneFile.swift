@@ -4,15 +4,15 @@ import CorosyncStore
 /// A file that this program replaces by itself.
 ///
 /// It is the file of a single node or of one that is changed alone (`--here`), the file that all
-/// nodes share on Proxmox VE if ``ProxmoxRoute`` says so, or a file that no daemon uses.
-struct OneFile: FilesToChange, EditPart {
+/// nodes share on Proxmox VE if ``ProxmoxFileChoice`` says so, or a file that no daemon uses.
+struct OneFile: FilesToChange, UsesEditContext {
   /// The warning for a change that the cluster runs, but whose record could not be closed.
   static let staysOpen =
     "the next change checks this one again, and undoes it if that fails; "
     + "run \"corosync-edit recover\" when the disk works"
 
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
   let request: EditRequest
 
   /// True if an earlier attempt has checked the change on the other nodes.

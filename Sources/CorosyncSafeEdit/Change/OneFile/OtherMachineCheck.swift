@@ -5,10 +5,10 @@ import CorosyncStore
 ///
 /// These nodes don't check the change themselves: they share the file on Proxmox VE, or keep their
 /// own files unchanged. Without these checks a problem there would only show after the reload.
-struct OtherMachineCheck: EditPart {
+struct OtherMachineCheck: UsesEditContext {
   let context: EditContext
 
-  private var keys: KeyComparison { KeyComparison(context: context) }
+  private var keys: KeyFileComparison { KeyFileComparison(context: context) }
 
   /// Returns the newer copies that other nodes would keep in place of the shared file.
   ///

@@ -3,9 +3,9 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// Restores the old content of ``OneFile``, and makes the cluster run it.
-struct Rollback: EditPart {
+struct Rollback: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
 
   private var copies: ProxmoxCopies {
     ProxmoxCopies(context: context, highestOfOthers: mode.highestCopyVersion)
@@ -61,7 +61,7 @@ struct Rollback: EditPart {
   }
 
   /// The time at which the daemons load a restored content.
-  enum Loading {
+  enum LoadTime {
     /// They already run it, because none was asked to load the new content.
     case never
     case now(any ClusterRuntime)
@@ -142,7 +142,7 @@ struct Rollback: EditPart {
   ///
   /// That rollback content is the old content with a higher `config_version`.
   func replaceWithExact(
-    _ undo: HeldEntry, _ contents: Contents, undoing root: JournalEntry, _ loading: Loading,
+    _ undo: HeldEntry, _ contents: Contents, undoing root: JournalEntry, _ loading: LoadTime,
     _ warnings: inout [String]
   ) -> Outcome {
     let second = write(contents.old, contents, undoing: root, loading, &warnings)
@@ -184,7 +184,7 @@ struct Rollback: EditPart {
 
   /// Writes a content with its own journal entry, and makes the cluster load it.
   func write(
-    _ content: Configuration, _ contents: Contents, undoing root: JournalEntry, _ loading: Loading,
+    _ content: Configuration, _ contents: Contents, undoing root: JournalEntry, _ loading: LoadTime,
     _ warnings: inout [String]
   ) -> Outcome {
     let version = content.configVersion

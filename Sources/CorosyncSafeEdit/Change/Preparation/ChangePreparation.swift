@@ -3,9 +3,9 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// Makes the new content of a change from the current file, and finds the objections to it.
-struct ChangePreparation: EditPart {
+struct ChangePreparation: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
 
   private var copies: ProxmoxCopies {
     ProxmoxCopies(context: context, highestOfOthers: mode.highestCopyVersion)
@@ -55,9 +55,11 @@ struct ChangePreparation: EditPart {
     let running = try running(besides: live)
     var takesOtherVersion =
       request.setsVersion || mode.forced.contains("version")
-      || RunningDifference(from: running, to: candidate).isEmpty
+      || DifferenceFromRunningCluster(from: running, to: candidate).isEmpty
     // If the file has the old content already, loading it is what the user asks for.
-    if case .restore = request.content, RunningDifference(from: live, to: candidate).isEmpty {
+    if case .restore = request.content,
+      DifferenceFromRunningCluster(from: live, to: candidate).isEmpty
+    {
       takesOtherVersion = true
     }
     return contentCheck.check(
@@ -125,7 +127,7 @@ struct ChangePreparation: EditPart {
 
   /// Returns the live document if a candidate is no change of it, and otherwise the candidate.
   private func content(
-    ofCandidate candidate: Document, _ base: [UInt8]?, _ role: EditRequest.VersionRole,
+    ofCandidate candidate: Document, _ base: [UInt8]?, _ role: EditRequest.ConfigVersionMeaning,
     _ live: Configuration, _ snapshot: Snapshot
   ) throws(SafeEditError) -> Document {
     let own = Configuration(candidate)

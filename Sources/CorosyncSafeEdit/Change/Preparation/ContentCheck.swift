@@ -4,9 +4,9 @@ import CorosyncStore
 import SystemPackage
 
 /// Checks a content against the rules, the hazards of a reload and the running cluster.
-struct ContentCheck: EditPart {
+struct ContentCheck: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
 
   /// Returns a candidate with all objections to it.
   ///

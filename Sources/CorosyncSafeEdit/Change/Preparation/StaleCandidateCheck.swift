@@ -2,7 +2,7 @@ import CorosyncConf
 import CorosyncStore
 
 /// Finds out if a complete new file was made from an older content than the current one.
-struct StaleCandidateCheck: EditPart {
+struct StaleCandidateCheck: UsesEditContext {
   let context: EditContext
 
   /// Throws if the candidate would undo a change that was made after it.

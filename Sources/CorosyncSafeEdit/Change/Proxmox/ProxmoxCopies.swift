@@ -30,7 +30,7 @@ struct ProxmoxCopyFault {
 ///
 /// The file system replaces a copy only if the new content's `config_version` is at least as high
 /// as the copy's.
-struct ProxmoxCopies: EditPart {
+struct ProxmoxCopies: UsesEditContext {
   let context: EditContext
 
   /// The highest `config_version` of the copies that other nodes keep; 0 if none is known.

@@ -5,7 +5,7 @@ import CorosyncStore
 ///
 /// pmxcfs leaves a copy alone that has the same bytes or a higher `config_version`. So the update
 /// causes no reload, and any node may make it at any time, even twice.
-struct SharedFileUpdate: EditPart {
+struct SharedFileUpdate: UsesEditContext {
   let context: EditContext
 
   /// True if the shared file is older than a content of a change, or can't be read.
@@ -31,7 +31,7 @@ struct SharedFileUpdate: EditPart {
   ) throws(StoreError) -> Bool {
     guard content != .old, store.forNextStart.isOfProxmox else { return true }
     let known = try known(to: entry)
-    let isLaterStep = RecordedStepCommand(entry.change.command)?.isFirst == false
+    let isLaterStep = SeriesStepCommandLine(entry.change.command)?.isFirst == false
     // The backup holds the content from before the command, or one that no node has taken.
     return try write(
       store.journal.content(content, of: entry), as: entry.id, waiting: limit,

@@ -3,7 +3,7 @@ import CorosyncStore
 import SystemPackage
 
 /// The records of series of changes, on this node and on the others.
-struct SeriesRecords: EditPart {
+struct SeriesRecords: UsesEditContext {
   let context: EditContext
 
   private var members: OtherMemberReader { OtherMemberReader(context: context) }

@@ -2,9 +2,9 @@ import CorosyncConf
 import CorosyncStore
 
 /// Starts or resumes a series of changes, for a change that one reload can't make.
-struct SeriesStarter: EditPart {
+struct SeriesStarter: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
 
   private var records: SeriesRecords { SeriesRecords(context: context) }
 
@@ -31,7 +31,7 @@ struct SeriesStarter: EditPart {
     }
     var draft = try ChangePreparation(context: context, mode: mode).prepareAfterOpenChanges(request)
     guard draft.plan.isImpossibleInOneReload else { return nil }
-    draft.caveats = try ProxmoxRoute(context: context, mode: mode).choose().caveats
+    draft.caveats = try ProxmoxFileChoice(context: context, mode: mode).choose().caveats
     guard let prepared = try migration(of: draft) else { return nil }
     let edit = prepared.edit
     let plan = try ChangeSeries.Plan(prepared.migration.steps, from: edit.snapshot, request)

@@ -2,9 +2,9 @@ import CorosyncConf
 import CorosyncStore
 
 /// Makes the steps of a series one after the other, or undoes them.
-struct SeriesStepRunner: EditPart {
+struct SeriesStepRunner: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
   let held: HeldSeries
 
   private var records: SeriesRecords { SeriesRecords(context: context) }
@@ -62,7 +62,7 @@ struct SeriesStepRunner: EditPart {
     return outcome(.completed, records.close(held))
   }
 
-  private func mode(of step: SeriesStep) throws(SafeEditError) -> ChangeMode {
+  private func mode(of step: SeriesStep) throws(SafeEditError) -> PerChangeOptions {
     var mode = mode
     mode.series = held.series
     // The user confirms the series as a whole, and so only its last step.
@@ -109,7 +109,7 @@ struct SeriesStepRunner: EditPart {
 
   /// Undoes the earlier steps after the guards have undone a last step that nobody confirmed.
   private func undoUnconfirmed(from position: Int) -> SeriesOutcome {
-    ClusterComparison(context: context).waitForRest()
+    FileToClusterComparison(context: context).waitForRest()
     // A node may be missing, and the user can't be asked to override that check.
     let mode = mode.forcing([Preflight.Check.members.rawValue])
     var outcome = SeriesStepRunner(context: context, mode: mode, held: held).run(
@@ -133,7 +133,7 @@ struct SeriesStepRunner: EditPart {
     let live = try rethrowing(store.read())
     return EditRequest(
       .candidate(bytes, base: live.bytes),
-      command: RecordedStepCommand.text(for: step, of: plan.purpose),
+      command: SeriesStepCommandLine.text(for: step, of: plan.purpose),
       user: plan.user, login: plan.login)
   }
 }

@@ -5,9 +5,9 @@ import CorosyncStore
 ///
 /// For the caller such a series is one change: it has one question and one outcome, and if a step
 /// fails, the earlier ones are undone.
-struct VoteChangeSeries: EditPart {
+struct VoteChangeSeries: UsesEditContext {
   let context: EditContext
-  let mode: ChangeMode
+  let mode: PerChangeOptions
 
   private var records: SeriesRecords { SeriesRecords(context: context) }
 
@@ -54,7 +54,7 @@ struct VoteChangeSeries: EditPart {
       throw .interrupted(reason(for: ending))
     case (let ending, _): reasons = [reason(for: ending)]
     }
-    let undoing = context.with(observer: FollowUpObserver(base: observer))
+    let undoing = context.with(observer: FollowUpChangeObserver(base: observer))
     let back = SeriesStepRunner(context: undoing, mode: mode, held: held).run(
       from: forward.position, .back)
     if case .completed = back.ending, let last = back.steps.last {

@@ -26,11 +26,11 @@ enum QuorumCheck: MachineCheck {
         advice: "make it join \(list(working.map { escaped($0.label) })), where there is quorum")
     }
     let device = machine.configuration.flatMap { QuorumSettings($0).votesOfDevice } ?? 0
-    let rescue = QuorumRescue(
+    let rescue = WayToRegainQuorum(
       votes: quorum.votes, uncastVotes: quorum.device == "cast" ? 0 : device)
     let preparation =
       rescue.isBlockedByDevice(isWaiting: false)
-      ? "on each node that is left: \(QuorumRescue.silencingDevice); then: " : ""
+      ? "on each node that is left: \(WayToRegainQuorum.silencingDevice); then: " : ""
     return .problem(
       .notQuorate, "the cluster has \(votes)\(ending)",
       advice: reunion
@@ -56,7 +56,9 @@ extension MachineCheckInput {
   /// True if the machine of a node that is not a member has answered, or is heard on a link.
   fileprivate var isAnsweredByAbsentNode: Bool {
     guard let members = report.cluster?.members else { return false }
-    let isPresent = { (other: Other) in other.report.cluster.map { members.contains($0.node) } }
+    let isPresent = { (other: OtherMachine) in
+      other.report.cluster.map { members.contains($0.node) }
+    }
     return others.contains { isPresent($0) != true }
       || state?.watch?.paths.contains {
         !members.contains($0.peer) && ($0.isHeard || $0.isAnswered)

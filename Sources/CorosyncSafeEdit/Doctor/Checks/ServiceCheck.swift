@@ -66,6 +66,6 @@ enum ServiceCheck: MachineCheck {
   }
 }
 
-extension MachineCheckInput.Other {
+extension MachineCheckInput.OtherMachine {
   fileprivate var startsAtBoot: Bool { state?.services?["corosync"]?.file == "enabled" }
 }

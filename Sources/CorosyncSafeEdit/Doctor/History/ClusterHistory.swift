@@ -67,7 +67,7 @@ struct ClusterHistory {
 }
 
 extension LogEvent.Kind {
-  fileprivate enum Role {
+  fileprivate enum RoleInIncident {
     /// An incident can begin with such an event.
     case onset
     /// Such an event follows from others, if there are any.
@@ -75,7 +75,7 @@ extension LogEvent.Kind {
   }
 
   /// The role in an incident; nil for events that are no trouble by themselves.
-  fileprivate var role: Role? {
+  fileprivate var role: RoleInIncident? {
     switch self {
     case .linkDown, .tokenLate, .pause, .crash, .bigFramesLost: .onset
     case .retransmits, .tokenLost, .membersLeft, .quorumLost, .fenced, .watchdog: .result

@@ -23,7 +23,7 @@ struct IncidentReader {
   private let downs: [Entry]
 
   /// The part of the cluster that lost links or left; nil if none did.
-  private let scope: FaultScope?
+  private let scope: LinkFaultScope?
 
   init(
     signs: [Entry], entries: [Entry], names: [UInt32: String], asked: Set<UInt32>, idle: Set<UInt32>
@@ -38,7 +38,7 @@ struct IncidentReader {
     let lost = (downs.isEmpty ? signs.filter { $0.kind == .membersLeft } : downs)
       .flatMap { entry in entry.event.nodes.map { Set([entry.node, $0]) } }.filter { $0.count == 2 }
     let known = asked.flatMap { node in names.keys.filter { $0 != node }.map { Set([node, $0]) } }
-    scope = FaultScope.explaining(Set(lost), among: Set(known + lost)).first
+    scope = LinkFaultScope.explaining(Set(lost), among: Set(known + lost)).first
   }
 
   private func name(_ id: UInt32) -> String { names[id].map { escaped($0) } ?? "nodeid \(id)" }

@@ -3,7 +3,7 @@ import CorosyncConf
 /// A fault of the network, with the nodes and links that it hits.
 struct LinkFault {
   /// The kinds of faults; if the paths of one node show several, the first one is named.
-  enum Nature: Comparable {
+  enum Kind: Comparable {
     case full, loss, flapping
 
     /// No packets pass, or only none of corosync.
@@ -14,15 +14,15 @@ struct LinkFault {
     var isUnsteady: Bool { self <= .flapping }
   }
 
-  let nature: Nature
-  let scope: FaultScope
+  let nature: Kind
+  let scope: LinkFaultScope
   var links: [UInt8]
 
   /// The pairs of nodes with the fault.
-  var pairs: [NetworkPicture.Pair]
+  var pairs: [NetworkMeasurements.NodePair]
 
   /// Returns the faults of all links; a fault that several links have is returned once.
-  static func all(in picture: NetworkPicture) -> [LinkFault] {
+  static func all(in picture: NetworkMeasurements) -> [LinkFault] {
     var all: [LinkFault] = []
     for fault in picture.links.flatMap({ faults(on: $0, in: picture) }) {
       if let same = all.firstIndex(where: { ($0.nature, $0.scope) == (fault.nature, fault.scope) })
@@ -36,7 +36,7 @@ struct LinkFault {
     return all
   }
 
-  private static func faults(on link: UInt8, in picture: NetworkPicture) -> [LinkFault] {
+  private static func faults(on link: UInt8, in picture: NetworkMeasurements) -> [LinkFault] {
     let pairs = picture.pairs(on: link)
     // One lost ping in the whole cluster is no fault.
     let countsLostPings = pairs.flatMap(\.samples).map(\.pingsLost).reduce(0, +) >= 2
@@ -47,10 +47,10 @@ struct LinkFault {
     if !picture.isKnet, bad.contains(where: { $0.nature != .blocked }) {
       bad.removeAll { $0.nature == .blocked }
     }
-    let groups = Dictionary(grouping: bad) { $0.nature.isUnsteady ? Nature.loss : $0.nature }
+    let groups = Dictionary(grouping: bad) { $0.nature.isUnsteady ? Kind.loss : $0.nature }
     return groups.sorted { $0.key < $1.key }.flatMap { _, group in
       var rest = group
-      return FaultScope.explaining(Set(group.map(\.pair.ids)), among: Set(pairs.map(\.ids)))
+      return LinkFaultScope.explaining(Set(group.map(\.pair.ids)), among: Set(pairs.map(\.ids)))
         .compactMap { scope -> LinkFault? in
           let hit = rest.filter { scope.contains($0.pair.ids) }
           rest.removeAll { scope.contains($0.pair.ids) }
@@ -63,9 +63,9 @@ struct LinkFault {
 
   /// Returns the fault between two nodes; nil if there is none.
   private static func nature(
-    of pair: NetworkPicture.Pair, on link: UInt8, in picture: NetworkPicture,
+    of pair: NetworkMeasurements.NodePair, on link: UInt8, in picture: NetworkMeasurements,
     _ countsLostPings: Bool
-  ) -> Nature? {
+  ) -> Kind? {
     let samples = pair.samples
     let trustsPings = ![pair.first, pair.second].contains(where: \.packetFilter.limitsPings)
     let isSlow = samples.contains { $0.latency ?? 0 > picture.latencyLimit }
@@ -96,7 +96,7 @@ struct LinkFault {
   private static let busyTraffic = 0.5
 }
 
-extension NetworkPicture {
+extension NetworkMeasurements {
   /// Returns how often a link between two nodes went down in the last ten minutes without a reason
   /// on the nodes; 0 if the last time was over a minute ago.
   func flaps(between pair: Set<UInt32>, on link: UInt8) -> Int {

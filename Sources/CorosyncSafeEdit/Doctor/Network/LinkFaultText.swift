@@ -3,7 +3,7 @@ import CorosyncConf
 /// The words for a fault of the network.
 struct LinkFaultText {
   let fault: LinkFault
-  let picture: NetworkPicture
+  let picture: NetworkMeasurements
 
   /// The fault with the node that has it.
   var finding: DoctorReport.Finding {
@@ -36,13 +36,13 @@ struct LinkFaultText {
   private var samples: [PathSample] { fault.pairs.flatMap(\.samples) }
 
   /// The nodes at the ends of the bad paths.
-  private var ends: [NetworkPicture.Node] {
+  private var ends: [NetworkMeasurements.Node] {
     let ids = Set(fault.pairs.flatMap(\.ids))
     return picture.nodes.filter { ids.contains($0.id) }
   }
 
   /// The node whose paths are all bad; nil if there is no such single node.
-  private var hub: NetworkPicture.Node? {
+  private var hub: NetworkMeasurements.Node? {
     if case .node(let id) = fault.scope { picture.node(id) } else { nil }
   }
 

@@ -4,7 +4,7 @@ import CorosyncConf
 ///
 /// Each step leaves out the nodes whose trouble an earlier step explains.
 struct NetworkDiagnosis {
-  private typealias Node = NetworkPicture.Node
+  private typealias Node = NetworkMeasurements.Node
 
   private(set) var findings: [DoctorReport.Finding] = []
 
@@ -12,9 +12,9 @@ struct NetworkDiagnosis {
   /// explains.
   private(set) var silentNodes: Set<UInt32> = []
 
-  private var picture: NetworkPicture
+  private var picture: NetworkMeasurements
 
-  init(_ whole: NetworkPicture) {
+  init(_ whole: NetworkMeasurements) {
     picture = whole
     explain { Self.takenAddress(of: $0, in: whole) }
     explain { Self.pauses(of: $0) }
@@ -41,7 +41,7 @@ struct NetworkDiagnosis {
   // MARK: Single nodes
 
   /// Returns the cause if another device has an address of a node.
-  private static func takenAddress(of node: Node, in picture: NetworkPicture) -> Cause? {
+  private static func takenAddress(of node: Node, in picture: NetworkMeasurements) -> Cause? {
     let own = Set(node.interfaces.compactMap(\.hardwareAddress))
     // A machine with two cards in one network answers with both, so a working path proves nothing.
     let seenByOthers = picture.paths.filter { $0.peer == node.id && !$0.works }
@@ -86,7 +86,7 @@ struct NetworkDiagnosis {
   }
 
   /// Returns the cause if a node's corosync sends to an address that the other one does not use.
-  private static func outdatedAddress(on node: Node, in picture: NetworkPicture) -> Cause? {
+  private static func outdatedAddress(on node: Node, in picture: NetworkMeasurements) -> Cause? {
     for path in node.watch?.paths ?? [] where !path.works {
       guard let peer = picture.node(path.peer), let used = path.remoteAddress,
         let real = peer.watch?.paths.first(where: { $0.link == path.link })?.localAddress,
@@ -103,7 +103,7 @@ struct NetworkDiagnosis {
   }
 
   /// Leaves out the nodes that nobody hears; if these are all others, the fault is rather here.
-  private mutating func findSilence(in whole: NetworkPicture) {
+  private mutating func findSilence(in whole: NetworkMeasurements) {
     let silent = picture.nodes.filter(whole.isSilent)
     picture.nodes.removeAll(where: whole.isSilent)
     guard silent.count > 1, silent.count + 1 == whole.nodes.count, let own = picture.nodes.first,

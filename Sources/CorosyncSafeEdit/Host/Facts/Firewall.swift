@@ -8,8 +8,8 @@ enum Firewall: String, Codable, Sendable {
 
   /// The active firewall of this machine; nil if it is none of these.
   static var here: Firewall? {
-    if Program("firewall-cmd", ["--state"]).successfulRun() != nil { return .firewalld }
-    let status = Program("ufw", ["status"]).successfulRun()
+    if ExternalProgram("firewall-cmd", ["--state"]).successfulRun() != nil { return .firewalld }
+    let status = ExternalProgram("ufw", ["status"]).successfulRun()
     return status?.text.contains("Status: active") == true ? .ufw : nil
   }
 

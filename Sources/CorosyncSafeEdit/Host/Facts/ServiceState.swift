@@ -35,7 +35,7 @@ package struct ServiceState: Codable, Sendable, Hashable {
     let properties =
       "Id,LoadState,ActiveState,UnitFileState,Result,ConditionResult,ConditionTimestamp,InvocationID,"
       + "ExecMainStatus,ExecMainStartTimestampMonotonic,ActiveEnterTimestampMonotonic"
-    let show = Program("systemctl", ["show", "--property=\(properties)"] + names)
+    let show = ExternalProgram("systemctl", ["show", "--property=\(properties)"] + names)
     return show.successfulRun().map { parse($0.text) }
   }
 

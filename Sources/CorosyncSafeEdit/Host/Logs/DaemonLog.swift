@@ -54,7 +54,8 @@ struct DaemonLog {
 
   /// Returns the last errors in the system journal that match a filter of journalctl(1).
   static func journalErrors(_ filter: [String]) -> [DaemonLogLine] {
-    let journal = Program("journalctl", ["-q", "-o", "cat", "-p", "err", "-n", "200"] + filter)
+    let journal = ExternalProgram(
+      "journalctl", ["-q", "-o", "cat", "-p", "err", "-n", "200"] + filter)
     return lines(in: journal.successfulRun()?.output ?? [])
   }
 

@@ -108,7 +108,7 @@ extension Pacemaker {
   init(isRunning: Bool, configuration: [UInt8]) {
     self.isRunning = isRunning
     var (isHead, isAddress, addresses) = (true, false, [String]())
-    for element in PacemakerElement.all(in: configuration) {
+    for element in PacemakerXMLElement.all(in: configuration) {
       switch element.name {
       case "/nodes": isHead = false
       case "node" where isHead:

@@ -30,7 +30,7 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
     guard Pacemaker.isRunning else { return nil }
     // Releases before 2.0.3 know only the second option, and those from 3.0 on only the first.
     return ["--output-as=xml", "--as-xml"].lazy.compactMap { option in
-      var program = Program("crm_mon", [option], limit: 20)
+      var program = ExternalProgram("crm_mon", [option], limit: 20)
       program.outputLimit = 1 << 26
       return program.successfulRun().map { PacemakerStatus(xml: $0.output) }
     }.first { _ in true }
@@ -38,7 +38,7 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
 
   init(xml: [UInt8]) {
     var isUnmanaged = false
-    for element in PacemakerElement.all(in: xml) {
+    for element in PacemakerXMLElement.all(in: xml) {
       switch element.name {
       case "resource": isUnmanaged = element["managed"] == "false"
       // The place on which the last resource runs.

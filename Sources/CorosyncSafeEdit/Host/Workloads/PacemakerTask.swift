@@ -32,7 +32,8 @@ enum PacemakerTask: Codable, Hashable, Sendable {
     // crm_node does not wait for the controllers, which sometimes keep the node in their caches.
     for _ in 1...5 {
       SystemClock().sleep(for: .seconds(1))
-      let lines = Program("crm_node", ["--list"]).successfulRun()?.text.split(separator: "\n")
+      let lines = ExternalProgram("crm_node", ["--list"]).successfulRun()?.text.split(
+        separator: "\n")
       if lines?.contains(where: { $0.contains(" \(name) ") }) == false { return }
       try runCommand()
     }
@@ -40,7 +41,7 @@ enum PacemakerTask: Codable, Hashable, Sendable {
   }
 
   private func runCommand() throws {
-    let result = try Program(words[0], Array(words.dropFirst()), limit: Self.limit).run()
+    let result = try ExternalProgram(words[0], Array(words.dropFirst()), limit: Self.limit).run()
     guard result.isSuccess else {
       throw NodeRefusal(
         "\"\(command)\" failed" + (result.lastError.map { ": \(escaped($0))" } ?? ""))

@@ -5,16 +5,16 @@ import FoundationEssentials
 /// Source: pve-ha-manager.
 struct ProxmoxHA {
   /// The content of `manager_status`.
-  private struct Manager: Decodable {
-    struct Disarm: Decodable { let state: String? }
+  private struct ManagerStatus: Decodable {
+    struct DisarmState: Decodable { let state: String? }
     struct Resource: Decodable { let node: String? }
 
-    let disarm: Disarm?
+    let disarm: DisarmState?
     let serviceStatus: [String: Resource]?
   }
 
   /// The content of a node's `lrm_status`.
-  private struct Agent: Decodable {
+  private struct LRMStatus: Decodable {
     let state: String?
     let mode: String?
 
@@ -35,19 +35,19 @@ struct ProxmoxHA {
   /// The nodes of the HA resources, by the ids of the resources.
   let nodesOfResources: [String: String]
 
-  init(in files: MachineFiles) {
+  init(in files: WorkloadFileReader) {
     func read<Value: Decodable>(_ path: String, as type: Value.Type) -> Value? {
       let decoder = JSONDecoder()
       decoder.keyDecodingStrategy = .convertFromSnakeCase
       return files.bytes(of: path).flatMap { try? decoder.decode(type, from: Data($0)) }
     }
-    let manager = read("/etc/pve/ha/manager_status", as: Manager.self)
+    let manager = read("/etc/pve/ha/manager_status", as: ManagerStatus.self)
     nodesOfResources = manager?.serviceStatus?.compactMapValues(\.node) ?? [:]
     isArmed =
       files.exists("/run/watchdog-mux.active")
       || manager != nil && manager?.disarm?.state != "disarmed"
         && files.names(in: "/etc/pve/nodes").contains {
-          read("/etc/pve/nodes/\($0)/lrm_status", as: Agent.self)?.hasWatchdog == true
+          read("/etc/pve/nodes/\($0)/lrm_status", as: LRMStatus.self)?.hasWatchdog == true
         }
   }
 }

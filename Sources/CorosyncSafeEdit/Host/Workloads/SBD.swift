@@ -8,7 +8,7 @@ struct SBD {
   let watchdogSeconds: UInt32
 
   /// Reads the settings; nil if SBD neither runs nor starts with corosync.
-  init?(in files: MachineFiles) {
+  init?(in files: WorkloadFileReader) {
     let marks = ["/run/sbd.pid", "/etc/systemd/system/corosync.service.requires/sbd.service"]
     guard marks.contains(where: files.exists) else { return nil }
     var values: [Substring: String] = [:]

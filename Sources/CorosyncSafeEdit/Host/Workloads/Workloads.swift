@@ -19,7 +19,7 @@ package struct Workloads: Codable, Sendable, Hashable {
 
   /// Returns the workloads of this machine.
   package static func here() -> Workloads {
-    let files = MachineFiles()
+    let files = WorkloadFileReader()
     let sbd = SBD(in: files)
     return Workloads(
       pacemaker: .here(), watchdog: Watchdog(ProxmoxHA(in: files), sbd),
@@ -28,7 +28,7 @@ package struct Workloads: Codable, Sendable, Hashable {
   }
 
   /// Returns the program that starts the workloads of lost nodes here; nil if there is none.
-  static func manager(in files: MachineFiles) -> String? {
+  static func manager(in files: WorkloadFileReader) -> String? {
     if Pacemaker.isRunning { return "Pacemaker" }
     return ProxmoxHA(in: files).nodesOfResources.isEmpty ? nil : "the HA of Proxmox VE"
   }

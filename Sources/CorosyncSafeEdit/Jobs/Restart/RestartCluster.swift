@@ -34,14 +34,16 @@ struct RestartCluster: Job {
 
   var stopsMembers: Bool { true }
 
-  var steps: [any JobStep] { (holdsResources ? [HoldResources(job: self)] : []) + lastingSteps }
+  var steps: [any JobStep] {
+    (holdsResources ? [StartPacemakerMaintenance(job: self)] : []) + lastingSteps
+  }
 
   var lastingSteps: [any JobStep] {
     guard !groups.isEmpty else { return [] }
-    return groups.map { RestartNodes(job: self, names: $0) } + [AwaitCluster(job: self)]
+    return groups.map { RestartNodes(job: self, names: $0) } + [WaitForAllNodes(job: self)]
   }
 
-  var finalSteps: [any JobStep] { holdsResources ? [ReleaseResources(job: self)] : [] }
+  var finalSteps: [any JobStep] { holdsResources ? [EndPacemakerMaintenance(job: self)] : [] }
 
   func summary(on names: [String]) -> String {
     let restarted = groups.joined().map { escaped($0) }.filter(names.contains)
@@ -72,7 +74,7 @@ extension RestartCluster {
       try context.perform(.service(service, .stop), on: self.machines(machines, running: service))
     }
     guard let file else { return }
-    let files = NodeFiles(configuration: file, key: nil, command: context.runner.command)
+    let files = FilesForNewcomer(configuration: file, key: nil, command: context.runner.command)
     try context.perform(.putFile(files), on: machines)
   }
 
@@ -242,7 +244,7 @@ private struct RestartNodes: JobStep {
   }
 }
 
-private struct AwaitCluster: JobStep {
+private struct WaitForAllNodes: JobStep {
   let job: RestartCluster
   let title = "wait until all nodes are back"
 

@@ -12,11 +12,11 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   /// Compare the running cluster, as the node sees it, with the node's file.
   case verify
   /// Write the files of a cluster, which the machine will join.
-  case join(NodeFiles)
+  case join(FilesForNewcomer)
   /// Rename the configuration and key file of a node that was removed.
   case leave
   /// Check a content on the node.
-  case check(NodeCandidate)
+  case check(CandidateForNode)
   /// Record a change with all its contents, without changing the file.
   case stage(StagedChange)
   /// Write the new content, which every node has recorded.
@@ -45,7 +45,7 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
 }
 
 /// The files that a machine needs to join a cluster.
-struct NodeFiles: Codable, Hashable, Sendable {
+struct FilesForNewcomer: Codable, Hashable, Sendable {
   let configuration: Data
 
   /// The content of the key file; nil if it is copied in another way or not used.
@@ -55,7 +55,7 @@ struct NodeFiles: Codable, Hashable, Sendable {
   let command: String
 }
 
-struct NodeCandidate: Codable, Hashable, Sendable {
+struct CandidateForNode: Codable, Hashable, Sendable {
   let bytes: Data
   let forced: [String]
 }

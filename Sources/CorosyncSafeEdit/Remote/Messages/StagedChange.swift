@@ -23,14 +23,14 @@ struct StagedChange: Codable, Hashable, Sendable {
   let needsWord: Bool
 
   /// The series to which the change belongs; nil if it is a single change.
-  var series: NodeSeries?
+  var series: SeriesMessage?
 
   /// The id of the job to which the change belongs; nil for none.
   var job: String?
 }
 
 /// A series of changes as a node sends it to the others, which all record it until it ends.
-struct NodeSeries: Codable, Hashable, Sendable {
+struct SeriesMessage: Codable, Hashable, Sendable {
   let id: String
 
   /// The content of the record.

@@ -47,10 +47,10 @@ struct DeviceAddCommand: ChangingCommand {
   @OptionGroup var device: DeviceOptions
   @OptionGroup var options: CommonChangeOptions
 
-  func validate() throws { try MisplacedFileCheck.refuseConfiguration(among: [host]) }
+  func validate() throws { try FileArgumentCheck.refuseConfiguration(among: [host]) }
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     var settings = device.settings
     settings.host = host
     settings.hostAddresses = HostNameLookup.addresses(of: host)
@@ -98,7 +98,7 @@ struct DeviceSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     var settings = settings
     settings.hostAddresses = host.map { HostNameLookup.addresses(of: $0) } ?? []
     let warnings = try DevicePreflightReporter(workspace: workspace, output: output).require(
@@ -142,10 +142,10 @@ struct DeviceRemoveCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     let operation = RemoveDevice(restoringTwoNode: twoNode)
     if ifNeeded.isGiven, !withService, operation.isMade(in: try workspace.configuration().index) {
-      return try ChangeRunner(workspace, change, output).run(.operations([IfNeeded(operation)]))
+      return try ChangeRunner(workspace, change, output).run(.operations([EditIfNeeded(operation)]))
     }
     // The host is known only while the device is in the file.
     let steps = DeviceInstructions(workspace)
@@ -154,7 +154,7 @@ struct DeviceRemoveCommand: ChangingCommand {
     // An interrupted run may have removed the device from the file, but not stopped the services.
     let isGone = try withService && workspace.configuration().quorum.device == nil
     let removal = isGone ? [] : [operation]
-    let left = try TwoNodesLeft(
+    let left = try QuorumWithTwoNodesLeft(
       after: removal, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
     try ChangeRunner(workspace, change, output, beforehand: left?.notes ?? []).run(
       .operations(removal))
@@ -166,7 +166,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   }
 }
 
-struct DeviceShowCommand: ResultCommand, ReadOnlyCommand {
+struct DeviceShowCommand: CommandWithOutput, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Show the quorum device: its settings, and whether it votes.",
     discussion: """
@@ -179,7 +179,7 @@ struct DeviceShowCommand: ResultCommand, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let report = try DeviceReport(ReadOnlyWorkspace(input.files, console).workspace)
+    let report = try DeviceReport(ReadOnlyTargetFile(input.files, console).workspace)
     try output.print(report.json, report.lines)
   }
 }
@@ -193,7 +193,7 @@ struct DeviceInstructions {
   private let isProxmox: Bool
 
   /// Takes the names from the current file; there are none if it can't be read.
-  init(_ workspace: Workspace) {
+  init(_ workspace: TargetFile) {
     let configuration = try? workspace.configuration().withoutSecrets
     nodes = configuration?.nodes.map(\.label) ?? []
     cluster = configuration?.totem.clusterName?.value ?? "CLUSTER"

@@ -3,7 +3,7 @@ import CorosyncSafeEdit
 
 /// Prints the objections of `DevicePreflight`.
 struct DevicePreflightReporter {
-  let workspace: Workspace
+  let workspace: TargetFile
   let output: OutputOptions
 
   /// Checks the settings; prints the objections and throws, unless `--force` overrides them all.
@@ -26,6 +26,6 @@ struct DevicePreflightReporter {
     if objections.isEmpty { return [] }
     try output.printFailure(workspace.path, objections.map(\.message))
     output.console.complain(objections.flatMap(\.lines))
-    throw Failure(.refused, "the change is refused; nothing was written")
+    throw CommandError(.refused, "the change is refused; nothing was written")
   }
 }

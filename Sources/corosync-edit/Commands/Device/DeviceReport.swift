@@ -22,7 +22,7 @@ struct DeviceReport {
   private var tool: DeviceStatus?
   private var toolReason: String?
 
-  init(_ workspace: Workspace) throws {
+  init(_ workspace: TargetFile) throws {
     file = workspace.path
     let configuration = try workspace.configuration().withoutSecrets
     device = configuration.quorum.device.map { EffectiveDeviceSettings($0, in: configuration) }

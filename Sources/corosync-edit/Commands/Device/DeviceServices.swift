@@ -8,11 +8,11 @@ struct DeviceServices {
   private let console: Console
 
   /// Connects to all nodes while the device still votes.
-  init(_ workspace: Workspace, _ change: ChangeOptions, _ output: OutputOptions) throws {
+  init(_ workspace: TargetFile, _ change: ChangeOptions, _ output: OutputOptions) throws {
     guard let state = try workspace.clusterState(),
       let reach = change.nodes.reach(for: output.console)
     else {
-      throw Failure(
+      throw CommandError(
         .daemon,
         workspace.reasonForNoCluster ?? "other nodes are out of reach: COROSYNC_EDIT_HERE is set")
     }

@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 
-struct DeviceSetupCommand: ResultCommand {
+struct DeviceSetupCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "setup", abstract: "Set up a quorum device on all nodes.",
     discussion: """
@@ -30,12 +30,12 @@ struct DeviceSetupCommand: ResultCommand {
   @OptionGroup var output: OutputOptions
   @OptionGroup(visibility: .hidden) var former: HiddenChangeOptions
 
-  func validate() throws { try MisplacedFileCheck.refuseConfiguration(among: [host]) }
+  func validate() throws { try FileArgumentCheck.refuseConfiguration(among: [host]) }
 
   func run() throws {
     var settings = device.settings
     settings.algorithm = algorithm
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     let reporter = try JobReporter(job, workspace, files, output)
     let prepared = try reporter.prepare(.setUpDevice(host: host, settings), asking: "Set it up?")
     let outcome = try reporter.run(prepared, refusesLate: false)

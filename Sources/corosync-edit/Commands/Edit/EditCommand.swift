@@ -17,10 +17,10 @@ struct EditCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     var runner = ChangeRunner(workspace, change, output)
     runner.throwsStaleCandidates = true
-    let editor = try Editor()
+    let editor = try UserTextEditor()
     try refuseDuringSeries(runner)
     try mentionKeptCopies(UnfinishedEditCopy.all(in: workspace, files))
     var copy = try WorkingCopy(of: workspace.store.read().bytes, in: workspace)
@@ -66,7 +66,7 @@ struct EditCommand: ChangingCommand {
     console.complain(copies.flatMap(\.lines))
     guard !copies.isEmpty, console.isInteractive else { return }
     if console.ask("Edit a new copy? [Y/n]")?.hasPrefix("n") ?? true {
-      throw Failure(.refused, "nothing was edited")
+      throw CommandError(.refused, "nothing was edited")
     }
   }
 
@@ -75,7 +75,7 @@ struct EditCommand: ChangingCommand {
   /// The user edits again until the content is based on the current file (unless `--force base` is
   /// given) and no objections are left that editing can remove.
   private func edited(
-    _ copy: inout WorkingCopy, isSaved: Bool, _ runner: ChangeRunner, _ editor: Editor
+    _ copy: inout WorkingCopy, isSaved: Bool, _ runner: ChangeRunner, _ editor: UserTextEditor
   ) throws -> [UInt8]? {
     var isSaved = isSaved
     while true {
@@ -112,13 +112,13 @@ struct EditCommand: ChangingCommand {
   /// the copy.
   private func askWhatToDo(_ copy: WorkingCopy, from base: [UInt8], to bytes: [UInt8]) throws {
     guard console.isInteractive else {
-      throw Failure(.refused, "the copy has errors; correct them there, then put it in place")
+      throw CommandError(.refused, "the copy has errors; correct them there, then put it in place")
     }
     while true {
       switch console.ask("Edit again, show the difference, or save the copy and quit? [e/d/q]") {
       case "", "e": return
       case "d": console.complain(LineDifference(from: base, to: bytes).lines)
-      case nil, "q", "s": throw Failure(.refused, "nothing was written")
+      case nil, "q", "s": throw CommandError(.refused, "nothing was written")
       default: continue
       }
     }
@@ -133,7 +133,7 @@ extension EditCommand {
   /// Returns true if the new copy has the user's changes, and false if they have to be typed again.
   /// Throws to stop and keep the old copy.
   private func bringUp(
-    _ copy: inout WorkingCopy, to live: [UInt8], _ workspace: Workspace
+    _ copy: inout WorkingCopy, to live: [UInt8], _ workspace: TargetFile
   ) throws -> Bool {
     console.showChanges(from: copy.original, to: live)
     console.complain("error: the file was changed by someone else while you edited it")
@@ -152,11 +152,11 @@ extension EditCommand {
         copy = try WorkingCopy(of: live, in: workspace)
         former.keep(console, for: files)
         return false
-      case nil, "q", "s": throw Failure(.refused, "nothing was written")
+      case nil, "q", "s": throw CommandError(.refused, "nothing was written")
       default: continue
       }
     }
-    throw Failure(.refused, "nothing was written")
+    throw CommandError(.refused, "nothing was written")
   }
 
   /// Merges the user's changes with those in the live file; nil if they can't be merged.
@@ -185,7 +185,7 @@ extension EditCommand {
       switch console.ask("\(conflict). Take the file's or yours? [f/y/q]") {
       case "f": return .theirs
       case "y": return .mine
-      case nil, "q": throw Failure(.refused, "nothing was written")
+      case nil, "q": throw CommandError(.refused, "nothing was written")
       default: continue
       }
     }

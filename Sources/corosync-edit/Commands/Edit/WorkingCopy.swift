@@ -14,7 +14,7 @@ struct WorkingCopy {
   /// Makes the copy in a new folder below the state folder, which only its owner can read.
   ///
   /// `bytes` is the first content of the copy, if that differs from `original`.
-  init(of original: [UInt8], with bytes: [UInt8]? = nil, in workspace: Workspace) throws {
+  init(of original: [UInt8], with bytes: [UInt8]? = nil, in workspace: TargetFile) throws {
     self.original = original
     let parent = UnfinishedEditCopy.folder(in: workspace)
     let live = workspace.store.file.realPath
@@ -37,10 +37,10 @@ struct WorkingCopy {
         remove()
         throw error
       }
-    } catch let failure as Failure {
+    } catch let failure as CommandError {
       throw failure
     } catch {
-      throw Failure(.files, "cannot make a copy in \"\(folder)\": \(error)")
+      throw CommandError(.files, "cannot make a copy in \"\(folder)\": \(error)")
     }
   }
 
@@ -104,12 +104,12 @@ extension UnfinishedEditCopy {
   static let originName = ".live"
 
   /// The folder of all copies, each of which has its own folder.
-  static func folder(in workspace: Workspace) -> FilePath {
+  static func folder(in workspace: TargetFile) -> FilePath {
     workspace.store.journal.directory.path.appending("candidates")
   }
 
   /// The copies of the workspace's file that are being edited or have typed text, oldest first.
-  static func all(in workspace: Workspace, _ files: FileOptions) -> [UnfinishedEditCopy] {
+  static func all(in workspace: TargetFile, _ files: FileOptions) -> [UnfinishedEditCopy] {
     let parent = folder(in: workspace)
     let names = (try? LocalFileSystem().names(in: parent)) ?? []
     return names.map(\.string).sorted().compactMap { name in

@@ -12,7 +12,7 @@ struct KeyCommand: ParsableCommand {
     subcommands: [KeyRenewCommand.self])
 }
 
-struct KeyRenewCommand: ResultCommand {
+struct KeyRenewCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "renew", abstract: "Give all nodes a new key while the cluster runs.",
     discussion: """
@@ -28,9 +28,9 @@ struct KeyRenewCommand: ResultCommand {
   @Flag(help: .hidden) var here = false
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     if workspace.cluster == nil {
-      throw Failure(.refused, "no corosync runs here with this file; run this on a member")
+      throw CommandError(.refused, "no corosync runs here with this file; run this on a member")
     }
     let reporter = try JobReporter(job, workspace, files, output, isHere: here)
     try reporter.show(try reporter.run(try reporter.prepare(.renewKey, asking: "Renew the key?")))

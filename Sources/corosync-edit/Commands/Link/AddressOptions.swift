@@ -42,7 +42,7 @@ struct AddressOptions: ParsableArguments {
   /// Host names are looked up here, unless `--keep-names` is given. Nodes that can be reached are
   /// asked for their address in the network.
   func source(
-    _ workspace: Workspace, _ nodes: NodeReachOptions, _ console: Console
+    _ workspace: TargetFile, _ nodes: NodeReachOptions, _ console: Console
   ) throws -> (addresses: LinkAddresses, notes: [String]) {
     var given: [String: String] = [:]
     for (node, address) in try pairs() {
@@ -72,7 +72,7 @@ struct AddressOptions: ParsableArguments {
   /// A machine is left out unless it has exactly one address in the network; the checks of the
   /// change report such machines later.
   private static func addresses(
-    in network: IPNetwork, _ workspace: Workspace, _ reach: NodeReach, _ console: Console
+    in network: IPNetwork, _ workspace: TargetFile, _ reach: NodeReach, _ console: Console
   ) throws -> [NodeID: String] {
     guard let state = try workspace.clusterState(), state.joined.count > 1 else { return [:] }
     let others = try workspace.editor(EditOptions(reach: reach), console: console)

@@ -21,7 +21,7 @@ struct LinkCommand: ParsableCommand {
     ])
 }
 
-struct LinkListCommand: ResultCommand, ReadOnlyCommand {
+struct LinkListCommand: CommandWithOutput, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
     abstract: "List the links with their addresses, and which one carries the traffic.")
@@ -30,7 +30,7 @@ struct LinkListCommand: ResultCommand, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let report = LinkListReport(try ReadOnlyWorkspace(input.files, console).view())
+    let report = LinkListReport(try ReadOnlyTargetFile(input.files, console).view())
     try output.print(report.json, console.fitted(report.lines))
   }
 }
@@ -70,7 +70,7 @@ struct LinkAddCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     let (source, notes) = try addresses.source(workspace, change.nodes, console)
     let (link, settings, keepNames) = (link, settings.settings, addresses.keepNames)
     let addition = DeferredEdit("add link \(link)") { [ifNeeded] index throws(EditError) in
@@ -95,7 +95,7 @@ struct LinkRemoveCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    try ChangeRunner(Workspace(files), change, output)
+    try ChangeRunner(TargetFile(files), change, output)
       .run(.operations([ifNeeded.applied(to: RemoveLink(link))]))
   }
 }
@@ -125,7 +125,7 @@ struct LinkSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    try ChangeRunner(Workspace(files), change, output)
+    try ChangeRunner(TargetFile(files), change, output)
       .run(.operations([SetLink(link, settings: settings.settings)]), inSteps: true)
   }
 }
@@ -197,7 +197,7 @@ struct LinkMoveCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     var runner = ChangeRunner(workspace, change, output)
     let (link, keepNames) = (link, addresses.keepNames)
     let operation: DeferredEdit

@@ -4,7 +4,7 @@ import CorosyncReport
 import CorosyncSafeEdit
 import Glibc
 
-struct LintCommand: PrintingCommand {
+struct LintCommand: CommandWithConsole {
   static let configuration = CommandConfiguration(
     commandName: "lint", abstract: "Check files for mistakes; --fix repairs some.",
     discussion: """

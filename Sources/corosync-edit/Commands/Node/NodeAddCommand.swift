@@ -54,11 +54,11 @@ struct NodeAddCommand: ChangingCommand {
     if addresses.isEmpty { throw ValidationError("give the node's address with --addr") }
     if start { try change.refuseForJob() }
     _ = try Self.pairs(addresses)
-    try MisplacedFileCheck.refuseConfiguration(among: [name])
+    try FileArgumentCheck.refuseConfiguration(among: [name])
   }
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     var addresses: [LinkNumber: String] = [:]
     for (link, address) in try Self.pairs(self.addresses) {
       addresses[link] = keepNames ? address : try HostNameLookup.address(of: address)
@@ -67,7 +67,7 @@ struct NodeAddCommand: ChangingCommand {
       name: name, id: nodeid.map { NodeID(rawValue: $0) }, addresses: addresses, votes: votes,
       formerIDs: try former(in: workspace), allowsHostNames: keepNames)
     if ifNeeded.isGiven, try isDone(addition, in: workspace) {
-      return try ChangeRunner(workspace, change, output).run(.operations([IfNeeded(addition)]))
+      return try ChangeRunner(workspace, change, output).run(.operations([EditIfNeeded(addition)]))
     }
     if change.output == nil, let proxmox = ProxmoxNodeAdvice(workspace) {
       throw proxmox.refusalToAdd(addition)
@@ -94,7 +94,7 @@ struct NodeAddCommand: ChangingCommand {
     if isGiven == false { throw ExitStatus.refused.code }
   }
 
-  private func join(_ node: AddNode, _ workspace: Workspace, _ steps: NodeInstructions) throws {
+  private func join(_ node: AddNode, _ workspace: TargetFile, _ steps: NodeInstructions) throws {
     let reporter = try JobReporter(change, workspace, files, output)
     let prepared = try reporter.prepare(
       .addNode(node), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(node))
@@ -103,14 +103,14 @@ struct NodeAddCommand: ChangingCommand {
   }
 
   /// True if the file has the node, and the node is a member if it was to be started.
-  private func isDone(_ node: AddNode, in workspace: Workspace) throws -> Bool {
+  private func isDone(_ node: AddNode, in workspace: TargetFile) throws -> Bool {
     let live = try workspace.configuration()
     guard node.isMade(in: live.index) else { return false }
     return try !start || workspace.clusterState()?.joinedIDs.contains(live.nodeID(of: name)) == true
   }
 
   /// The ids of all nodes that the running cluster has seen.
-  private func former(in workspace: Workspace) throws -> Set<NodeID> {
+  private func former(in workspace: TargetFile) throws -> Set<NodeID> {
     Set(try workspace.clusterState()?.members.map(\.id) ?? [])
   }
 
@@ -118,14 +118,14 @@ struct NodeAddCommand: ChangingCommand {
   /// one.
   private func refuseKnown(_ new: AddNode, in live: Configuration) throws {
     if live.nodes.contains(where: { $0.name?.value == name }) {
-      throw Failure(.refused, "\(new.refusalAsKnown)")
+      throw CommandError(.refused, "\(new.refusalAsKnown)")
     }
     for node in live.nodes {
       let taken = node.addresses.values.map(\.value)
       guard let address = new.addresses.values.sorted().first(where: taken.contains) else {
         continue
       }
-      throw Failure(
+      throw CommandError(
         .refused,
         "\"\(escaped(address))\" is the address of node \(escaped(node.label)); give every node an "
           + "address of its own")

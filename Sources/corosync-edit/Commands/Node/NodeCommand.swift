@@ -21,7 +21,7 @@ struct NodeCommand: ParsableCommand {
     ])
 }
 
-struct NodeListCommand: ResultCommand, ReadOnlyCommand {
+struct NodeListCommand: CommandWithOutput, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List the nodes with their addresses, votes and states.")
 
@@ -29,7 +29,7 @@ struct NodeListCommand: ResultCommand, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let report = NodeListReport(try ReadOnlyWorkspace(input.files, console).view())
+    let report = NodeListReport(try ReadOnlyTargetFile(input.files, console).view())
     try output.print(report.json, console.fitted(report.lines))
   }
 }
@@ -59,7 +59,7 @@ struct NodeRemoveCommand: ChangingCommand {
   func validate() throws { if stop { try change.refuseForJob() } }
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     let steps = NodeInstructions(workspace, change, output)
     let (live, isOptional) = (try workspace.configuration(), ifNeeded.isGiven)
     let present = node.filter { !isOptional || !live.lacksNode($0) }
@@ -83,7 +83,7 @@ struct NodeRemoveCommand: ChangingCommand {
     if present.isEmpty { return try runner.run(.operations(removals)) }
     runner.beforehand =
       (ProxmoxNodeAdvice(workspace)?.beforeRemoving(labels) ?? [])
-      + (try TwoNodesLeft(
+      + (try QuorumWithTwoNodesLeft(
         after: removals, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)?
         .notes ?? [])
     let machines = withFiles ? RemovedNodeCleanup(node, workspace, change, output) : nil
@@ -94,7 +94,7 @@ struct NodeRemoveCommand: ChangingCommand {
   /// Advice for several dead nodes, which can't be removed one by one without losing quorum.
   ///
   /// Nil if no other node is away.
-  private func advice(_ workspace: Workspace, besides labels: [String]) throws -> String? {
+  private func advice(_ workspace: TargetFile, besides labels: [String]) throws -> String? {
     guard let state = try workspace.clusterState() else { return nil }
     let away = try workspace.configuration().nodes(awayFrom: state)
     let others = away.map(\.label).filter { !labels.contains($0) }
@@ -127,8 +127,8 @@ struct NodeRenameCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    try MisplacedFileCheck.refuseConfiguration(among: [name])
-    let workspace = try Workspace(files)
+    try FileArgumentCheck.refuseConfiguration(among: [name])
+    let workspace = try TargetFile(files)
     let machine = try LocalMachine(workspace)
     let (node, name) = (node, name)
     let renaming = DeferredEdit("rename node \(node)") { index throws(EditError) in

@@ -6,18 +6,18 @@ import CorosyncStore
 /// The steps for the user around a change of the node list: on the machine itself, and in other
 /// programs.
 struct NodeInstructions {
-  private let workspace: Workspace
+  private let workspace: TargetFile
   private let console: Console
 
   /// The heading of the steps; nil with `--output`, for which no steps are printed.
   private var occasion: String?
 
-  init(_ workspace: Workspace, _ change: ChangeOptions, _ output: OutputOptions) {
+  init(_ workspace: TargetFile, _ change: ChangeOptions, _ output: OutputOptions) {
     self.init(workspace, output, isDryRun: change.dryRun)
     if change.output != nil { occasion = nil }
   }
 
-  init(_ workspace: Workspace, _ output: OutputOptions, isDryRun: Bool) {
+  init(_ workspace: TargetFile, _ output: OutputOptions, isDryRun: Bool) {
     (self.workspace, console) = (workspace, output.console)
     occasion = isDryRun ? "to do after the change" : "left to do"
   }
@@ -51,7 +51,7 @@ struct NodeInstructions {
     guard node.switchesTwoNodeOn(in: configuration) else { return [] }
     return [
       "note: two_node is switched on with the second node, so that the first one keeps its quorum",
-      TwoNodesLeft.meaning,
+      QuorumWithTwoNodesLeft.meaning,
     ]
   }
 
@@ -212,7 +212,7 @@ struct LocalMachine: Sendable {
   let hostName: String
 
   /// Nil if the daemon that runs here does not use the file.
-  init?(_ workspace: Workspace) throws {
+  init?(_ workspace: TargetFile) throws {
     guard let state = try workspace.clusterState() else { return nil }
     node = state.localNode
     addresses = NetworkInterfaces.addresses()

@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 
-struct NodeReplaceCommand: ResultCommand {
+struct NodeReplaceCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "replace", abstract: "Replace a node's machine with a new or reinstalled one.",
     discussion: """
@@ -33,7 +33,7 @@ struct NodeReplaceCommand: ResultCommand {
   func validate() throws { _ = try NodeAddCommand.pairs(addresses) }
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     let steps = NodeInstructions(workspace, output, isDryRun: job.dryRun)
     let name = steps.label(of: node)
     if let proxmox = ProxmoxNodeAdvice(workspace) { throw proxmox.refusalToReplace(name) }

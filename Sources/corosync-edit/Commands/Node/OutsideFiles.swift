@@ -19,7 +19,7 @@ struct NewcomerFileSender {
   /// one file. Also nil, with a note, if the machine can't be reached and needs no key. Throws
   /// ``SafeEditError/objected(_:)`` if the machine can't join the cluster or can't get its files.
   init?(
-    _ node: AddNode, _ workspace: Workspace, _ change: ChangeOptions, _ output: OutputOptions,
+    _ node: AddNode, _ workspace: TargetFile, _ change: ChangeOptions, _ output: OutputOptions,
     withKey: Bool
   ) throws(SafeEditError) {
     guard change.reachesCluster(of: workspace), !workspace.store.backend.distributes,
@@ -47,7 +47,7 @@ struct NewcomerFileSender {
   /// Puts the files in place; if that fails, shows the error and returns false.
   func give() -> Bool {
     do {
-      try editor.give(newcomer, withKey: withKey, command: Person.command)
+      try editor.give(newcomer, withKey: withKey, command: CurrentUser.command)
       return true
     } catch {
       console.complain("error: the new machine did not get the file: \(error)")
@@ -66,8 +66,9 @@ struct RemovedNodeCleanup {
   ///
   /// Nil if nodes have no files of their own, or if nothing is changed. A note names the machines
   /// that can't be reached.
-  init?(_ nodes: [String], _ workspace: Workspace, _ change: ChangeOptions, _ output: OutputOptions)
-  {
+  init?(
+    _ nodes: [String], _ workspace: TargetFile, _ change: ChangeOptions, _ output: OutputOptions
+  ) {
     guard let reach = change.reachOutside(workspace, output.console),
       let configuration = try? workspace.configuration()
     else { return nil }

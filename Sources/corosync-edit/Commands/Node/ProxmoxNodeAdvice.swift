@@ -9,7 +9,7 @@ struct ProxmoxNodeAdvice {
   private let peers: [Node]
 
   /// Nil for a file that Proxmox VE does not manage.
-  init?(_ workspace: Workspace) {
+  init?(_ workspace: TargetFile) {
     guard workspace.store.isOfProxmox, let configuration = try? workspace.configuration() else {
       return nil
     }
@@ -27,23 +27,23 @@ struct ProxmoxNodeAdvice {
   ///
   /// `pvecm` refuses a machine that has guests, a key or a cluster of its own, unless it is forced.
   /// If the node were already in the file, `pvecm` would always have to be forced.
-  func refusalToAdd(_ node: AddNode) -> Failure {
+  func refusalToAdd(_ node: AddNode) -> CommandError {
     let peer = peers.first.map { $0.addresses[.lowest]?.withoutSecret ?? $0.label } ?? "NODE"
     var words = ["pvecm", "add", peer]
     if let id = node.id { words += ["--nodeid", "\(id)"] }
     if let votes = node.votes { words += ["--votes", "\(votes)"] }
     words += node.addresses.sorted { $0.key < $1.key }.flatMap { ["--link\($0.key)", $0.value] }
-    return Failure(
+    return CommandError(
       .refused,
       "on Proxmox VE a machine joins by itself; nothing was written; run on \(escaped(node.name)): "
         + "\(ShellCommand(words: words))")
   }
 
   /// Returns the reason why no node is replaced here, with the commands that do it.
-  func refusalToReplace(_ label: String) -> Failure {
+  func refusalToReplace(_ label: String) -> CommandError {
     let peer = peers.first { $0.label != label }
     let address = peer.map { $0.addresses[.lowest]?.withoutSecret ?? $0.label } ?? "NODE"
-    return Failure(
+    return CommandError(
       .refused,
       "on Proxmox VE a machine joins by itself; nothing was written; run here: "
         + "\(command: "pvecm delnode \(label)"); then on the new machine: "

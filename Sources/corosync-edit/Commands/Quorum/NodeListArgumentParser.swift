@@ -27,7 +27,7 @@ struct NodeListArgumentParser {
       settings.members.first { $0.label == text }
       ?? settings.members.first { UInt32(text) == $0.id.rawValue }
     guard let member else {
-      throw Failure(.refused, "no node has the name or nodeid \"\(escaped(text))\"; \(known)")
+      throw CommandError(.refused, "no node has the name or nodeid \"\(escaped(text))\"; \(known)")
     }
     return member.id
   }

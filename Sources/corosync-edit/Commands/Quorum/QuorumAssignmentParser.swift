@@ -74,7 +74,7 @@ struct QuorumAssignmentParser {
         throw ValidationError("the votes of \(name) are a number, not \"\(number)\"")
       }
       guard let node = configuration.node(id) else {
-        throw Failure(.refused, "node \"\(escaped(name))\" has no nodeid; give it one first")
+        throw CommandError(.refused, "node \"\(escaped(name))\" has no nodeid; give it one first")
       }
       guard votes.updateValue(value, forKey: node.position) == nil else {
         throw ValidationError("--votes gives node \"\(escaped(name))\" two numbers")

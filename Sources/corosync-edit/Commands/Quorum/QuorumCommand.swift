@@ -12,7 +12,7 @@ struct QuorumCommand: ParsableCommand {
     ])
 }
 
-struct QuorumShowCommand: ResultCommand, ReadOnlyCommand {
+struct QuorumShowCommand: CommandWithOutput, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Show the configured and running votes, options and device.",
     discussion: """
@@ -25,7 +25,7 @@ struct QuorumShowCommand: ResultCommand, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let workspace = try Workspace(input.files)
+    let workspace = try TargetFile(input.files)
     let configuration = try workspace.configuration()
     try configuration.checkNodeCount(at: workspace.path)
     let report = QuorumShowReport(
@@ -43,7 +43,7 @@ extension Configuration {
   /// number of nodes.
   func checkNodeCount(at path: String) throws {
     guard nodes.count <= Node.highestCount else {
-      throw Failure(
+      throw CommandError(
         .refused,
         "\(path) has \(counted(nodes.count, "node")), and corosync takes \(Node.highestCount)")
     }

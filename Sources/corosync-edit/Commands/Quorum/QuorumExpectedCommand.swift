@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncRuntime
 import CorosyncSafeEdit
 
-struct QuorumExpectedCommand: ResultCommand {
+struct QuorumExpectedCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
     commandName: "expected",
     abstract: "Change the expected votes of the running cluster temporarily.",
@@ -38,14 +38,14 @@ struct QuorumExpectedCommand: ResultCommand {
 
   func run() throws {
     outliveTerminal()
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     guard let cluster = workspace.cluster as? any QuorumRuntime & ClusterRuntime else {
-      throw Failure(
+      throw CommandError(
         .daemon, "no quorum to change: \(workspace.reasonForNoCluster ?? "no cluster")")
     }
     let file = try workspace.configuration()
     guard let change = try ExpectedVotesChange(to: votes, configuration: file, on: cluster) else {
-      throw Failure(
+      throw CommandError(
         .refused, "corosync runs without a quorum provider: there are no expected votes to set")
     }
     let risks = change.check.risks
@@ -83,7 +83,7 @@ struct QuorumExpectedCommand: ResultCommand {
     }
     guard yes || isConfirmed(change.votes, risks) else {
       if output.format == .json { try console.output(json: json("declined")) }
-      throw Failure(
+      throw CommandError(
         .refused,
         console.isInteractive
           ? "nothing was changed" : "not confirmed; give --yes to set it without being asked")
@@ -93,7 +93,7 @@ struct QuorumExpectedCommand: ResultCommand {
     case .done(let status):
       try output.print(json("done", after: status), ["done: \(status.summary)"])
     case .refused:
-      throw Failure(
+      throw CommandError(
         .refused,
         "corosync refused \(counted(change.votes, "expected vote")); "
           + "\"corosync-edit quorum show\" tells what is there now")
@@ -101,7 +101,7 @@ struct QuorumExpectedCommand: ResultCommand {
       let reason =
         "corosync took the number, but after 10 seconds this node "
         + (after == nil ? "still expects another one" : "has no quorum")
-      if output.format == .text { throw Failure(.uncertain, reason) }
+      if output.format == .text { throw CommandError(.uncertain, reason) }
       try console.output(json: json("uncertain", [reason], after: after))
       throw ExitStatus.uncertain.code
     }
@@ -111,7 +111,7 @@ struct QuorumExpectedCommand: ResultCommand {
     do {
       return try change.carryOut()
     } catch {
-      throw Failure(error.outcomeIsUnknown ? .uncertain : .daemon, error.description)
+      throw CommandError(error.outcomeIsUnknown ? .uncertain : .daemon, error.description)
     }
   }
 

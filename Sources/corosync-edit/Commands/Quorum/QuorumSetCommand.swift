@@ -33,7 +33,7 @@ struct QuorumSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try Workspace(files)
+    let workspace = try TargetFile(files)
     let configuration = try workspace.configuration()
     let parser = QuorumAssignmentParser(configuration)
     let operation = SetQuorum(

@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
 
-struct QuorumSimulateCommand: ResultCommand, ReadOnlyCommand {
+struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "simulate",
     abstract: "Show after which failures and splits a cluster has quorum.",

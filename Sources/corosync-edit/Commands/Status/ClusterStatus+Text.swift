@@ -32,7 +32,7 @@ extension ClusterStatus {
       + (cluster.configuration.taskBeforeUpgrade.map { ["warning: \($0)"] } ?? [])
   }
 
-  private func lists(_ running: Running, _ limit: Int?) -> [String] {
+  private func lists(_ running: RunningCluster, _ limit: Int?) -> [String] {
     let members = ShortenedList(running.members, limit: limit, kind: Self.state(of:))
     let links = ShortenedList(running.links, limit: limit, kind: \.status)
     return ["members:"] + (members.shown.map(line) + members.rest).map { "  \($0)" }
@@ -40,7 +40,7 @@ extension ClusterStatus {
       + (links.shown.map(\.line) + links.rest).map { "  \($0)" }
   }
 
-  private func sums(_ running: Running) -> [String] {
+  private func sums(_ running: RunningCluster) -> [String] {
     let doctorCommand = cluster.configuration.doctorCommand(for: running.state)
     let quorum =
       running.state.quorum.map {

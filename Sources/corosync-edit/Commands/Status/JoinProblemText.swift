@@ -16,6 +16,6 @@ struct JoinProblemText {
 
   /// Returns the line with the command that makes more checks.
   static func more(_ command: ShellCommand? = nil) -> String {
-    "  to find out more: \(command ?? MachineShell.here.line("corosync-edit doctor"))"
+    "  to find out more: \(command ?? SudoAndProgramPath.here.line("corosync-edit doctor"))"
   }
 }

@@ -12,7 +12,7 @@ struct PrometheusReport {
 
   init(_ result: VerifyReport) {
     let state = result.running.state.addingLinks(of: result.linkCounters)
-    let running = ClusterStatus.Running(state, result.running.configuration)
+    let running = ClusterStatus.RunningCluster(state, result.running.configuration)
     add("up", "Whether the corosync of this node could be asked.", 1)
     add(
       "problems", "How much keeps the cluster from running what the file says.",

@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncSafeEdit
 import Glibc
 
-struct StatusCommand: ResultCommand, ReadOnlyCommand {
+struct StatusCommand: CommandWithOutput, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "status", abstract: "Show members, links and quorum, and the version of the file.")
 
@@ -35,7 +35,7 @@ struct StatusCommand: ResultCommand, ReadOnlyCommand {
   }
 
   private func lines() throws -> [String] {
-    let inspection = try ReadOnlyWorkspace(input.files, console)
+    let inspection = try ReadOnlyTargetFile(input.files, console)
     let status = try ClusterStatus(
       of: inspection.view(), by: inspection.editor(reaching: nodes), asksMembers: all,
       explainsStop: !watch)

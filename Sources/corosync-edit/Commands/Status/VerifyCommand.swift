@@ -35,7 +35,7 @@ struct VerifyCommand: ReadOnlyCommand {
     do {
       result = try verify()
     } catch {
-      guard let failure = Failure(error) else { throw error }
+      guard let failure = CommandError(error) else { throw error }
       switch format {
       case .text, .json: throw failure
       case .nagios:
@@ -59,7 +59,7 @@ struct VerifyCommand: ReadOnlyCommand {
   }
 
   private func verify() throws -> VerifyReport {
-    let inspection = try ReadOnlyWorkspace(input.files, console)
+    let inspection = try ReadOnlyTargetFile(input.files, console)
     do {
       let report = try inspection.editor(reaching: nodes).verify()
       console.note(report.notAsked.map(\.note))
@@ -73,7 +73,7 @@ struct VerifyCommand: ReadOnlyCommand {
       } else {
         reasons += error.joinCheck?.problems ?? []
       }
-      throw Failure(.daemon, "nothing to verify: \(reasons.joined(separator: "; "))")
+      throw CommandError(.daemon, "nothing to verify: \(reasons.joined(separator: "; "))")
     }
   }
 }

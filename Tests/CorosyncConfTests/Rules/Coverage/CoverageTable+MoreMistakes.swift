@@ -4,95 +4,96 @@ import TestSupport
 extension CoverageTable {
   static let moreMistakes: [CoverageRow] = [
     CoverageRow(
-      of: "misplaced-key", Example.totem("two_node: 0"),
-      Example.quorum("two_node: 0")),
+      of: "misplaced-key", RuleExample.totem("two_node: 0"),
+      RuleExample.quorum("two_node: 0")),
     CoverageRow(
       of: "key-of-other-transport",
-      Example.with { $0.interfaces = [["mcastaddr: 239.1.1.1"]] },
-      Example.udp("udp") { $0.interfaces = [["mcastaddr: 239.1.1.1"]] }),
+      RuleExample.with { $0.interfaces = [["mcastaddr: 239.1.1.1"]] },
+      RuleExample.udp("udp") { $0.interfaces = [["mcastaddr: 239.1.1.1"]] }),
     CoverageRow(
-      of: "setting-unused", Example.quorum("last_man_standing_window: 500"),
-      Example.quorum("last_man_standing: 1", "last_man_standing_window: 500", "wait_for_all: 1")),
+      of: "setting-unused", RuleExample.quorum("last_man_standing_window: 500"),
+      RuleExample.quorum("last_man_standing: 1", "last_man_standing_window: 500", "wait_for_all: 1")
+    ),
     CoverageRow(
-      of: "setting-unused", Example.tail("logging {", "to_logfile: yes", "}"),
-      Example.tail("logging {", "to_logfile: yes", "logfile: /tmp/log", "}")),
+      of: "setting-unused", RuleExample.tail("logging {", "to_logfile: yes", "}"),
+      RuleExample.tail("logging {", "to_logfile: yes", "logfile: /tmp/log", "}")),
     CoverageRow(
-      of: "setting-unused", Example.tail("logging {", "to_logfile: yes", "}"),
-      Example.tail("logging {", "to_logfile: no", "}")),
+      of: "setting-unused", RuleExample.tail("logging {", "to_logfile: yes", "}"),
+      RuleExample.tail("logging {", "to_logfile: no", "}")),
     CoverageRow(
-      of: "setting-unused", Example.tail("logging {", "to_logfile: on", "}"),
-      Example.tail("logging {", "to_logfile: off", "}")),
+      of: "setting-unused", RuleExample.tail("logging {", "to_logfile: on", "}"),
+      RuleExample.tail("logging {", "to_logfile: off", "}")),
     CoverageRow(
-      of: "setting-unused", Example.totem("knet_compression_threshold: 500"),
-      Example.totem("knet_compression_model: zlib", "knet_compression_threshold: 500")),
+      of: "setting-unused", RuleExample.totem("knet_compression_threshold: 500"),
+      RuleExample.totem("knet_compression_model: zlib", "knet_compression_threshold: 500")),
     CoverageRow(
-      of: "setting-unused", Example.totem("knet_compression_level: 5"),
-      Example.totem("knet_compression_model: zlib", "knet_compression_level: 5")),
+      of: "setting-unused", RuleExample.totem("knet_compression_level: 5"),
+      RuleExample.totem("knet_compression_model: zlib", "knet_compression_level: 5")),
     CoverageRow(
-      of: "setting-unused", Example.totem("max_network_delay: 100"),
-      Example.totem("heartbeat_failures_allowed: 2", "max_network_delay: 100")),
+      of: "setting-unused", RuleExample.totem("max_network_delay: 100"),
+      RuleExample.totem("heartbeat_failures_allowed: 2", "max_network_delay: 100")),
     CoverageRow(
-      of: "duplicate-node-name", Example.with { $0.nodes[2][0] = "name: DOS" },
-      Example.with { $0.nodes[2][0] = "name: DOS2" }),
-    CoverageRow(
-      of: "cluster-name-unusable",
-      Example.with { $0.setTotem("cluster_name", String(repeating: "x", count: 33)) },
-      Example.with { $0.setTotem("cluster_name", String(repeating: "x", count: 32)) }),
+      of: "duplicate-node-name", RuleExample.with { $0.nodes[2][0] = "name: DOS" },
+      RuleExample.with { $0.nodes[2][0] = "name: DOS2" }),
     CoverageRow(
       of: "cluster-name-unusable",
-      Example.with { $0.setTotem("cluster_name", "") },
-      Example.with { $0.setTotem("cluster_name", "a-B_3") }),
+      RuleExample.with { $0.setTotem("cluster_name", String(repeating: "x", count: 33)) },
+      RuleExample.with { $0.setTotem("cluster_name", String(repeating: "x", count: 32)) }),
     CoverageRow(
-      of: "node-name-unusable", Example.with { $0.nodes[2][0] = "name: tres 3" },
-      Example.with { $0.nodes[2][0] = "name: tres_3-a.example" }),
+      of: "cluster-name-unusable",
+      RuleExample.with { $0.setTotem("cluster_name", "") },
+      RuleExample.with { $0.setTotem("cluster_name", "a-B_3") }),
+    CoverageRow(
+      of: "node-name-unusable", RuleExample.with { $0.nodes[2][0] = "name: tres 3" },
+      RuleExample.with { $0.nodes[2][0] = "name: tres_3-a.example" }),
     CoverageRow(
       of: "config-version-shadowed",
-      Example.with { $0.head = ["# config_version: 9"] },
-      Example.with { $0.head = ["# config_version: 1"] }),
+      RuleExample.with { $0.head = ["# config_version: 9"] },
+      RuleExample.with { $0.head = ["# config_version: 1"] }),
     CoverageRow(
       of: "address-unusable",
-      Example.with { $0.nodes[2][2] = "ring0_addr: 127.0.0.1" },
-      Example.with { $0.nodes[2][2] = "ring0_addr: 128.0.0.1" }),
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: 127.0.0.1" },
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: 128.0.0.1" }),
     CoverageRow(
       of: "address-unusable",
-      Example.with { $0.nodes[2][2] = "ring0_addr: 224.0.0.1" },
-      Example.with { $0.nodes[2][2] = "ring0_addr: 223.0.0.1" }),
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: 224.0.0.1" },
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: 223.0.0.1" }),
     CoverageRow(
-      of: "address-unusable", Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.0" },
-      Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.9" }),
+      of: "address-unusable", RuleExample.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.0" },
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.9" }),
     CoverageRow(
       of: "address-unusable",
-      Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.255" },
-      Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.254" }),
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.255" },
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.254" }),
     CoverageRow(
       of: "address-notation",
-      Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.03" },
-      Example.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.3" }),
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.03" },
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.3" }),
     CoverageRow(
-      of: "node-unnamed", Example.with { $0.nodes[2].removeFirst() }, goodFile),
+      of: "node-unnamed", RuleExample.with { $0.nodes[2].removeFirst() }, goodFile),
     CoverageRow(
       of: "even-votes-without-tie-breaker",
-      Example.with { $0.nodes.append(Example.node(4)) },
-      Example.with {
-        $0.nodes.append(Example.node(4))
+      RuleExample.with { $0.nodes.append(RuleExample.node(4)) },
+      RuleExample.with {
+        $0.nodes.append(RuleExample.node(4))
         $0.quorum.append("auto_tie_breaker: 1")
       }),
     CoverageRow(
       of: "priority-without-passive",
-      Example.with {
+      RuleExample.with {
         $0.totem.append("link_mode: rr")
         $0.interfaces = [["knet_link_priority: 2"]]
       },
-      Example.with {
+      RuleExample.with {
         $0.totem.append("link_mode: passive")
         $0.interfaces = [["knet_link_priority: 2"]]
       }),
     CoverageRow(
       of: "key-without-crypto",
-      Example.with {
+      RuleExample.with {
         $0.removeCrypto()
         $0.totem.append("keyfile: /k")
-      }, Example.totem("keyfile: /k")),
+      }, RuleExample.totem("keyfile: /k")),
     CoverageRow(
       of: "text-before-lines",
       goodFile.split(separator: "\n").map { "> \($0)\n" }.joined(), goodFile),
@@ -101,176 +102,178 @@ extension CoverageTable {
       of: "file-of-other-program",
       "version: 3\nservices:\n  web:\n    image: nginx\n", goodFile),
     CoverageRow(
-      of: "key-file-missing", Example.totem("keyfile: /none"), goodFile,
+      of: "key-file-missing", RuleExample.totem("keyfile: /none"), goodFile,
       options: onMachine),
     CoverageRow(
-      of: "key-file-exposed", Example.totem("keyfile: /open"), goodFile,
+      of: "key-file-exposed", RuleExample.totem("keyfile: /open"), goodFile,
       options: onMachine),
     CoverageRow(
-      of: "read-differently", Example.totem("token:3000"),
-      Example.totem("token: 3000"), options: RuleOptions(profile: .proxmox)),
+      of: "read-differently", RuleExample.totem("token:3000"),
+      RuleExample.totem("token: 3000"), options: RuleOptions(profile: .proxmox)),
     CoverageRow(
-      of: "read-differently", Example.with { $0.setTotem("cluster_name", "a}b") },
-      Example.with { $0.setTotem("cluster_name", "ab") }, options: RuleOptions(profile: .pcs)),
+      of: "read-differently", RuleExample.with { $0.setTotem("cluster_name", "a}b") },
+      RuleExample.with { $0.setTotem("cluster_name", "ab") }, options: RuleOptions(profile: .pcs)),
     CoverageRow(
-      of: "key-newer-than-release", Example.totem("knet_mtu: 0"), goodFile,
+      of: "key-newer-than-release", RuleExample.totem("knet_mtu: 0"), goodFile,
       release: Release(3, 1, 6)),
     CoverageRow(
-      of: "retired-section", Example.tail("service {", "}"), goodFile),
+      of: "retired-section", RuleExample.tail("service {", "}"), goodFile),
     CoverageRow(
       of: "retired-section",
-      Example.tail("logging {", "logger {", "ident: AMF", "}", "}"),
-      Example.tail("logging {", "logger_subsys {", "subsys: CPG", "}", "}")),
-    CoverageRow(of: "reserved-key", Example.tail("runtime {", "x: 1", "}"), goodFile),
+      RuleExample.tail("logging {", "logger {", "ident: AMF", "}", "}"),
+      RuleExample.tail("logging {", "logger_subsys {", "subsys: CPG", "}", "}")),
+    CoverageRow(of: "reserved-key", RuleExample.tail("runtime {", "x: 1", "}"), goodFile),
     CoverageRow(
-      of: "reserved-key", Example.tail("uidgid.uid.0: 1"),
-      Example.tail("uidgid {", "uid: 0", "gid: 0", "}")),
+      of: "reserved-key", RuleExample.tail("uidgid.uid.0: 1"),
+      RuleExample.tail("uidgid {", "uid: 0", "gid: 0", "}")),
     CoverageRow(
       of: "interface-repeated",
-      Example.with { $0.interfaces = [["linknumber: 0"], ["mcastport: 5405"]] },
-      Example.with { $0.interfaces = [["linknumber: 0", "mcastport: 5405"]] }),
+      RuleExample.with { $0.interfaces = [["linknumber: 0"], ["mcastport: 5405"]] },
+      RuleExample.with { $0.interfaces = [["linknumber: 0", "mcastport: 5405"]] }),
     CoverageRow(
       of: "link-without-interface",
-      Example.with { $0.twoLinks(interfaces: [["linknumber: 1"]]) },
-      Example.with { $0.twoLinks(interfaces: [["linknumber: 1"], ["linknumber: 0"]]) },
+      RuleExample.with { $0.twoLinks(interfaces: [["linknumber: 1"]]) },
+      RuleExample.with { $0.twoLinks(interfaces: [["linknumber: 1"], ["linknumber: 0"]]) },
       options: RuleOptions(profile: .proxmox)),
     CoverageRow(
       of: "link-without-interface",
-      Example.with { $0.twoLinks(interfaces: [["mcastport: 5405"], ["linknumber: 1"]]) },
-      Example.with { $0.twoLinks(interfaces: []) }, options: RuleOptions(profile: .proxmox)),
+      RuleExample.with { $0.twoLinks(interfaces: [["mcastport: 5405"], ["linknumber: 1"]]) },
+      RuleExample.with { $0.twoLinks(interfaces: []) }, options: RuleOptions(profile: .proxmox)),
     CoverageRow(
       of: "link-without-interface",
-      Example.with { $0.twoLinks(interfaces: [["ringnumber: 0"]]) },
-      Example.with { $0.twoLinks(interfaces: [["ringnumber: 0"], ["ringnumber: 1"]]) },
+      RuleExample.with { $0.twoLinks(interfaces: [["ringnumber: 0"]]) },
+      RuleExample.with { $0.twoLinks(interfaces: [["ringnumber: 0"], ["ringnumber: 1"]]) },
       options: RuleOptions(profile: .proxmox)),
     CoverageRow(
       of: "sections-grown-together",
-      Example.with { $0.nodes = [Example.node(1) + Example.node(2), Example.node(3)] },
-      Example.with { $0.nodes[2] += Example.node(3) }),
+      RuleExample.with {
+        $0.nodes = [RuleExample.node(1) + RuleExample.node(2), RuleExample.node(3)]
+      },
+      RuleExample.with { $0.nodes[2] += RuleExample.node(3) }),
     CoverageRow(of: "many-nodes", nodes(33), nodes(32)),
     // Forming the cluster takes 45.14 s with 29 nodes, and 43.72 s with 28.
     CoverageRow(
       of: "fenced-while-forming", nodes(29), nodes(28),
       options: RuleOptions(profile: .proxmox)),
     CoverageRow(
-      of: "differs-from-guide", Example.with { _ in },
-      Example.totem("token: 29000"), options: RuleOptions(profile: .aws)),
+      of: "differs-from-guide", RuleExample.with { _ in },
+      RuleExample.totem("token: 29000"), options: RuleOptions(profile: .aws)),
     CoverageRow(
-      of: "differs-from-guide", Example.totem("token: 20000", "join: 50"),
-      Example.totem("token: 20000", "join: 60"), options: RuleOptions(profile: .gcp)),
+      of: "differs-from-guide", RuleExample.totem("token: 20000", "join: 50"),
+      RuleExample.totem("token: 20000", "join: 60"), options: RuleOptions(profile: .gcp)),
     CoverageRow(
       of: "udp-without-link-0",
-      Example.udp("udp") { $0.nodes = (1...3).map { Example.node($0, links: 1...1) } },
-      Example.udp("udp") { _ in }),
+      RuleExample.udp("udp") { $0.nodes = (1...3).map { RuleExample.node($0, links: 1...1) } },
+      RuleExample.udp("udp") { _ in }),
     CoverageRow(
       of: "key-of-other-transport",
-      Example.udp("udp") { $0.totem.append("link_mode: active") },
-      Example.totem("link_mode: active")),
+      RuleExample.udp("udp") { $0.totem.append("link_mode: active") },
+      RuleExample.totem("link_mode: active")),
     CoverageRow(
       of: "setting-unused",
-      Example.udp("udp") { $0.interfaces = [["broadcast: yes", "mcastaddr: 239.1.1.1"]] },
-      Example.udp("udp") { $0.interfaces = [["broadcast: no", "mcastaddr: 239.1.1.1"]] }),
+      RuleExample.udp("udp") { $0.interfaces = [["broadcast: yes", "mcastaddr: 239.1.1.1"]] },
+      RuleExample.udp("udp") { $0.interfaces = [["broadcast: no", "mcastaddr: 239.1.1.1"]] }),
     CoverageRow(
       of: "setting-unused",
-      Example.udp("udp") { $0.interfaces = [["broadcast: yes", "ttl: 2"]] },
-      Example.udp("udp") { $0.interfaces = [["ttl: 2"]] }),
+      RuleExample.udp("udp") { $0.interfaces = [["broadcast: yes", "ttl: 2"]] },
+      RuleExample.udp("udp") { $0.interfaces = [["ttl: 2"]] }),
     CoverageRow(
       of: "encryption-off",
-      Example.with { $0.setTotem("crypto_hash", "none") },
-      Example.with { $0.setTotem("crypto_hash", nil) }, release: .next),
+      RuleExample.with { $0.setTotem("crypto_hash", "none") },
+      RuleExample.with { $0.setTotem("crypto_hash", nil) }, release: .next),
     CoverageRow(
       of: "encryption-off",
-      Example.with {
+      RuleExample.with {
         $0.setTotem("crypto_hash", nil)
         $0.totem.append("secauth: off")
-      }, Example.totem("secauth: off"), release: .next),
+      }, RuleExample.totem("secauth: off"), release: .next),
     CoverageRow(
       of: "encryption-implicit",
-      Example.with { $0.setTotem("crypto_cipher", nil) },
-      Example.with { $0.setTotem("crypto_hash", nil) }, release: .next),
+      RuleExample.with { $0.setTotem("crypto_cipher", nil) },
+      RuleExample.with { $0.setTotem("crypto_hash", nil) }, release: .next),
     CoverageRow(
-      of: "transport-unknown", Example.udp("udpu") { _ in }, goodFile,
+      of: "transport-unknown", RuleExample.udp("udpu") { _ in }, goodFile,
       release: .next),
     CoverageRow(
       of: "config-version-signed",
-      Example.with { $0.setTotem("config_version", "-1") },
-      Example.with { $0.setTotem("config_version", "01") }),
+      RuleExample.with { $0.setTotem("config_version", "-1") },
+      RuleExample.with { $0.setTotem("config_version", "01") }),
     CoverageRow(
       of: "config-version-signed",
-      Example.with { $0.setTotem("config_version", "+1") }, goodFile),
+      RuleExample.with { $0.setTotem("config_version", "+1") }, goodFile),
     CoverageRow(
       of: "byte-order-mark", "\u{FEFF}" + goodFile, "\n\u{FEFF}" + goodFile),
     CoverageRow(
       of: "inline-comment",
-      Example.with { $0.setTotem("cluster_name", "# none yet") },
-      Example.with {
+      RuleExample.with { $0.setTotem("cluster_name", "# none yet") },
+      RuleExample.with {
         $0.setTotem("cluster_name", nil)
         $0.totem.append("cluster_name:#none")
       }),
     CoverageRow(
-      of: "dotted-key", Example.totem("interface.0.mcastport: 5410"),
-      Example.tail("interface.0.mcastport: 5410")),
+      of: "dotted-key", RuleExample.totem("interface.0.mcastport: 5410"),
+      RuleExample.tail("interface.0.mcastport: 5410")),
     CoverageRow(
-      of: "dotted-key", Example.tail("nodelist.node.2.ring1_addr: 10.1.0.3"),
-      Example.tail("nodelist.node.x.ring1_addr: 10.1.0.3")),
+      of: "dotted-key", RuleExample.tail("nodelist.node.2.ring1_addr: 10.1.0.3"),
+      RuleExample.tail("nodelist.node.x.ring1_addr: 10.1.0.3")),
     CoverageRow(
       of: "unknown-key",
-      Example.with { $0.nodes[2].append("ringX_addr: 10.1.0.3") },
-      Example.with { $0.nodes[2].append("ring1_addr: 10.1.0.3") }),
+      RuleExample.with { $0.nodes[2].append("ringX_addr: 10.1.0.3") },
+      RuleExample.with { $0.nodes[2].append("ring1_addr: 10.1.0.3") }),
     CoverageRow(
-      of: "unknown-key", Example.with { $0.nodes[2].append("vote: 1") },
-      Example.with { $0.nodes[2].append("weight: 1") }),
+      of: "unknown-key", RuleExample.with { $0.nodes[2].append("vote: 1") },
+      RuleExample.with { $0.nodes[2].append("weight: 1") }),
     CoverageRow(
-      of: "unknown-key", Example.with { $0.interfaces = [["priority: 2"]] },
-      Example.with { $0.interfaces = [["knet_link_priority: 2"]] }),
+      of: "unknown-key", RuleExample.with { $0.interfaces = [["priority: 2"]] },
+      RuleExample.with { $0.interfaces = [["knet_link_priority: 2"]] }),
     CoverageRow(
       of: "duplicate-key",
-      Example.with { $0.twoDevices("host: 10.0.0.9", "host: 10.0.0.8") },
-      Example.with { $0.twoDevices("host: 10.0.0.9", "host: 10.0.0.9") }),
+      RuleExample.with { $0.twoDevices("host: 10.0.0.9", "host: 10.0.0.8") },
+      RuleExample.with { $0.twoDevices("host: 10.0.0.9", "host: 10.0.0.9") }),
     CoverageRow(
       of: "duplicate-key", subsystems("QUORUM", "QUORUM"),
       subsystems("QUORUM", "TOTEM")),
     CoverageRow(
       of: "device-host-in-cluster",
-      Example.with { $0.twoDevices("algorithm: lms", "host: UNO") },
-      Example.with { $0.twoDevices("algorithm: lms", "host: uno.example.org") }),
+      RuleExample.with { $0.twoDevices("algorithm: lms", "host: UNO") },
+      RuleExample.with { $0.twoDevices("algorithm: lms", "host: uno.example.org") }),
     CoverageRow(
       of: "device-host-in-cluster",
-      Example.with { $0.twoDevices("algorithm: lms", "host: 10.0.0.2") },
-      Example.with { $0.twoDevices("algorithm: lms", "host: 10.0.0.22") }),
+      RuleExample.with { $0.twoDevices("algorithm: lms", "host: 10.0.0.2") },
+      RuleExample.with { $0.twoDevices("algorithm: lms", "host: 10.0.0.22") }),
     CoverageRow(
       of: "device-host-in-cluster",
-      Example.with { $0.twoDevices("algorithm: lms", "host: ::ffff:10.0.0.2") },
-      Example.with { $0.twoDevices("algorithm: lms", "host: ::ffff:10.0.0.22") }),
+      RuleExample.with { $0.twoDevices("algorithm: lms", "host: ::ffff:10.0.0.2") },
+      RuleExample.with { $0.twoDevices("algorithm: lms", "host: ::ffff:10.0.0.22") }),
     CoverageRow(
       of: "heuristics-without-command",
-      Example.with { $0.checks("exec_ping: ping -c 1 10.0.0.9") },
-      Example.with { $0.checks("exec_ping: /bin/ping -c 1 10.0.0.9") }),
+      RuleExample.with { $0.checks("exec_ping: ping -c 1 10.0.0.9") },
+      RuleExample.with { $0.checks("exec_ping: /bin/ping -c 1 10.0.0.9") }),
     CoverageRow(
-      of: "tie-breaker-node", Example.device("tie_breaker: 4"),
-      Example.device("tie_breaker: 3")),
+      of: "tie-breaker-node", RuleExample.device("tie_breaker: 4"),
+      RuleExample.device("tie_breaker: 3")),
     CoverageRow(
       of: "read-differently",
-      Example.with { $0.head = ["# B\u{FC}ro"] }, Example.with { $0.head = ["# Buero"] },
+      RuleExample.with { $0.head = ["# B\u{FC}ro"] }, RuleExample.with { $0.head = ["# Buero"] },
       options: RuleOptions(profile: .pcs), latin1: true),
     CoverageRow(
       of: "two-node-on-proxmox",
-      Example.with {
+      RuleExample.with {
         $0.nodes.removeLast()
         $0.quorum.append("two_node: 1")
-      }, Example.with { $0.nodes.removeLast() }, options: RuleOptions(profile: .proxmox)),
+      }, RuleExample.with { $0.nodes.removeLast() }, options: RuleOptions(profile: .proxmox)),
     CoverageRow(
       of: "read-differently", subsystems("QUORUM", "TOTEM"),
-      Example.with { $0.interfaces = [["linknumber: 0"], ["linknumber: 1"]] },
+      RuleExample.with { $0.interfaces = [["linknumber: 0"], ["linknumber: 1"]] },
       options: RuleOptions(profile: .proxmox)),
     CoverageRow(
       of: "address-unusable",
-      Example.with { $0.nodes[2][2] = "ring0_addr: localhost" },
-      Example.with { $0.nodes[2][2] = "ring0_addr: localhosts" }),
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: localhost" },
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: localhosts" }),
     CoverageRow(
       of: "address-unusable",
-      Example.with { $0.nodes[2][2] = "ring0_addr: ::ffff:127.0.0.1" },
-      Example.with { $0.nodes[2][2] = "ring0_addr: ::ffff:10.0.0.9" }),
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: ::ffff:127.0.0.1" },
+      RuleExample.with { $0.nodes[2][2] = "ring0_addr: ::ffff:10.0.0.9" }),
   ]
 
   /// The machine of a node, with a good key file, a missing one, and one that all users can read.
@@ -285,13 +288,13 @@ extension CoverageTable {
 
   /// A configuration with two sections `logger_subsys` that log differently.
   private static func subsystems(_ first: String, _ second: String) -> String {
-    Example.tail(
+    RuleExample.tail(
       "logging {", "logger_subsys {", "subsys: \(first)", "debug: on", "}", "logger_subsys {",
       "subsys: \(second)", "debug: off", "}", "}")
   }
 }
 
-extension Example {
+extension RuleExample {
   /// Adds two sections `device`, each with a line in its section `net`.
   fileprivate mutating func twoDevices(_ first: String, _ second: String) {
     device = ["model: net"]
@@ -301,7 +304,7 @@ extension Example {
 
   /// Gives three nodes two links, described by some sections `interface`.
   fileprivate mutating func twoLinks(interfaces: [[String]]) {
-    nodes = (1...3).map { Example.node($0, links: 0...1) }
+    nodes = (1...3).map { RuleExample.node($0, links: 0...1) }
     self.interfaces = interfaces
   }
 

@@ -36,7 +36,7 @@ enum CoverageTable {
   }
 
   static func nodes(_ count: Int) -> String {
-    Example.with {
+    RuleExample.with {
       $0.nodes = (1...count).map {
         ["name: n\($0)", "nodeid: \($0)", "ring0_addr: 10.0.\($0 / 200).\($0 % 200 + 1)"]
       }
@@ -44,7 +44,7 @@ enum CoverageTable {
   }
 
   static func subsystems(_ count: Int) -> String {
-    Example.with { example in
+    RuleExample.with { example in
       example.tail = ["logging {"]
       for number in 1...count {
         example.tail += ["logger_subsys {", "subsys: S\(number)", "}"]
@@ -54,7 +54,7 @@ enum CoverageTable {
   }
 
   static func commands(_ count: Int) -> String {
-    Example.with {
+    RuleExample.with {
       $0.addDevice("lms")
       $0.heuristics = ["mode: on"] + (1...count).map { "exec_\($0): /bin/true" }
     }
@@ -62,7 +62,7 @@ enum CoverageTable {
 
   /// Three nodes with two links; the second addresses are `shift` above the first ones.
   static func twoLinks(_ first: String, _ second: String, _ shift: Int) -> String {
-    Example.with {
+    RuleExample.with {
       $0.nodes = (1...3).map {
         [
           "name: n\($0)", "nodeid: \($0)", "ring0_addr: \(first)\($0 * 3)",
@@ -73,8 +73,10 @@ enum CoverageTable {
   }
 
   /// Both links have the same number of addresses, but not of the same nodes.
-  static let mixedLinks = Example.with {
-    $0.nodes = [Example.node(1, links: 0...1), Example.node(2), Example.node(3, links: 1...1)]
+  static let mixedLinks = RuleExample.with {
+    $0.nodes = [
+      RuleExample.node(1, links: 0...1), RuleExample.node(2), RuleExample.node(3, links: 1...1),
+    ]
   }
 }
 
@@ -82,145 +84,152 @@ extension CoverageTable {
   static let reading: [CoverageRow] = [
     CoverageRow(
       "lex.line-too-long", of: "line-too-long",
-      Example.tail("# " + String(repeating: "c", count: 509)),
-      Example.tail("# " + String(repeating: "c", count: 508))),
+      RuleExample.tail("# " + String(repeating: "c", count: 509)),
+      RuleExample.tail("# " + String(repeating: "c", count: 508))),
     CoverageRow(
-      "lex.section-name-missing", of: "section-name-missing", Example.tail("{", "}"),
-      Example.tail("x {", "}")),
+      "lex.section-name-missing", of: "section-name-missing", RuleExample.tail("{", "}"),
+      RuleExample.tail("x {", "}")),
     CoverageRow(
-      "lex.extra-after-open", of: "text-after-opening-brace", Example.tail("logging { a b", "}"),
-      Example.tail("logging {", "}")),
+      "lex.extra-after-open", of: "text-after-opening-brace",
+      RuleExample.tail("logging { a b", "}"),
+      RuleExample.tail("logging {", "}")),
     CoverageRow(
       "lex.section-path-too-long", of: "section-path-too-long",
-      Example.tail(String(repeating: "s", count: 254) + " {", "}"),
-      Example.tail(String(repeating: "s", count: 253) + " {", "}")),
+      RuleExample.tail(String(repeating: "s", count: 254) + " {", "}"),
+      RuleExample.tail(String(repeating: "s", count: 253) + " {", "}")),
     CoverageRow(
-      "lex.key-empty", of: "key-name-missing", Example.tail("logging {", ":v", "}"),
-      Example.tail("logging {", ": v", "}"), release: Release(3, 1, 10)),
+      "lex.key-empty", of: "key-name-missing", RuleExample.tail("logging {", ":v", "}"),
+      RuleExample.tail("logging {", ": v", "}"), release: Release(3, 1, 10)),
     CoverageRow(
       "lex.key-path-too-long", of: "key-path-too-long",
-      Example.tail(String(repeating: "k", count: 254) + ": v"),
-      Example.tail(String(repeating: "k", count: 253) + ": v")),
+      RuleExample.tail(String(repeating: "k", count: 254) + ": v"),
+      RuleExample.tail(String(repeating: "k", count: 253) + ": v")),
     CoverageRow(
-      "lex.extra-around-close", of: "text-around-closing-brace", Example.tail("logging {", "} a b"),
-      Example.tail("logging {", "}")),
+      "lex.extra-around-close", of: "text-around-closing-brace",
+      RuleExample.tail("logging {", "} a b"),
+      RuleExample.tail("logging {", "}")),
     CoverageRow(
-      "lex.unexpected-close", of: "unexpected-closing-brace", Example.tail("}"), Example.tail("# }")
+      "lex.unexpected-close", of: "unexpected-closing-brace", RuleExample.tail("}"),
+      RuleExample.tail("# }")
     ),
     CoverageRow(
-      "lex.not-a-statement", of: "not-a-statement", Example.tail("word"), Example.tail("word:")),
+      "lex.not-a-statement", of: "not-a-statement", RuleExample.tail("word"),
+      RuleExample.tail("word:")),
     CoverageRow(
-      "lex.missing-close", of: "section-not-closed", Example.tail("logging {"),
-      Example.tail("logging {", "}")),
+      "lex.missing-close", of: "section-not-closed", RuleExample.tail("logging {"),
+      RuleExample.tail("logging {", "}")),
     CoverageRow(
       "lex.crash-nested-logger", of: "section-crashes-daemon",
-      Example.tail("logging {", "logger_subsys {", "subsys: A", "x {", "}", "}", "}"),
-      Example.tail("logging {", "logger_subsys {", "subsys: A", "}", "}")),
+      RuleExample.tail("logging {", "logger_subsys {", "subsys: A", "x {", "}", "}", "}"),
+      RuleExample.tail("logging {", "logger_subsys {", "subsys: A", "}", "}")),
     CoverageRow(
       "lex.crash-nested-interface", of: "section-crashes-daemon",
-      Example.with { $0.interfaces = [["knet_transport: udp", "x {", "}"]] },
-      Example.with { $0.interfaces = [["x {", "}"]] }),
+      RuleExample.with { $0.interfaces = [["knet_transport: udp", "x {", "}"]] },
+      RuleExample.with { $0.interfaces = [["x {", "}"]] }),
   ]
 }
 
 extension CoverageTable {
   static let values: [CoverageRow] = [
     CoverageRow(
-      "value.int-range", of: "value-out-of-range", Example.totem("send_join: 4294967296"),
-      Example.totem("send_join: 4294967295")),
+      "value.int-range", of: "value-out-of-range", RuleExample.totem("send_join: 4294967296"),
+      RuleExample.totem("send_join: 4294967295")),
     CoverageRow(
       "value.unsigned", of: "value-out-of-range",
-      Example.with { $0.setTotem("config_version", "x") },
-      Example.with { $0.setTotem("config_version", "2") }, release: Release(3, 1, 10)),
+      RuleExample.with { $0.setTotem("config_version", "x") },
+      RuleExample.with { $0.setTotem("config_version", "2") }, release: Release(3, 1, 10)),
     CoverageRow(
       "value.unsigned-abort", of: "value-aborts-daemon",
-      Example.with { $0.setTotem("config_version", "x") },
-      Example.with { $0.setTotem("config_version", "2") }),
+      RuleExample.with { $0.setTotem("config_version", "x") },
+      RuleExample.with { $0.setTotem("config_version", "2") }),
     CoverageRow(
-      "value.dscp", of: "value-out-of-range", Example.totem("ip_dscp: 64"),
-      Example.totem("ip_dscp: 63"), release: Release(3, 1, 10)),
+      "value.dscp", of: "value-out-of-range", RuleExample.totem("ip_dscp: 64"),
+      RuleExample.totem("ip_dscp: 63"), release: Release(3, 1, 10)),
     CoverageRow(
-      "value.store", of: "unstorable-name", Example.tail("ab: c"), Example.tail("abc: c")),
+      "value.store", of: "unstorable-name", RuleExample.tail("ab: c"), RuleExample.tail("abc: c")),
     CoverageRow(
       "value.message-too-long", of: "value-out-of-range",
-      Example.totem("token: " + String(repeating: "9", count: 300)), Example.totem("token: 9999")),
+      RuleExample.totem("token: " + String(repeating: "9", count: 300)),
+      RuleExample.totem("token: 9999")),
     CoverageRow(
-      "totem.ip_version", of: "unknown-word", Example.totem("ip_version: ipv5"),
-      Example.totem("ip_version: ipv4-6")),
+      "totem.ip_version", of: "unknown-word", RuleExample.totem("ip_version: ipv5"),
+      RuleExample.totem("ip_version: ipv4-6")),
     CoverageRow(
-      "totem.crypto_model", of: "unknown-word", Example.totem("crypto_model: gnutls"),
-      Example.totem("crypto_model: nss")),
+      "totem.crypto_model", of: "unknown-word", RuleExample.totem("crypto_model: gnutls"),
+      RuleExample.totem("crypto_model: nss")),
     CoverageRow(
       "totem.crypto_cipher", of: "unknown-word",
-      Example.with { $0.setTotem("crypto_cipher", "aes512") },
-      Example.with { $0.setTotem("crypto_cipher", "aes192") }),
+      RuleExample.with { $0.setTotem("crypto_cipher", "aes512") },
+      RuleExample.with { $0.setTotem("crypto_cipher", "aes192") }),
     CoverageRow(
-      "totem.crypto_hash", of: "unknown-word", Example.with { $0.setTotem("crypto_hash", "sha2") },
-      Example.with { $0.setTotem("crypto_hash", "sha384") }),
+      "totem.crypto_hash", of: "unknown-word",
+      RuleExample.with { $0.setTotem("crypto_hash", "sha2") },
+      RuleExample.with { $0.setTotem("crypto_hash", "sha384") }),
     CoverageRow(
       "totem.knet_compression_model", of: "unknown-word",
-      Example.totem("knet_compression_model: none"),
-      Example.totem("knet_compression_model: zlib")),
+      RuleExample.totem("knet_compression_model: none"),
+      RuleExample.totem("knet_compression_model: zlib")),
     CoverageRow(
-      "system.qb_ipc_type", of: "unknown-word", Example.tail("system {", "qb_ipc_type: pipe", "}"),
-      Example.tail("system {", "qb_ipc_type: shm", "}")),
+      "system.qb_ipc_type", of: "unknown-word",
+      RuleExample.tail("system {", "qb_ipc_type: pipe", "}"),
+      RuleExample.tail("system {", "qb_ipc_type: shm", "}")),
     CoverageRow(
-      "system.sched_rr", of: "unknown-word", Example.tail("system {", "sched_rr: on", "}"),
-      Example.tail("system {", "sched_rr: yes", "}")),
+      "system.sched_rr", of: "unknown-word", RuleExample.tail("system {", "sched_rr: on", "}"),
+      RuleExample.tail("system {", "sched_rr: yes", "}")),
     CoverageRow(
       "system.move_to_root_cgroup", of: "unknown-word",
-      Example.tail("system {", "move_to_root_cgroup: auto", "}"),
-      Example.tail("system {", "move_to_root_cgroup: yes", "}"), release: Release(3, 1, 4)),
+      RuleExample.tail("system {", "move_to_root_cgroup: auto", "}"),
+      RuleExample.tail("system {", "move_to_root_cgroup: yes", "}"), release: Release(3, 1, 4)),
     CoverageRow(
       "system.allow_knet_handle_fallback", of: "unknown-word",
-      Example.tail("system {", "allow_knet_handle_fallback: 1", "}"),
-      Example.tail("system {", "allow_knet_handle_fallback: yes", "}")),
+      RuleExample.tail("system {", "allow_knet_handle_fallback: 1", "}"),
+      RuleExample.tail("system {", "allow_knet_handle_fallback: yes", "}")),
     CoverageRow(
-      "uidgid.user", of: "unknown-user", Example.tail("uidgid {", "uid: nosuch", "}"),
-      Example.tail("uidgid {", "uid: root", "}")),
+      "uidgid.user", of: "unknown-user", RuleExample.tail("uidgid {", "uid: nosuch", "}"),
+      RuleExample.tail("uidgid {", "uid: root", "}")),
     CoverageRow(
-      "uidgid.group", of: "unknown-group", Example.tail("uidgid {", "gid: nosuch", "}"),
-      Example.tail("uidgid {", "gid: 4294967294", "}")),
-    CoverageRow(
-      "uidgid.long-name", of: "unknown-user",
-      Example.tail("uidgid {", "uid: " + String(repeating: "u", count: 441), "}"),
-      Example.tail("uidgid {", "uid: root", "}")),
+      "uidgid.group", of: "unknown-group", RuleExample.tail("uidgid {", "gid: nosuch", "}"),
+      RuleExample.tail("uidgid {", "gid: 4294967294", "}")),
     CoverageRow(
       "uidgid.long-name", of: "unknown-user",
-      Example.tail("uidgid {", "uid: " + String(repeating: "u", count: 441), "}"),
-      Example.tail("uidgid {", "uid: " + String(repeating: "u", count: 440), "}"),
+      RuleExample.tail("uidgid {", "uid: " + String(repeating: "u", count: 441), "}"),
+      RuleExample.tail("uidgid {", "uid: root", "}")),
+    CoverageRow(
+      "uidgid.long-name", of: "unknown-user",
+      RuleExample.tail("uidgid {", "uid: " + String(repeating: "u", count: 441), "}"),
+      RuleExample.tail("uidgid {", "uid: " + String(repeating: "u", count: 440), "}"),
       looksUpUsers: false),
     CoverageRow(
-      "uidgid.user", of: "unknown-user", Example.tail("uidgid {", "uid:", "}"),
-      Example.tail("uidgid {", "uid: nosuch", "}"), looksUpUsers: false),
+      "uidgid.user", of: "unknown-user", RuleExample.tail("uidgid {", "uid:", "}"),
+      RuleExample.tail("uidgid {", "uid: nosuch", "}"), looksUpUsers: false),
     CoverageRow(
-      "uidgid.group", of: "unknown-group", Example.tail("uidgid {", "gid:", "}"),
-      Example.tail("uidgid {", "gid: nosuch", "}"), looksUpUsers: false),
+      "uidgid.group", of: "unknown-group", RuleExample.tail("uidgid {", "gid:", "}"),
+      RuleExample.tail("uidgid {", "gid: nosuch", "}"), looksUpUsers: false),
     CoverageRow(
-      "uidgid.item", of: "key-not-allowed", Example.tail("uidgid {", "user: root", "}"),
-      Example.tail("uidgid {", "uid: root", "}")),
+      "uidgid.item", of: "key-not-allowed", RuleExample.tail("uidgid {", "user: root", "}"),
+      RuleExample.tail("uidgid {", "uid: root", "}")),
     CoverageRow(
-      "uidgid.subsection", of: "section-not-allowed", Example.tail("uidgid {", "x {", "}", "}"),
-      Example.tail("uidgid {", "}"), release: Release(3, 1, 10)),
+      "uidgid.subsection", of: "section-not-allowed", RuleExample.tail("uidgid {", "x {", "}", "}"),
+      RuleExample.tail("uidgid {", "}"), release: Release(3, 1, 10)),
     CoverageRow(
       "member.item", of: "key-not-allowed",
-      Example.with { $0.interfaces = [["member {", "other: 1", "}"]] },
-      Example.with { $0.interfaces = [["member {", "memberaddr: 10.0.0.1", "}"]] }),
+      RuleExample.with { $0.interfaces = [["member {", "other: 1", "}"]] },
+      RuleExample.with { $0.interfaces = [["member {", "memberaddr: 10.0.0.1", "}"]] }),
     CoverageRow(
       "member.subsection", of: "section-not-allowed",
-      Example.with { $0.interfaces = [["member {", "x {", "}", "}"]] },
-      Example.with { $0.interfaces = [["member {", "}"]] }, release: Release(3, 1, 10)),
+      RuleExample.with { $0.interfaces = [["member {", "x {", "}", "}"]] },
+      RuleExample.with { $0.interfaces = [["member {", "}"]] }, release: Release(3, 1, 10)),
     CoverageRow(
       "logger.no-subsys", of: "identifying-key-missing",
-      Example.tail("logging {", "logger_subsys {", "debug: on", "}", "}"),
-      Example.tail("logging {", "logger_subsys {", "debug: on", "subsys: A", "}", "}")),
+      RuleExample.tail("logging {", "logger_subsys {", "debug: on", "}", "}"),
+      RuleExample.tail("logging {", "logger_subsys {", "debug: on", "subsys: A", "}", "}")),
     CoverageRow(
       "logger.no-name", of: "identifying-key-missing",
-      Example.tail("logging {", "logging_daemon {", "debug: on", "}", "}"),
-      Example.tail("logging {", "logging_daemon {", "name: q", "}", "}")),
+      RuleExample.tail("logging {", "logging_daemon {", "debug: on", "}", "}"),
+      RuleExample.tail("logging {", "logging_daemon {", "name: q", "}", "}")),
     CoverageRow(
       "interface.timer-over-31-bit", of: "value-ignored",
-      Example.with { $0.interfaces = [["knet_ping_precision: 2147483648"]] },
-      Example.with { $0.interfaces = [["knet_ping_precision: 2147483647"]] }),
+      RuleExample.with { $0.interfaces = [["knet_ping_precision: 2147483648"]] },
+      RuleExample.with { $0.interfaces = [["knet_ping_precision: 2147483647"]] }),
   ]
 }

@@ -1,0 +1,293 @@
+extension KnetConversionBuilder {
+  /// Gives every node the name and id that knet needs, or writes a node list if the file has none.
+  ///
+  /// Returns the number of links.
+  mutating func convertNodes(_ interfaces: PreKnetInterfaceSections, _ operation: ConvertToKnet)
+    -> Int
+  {
+    var names = Dictionary(
+      operation.names.map { (ComparableAddress($0.key), $0.value) },
+      uniquingKeysWith: { first, _ in first })
+    let nodes: [NodeBeingConverted]
+    if configuration.nodes.isEmpty {
+      nodes = listedNodes(interfaces, operation.nodes)
+    } else {
+      if !operation.nodes.isEmpty { miss("the file has a node list already; leave --node out") }
+      nodes = configuration.nodes.map { NodeBeingConverted($0) }
+    }
+    nodeCount = nodes.count
+    let links = Set(nodes.flatMap(\.addresses.keys)).sorted()
+    check(nodes, links, interfaces)
+    let complete = complete(nodes, links, &names)
+    for address in names.keys.map(\.text).sorted() {
+      miss("no node has the address \"\(address)\" of a given name")
+    }
+    if !missing.isEmpty { return links.count }
+    if configuration.nodes.isEmpty {
+      writeList(complete)
+    } else {
+      for (old, new) in zip(nodes, complete) { write(new, over: old) }
+    }
+    return links.count
+  }
+
+  /// Returns the nodes of a file without a node list.
+  private mutating func listedNodes(
+    _ interfaces: PreKnetInterfaceSections, _ given: [NewNode]
+  ) -> [NodeBeingConverted] {
+    let members = interfaces.members.mapValues { $0.map { ComparableAddress($0) } }
+    guard !given.isEmpty else {
+      if members.isEmpty {
+        miss(
+          "the file does not say which nodes there are: they found each other by multicast; give "
+            + "each with --node NAME=ADDRESS,... and its address on every ring")
+      }
+      if let nodes = NodeBeingConverted.pairing(members) { return nodes }
+      miss(
+        "the sections \"member\" don't say which addresses on the rings belong to one node; give "
+          + "each with --node NAME=ADDRESS,ADDRESS")
+      return []
+    }
+    let nodes = given.map { NodeBeingConverted($0) }
+    let known = Set(nodes.flatMap(\.addresses.values).map { ComparableAddress($0) })
+    for address in members.sorted(by: { $0.key < $1.key }).flatMap(\.value)
+    where !known.contains(address) {
+      miss("the member \(quoted(address.text)) is in none of the nodes that were given")
+    }
+    return nodes
+  }
+
+  private mutating func check(
+    _ nodes: [NodeBeingConverted], _ links: [LinkNumber], _ interfaces: PreKnetInterfaceSections
+  ) {
+    for node in nodes {
+      for link in links where node.addresses[link] == nil {
+        miss("\(node.label) has no address on link \(link)")
+      }
+      for (link, address) in node.addresses.sorted(by: { $0.key < $1.key })
+      where IPAddress(address) == nil && !HostName.isPlausible(address) {
+        miss(
+          "\(quoted(address)) of \(node.label) on link \(link) is neither an address nor the name of a "
+            + "host")
+      }
+    }
+    guard !nodes.isEmpty else { return }
+    for (link, line) in interfaces.lines.sorted(by: { $0.key < $1.key })
+    where !links.contains(link) {
+      miss(
+        "\(place(line)): no node has an address on ring \(link); give every node \"ring\(link)_addr\" "
+          + "or remove the section")
+    }
+    refuseLostMembers(nodes, interfaces)
+  }
+
+  /// Reports members of old `interface` sections that are in no node of the node list.
+  ///
+  /// Corosync uses the node list instead of the members, so these members would be lost.
+  private mutating func refuseLostMembers(
+    _ nodes: [NodeBeingConverted], _ interfaces: PreKnetInterfaceSections
+  ) {
+    guard !configuration.nodes.isEmpty else { return }
+    let known = Set(nodes.flatMap(\.addresses.values).map { ComparableAddress($0) })
+    for (_, members) in interfaces.members.sorted(by: { $0.key < $1.key }) {
+      for member in members where !known.contains(ComparableAddress(member)) {
+        miss("the member \(quoted(member)) is in no node of the node list")
+      }
+    }
+  }
+
+  /// Returns the nodes with their ids and the names from `names`; reports a missing name that is
+  /// needed.
+  private mutating func complete(
+    _ nodes: [NodeBeingConverted], _ links: [LinkNumber], _ names: inout [ComparableAddress: String]
+  ) -> [NodeBeingConverted] {
+    refuseRepeatedNumbers(nodes)
+    let used = nodes.compactMap(\.id).filter { $0.rawValue <= NodeIDAllocator.highest }
+    var numbering = NodeIDAllocator(used: used)
+    var complete: [NodeBeingConverted] = []
+    for node in nodes {
+      var node = node
+      let given = node.addresses.values.reduce(String?.none) { given, address in
+        names.removeValue(forKey: ComparableAddress(address)) ?? given
+      }
+      if let name = node.name, let given, name != given {
+        miss("node \(quoted(name)) was given another name, \"\(given)\"")
+      }
+      node.name = node.name ?? given
+      if let given, !HostName.isPlausible(given) {
+        miss("\"\(given)\" can't be the name of a host")
+      }
+      if node.name == nil, links.count > 1 {
+        miss(
+          "\(node.label) has no name, which nodes with several links need; give it with "
+            + "--name ADDRESS=NAME")
+      }
+      if node.id.map({ $0.rawValue > NodeIDAllocator.highest }) ?? true {
+        node.id = numbering.take()
+      }
+      complete.append(node)
+    }
+    refuseRepeatedNames(complete)
+    return complete
+  }
+
+  /// Reports names that several nodes would have.
+  ///
+  /// A name that was already repeated before the conversion is not reported here; a rule finds it.
+  private mutating func refuseRepeatedNames(_ nodes: [NodeBeingConverted]) {
+    let old = configuration.nodes.compactMap(\.name?.value)
+    let owners = Dictionary(grouping: nodes.filter { $0.name != nil }) { $0.name ?? "" }
+    for (name, nodes) in owners.sorted(by: { $0.key < $1.key })
+    where nodes.count > max(old.count { $0 == name }, 1) {
+      miss("\(counted(nodes.count, "node")) would have one name, \(quoted(name))")
+    }
+  }
+
+  private mutating func refuseRepeatedNumbers(_ nodes: [NodeBeingConverted]) {
+    let owners = Dictionary(grouping: nodes.filter { $0.id != nil }) { $0.id?.rawValue ?? 0 }
+    for (id, nodes) in owners.sorted(by: { $0.key < $1.key }) where nodes.count > 1 {
+      miss("\(nodes.map(\.label).joined(separator: " and ")) have one nodeid, \(id)")
+    }
+  }
+
+  private mutating func write(_ new: NodeBeingConverted, over old: NodeBeingConverted) {
+    guard let position = old.position, let section = configuration.nodeSections[position]?.last
+    else { return }
+    var added: [KeyValue] = []
+    let sections = configuration.nodeSections[position] ?? []
+    let line = sections.compactMap { self.line(of: "nodeid", inSection: $0) }.last
+    let open = document.sections[section].openLine
+    if let name = new.name, old.name == nil {
+      added.append(("name", name))
+      note("added \"name: \(name)\" to \(old.label)", at: open, "as given")
+    }
+    if let id = new.id, id != old.id {
+      let reason = "knet needs a number from 1 to 65535 of every node; the lowest free one"
+      if let line {
+        set(line: line, to: "\(id)", reason)
+      } else {
+        added.append(("nodeid", "\(id)"))
+        note("added \"nodeid: \(id)\" to \(old.label)", at: open, reason)
+      }
+    }
+    if !added.isEmpty { insert(added, inSection: section) }
+  }
+
+  /// Adds a node list behind the section `totem`, or fills an empty one.
+  private mutating func writeList(_ nodes: [NodeBeingConverted]) {
+    guard !nodes.isEmpty else { return }
+    note(
+      "added a node list with \(counted(nodes.count, "node")), numbered from 1", at: nil,
+      "knet finds the nodes by it; the order of the numbers is that of the file")
+    let step = document.indentationStep
+    let end = document.lineEnd
+    var list: [UInt8] = []
+    for node in nodes {
+      let addresses: [KeyValue] =
+        node.addresses.sorted { $0.key < $1.key }.map { ($0.addressKey, $1) }
+      let keys =
+        given([("name", node.name), ("nodeid", node.id.map { "\($0)" })]) + addresses
+      do {
+        let lines = try NewSection("node", keys).lines(step, step: step, end)
+        list += (list.isEmpty ? [] : end) + lines
+      } catch {
+        miss("\(error)")
+      }
+    }
+    if let section = index.sections("nodelist").last {
+      add(InsertionPoint(atEndOfSection: section, of: document).insert(list))
+    } else {
+      let totem = index.sections("totem").last.flatMap { document.sections[$0].closeLine }
+      let lines = end + Array("nodelist {".utf8) + end + list + [.closeBrace] + end
+      add(InsertionPoint(behind: totem, in: document).insert(lines))
+    }
+  }
+}
+
+/// The name, id and addresses of a node during a conversion.
+struct NodeBeingConverted {
+  /// The node's position in the file's node list; nil if the node is not from that list.
+  let position: Int?
+
+  var name: String?
+  var id: NodeID?
+  let addresses: [LinkNumber: String]
+
+  init(_ node: Node) {
+    position = node.position
+    name = node.name?.value
+    id = node.id?.value
+    addresses = node.addresses.mapValues(\.value)
+  }
+
+  init(_ node: NewNode) {
+    position = nil
+    name = node.name
+    id = node.id
+    addresses = Dictionary(
+      uniqueKeysWithValues: node.addresses.prefix(8).enumerated().map {
+        (LinkNumber(rawValue: UInt8($0)), $1)
+      })
+  }
+
+  init(addresses: [LinkNumber: String]) {
+    position = nil
+    self.addresses = addresses
+  }
+
+  var label: String {
+    if let name { return "node \"\(redacted(name))\"" }
+    let lowest = addresses.min { $0.key < $1.key }
+    return lowest.map { "the node with the address \"\(redacted($0.value))\"" }
+      ?? "a node without an address"
+  }
+}
+
+/// An address that equals any other notation of the same address.
+struct ComparableAddress: Hashable {
+  let text: String
+
+  init(_ text: String) { self.text = text }
+
+  private var value: IPAddress? { IPAddress(text) }
+
+  static func == (left: ComparableAddress, right: ComparableAddress) -> Bool {
+    left.value.map { $0 == right.value } ?? (right.value == nil && left.text == right.text)
+  }
+
+  func hash(into hasher: inout Hasher) {
+    if let value { value.hash(into: &hasher) } else { text.hash(into: &hasher) }
+  }
+}
+
+extension NodeBeingConverted {
+  /// Returns the nodes with their addresses on all rings; nil if the file doesn't say which
+  /// addresses belong together.
+  ///
+  /// With several rings, the last byte of the IPv4 addresses must be different for each node and
+  /// the same on every ring.
+  static func pairing(_ members: [LinkNumber: [ComparableAddress]]) -> [NodeBeingConverted]? {
+    let links = members.keys.sorted()
+    guard let first = links.first, let list = members[first] else { return [] }
+    var rows = list.map { [first: $0.text] }
+    let places = places(list)
+    for link in links.dropFirst() {
+      guard let places, let others = members[link].flatMap(Self.places), others.keys == places.keys
+      else { return nil }
+      for (host, place) in others { rows[places[host] ?? 0][link] = members[link]?[place].text }
+    }
+    return rows.map { NodeBeingConverted(addresses: $0) }
+  }
+
+  /// Returns the index of each address, by its last byte; nil if two addresses have the same last
+  /// byte, or if one is not an IPv4 address.
+  private static func places(_ addresses: [ComparableAddress]) -> [UInt32: Int]? {
+    var places: [UInt32: Int] = [:]
+    for (place, address) in addresses.enumerated() {
+      guard case .v4(let number) = IPAddress(address.text),
+        places.updateValue(place, forKey: number & 0xFF) == nil
+      else { return nil }
+    }
+    return places
+  }
+}

@@ -1,0 +1,228 @@
+extension KnetConversionBuilder {
+  /// Reports values that no corosync reads: they would be lost or misread.
+  mutating func refuseValues() {
+    for problem in configuration.projection.problems where problem.source == .main {
+      guard let line = document.lineIndex(at: problem.range.lowerBound) else { continue }
+      let value = document.text(problem.range)
+      // A bad value does not matter if the conversion replaces it or removes its key.
+      if value == "3des" || isRetired(line) { continue }
+      miss("\(place(line)): corosync can't read the value \(quoted(value))")
+    }
+  }
+
+  private func isRetired(_ line: Int) -> Bool {
+    let path = document.path(ofSection: document.lines[line].section).map { document.text($0) }
+    let key = Catalogue.key(name(ofLine: line), inSection: path.joined(separator: "."))
+    return key?.retirement?.kind == .removed && path == ["totem"]
+  }
+
+  /// Sets the transport in section `totem`, and removes keys that only older releases read.
+  mutating func convertTotem(links: Int) {
+    let sections = index.sections("totem")
+    guard let totem = sections.last else {
+      return miss("there is no section \"totem\"")
+    }
+    convertTransport(sections, totem)
+    convertVersion(totem)
+    let hasLinkMode = !lines(of: "link_mode", in: sections).isEmpty
+    for section in sections {
+      for line in index.pairs[section] {
+        if name(ofLine: line) == "rrp_mode" {
+          convert(ringMode: line, links: links, hasLinkMode: hasLinkMode)
+        } else {
+          convert(totemLine: line)
+        }
+      }
+    }
+  }
+
+  private func lines(of key: String, in sections: [Int]) -> [Int] {
+    sections.flatMap { index.pairs[$0] }.filter { name(ofLine: $0) == key }
+  }
+
+  private mutating func convertTransport(_ sections: [Int], _ totem: Int) {
+    let lines = lines(of: "transport", in: sections)
+    for line in lines
+    where !document[document.lines[line].value].elementsEqual(Transport.knet.rawValue.utf8) {
+      set(line: line, to: Transport.knet.rawValue, "udp and udpu have one link and no encryption")
+    }
+    guard lines.isEmpty else { return }
+    note(
+      "added \"transport: knet\"", at: nil,
+      "what corosync 3 takes without it, but 1.x and 2.x took udp")
+    // Not behind the last key: if that key is removed, the comment above it would seem to be about
+    // the transport.
+    insert(
+      [("transport", Transport.knet.rawValue)], inSection: totem,
+      behind: self.lines(of: "version", in: [totem]).last)
+  }
+
+  private mutating func convertVersion(_ totem: Int) {
+    guard let version = index.pair(.totemVersion) else {
+      note("added \"version: 2\"", at: nil, "corosync doesn't start without it")
+      return insert([("version", "2")], inSection: totem)
+    }
+    guard let line = document.lineIndex(at: version.range.lowerBound), value(ofLine: line) != "2"
+    else { return }
+    set(line: line, to: "2", "the only version of the file's format that corosync takes")
+  }
+
+  private mutating func convert(totemLine line: Int) {
+    switch name(ofLine: line) {
+    case "nodeid": remove(line: line, "the numbers of all nodes stand in the node list")
+    case "transport", "version", "secauth", "crypto_cipher", "crypto_hash": break
+    default: removeRetired(line: line, section: "totem")
+    }
+  }
+
+  /// Removes a key that has no effect in current releases or with knet.
+  mutating func removeRetired(line: Int, section: String) {
+    guard let key = Catalogue.key(name(ofLine: line), inSection: section), !key.isWildcard else {
+      return
+    }
+    if let retirement = key.retirement, retirement.kind == .removed {
+      remove(line: line, retirement.explanation)
+    } else if key.isUsed, !key.isUsed(by: .knet) {
+      remove(line: line, "without effect with knet")
+    }
+  }
+
+  private mutating func convert(ringMode line: Int, links: Int, hasLinkMode: Bool) {
+    let mode = value(ofLine: line)
+    if hasLinkMode { return remove(line: line, "\"link_mode\" stands in its place") }
+    guard links > 1, mode == "active" || mode == "passive" else {
+      return remove(line: line, "replaced by \"link_mode\", which is for several links")
+    }
+    let how =
+      mode == "active"
+      ? "every packet goes over all links, as before"
+      : "one link carries the traffic and the others stand by, where rings took turns"
+    rename(line: line, to: "link_mode", "its name with knet: \(how)")
+  }
+
+  /// Writes the file's encryption settings as `crypto_cipher` and `crypto_hash`.
+  ///
+  /// Returns true if traffic is encrypted or authenticated.
+  ///
+  /// Releases before 3 encrypted unless `secauth` was exactly `off`. They can't read a file with
+  /// `transport: knet`, so the keys of such a file keep the meaning that they have in corosync 3.
+  mutating func convertCrypto() -> Bool {
+    let sections = index.sections("totem")
+    guard let totem = sections.last else { return false }
+    let switches = lines(of: "secauth", in: sections)
+    let ciphers = lines(of: "crypto_cipher", in: sections)
+    let hashes = lines(of: "crypto_hash", in: sections)
+    let wasOn =
+      isForKnet
+      ? configuration.totem.crypto.secauth?.value == "on"
+      : switches.last.map { value(ofLine: $0) } != "off"
+    var cipher = ciphers.last.map { value(ofLine: $0) } ?? (wasOn ? "aes256" : "none")
+    var hash = hashes.last.map { value(ofLine: $0) } ?? (wasOn ? "sha256" : "none")
+    if cipher == "3des", let line = ciphers.last {
+      cipher = "aes256"
+      set(line: line, to: cipher, "corosync 3 has no 3des")
+    }
+    if cipher != "none", hash == "none" {
+      hash = "sha256"
+      if let line = hashes.last { set(line: line, to: hash, "a cipher needs a hash") }
+    }
+    var added: [KeyValue] = []
+    if isForKnet {
+      if hashes.isEmpty, hash != configuration.totem.crypto.effectiveHash {
+        note("added \"crypto_hash: \(hash)\"", at: nil, "a cipher needs a hash")
+        insert([("crypto_hash", hash)], inSection: totem)
+      }
+      return cipher != "none" || hash != "none"
+    }
+    if ciphers.isEmpty { added.append(("crypto_cipher", cipher)) }
+    if hashes.isEmpty { added.append(("crypto_hash", hash)) }
+    write(added, for: switches, in: totem)
+    return cipher != "none" || hash != "none"
+  }
+
+  /// Replaces the lines of `secauth` with `keys`, which name the cipher and the hash.
+  private mutating func write(
+    _ keys: [KeyValue], for switches: [Int], in totem: Int
+  ) {
+    for line in switches {
+      remove(
+        line: line, "crypto_cipher and crypto_hash say the same in every release",
+        for: line == switches.last ? keys : [])
+    }
+    if keys.isEmpty { return }
+    if switches.isEmpty { insert(keys, inSection: totem) }
+    note(
+      "added " + keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and "), at: nil,
+      switches.last.map { "what \"secauth: \(redacted(value(ofLine: $0)))\" meant in 1.x and 2.x" }
+        ?? "1.x and 2.x encrypted without being told to, corosync 3 does not")
+  }
+
+  /// Removes sections and keys of openais and corosync 1.x; comments in them stay.
+  mutating func removeLegacySections() {
+    for line in index.pairs[0] { removeRetired(line: line, section: "") }
+    for section in index.children[0] {
+      let name = document.text(document.sections[section].name)
+      guard Catalogue.section(name)?.isLegacy == true else { continue }
+      note(
+        "removed the section \"\(name)\"", at: document.sections[section].openLine,
+        Self.reason(name))
+      tellOfStrangers(in: section)
+      hasComments(section) ? dropKeepingComments(section) : dropAll(section)
+    }
+  }
+
+  /// Records a change for each key that is removed with a section but doesn't belong in it.
+  ///
+  /// Inner sections are reported as faults, since a missing brace put them there.
+  mutating func tellOfStrangers(in section: Int) {
+    let outer = document.path(ofSection: section).map { document.text($0) }
+    for inner in index.children[section] {
+      let (name, line) = (
+        document.text(document.sections[inner].name), document.sections[inner].openLine
+      )
+      miss(
+        "\(line.map { "\(place($0)): " } ?? "")the section \(quoted(name)) stands in \(quoted(outer.last ?? "")), "
+          + "which goes; is a \"}\" missing before it?")
+    }
+    for line in index.pairs[section]
+    where Catalogue.key(name(ofLine: line), inSection: outer.joined(separator: ".")) == nil {
+      note(
+        "removed \(quoted(name(ofLine: line)))", at: line,
+        "it stands in \(quoted(outer.last ?? "")), where no corosync reads it")
+    }
+  }
+
+  private static func reason(_ section: String) -> String {
+    switch section {
+    case "service": "services are built in since 2.0, and Pacemaker is started by itself"
+    case "qb": "read under the name system.qb_ipc_type since 3.0; set that where it is needed"
+    default: "only openais and corosync 1.x read it"
+    }
+  }
+
+  /// Adds a quorum provider if the file has none, and removes keys that only corosync 1.x read.
+  mutating func convertQuorum() {
+    let sections = index.sections("quorum")
+    for line in sections.flatMap({ index.pairs[$0] })
+    where Catalogue.key(name(ofLine: line), inSection: "quorum")?.isLegacy == true {
+      removeRetired(line: line, section: "quorum")
+    }
+    // A conversion adds no provider to a file that is already for corosync 3.
+    guard configuration.quorum.provider == nil, !isForKnet else { return }
+    var keys: [KeyValue] = [("provider", "corosync_votequorum")]
+    if nodeCount == 2, configuration.quorum.twoNode == nil, configuration.quorum.device == nil {
+      keys.append(("two_node", "1"))
+    }
+    note(
+      "added " + keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and ")
+        + " to quorum", at: nil,
+      "without a provider every partition acts as quorate"
+        + (keys.count > 1
+          ? "; two_node lets either of two nodes go on alone and needs fencing" : ""))
+    if let section = sections.last { return insert(keys, inSection: section) }
+    let end = document.lineEnd
+    let lines = try? NewSection("quorum", keys).lines([], step: document.indentationStep, end)
+    let gap = document.lines.last?.kind == .blank ? [] : end
+    add(InsertionPoint(atEndOfSection: 0, of: document).insert(gap + (lines ?? [])))
+  }
+}

@@ -1,0 +1,71 @@
+/// An addition or removal that is refused if the file has its result already.
+package protocol AddOrRemoveOperation: EditOperation {
+  /// Returns true if the file has the result of this change.
+  ///
+  /// A link or node with other addresses or settings is not that result.
+  func isMade(in index: DocumentIndex) -> Bool
+}
+
+/// Makes an addition or removal, unless the file has its result already.
+package struct EditIfNeeded: EditOperation {
+  private let operation: any AddOrRemoveOperation
+
+  package init(_ operation: any AddOrRemoveOperation) { self.operation = operation }
+
+  package func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
+    // Nothing can be said about the nodes and links of a file that corosync can't read.
+    try index.document.requireWellFormed()
+    return operation.isMade(in: index) ? [] : try operation.edits(in: index)
+  }
+}
+
+extension AddLink: AddOrRemoveOperation {
+  package func isMade(in index: DocumentIndex) -> Bool {
+    let nodes = Configuration(index.document).nodes
+    let hasAddresses = nodes.allSatisfy { node in
+      node.id.map { node.has(addresses[$0.value], on: link) } ?? false
+    }
+    return hasAddresses && nodes.count == addresses.count
+      && (try? SetLink(link, settings: settings).edits(in: index))?.isEmpty == true
+  }
+}
+
+extension RemoveLink: AddOrRemoveOperation {
+  package func isMade(in index: DocumentIndex) -> Bool {
+    let configuration = Configuration(index.document)
+    return !configuration.links.contains(link) && configuration.interfaces[link] == nil
+  }
+}
+
+extension AddNode: AddOrRemoveOperation {
+  package func isMade(in index: DocumentIndex) -> Bool {
+    Configuration(index.document).nodes.contains { node in
+      node.name?.value == name && (id == nil || node.id?.value == id)
+        && (votes == nil || node.voteCount == votes) && node.addresses.all.count == addresses.count
+        && addresses.allSatisfy { node.has($0.value, on: $0.key) }
+    }
+  }
+}
+
+extension RemoveDevice: AddOrRemoveOperation {
+  package func isMade(in index: DocumentIndex) -> Bool {
+    index.sections("quorum.device").isEmpty
+      && Projection(index.document).entries(prefix: "quorum.device.").isEmpty
+  }
+}
+
+extension Configuration {
+  /// Returns true if no node has this name or nodeid, so that its removal is not needed.
+  package func lacksNode(_ text: String) -> Bool {
+    document.isWellFormed
+      && !nodes.contains { $0.name?.value == text || $0.id?.value.description == text }
+  }
+}
+
+extension Node {
+  /// Returns true if the node has this address on a link, in any notation.
+  fileprivate func has(_ address: String?, on link: LinkNumber) -> Bool {
+    guard let address, let own = addresses[link]?.value else { return false }
+    return own == address || IPAddress(own).map { $0 == IPAddress(address) } ?? false
+  }
+}

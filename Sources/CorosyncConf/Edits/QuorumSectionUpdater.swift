@@ -1,0 +1,101 @@
+/// Adjusts the section `quorum` when nodes or the votes of the quorum device change.
+struct QuorumSectionUpdater {
+  private let configuration: Configuration
+
+  init(_ configuration: Configuration) { self.configuration = configuration }
+
+  private var document: Document { configuration.document }
+
+  /// Returns the edits that adjust the votes of the quorum device, `expected_votes` and `two_node`
+  /// when a node is added or removed.
+  ///
+  /// `voteChange` is the change of the nodes' total votes.
+  func nodeChangeEdits(voteChange: Int64, newNodeCount: Int) throws(EditError) -> [SourceEdit] {
+    var edits = try deviceVoteEdits(voteChange: voteChange)
+    // If the device's votes are adjusted, they change by `voteChange` too.
+    let change = edits.isEmpty ? voteChange : 2 * voteChange
+    let quorum = configuration.quorum
+    if let expected = quorum.expectedVotes {
+      let number = UInt32(clamping: max(1, Int64(expected.value) + change))
+      edits += try document.replacingValue(at: expected.range, with: "\(number)")
+    }
+    if let twoNode = quorum.twoNode, twoNode.value, newNodeCount != 2 {
+      edits += try document.replacingValue(at: twoNode.range, with: "0")
+    }
+    return edits
+  }
+
+  /// Returns the edits that adjust `expected_votes`, if the file has that key, when the quorum
+  /// device gets `deviceVotes` votes.
+  func expectedVotesEdits(deviceVotes: UInt32) throws(EditError) -> [SourceEdit] {
+    let quorum = configuration.quorum
+    guard let expected = quorum.expectedVotes else { return [] }
+    let settings = QuorumSettings(configuration)
+    let change = Int64(deviceVotes) - Int64(settings.votesOfDevice ?? 0)
+    let all = Int64(settings.votesOfNodes) + Int64(deviceVotes)
+    // Someone may have adjusted `expected_votes` by hand already.
+    if change == 0 || Int64(expected.value) == all { return [] }
+    let number = UInt32(clamping: max(1, Int64(expected.value) + change))
+    return try document.replacingValue(at: expected.range, with: "\(number)")
+  }
+
+  /// Returns the edits that switch `two_node` on if the only node would otherwise lose quorum when
+  /// a second node is added.
+  ///
+  /// Two votes are needed from then on, but there is only one until the new node has joined.
+  /// Source: votequorum(5); seen on a running cluster.
+  func twoNodeEdits(secondNodeVotes: UInt32) throws(EditError) -> [SourceEdit] {
+    guard needsTwoNode(secondNodeVotes: secondNodeVotes) else { return [] }
+    return try SetKey(QuorumOption.twoNode.path, to: "1").edits(in: configuration.index)
+  }
+
+  /// Returns true if `two_node` has to be switched on when a second node is added.
+  func needsTwoNode(secondNodeVotes: UInt32) -> Bool {
+    var settings = QuorumSettings(configuration)
+    settings.members.append(QuorumMember(NodeID(rawValue: .max), votes: secondNodeVotes))
+    settings.expectedVotes = settings.expectedVotes.map { $0 &+ secondNodeVotes }
+    return settings.needsTwoNode
+  }
+
+  /// Returns the edits that switch `two_node` on if `removal` leaves two nodes that need each other.
+  ///
+  /// The option stays off where it would let both nodes act without fencing: on Proxmox VE, and with
+  /// `wait_for_all: 0`.
+  func twoNodeEdits(after removal: [SourceEdit]) throws(EditError) -> [SourceEdit] {
+    guard configuration.nodes.count <= 3, !isOfProxmox,
+      let bytes = try? removal.apply(to: document.bytes)
+    else { return [] }
+    let rest = QuorumSettings(Configuration(Document(bytes, release: document.release)))
+    guard rest.needsTwoNode, rest.waitForAll != false else { return [] }
+    return try SetKey(QuorumOption.twoNode.path, to: "1").edits(in: configuration.index)
+  }
+
+  /// True if the file belongs to Proxmox VE, or comes from nowhere and is written as Proxmox VE
+  /// writes it.
+  private var isOfProxmox: Bool {
+    document.isOfProxmox
+      ?? (document.isInOrderOfProxmox && configuration.nodes.allSatisfy { $0.votes != nil })
+  }
+
+  /// Returns the edit that keeps the votes of an lms device at one less than the sum of the nodes'
+  /// votes.
+  ///
+  /// Empty if the device has another number of votes. If the file has no votes for the device, the
+  /// daemon computes them itself.
+  private func deviceVoteEdits(voteChange: Int64) throws(EditError) -> [SourceEdit] {
+    let sum = Int64(QuorumSettings(configuration).votesOfNodes)
+    guard let device = configuration.quorum.device, device.net.algorithm?.value == "lms",
+      let written = device.votes, Int64(written.value) == sum - 1, sum + voteChange > 1
+    else { return [] }
+    return try document.replacingValue(at: written.range, with: "\(sum + voteChange - 1)")
+  }
+
+  /// Returns the edits that remove a node from `auto_tie_breaker_node`, if others are listed there.
+  func tieBreakerEdits(removing id: NodeID) throws(EditError) -> [SourceEdit] {
+    guard let key = configuration.quorum.autoTieBreakerNode else { return [] }
+    let nodes = key.value.split { $0 == " " || $0 == "\t" }
+    let rest = nodes.filter { UInt32($0) != id.rawValue }
+    guard !rest.isEmpty, rest.count < nodes.count else { return [] }
+    return try document.replacingValue(at: key.range, with: rest.joined(separator: " "))
+  }
+}

@@ -1,0 +1,152 @@
+/// A model of corosync-qnetd, which remembers the nodes and decides which of them get the vote.
+///
+/// Source: corosync-qdevice's qnetd-algo-ffsplit.c, qnetd-algo-lms.c and qnetd-algo-2nodelms.c, and
+/// the node's side in qdevice-model-net.c. Heuristics are assumed to be off.
+struct SimulatedQnetd: Sendable {
+  /// The cluster after all connected nodes have reported their membership.
+  struct ReportedMemberships {
+    let groups: [[Int]]
+    let connected: Set<Int>
+    /// The nodes with a new membership.
+    let changed: Set<Int>
+    let quorate: Set<Int>
+    let ids: [NodeID]
+    let waitsForAll: Bool
+
+    func group(of place: Int) -> [Int] { groups.first { $0.contains(place) } ?? [] }
+  }
+
+  /// The nodes that were connected at the last decision.
+  private(set) var connected: Set<Int> = []
+
+  /// The nodes that cast the device's votes.
+  private var casting: Set<Int> = []
+
+  /// lms and 2nodelms: the last answer to each node; missing for a node that is new to the server.
+  private var answers: [Int: Bool] = [:]
+
+  /// ffsplit: the nodes of the partition that had the vote last.
+  private var winners: Set<Int> = []
+
+  mutating func disconnect(_ places: [Int]) {
+    for place in places {
+      connected.remove(place)
+      casting.remove(place)
+      answers[place] = nil
+    }
+  }
+
+  /// Decides which nodes cast the device's votes now.
+  mutating func votes(in view: ReportedMemberships, _ settings: QuorumDeviceSettings) -> Set<Int> {
+    loseConnections(in: view, settings)
+    let asking = view.connected.intersection(
+      view.changed.union(view.connected.subtracting(connected)))
+    connected = view.connected
+    switch settings.algorithm {
+    case .ffsplit:
+      winners = Set(ffsplitWinners(in: view, settings))
+      casting = view.connected.intersection(winners)
+    case .lms, .twoNodeLMS:
+      // A node gets a new answer only if it has just connected or its membership has changed, even
+      // if all others are gone.
+      for place in asking.sorted() {
+        let answer =
+          settings.algorithm == .lms
+          ? lmsAnswer(to: place, in: view, settings) : twoNodeAnswer(to: place, in: view, settings)
+        if answer == true { casting.insert(place) } else { casting.remove(place) }
+        if let answer { answers[place] = answer }
+      }
+    case .test: casting.formUnion(asking)
+    case nil: casting = []
+    }
+    return casting
+  }
+
+  /// Updates the nodes that have lost their connection to the server.
+  ///
+  /// The algorithm decides if such a node keeps the device's votes. It loses them at the latest
+  /// when its membership changes.
+  private mutating func loseConnections(
+    in view: ReportedMemberships, _ settings: QuorumDeviceSettings
+  ) {
+    for place in connected.subtracting(view.connected) {
+      answers[place] = nil
+      switch settings.algorithm {
+      case .lms where view.waitsForAll && view.quorate.contains(place), .twoNodeLMS, .test: break
+      default: casting.remove(place)
+      }
+    }
+    for place in view.changed.subtracting(view.connected) { casting.remove(place) }
+  }
+
+  // MARK: lms and 2nodelms
+
+  /// True if a node is new to the server, and another partition has the vote.
+  private func isLate(_ place: Int, in view: ReportedMemberships) -> Bool {
+    let group = Set(view.group(of: place))
+    return answers[place] == nil && answers.contains { $1 && !group.contains($0) }
+  }
+
+  /// The answer of lms to a node; nil for a refusal that the server does not remember.
+  private func lmsAnswer(
+    to place: Int, in view: ReportedMemberships, _ settings: QuorumDeviceSettings
+  ) -> Bool? {
+    let parts = view.groups.map { $0.filter(view.connected.contains) }.filter { !$0.isEmpty }
+    if parts.count == 1 { return true }
+    if isLate(place, in: view) { return nil }
+    let largest = parts.map(\.count).max() ?? 0
+    let leaders = parts.filter { $0.count == largest }
+    if leaders.count == 1 { return leaders[0].contains(place) }
+    let own = parts.first { $0.contains(place) } ?? []
+    return switch settings.tieBreaker {
+    case .lowest: view.connected.min().map(own.contains) ?? false
+    case .highest: view.connected.max().map(own.contains) ?? false
+    // The server compares the id with that of the asking node, so only this node gets the vote.
+    case .node(let id): view.ids[place] == id
+    }
+  }
+
+  /// The answer of 2nodelms to a node; nil for a refusal that the server does not remember.
+  private func twoNodeAnswer(
+    to place: Int, in view: ReportedMemberships, _ settings: QuorumDeviceSettings
+  ) -> Bool? {
+    if isLate(place, in: view) { return nil }
+    if view.group(of: place).count == 2 || view.connected.count == 1 { return true }
+    return switch settings.tieBreaker {
+    case .lowest: place == view.connected.min()
+    case .highest: place == view.connected.max()
+    case .node(let id): view.ids[place] == id
+    }
+  }
+
+  // MARK: ffsplit
+
+  /// The places of all nodes in the partition that gets the vote; empty if none does.
+  ///
+  /// Source: corosync-qdevice's qnetd-algo-ffsplit.c, `qnetd_algo_ffsplit_select_partition`.
+  private func ffsplitWinners(in view: ReportedMemberships, _ settings: QuorumDeviceSettings)
+    -> [Int]
+  {
+    let candidates = view.groups.filter { group in
+      2 * group.count >= view.ids.count && group.contains(where: view.connected.contains)
+    }
+    // Only halves are ever compared, because a majority has no rival.
+    return candidates.dropFirst().reduce(candidates.first ?? []) { best, group in
+      let seen = group.filter(view.connected.contains)
+      let bestSeen = best.filter(view.connected.contains)
+      if seen.count != bestSeen.count { return seen.count > bestSeen.count ? group : best }
+      if settings.keepsActivePartition {
+        let had = seen.contains(where: winners.contains)
+        let bestHad = bestSeen.contains(where: winners.contains)
+        if had != bestHad { return had ? group : best }
+      }
+      let isPreferred =
+        switch settings.tieBreaker {
+        case .lowest: group.contains(0)
+        case .highest: group.contains(view.ids.count - 1)
+        case .node(let id): group.contains { view.ids[$0] == id }
+        }
+      return isPreferred ? group : best
+    }
+  }
+}

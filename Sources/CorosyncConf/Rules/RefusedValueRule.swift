@@ -1,0 +1,168 @@
+/// Finds values, keys and sections that the daemon's parser refuses though the line is well formed.
+package enum RefusedValueRule: Rule {
+  package static let stage = RuleStage.parse
+  package static let explanation = RuleExplanation(
+    finds:
+      "Values, keys and sections that the daemon's parser refuses though the line is well formed.",
+    why: "The daemon stops at the first such line: it does not start, and a reload is refused. "
+      + "Some values make the daemon abort instead (up to 3.1.9, a config_version that is not a "
+      + "number). A running daemon aborts too when it reloads, which takes down every node that "
+      + "has the file.",
+    example: RuleExample.totem("token: abc"),
+    fix: "Write a value that the key takes; \"explain KEY\" lists them.",
+    source: "coroparse.c main_config_parser_cb, uidgid_config_parser_cb")
+
+  package static let ids: [RuleID] = [
+    "value-out-of-range", "value-aborts-daemon", "unknown-word", "unstorable-name",
+    "unknown-user", "unknown-group", "key-not-allowed", "section-not-allowed",
+    "identifying-key-missing", "section-crashes-daemon",
+  ]
+
+  package static func check(_ subject: RuleSubject) -> [Diagnostic] {
+    let problems = subject.projection.problems.filter { $0.source == .main }
+    if problems.isEmpty { return [] }
+    let sections = subject.document.sections
+    let inner = Dictionary(
+      sections.indices.compactMap { index in sections[index].parent.map { ($0, index) } },
+      uniquingKeysWith: { first, _ in first })
+    return problems.map { problem in
+      guard let section = intruder(problem, inner, subject) else {
+        return finding(problem, subject.secrets)
+      }
+      return Diagnostic(
+        id(of: problem.kind), .error, at: sections[section].name,
+        message(ofIntruder: subject.sections[section].path, subject.secrets))
+    }
+  }
+
+  /// Returns the index of the section that makes the daemon crash; nil for other problems.
+  ///
+  /// The crash itself comes later: at the closing brace of the enclosing section, or at a key.
+  ///
+  /// `inner` maps the index of each section to that of its first subsection.
+  private static func intruder(
+    _ problem: ValueProblem, _ inner: [Int: Int], _ subject: RuleSubject
+  ) -> Int? {
+    let section = subject.document.lines[problem.line].section
+    switch problem.kind {
+    case .nestedLogger, .nestedInterface:
+      if subject.sections[section].known == nil { return section }
+      return inner[section]
+    case .memberOutsideInterface: return section > 0 ? section : nil
+    default: return nil
+    }
+  }
+
+  private static func message(ofIntruder path: String, _ secrets: Secrets) -> String {
+    "the section \"\(secrets.redacted(path))\" makes this release of corosync crash; remove it"
+  }
+
+  /// Returns the finding for a refusal; its place is in the file that the refusal is about.
+  package static func finding(_ problem: ValueProblem, _ secrets: Secrets) -> Diagnostic {
+    Diagnostic(id(of: problem.kind), .error, at: problem.range, message(for: problem, secrets))
+  }
+
+  /// Returns the name of the finding for a kind of refusal.
+  package static func id(of kind: ValueProblem.Kind) -> RuleID {
+    switch kind {
+    case .integerRange, .unsignedInteger, .dscp: "value-out-of-range"
+    case .unsignedAborts: "value-aborts-daemon"
+    case .badWord: "unknown-word"
+    case .unstorableName: "unstorable-name"
+    case .unknownUser, .reservedUserID, .longName: "unknown-user"
+    case .unknownGroup, .reservedGroupID: "unknown-group"
+    case .uidgidItem, .memberItem: "key-not-allowed"
+    case .uidgidSubsection, .uidgidForeignSection, .memberSubsection: "section-not-allowed"
+    case .loggerWithoutSubsystem, .daemonWithoutName: "identifying-key-missing"
+    case .nestedLogger, .nestedInterface, .memberOutsideInterface: "section-crashes-daemon"
+    }
+  }
+
+  private static func message(for problem: ValueProblem, _ secrets: Secrets) -> String {
+    let key = "\"\(secrets.redacted(problem.key))\""
+    let value = "\"\(redacted(problem.value))\""
+    return switch problem.kind {
+    case .integerRange(let min, let max):
+      "value \(value) of \(key) is not a whole number from \(min) to \(max)"
+    case .unsignedInteger: "value \(value) of \(key) is not a whole number from 0 to \(UInt64.max)"
+    case .unsignedAborts:
+      "value \(value) of \(key) is not a whole number, and makes every running daemon that reloads "
+        + "the file abort; write a number from 1 up"
+    case .dscp:
+      "value \(value) of \(key) is neither a number from 0 to 63 nor a name such as \"ef\""
+    case .unstorableName:
+      "name \(key) can't be stored: names have 3 to 255 bytes of letters, digits, and \"._-/:\""
+    case .badWord(let allowed):
+      "value \(value) of \(key) is not one of \(allowed.map { "\"\($0)\"" }.joined(separator: ", "))"
+    case .unknownUser where problem.value.isEmpty:
+      "the name of the user is missing; write it, or remove the key"
+    case .unknownGroup where problem.value.isEmpty:
+      "the name of the group is missing; write it, or remove the key"
+    case .unknownUser: "user \(value) does not exist on this machine"
+    case .unknownGroup: "group \(value) does not exist on this machine"
+    case .reservedUserID, .reservedGroupID: "the number \(value) is reserved; write another one"
+    case .longName: "the name is so long that corosync aborts; write a name that exists"
+    case .uidgidItem: "key \(key) is not allowed here; only \"uid\" and \"gid\" are"
+    case .memberItem: "key \(key) is not allowed here; only \"memberaddr\" is"
+    case .uidgidSubsection, .memberSubsection:
+      // The section's path ends with its own name.
+      "a section is not allowed in \"\(secrets.redacted(problem.key.dropLast(problem.range.count + 1)))\""
+    case .uidgidForeignSection: "only sections \"uidgid\" are allowed in this folder, not \(key)"
+    case .loggerWithoutSubsystem: "\"subsys\" is missing; add it with the subsystem's name"
+    case .daemonWithoutName: "\"name\" is missing; add it with the daemon's name"
+    case .nestedLogger, .nestedInterface, .memberOutsideInterface:
+      message(ofIntruder: String(decoding: problem.key, as: UTF8.self), secrets)
+    }
+  }
+}
+
+extension RefusedValueRule {
+  package static func explanation(of id: RuleID) -> RuleExplanation {
+    explanations[id] ?? explanation
+  }
+
+  private static let explanations: [RuleID: RuleExplanation] = [
+    "value-out-of-range": explanation.about(
+      "A value that is not a number of the key's range, for keys that the parser checks.",
+      fix: "Write a number that the key takes; \"explain KEY\" has the range.",
+      example: RuleExample.totem("token: abc")),
+    "value-aborts-daemon": explanation.about(
+      "A config_version, or a poll_period within resources, that is not a number, up to 3.1.9.",
+      fix: "Write a number from 1 up.",
+      example: RuleExample.with { $0.setTotem("config_version", "one") }),
+    "unknown-word": explanation.about(
+      "A value that the key does not accept, for keys that the parser checks.",
+      fix: "Write one of the words that the message lists.",
+      example: RuleExample.totem("ip_version: ipv5")),
+    "unknown-user": explanation.about(
+      "A uid that is empty, longer than 440 bytes, the number 4294967295 or, if users are looked "
+        + "up, not a user of the machine.",
+      fix: "Write the name of a user that every node has, or a number.",
+      example: RuleExample.tail("uidgid {", "  uid:", "}")),
+    "unknown-group": explanation.about(
+      "A gid that is empty, the number 4294967295 or, if groups are looked up, not a group of the "
+        + "machine.",
+      fix: "Write the name of a group that every node has, or a number.",
+      example: RuleExample.tail("uidgid {", "  gid:", "}")),
+    "unstorable-name": explanation.about(
+      "A name of a key that the daemon can't store: together with the names of the sections around "
+        + "it, a name must have 3 to 255 bytes of letters, digits, and \"._-/:\".",
+      fix: "Write another name.", example: RuleExample.with { $0.nodes[2].append("b\u{FC}ro: 2") }),
+    "key-not-allowed": explanation.about(
+      "A key other than uid and gid in uidgid, or other than memberaddr in member.",
+      fix: "Remove the key.", example: RuleExample.tail("uidgid {", "  user: 0", "}")),
+    "section-not-allowed": explanation.about(
+      "A section within uidgid or member, from 3.1.10 on.", fix: "Remove the section.",
+      example: RuleExample.tail("uidgid {", "  more {", "  }", "}")),
+    "identifying-key-missing": explanation.about(
+      "A section logger_subsys without subsys, or logging_daemon without name.",
+      fix: "Add the key.",
+      example: RuleExample.tail("logging {", "  logger_subsys {", "    debug: on", "  }", "}")),
+    "section-crashes-daemon": explanation.about(
+      "A section within interface, logger_subsys or logging_daemon, or a member outside of "
+        + "interface. Up to 3.1.9 the daemon then uses memory that it has freed.",
+      fix: "Remove the section.",
+      example: RuleExample.tail(
+        "logging {", "  logger_subsys {", "    subsys: QB", "    more {", "    }", "  }", "}")),
+  ]
+}

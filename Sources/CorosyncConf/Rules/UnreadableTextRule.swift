@@ -1,0 +1,40 @@
+/// Finds text in a form that corosync can't read: saved in another encoding, or copied with
+/// something before each line.
+enum UnreadableTextRule: Rule {
+  static let ids = UnreadableText.Kind.allCases.map(\.id)
+  static let stage = RuleStage.parse
+  static let repair = RuleRepair.changesMap
+  static let explanation = RuleExplanation(
+    finds: "A file that was saved or copied in another form than corosync reads.",
+    why: "corosync reads plain text with line feeds, and every character of it counts. It refuses "
+      + "the file, or finds no section in it.",
+    example: RuleExample().text.replacing("\n", with: "\r"),
+    fix: "Save the file as plain text in UTF-8, with nothing but its own lines.",
+    source: "coroparse.c parse_section")
+
+  static func check(_ subject: RuleSubject) -> [Diagnostic] {
+    UnreadableText(subject.document).map { [$0.finding] } ?? []
+  }
+
+  static func explanation(of id: RuleID) -> RuleExplanation { explanations[id] ?? explanation }
+
+  private static let explanations: [RuleID: RuleExplanation] = [
+    "file-format": explanation.about(
+      "A file that is not plain text, such as a Word document, an archive, the source of a mail or "
+        + "a patch.",
+      fix: "Save the text that it shows as plain text.",
+      example: RuleExample().text.replacing("\n", with: "=20\n")),
+    "text-encoding": explanation.about(
+      "A file in UTF-16 or UTF-32, as Notepad and PowerShell save it.",
+      fix: "Save the file as UTF-8.",
+      example: RuleExample().text.reduce(into: "") { $0 += "\($1)\0" }),
+    "line-ends": explanation.about(
+      "Lines that end in another way than with a line feed, as in files of old Macs.",
+      fix: "Save the file with line feeds.",
+      example: RuleExample().text.replacing("\n", with: "\r")),
+    "text-before-lines": explanation.about(
+      "The same text before each line, as added by a mail, a list or \"cat -n\".",
+      fix: "Remove it from all lines.",
+      example: RuleExample().text.split(separator: "\n").map { "> \($0)\n" }.joined()),
+  ]
+}

@@ -1,0 +1,70 @@
+import CorosyncConf
+import Glibc
+import SystemPackage
+
+/// The configurations of a commit that are gone from their paths, and may have been moved.
+///
+/// A moved file is recognized by its cluster's name, or else by the address of a node. git's own
+/// search for renames would not do: it takes the files of two clusters for one, because most of their
+/// lines are equal, and it does not see files that were moved without git.
+struct FilesRemovedSinceCommit: Sendable {
+  private struct File {
+    let path: String
+    let lines: Set<ArraySlice<UInt8>>
+  }
+
+  /// The highest number of files with the same name or address that a file is compared with.
+  private static let comparisonLimit = 100
+
+  private var pathsByContent: [[UInt8]: String] = [:]
+  private var filesByName: [String: [File]] = [:]
+  private var filesByAddress: [String: [File]] = [:]
+
+  /// Reads the removed files; `files` has the ids of all files of the commit by their paths.
+  init(among files: [String: String], in repository: GitRepository) throws(InputError) {
+    let removed = files.filter { path, _ in
+      (path.contains("corosync") || FilePath(path).lastComponent?.string.contains(".conf") == true)
+        && !Self.isRegularFile("\(repository.top)/\(path)")
+    }
+    for (path, id) in removed.sorted(by: { $0.key < $1.key }) {
+      let bytes = try repository.content(id)
+      guard !FileSizeLimit.isExceeded(by: bytes), pathsByContent[bytes] == nil else { continue }
+      pathsByContent[bytes] = path
+      let configuration = Configuration(Document(bytes))
+      let file = File(path: path, lines: Self.lines(of: bytes))
+      if let name = configuration.totem.clusterName {
+        filesByName[name.value, default: []].append(file)
+      }
+      for address in Self.addresses(in: configuration) {
+        filesByAddress[address, default: []].append(file)
+      }
+    }
+  }
+
+  /// Returns the path that a file with this content had before; nil if it is a new file.
+  func formerPath(of bytes: [UInt8]) -> String? {
+    if pathsByContent.isEmpty { return nil }
+    if let path = pathsByContent[bytes] { return path }
+    let configuration = Configuration(Document(bytes))
+    let named = configuration.totem.clusterName.flatMap { filesByName[$0.value] } ?? []
+    let neighbours =
+      Self.addresses(in: configuration).lazy.compactMap { filesByAddress[$0] }.first ?? []
+    let lines = Self.lines(of: bytes)
+    let candidates = named.prefix(Self.comparisonLimit) + neighbours.prefix(Self.comparisonLimit)
+    return candidates.map { (path: $0.path, common: $0.lines.intersection(lines).count) }
+      .max { $0.common < $1.common }?.path
+  }
+
+  private static func isRegularFile(_ path: String) -> Bool {
+    var status = stat()
+    return lstat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
+  }
+
+  private static func lines(of bytes: [UInt8]) -> Set<ArraySlice<UInt8>> {
+    Set(bytes.split(separator: .lineFeed))
+  }
+
+  private static func addresses(in configuration: Configuration) -> [String] {
+    configuration.nodes.flatMap { $0.addresses.values.map(\.value) }
+  }
+}

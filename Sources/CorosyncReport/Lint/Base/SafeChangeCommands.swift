@@ -1,0 +1,62 @@
+import CorosyncConf
+
+/// The commands that make the change of a file safely, in place of a plain reload.
+struct SafeChangeCommands {
+  private let apply: ShellCommand
+  private let areStepsPossible: Bool
+
+  /// The nodes of the new file, by the range of their nodeid.
+  private let nodes: [Range<Int>: Node]
+
+  /// The ids of the nodes in the old file, by their names.
+  private let formerIDs: [String: NodeID]
+
+  init(file: String, _ subject: HazardSubject, _ hazards: [Hazard]) {
+    apply = "corosync-edit apply \(file)"
+    areStepsPossible =
+      hazards.contains(where: \.isRemovedBySteps) && (try? Migration(subject)) != nil
+    nodes = Dictionary(
+      subject.new.nodes.compactMap { node in node.id.map { ($0.range, node) } },
+      uniquingKeysWith: { first, _ in first })
+    formerIDs = Dictionary(
+      subject.old.nodes.compactMap { node in node.id.map { (node.label, $0.value) } },
+      uniquingKeysWith: { first, _ in first })
+  }
+
+  /// Returns the advice for a hazard, as the end of a message.
+  func text(for hazard: Hazard) -> String {
+    let whileStopped = "stop corosync on all nodes, then on each: \(apply)"
+    if hazard.isRemovedBySteps {
+      return areStepsPossible ? "to make the change safely: \(apply) --in-steps" : whileStopped
+    }
+    let node = hazard.range.flatMap { nodes[$0] }
+    switch hazard.id {
+    case "transport-changed", "refused-with-running-value": return whileStopped
+    case .votesJump:
+      return hazard.kind == .notice ? "to make the change safely: \(apply)" : whileStopped
+    case "crypto-changed", "encryption-switched-on": return "to change all nodes at once: \(apply)"
+    case "node-id-changed":
+      guard let node, formerIDs[node.label] != nil, let addition = Self.addition(of: node) else {
+        return whileStopped
+      }
+      return "stop corosync there, then on another node: "
+        + "\(command: "corosync-edit node remove \(node.label) && \(addition)")"
+    case "quorum-lost":
+      return node.flatMap(Self.addition).map { "add one node at a time: \($0)" } ?? hazard.advice
+    default: return hazard.advice
+    }
+  }
+
+  /// Returns the command that adds a node and starts it; nil for a node without a name.
+  private static func addition(of node: Node) -> ShellCommand? {
+    guard let name = node.name, let id = node.id?.value else { return nil }
+    let addresses = node.addresses.sorted { $0.key < $1.key }
+    var options = ["--nodeid", "\(id)"]
+    options += addresses.flatMap { ["--addr", "\($0.key)=\($0.value.withoutSecret)"] }
+    if node.voteCount != 1 { options += ["--votes", "\(node.voteCount)"] }
+    if addresses.contains(where: { IPAddress($0.value.value) == nil }) {
+      options += ["--keep-names"]
+    }
+    return "corosync-edit node add \(name.withoutSecret) \(options) --start"
+  }
+}

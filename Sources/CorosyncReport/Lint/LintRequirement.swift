@@ -1,0 +1,175 @@
+import CorosyncConf
+
+/// A rule of a team, from a line of its settings such as `require: totem.token >= 5000`.
+struct LintRequirement: Sendable, Hashable {
+  static let id: RuleID = "requirement-not-met"
+
+  enum Subject: Sendable, Hashable {
+    /// The value in effect of a key, in each of the sections that can have it.
+    case key(CatalogueKey, name: String)
+    case nodeCount
+    case linkCount
+  }
+
+  enum Comparison: String, Sendable, CaseIterable {
+    case equal = "=="
+    case unequal = "!="
+    case atLeast = ">="
+    case atMost = "<="
+    case above = ">"
+    case below = "<"
+    case among = "in"
+
+    var needsNumbers: Bool { ![.equal, .unequal, .among].contains(self) }
+  }
+
+  let subject: Subject
+
+  /// Nil if the key only has to have a value.
+  let comparison: Comparison?
+
+  /// The values to compare with: several for `in`, otherwise one or none.
+  let values: [String]
+
+  /// The team's reason, which the finding shows; may be empty.
+  let reason: String
+
+  /// Returns a finding for each place at which the configuration does not meet the requirement.
+  func findings(in configuration: Configuration) -> [Diagnostic] {
+    actualValues(in: configuration).filter { !isMet(by: $0.value) }.map { actual in
+      let wanted = comparison.map { "\($0.rawValue) \(escaped(values.joined(separator: ", ")))" }
+      return Diagnostic(
+        Self.id, .error, at: actual.range,
+        "\(actual.description), and the settings require \(wanted ?? "it")"
+          + (reason.isEmpty ? "" : ": \(escaped(reason))"))
+    }
+  }
+
+  /// The parts of a template that must be known to judge it.
+  var inputs: [UnknownKeysOfTemplate.RuleInput] {
+    guard case .key(let key, let name) = subject else { return RuleReach.nodeCount }
+    let own = [UnknownKeysOfTemplate.RuleInput.values("\(key.section).\(name)")]
+    if name.hasPrefix("crypto_") { return RuleReach.crypto }
+    if key.section == "quorum", name != "provider" { return RuleReach.votes }
+    if key.section == "totem.interface" {
+      return RuleReach.timers + RuleReach.transport + [.values(key.section)]
+    }
+    let isTimer = key.section == "totem" && key.unit == .milliseconds
+    return isTimer ? own + RuleReach.timers : own
+  }
+
+  private func isMet(by value: String?) -> Bool {
+    guard let value else { return comparison == .unequal }
+    let number = Int128(value)
+    let isListed = values.contains { $0 == value || number != nil && Int128($0) == number }
+    guard let comparison else { return true }
+    guard comparison.needsNumbers else { return isListed == (comparison != .unequal) }
+    guard let number, let limit = values.first.flatMap({ Int128($0) }) else { return false }
+    return switch comparison {
+    case .atLeast: number >= limit
+    case .atMost: number <= limit
+    case .above: number > limit
+    default: number < limit
+    }
+  }
+
+  private struct ActualValue {
+    let value: String?
+    let range: Range<Int>
+    /// The value as a clause for the message.
+    let description: String
+  }
+
+  private func actualValues(in configuration: Configuration) -> [ActualValue] {
+    guard case .key(let key, let name) = subject else {
+      let (count, noun) =
+        subject == .nodeCount
+        ? (configuration.nodes.count, "node") : (configuration.links.count, "link")
+      return [
+        ActualValue(
+          value: "\(count)", range: configuration.place(near: "nodelist"),
+          description: "the cluster has \(counted(count, noun))")
+      ]
+    }
+    return configuration.valuesInEffect(of: key, named: name).map { found in
+      let text = found.value.map { "is \(redacted($0))\(found.isAsWritten ? "" : " in effect")" }
+      let link = found.link.map { " of link \($0)" } ?? ""
+      return ActualValue(
+        value: found.value, range: found.range,
+        description: "\(key.section).\(name)\(link) \(text ?? "is not set")")
+    }
+  }
+}
+
+extension LintRequirement {
+  private static let form = "write one such as \"totem.token >= 5000\" or \"links >= 2\""
+
+  /// Reads the text behind `require:`.
+  init(parsing text: String) throws(LintSettings.Fault) {
+    let parts = Array(text.utf8).split(
+      separator: .numberSign, maxSplits: 1, omittingEmptySubsequences: false)
+    reason = parts.dropFirst().map { String(decoding: $0.trimmed, as: UTF8.self) }.joined()
+    let path = parts[0].prefix { $0.isOfWord || $0 == UInt8(ascii: ".") }
+    subject = try Self.subject(String(decoding: path, as: UTF8.self))
+    var rest = parts[0][path.endIndex...].trimmed
+    comparison =
+      Comparison.allCases.first { rest.has($0.rawValue) } ?? (rest.has("=") ? .equal : nil)
+    rest = comparison == .among ? rest.dropFirst(2) : rest.drop { "=!<>".utf8.contains($0) }
+    values = LintSettings.items(String(decoding: rest, as: UTF8.self))
+    var isComplete =
+      comparison == .among ? !values.isEmpty : values.count == (comparison == nil ? 0 : 1)
+    if comparison == nil, subject == .nodeCount || subject == .linkCount { isComplete = false }
+    guard isComplete, !parts[0].includes("=>"), !parts[0].includes("=<"), !parts[0].includes("<>")
+    else {
+      throw LintSettings.Fault(
+        text: "\"\(redacted(parts[0].trimmed))\" is no requirement; \(Self.form)")
+    }
+    for value in values { try check(value) }
+  }
+
+  private static func subject(_ path: String) throws(LintSettings.Fault) -> Subject {
+    if path == "nodes" { return .nodeCount }
+    if path == "links" { return .linkCount }
+    let names = path.split(separator: ".").map(String.init)
+    let name = names.last ?? ""
+    guard let key = Catalogue.key(name, inSection: names.dropLast().joined(separator: ".")),
+      !key.isWildcard, !key.section.isEmpty
+    else {
+      let keys = Catalogue.keys.filter(\.isForFiles)
+      let near =
+        keys.first { $0.name == name }.map { "\($0.section).\(name)" }
+        ?? Catalogue.nearest(
+          to: path, in: keys.map { "\($0.section).\($0.name)" } + ["nodes", "links"]
+        ).first
+      throw LintSettings.Fault(
+        text:
+          "there is no key \"\(escaped(path))\"; \(near.map { "did you mean \"\($0)\"?" } ?? form)")
+    }
+    if key.isSecret {
+      throw LintSettings.Fault(text: "\"\(path)\" is a secret, and can't be required")
+    }
+    return .key(key, name: name)
+  }
+
+  /// Throws if no configuration can have the value.
+  private func check(_ value: String) throws(LintSettings.Fault) {
+    var needsNumber = true
+    if case .key(let key, let name) = subject {
+      let allowed = key.meantValues(in: .newest)
+      if case .words(let words, _) = allowed, allowed.contains(value) == false {
+        throw LintSettings.Fault(
+          text:
+            "\"\(escaped(value))\" is no value of \"\(name)\", which takes \(LintSettings.list(words))"
+        )
+      }
+      if case .number = allowed {
+        needsNumber = true
+      } else {
+        needsNumber = comparison?.needsNumbers ?? false
+      }
+    }
+    if needsNumber, Int128(value) == nil {
+      throw LintSettings.Fault(text: "\"\(escaped(value))\" is no whole number; \(Self.form)")
+    }
+  }
+}

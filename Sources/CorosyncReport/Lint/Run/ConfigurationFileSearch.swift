@@ -1,0 +1,149 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// The configuration files at some paths, and in the folders among them.
+struct ConfigurationFileSearch {
+  /// The paths of the files without repetitions, with the standard input first.
+  ///
+  /// If several paths lead to one file, the list has the path without symbolic links, or else the
+  /// first path.
+  private(set) var files: [String] = []
+
+  /// The paths that could not be searched, and the reasons.
+  private(set) var failures: [(path: String, reason: String)] = []
+  private(set) var emptyFolders: [String] = []
+
+  /// The number of files and folders that settings files exclude.
+  private(set) var excludedCount = 0
+
+  /// True if a symbolic link was found, which can lead to a file that was found elsewhere too.
+  private var hasLinks = false
+
+  private let fileSystem = BoundedFileSystem()
+  private let settings: LintSettingsFinder
+
+  /// Finds the files at the paths; a file that is given directly, not through its folder, may have
+  /// any name.
+  init(_ paths: [String], settings: LintSettingsFinder) {
+    self.settings = settings
+    var found: Set<String> = []
+    for path in paths {
+      // Hooks name the changed files, so the settings apply to named files too.
+      if path != "-", settings.excludes(FilePath(path)) {
+        excludedCount += 1
+        continue
+      }
+      guard path != "-", let kind = kind(of: FilePath(path)) else {
+        found.insert(path)
+        continue
+      }
+      if kind != .directory {
+        found.insert(path)
+        continue
+      }
+      let excludedBefore = excludedCount
+      let inside = search(FilePath(path))
+      if inside.isEmpty, excludedCount == excludedBefore { emptyFolders.append(path) }
+      found.formUnion(inside)
+    }
+    let input = found.remove("-").map { [$0] } ?? []
+    let sorted = input + found.sorted(by: Self.isBefore)
+    files = paths.count > 1 || hasLinks ? distinct(sorted) : sorted
+  }
+
+  /// The folders without files and those that can't be searched, as reports of unreadable files.
+  var unsearched: [FileReport] {
+    emptyFolders.map {
+      FileReport(file: $0, failure: "there is no configuration file in \"\(escaped($0))\"")
+    } + failures.map { FileReport(file: $0.path, failure: $0.reason) }
+  }
+
+  /// The paths, with only one of those that lead to the same file.
+  private func distinct(_ paths: [String]) -> [String] {
+    var files: [FilePath: (path: String, isPlain: Bool)] = [:]
+    for path in paths {
+      let named = settings.absolute(FilePath(path))
+      let real = path == "-" ? "-" : (try? fileSystem.resolve(FilePath(path))) ?? named
+      let isBetter = files[real].map { !$0.isPlain && named == real } ?? true
+      if isBetter { files[real] = (path, named == real) }
+    }
+    let chosen = Set(files.values.map(\.path))
+    return paths.filter { chosen.contains($0) }
+  }
+
+  /// True if `left` is sorted before `right`.
+  ///
+  /// Slashes come before all other bytes, so that the files of a folder stay together.
+  private static func isBefore(_ left: String, _ right: String) -> Bool {
+    func rank(_ byte: UInt8) -> UInt8 { byte == UInt8(ascii: "/") ? 0 : byte }
+    let (leftText, rightText) = (left.utf8, right.utf8)
+    let left = leftText.span
+    let right = rightText.span
+    for index in 0..<min(left.count, right.count) where left[index] != right[index] {
+      return rank(left[index]) < rank(right[index])
+    }
+    return left.count < right.count
+  }
+
+  /// The kind of file at a path, with symbolic links followed; nil if there is none.
+  private func kind(of path: FilePath) -> FileKind? {
+    guard let real = try? fileSystem.resolve(path) else { return nil }
+    return try? fileSystem.status(at: real).kind
+  }
+
+  private mutating func search(_ top: FilePath) -> [String] {
+    var found: [String] = []
+    var waiting = [top]
+    while let folder = waiting.popLast() {
+      let names: [FilePath.Component]
+      do {
+        names = try fileSystem.names(in: folder)
+      } catch {
+        failures.append((folder.string, error.description))
+        continue
+      }
+      let entry = settings.entry(for: folder.string, names: names)
+      for name in names {
+        let path = folder == "." ? FilePath(root: nil, components: name) : folder.appending(name)
+        guard let status = try? fileSystem.status(at: path) else { continue }
+        let isCandidate =
+          status.kind == .directory ? !name.string.hasPrefix(".") : isWanted(path, name, entry)
+        guard isCandidate else { continue }
+        if entry.home != nil, settings.excludes(path) {
+          excludedCount += 1
+          continue
+        }
+        switch status.kind {
+        // Links to folders are not followed, because they may lead in a circle.
+        case .directory: waiting.append(path)
+        case .regular: found.append(path.string)
+        // A link that leads nowhere is reported as a file that can't be read.
+        case .symbolicLink:
+          hasLinks = true
+          if kind(of: path) ?? .regular == .regular { found.append(path.string) }
+        default: break
+        }
+      }
+    }
+    return found
+  }
+
+  /// The name of the file that a template makes: `corosync.conf` for `corosync.conf.j2` and
+  /// `corosync.j2`.
+  private static func made(of name: String) -> String {
+    guard let stem = TemplateCheck.withoutExtension(name) else { return name }
+    return stem == "corosync" ? "corosync.conf" : String(stem)
+  }
+
+  private func isWanted(
+    _ path: FilePath, _ name: FilePath.Component, _ entry: LintSettingsFinder.FolderSettings
+  ) -> Bool {
+    let name = Self.made(of: name.string)
+    if name == "corosync.conf" || name.hasSuffix(".corosync.conf") { return true }
+    guard let home = entry.home, !entry.settings.files.isEmpty else { return false }
+    var relative = settings.absolute(path)
+    return relative.removePrefix(home)
+      && entry.settings.files.contains { $0.matches(relative.string) }
+  }
+}

@@ -1,0 +1,133 @@
+import CorosyncConf
+import CorosyncStore
+import Glibc
+import Synchronization
+import SystemPackage
+
+/// Finds and reads the settings for folders.
+///
+/// The settings file is in the folder itself or in the nearest one above it, up to the top of the
+/// repository or of the file system.
+final class LintSettingsFinder: Sendable {
+  /// The settings of a folder; a class, because many folders have the same ones.
+  final class FolderSettings: Sendable {
+    let settings: LintSettings
+
+    /// The absolute path of the folder with the settings file; nil if there is none.
+    let home: FilePath?
+    let failure: String?
+
+    init(settings: LintSettings = LintSettings(), home: FilePath? = nil, failure: String? = nil) {
+      self.settings = settings
+      self.home = home
+      self.failure = failure
+    }
+  }
+
+  /// The cached entries by folder; each is stored under the given path and under the absolute path.
+  private let known = Mutex<[String: FolderSettings]>([:])
+
+  private let workingDirectory = (try? BoundedFileSystem().resolve(".")) ?? "/"
+  private let ruleNames: RuleNames
+
+  init(_ ruleNames: RuleNames) { self.ruleNames = ruleNames }
+
+  /// Returns the settings of a folder; `names` are the names in it, if the caller has read them.
+  func entry(for folder: String, names: [FilePath.Component]? = nil) -> FolderSettings {
+    if let entry = known.withLock({ $0[folder] }) { return entry }
+    var passed = [folder]
+    var entry = FolderSettings()
+    var current = absolute(FilePath(folder)).string
+    while true {
+      if let found = known.withLock({ $0[current] }) {
+        entry = found
+        break
+      }
+      passed.append(current)
+      if let own = read(in: current, names: passed.count == 2 ? names : nil) {
+        entry = own
+        break
+      }
+      let above = Self.folder(of: current)
+      if above.isEmpty || isRepositoryTop(current) { break }
+      current = above
+    }
+    let result = entry
+    known.withLock { for folder in passed { $0[folder] = result } }
+    return result
+  }
+
+  /// Returns true if a settings file above a path excludes it, or one of the folders that it is in.
+  func excludes(_ path: FilePath) -> Bool {
+    let path = absolute(path)
+    var folder = Self.folder(of: path.string)
+    while !folder.isEmpty {
+      let entry = entry(for: folder)
+      var relative = path
+      // A folder whose settings can't be read may be on a file system that hangs.
+      guard entry.failure == nil, let home = entry.home, relative.removePrefix(home) else { break }
+      while !relative.isEmpty {
+        if entry.settings.excluded.contains(where: { $0.matches(relative.string) }) { return true }
+        relative.removeLastComponent()
+      }
+      folder = isRepositoryTop(home.string) ? "" : Self.folder(of: home.string)
+    }
+    return false
+  }
+
+  /// The path of the parent folder; empty for `/`, and for a name without a slash.
+  static func folder(of path: String) -> String {
+    guard let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")), path != "/" else { return "" }
+    return slash == path.startIndex ? "/" : String(path[..<slash])
+  }
+
+  private func read(in folder: String, names: [FilePath.Component]?) -> FolderSettings? {
+    let path = folder == "/" ? "/\(LintSettings.fileName)" : "\(folder)/\(LintSettings.fileName)"
+    let names = (names ?? (try? BoundedFileSystem().names(in: FilePath(folder))))?.map(\.string)
+    if let other = misnamedFile(in: folder, among: names ?? []) {
+      let failure =
+        "\"\(escaped(other))\" is not read; settings are in a file named \"\(LintSettings.fileName)\", with lines \"key: value\": move them there"
+      return FolderSettings(home: FilePath(folder), failure: failure)
+    }
+    // A folder that can't be listed may still have the file.
+    if names?.contains(LintSettings.fileName) == false { return nil }
+    do {
+      guard let bytes = try InputReader.readIfPresent(path) else { return nil }
+      return FolderSettings(
+        settings: try LintSettings(parsing: bytes, ruleNames), home: FilePath(folder))
+    } catch let error as LintSettingsError {
+      return FolderSettings(
+        home: FilePath(folder), failure: "\(escaped(path)):\(error.line): \(error)")
+    } catch {
+      return FolderSettings(home: FilePath(folder), failure: "\(error)")
+    }
+  }
+
+  /// The path of a file that was meant as a settings file, but has another name; nil if none has.
+  private func misnamedFile(in folder: String, among names: [String]) -> String? {
+    names.filter(Self.isNearName).map { FilePath(folder).appending($0).string }
+      .sorted().first { path in
+        (try? InputReader.readIfPresent(path)).map { !$0.starts(with: Baseline.header.utf8) }
+          ?? false
+      }
+  }
+
+  private static func isNearName(_ name: String) -> Bool {
+    guard name.hasPrefix("."), name != LintSettings.fileName else { return false }
+    let letters = name.lowercased().filter { !"._-".contains($0) }
+    return ["", "yml", "yaml", "toml", "json", "ini", "cfg", "conf", "config", "rc", "txt"].contains
+    {
+      letters == "corosyncedit\($0)"
+    }
+  }
+
+  private func isRepositoryTop(_ folder: String) -> Bool {
+    var status = stat()
+    return lstat("\(folder)/.git", &status) == 0
+  }
+
+  /// A path from the root, without `.` and `..`.
+  func absolute(_ path: FilePath) -> FilePath {
+    (path.isAbsolute ? path : workingDirectory.pushing(path)).lexicallyNormalized()
+  }
+}

@@ -1,0 +1,104 @@
+import CorosyncConf
+
+/// A list of findings with their lines, consequences and advice; errors come first.
+struct HTMLFindingList {
+  private let findings: [LintFinding]
+
+  init(_ findings: [LintFinding]) {
+    self.findings =
+      findings.filter { $0.severity == .error } + findings.filter { $0.severity != .error }
+  }
+
+  var html: HTML {
+    if findings.isEmpty { return "<p class=\"good\">Nothing found.</p>" }
+    // The explanation of a rule appears only once.
+    var known: Set<RuleID> = []
+    let items = findings.map { item($0, isFirst: known.insert($0.rule).inserted) }
+    return "<ol class=\"findings\">\n\(items)\n</ol>"
+  }
+
+  private func item(_ finding: LintFinding, isFirst: Bool) -> HTML {
+    let rule = isFirst ? RuleDescription(finding.rule) : nil
+    let parts: [HTML?] = [
+      """
+      <p><strong class="\(finding.severity == .error ? "bad" : "doubtful")">\
+      \(finding.severity.rawValue)</strong> \(finding.message) <code>\(finding.rule.rawValue)</code></p>
+      """,
+      excerpt(finding.excerpt, finding.span),
+      notes(finding),
+      rule?.why.map { "<p class=\"muted\">\($0)</p>" },
+      advice(finding, rule),
+    ]
+    return "<li>\n\(parts.compactMap(\.self))\n</li>"
+  }
+
+  private func notes(_ finding: LintFinding) -> HTML? {
+    finding.notes.isEmpty
+      ? nil : "\(finding.notes.map { "<p>\($0.message)</p>\n\(excerpt($0.excerpt, $0.span))" })"
+  }
+
+  private func excerpt(_ excerpt: Excerpt, _ span: SourceSpan) -> HTML {
+    """
+    <pre><span class="muted">line \(span.start.line)</span>  \(excerpt.before)\
+    <mark>\(excerpt.marked)</mark>\(excerpt.after)</pre>
+    """
+  }
+
+  private func advice(_ finding: LintFinding, _ rule: RuleDescription?) -> HTML? {
+    if let fix = finding.fixes.first {
+      return "<p><strong>To do:</strong> \(fix.title) <code>lint \(fix.option)</code></p>"
+    }
+    return rule?.fix.map { "<p><strong>To do:</strong> \($0)</p>" }
+  }
+}
+
+/// The section about the effects of a change, in the words of its plan.
+struct ChangePageSection {
+  let change: ClusterPage.Change
+
+  /// The file that would be replaced.
+  let file: String
+
+  var html: HTML {
+    let new: HTML =
+      change.findings.isEmpty
+      ? "" : "<h3>Findings that come with it</h3>\n\(HTMLFindingList(change.findings).html)"
+    return section(
+      "change", "What the change would do",
+      """
+      <p class="muted">From <span class="path">\(escaped(file))</span> to \
+      <span class="path">\(escaped(change.file))</span></p>
+      <ul class="plan">
+      \(groups.map { item($0) })
+      </ul>
+      \(new)
+      """, look: "wide")
+  }
+
+  /// The sentences, each with the lines that belong to it.
+  private var groups: [[String]] {
+    change.lines.reduce(into: []) { groups, line in
+      if line.hasPrefix(" "), let last = groups.indices.last {
+        groups[last].append(line)
+      } else {
+        groups.append([line])
+      }
+    }
+  }
+
+  private func item(_ lines: [String]) -> HTML {
+    let rest = lines.dropFirst().map { line -> HTML in
+      "<li>\(String(line.trimmingPrefix { $0 == " " }))</li>"
+    }
+    let list: HTML = rest.isEmpty ? "" : "\n<ul>\n\(rest)\n</ul>"
+    return "<li>\(sentence(lines[0]))\(list)</li>"
+  }
+
+  /// Returns a sentence, whose first word is highlighted if it is an alarm.
+  private func sentence(_ text: String) -> HTML {
+    guard let word = ["refused:", "danger:", "warning:"].first(where: text.hasPrefix) else {
+      return "\(text)"
+    }
+    return "<strong class=\"bad\">\(word)</strong>\(String(text.dropFirst(word.count)))"
+  }
+}

@@ -1,0 +1,91 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+
+/// Compares the running cluster with the file.
+struct FileToClusterComparison: UsesEditContext {
+  let context: EditContext
+
+  private var copies: ProxmoxCopies { ProxmoxCopies(context: context) }
+
+  /// Compares, after a shared file has had time to reach the nodes; nil without a daemon.
+  func compare() throws(SafeEditError) -> RunningProof? {
+    var proof = try compareNow()
+    for _ in 1...5 {
+      guard proof?.differences.isEmpty == false, try isUnderWay() else { break }
+      cluster?.rest(for: .seconds(1))
+      proof = try compareNow()
+    }
+    return proof
+  }
+
+  /// Waits until the cluster runs the content that the guards restored, with all links that still
+  /// work.
+  func waitForRest() {
+    let start = clock.uptime()
+    while clock.uptime() - start < options.proofLimit {
+      if let proof = try? compare() {
+        if proof.messages.isEmpty { return }
+        let failures = proof.verification.failures
+        let isWhole = proof.away.isEmpty && proof.copyFault == nil
+        if isWhole, failures.allSatisfy(\.isDeadLink),
+          clock.uptime() - start > proof.configuration.timeToConnect
+        {
+          return
+        }
+      }
+      cluster?.rest(for: .milliseconds(500))
+    }
+  }
+
+  /// True if a shared file was replaced so recently that nodes may still be loading it.
+  private func isUnderWay() throws(SafeEditError) -> Bool {
+    guard store.backend.distributes else { return false }
+    let modified = try rethrowing(store.read()).status.modified.components.seconds
+    return (0...5).contains(clock.now().secondsSince1970 - modified)
+  }
+
+  private func compareNow() throws(SafeEditError) -> RunningProof? {
+    guard let cluster, let state = try clusterState() else { return nil }
+    let configuration = try liveConfiguration()
+    let version = configuration.configVersion ?? 0
+    let expected = ExpectedCmap(reloading: configuration, over: configuration)
+    let limit = options.proofLimit
+    let map = try rethrowing(cluster.configuration(within: limit), as: SafeEditError.cluster)
+    let waiting = pendingRestart(of: configuration, in: map)?.keys.compactMap { CmapKey($0) } ?? []
+    var failures = Verification.failures(
+      of: configuration, version: version, in: state, before: nil)
+    failures += expected.differences(in: map).map { .keyDiffers($0) }
+    failures += waiting.map { .keyWaits($0) }
+    failures += expected.surplus(in: map).map { .keyNotInFile($0) }
+    failures += try rethrowing(
+      cluster.notApplied(within: limit)
+        + RunningPingTimers.failures(of: configuration, on: cluster, within: limit),
+      as: SafeEditError.cluster)
+    let fault = try copies.ownFault(besides: configuration)
+    return RunningProof(
+      configuration: configuration, state: state,
+      verification: Verification(version: version, failures: failures),
+      away: configuration.nodes(awayFrom: state).compactMap(\.id?.value),
+      copyFault: fault?.message, copy: fault?.copy,
+      unreadableLines: store.backend.distributes ? configuration.linesUnreadableForProxmox : [])
+  }
+
+  /// Returns the problems of the other members' copies of a shared file, and of their key files.
+  func copyFaults(
+    in proof: RunningProof
+  ) -> (messages: [String], missing: [UnreachableNode]) {
+    guard store.backend.distributes, let reach = options.reach else { return ([], []) }
+    let others = proof.state.joinedIDs.subtracting([proof.state.localNode])
+    let (faults, missing) = copies.faultsOfOthers(besides: proof.configuration, of: others)
+    // Problems that this node has too were already reported for it.
+    let messages = faults.filter { $0.copy == nil || $0.copy != proof.copy }.map(\.message)
+    let reached = proof.configuration.nodes(in: others).filter { node in
+      !missing.contains { $0.label == node.label }
+    }
+    let keys = KeyFileComparison(context: context).compare(
+      of: reached, for: proof.configuration, by: reach)
+    let otherKeys = keys.differing.map { "\(escaped($0.label)): \(KeyFileComparison.otherKey)" }
+    return (messages + otherKeys, missing + keys.missing)
+  }
+}

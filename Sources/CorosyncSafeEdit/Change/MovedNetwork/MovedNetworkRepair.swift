@@ -1,0 +1,262 @@
+package import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+import SystemPackage
+
+extension SafeEditor {
+  /// Gives a link the addresses that the machines have already, if the cluster has fallen apart
+  /// because they lost their old ones.
+  ///
+  /// Returns nil if that is not the case, and the link can be moved in steps. Throws if nothing was
+  /// changed.
+  package func followMovedNetwork(
+    of link: LinkNumber, to addresses: LinkAddresses, for request: EditRequest
+  ) throws(SafeEditError) -> EditOutcome? {
+    try MovedNetworkRepair(context: context, link: link, request: request).run(addresses)
+  }
+}
+
+/// The repair of a cluster whose machines have got other addresses before its file did.
+///
+/// No link is left for steps, and a running corosync takes no new address. So all nodes stop, get
+/// the file, and start. There is no rollback, because the old addresses are gone. As long as a
+/// file has them, the same command continues a repair that was interrupted.
+struct MovedNetworkRepair: UsesEditContext {
+  let context: EditContext
+  let link: LinkNumber
+  let request: EditRequest
+
+  /// The services that end with corosync, in the order in which they start.
+  private static let dependents = Array(ServiceControl.stack.dropLast().reversed())
+
+  func run(_ addresses: LinkAddresses) throws(SafeEditError) -> EditOutcome? {
+    guard let nodes = try find(addresses), let own = nodes.first else { return nil }
+    guard options.confirmWithin == nil else {
+      throw .edit(
+        .refused(
+          "the old addresses are gone, so this change can't be undone",
+          instead: "make it without --confirm-within"))
+    }
+    let edit = try prepare(for: nodes, from: own.file)
+    guard edit.objections.isEmpty else { throw .refused(edit) }
+    let services = try check(nodes, for: edit)
+    if options.isDryRun { return EditOutcome(.dryRun, edit, warnings: edit.caveats) }
+    let labels = nodes.map(\.node.label)
+    guard observer.confirm(edit, on: labels) else { throw .declined(edit) }
+    if let reason = observer.interruption { throw .interrupted(reason) }
+    observer.willWrite()
+    var reasons = restart(nodes, with: edit, services)
+    var advice = "to find out why: \(here: "corosync-edit doctor")"
+    if reasons.isEmpty {
+      reasons = share(edit)
+      advice = "to write it: \(here: "corosync-edit sync --from \(own.node.label)")"
+    } else if let state = try? cluster?.state(within: .seconds(5)), state.quorum?.isQuorate == true,
+      state.loadedVersion == edit.candidate.configVersion
+    {
+      // Otherwise the next change of the shared file would bring the dead addresses back.
+      reasons += share(edit)
+    }
+    var outcome = EditOutcome(
+      reasons.isEmpty ? .verified : .uncertain(reasons: reasons + [advice]), edit,
+      version: edit.candidate.configVersion, state: try? cluster?.state(within: .seconds(5)),
+      warnings: edit.caveats)
+    outcome.nodes = labels
+    return outcome
+  }
+
+  // MARK: Before anything is changed
+
+  /// Returns all nodes, this one first; nil unless the network of the link has moved.
+  private func find(_ addresses: LinkAddresses) throws(SafeEditError) -> [MovedNode]? {
+    let isStartFile = store.isOfProxmox || store.file.path.string == Daemon.defaultFile
+    guard let reach = options.reach, options.isLoaded, cluster != nil || isStartFile,
+      options.unaskedDaemon == nil
+    else { return nil }
+    let (live, state) = (try liveConfiguration(), try clusterState())
+    guard live.nodes.count > 1, live.links.contains(link) else { return nil }
+    if let state, state.joined.count > 1,
+      state.quorum?.isQuorate != false || live.nodes(awayFrom: state).isEmpty
+    {
+      return nil
+    }
+    let search = MovedNodeSearch(context: context, link: link, wanted: addresses, live: live)
+    let interfaces = reach.machine.addresses
+    guard let own = state.map({ live.node($0.localNode) }) ?? search.ownNode(with: interfaces),
+      search.address(of: own, among: interfaces) != nil
+    else { return nil }
+    // The file may have been corrected by hand, with or without a restart of corosync.
+    let used = try [live, running(besides: live)].map { $0.node(own.id?.value)?.addresses[link] }
+    let hasMoved = used.contains {
+      IPAddress($0?.value ?? "").map { !interfaces.contains($0) } ?? false
+    }
+    let (found, missing) = search.run(from: own, by: reach)
+    guard hasMoved || found.contains(where: { $0.hasDeadAddress(on: link) }) else { return nil }
+    if missing.isEmpty { return found }
+    // Without a running corosync, the command can still change this node's file alone.
+    guard state != nil else { return nil }
+    throw .objected(missing)
+  }
+
+  /// Makes the new content from this node's file, with a `config_version` above those of all nodes.
+  private func prepare(
+    for nodes: [MovedNode], from file: Configuration
+  ) throws(SafeEditError) -> PreparedEdit {
+    let snapshot = try rethrowing(store.read())
+    let live = configuration(snapshot.bytes)
+    let versions =
+      nodes.flatMap { [$0.file.configVersion, $0.machine.report.cluster?.version] }
+      + [live.configVersion]
+    let inUse = try versions.compactMap(\.self) + ProxmoxCopies(context: context).versions(in: [])
+    let raise = try rethrowing(SetConfigVersion.after(inUse), as: SafeEditError.edit)
+    let document = try rethrowing(
+      self.document(file.document.bytes).applying([readdress(nodes), raise]), as: SafeEditError.edit
+    )
+    let candidate = Configuration(document)
+    // The daemons start with the content, so nothing that a reload would do applies.
+    var edit = ContentCheck(context: context.loaded(by: nil), mode: PerChangeOptions(options))
+      .check(candidate, over: live, snapshot, nil, addedLine: nil, running: candidate)
+    edit.caveats = [
+      "the nodes have lost their old addresses, so corosync restarts on all of them, and with it "
+        + "Pacemaker if it runs or is enabled"
+    ]
+    return edit
+  }
+
+  private func readdress(_ nodes: [MovedNode]) -> ReaddressLink {
+    let addresses = Dictionary(nodes.map { ($0.id, $0.address) }) { first, _ in first }
+    return ReaddressLink(link, addresses: addresses, allowsHostNames: true)
+  }
+
+  /// Throws the objections of the nodes; returns for each the services to start after corosync.
+  private func check(
+    _ nodes: [MovedNode], for edit: PreparedEdit
+  ) throws(SafeEditError) -> [[ServiceControl]] {
+    var (objections, services) = ([Objection](), [[ServiceControl]]())
+    let look = NodeTask.machine(.look(services: Self.dependents))
+    for (node, answer) in zip(nodes, nodes.map(\.machine).answers(to: look)) {
+      guard case .machine(let state) = try rethrowing(answer.get(), as: { .objected([$0]) }) else {
+        throw .nodeRefused(node.node.label, reason: NodeAnswer.makesNoSense)
+      }
+      services.append(
+        Self.dependents.filter { service in
+          guard let own = state.services[service.name] else { return false }
+          let isNeeded = service != .device || edit.candidate.quorum.device != nil
+          // Without corosync they could not start, or an interrupted repair has stopped them.
+          return own.isRunning || own.isEnabled && isNeeded
+        })
+      if let objection = objection(of: node, state, among: nodes, to: edit) {
+        objections.append(objection.on(node.node.label))
+      }
+      objections += objectionsOfWorkloads(on: node, state)
+    }
+    guard objections.isEmpty else { throw .objected(objections) }
+    return services
+  }
+
+  /// Returns the objections to stopping a node that has quorum alone, and so may run workloads.
+  private func objectionsOfWorkloads(on node: MovedNode, _ state: JobMachineState) -> [Objection] {
+    guard state.report.cluster?.isQuorate == true,
+      case .output(let data)? = try? node.machine.answer(to: .machine(.readWorkloads)),
+      let workloads = try? JSONDecoder().decode(Workloads.self, from: data)
+    else { return [] }
+    return workloads.objectionsToStop(costsQuorum: false)
+      .filter { !$0.isOverridden(by: options.forced) }.map { $0.on(node.node.label) }
+  }
+
+  private func objection(
+    of node: MovedNode, _ state: JobMachineState, among nodes: [MovedNode], to edit: PreparedEdit
+  ) -> Objection? {
+    if let cluster = state.report.cluster, cluster.isQuorate == true, cluster.members.count > 1 {
+      return Objection(
+        message: "it has quorum with other nodes, so its corosync must not be restarted",
+        advice: "bring the other nodes back: \(here: "corosync-edit doctor")")
+    }
+    if let fault = state.report.diskFault { return Objection(message: escaped(fault)) }
+    let moved = try? node.file.document.applying([readdress(nodes)])
+    let differences = moved.map {
+      ConfigurationDifference(from: Configuration($0), to: edit.candidate).changes
+    }
+    guard node.file.configVersion ?? 0 > nodes.first?.file.configVersion ?? 0,
+      differences?.allSatisfy({ $0.name == ConfigurationPath.configVersion.names }) != true
+    else { return nil }
+    return Objection(
+      message: "its file is newer than that of this node, and has other changes",
+      advice: "run this command there")
+  }
+
+  // MARK: The repair
+
+  /// Stops corosync on all nodes, writes their files, starts it, and waits for the cluster.
+  ///
+  /// Returns the failures.
+  private func restart(
+    _ nodes: [MovedNode], with edit: PreparedEdit, _ services: [[ServiceControl]]
+  ) -> [String] {
+    func perform(_ task: MachineTask, on machines: [ReachedMachine]) -> [String] {
+      machines.answers(to: .machine(task)).compactMap { answer in
+        if case .failure(let objection) = answer { objection.description } else { nil }
+      }
+    }
+    func machines(with service: ServiceControl) -> [ReachedMachine] {
+      zip(nodes, services).filter { $1.contains(service) }.map(\.0.machine)
+    }
+    let all = nodes.map(\.machine)
+    var failures = Self.dependents.reversed().flatMap {
+      perform(.service($0, .stop), on: machines(with: $0))
+    }
+    if failures.isEmpty { failures = perform(.service(.corosync, .stop), on: all) }
+    let files = FilesForNewcomer(
+      configuration: Data(edit.bytes), key: nil, command: request.command)
+    if failures.isEmpty { failures = perform(.putFile(files), on: all) }
+    // corosync is started even after a failure.
+    failures += perform(.service(.corosync, .start), on: all)
+    failures += perform(.service(.device, .start), on: machines(with: .device))
+    if failures.isEmpty { failures = awaitCluster(of: nodes, running: edit.candidate) }
+    let pacemakers = machines(with: .pacemaker)
+    if failures.isEmpty { return perform(.service(.pacemaker, .start), on: pacemakers) }
+    let held =
+      "Pacemaker was not started, because it would fence a missing node; when all are members, "
+      + "on each: systemctl start pacemaker"
+    return failures + (pacemakers.isEmpty ? [] : [held])
+  }
+
+  /// Waits until every node runs the content and has all others as members; returns the failures.
+  private func awaitCluster(of nodes: [MovedNode], running content: Configuration) -> [String] {
+    observer.report(.proving(version: content.configVersion ?? 0))
+    var failures: [String] = []
+    _ = clock.poll(every: .milliseconds(300), within: options.proofLimit) { () -> Bool? in
+      let answers = nodes.map(\.machine).answers(to: .machine(.look()))
+      failures = zip(nodes, answers).compactMap { node, answer in
+        let label = escaped(node.node.label)
+        guard case .success(.machine(let state)) = answer else { return "\(label) can't be asked" }
+        guard let cluster = state.report.cluster, cluster.version == content.configVersion,
+          state.report.bytes == content.document.bytes
+        else { return "\(label) does not run the new file" }
+        return cluster.members.count == nodes.count && cluster.isQuorate != false
+          ? nil : "\(label) sees \(cluster.members.count) of \(nodes.count) nodes"
+      }
+      return failures.isEmpty ? true : nil
+    }
+    return failures
+  }
+
+  /// Gives the shared file of Proxmox VE the content; returns the failures.
+  private func share(_ edit: PreparedEdit) -> [String] {
+    var failure = "someone else has changed the shared file"
+    let id = EntryID(time: clock.now(), number: 1)
+    // pmxcfs takes some seconds to find the new corosync.
+    let isShared = clock.poll(every: .milliseconds(500), within: options.proofLimit) {
+      () -> Bool? in
+      do {
+        return try SharedFileUpdate(context: context)
+          .write(
+            edit.bytes, as: id, waiting: .seconds(5), replaces: { _ in true },
+            keepsBackup: { _ in false })
+      } catch {
+        failure = "the shared file could not be written: \(error)"
+        return nil
+      }
+    }
+    return isShared == true ? [] : [failure]
+  }
+}

@@ -1,0 +1,105 @@
+import CorosyncConf
+
+/// The trial of the networks that a change brings into use, before the cluster depends on them.
+///
+/// It has the paths from this node; in a change of all nodes, each node makes its own.
+struct NewLinkTrial {
+  /// The name with which `--force` turns the faults into warnings.
+  static let checkName = "link-quality"
+  static let override = "to use it anyway, give --force \(checkName)"
+
+  private let configuration: Configuration
+  private let latencyLimit: Double
+
+  /// The paths of the new networks, and all others.
+  private let new: [PathSample]
+  private let old: [PathSample]
+
+  /// Judges the paths to the nodes that were members `before` the change.
+  init(
+    _ paths: [PathSample], of configuration: Configuration, before: ClusterState, isProxmox: Bool
+  ) {
+    self.configuration = configuration
+    latencyLimit = configuration.latencyLimit(isProxmox: isProxmox)
+    new = paths.filter { before.isNew($0) }
+    old = paths.filter { !before.isNew($0) }
+  }
+
+  /// Tries the links of a configuration that corosync has just loaded; nil if it has no new ones,
+  /// or if `cluster` is not a daemon of this machine.
+  init?(
+    of configuration: Configuration, on cluster: any ClusterRuntime, before: ClusterState?,
+    isProxmox: Bool
+  ) {
+    #if Runtime
+    guard let before, cluster is LocalCluster, configuration.totem.transport == .knet,
+      !Set(configuration.links).isSubset(of: before.links.map(\.number)),
+      let links = try? cluster.state(within: Daemon.askLimit).links,
+      links.contains(where: {
+        !$0.isConnected || before.isNew($0.peer, $0.number, at: $0.remoteAddress)
+      })
+    else { return nil }
+    let watch = LinkWatcher(configuration, from: before.localNode).watch {
+      before.isNew($0) && $0.works
+    }
+    self.init(watch.paths, of: configuration, before: before, isProxmox: isProxmox)
+    #else
+    return nil
+    #endif
+  }
+
+  /// The reasons not to rely on the new links, one clause each; empty if there are none.
+  var faults: [String] {
+    new.filter(\.works).compactMap { path in
+      fault(of: path).map {
+        "link \(path.link) to \(configuration.label(of: NodeID(rawValue: path.peer))) \($0)"
+      }
+    }
+  }
+
+  private func fault(of path: PathSample) -> String? {
+    if let loss = path.scatteredLoss { return "loses \(loss)% of the packets" }
+    if path.pingsLost >= 2 { return "lost \(path.pingsLost) of corosync's pings within seconds" }
+    if path.wasInterrupted { return "was interrupted for a moment" }
+    guard let echo = path.echo else { return nil }
+    if let size = echo.lostSize {
+      return
+        "loses frames of \(size) bytes, the MTU of the interface, while \(echo.passedSize) pass"
+    }
+    // A network is not refused for a distance that the cluster already has.
+    let former = old.filter { $0.peer == path.peer }.compactMap(\.echo?.latency).min() ?? 0
+    guard let latency = echo.latency, latency > max(latencyLimit, 1.5 * former) else { return nil }
+    return "takes \(millisecondsText(latency)) for an answer, and should take less than "
+      + millisecondsText(latencyLimit)
+  }
+
+  /// Returns what the trial has seen of a link that is not connected, to follow the message of the
+  /// failure; empty for other failures.
+  func explanation(of failure: Verification.Failure) -> String {
+    guard case .linkDown(let link, let peer) = failure,
+      let path = (new + old).first(where: { $0.peer == peer.rawValue && $0.link == link.rawValue }),
+      let address = path.remoteAddress
+    else { return "" }
+    let port = "UDP port \(configuration.port(of: link))"
+    if path.echo?.refusal == .noRoute { return ": there is no route to \(address), \(port)" }
+    if path.isAnswered {
+      return ": \(address) answers, but not at \(port); open it in the firewalls"
+    }
+    if path.isHeard { return ": packets come from \(address), but none get there, at \(port)" }
+    return ": nothing answers at \(address), \(port); check cables, switch and VLAN"
+  }
+}
+
+extension ClusterState {
+  fileprivate func isNew(_ path: PathSample) -> Bool {
+    isNew(
+      NodeID(rawValue: path.peer), LinkNumber(rawValue: path.link),
+      at: path.remoteAddress.flatMap { IPAddress($0) })
+  }
+
+  /// True if a link leads to a member at an address that none of its present links has.
+  fileprivate func isNew(_ peer: NodeID, _ number: LinkNumber, at address: IPAddress?) -> Bool {
+    joinedIDs.contains(peer)
+      && !links.contains { $0.peer == peer && ($0.number == number || $0.remoteAddress == address) }
+  }
+}

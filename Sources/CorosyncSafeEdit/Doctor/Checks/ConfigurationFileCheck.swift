@@ -1,0 +1,162 @@
+import CorosyncConf
+import CorosyncReport
+
+/// The check of the file with which corosync starts, and its comparison with the members' file.
+enum ConfigurationFileCheck: MachineCheck {
+  static let subject = "file"
+
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard machine.report.hasCorosync else { return .skipped }
+    if machine.configuration == nil, machine.report.file != nil {
+      return .problem(
+        .fileRefused, "\(machine.own) file has \(FileSizeLimit.excess)",
+        advice: "replace it with the file of another node")
+    }
+    guard let file = machine.configuration else {
+      // `sync` can only replace a file, so an empty one is made first.
+      let making: ShellCommand = "touch \(machine.report.path)"
+      let fetching = machine.bringFiles()
+      return .problem(
+        .fileMissing, "\(escaped(machine.report.path)) is missing",
+        commands: fetching.isEmpty ? [] : [making] + fetching,
+        advice:
+          "if the machine is a node that has lost it: \(making) && corosync-edit sync --from NODE")
+    }
+    if let cause = difference(file, machine) { return .found([cause]) }
+    if machine.report.runsExample, machine.member == nil {
+      return .problem(
+        .exampleRuns, "corosync runs the example of its package, and is in no cluster",
+        advice:
+          "to join a cluster, run on one of its nodes: corosync-edit node add NAME --addr ADDRESS")
+    }
+    // Problems that have their own check are reported there.
+    let hasBadNames = HostNameCheck.check(machine).hasProblems
+    let told = KeyFileCheck.rules.union(hasBadNames ? HostNameCheck.rules : [])
+    let findings = RuleSet.daemonOnly.check(file, options: RuleOptions(machine: machine.facts))
+      .filter { $0.severity == .error && !told.contains($0.rule) }
+    if let fault = machine.state?.accessFault {
+      return .problem(
+        .fileRefused, fault, advice: "correct that file, or move it out of the folder")
+    }
+    if findings.isEmpty, !hasBadNames, KeyFileCheck.fault(machine) == nil,
+      let refusal = machine.state?.refusal
+    {
+      let reason = refusal.isEmpty ? "" : ": \(escaped(refusal))"
+      return .problem(
+        .fileRefused, "corosync refuses \(machine.own) file\(reason)", commands: machine.ownEdit,
+        advice: DaemonMessage.advice(for: refusal))
+    }
+    if findings.isEmpty { return notLoaded(file, machine) }
+    let causes: [Cause] = findings.prefix(3).map { finding in
+      if finding.rule == "local-node-missing" { return unlistedMachine(file, machine) }
+      let line = file.document.position(of: finding.range.lowerBound).line
+      return Cause(
+        kind: .fileRefused,
+        message: "line \(line) of \(escaped(machine.report.path)): \(finding.message)",
+        commands: finding.fixIts.contains(where: \.isSafe)
+          ? ["corosync-edit lint --fix \(machine.report.path)"] : machine.ownEdit)
+    }
+    return .found(causes)
+  }
+
+  /// Returns the cause for a machine that is not in the file.
+  ///
+  /// If only one node of the file was not found on another machine, the advice names that one.
+  private static func unlistedMachine(_ file: Configuration, _ machine: MachineCheckInput) -> Cause
+  {
+    let taken = machine.others.compactMap { $0.report.facts().node(in: file)?.position }
+    let free = file.nodes.filter { !taken.contains($0.position) }.compactMap { $0.name?.value }
+    let name = free.count == 1 && file.nodes.count > 1 ? free[0] : nil
+    return Cause(
+      kind: .nodeUnknown,
+      message:
+        "no node in \(machine.own) file has the name \"\(escaped(machine.report.hostName))\" or an "
+        + "address of the machine",
+      commands: name.map { ["hostname \($0)", "hostname >/etc/hostname"] } ?? [],
+      advice: "give the machine the name of its node: hostname NAME && hostname >/etc/hostname")
+  }
+
+  /// Returns the difference from the members' file; nil if there is none.
+  private static func difference(_ file: Configuration, _ machine: MachineCheckInput) -> Cause? {
+    guard let member = machine.member, let other = member.report.file,
+      other != machine.report.file,
+      !(machine.isWorkingMember && machine.outweighsMember)
+    else { return nil }
+    let label = escaped(member.label)
+    if machine.report.runsExample {
+      return Cause(
+        kind: .exampleRuns,
+        message: "corosync runs the example of its package, not \(label)'s file",
+        commands: machine.bringFiles(), needsRestart: true)
+    }
+    if let cause = removal(machine, member) { return cause }
+    let version = file.configVersion
+    let running = member.report.cluster?.version
+    let isOther = version == running
+    // A member that runs the same `config_version` as the others needs only their file, no restart.
+    if machine.isMember, machine.report.cluster?.version == running {
+      return Cause(
+        kind: .fileNotLoaded, message: "\(machine.own) file differs from that of \(label)",
+        commands: ["corosync-edit sync --from \(member.label)"])
+    }
+    return Cause(
+      kind: isOther ? .fileDiffers : .fileOutdated,
+      message: isOther
+        ? "\(machine.own) file differs from that of \(label), but has the same config_version"
+        : "\(label) runs config_version \(text(running)), \(machine.own) file has \(text(version))",
+      commands: machine.isWorkingMember ? machine.bringFiles(withKey: false) : machine.bringFiles(),
+      needsRestart: true)
+  }
+
+  /// Checks that corosync runs with the `config_version` of its file.
+  private static func notLoaded(_ file: Configuration, _ machine: MachineCheckInput) -> CheckResult
+  {
+    guard machine.hasOtherVersion, machine.isMember, !machine.report.runsExample else {
+      return .sound
+    }
+    return .problem(
+      .versionNotLoaded,
+      "corosync runs config_version \(text(machine.report.cluster?.version)), and "
+        + "\(machine.own) file has \(text(file.configVersion))",
+      commands: ["corosync-edit reload"])
+  }
+
+  /// Returns the cause if the members have removed the node; nil if they still have it.
+  private static func removal(
+    _ machine: MachineCheckInput, _ member: MachineCheckInput.OtherMachine
+  )
+    -> Cause?
+  {
+    guard let node = machine.node, let file = member.report.configuration, !file.nodes.isEmpty,
+      machine.report.facts().node(in: file) == nil,
+      !file.nodes.contains(where: {
+        $0.name?.value == node.name?.value || $0.id?.value == node.id?.value
+      })
+    else { return nil }
+    let name = node.name?.value ?? machine.report.hostName
+    let options =
+      node.addresses.sorted { $0.key < $1.key }.flatMap { link, address in
+        ["--addr", (link.rawValue == 0 ? "" : "\(link)=") + address.value]
+      } + (machine.configuration?.keyPath == nil ? [] : ["--with-key"])
+    return Cause(
+      kind: .nodeRemoved,
+      message: "the cluster of \(escaped(member.label)) has no node \"\(escaped(name))\" any more",
+      advice: "if it is to be a node again, run on \(escaped(member.label)): "
+        + "\(command: "corosync-edit node add \(name) \(options)")")
+  }
+
+  private static func text(_ version: UInt64?) -> String { version.map { "\($0)" } ?? "none" }
+}
+
+extension MachineCheckInput {
+  /// Returns the commands that copy the member's file, and its key file if that is missing or
+  /// different.
+  fileprivate func bringFiles() -> [ShellCommand] {
+    guard let key = KeyFileCheck.fault(self), key.place == nil else {
+      return bringFiles(withKey: false)
+    }
+    return key.commands
+  }
+
+  fileprivate var ownEdit: [ShellCommand] { ["corosync-edit edit --here"] }
+}

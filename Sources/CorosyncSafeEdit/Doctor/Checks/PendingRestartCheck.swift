@@ -1,0 +1,16 @@
+import CorosyncConf
+
+/// The check for values of the file that corosync has loaded, and will use only after a restart.
+enum PendingRestartCheck: MachineCheck {
+  static let subject = "restart"
+
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard let keys = machine.state?.keysForRestart, let file = machine.configuration,
+      !machine.hasOtherVersion
+    else { return .skipped }
+    return .problem(
+      .restartNeeded,
+      "corosync uses \(list(keys.map { file.secrets.redacted($0) })) only after a restart",
+      commands: ["corosync-edit restart --if-needed"])
+  }
+}

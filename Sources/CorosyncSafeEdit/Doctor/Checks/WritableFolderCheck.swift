@@ -1,0 +1,28 @@
+import CorosyncConf
+
+/// The check of the folders to which corosync writes; without them corosync exits or can't answer.
+enum WritableFolderCheck: MachineCheck {
+  static let subject = "disk"
+
+  static func check(_ machine: MachineCheckInput) -> CheckResult {
+    guard let state = machine.state else { return .skipped }
+    let causes: [Cause] = state.folderFaults.map { fault in
+      let path = redacted(fault.path)
+      return switch fault.kind {
+      case .missing:
+        Cause(
+          kind: .folderMissing, message: "\(path) is missing, which corosync writes to",
+          commands: ["mkdir -p \(fault.path)"])
+      case .readOnly:
+        Cause(
+          kind: .folderReadOnly, message: "\(path) is read-only, and corosync writes to it",
+          commands: [#"mount -o remount,rw "$(findmnt -no TARGET -T \#(fault.path))""#])
+      case .full:
+        Cause(
+          kind: .diskFull, message: "the disk of \(path) is full, and corosync writes to it",
+          advice: "make room; \"\(command: "df -h \(fault.path)")\" shows the disk")
+      }
+    }
+    return .found(causes)
+  }
+}

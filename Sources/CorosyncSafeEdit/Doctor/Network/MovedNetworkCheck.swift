@@ -1,0 +1,62 @@
+import CorosyncConf
+
+/// The check for a cluster whose machines have all moved to another network, without the file.
+enum MovedNetworkCheck {
+  /// Returns the cause if one of the files has a link on which no machine has its address.
+  ///
+  /// `machines` are those that could be asked. The file of another one may have been corrected.
+  static func cause(_ machines: [(label: String, input: MachineCheckInput)]) -> Cause? {
+    guard machines.count > 1, let here = machines.first?.input else { return nil }
+    var seen: Set<[UInt8]> = []
+    for (_, holder) in machines where !holder.hasOtherVersion {
+      guard let file = holder.configuration, seen.insert(file.document.bytes).inserted else {
+        continue
+      }
+      for link in file.links {
+        let isDead = machines.allSatisfy { label, machine in
+          let text = file.nodes.first { $0.label == label }?.addresses[link]?.value
+          return text.flatMap { IPAddress($0) }.map { !machine.has($0) } ?? false
+        }
+        let networks = isDead ? newNetworks(for: link, in: file, machines.map(\.input)) : []
+        guard let first = networks.first else { continue }
+        let command: ShellCommand = "corosync-edit link move \(link) --network"
+        return Cause(
+          kind: .networkRenumbered,
+          message:
+            "all nodes have other addresses now than the file has for link \(link): they are in "
+            + list(networks.map(\.description), "and"),
+          commands: networks.count == 1 ? [here.report.line("\(command) \(first)")] : [],
+          advice: "choose one of these: \(here.report.line("\(command) NETWORK"))")
+      }
+    }
+    return nil
+  }
+
+  /// Returns the networks in which all machines have an address, and that no other link uses.
+  private static func newNetworks(
+    for link: LinkNumber, in file: Configuration, _ machines: [MachineCheckInput]
+  ) -> [IPNetwork] {
+    func addresses(in file: Configuration?, where isWanted: (LinkNumber) -> Bool) -> [IPAddress] {
+      (file?.nodes ?? []).flatMap { $0.addresses.filter { isWanted($0.key) }.map(\.value) }
+        .compactMap { IPAddress($0.value) }
+    }
+    let own = machines.map { machine in
+      (machine.state?.interfaces ?? []).filter { !$0.isLoopback }.flatMap(\.addresses)
+        .filter { $0.address?.isLinkLocal == false }
+    }
+    let taken = addresses(in: file) { $0 != link }
+    let shared = Set(own.joined().compactMap(\.network)).filter { network in
+      let hosts = own.compactMap { $0.first { $0.network == network }?.address }
+      // A bridge for containers has the same address on every machine.
+      return Set(hosts).count == machines.count && !taken.contains(where: network.contains)
+    }.sorted { $0.description < $1.description }
+    // A file that was corrected by hand shows which network is meant.
+    let written = machines.flatMap { addresses(in: $0.configuration) { $0 == link } }
+    let meant = shared.filter { written.contains(where: $0.contains) }
+    return meant.isEmpty ? shared : meant
+  }
+}
+
+extension MachineCheckInput {
+  fileprivate func has(_ address: IPAddress) -> Bool { report.addresses.contains("\(address)") }
+}

@@ -1,0 +1,92 @@
+import CorosyncConf
+
+/// The network of a cluster as its nodes have seen it at the same time.
+struct NetworkMeasurements {
+  /// A node whose corosync runs, or may run.
+  struct Node {
+    let id: UInt32
+    let label: String
+
+    /// True for the machine on which this program runs.
+    var isHere = false
+
+    /// The node's own view; nil if it could not be asked.
+    var watch: LinkMeasurement?
+
+    /// The ids of the members that it sees; nil if it could not be asked.
+    var members: [UInt32]?
+    var interfaces: [NetworkInterface] = []
+    var packetFilter = PacketFilterEvidence()
+    var firewall: Firewall?
+
+    /// The name for messages.
+    var name: String { escaped(label) }
+  }
+
+  /// Two nodes on one link, with what each has seen of the other.
+  struct NodePair {
+    let first: Node
+    let second: Node
+
+    /// The views of the two nodes; at least one exists.
+    let forth: PathSample?
+    let back: PathSample?
+
+    var ids: Set<UInt32> { [first.id, second.id] }
+    var samples: [PathSample] { [forth, back].compactMap(\.self) }
+
+    /// Returns a node's view of the other one.
+    func sample(of id: UInt32) -> PathSample? { id == first.id ? forth : back }
+
+    /// Returns true if the packets of one node arrive at the other; nil if that is not known.
+    func delivers(from id: UInt32) -> Bool? {
+      // Without corosync's counters, an answer says nothing about corosync's own packets.
+      func isTelling(_ sample: PathSample) -> Bool { sample.isToldByDaemon || !sample.isAnswered }
+      if let receiver = id == first.id ? back : forth, isTelling(receiver) {
+        return receiver.isHeard
+      }
+      return sample(of: id).flatMap { isTelling($0) && $0.isHeard ? $0.works : nil }
+    }
+  }
+
+  var nodes: [Node]
+
+  /// The UDP port of each link.
+  var ports: [UInt8: Int] = [:]
+
+  /// False for udp and udpu, with which corosync knows only its members, and no links.
+  var isKnet = true
+
+  /// The highest good time for an answer, in milliseconds.
+  var latencyLimit = 5.0
+
+  /// The incidents of the last minutes, and the present time in seconds since 1970.
+  var incidents: [Incident] = []
+  var now = 0.0
+
+  var paths: [PathSample] { nodes.flatMap { $0.watch?.paths ?? [] } }
+  var links: [UInt8] { Set(paths.map(\.link)).sorted() }
+
+  func node(_ id: UInt32) -> Node? { nodes.first { $0.id == id } }
+
+  /// Returns the pairs of which at least one node has seen the other on a link.
+  func pairs(on link: UInt8) -> [NodePair] {
+    let views = nodes.map { node in
+      Dictionary(
+        (node.watch?.paths ?? []).filter { $0.link == link }.map { ($0.peer, $0) },
+        uniquingKeysWith: { first, _ in first })
+    }
+    return nodes.indices.flatMap { first in
+      nodes.indices.dropFirst(first + 1).map { second in
+        NodePair(
+          first: nodes[first], second: nodes[second], forth: views[first][nodes[second].id],
+          back: views[second][nodes[first].id])
+      }
+    }.filter { !$0.samples.isEmpty }
+  }
+
+  /// True if a node could not be asked, and no other node hears its corosync.
+  func isSilent(_ node: Node) -> Bool {
+    node.watch == nil && !paths.contains { $0.peer == node.id && $0.isHeard }
+  }
+}

@@ -1,0 +1,79 @@
+/// The step that puts Pacemaker into maintenance mode, in which it stops without its resources.
+struct StartPacemakerMaintenance: JobStep {
+  let job: RestartCluster
+  let title = "put Pacemaker into maintenance mode, so that its resources keep running"
+
+  /// The mode is stored in Pacemaker's configuration, so it lasts while no Pacemaker runs.
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try job.maintenance(context).allSatisfy(\.isOn)
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) { try job.setMaintenance(true, context) }
+  func undo(_ context: JobContext) throws(StepFailure) {
+    try EndPacemakerMaintenance(job: job).run(context)
+  }
+}
+
+/// The step that ends the maintenance mode of Pacemaker.
+struct EndPacemakerMaintenance: JobStep {
+  let job: RestartCluster
+  let title = "let Pacemaker manage its resources again"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    // A node that is left out may run resources, which Pacemaker would start a second time.
+    if job.leavesNodesOut(context) { return true }
+    let modes = try job.maintenance(context)
+    return !modes.isEmpty && !modes.contains(where: \.isOn)
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    do throws(StepFailure) {
+      if try isDone(context) { return }
+      // Pacemaker would fence a node that is missing, or start its resources a second time.
+      try context.awaitPacemakers(on: job.machines(context.members, running: .pacemaker))
+    } catch {
+      throw StepFailure(error.reasons + [RestartCluster.maintenanceLeft])
+    }
+    try job.setMaintenance(false, context)
+  }
+}
+
+extension RestartCluster {
+  fileprivate static let maintenanceLeft = Objection(
+    message: "Pacemaker stays in maintenance mode, and does not watch its resources",
+    advice:
+      "when every node is online or switched off: \(PacemakerTask.setMaintenance(false).command)")
+
+  func leftovers(_ context: JobContext) -> [Objection] {
+    guard holdsResources else { return [] }
+    let isOff = (try? maintenance(context)).map { !$0.isEmpty && !$0.contains(where: \.isOn) }
+    return isOff == true ? [] : [Self.maintenanceLeft]
+  }
+
+  /// True if the user lets the job go on without a node that does not answer.
+  fileprivate func leavesNodesOut(_ context: JobContext) -> Bool {
+    context.members.count < starts.count
+  }
+
+  /// Returns the machines whose Pacemaker answers, each with true if that is in maintenance mode.
+  fileprivate func maintenance(
+    _ context: JobContext
+  ) throws(StepFailure) -> [(machine: Participant, isOn: Bool)] {
+    try context.workloads(of: machines(context.members, running: .pacemaker))
+      .compactMap { machine, workloads in workloads.pacemaker.map { (machine, $0.isInMaintenance) }
+      }
+  }
+
+  /// Switches the mode, and waits until all nodes have it, and Pacemaker has acted on it.
+  fileprivate func setMaintenance(_ isOn: Bool, _ context: JobContext) throws(StepFailure) {
+    let first = try maintenance(context).prefix(1).map(\.machine)
+    try context.perform(.pacemaker(.setMaintenance(isOn)), on: first)
+    try context.wait { () throws(StepFailure) in
+      try maintenance(context).filter { $0.isOn != isOn }.map {
+        Objection(node: $0.machine.name, message: "its Pacemaker has not switched its mode")
+      }
+    }
+    // A resource that was on its way to another node must arrive before a node stops.
+    if isOn { try context.perform(.pacemaker(.settle), on: first) }
+  }
+}

@@ -1,0 +1,219 @@
+import SystemPackage
+
+/// The safe way to replace a file: the new content is written to a temporary file beside it, which
+/// is then renamed.
+///
+/// All files that the program writes for users are written like this, so nobody ever sees half a
+/// file.
+struct AtomicFileReplacement {
+  /// The file to replace or to make.
+  let target: FilePath
+
+  /// The temporary file beside it, to which the content is written first.
+  let temporary: FilePath
+
+  let fileSystem: any FileSystem
+  let retry: RetryPolicy
+
+  /// New content that is on disk beside the target.
+  struct PreparedFile {
+    /// The temporary file; other programs do not remove it as abandoned while it is open.
+    let file: OpenFile
+
+    let lost: [LostAttribute]
+  }
+
+  /// Writes the content beside the target and waits until it is on the disk.
+  ///
+  /// Removes the temporary files that killed programs have left for the same target. The new file
+  /// gets the owner, mode, ACL and label of `live`, and the caller closes it. If this throws, a
+  /// part of the file can be left.
+  func prepare(
+    _ bytes: [UInt8], like live: LiveFile?, for purpose: OpenPurpose = .creating
+  ) throws(FileSystemError) -> PreparedFile {
+    removeAbandoned()
+    let file = try retry.run(fileSystem.open(temporary, for: purpose))
+    // A failure does no harm: if locks don't work, other programs never take the file for
+    // abandoned.
+    _ = try? fileSystem.tryLock(file, shared: false)
+    do {
+      try fileSystem.writeAll(bytes, to: file, retry: retry)
+      var lost: [LostAttribute] = []
+      if let live {
+        lost = try FileAttributeCopier(live: live, file: file, fileSystem: fileSystem).keep()
+      }
+      try retry.run(fileSystem.synchronize(file))
+      return PreparedFile(file: file, lost: lost)
+    } catch {
+      fileSystem.close(file)
+      throw error
+    }
+  }
+
+  func swap() throws(FileSystemError) {
+    try retry.run(fileSystem.rename(temporary, to: target))
+  }
+
+  /// Waits until the new name is on disk, so that it survives a power failure.
+  func settle() throws(FileSystemError) {
+    try retry.run(fileSystem.synchronizeDirectory(target.removingLastComponent()))
+  }
+
+  /// Removes the temporary file if it exists; returns false if it can't be removed.
+  func discard() -> Bool { (try? retry.run(fileSystem.removeIfPresent(temporary))) != nil }
+
+  /// Removes the temporary files of programs that died; files that can't be checked stay.
+  private func removeAbandoned() {
+    let folder = target.removingLastComponent()
+    guard let name = target.lastComponent, let names = try? fileSystem.names(in: folder) else {
+      return
+    }
+    for other in names where EntryID(temporaryName: other, beside: name) != nil {
+      let path = folder.appending(other)
+      guard path != temporary, let file = try? fileSystem.open(path, for: .reading) else {
+        continue
+      }
+      if (try? fileSystem.tryLock(file, shared: false)) == true { try? fileSystem.removeFile(path) }
+      fileSystem.close(file)
+    }
+  }
+}
+
+/// Gives a new file the owner, mode, ACL and label of the file that it replaces.
+///
+/// Attributes that the user is not allowed to set are left out.
+struct FileAttributeCopier {
+  let live: LiveFile
+
+  let file: OpenFile
+
+  let fileSystem: any FileSystem
+
+  private var status: FileStatus { live.snapshot.status }
+
+  /// Sets the attributes, and returns those that could not be kept.
+  func keep() throws(FileSystemError) -> [LostAttribute] {
+    // The owner comes first: changing it can clear mode bits, and the ACL is part of the mode.
+    let (user, group) = try keepOwner()
+    var lost: [LostAttribute] = []
+    if user != status.user { lost.append(.owner(status.user, now: user)) }
+    if group != status.group { lost.append(.group(status.group, now: group)) }
+    var permissions = status.permissions
+    if user != status.user { permissions &= ~0o4000 }
+    if group != status.group { permissions = Self.restrictingGroup(permissions) & ~0o2000 }
+    try fileSystem.setPermissions(of: file, to: permissions)
+    if try !keepList(isRestricted: group != status.group) {
+      lost.append(.accessControlList)
+      // With an ACL the group bits are the most that any entry allows. Without the ACL they would
+      // give the group too much.
+      try fileSystem.setPermissions(of: file, to: Self.restrictingGroup(permissions))
+    }
+    if let label = live.attributes[.securityLabel], try !keepLabel(label) {
+      lost.append(.securityLabel)
+    }
+    return lost
+  }
+
+  /// The mode in which the group has no more permissions than all other users.
+  private static func restrictingGroup(_ permissions: UInt32) -> UInt32 {
+    permissions & (0o7707 | permissions << 3 & 0o070)
+  }
+
+  /// An access control list in which the owning group has no more permissions than all other users.
+  ///
+  /// The list has the kernel's format (`linux/posix_acl_xattr.h`): a version of 4 bytes, and then
+  /// entries of 8 bytes with the kind of entry, its permissions and an id.
+  static func restrictingGroup(inList list: [UInt8]) -> [UInt8] {
+    let (owningGroup, others): (UInt8, UInt8) = (0x04, 0x20)
+    let entries = stride(from: 4, to: list.count - 7, by: 8)
+    let allowed = entries.first { list[$0] == others }.map { list[$0 + 2] } ?? 0
+    var list = list
+    for entry in entries where list[entry] == owningGroup { list[entry + 2] &= allowed }
+    return list
+  }
+
+  /// Sets the owner and the group as far as the user is allowed to; returns the ids that the file
+  /// has afterwards.
+  private func keepOwner() throws(FileSystemError) -> (user: UInt32, group: UInt32) {
+    if try isAllowed(fileSystem.setOwner(of: file, user: status.user, group: status.group)) {
+      return (status.user, status.group)
+    }
+    // A user who may not change the owner can still set a group that the user belongs to.
+    let own = try fileSystem.status(of: file)
+    let isOfGroup = try isAllowed(
+      fileSystem.setOwner(of: file, user: own.user, group: status.group))
+    return (own.user, isOfGroup ? status.group : own.group)
+  }
+
+  private func keepList(isRestricted: Bool) throws(FileSystemError) -> Bool {
+    guard let list = live.attributes[.accessControlList] else {
+      // The new file may have inherited the default ACL of its directory.
+      try fileSystem.remove(.accessControlList, from: file)
+      return true
+    }
+    let new = isRestricted ? Self.restrictingGroup(inList: list) : list
+    let isKept = try isAllowed(fileSystem.set(.accessControlList, to: new, in: file))
+    if !isKept { try fileSystem.remove(.accessControlList, from: file) }
+    return isKept
+  }
+
+  private func keepLabel(_ label: [UInt8]) throws(FileSystemError) -> Bool {
+    do {
+      try fileSystem.set(.securityLabel, to: label, in: file)
+      return true
+    } catch {
+      // A policy can forbid setting a label, even if the new file has it already.
+      if try fileSystem.value(of: .securityLabel, in: file) == label { return true }
+      // A confined daemon may have to read a file that belongs to root, so its label must be right.
+      guard error.isRefusal, status.user != 0 else { throw error }
+      return false
+    }
+  }
+
+  /// True if the user is allowed to make a call; throws for other failures.
+  private func isAllowed(
+    _ call: @autoclosure () throws(FileSystemError) -> Void
+  ) throws(FileSystemError) -> Bool {
+    do {
+      try call()
+      return true
+    } catch {
+      guard error.isRefusal else { throw error }
+      return false
+    }
+  }
+}
+
+extension FileSystemError {
+  /// True if the user is not allowed to make the call, or if an id does not exist in the user's
+  /// namespace.
+  fileprivate var isRefusal: Bool {
+    errno == .notPermitted || errno == .permissionDenied && call == "fsetxattr"
+      || errno == .invalidArgument
+  }
+}
+
+/// An attribute of the old file that the user was not allowed to give to the new one.
+public enum LostAttribute: Hashable, Sendable, CustomStringConvertible {
+  /// The owner: the ids of the old owner and of the new one.
+  case owner(UInt32, now: UInt32)
+  /// The group: the ids of the old group and of the new one.
+  ///
+  /// The new group has no more permissions than all other users.
+  case group(UInt32, now: UInt32)
+  /// The access control list; the group has no more permissions than all other users now.
+  case accessControlList
+  /// The SELinux label.
+  case securityLabel
+
+  /// The loss in one clause.
+  public var description: String {
+    switch self {
+    case .owner(let old, let now): "its owner is user \(now) now and was user \(old)"
+    case .group(let old, let now):
+      "its group is \(now) now and was \(old), and has no more rights than other users"
+    case .accessControlList: "its access control list is gone"
+    case .securityLabel: "it has another SELinux label"
+    }
+  }
+}

@@ -1,0 +1,150 @@
+import CorosyncConf
+import Glibc
+package import Subprocess
+package import SystemPackage
+
+/// A program to run on this machine within a time limit.
+///
+/// timeout(1) enforces the limit, so that the program and its children are ended even if this
+/// process dies first. Ctrl-C does not reach them.
+package struct ExternalProgram: Sendable {
+  /// The standard input of a program.
+  package enum Input: Sendable {
+    case none
+    case bytes([UInt8])
+    /// An open file, which the caller closes.
+    case file(FileDescriptor)
+  }
+
+  /// The exit status and the output of a program that has ended.
+  package struct Result: Sendable {
+    /// The exit status as a shell reports it: 128 plus the number of a fatal signal.
+    package let status: Int32
+    package let output: [UInt8]
+    package let errors: String
+
+    package init(_ status: Int32, output: [UInt8] = [], errors: String) {
+      (self.status, self.output, self.errors) = (status, output, errors)
+    }
+
+    package var isSuccess: Bool { status == 0 }
+    package var text: String { String(decoding: output, as: UTF8.self) }
+
+    /// The last line of the error output that is not blank; nil if there is none.
+    package var lastError: String? { errors.lastLine }
+  }
+
+  /// The reason why a program has no exit status.
+  package enum Failure: Error, Hashable, CustomStringConvertible {
+    case notInstalled(String)
+    case notRun(String, reason: String)
+    /// The program was ended, after it had printed `output`.
+    case timedOut(String, seconds: Int, output: [UInt8])
+
+    package var description: String {
+      switch self {
+      case .notInstalled(let name): "\(escaped(name)) is not installed"
+      case .notRun(let name, let reason): "\(escaped(name)) can't be run: \(escaped(reason))"
+      case .timedOut(let name, let seconds, _): "\(escaped(name)) did not end within \(seconds) s"
+      }
+    }
+  }
+
+  /// The path of the program, or its name in the `PATH`.
+  private let name: String
+  private let arguments: [String]
+  private let input: Input
+
+  /// The time limit in seconds.
+  private let limit: Int
+
+  /// The size limit of the standard output, in bytes.
+  package var outputLimit = 1 << 20
+
+  package init(_ name: String, _ arguments: [String], input: Input = .none, limit: Int = 5) {
+    (self.name, self.arguments, self.input, self.limit) = (name, arguments, input, limit)
+  }
+
+  /// Runs the program and waits for its end.
+  package func run() throws(Failure) -> Result { try blocking { await outcome() }.get() }
+
+  /// Runs the program; returns nil unless it ends in time with the status 0.
+  package func successfulRun() -> Result? { (try? run()).flatMap { $0.isSuccess ? $0 : nil } }
+
+  /// Runs the program from asynchronous code.
+  package func outcome() async -> Swift.Result<Result, Failure> {
+    guard let file = name.contains("/") ? name : path(ofProgram: name) else {
+      return .failure(.notInstalled(name))
+    }
+    let deadline = ContinuousClock.now + .seconds(limit)
+    do {
+      let result =
+        switch input {
+        case .none: try await start(file, .none)
+        case .bytes(let bytes): try await start(file, .array(bytes))
+        case .file(let input):
+          try await start(file, .fileDescriptor(input, closeAfterSpawningProcess: false))
+        }
+      // The status of timeout(1) depends on its maker and on the signal that it needed.
+      if result.isSuccess || ContinuousClock.now < deadline { return .success(result) }
+      return .failure(.timedOut(name, seconds: limit, output: result.output))
+    } catch {
+      return .failure(.notRun(name, reason: "\(error)"))
+    }
+  }
+
+  private func start(_ file: String, _ input: some InputProtocol) async throws -> Result {
+    let result = try await Subprocess.run(
+      .path(FilePath(path(ofProgram: "timeout") ?? "/usr/bin/timeout")),
+      arguments: Arguments(["-k", "5", "\(limit)", file] + arguments), input: input,
+      output: .bytes(limit: outputLimit), error: .string(limit: 1 << 16))
+    return Result(
+      result.terminationStatus.code, output: result.standardOutput, errors: result.standardError)
+  }
+
+  /// Runs a program in which the user types, and which has no time limit for that reason.
+  ///
+  /// - Returns: The exit status, as in ``Result/status``.
+  package static func runOnTerminal(
+    _ name: String, _ arguments: [String], output: FileDescriptor = .standardOutput
+  ) throws -> Int32 {
+    try blocking {
+      try await Subprocess.run(
+        name.contains("/") ? .path(FilePath(name)) : .name(name),
+        arguments: Arguments(arguments),
+        input: .fileDescriptor(.standardInput, closeAfterSpawningProcess: false),
+        output: .fileDescriptor(output, closeAfterSpawningProcess: false),
+        error: .fileDescriptor(.standardError, closeAfterSpawningProcess: false)
+      ).terminationStatus.code
+    }
+  }
+}
+
+extension TerminationStatus {
+  /// The status as a shell reports it.
+  package var code: Int32 {
+    switch self {
+    case .exited(let code): code
+    case .signaled(let signal): 128 + signal
+    }
+  }
+}
+
+extension String {
+  /// The last line that is not blank; nil if there is none.
+  package var lastLine: String? {
+    split(whereSeparator: \.isNewline).last { !$0.allSatisfy(\.isWhitespace) }.map { String($0) }
+  }
+}
+
+/// True if a program with this name is in the `PATH`.
+package func isInstalled(_ program: String) -> Bool { path(ofProgram: program) != nil }
+
+/// The path of the first program with this name in the `PATH`; nil if there is none.
+package func path(ofProgram name: String) -> String? {
+  // A relative entry would let the working directory decide what root runs.
+  let folders = (variable("PATH") ?? "/usr/bin:/bin").split(separator: ":").filter {
+    $0.first == "/"
+  }
+  return folders.lazy.map { "\($0)/\(name)" }.first { access($0, X_OK) == 0 }
+}

@@ -1,0 +1,61 @@
+import CorosyncSafeEdit
+import CorosyncStore
+import Glibc
+import SystemPackage
+
+/// The editor that the user chose, or else the first usual one that is installed.
+struct UserTextEditor {
+  /// The command for a shell: a program, possibly with options.
+  private let command: String
+
+  /// Finds the editor; throws ``CommandError`` if there is none, or no terminal for it.
+  init() throws {
+    let chosen = ["VISUAL", "EDITOR"].lazy.compactMap { variable($0) }.first { !$0.isEmpty }
+    guard let command = chosen ?? Self.usual.first(where: isInstalled) else {
+      throw CommandError(
+        .files,
+        "no editor was found (\(Self.usual.joined(separator: ", "))); install one, or put "
+          + "VISUAL=PROGRAM before the command")
+    }
+    // Only the usual editors are known to need a terminal.
+    let program = command.split(separator: " ").first.map(String.init) ?? ""
+    if Self.usual.contains(program), isatty(STDIN_FILENO) == 0 || isatty(STDOUT_FILENO) == 0 {
+      throw CommandError(
+        .refused,
+        "there is no terminal for the editor \"\(command)\"; \"corosync-edit set\" changes single keys, "
+          + "and \"corosync-edit apply\" takes a file that was made elsewhere")
+    }
+    self.command = command
+  }
+
+  /// The usual editors in the order of sensible-editor(1).
+  private static let usual = ["editor", "nano", "vim", "vi"]
+
+  /// Opens a file and waits until the editor ends; throws ``CommandError`` if it fails.
+  ///
+  /// Ctrl-C and Ctrl-\ go to the editor and its commands as usual. This program, and the shell that
+  /// starts the editor, keep running.
+  func open(_ path: FilePath) throws {
+    let status: Int32
+    do {
+      // A shell runs the command, because the variable may hold options. The trap keeps the shell
+      // running. The editor does not inherit a trap, but it would inherit an ignored signal.
+      status = try Signals.ignoring([SIGINT, SIGQUIT]) {
+        try ExternalProgram.runOnTerminal(
+          "/bin/sh", ["-c", "trap : INT QUIT; \(command) \"$1\"", "sh", path.string])
+      }
+    } catch {
+      throw CommandError(.files, "cannot start the editor \"\(command)\": \(error)")
+    }
+    // The shell's status for a program that it does not find.
+    if status == 127 {
+      throw CommandError(
+        .files,
+        "there is no editor \"\(command)\"; to use another one, put VISUAL=PROGRAM before the "
+          + "command")
+    }
+    guard status == 0 else {
+      throw CommandError(.files, "the editor \"\(command)\" ended with status \(status)")
+    }
+  }
+}
