@@ -8,7 +8,8 @@ import Testing
 struct DoctorTests {
   /// A node of a cluster of three in which everything works.
   static func state(
-    _ number: UInt32, key: String = "a", file: Data? = Data(Bench.old.utf8), running: UInt64 = 7
+    _ number: UInt32, key: String = "a", file: Data? = Data(Bench.old.utf8), running: UInt64 = 7,
+    cluster: String = "demo"
   ) -> MachineState {
     let name = ["uno", "dos", "tres"][Int(number) - 1]
     let address = "10.0.0.\(number)"
@@ -19,7 +20,7 @@ struct DoctorTests {
         path: "/etc/corosync/authkey", checksum: key, size: 256, permissions: 0o400, fault: nil),
       hasCorosync: true, isRunning: true,
       cluster: MachineReport.Cluster(
-        name: "demo", node: number, version: running, members: [1, 2, 3], isQuorate: true),
+        name: cluster, node: number, version: running, members: [1, 2, 3], isQuorate: true),
       diskFault: nil, needsSudo: false)
     return MachineState(
       report: machine, time: 1000, release: "3.1.7", manager: .systemd, installer: "apt",
@@ -59,6 +60,10 @@ struct DoctorTests {
     let cause = Self.causes(machine).first { $0.kind == .notQuorate }
     #expect(cause?.message == "this machine's part of the cluster has 1 vote of 3, and needs 2")
     #expect(cause?.advice == "make it join uno and dos, where there is quorum")
+    // The others have quorum, but in another cluster.
+    machine.report = Self.state(3, cluster: "other").report
+    let stranger = Self.causes(machine).first { $0.kind == .notQuorate }
+    #expect(stranger?.advice?.hasPrefix("bring the other nodes back") == true)
   }
 
   struct Case: CustomTestStringConvertible {

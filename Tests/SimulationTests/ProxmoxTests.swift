@@ -105,13 +105,17 @@ import Testing
         for node in state.nodes.indices { state.startCorosync(node) }
       }
       world.wait(director, for: .time(.seconds(10)))
+      world.state.withLock { $0.setSSH(1, works: false) }
+      resume(.onward, SilentObserver())
+      world.state.withLock { $0.setSSH(1, works: true) }
       resume(.onward, FirstStepOnly())
       world.state.withLock { $0.setSSH(1, works: false) }
       resume(.onward, SilentObserver())
       resume(.back, SilentObserver())
     }
     let seen = endings.withLock { $0 }
-    #expect(seen.map { $0.prefix(9) } == ["1 paused", "1 stopped", "0 complet"], "\(seen)")
+    #expect(
+      seen.map { $0.prefix(9) } == ["0 stopped", "1 paused", "1 stopped", "0 complet"], "\(seen)")
     #expect(seen.contains { $0.contains("could not undo this change") })
   }
 

@@ -176,7 +176,8 @@ extension MachineState {
       installer: ["apt", "dnf", "zypper"].first { isInstalled($0) }, firewall: .here,
       services: services, interfaces: NetworkInterface.all(), names: names,
       // The rules describe most errors better than corosync does.
-      refusal: file.flatMap { DaemonFileCheck.refusal(of: $0.document.bytes, in: "/run") },
+      refusal: machine.hasCorosync
+        ? file.flatMap { DaemonFileCheck.refusal(of: $0.document.bytes, in: "/run") } : nil,
       accessFault: file.flatMap { file in
         HostReader.system(beside: machine.path) { nil }.facts(for: file).uidgidFaults.first
       },

@@ -24,7 +24,7 @@ package struct SudoAndProgramPath: Codable, Hashable, Sendable {
   /// The subcommands that appear in advice and take `--ssh`.
   static let commandsWithSSH = [
     "confirm", "doctor", "key renew", "node add", "node remove", "node replace", "qdevice remove",
-    "qdevice setup", "recover", "reload", "rollback", "status", "sync", "verify",
+    "qdevice setup", "recover", "reload", "restart", "rollback", "status", "sync", "verify",
   ]
 
   private static let givenTargets = Mutex<[String: SSHTarget]>([:])

@@ -83,7 +83,7 @@ package struct LintRun: Sendable {
 
   /// The linter for a file, with the settings of its folder; throws if these can't be used.
   package func linter(for file: String) throws -> Linter {
-    let entry = settings.entry(for: LintSettingsFinder.folder(of: file))
+    let entry = settings.entry(for: LintSettingsFinder.folder(of: FilePath(file).string))
     if let failure = entry.failure { throw InputError(failure) }
     var linter = standard
     linter.options.apply(entry.settings)

@@ -44,7 +44,9 @@ final class LintSettingsFinder: Sendable {
         break
       }
       passed.append(current)
-      if let own = read(in: current, names: passed.count == 2 ? names : nil) {
+      // Behind a link, `..` leads to another folder than its text says.
+      let isListed = passed.count == 2 && !folder.utf8.contains("..".utf8)
+      if let own = read(in: current, names: isListed ? names : nil) {
         entry = own
         break
       }

@@ -67,7 +67,8 @@ struct SeriesStarter: UsesEditContext {
     guard cluster != nil else { throw .seriesNeedsCluster(series) }
     var mode = mode
     // Nobody is asked about the remaining steps, so they must be as safe as the last one.
-    mode.needsOwnCopies = direction == .onward && records.lastChange?.isOfAllNodes == true
+    mode.needsOwnCopies =
+      direction == .onward && (position == 0 || records.lastChange?.isOfAllNodes == true)
     return SeriesStepRunner(context: context, mode: mode, held: held).run(from: position, direction)
   }
 }

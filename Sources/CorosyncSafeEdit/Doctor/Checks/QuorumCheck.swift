@@ -18,7 +18,10 @@ enum QuorumCheck: MachineCheck {
         advice: reunion
           ?? "start them; if they stay off: corosync-cmapctl -s quorum.cancel_wait_for_all u8 1")
     }
-    let working = machine.others.filter { $0.report.cluster?.isQuorate == true }
+    let working = machine.others.filter { other in
+      other.report.cluster?.isQuorate == true && !other.report.runsExample
+        && other.report.cluster?.name == machine.report.cluster?.name
+    }
     let votes = "\(counted(quorum.votes, "vote")) of \(quorum.expected), and needs \(quorum.needed)"
     if !working.isEmpty {
       return .problem(

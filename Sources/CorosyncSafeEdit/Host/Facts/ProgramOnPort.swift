@@ -25,9 +25,12 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
     let bound = Set(sockets.filter { own.contains($0.inode) }.map(\.port))
     let foreign = sockets.filter { !bound.contains($0.port) }
     if foreign.isEmpty { return [] }
+    let wanted = Set(foreign.map(\.inode))
     var holders: [UInt64: Int32] = [:]
     for process in table.processIDs() {
-      for inode in table.sockets(of: process) { holders[inode] = process }
+      for inode in table.sockets(of: process) where wanted.contains(inode) {
+        holders[inode] = process
+      }
     }
     return foreign.map { socket in
       let holder = holders[socket.inode]
