@@ -66,6 +66,17 @@ struct SettingsTests {
     #expect(both.status == 1)
   }
 
+  @Test(arguments: ["work/link/..", "work/corosync.conf/"])
+  func aPathWithADetourKeepsItsSettings(path: String) throws {
+    let bench = try LintBench()
+    for file in ["work/corosync.conf", "other/inner/corosync.conf"] {
+      try bench.write(file, LintBench.faulty)
+    }
+    try bench.write("work/.corosync-edit", "colour: yes\n")
+    _ = try CommandProcess.run(["ln", "-s", "../other/inner", bench.folder["work/link"]])
+    #expect(try bench.lint(path).errors.contains("there is no key \"colour\""))
+  }
+
   @Test func settingsWithAFaultFailTheirFilesOnly() throws {
     let bench = try LintBench()
     try bench.write("a/corosync.conf", LintBench.faulty)

@@ -45,7 +45,7 @@ final class LintSettingsFinder: Sendable {
       }
       passed.append(current)
       // Behind a link, `..` leads to another folder than its text says.
-      let isListed = passed.count == 2 && !folder.utf8.contains("..".utf8)
+      let isListed = passed.count == 2 && !ArraySlice(folder.utf8).includes("..")
       if let own = read(in: current, names: isListed ? names : nil) {
         entry = own
         break
