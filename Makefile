@@ -35,7 +35,7 @@ FISH_COMPLETIONS ?= $(if $(filter /usr/local,$(PREFIX)),/etc/fish/completions,$(
 # The folder for the packages.
 PACKAGES ?= .build/packages
 # The folder in which "make test-dist" keeps freshly installed Debian systems.
-IMAGES ?= /var/tmp/corosync-edit-images
+IMAGES ?= /tmp/corosync-edit-images
 
 release := .build/release/corosync-edit
 static := .build-static/release/corosync-edit

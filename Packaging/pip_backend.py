@@ -1,6 +1,5 @@
 """Answers "pip install git+URL" with the wheel of the release; pyproject.toml names this module."""
 
-import sys
 import zipfile
 from pathlib import Path
 
@@ -25,13 +24,12 @@ def build_wheel(
 
 
 def is_for_pre_commit() -> bool:
-    """True in the environment that pre-commit makes in its clone, for the hooks "...-wheel".
+    """True in the clone in which pre-commit has made an environment, for the hooks "...-wheel".
 
     pre-commit always installs the repository itself. A second wheel of the program would conflict
     with the one that the user names for these hooks.
     """
-    environment = Path(sys.prefix).resolve()
-    return environment.parent == ROOT and environment.name.startswith("py_env")
+    return any(ROOT.glob("py_env*"))
 
 
 def write_empty_wheel(folder: Path) -> str:

@@ -60,6 +60,8 @@ struct DownloadTests {
     let pipeline = try makePipeline(.hooks)
     let lint = "pre-commit run -c ../hooks.yaml -s origin/main -o HEAD corosync-edit-lint"
     expect(try run(lint, in: pipeline), says: "link-address-changed")
+    let pinned = try run("COROSYNC_EDIT_SHA256=00 \(lint)", in: pipeline)
+    #expect(pinned.status != 0 && !pinned.output.contains("link-address-changed"), "\(pinned)")
     expect(try run("rm ~/served/*/SHA256SUMS; \(lint)", in: pipeline), says: "link-address-changed")
 
     try pipeline.folder.write(

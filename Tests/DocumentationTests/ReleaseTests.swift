@@ -20,7 +20,7 @@ import Testing
       sed -i -e "s#$(cat Packaging/image-name)#REGISTRY/IMAGE#g" -e "s#$name#OWNER/corosync-edit#g" \
         README.md Documentation/*.md Examples/ci/*
       echo example.org/tool >Packaging/image-name
-      echo https://github.com/Some-One/tool >Packaging/repository
+      echo https://github.com/Some-One/corosync-edit >Packaging/repository
       git init -q && git add . && git commit -qm first
       """, in: ".")
     for tool in ["gh", "docker", "pipx"] {
@@ -62,7 +62,7 @@ import Testing
     let heading = try require("grep '^## ' CHANGELOG.md").first ?? ""
     #expect(heading.wholeMatch(of: /## 9\.8\.7 \(\d{4}-\d\d-\d\d\)/) != nil)
     let examples = try require("cat Examples/ci/*").joined(separator: "\n")
-    for text in ["Some-One/tool@9.8.7", "example.org/tool:9.8.7", "tool\n    rev: 9.8.7"] {
+    for text in ["One/corosync-edit@9.8.7", "example.org/tool:9.8.7", "edit\n    rev: 9.8.7"] {
       #expect(examples.contains(text))
     }
     try require(
@@ -75,7 +75,8 @@ import Testing
   @Test func `the placeholder is no address`() throws {
     try require("echo REGISTRY/IMAGE >Packaging/image-name; git commit -qam none")
     #expect(try errors(of: "make release VERSION=9.8.7").contains("Packaging/image-name"))
-    try require("echo https://github.com/OWNER/tool >Packaging/repository; git commit -qam none")
+    try require(
+      "echo https://github.com/OWNER/corosync-edit >Packaging/repository; git commit -qam none")
     for target in ["release", "publish"] {
       #expect(
         try errors(of: "make \(target) VERSION=9.8.7 PACKAGES=.").contains("Packaging/repository"))
@@ -95,9 +96,11 @@ import Testing
       touch corosync-edit_9.8.7-1_amd64.deb
       """)
     #expect(try errors(of: publish).contains("no corosync-edit_9.8.7-1_arm64.deb"))
+    try require("touch ../dist/corosync-edit_9.8.7-1_arm64.deb")
+    #expect(try errors(of: "echo HTTP 502 >~/is-draft; \(publish)").contains("did not say"))
     #expect(try !folder.names().contains("calls"))
 
-    try require("touch ../dist/corosync-edit_9.8.7-1_arm64.deb; \(publish)")
+    try require("echo release not found >~/is-draft; \(publish)")
     #expect(try require("sha256sum --check SHA256SUMS", in: "dist").count == 12)
     let calls = try require("cat ~/calls")
     #expect(calls.first?.contains(/^gh release create 9.8.7 --draft .* --notes - New.$/) == true)

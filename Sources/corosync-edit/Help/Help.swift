@@ -74,6 +74,7 @@ enum Help {
   static func arranged(_ text: String, for arguments: [String]) -> String {
     if text == CorosyncEditCommand.helpMessage() { return overview }
     let text = text.replacing(/(?: \[--[a-z-]+(?: <[^>]*>)?(?: \.\.\.)?\])+/, with: " [<options>]")
+      .replacing(/(?: \[<options>\])(?=.* \[<options>\])/, with: "")
     guard let start = text.firstRange(of: "\nOPTIONS:\n"), !text.contains("\nSUBCOMMANDS:\n")
     else { return text }
     var (usual, rare, isRare) = ("", "", false)
