@@ -15,16 +15,15 @@ extension Drawing {
     let page =
       "<rect class=\"page\" x=\"0.5\" y=\"0.5\" width=\"\(number(layout.width - 1))\" "
       + "height=\"\(number(height - 1))\" rx=\"12\"/>"
-    let caption = DrawingLabels(self)
     let start = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" \(size) "
         + "viewBox=\"0 0 \(number(layout.width)) \(number(height))\" role=\"img\">",
-      "<title>\(XMLText.escape(caption.title))</title>",
+      "<title>\(XMLText.escape(title))</title>",
       // For readers who can't see the picture.
-      "<desc>\(XMLText.escape(caption.details.joined(separator: ". ")))</desc>",
+      "<desc>\(XMLText.escape(details.joined(separator: ". ")))</desc>",
       "<style>\n\(SVGStyle.sheet)</style>", page,
     ]
-    let body = heading(layout) + rails(layout) + deviceLines(layout) + rows(layout)
+    let body = heading(layout) + rails(layout) + deviceElements(layout) + rows(layout)
     return (start + body + legend.elements + ["</svg>"]).map { "\($0)\n" }.joined()
   }
 
@@ -70,7 +69,7 @@ extension Drawing {
   }
 
   /// Returns the quorum device below the nodes, and the line that connects each node with it.
-  private func deviceLines(_ layout: SVGLayout) -> [String] {
+  private func deviceElements(_ layout: SVGLayout) -> [String] {
     guard device != nil else { return [] }
     let x = SVGLayout.margin + 4
     let middles = nodes.indices.map { layout.middle(ofRow: $0) } + [layout.deviceMiddle]
@@ -118,7 +117,7 @@ struct SVGLayout {
     head = hasHead ? Self.head(drawing) : []
     linkHeads = drawing.links.map { link in
       [SVGText("Link \(link.number)", .head)]
-        + DrawingLabels.lines(link, mode: drawing.mode).map { SVGText($0, .small) }
+        + drawing.facts(about: link).map { SVGText($0, .small) }
     }
     cardX = Self.margin + (drawing.device == nil ? 0 : 22)
     cardWidth = Self.cardWidth(drawing.nodes.flatMap { SVGNodeBox(node: $0).texts })
@@ -140,9 +139,8 @@ struct SVGLayout {
   }
 
   private static func head(_ drawing: Drawing) -> [(text: SVGText, height: Double)] {
-    let caption = DrawingLabels(drawing)
-    return [(SVGText(caption.title, .title, limit: 48), 18)]
-      + caption.details.enumerated().map { (SVGText($1, .small, limit: 110), $0 == 0 ? 24 : 18) }
+    [(SVGText(drawing.title, .title, limit: 48), 18)]
+      + drawing.details.enumerated().map { (SVGText($1, .small, limit: 110), $0 == 0 ? 24 : 18) }
   }
 
   private static func cardWidth(_ texts: [SVGText]) -> Double {

@@ -18,14 +18,13 @@ extension Drawing {
   /// Of the nodes in the same state, only the first `limit` are drawn, and the others are counted.
   /// Nil draws all.
   package func lines(width: Int, style: TextStyle, limit: Int? = nil) -> [String] {
-    let caption = DrawingLabels(self)
     let width = max(width, Self.leastTextWidth)
-    var lines = ([caption.title] + caption.details).flatMap {
-      LineWrapping.words(style.text($0), width: width, indentation: "  ")
+    func wrapped(_ text: String) -> [String] {
+      LineWrapping.words(style.text(text), width: width, indentation: "  ")
     }
-    let meanings = Dictionary(uniqueKeysWithValues: legendEntries.map { ($0.state, $0.meaning) })
+    var lines = ([title] + details).flatMap(wrapped)
     let nodes = ShortenedList(nodes, limit: limit) { node in
-      node.stations.compactMap { meanings[$0.state] }.joined(separator: "; ")
+      node.stations.compactMap { meaning(of: $0.state) }.joined(separator: "; ")
     }
     var picture = self
     picture.nodes = nodes.shown
@@ -33,45 +32,12 @@ extension Drawing {
       lines += [""] + band.lines
     }
     lines += nodes.rest
-    lines += tail(caption, width: width, style: style)
-    return lines.map { String(trimmed($0)) }
-  }
-
-  /// Returns the lines about the quorum device and the meanings of the signs.
-  private func tail(_ caption: DrawingLabels, width: Int, style: TextStyle) -> [String] {
-    var parts = [
-      legendEntries.map { "\(style.sign($0.state)) \($0.meaning)" }.joined(separator: ", ")
-    ]
-    if let device = caption.device {
-      parts.insert("Quorum device: \(device.joined(separator: ", "))", at: 0)
+    if let deviceLines {
+      lines += [""] + wrapped("Quorum device: \(deviceLines.joined(separator: ", "))")
     }
-    return parts.filter { !$0.isEmpty }.flatMap {
-      [""] + LineWrapping.words(style.text($0), width: width, indentation: "  ")
-    }
-  }
-
-  private func trimmed(_ line: String) -> Substring {
-    var line = Substring(line)
-    while line.last == " " { line.removeLast() }
-    return line
-  }
-}
-
-extension Drawing {
-  /// The states that occur in the picture, with their meanings.
-  var legendEntries: [(state: LinkState, meaning: String)] {
-    let present = Set(nodes.flatMap { $0.stations.map(\.state) })
-    let isShared = mode == .active || mode == .rr
-    let all: [(LinkState, String)] = [
-      (.own, "this node"),
-      (.carrying, "connected, carries traffic"),
-      (.standby, "connected, stands by"),
-      (.first, isShared || links.count < 2 ? "carries traffic" : "first choice"),
-      (.next, "stands by"),
-      (.down, "NOT connected"),
-      (.unknown, "not known"),
-    ]
-    return all.filter { present.contains($0.0) }
+    let legend = legendEntries.map { "\(style.sign($0.state)) \($0.meaning)" }
+    if !legend.isEmpty { lines += [""] + wrapped(legend.joined(separator: ", ")) }
+    return lines.map { String($0.trimmingEnd { $0 == " " }) }
   }
 }
 
@@ -123,14 +89,14 @@ struct TextPictureBlock {
   /// Returns the width of a link's column, including the blanks before the next one.
   private static func columnWidth(_ link: Int, _ drawing: Drawing, _ style: TextStyle) -> Int {
     let addresses = drawing.nodes.map { address($0.stations[link], style) }
-    let head = header(drawing.links[link], drawing.mode)
+    let head = header(drawing.links[link], in: drawing)
     let widest = max(
       addresses.map(displayWidth).max().map { $0 + lead } ?? 0, head.map(displayWidth).max() ?? 0)
     return widest + 3
   }
 
-  private static func header(_ link: DrawnLink, _ mode: LinkMode?) -> [String] {
-    ["link \(link.number)"] + DrawingLabels.lines(link, mode: mode)
+  private static func header(_ link: DrawnLink, in drawing: Drawing) -> [String] {
+    ["link \(link.number)"] + drawing.facts(about: link)
   }
 
   /// Returns the name of a node with its id, and other facts about it, line by line.
@@ -157,7 +123,7 @@ struct TextPictureBlock {
 
   private var heading: [String] {
     let heads = links.enumerated().map { column, link in
-      Self.header(drawing.links[link], drawing.mode).flatMap {
+      Self.header(drawing.links[link], in: drawing).flatMap {
         LineWrapping.words($0, width: widths[column] - 1)
       }
     }
@@ -191,19 +157,18 @@ struct TextPictureBlock {
 
   private func first(_ node: DrawnNode, _ name: String, _ cells: [[String]]) -> String {
     let last = links.last { node.stations[$0].address != nil }
-    let texts = links.enumerated().map { column, link in
-      let state = node.stations[link].state
-      guard state != .absent else { return (style.rail(drawing.links[link]), link) }
-      let text = cells[column][0]
-      return ("\(style.sign(state))\(style.wire) \(text)\(link == last ? "" : " ")", link)
-    }
-    let start = LineWrapping.padded(
+    var line = LineWrapping.padded(
       "\(name) ", to: nameWidth + Self.wireWidth, with: last == nil ? " " : style.wire)
-    return start
-      + zip(texts, widths).map { cell, width in
-        let isCrossed = last.map { cell.1 < $0 } ?? false
-        return LineWrapping.padded(cell.0, to: width, with: isCrossed ? style.wire : " ")
-      }.joined()
+    for (column, link) in links.enumerated() {
+      let state = node.stations[link].state
+      let text =
+        state == .absent
+        ? style.rail(drawing.links[link])
+        : "\(style.sign(state))\(style.wire) \(cells[column][0])\(link == last ? "" : " ")"
+      let isCrossed = last.map { link < $0 } ?? false
+      line += LineWrapping.padded(text, to: widths[column], with: isCrossed ? style.wire : " ")
+    }
+    return line
   }
 
   private func next(_ line: Int, _ names: [String], _ cells: [[String]]) -> String {

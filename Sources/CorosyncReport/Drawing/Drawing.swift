@@ -47,7 +47,7 @@ public struct Drawing: Sendable {
     cipher = totem.crypto.effectiveCipher
     hash = totem.crypto.effectiveHash
     links = plan.links
-    nodes = DrawnNodeBuilder(plan, state).nodes(configuration)
+    nodes = DrawnNodeBuilder(plan: plan, state: state).nodes(configuration)
     device = DrawnDevice(configuration, settings)
     quorum = DrawnQuorum(settings, state)
     isLive = state != nil

@@ -1,17 +1,8 @@
 import CorosyncConf
 
 struct DrawnNodeBuilder {
-  private let plan: LinkOverview
-  private let state: ClusterState?
-
-  /// The links in the order of failover.
-  private let order: [DrawnLink]
-
-  init(_ plan: LinkOverview, _ state: ClusterState?) {
-    self.plan = plan
-    self.state = state
-    order = plan.links.sorted { ($0.rank, $0.number) < ($1.rank, $1.number) }
-  }
+  let plan: LinkOverview
+  let state: ClusterState?
 
   func nodes(_ configuration: Configuration) -> [DrawnNode] {
     configuration.nodes.isEmpty ? members(configuration) : configuration.nodes.map { node($0) }
@@ -43,7 +34,7 @@ struct DrawnNodeBuilder {
 
   private func stations(_ addresses: [LinkNumber: String], of id: NodeID?) -> [DrawnNode.Station] {
     let connected = id.flatMap { state?.connections(to: $0) } ?? [:]
-    let carrying = order.first { connected[$0.number] == true }?.number
+    let carrying = plan.links.filter { connected[$0.number] == true }.min { $0.rank < $1.rank }
     return plan.links.map { link in
       // The address in use is drawn: a file that is not loaded yet may have another address.
       let address = addresses[link.number].map { written in
@@ -51,7 +42,7 @@ struct DrawnNodeBuilder {
       }
       return DrawnNode.Station(
         address: address,
-        state: address == nil ? .absent : linkState(of: link, id, connected, carrying))
+        state: address == nil ? .absent : linkState(of: link, id, connected, carrying?.number))
     }
   }
 
@@ -107,8 +98,7 @@ struct LinkOverview {
     of numbers: [LinkNumber], _ configuration: Configuration
   ) -> [LinkNumber: Int] {
     let order = numbers.sorted {
-      let (first, second) = (priority(of: $0, configuration), priority(of: $1, configuration))
-      return first == second ? $0 < $1 : first > second
+      (priority(of: $1, configuration), $0) < (priority(of: $0, configuration), $1)
     }
     return Dictionary(uniqueKeysWithValues: zip(order, 1...))
   }

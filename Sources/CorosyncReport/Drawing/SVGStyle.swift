@@ -134,7 +134,7 @@ struct SVGLinkEndpoint {
   init(_ station: DrawnNode.Station) {
     state = station.state
     let address = station.address.map { SVGText(escaped($0), .mono, limit: 46) }
-    texts = (address.map { [$0] } ?? []) + (Self.remark(state).map { [$0] } ?? [])
+    texts = [address, Self.remark(state)].compactMap(\.self)
   }
 
   private static func remark(_ state: LinkState) -> SVGText? {
@@ -194,10 +194,7 @@ struct SVGNodeBox {
   private let look: String
 
   init(node: DrawnNode) {
-    var facts = [DrawingLabels.id(of: node)]
-    if node.votes != 1 { facts.append(counted(node.votes, "vote")) }
-    if node.isLocal { facts.append("this node") }
-    if node.presence == .away { facts.append("away") }
+    let facts = node.facts(withVotes: true)
     texts = [
       SVGText(escaped(node.label), .name, limit: 28),
       SVGText(facts.joined(separator: " · "), node.presence == .away ? .alarm : .small),
@@ -206,7 +203,7 @@ struct SVGNodeBox {
   }
 
   init(deviceOf drawing: Drawing) {
-    let lines = DrawingLabels(drawing).device ?? []
+    let lines = drawing.deviceLines ?? []
     texts = [
       SVGText("Quorum device", .name), SVGText(lines.joined(separator: ": "), .small, limit: 64),
     ]

@@ -19,17 +19,13 @@ public enum TextStyle: Sendable, Hashable {
   var wire: String { self == .boxes ? "─" : "-" }
 
   func sign(_ state: LinkState) -> String {
-    switch (state, self) {
-    case (.absent, _): ""
-    case (.first, .boxes), (.carrying, .boxes): "●"
-    case (.next, .boxes), (.standby, .boxes): "○"
-    case (.own, .boxes): "■"
-    case (.down, .boxes): "✗"
-    case (.first, .ascii), (.carrying, .ascii): "#"
-    case (.next, .ascii), (.standby, .ascii): "o"
-    case (.own, .ascii): "@"
-    case (.down, .ascii): "x"
-    case (.unknown, _): "?"
+    switch state {
+    case .absent: ""
+    case .first, .carrying: self == .boxes ? "●" : "#"
+    case .next, .standby: self == .boxes ? "○" : "o"
+    case .own: self == .boxes ? "■" : "@"
+    case .down: self == .boxes ? "✗" : "x"
+    case .unknown: "?"
     }
   }
 

@@ -51,9 +51,8 @@ extension EditorFile {
     return key.meantValues(transport: configuration.totem.transport, in: document.release).words
       .map { word in
         LSPCompletionItem(
-          label: word, kind: .word, detail: key.summary, documentation: nil,
-          textEdit: LSPTextEdit(range: range, newText: start == colon + 1 ? " \(word)" : word),
-          insertTextFormat: 1)
+          label: word, kind: .word, detail: key.summary,
+          textEdit: LSPTextEdit(range: range, newText: start == colon + 1 ? " \(word)" : word))
       }
   }
 
@@ -72,13 +71,14 @@ extension EditorFile {
     return Catalogue.keys.filter { $0.section == path && isOffered($0) }.flatMap { key in
       // Numbered keys such as `ringX_addr` are offered for one more link than the file has.
       let names = Catalogue.spellings(of: key.name).prefix(configuration.links.count + 1)
-      return names.filter { !present.contains($0) || key.isCollected }.map { name in
+      // The daemon uses every line with such a key, not only the last one.
+      let isCollected = MultiValueKey(names: key.fullName) != nil
+      return names.filter { !present.contains($0) || isCollected }.map { name in
         LSPCompletionItem(
           label: name, kind: .key, detail: key.summary,
           documentation: KeyExplanation(key, in: document.release).lines.dropFirst()
             .joined(separator: "\n"),
-          textEdit: LSPTextEdit(range: range, newText: isNamed ? name : "\(name): "),
-          insertTextFormat: 1)
+          textEdit: LSPTextEdit(range: range, newText: isNamed ? name : "\(name): "))
       }
     }
   }
@@ -103,14 +103,9 @@ extension EditorFile {
       let name = String(inner.name.split(separator: ".").last ?? "")
       let end = isNamed ? "" : hasCursor ? " {\n\t$0\n}" : " {"
       return LSPCompletionItem(
-        label: name, kind: .section, detail: inner.summary, documentation: nil,
+        label: name, kind: .section, detail: inner.summary,
         textEdit: LSPTextEdit(range: range, newText: name + end),
         insertTextFormat: hasCursor ? 2 : 1)
     }
   }
-}
-
-extension CatalogueKey {
-  /// True if the daemon uses every line with the key, not only the last one.
-  fileprivate var isCollected: Bool { MultiValueKey(names: "\(section).\(name)") != nil }
 }

@@ -53,8 +53,8 @@ final class EditorFile {
     ]
   }
 
-  private func place(_ range: Range<Int>) -> LSPLocation {
-    LSPLocation(uri: uri, range: text.range(range))
+  private func place(_ range: Range<Int>) -> JSONObject {
+    ["uri": uri, "range": text.range(range)]
   }
 
   /// Returns the findings about lines that overlap with a range.
@@ -66,7 +66,7 @@ final class EditorFile {
   }
 
   /// Returns the other places that the findings about a line refer to in their notes.
-  func otherPlaces(at position: LSPPosition) -> [LSPLocation] {
+  func otherPlaces(at position: LSPPosition) -> [JSONObject] {
     findings(in: LSPRange(start: position, end: position)).flatMap { finding in
       finding.notes.map { place($0.range) }
     }

@@ -195,7 +195,8 @@ struct LSPMessageBuffer {
     bytes = bytes.dropFirst(count)
     length = nil
     return LanguageServerError(
-      .tooLong,
-      "the message has \(counted(count, "byte")), and \(Self.limit) is the most that is read")
+      .invalidRequest,
+      "the message has \(counted(count, "byte")), and \(Self.limit) is the most that is read",
+      isChangeLost: true)
   }
 }

@@ -42,11 +42,10 @@ struct LSPClientMessage: Decodable {
     do {
       call = .success(try Self.call(method, fields))
     } catch {
-      let isChange = method == "textDocument/didChange"
       call = .failure(
         LanguageServerError(
-          isChange ? .changeLost : .invalidParameters,
-          "the parameters of \"\(method)\" are not those of the protocol"))
+          .invalidParameters, "the parameters of \"\(method)\" are not those of the protocol",
+          isChangeLost: method == "textDocument/didChange"))
     }
   }
 

@@ -2,31 +2,25 @@ import CorosyncConf
 
 /// The reason why a message can't be answered, with the protocol's number for it.
 struct LanguageServerError: Error {
-  enum Code {
-    case parseError, invalidRequest, unknownMethod, invalidParameters, notInitialized, failed
-    /// A message was skipped because it is too long.
-    case tooLong
-    /// A change of a text can't be read, so the text is out of date.
-    case changeLost
-
-    fileprivate var number: Int {
-      switch self {
-      case .parseError: -32700
-      case .invalidRequest, .tooLong: -32600
-      case .unknownMethod: -32601
-      case .invalidParameters, .changeLost: -32602
-      case .notInitialized: -32002
-      case .failed: -32803
-      }
-    }
+  enum Code: Int {
+    case parseError = -32700
+    case invalidRequest = -32600
+    case unknownMethod = -32601
+    case invalidParameters = -32602
+    case notInitialized = -32002
+    case failed = -32803
   }
 
   let code: Code
   let message: String
 
-  init(_ code: Code, _ message: String) {
+  /// True if a change of a text may have been lost, so that the text is out of date.
+  let isChangeLost: Bool
+
+  init(_ code: Code, _ message: String, isChangeLost: Bool = false) {
     self.code = code
     self.message = message
+    self.isChangeLost = isChangeLost
   }
 }
 
@@ -41,7 +35,7 @@ enum LSPServerMessage {
   }
 
   static func response(to id: LSPMessageID?, error: LanguageServerError) -> JSONObject {
-    let error: JSONObject = ["code": error.code.number, "message": error.message]
+    let error: JSONObject = ["code": error.code.rawValue, "message": error.message]
     return ["jsonrpc": "2.0", "id": NullableJSONValue(id), "error": error]
   }
 
@@ -68,11 +62,6 @@ enum LSPServerMessage {
 
 // MARK: Parts of answers
 
-struct LSPLocation: Encodable {
-  let uri: String
-  let range: LSPRange
-}
-
 struct LSPTextEdit: Encodable {
   let range: LSPRange
   let newText: String
@@ -88,11 +77,11 @@ struct LSPCompletionItem: Encodable {
   let label: String
   let kind: Kind
   let detail: String
-  let documentation: String?
+  var documentation: String?
   let textEdit: LSPTextEdit
 
   /// 1 for plain text, 2 for text with a mark for the cursor.
-  let insertTextFormat: Int
+  var insertTextFormat = 1
 }
 
 struct LSPDocumentSymbol: Encodable {

@@ -23,13 +23,11 @@ package struct LanguageServer {
   /// The abilities of the editor; nil before it has sent them.
   private var abilities: LSPClientCapabilities?
 
-  private var isShutDown = false
-
   /// True if the editor has told the server to exit.
   package private(set) var hasEnded = false
 
   /// True if the editor has sent `shutdown`, which the protocol requires before `exit`.
-  package var hasEndedWell: Bool { isShutDown }
+  package private(set) var hasEndedWell = false
 
   /// True if a text has to be checked, and no incomplete message is waiting that may change it.
   package var hasWork: Bool { !unjudged.isEmpty && messages.isEmpty }
@@ -48,7 +46,7 @@ package struct LanguageServer {
       do throws(LanguageServerError) {
         answers += answer(try read(message.get()))
       } catch {
-        if error.code == .tooLong { answers += forget() }
+        if error.isChangeLost { answers += forget() }
         answers += Self.framed(LSPServerMessage.response(to: nil, error: error))
       }
     }
@@ -57,9 +55,8 @@ package struct LanguageServer {
 
   /// Checks the text that has waited longest, and returns the notification with its findings.
   package mutating func judge() -> [UInt8] {
-    guard let uri = unjudged.first else { return [] }
-    unjudged.removeFirst()
-    return files[uri].map { Self.framed($0.notice) } ?? []
+    if unjudged.isEmpty { return [] }
+    return files[unjudged.removeFirst()].map { Self.framed($0.notice) } ?? []
   }
 
   private func read(_ message: ArraySlice<UInt8>) throws(LanguageServerError) -> LSPClientMessage {
@@ -87,7 +84,7 @@ package struct LanguageServer {
       guard let id = message.id else { return take(call) }
       return Self.framed(LSPServerMessage.response(to: id, result: try result(of: call)))
     } catch {
-      let lost = error.code == .changeLost ? forget() : []
+      let lost = error.isChangeLost ? forget() : []
       // A notification gets no answer.
       return lost
         + (message.id.map { Self.framed(LSPServerMessage.response(to: $0, error: error)) } ?? [])
@@ -127,9 +124,9 @@ package struct LanguageServer {
     return notices
   }
 
-  private mutating func result(of call: LSPClientMessage.Method) throws(LanguageServerError) -> (
-    any Encodable
-  )? {
+  private mutating func result(
+    of call: LSPClientMessage.Method
+  ) throws(LanguageServerError) -> (any Encodable)? {
     if case .initialize(let abilities) = call, self.abilities == nil {
       self.abilities = abilities
       return LSPServerMessage.abilities(abilities.encoding)
@@ -137,10 +134,10 @@ package struct LanguageServer {
     guard let abilities else {
       throw LanguageServerError(.notInitialized, "\"initialize\" comes first")
     }
-    if isShutDown { throw LanguageServerError(.invalidRequest, "the server was shut down") }
+    if hasEndedWell { throw LanguageServerError(.invalidRequest, "the server was shut down") }
     switch call {
     case .shutDown:
-      isShutDown = true
+      hasEndedWell = true
       return nil
     case .fixes(let wanted):
       let file = try file(wanted.textDocument)
@@ -214,20 +211,14 @@ package enum EditorChecks: Sendable {
         // `edit` makes these changes on all nodes at once, where they are no hazard.
         $0.kind != .notice
           && (options.profile == .proxmox || !Hazard.ID.harmlessTogether.contains($0.id))
+      }.map {
+        Diagnostic($0.id, .error, at: $0.range ?? 0..<0, "\($0.message); instead: \($0.advice)")
       }
-      return (findings + hazards.map(Diagnostic.init)).sortedByPosition()
+      return (findings + hazards).sortedByPosition()
     }
   }
 
   /// All rules except those about `config_version`, which is raised when the file is installed.
   private static let rules = RuleSet.standard.without(
     ["config-version-missing", "config-version-not-raised"])
-}
-
-extension Diagnostic {
-  fileprivate init(_ hazard: Hazard) {
-    self.init(
-      hazard.id, .error, at: hazard.range ?? 0..<0,
-      "\(hazard.message); instead: \(hazard.advice)")
-  }
 }

@@ -24,11 +24,6 @@ extension ArraySlice<UInt8> {
   /// The bytes without blanks and line ends around them.
   var trimmed: Self { trimming(\.isSpace) }
 
-  func trimming(_ isRemoved: (UInt8) -> Bool) -> Self {
-    let rest = drop(while: isRemoved)
-    return rest.lastIndex { !isRemoved($0) }.map { rest[...$0] } ?? rest
-  }
-
   /// The letters, digits and underscores at the start.
   var firstWord: String { String(decoding: prefix(while: \.isOfWord), as: UTF8.self) }
 

@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 
 extension Configuration {
   /// The value that corosync uses for a key in one section.
@@ -8,10 +8,9 @@ extension Configuration {
 
     /// The value in the file, or else the name of the nearest section.
     let range: Range<Int>
-    let isAsWritten: Bool
 
-    /// The link, for a key of `totem.interface`.
-    let link: Int?
+    /// The key and its value, as a clause for a message.
+    let description: String
   }
 
   /// Returns the values of a key: one for each link, node or subsystem that can have it, else one.
@@ -44,9 +43,12 @@ extension Configuration {
       value = value ?? standard
     }
     let section = sections.first.map { document.sections[$0].name }
+    let outermost = String(key.section.prefix { $0 != "." })
+    let subject = "\(key.section).\(name)" + (link.map { " of link \($0)" } ?? "")
+    let state = value.map { "is \(redacted($0))\($0 == written ? "" : " in effect")" }
     return ValueInEffect(
-      value: value, range: line?.value ?? section ?? place(near: key.section),
-      isAsWritten: value == written, link: link)
+      value: value, range: line?.value ?? section ?? place(ofSection: outermost),
+      description: "\(subject) \(state ?? "is not set")")
   }
 
   /// Returns the value that corosync computes for a key; nil if it only reads the key.
@@ -72,10 +74,36 @@ extension Configuration {
     }
   }
 
-  /// The name of the outermost section of a path, or the start of the file if it is missing.
-  func place(near path: String) -> Range<Int> {
-    let outermost = String(path.prefix { $0 != "." })
-    return index.sections(outermost).first.map { document.sections[$0].name } ?? 0..<0
+  /// The settings of `totem` in effect, under their names in the file.
+  ///
+  /// They come from the file, from defaults, or are computed by corosync.
+  package var effectiveTotem: ConfigurationTree {
+    let words = [
+      ("transport", totem.transportName?.value ?? Transport.knet.rawValue),
+      ("crypto_cipher", totem.crypto.effectiveCipher), ("crypto_hash", totem.crypto.effectiveHash),
+    ]
+    let settings = runtimeSettings.settings.filter { !$0.name.hasPrefix("interface.") }
+    let members =
+      settings.map { ConfigurationTree.Member(String($0.name), .value($0.value)) }
+      + words.map { ConfigurationTree.Member($0.0, .value(.text($0.1))) }
+    let links = timers.pings.keys.sorted().map { effectiveSettings(of: $0) }
+    let all = links.isEmpty ? members : members + [.init("interface", .list(links))]
+    return .section(all.sorted { $0.name < $1.name })
+  }
+
+  private func effectiveSettings(of link: LinkNumber) -> ConfigurationTree {
+    var members = [
+      ConfigurationTree.Member("linknumber", .value(.uint8(link.rawValue))),
+      ConfigurationTree.Member("mcastport", .value(.uint32(UInt32(port(of: link))))),
+    ]
+    if let ping = timers.pings[link] {
+      members += [
+        .init("knet_ping_interval", .value(.uint32(ping.interval.rawValue))),
+        .init("knet_ping_timeout", .value(.uint32(ping.timeout.rawValue))),
+        .init("knet_pong_count", .value(.uint32(ping.pongCount))),
+      ]
+    }
+    return .section(members)
   }
 }
 

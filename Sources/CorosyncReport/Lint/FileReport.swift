@@ -38,17 +38,17 @@ public struct FileReport: Sendable {
   public var hasPassed: Bool { failure == nil && !findings.contains { $0.severity <= failsOn } }
 
   init(
-    _ source: LintSource, findings: [LintFinding], traits: ClusterTraits?,
-    suppressions: SuppressionList, knownCount: Int, isTemplate: Bool, failsOn: Diagnostic.Severity
+    _ source: LintSource, _ checked: CheckedFile, findings: [LintFinding],
+    failsOn: Diagnostic.Severity
   ) {
     file = source.name
     identity = source.identity
     self.findings = findings
-    self.traits = traits
+    traits = checked.isDraft ? nil : ClusterTraits(checked.configuration)
     content = source.bytes.span.code()
-    self.suppressions = suppressions
-    self.knownCount = knownCount
-    self.isTemplate = isTemplate
+    suppressions = checked.suppressions
+    knownCount = checked.knownCount
+    isTemplate = checked.isTemplate
     self.failsOn = failsOn
     failure = nil
   }
@@ -83,9 +83,7 @@ public struct FileReport: Sendable {
         < ($1.span.start, $1.span.end, $1.severity, $1.rule.rawValue)
     }
   }
-}
 
-extension FileReport {
   /// Returns this report with only its first findings, `limit` at most.
   package func first(_ limit: Int) -> FileReport {
     var report = self
@@ -94,15 +92,14 @@ extension FileReport {
   }
 
   /// This report without its findings.
-  public var withoutFindings: FileReport {
-    var report = self
-    report.findings = []
-    return report
-  }
+  public var withoutFindings: FileReport { first(0) }
 }
 
 /// Finds faults between files; only the names, addresses and ports in the reports are compared.
 public struct CrossFileCheck: Sendable {
+  /// The highest number of other files that are kept in memory for notes.
+  private static let cacheLimit = 64
+
   /// The indices of the reports that were compared.
   private let files: [Int]
 
@@ -137,24 +134,30 @@ public struct CrossFileCheck: Sendable {
   public func complete(
     _ reports: inout [FileReport], source: @escaping (Int) -> LintSource?, linter: (Int) -> Linter
   ) {
-    var others = DocumentCache { source($0).map { Document($0.bytes) } }
-    var place = findings.startIndex
-    while place < findings.endIndex {
-      let first = findings[place]
-      let file = files[first.file]
-      let end = findings[place...].firstIndex { $0.file != first.file } ?? findings.endIndex
-      defer { place = end }
+    // Many findings refer to the same few files.
+    var cache: [Int: (Document, Secrets)] = [:]
+    func read(_ file: Int) -> (Document, Secrets)? {
+      if let known = cache[file] { return known }
+      guard let document = source(file).map({ Document($0.bytes) }) else { return nil }
+      if cache.count == Self.cacheLimit { cache = [:] }
+      cache[file] = (document, Secrets(in: document))
+      return cache[file]
+    }
+    let byFile = Dictionary(grouping: findings) { files[$0.file] }
+    for (file, findings) in byFile.sorted(by: { $0.key < $1.key }) {
       guard let source = source(file) else { continue }
       let linter = linter(file)
       let document = Document(source.bytes, release: linter.options.release)
       let secrets = Secrets(in: document)
       var maker = FingerprintMaker(document, identity: source.identity)
+      var suppressions = reports[file].suppressions
       var added: [LintFinding] = []
-      for found in findings[place..<end] {
+      for found in findings {
         let fingerprint = maker.next(for: found.diagnostic)
-        guard linter.shows(found.diagnostic, fingerprint),
-          !reports[file].suppresses(found.diagnostic, in: document),
-          let (other, otherSecrets) = others[files[found.otherFile]]
+        guard linter.options.shows(found.diagnostic), !linter.options.daemonOnly,
+          linter.baseline?.contains(fingerprint) != true,
+          !suppressions.suppress(found.diagnostic, in: document),
+          let (other, otherSecrets) = read(files[found.otherFile])
         else { continue }
         let note = LintFinding.Note(
           found.otherPlace, in: other, otherSecrets, file: reports[files[found.otherFile]].file)
@@ -165,39 +168,5 @@ public struct CrossFileCheck: Sendable {
       }
       reports[file].add(added)
     }
-  }
-}
-
-/// A cache of the documents that findings refer to, since many findings refer to the same one.
-private struct DocumentCache {
-  private static let capacity = 64
-
-  let read: (Int) -> Document?
-  private var documents: [Int: (Document, Secrets)] = [:]
-
-  init(read: @escaping (Int) -> Document?) { self.read = read }
-
-  subscript(file: Int) -> (Document, Secrets)? {
-    mutating get {
-      if let known = documents[file] { return known }
-      guard let document = read(file) else { return nil }
-      if documents.count == Self.capacity { documents = [:] }
-      let entry = (document, Secrets(in: document))
-      documents[file] = entry
-      return entry
-    }
-  }
-}
-
-extension FileReport {
-  fileprivate func suppresses(_ finding: Diagnostic, in document: Document) -> Bool {
-    var suppressions = suppressions
-    return suppressions.suppress(finding, in: document)
-  }
-}
-
-extension Linter {
-  fileprivate func shows(_ finding: Diagnostic, _ fingerprint: Fingerprint) -> Bool {
-    options.shows(finding) && !options.daemonOnly && baseline?.contains(fingerprint) != true
   }
 }

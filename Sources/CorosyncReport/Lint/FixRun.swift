@@ -60,7 +60,7 @@ public struct FixRun: Sendable {
       let round = Round(
         now, without: futile, harmful, atMost: most, allowingUnsafe: isUnsafeAllowed)
       // If this content was there before, the repairs would repeat forever.
-      guard !round.applied.isEmpty, let next = try? round.edits.apply(to: bytes),
+      guard !round.applied.isEmpty, let next = try? round.selection.edits.apply(to: bytes),
         !seen.contains(next), !FileSizeLimit.isExceeded(by: next)
       else { return }
       let afterwards = linter.refusals(source.replacing(next))
@@ -93,7 +93,7 @@ public struct FixRun: Sendable {
 
   /// The repairs that can be made at once.
   private struct Round {
-    var edits: [SourceEdit] = []
+    var selection = CompatibleFixes()
     var applied: [Applied] = []
 
     /// The fingerprints of the findings that are repaired.
@@ -103,7 +103,6 @@ public struct FixRun: Sendable {
       _ file: CheckedFile, without futile: Set<RuleID>, _ harmful: Set<Fingerprint>,
       atMost most: Int, allowingUnsafe isUnsafeAllowed: Bool
     ) {
-      var selection = CompatibleFixes()
       for found in file.findings where !harmful.contains(found.fingerprint) {
         let finding = found.diagnostic
         if futile.contains(finding.rule) { continue }
@@ -118,7 +117,6 @@ public struct FixRun: Sendable {
             changesMap: fix.changesMap))
         fingerprints.append(found.fingerprint)
       }
-      edits = selection.edits
     }
 
     /// Returns true if the daemon refuses the file for a reason that it did not have before.

@@ -195,21 +195,15 @@ public struct Excerpt: Sendable, Hashable {
     let start = range.lowerBound - (document.position(of: range.lowerBound).column - 1)
     let line = start..<Self.lineEnd(bytes, from: start)
     guard let secret = secrets.start(inLine: line) else {
-      self.init(range, bytes, line: line)
+      self = Excerpt(range, bytes, line: line)
       return
     }
     // A secret is shown as a single word at the end of its line.
     let shown = Excerpt(range.clamped(to: start..<secret), bytes, line: line.lowerBound..<secret)
     let isMarked = range.upperBound > secret
-    self.init(
-      before: shown.before, marked: shown.marked + (isMarked ? Secrets.replacement : ""),
-      after: shown.after + (isMarked ? "" : Secrets.replacement))
-  }
-
-  private init(before: String, marked: String, after: String) {
-    self.before = before
-    self.marked = marked
-    self.after = after
+    before = shown.before
+    marked = shown.marked + (isMarked ? Secrets.replacement : "")
+    after = shown.after + (isMarked ? "" : Secrets.replacement)
   }
 
   private init(_ range: Range<Int>, _ bytes: [UInt8], line: Range<Int>) {
@@ -233,8 +227,7 @@ public struct Excerpt: Sendable, Hashable {
 
   /// Returns the end of the line that starts at `start`; a `\r` within the line does not end it.
   private static func lineEnd(_ bytes: [UInt8], from start: Int) -> Int {
-    var end = start
-    while end < bytes.count, bytes[end] != .lineFeed { end += 1 }
+    let end = bytes.firstIndex(of: .lineFeed, in: start..<bytes.count) ?? bytes.count
     return end > start && bytes[end - 1] == .carriageReturn ? end - 1 : end
   }
 

@@ -73,31 +73,18 @@ struct LintRequirement: Sendable, Hashable {
     }
   }
 
-  private struct ActualValue {
-    let value: String?
-    let range: Range<Int>
-    /// The value as a clause for the message.
-    let description: String
-  }
-
-  private func actualValues(in configuration: Configuration) -> [ActualValue] {
+  private func actualValues(in configuration: Configuration) -> [Configuration.ValueInEffect] {
     guard case .key(let key, let name) = subject else {
       let (count, noun) =
         subject == .nodeCount
         ? (configuration.nodes.count, "node") : (configuration.links.count, "link")
       return [
-        ActualValue(
-          value: "\(count)", range: configuration.place(near: "nodelist"),
+        Configuration.ValueInEffect(
+          value: "\(count)", range: configuration.place(ofSection: "nodelist"),
           description: "the cluster has \(counted(count, noun))")
       ]
     }
-    return configuration.valuesInEffect(of: key, named: name).map { found in
-      let text = found.value.map { "is \(redacted($0))\(found.isAsWritten ? "" : " in effect")" }
-      let link = found.link.map { " of link \($0)" } ?? ""
-      return ActualValue(
-        value: found.value, range: found.range,
-        description: "\(key.section).\(name)\(link) \(text ?? "is not set")")
-    }
+    return configuration.valuesInEffect(of: key, named: name)
   }
 }
 
@@ -105,7 +92,7 @@ extension LintRequirement {
   private static let form = "write one such as \"totem.token >= 5000\" or \"links >= 2\""
 
   /// Reads the text behind `require:`.
-  init(parsing text: String) throws(LintSettings.Fault) {
+  init(parsing text: String) throws(InputError) {
     let parts = Array(text.utf8).split(
       separator: .numberSign, maxSplits: 1, omittingEmptySubsequences: false)
     reason = parts.dropFirst().map { String(decoding: $0.trimmed, as: UTF8.self) }.joined()
@@ -121,13 +108,12 @@ extension LintRequirement {
     if comparison == nil, subject == .nodeCount || subject == .linkCount { isComplete = false }
     guard isComplete, !parts[0].includes("=>"), !parts[0].includes("=<"), !parts[0].includes("<>")
     else {
-      throw LintSettings.Fault(
-        text: "\"\(redacted(parts[0].trimmed))\" is no requirement; \(Self.form)")
+      throw InputError("\"\(redacted(parts[0].trimmed))\" is no requirement; \(Self.form)")
     }
     for value in values { try check(value) }
   }
 
-  private static func subject(_ path: String) throws(LintSettings.Fault) -> Subject {
+  private static func subject(_ path: String) throws(InputError) -> Subject {
     if path == "nodes" { return .nodeCount }
     if path == "links" { return .linkCount }
     let names = path.split(separator: ".").map(String.init)
@@ -137,39 +123,28 @@ extension LintRequirement {
     else {
       let keys = Catalogue.keys.filter(\.isForFiles)
       let near =
-        keys.first { $0.name == name }.map { "\($0.section).\(name)" }
-        ?? Catalogue.nearest(
-          to: path, in: keys.map { "\($0.section).\($0.name)" } + ["nodes", "links"]
-        ).first
-      throw LintSettings.Fault(
-        text:
-          "there is no key \"\(escaped(path))\"; \(near.map { "did you mean \"\($0)\"?" } ?? form)")
+        keys.first { $0.name == name }?.fullName
+        ?? Catalogue.nearest(to: path, in: keys.map(\.fullName) + ["nodes", "links"]).first
+      throw InputError(
+        "there is no key \"\(escaped(path))\"; \(near.map { "did you mean \"\($0)\"?" } ?? form)")
     }
-    if key.isSecret {
-      throw LintSettings.Fault(text: "\"\(path)\" is a secret, and can't be required")
-    }
+    if key.isSecret { throw InputError("\"\(path)\" is a secret, and can't be required") }
     return .key(key, name: name)
   }
 
   /// Throws if no configuration can have the value.
-  private func check(_ value: String) throws(LintSettings.Fault) {
+  private func check(_ value: String) throws(InputError) {
     var needsNumber = true
     if case .key(let key, let name) = subject {
       let allowed = key.meantValues(in: .newest)
       if case .words(let words, _) = allowed, allowed.contains(value) == false {
-        throw LintSettings.Fault(
-          text:
-            "\"\(escaped(value))\" is no value of \"\(name)\", which takes \(LintSettings.list(words))"
-        )
+        throw LintSettings.wrongValue(value, of: name, taking: words)
       }
-      if case .number = allowed {
-        needsNumber = true
-      } else {
-        needsNumber = comparison?.needsNumbers ?? false
-      }
+      let isNumber = if case .number = allowed { true } else { false }
+      needsNumber = isNumber || comparison?.needsNumbers == true
     }
     if needsNumber, Int128(value) == nil {
-      throw LintSettings.Fault(text: "\"\(escaped(value))\" is no whole number; \(Self.form)")
+      throw InputError("\"\(escaped(value))\" is no whole number; \(Self.form)")
     }
   }
 }

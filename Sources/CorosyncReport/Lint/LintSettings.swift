@@ -83,35 +83,33 @@ extension LintSettings {
       separator: .lineFeed, omittingEmptySubsequences: false)
     var seen: Set<String> = []
     for (index, line) in lines.enumerated() {
-      do throws(Fault) {
+      do throws(InputError) {
         try read(line, &seen, names)
       } catch {
-        throw LintSettingsError(line: index + 1, description: error.text)
+        throw LintSettingsError(line: index + 1, description: error.description)
       }
     }
   }
 
-  struct Fault: Error { let text: String }
-
   private mutating func read(
     _ line: ArraySlice<UInt8>, _ seen: inout Set<String>, _ names: RuleNames
-  ) throws(Fault) {
+  ) throws(InputError) {
     let content = line.trimmed
     guard let first = content.first, first != .numberSign else { return }
     guard let colon = content.firstIndex(of: .colon) else {
-      throw Fault(text: "expected \"key: value\", but found \"\(escaped(content.prefix(40)))\"")
+      throw InputError("expected \"key: value\", but found \"\(escaped(content.prefix(40)))\"")
     }
     let key = String(decoding: content[..<colon].trimmed, as: UTF8.self)
     let value = String(decoding: content[(colon + 1)...].trimmed, as: UTF8.self)
     let isList = ["select", "ignore", "files", "exclude", "require"].contains(key)
     guard seen.insert(key).inserted || isList else {
-      throw Fault(text: "\"\(escaped(key))\" is given twice")
+      throw InputError("\"\(escaped(key))\" is given twice")
     }
-    if value.isEmpty, Self.keys.contains(key) { throw Fault(text: "\"\(key)\" has no value") }
+    if value.isEmpty, Self.keys.contains(key) { throw InputError("\"\(key)\" has no value") }
     try set(key, value, names)
   }
 
-  private mutating func set(_ key: String, _ value: String, _ names: RuleNames) throws(Fault) {
+  private mutating func set(_ key: String, _ value: String, _ names: RuleNames) throws(InputError) {
     switch key {
     case "select": selected = (selected ?? []).union(try Self.rules(value, names))
     case "ignore": ignored = (ignored ?? []).union(try Self.rules(value, names))
@@ -123,27 +121,30 @@ extension LintSettings {
     case "for": profile = try Self.word(key, value, Profile.self)
     case "corosync":
       guard let release = Release(value) else {
-        throw Fault(text: "\"\(escaped(value))\" is no release; write one such as \"3.1.7\"")
+        throw InputError("\"\(escaped(value))\" is no release; write one such as \"3.1.7\"")
       }
       self.release = release
     default:
-      throw Fault(text: "there is no key \"\(escaped(key))\"; the keys are \(Self.list(Self.keys))")
+      throw InputError("there is no key \"\(escaped(key))\"; the keys are \(Self.list(Self.keys))")
     }
   }
 
-  private static func rules(_ value: String, _ names: RuleNames) throws(Fault) -> [RuleID] {
-    if let mistake = names.mistake(among: items(value)) { throw Fault(text: mistake) }
+  private static func rules(_ value: String, _ names: RuleNames) throws(InputError) -> [RuleID] {
+    if let mistake = names.mistake(among: items(value)) { throw InputError(mistake) }
     return items(value).map { RuleID(rawValue: $0) }
   }
 
   private static func word<Word: RawRepresentable<String> & CaseIterable>(
     _ key: String, _ value: String, _ type: Word.Type
-  ) throws(Fault) -> Word {
+  ) throws(InputError) -> Word {
     if case let items = items(value), items.count == 1, let word = Word(rawValue: items[0]) {
       return word
     }
-    let words = list(Word.allCases.map(\.rawValue))
-    throw Fault(text: "\"\(escaped(value))\" is no value of \"\(key)\", which takes \(words)")
+    throw wrongValue(value, of: key, taking: Word.allCases.map(\.rawValue))
+  }
+
+  static func wrongValue(_ value: String, of key: String, taking words: [String]) -> InputError {
+    InputError("\"\(escaped(value))\" is no value of \"\(key)\", which takes \(list(words))")
   }
 
   /// The items of a list up to a comment, without the brackets and quotation marks of YAML.
@@ -151,7 +152,7 @@ extension LintSettings {
     value.split { " \t,[]\"'".contains($0) }.prefix { !$0.hasPrefix("#") }.map(String.init)
   }
 
-  static func list(_ words: [String]) -> String {
+  private static func list(_ words: [String]) -> String {
     words.map { "\"\($0)\"" }.joined(separator: ", ")
   }
 }

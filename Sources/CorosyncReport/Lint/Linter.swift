@@ -26,7 +26,7 @@ public struct Linter: Sendable {
     self.options = options
     self.baseline = baseline
     rules = RuleSet(RuleSet.standard.rules + ownRules)
-    ruleNames = RuleNames(own: RuleSet(ownRules))
+    ruleNames = RuleNames(own: RuleSet(ownRules).ids)
   }
 
   /// Lints files, and the configuration files in folders, as `corosync-edit lint` does.
@@ -50,17 +50,12 @@ public struct Linter: Sendable {
   /// Returns the report about a file.
   public func lint(_ source: LintSource) -> FileReport {
     let checked = check(source)
-    return FileReport(
-      source,
-      findings: checked.findings.map {
-        LintFinding(
-          $0.diagnostic, in: checked.configuration.document, checked.configuration.secrets,
-          file: source.name,
-          fingerprint: $0.fingerprint)
-      },
-      traits: checked.isDraft ? nil : ClusterTraits(checked.configuration),
-      suppressions: checked.suppressions,
-      knownCount: checked.knownCount, isTemplate: checked.isTemplate, failsOn: options.failsOn)
+    let (document, secrets) = (checked.configuration.document, checked.configuration.secrets)
+    let findings = checked.findings.map {
+      LintFinding(
+        $0.diagnostic, in: document, secrets, file: source.name, fingerprint: $0.fingerprint)
+    }
+    return FileReport(source, checked, findings: findings, failsOn: options.failsOn)
   }
 
   /// Returns the number of faults for which the daemon refuses the file, by rule; findings that are
@@ -84,23 +79,24 @@ public struct Linter: Sendable {
     let asTemplate = TemplateCheck(rules: rules, options: options)
       .findings(in: configuration, named: source.name, asPlainFile: asPlainFile)
     let all = asTemplate ?? completed(asPlainFile, about: configuration)
-    let isDraft = asTemplate != nil || all.contains(where: \.rule.isAboutWholeText)
-    var suppressions = SuppressionList(configuration.document)
-    var kept = all.filter { !suppressions.suppress($0, in: configuration.document) }
-    if !options.daemonOnly, !isDraft, options.shows(OldReleaseFinding.id) {
-      kept = OldReleaseFinding.joined(kept, in: configuration).filter {
-        $0.rule != OldReleaseFinding.id || !suppressions.suppress($0, in: configuration.document)
-      }
-    }
+    let isAboutWholeText = all.contains(where: \.rule.isAboutWholeText)
+    let isDraft = asTemplate != nil || isAboutWholeText
+    let document = configuration.document
+    var suppressions = SuppressionList(document)
+    var kept = all.filter { !suppressions.suppress($0, in: document) }
     if !options.daemonOnly, !isDraft {
+      if options.shows(OldReleaseFinding.id) {
+        kept = OldReleaseFinding.joined(kept, in: configuration).filter {
+          $0.rule != OldReleaseFinding.id || !suppressions.suppress($0, in: document)
+        }
+      }
       kept += change?.findings(besides: asPlainFile) ?? []
       kept += suppressions.complaints(idle: idleRules(hasBase: base != nil), ruleNames)
-        .withRepairsThatFit(configuration.document).withAllowedRepairs(in: configuration.document)
+        .withRepairsThatFit(document).withAllowedRepairs(in: document)
       kept = kept.sortedByPosition()
     }
-    let shown = kept.filter { options.shows($0) }
-    var fingerprints = FingerprintMaker(configuration.document, identity: source.identity)
-    let findings = shown.map {
+    var fingerprints = FingerprintMaker(document, identity: source.identity)
+    let findings = kept.filter(options.shows).map {
       CheckedFile.Finding(diagnostic: $0, fingerprint: fingerprints.next(for: $0))
     }
     let isKnown = { (finding: CheckedFile.Finding) in
@@ -112,8 +108,7 @@ public struct Linter: Sendable {
       configuration: configuration, suppressions: suppressions,
       findings: findings.filter { !isKnown($0) },
       knownCount: findings.reduce(0) { $0 + (isKnown($1) ? 1 + $1.diagnostic.unmadeCount : 0) },
-      isDraft: isDraft,
-      isTemplate: asTemplate != nil && !all.contains(where: \.rule.isAboutWholeText))
+      isDraft: isDraft, isTemplate: asTemplate != nil && !isAboutWholeText)
   }
 
   /// Returns the findings of the rules with those of the team's requirements, or else the one

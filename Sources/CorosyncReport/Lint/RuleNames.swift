@@ -1,12 +1,10 @@
-import CorosyncConf
+package import CorosyncConf
 
 /// The names of rules that a user may write: those in ``LintRules``, and a program's own.
 package struct RuleNames: Sendable {
   private let own: [RuleID]
 
-  package init() { own = [] }
-
-  init(own rules: RuleSet) { own = rules.ids }
+  package init(own: [RuleID] = []) { self.own = own }
 
   func contains(_ id: RuleID) -> Bool { LintRules.isKnown(id) || own.contains(id) }
 

@@ -18,13 +18,10 @@ struct SuppressionComment: Sendable, Hashable {
   let lineRange: Range<Int>
 
   /// The rules in the order of the comment; empty if the comment can't be understood.
-  var targets: [Target]
+  var targets: [Target] = []
 
   /// True if a text follows the rules.
-  var hasReason: Bool { targets.last.map { $0.range.upperBound < textEnd } ?? false }
-
-  /// The end of the last word.
-  private var textEnd = 0
+  private(set) var hasReason = false
 
   /// Reads a comment; nil for a comment that is not meant for this program.
   init?(_ line: Line, in document: Document) {
@@ -39,10 +36,8 @@ struct SuppressionComment: Sendable, Hashable {
     else { return nil }
     lineRange = line.range
     range = comment.startIndex..<line.contentEnd
-    targets = []
     let words = text[name.endIndex...].split(whereSeparator: \.isBlank)
-    textEnd = words.last?.endIndex ?? 0
-    guard let verb = words.first, verb.elementsEqual("ignore".utf8) else { return }
+    guard let verb = words.first, verb.equals("ignore") else { return }
     // The text behind the last rule is the reason.
     for word in words.dropFirst() {
       targets += word.split(separator: UInt8(ascii: ",")).prefix(Self.targetLimit).map {
@@ -50,6 +45,7 @@ struct SuppressionComment: Sendable, Hashable {
       }
       if word.last != UInt8(ascii: ",") || targets.count >= Self.targetLimit { break }
     }
+    hasReason = targets.last.map { $0.range.upperBound < words.last?.endIndex ?? 0 } ?? false
   }
 }
 
@@ -92,14 +88,11 @@ struct SuppressionList: Sendable {
   /// Returns true if a finding is suppressed, and marks the suppression as used.
   mutating func suppress(_ finding: Diagnostic, in document: Document) -> Bool {
     guard !suppressions.isEmpty else { return false }
-    return suppress(finding.rule, line: document.position(of: finding.range.lowerBound).line)
-  }
-
-  mutating func suppress(_ rule: RuleID, line: Int) -> Bool {
+    let line = document.position(of: finding.range.lowerBound).line
     var isSuppressed = false
     for index in byLine[line] ?? [] {
       for target in suppressions[index].targets.indices
-      where suppressions[index].targets[target].rule == rule {
+      where suppressions[index].targets[target].rule == finding.rule {
         suppressions[index].targets[target].isUsed = true
         isSuppressed = true
       }
@@ -119,9 +112,7 @@ struct SuppressionList: Sendable {
 
   private func complaints(
     about suppression: SuppressionComment, idle: Set<RuleID>, _ names: RuleNames
-  )
-    -> [Diagnostic]
-  {
+  ) -> [Diagnostic] {
     if suppression.targets.isEmpty {
       return [
         complaint(
@@ -131,25 +122,19 @@ struct SuppressionList: Sendable {
     }
     let unused = suppression.targets.filter { !$0.isUsed && !idle.contains($0.rule) }
     let isWholeUnused = unused.count == suppression.targets.count
-    return unused.map { complaint(about: $0, in: suppression, isWholeUnused: isWholeUnused, names) }
-  }
-
-  private func complaint(
-    about target: SuppressionComment.Target, in suppression: SuppressionComment,
-    isWholeUnused: Bool,
-    _ names: RuleNames
-  ) -> Diagnostic {
-    let name = redacted(target.rule.rawValue)
-    guard names.contains(target.rule) else {
-      let suggestion = names.suggestion(for: target.rule.rawValue)
-      return complaint(target.range, "there is no rule \"\(name)\" to suppress\(suggestion)")
-    }
     let removal = Diagnostic.FixIt(
       "remove the comment", isSafe: true, changesMap: false, edits: [.remove(suppression.lineRange)]
     )
-    return complaint(
-      target.range, "rule \"\(name)\" finds nothing here that could be suppressed",
-      fixIts: isWholeUnused ? [removal] : [])
+    return unused.map { target in
+      let name = redacted(target.rule.rawValue)
+      guard names.contains(target.rule) else {
+        let suggestion = names.suggestion(for: target.rule.rawValue)
+        return complaint(target.range, "there is no rule \"\(name)\" to suppress\(suggestion)")
+      }
+      return complaint(
+        target.range, "rule \"\(name)\" finds nothing here that could be suppressed",
+        fixIts: isWholeUnused ? [removal] : [])
+    }
   }
 
   private func complaint(

@@ -55,7 +55,7 @@ public struct ClusterPage: Sendable {
 
   /// The page as HTML; making it takes as long as making a `QuorumSurvey`.
   public var html: String {
-    let caption = DrawingLabels(drawing)
+    let failures = FailuresPageSection(configuration)
     let version = configuration.totem.configVersion.map { "config_version \($0.value)" }
     let page: HTML = """
       <!DOCTYPE html>
@@ -64,20 +64,20 @@ public struct ClusterPage: Sendable {
       <meta charset="utf-8"/>
       <meta name="viewport" content="width=device-width, initial-scale=1"/>
       <meta name="color-scheme" content="light dark"/>
-      <title>\(caption.title): corosync cluster</title>
+      <title>\(drawing.title): corosync cluster</title>
       <style>
       \(HTML(markup: PageStyle.sheet))</style>
       </head>
       <body>
       <header>
-      <h1>\(caption.title)</h1>
-      <p>\(caption.summary)</p>
+      <h1>\(drawing.title)</h1>
+      <p>\(drawing.summary)</p>
       <p class="muted"><span class="path">\(escaped(report.file))</span> · \
       \(version ?? "no config_version") · \(time)</p>
-      \(summary)
+      \(summary(failures))
       </header>
       <main>
-      \(sections)
+      \(sections(failures))
       </main>
       </body>
       </html>
@@ -86,12 +86,12 @@ public struct ClusterPage: Sendable {
     return page.markup
   }
 
-  private var sections: [HTML] {
+  private func sections(_ failures: FailuresPageSection) -> [HTML] {
     [
       change.map { ChangePageSection(change: $0, file: report.file).html },
-      PicturePageSection(drawing).html,
-      FailuresPageSection(configuration).html,
-      TimerPageSection(configuration).html,
+      PicturePageSection(drawing: drawing).html,
+      failures.html,
+      TimerPageSection(configuration: configuration).html,
       section(
         "findings", "Findings", HTMLFindingList(report.findings).html,
         look: report.findings.isEmpty ? "" : "wide"),
@@ -99,14 +99,13 @@ public struct ClusterPage: Sendable {
   }
 
   /// The most important answers, each with a link to its section.
-  private var summary: HTML {
-    let settings = QuorumSettings(configuration)
-    let isRefused = FailuresPageSection.isRefused(configuration)
+  private func summary(_ failures: FailuresPageSection) -> HTML {
+    let (settings, isRefused) = (failures.settings, failures.isRefused)
     let quorum =
       isRefused
       ? "corosync refuses the file" : QuorumEffect(from: settings, to: settings).after.description
     let worst = report.findings.map(\.severity).min()
-    let running = drawing.isLive ? DrawingLabels(drawing).quorum : nil
+    let running = drawing.isLive ? drawing.quorumText : nil
     let facts: [HTML?] = [
       change.map { change in
         let isDangerous = change.plan.hazards.contains { $0.kind == .accepted }

@@ -3,23 +3,21 @@ import CorosyncConf
 /// The section about the failures that a cluster survives, by the rules of votequorum.
 struct FailuresPageSection {
   private let configuration: Configuration
-  private let settings: QuorumSettings
+  let settings: QuorumSettings
+
+  /// True if corosync refuses the file or does not start with it, so that no failure is survived.
+  let isRefused: Bool
 
   init(_ configuration: Configuration) {
     self.configuration = configuration
     settings = QuorumSettings(configuration)
+    isRefused = RuleSet.daemonOnly.check(configuration).contains { $0.severity == .error }
   }
 
   var html: HTML { section("survives", "What it survives", content) }
 
-  /// Returns true if corosync refuses the file or does not start with it, so that no failure is
-  /// survived.
-  static func isRefused(_ configuration: Configuration) -> Bool {
-    RuleSet.daemonOnly.check(configuration).contains { $0.severity == .error }
-  }
-
   private var content: HTML {
-    if Self.isRefused(configuration) {
+    if isRefused {
       return "<p>Corosync refuses this file; see <a href=\"#findings\">Findings</a>.</p>"
     }
     if !settings.isVoting {
@@ -33,7 +31,7 @@ struct FailuresPageSection {
     let groups: [(String, [SurvivedFailuresTable.Row])] = [
       ("nodes that fail at once", table.failures),
       ("the quorum device is lost", table.deviceFailures),
-      ("a link fails", LinkFailureEffects(configuration: configuration, settings: settings).rows),
+      ("a link fails", configuration.links.map(row(losing:))),
       ("the cluster splits in two", table.splits),
     ]
     return """
@@ -64,18 +62,11 @@ struct FailuresPageSection {
       <td class="\(look)">\(row.result.description)</td></tr>
       """
   }
-}
 
-/// The effects on a cluster when a whole link fails.
-///
-/// Nodes that have no other link in common don't see each other any more.
-struct LinkFailureEffects {
-  let configuration: Configuration
-  let settings: QuorumSettings
-
-  var rows: [SurvivedFailuresTable.Row] { configuration.links.map { row($0) } }
-
-  private func row(_ link: LinkNumber) -> SurvivedFailuresTable.Row {
+  /// Returns the effect on the cluster when a whole link fails.
+  ///
+  /// Nodes that have no other link in common don't see each other any more.
+  private func row(losing link: LinkNumber) -> SurvivedFailuresTable.Row {
     let groups = groups(without: link)
     let verdicts = settings.verdicts(of: groups)
     let acting = verdicts.filter { !$0.quorate.isEmpty }

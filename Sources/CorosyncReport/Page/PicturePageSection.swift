@@ -2,9 +2,7 @@ import CorosyncConf
 
 /// The section about nodes and links: a picture, and a table for readers who can't see it.
 struct PicturePageSection {
-  private let drawing: Drawing
-
-  init(_ drawing: Drawing) { self.drawing = drawing }
+  let drawing: Drawing
 
   /// The greatest width, in pixels, at which a picture still has another section beside it.
   private static let columnWidth = 580.0
@@ -22,9 +20,7 @@ struct PicturePageSection {
   /// Returns the picture, which shrinks a little on a narrow page and then scrolls sideways.
   private func picture(_ layout: SVGLayout) -> HTML {
     let least = Int(layout.width * 0.68)
-    let failover = DrawingLabels(drawing).failover.map {
-      "<figcaption>\($0)</figcaption>\n" as HTML
-    }
+    let failover = drawing.failover.map { "<figcaption>\($0)</figcaption>\n" as HTML }
     return """
       <figure>
       <div class="scroll" role="group" aria-label="Picture" tabindex="0" style="--least: \(least)px">
@@ -35,7 +31,7 @@ struct PicturePageSection {
 
   private var table: HTML {
     let heads = drawing.links.map { link -> HTML in
-      let lines = DrawingLabels.lines(link, mode: drawing.mode).joined(separator: ", ")
+      let lines = drawing.facts(about: link).joined(separator: ", ")
       return "<th scope=\"col\">Link \(link.number.description)\(remark(lines))</th>"
     }
     return """
@@ -54,19 +50,13 @@ struct PicturePageSection {
   }
 
   private func row(_ node: DrawnNode) -> HTML {
-    let facts = [
-      DrawingLabels.id(of: node), node.isLocal ? "this node" : nil,
-      node.presence == .away ? "away" : nil,
-    ]
-    let meanings = Dictionary(
-      uniqueKeysWithValues: drawing.legendEntries.map { ($0.state, $0.meaning) })
     let cells = node.stations.map { station -> HTML in
-      let state = drawing.isLive && !node.isLocal ? meanings[station.state] : nil
+      let state = drawing.isLive && !node.isLocal ? drawing.meaning(of: station.state) : nil
       return "<td>\(escaped(station.address ?? "not on it"))\(remark(state ?? ""))</td>"
     }
     return """
       <tr><th scope="row">\(escaped(node.label))\
-      \(remark(facts.compactMap(\.self).joined(separator: ", ")))</th>\
+      \(remark(node.facts(withVotes: false).joined(separator: ", ")))</th>\
       <td>\(Int(node.votes))</td>\(cells)</tr>
       """
   }
@@ -81,9 +71,7 @@ struct TimerPageSection {
     var reason = ""
   }
 
-  private let configuration: Configuration
-
-  init(_ configuration: Configuration) { self.configuration = configuration }
+  let configuration: Configuration
 
   var html: HTML {
     section(
@@ -127,25 +115,20 @@ struct TimerPageSection {
   /// The rows about pings; links with the same timers share their rows.
   private var pings: [Row] {
     guard configuration.totem.transport == .knet else { return [] }
-    let links = Dictionary(grouping: configuration.timers.pings.keys.sorted()) {
-      configuration.timers.pings[$0]
+    let pings = configuration.timers.pings.sorted { $0.key < $1.key }
+    var seen: Set<Timers.Ping> = []
+    return pings.map(\.value).filter { seen.insert($0).inserted }.flatMap { ping in
+      let links = pings.filter { $0.value == ping }.map(\.key).phrase
+      return [
+        Row(what: "\(links): the next ping", value: "\(ping.interval)", key: "knet_ping_interval"),
+        Row(
+          what: "\(links): down without an answer", value: "\(ping.timeout)",
+          key: "knet_ping_timeout"),
+        Row(
+          what: "\(links): up again", value: counted(ping.pongCount, "answer"),
+          key: "knet_pong_count"),
+      ]
     }
-    return links.sorted { ($0.value.first ?? .lowest) < ($1.value.first ?? .lowest) }
-      .flatMap { ping, links -> [Row] in
-        guard let ping else { return [] }
-        return [
-          Row(
-            what: "\(links.phrase): the next ping", value: "\(ping.interval)",
-            key: "knet_ping_interval"),
-          Row(
-            what: "\(links.phrase): down without an answer", value: "\(ping.timeout)",
-            key: "knet_ping_timeout"),
-          Row(
-            what: "\(links.phrase): up again",
-            value: counted(ping.pongCount, "answer"),
-            key: "knet_pong_count"),
-        ]
-      }
   }
 
   private var device: [Row] {

@@ -1,25 +1,27 @@
 package import CorosyncConf
 
 /// The output of `quorum simulate` for people.
-package struct QuorumSimulationReport {
-  private let survey: QuorumSurvey
-  private let warnings: [String]
-  private let path: String
-  private let options: QuorumOptionsText
-
-  package init(_ survey: QuorumSurvey, warnings: [String], path: String) {
-    self.survey = survey
-    self.warnings = warnings
-    self.path = path
-    options = QuorumOptionsText(survey.settings)
+package enum QuorumSimulationReport {
+  /// Returns the lines about the failures that a cluster survives.
+  package static func lines(_ survey: QuorumSurvey, warnings: [String], path: String) -> [String] {
+    let options = QuorumOptionsText(survey.settings)
+    let explanations = options.explanations.flatMap { $0.wrapped() }
+    return ["file:    \(path)"] + options.head(survey.whole) + lines(of: warnings) + tables(survey)
+      + (explanations.isEmpty ? [] : [""] + explanations)
   }
 
-  package var lines: [String] {
-    ["file:    \(path)"] + options.head(survey.whole)
-      + warnings.flatMap { "warning: \($0)".wrapped() } + tables + words
+  /// Returns the effect of a change on quorum, with the results before and after side by side.
+  package static func lines(
+    _ effect: QuorumEffect, warnings: [String], from before: QuorumSurvey, to after: QuorumSurvey
+  ) -> [String] {
+    "\(effect)".wrapped() + lines(of: warnings) + [""] + comparison(before, after)
   }
 
-  private var tables: [String] {
+  private static func lines(of warnings: [String]) -> [String] {
+    warnings.flatMap { "warning: \($0)".wrapped() }
+  }
+
+  private static func tables(_ survey: QuorumSurvey) -> [String] {
     guard survey.settings.isVoting, survey.settings.members.count > 1 else { return [] }
     let table = SurvivedFailuresTable(survey)
     return titled("when these fail at once (votes left/needed):", table.failures)
@@ -28,40 +30,14 @@ package struct QuorumSimulationReport {
       + [""] + table.sums.flatMap { $0.wrapped() }
   }
 
-  private func titled(_ title: String, _ rows: [SurvivedFailuresTable.Row]) -> [String] {
+  private static func titled(_ title: String, _ rows: [SurvivedFailuresTable.Row]) -> [String] {
     rows.isEmpty
       ? [] : ["", title] + SurvivedFailuresTable.lines(SurvivedFailuresTable.merged(rows))
   }
 
-  private var words: [String] {
-    let texts = options.explanations
-    return texts.isEmpty ? [] : [""] + texts.flatMap { $0.wrapped() }
-  }
-}
-
-/// The effect of a change on quorum, with the results before and after side by side.
-package struct QuorumComparison {
-  private let effect: QuorumEffect
-  private let warnings: [String]
-  private let before: SurvivedFailuresTable
-  private let after: SurvivedFailuresTable
-
-  package init(
-    _ effect: QuorumEffect, warnings: [String], from before: QuorumSurvey, to after: QuorumSurvey
-  ) {
-    self.effect = effect
-    self.warnings = warnings
-    self.before = SurvivedFailuresTable(before)
-    self.after = SurvivedFailuresTable(after)
-  }
-
-  package var lines: [String] {
-    "\(effect)".wrapped() + warnings.flatMap { "warning: \($0)".wrapped() } + [""] + table
-  }
-
-  private var table: [String] {
-    let old = Self.results(before)
-    let new = Self.results(after)
+  private static func comparison(_ before: QuorumSurvey, _ after: QuorumSurvey) -> [String] {
+    let old = results(SurvivedFailuresTable(before))
+    let new = results(SurvivedFailuresTable(after))
     let keys = new.map(\.key) + old.map(\.key).filter { key in !new.contains { $0.key == key } }
     let width = min(max(keys.map(\.count).max() ?? 0, 12), 36)
     func line(_ key: String, _ was: String, _ isNow: String) -> String {

@@ -44,7 +44,7 @@ struct SurvivedFailuresTable {
 
     /// The votes that are left and those that are needed; empty if the row covers cases with
     /// different votes.
-    let votes: String
+    var votes = ""
     let result: Outcome
 
     /// The event in general words, by which rows of two configurations are matched; nil for
@@ -74,12 +74,12 @@ struct SurvivedFailuresTable {
     let failures = survey.failures.filter { $0.isDeviceLost == losingDevice }
     let bySize = Dictionary(grouping: failures) { $0.counts.reduce(0, +) }
     var rows: [Row] = []
-    for size in bySize.keys.sorted() {
-      let kinds = bySize[size] ?? []
+    for (size, kinds) in bySize.sorted(by: { $0.key < $1.key }) {
       rows += self.rows(kinds, size: size, losingDevice: losingDevice)
       let rest = failures.filter { $0.counts.reduce(0, +) > size }
       if !kinds.contains(where: \.isSurvived), rest.count > 1, !rest.contains(where: \.isSurvived) {
-        return rows + [row(more: size + 1, losingDevice: losingDevice)]
+        let more = what("any \(size + 1) or more nodes", losingDevice: losingDevice)
+        return rows + [Row(what: more, result: .notQuorate, key: nil)]
       }
     }
     return rows
@@ -88,11 +88,9 @@ struct SurvivedFailuresTable {
   private func rows(_ kinds: [QuorumSurvey.Failure], size: Int, losingDevice: Bool) -> [Row] {
     let key = what(size == 0 ? nil : names.any(size), losingDevice: losingDevice)
     if Set(kinds.map(\.isSurvived)).count == 1, let example = kinds.first {
-      return [
-        Row(
-          what: key, votes: sameVotes(kinds) ? votes(example.verdict) : "",
-          result: result(example.verdict), key: key)
-      ]
+      let haveSameVotes = Set(kinds.map { votes($0.verdict) }).count == 1
+      let shown = haveSameVotes ? votes(example.verdict) : ""
+      return [Row(what: key, votes: shown, result: result(example.verdict), key: key)]
     }
     return Self.shortened(
       kinds.map {
@@ -103,19 +101,9 @@ struct SurvivedFailuresTable {
     ) { rest in "\(rest.count { $0.result == .quorate }) of them quorate" }
   }
 
-  private func row(more size: Int, losingDevice: Bool) -> Row {
-    Row(
-      what: what("any \(size) or more nodes", losingDevice: losingDevice), votes: "",
-      result: .notQuorate, key: nil)
-  }
-
   private func what(_ nodes: String?, losingDevice: Bool) -> String {
     guard losingDevice else { return nodes ?? "nothing" }
     return nodes.map { "the device, \($0)" } ?? "the device alone"
-  }
-
-  private func sameVotes(_ kinds: [QuorumSurvey.Failure]) -> Bool {
-    Set(kinds.map { votes($0.verdict) }).count == 1
   }
 
   private func votes(_ verdict: QuorumVerdict?) -> String {
@@ -134,11 +122,8 @@ struct SurvivedFailuresTable {
   private static func shortened(_ rows: [Row], _ summary: (ArraySlice<Row>) -> String) -> [Row] {
     guard rows.count > linesOfOneKind + 1, let first = rows.first else { return rows }
     let rest = rows.dropFirst(linesOfOneKind)
-    return rows.prefix(linesOfOneKind) + [
-      Row(
-        what: "… \(rest.count) other kinds", votes: "", result: .other(summary(rest)),
-        key: first.key)
-    ]
+    return rows.prefix(linesOfOneKind)
+      + [Row(what: "… \(rest.count) other kinds", result: .other(summary(rest)), key: first.key)]
   }
 
   /// The smallest failure that loses quorum, in words.
@@ -190,7 +175,7 @@ struct SurvivedFailuresTable {
     return merged.flatMap { group -> [Row] in
       guard group.count > 2, let first = group.first, let last = group.last else { return group }
       let what = "\(first.what) … \(last.what.replacing("any ", with: ""))"
-      return [Row(what: what, votes: "", result: first.result.kind, key: first.key)]
+      return [Row(what: what, result: first.result.kind, key: first.key)]
     }
   }
 
@@ -199,10 +184,10 @@ struct SurvivedFailuresTable {
     guard let first = splits.first else { return [] }
     let key = "\(first.groups[0].count) + \(first.groups[1].count)"
     let results = splits.map(result)
-    if Set(results).count == 1 { return [Row(what: key, votes: "", result: results[0], key: key)] }
+    if Set(results).count == 1 { return [Row(what: key, result: results[0], key: key)] }
     return Self.shortened(
       zip(splits, results).map {
-        Row(what: "\(key): \(names.kind($0.counts)) apart", votes: "", result: $1, key: key)
+        Row(what: "\(key): \(names.kind($0.counts)) apart", result: $1, key: key)
       }
     ) { rest in
       let acting = rest.count { $0.result != .neitherPart }

@@ -38,19 +38,21 @@ struct GitRepository: Sendable {
     return answer.isSuccess ? answer.text.lastLine : nil
   }
 
-  /// Returns the ids of the regular files or the symbolic links in a commit, by their paths.
-  func files(in commit: String, areLinks: Bool = false) throws(InputError) -> [String: String] {
-    var files: [String: String] = [:]
+  /// The ids of the regular files and of the symbolic links in a commit, by their paths.
+  typealias Tree = (files: [String: String], links: [String: String])
+
+  func tree(of commit: String) throws(InputError) -> Tree {
+    var tree: Tree = ([:], [:])
     for entry in try read("ls-tree", "-r", "-z", commit).split(separator: 0) {
       // An entry is "MODE blob ID", a tab and the path.
-      guard entry.starts(with: (areLinks ? "120" : "100").utf8),
-        let tab = entry.firstIndex(of: .tab),
-        let id = entry[..<tab].split(separator: .space).last
+      guard let tab = entry.firstIndex(of: .tab),
+        let id = entry[..<tab].split(separator: .space).last?.firstWord
       else { continue }
-      files[String(decoding: entry[(tab + 1)...], as: UTF8.self)] =
-        String(decoding: id, as: UTF8.self)
+      let path = String(decoding: entry[(tab + 1)...], as: UTF8.self)
+      if entry.has("100") { tree.files[path] = id }
+      if entry.has("120") { tree.links[path] = id }
     }
-    return files
+    return tree
   }
 
   /// Returns the content of the file with an id.

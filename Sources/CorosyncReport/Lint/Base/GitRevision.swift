@@ -39,9 +39,8 @@ final class GitRevision: Sendable {
           + "\"\(escaped(range.to))\"; run: \(command: "git checkout \(range.to)")")
     }
     let start = range.isDirect ? target : try Self.mergeBase(target, end, in: repository)
-    files = try repository.files(in: start)
-    links = try repository.files(in: start, areLinks: true)
-    targetFiles = start == target ? [:] : try repository.files(in: target)
+    (files, links) = try repository.tree(of: start)
+    targetFiles = start == target ? [:] : try repository.tree(of: target).files
   }
 
   /// Returns the former content of the file at an absolute path; nil if the file is new.

@@ -49,6 +49,12 @@ public struct DaemonMessage: Sendable, Hashable {
   public static func find(_ line: String) -> [DaemonMessage] {
     LogMessageFinder.standard.messages(in: LogLine(Array(line.utf8.prefix(LogLine.limit))))
   }
+
+  /// The advice for a message of corosync that reports a fault; nil for all other texts.
+  package static func advice(for message: String) -> String? {
+    guard let found = find(message).first else { return nil }
+    return found.severity == .critical || found.severity == .error ? found.advice : nil
+  }
 }
 
 extension DaemonMessage: Encodable {
@@ -80,56 +86,46 @@ extension DaemonMessage: Encodable {
 /// for any program.
 enum KnownLogMessages {
   /// All messages, each with the explanation of its cause.
-  static let messages = parse(
-    [configuration, running, links, device, proxmox, joining, machine].joined(separator: "\n"))
+  static let messages = causes.enumerated().flatMap { number, cause in cause.messages(number) }
 
-  static func parse(_ text: String) -> [DaemonMessage] {
-    var reader = Reader()
-    for line in text.utf8.split(separator: .lineFeed) { reader.read(Substring(line)) }
-    reader.endCause()
-    return reader.messages
+  private static var causes: [Cause] {
+    let text = [configuration, running, links, device, proxmox, joining, machine]
+    var causes: [Cause] = []
+    var programs: [String] = []
+    var field = ""
+    for line in text.flatMap({ $0.utf8.split(separator: .lineFeed) }).map(Substring.init) {
+      if line.hasPrefix("==") {
+        programs = line.dropFirst(2).split(separator: " ").map(String.init)
+      } else if line.hasPrefix("    ") {
+        causes[causes.count - 1].fields[field]? += " " + line.dropFirst(4)
+      } else if line.hasPrefix("  ") {
+        field = String(line.dropFirst(2).prefix { $0 != ":" })
+        causes[causes.count - 1].fields[field] = String(line.dropFirst(field.count + 4))
+      } else {
+        if causes.last?.fields.isEmpty != true { causes.append(Cause(programs: programs)) }
+        causes[causes.count - 1].patterns += line.split(separator: " | ").map(String.init)
+      }
+    }
+    return causes
   }
 
-  private struct Reader {
-    var messages: [DaemonMessage] = []
-    private var programs: [String] = []
-    private var patterns: [String] = []
-    private var fields: [(name: Substring, text: String)] = []
-    private var cause = 0
+  private struct Cause {
+    let programs: [String]
+    var patterns: [String] = []
 
-    mutating func read(_ line: Substring) {
-      if line.hasPrefix("    ") {
-        guard !fields.isEmpty else { return }
-        fields[fields.count - 1].text += " " + line.dropFirst(4)
-      } else if line.hasPrefix("  ") {
-        let name = line.dropFirst(2).prefix { $0 != ":" }
-        fields.append((name, String(line.dropFirst(name.count + 4))))
-      } else {
-        if !fields.isEmpty { endCause() }
-        if line.hasPrefix("==") {
-          programs = line.dropFirst(2).split(separator: " ").map(String.init)
-        } else {
-          patterns += line.split(separator: " | ").map(String.init)
+    /// The texts of the indented lines, by the word before their colon.
+    var fields: [String: String] = [:]
+
+    func messages(_ number: Int) -> [DaemonMessage] {
+      let rules = (fields["rules"] ?? "").split(separator: ", ").map { RuleID(rawValue: "\($0)") }
+      return fields.flatMap { name, meaning -> [DaemonMessage] in
+        guard let severity = DaemonMessage.Severity(rawValue: name) else { return [] }
+        return patterns.map {
+          DaemonMessage(
+            pattern: $0, severity: severity, meaning: meaning, advice: fields["do"] ?? "",
+            rules: rules, programs: programs, cause: number)
         }
       }
     }
-
-    mutating func endCause() {
-      defer { (patterns, fields) = ([], []) }
-      guard
-        let (severity, meaning) = fields.lazy.compactMap({ field in
-          DaemonMessage.Severity(rawValue: String(field.name)).map { ($0, field.text) }
-        }).first
-      else { return }
-      let rules = field("rules").split(separator: ", ").map { RuleID(rawValue: String($0)) }
-      messages += patterns.map { pattern in
-        DaemonMessage(
-          pattern: pattern, severity: severity, meaning: meaning, advice: field("do"), rules: rules,
-          programs: programs, cause: cause)
-      }
-      cause += 1
-    }
-
-    private func field(_ name: String) -> String { fields.first { $0.name == name }?.text ?? "" }
   }
 }

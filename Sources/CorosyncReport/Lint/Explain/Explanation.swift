@@ -11,7 +11,7 @@ public enum Explanation: Sendable {
 
   /// Finds the explanation of a text; nil for an unknown text.
   public init?(_ text: String, release: Release = .newest) {
-    let text = text.trimmingBlanks
+    let text = String(text.trimming(" \t\n".contains))
     if let rule = RuleDescription(RuleID(rawValue: text)) {
       self = .rule(rule)
       return
@@ -35,9 +35,7 @@ public enum Explanation: Sendable {
 
   /// Returns names that a text was probably meant to be, the best one first; may be empty.
   public static func nearest(to text: String) -> [String] {
-    let names = Catalogue.keys.lazy.flatMap { key -> [String] in
-      [key.name, key.section.isEmpty ? key.name : "\(key.section).\(key.name)"]
-    }
+    let names = Catalogue.keys.lazy.flatMap { [$0.name, $0.fullName] }
     var seen: Set<String> = []
     return (LintRules.nearest(to: text) + Catalogue.nearest(to: text, in: names))
       .filter { !$0.hasSuffix("*") && seen.insert($0).inserted }
@@ -58,14 +56,6 @@ public enum Explanation: Sendable {
     }
     guard alike.isEmpty else { return alike }
     return Catalogue.sections.filter { $0.name.hasSuffix(".\(path.last.name)") }.flatMap(\.keys)
-  }
-}
-
-extension String {
-  fileprivate var trimmingBlanks: String {
-    let start = drop { $0 == " " || $0 == "\t" || $0 == "\n" }
-    return start.lastIndex { $0 != " " && $0 != "\t" && $0 != "\n" }.map { String(start[...$0]) }
-      ?? ""
   }
 }
 

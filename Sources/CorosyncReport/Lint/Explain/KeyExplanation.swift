@@ -31,11 +31,11 @@ public struct KeyExplanation: Sendable, Encodable {
 
   /// Creates the explanation of a key for a release.
   public init(_ key: CatalogueKey, in release: Release) {
-    self.key = key.section.isEmpty ? key.name : "\(key.section).\(key.name)"
+    self.key = key.fullName
     summary = key.summary
     note = key.note
     type = "\(key.type(in: release))"
-    values = key.meantValues(in: release).words(or: nil)
+    values = key.meantValues(in: release).inWords
     unit = key.unit?.rawValue
     absent = key.defaultValue(in: release).words
     since = key.since.map(\.description)
@@ -57,10 +57,10 @@ public struct KeyExplanation: Sendable, Encodable {
   func lines(inEffect value: String?) -> [String] {
     let facts: [(String, String?)] = [
       ("type", type), ("values", values), ("unit", unit), ("default", absent), ("in effect", value),
-      ("since", since.isEmpty ? nil : since.joined(separator: ", ")),
-      ("transports", transports.isEmpty ? nil : transports.joined(separator: ", ")),
+      ("since", since.joined(separator: ", ")),
+      ("transports", transports.joined(separator: ", ")),
       ("reload", reload), ("retired", retirement), ("note", note),
-      ("see", manPages.isEmpty ? nil : manPages.joined(separator: ", ")), ("source", source),
+      ("see", manPages.joined(separator: ", ")), ("source", source),
     ]
     return ["\(key): \(summary)"]
       + facts.compactMap { name, value in
@@ -70,11 +70,16 @@ public struct KeyExplanation: Sendable, Encodable {
   }
 }
 
+extension CatalogueKey {
+  /// The name of the key behind those of its sections: `totem.token`.
+  var fullName: String { section.isEmpty ? name : "\(section).\(name)" }
+}
+
 extension ValueSet {
-  /// Returns the values in words, or the argument `nothing` if any value is accepted.
-  fileprivate func words(or nothing: String?) -> String? {
+  /// The values in words; nil if any value is accepted.
+  fileprivate var inWords: String? {
     switch self {
-    case .anything: nothing
+    case .anything: nil
     case .number(let min, let max): "\(min) to \(max)"
     case .anyBaseNumber(let min, let max):
       "\(min) to \(max), decimal, octal (010) or hexadecimal (0x8)"
@@ -91,14 +96,14 @@ extension ValueSet {
     case .group: "the name or number of a group"
     case .command: "a command with its arguments"
     case .text(let min, let max): "a text of \(min) to \(max) bytes"
-    case .oneOf(let sets): sets.compactMap { $0.plainWords }.joined(separator: "; or ")
+    case .oneOf(let sets): sets.map(\.plainWords).joined(separator: "; or ")
     }
   }
 
   /// The values in words, for a set within another one; inner sets are joined by commas.
-  private var plainWords: String? {
+  private var plainWords: String {
     if case .oneOf = self { return words.joined(separator: ", ") }
-    return words(or: "any text")
+    return inWords ?? "any text"
   }
 }
 
@@ -126,39 +131,5 @@ extension CatalogueKey.ReloadEffect {
     case .dangerous: "is accepted, and harms the running cluster"
     case .none: "nothing reads the key"
     }
-  }
-}
-
-extension Configuration {
-  /// The settings of `totem` in effect, under their names in the file.
-  ///
-  /// They come from the file, from defaults, or are computed by corosync.
-  package var effectiveTotem: ConfigurationTree {
-    let words = [
-      ("transport", totem.transportName?.value ?? Transport.knet.rawValue),
-      ("crypto_cipher", totem.crypto.effectiveCipher), ("crypto_hash", totem.crypto.effectiveHash),
-    ]
-    let settings = runtimeSettings.settings.filter { !$0.name.hasPrefix("interface.") }
-    let members =
-      settings.map { ConfigurationTree.Member(String($0.name), .value($0.value)) }
-      + words.map { ConfigurationTree.Member($0.0, .value(.text($0.1))) }
-    let links = timers.pings.keys.sorted().map { effectiveSettings(of: $0) }
-    let all = links.isEmpty ? members : members + [.init("interface", .list(links))]
-    return .section(all.sorted { $0.name < $1.name })
-  }
-
-  private func effectiveSettings(of link: LinkNumber) -> ConfigurationTree {
-    var members = [
-      ConfigurationTree.Member("linknumber", .value(.uint8(link.rawValue))),
-      ConfigurationTree.Member("mcastport", .value(.uint32(UInt32(port(of: link))))),
-    ]
-    if let ping = timers.pings[link] {
-      members += [
-        .init("knet_ping_interval", .value(.uint32(ping.interval.rawValue))),
-        .init("knet_ping_timeout", .value(.uint32(ping.timeout.rawValue))),
-        .init("knet_pong_count", .value(.uint32(ping.pongCount))),
-      ]
-    }
-    return .section(members)
   }
 }

@@ -48,10 +48,7 @@ struct LogMessageFinder: Sendable {
   /// are ignored.
   func message(inLog line: LogLine) -> DaemonMessage? {
     let least = line.program == nil ? 24 : 0
-    var best: Match?
-    for match in matches(in: line) where match.weight >= max(least, (best?.weight ?? 0) + 1) {
-      best = match
-    }
+    let best = matches(in: line).filter { $0.weight >= least }.max { $0.weight < $1.weight }
     return best.map { known[$0.index] }
   }
 
@@ -89,15 +86,7 @@ struct LogMessageFinder: Sendable {
 
   /// Returns true if a message may begin behind this byte, such as the end of a tag, a colon or a
   /// quotation mark.
-  private static func endsClause(_ byte: UInt8) -> Bool {
-    switch byte {
-    case .colon, UInt8(ascii: "]"), UInt8(ascii: "."), UInt8(ascii: "!"),
-      UInt8(ascii: "("), UInt8(ascii: ")"), UInt8(ascii: "'"), UInt8(ascii: "\""),
-      UInt8(ascii: "`"), UInt8(ascii: ","), UInt8(ascii: "-"), UInt8(ascii: "*"):
-      true
-    default: false
-    }
-  }
+  private static func endsClause(_ byte: UInt8) -> Bool { ":].!()'\"`,-*".utf8.contains(byte) }
 
   private static func hash(_ text: [UInt8], at place: Int) -> Int? {
     guard place + 3 <= text.count else { return nil }

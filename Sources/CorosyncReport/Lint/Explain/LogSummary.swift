@@ -36,8 +36,9 @@ public struct LogSummary: Sendable {
   /// The usual messages of starts that have succeeded, and of a start that has not yet.
   private var ofStarts: [Int: Entry] = [:]
   private var ofThisStart: [Int: Entry]?
+
+  /// The start of a line whose end has not arrived yet.
   private var pending: [UInt8] = []
-  private var isWithinLine = false
 
   /// Creates an empty summary.
   public init() {}
@@ -68,23 +69,21 @@ public struct LogSummary: Sendable {
       endLine()
       rest = rest[(end + 1)...]
     }
-    if !rest.isEmpty { add(rest) }
+    add(rest)
   }
 
   /// Ends the log; its last line may have no line end.
   public mutating func finish() {
-    if isWithinLine { endLine() }
+    if !pending.isEmpty { endLine() }
   }
 
   private mutating func add(_ bytes: ArraySlice<UInt8>) {
     pending += bytes.prefix(LogLine.limit - pending.count)
-    isWithinLine = true
   }
 
   private mutating func endLine() {
     let line = LogLine(pending)
     pending.removeAll(keepingCapacity: true)
-    isWithinLine = false
     lineCount += 1
     guard let message = LogMessageFinder.standard.message(inLog: line) else { return }
     let time = line.time.map { String(decoding: $0, as: UTF8.self) }
@@ -236,12 +235,11 @@ struct LogLine {
     let rest = bytes[(opening + 1)...].drop(while: \.isLetter)
     let name = bytes[(opening + 1)..<rest.startIndex]
     if rest.drop(while: \.isBlank).first == UInt8(ascii: "]"),
-      rest.first?.isBlank == true || corosyncTags.contains(where: { name.elementsEqual($0.utf8) })
+      rest.first?.isBlank == true || corosyncTags.contains(where: name.equals)
     {
       return ("corosync", opening)
     }
-    return rest.starts(with: "] crit:".utf8) || rest.starts(with: "] notice:".utf8)
-      ? ("pmxcfs", opening) : nil
+    return rest.has("] crit:") || rest.has("] notice:") ? ("pmxcfs", opening) : nil
   }
 }
 

@@ -83,9 +83,7 @@ public struct SarifLog: Encodable, Sendable {
 
   /// Returns a message; braces are doubled, since single ones stand for arguments.
   private func message(_ text: String) -> JSONObject {
-    let text = text.split(separator: "{", omittingEmptySubsequences: false).joined(separator: "{{")
-      .split(separator: "}", omittingEmptySubsequences: false).joined(separator: "}}")
-    return ["text": text]
+    ["text": text.replacing("{", with: "{{").replacing("}", with: "}}")]
   }
 
   private func location(_ file: String, _ span: SourceSpan? = nil) -> JSONObject {
@@ -115,19 +113,10 @@ enum PathInLintReport {
   /// Returns a path as a URI, with `file://` before an absolute path.
   static func uri(_ path: String) -> String {
     let relative = relative(path)
-    var text = relative.hasPrefix("/") ? "file://" : ""
-    for byte in relative.utf8 {
-      if isPlain(byte) {
-        text.unicodeScalars.append(Unicode.Scalar(byte))
-      } else {
-        let digits = String(byte, radix: 16, uppercase: true)
-        text += "%" + (digits.count < 2 ? "0" : "") + digits
-      }
+    let pieces = relative.utf8.map { byte in
+      if byte.isAlphanumeric || "-._~/".utf8.contains(byte) { return String(Unicode.Scalar(byte)) }
+      return (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
     }
-    return text
-  }
-
-  private static func isPlain(_ byte: UInt8) -> Bool {
-    byte.isAlphanumeric || "-._~/".utf8.contains(byte)
+    return (relative.hasPrefix("/") ? "file://" : "") + pieces.joined()
   }
 }

@@ -10,11 +10,11 @@ public struct TextRenderer: Sendable {
 
   /// Returns the lines about a finding, without line ends.
   public func lines(_ finding: LintFinding) -> [String] {
-    let isError = finding.severity == .error
-    let severity = paint(finding.severity.rawValue, isError ? .error : .warning)
+    let color: Color = finding.severity == .error ? .error : .warning
+    let severity = paint(finding.severity.rawValue, color)
     let message = printable(finding.message, asOneLine: true)
     let head = "\(place(finding.file, finding.span)): \(severity): \(message) [\(finding.rule)]"
-    return [head] + excerpt(finding.excerpt, finding.span, isError ? .error : .warning)
+    return [head] + excerpt(finding.excerpt, finding.span, color)
       + finding.notes.flatMap { lines($0) } + finding.fixes.map { line($0) }
   }
 
@@ -39,13 +39,9 @@ public struct TextRenderer: Sendable {
     let carets = String(repeating: "^", count: max(1, displayWidth(excerpt.marked)))
     let indentation = String(repeating: " ", count: displayWidth(excerpt.before))
     return [
-      trimmingEnd("\(margin) | \(excerpt.text)"),
+      String("\(margin) | \(excerpt.text)".trimmingEnd { $0 == " " }),
       "\(blank) | \(indentation)\(paint(carets, color))",
     ]
-  }
-
-  private func trimmingEnd(_ text: String) -> String {
-    String(text[..<(text.lastIndex { $0 != " " }.map { text.index(after: $0) } ?? text.startIndex)])
   }
 }
 

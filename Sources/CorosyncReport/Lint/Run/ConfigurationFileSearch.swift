@@ -10,9 +10,9 @@ struct ConfigurationFileSearch {
   /// first path.
   private(set) var files: [String] = []
 
-  /// The paths that could not be searched, and the reasons.
-  private(set) var failures: [(path: String, reason: String)] = []
-  private(set) var emptyFolders: [String] = []
+  /// The reports about folders that could not be searched.
+  private var failures: [FileReport] = []
+  private var emptyFolders: [String] = []
 
   /// The number of files and folders that settings files exclude.
   private(set) var excludedCount = 0
@@ -32,20 +32,14 @@ struct ConfigurationFileSearch {
       // Hooks name the changed files, so the settings apply to named files too.
       if path != "-", settings.excludes(FilePath(path)) {
         excludedCount += 1
-        continue
-      }
-      guard path != "-", let kind = kind(of: FilePath(path)) else {
+      } else if path != "-", kind(of: FilePath(path)) == .directory {
+        let excludedBefore = excludedCount
+        let inside = search(FilePath(path))
+        if inside.isEmpty, excludedCount == excludedBefore { emptyFolders.append(path) }
+        found.formUnion(inside)
+      } else {
         found.insert(path)
-        continue
       }
-      if kind != .directory {
-        found.insert(path)
-        continue
-      }
-      let excludedBefore = excludedCount
-      let inside = search(FilePath(path))
-      if inside.isEmpty, excludedCount == excludedBefore { emptyFolders.append(path) }
-      found.formUnion(inside)
     }
     let input = found.remove("-").map { [$0] } ?? []
     let sorted = input + found.sorted(by: Self.isBefore)
@@ -56,7 +50,7 @@ struct ConfigurationFileSearch {
   var unsearched: [FileReport] {
     emptyFolders.map {
       FileReport(file: $0, failure: "there is no configuration file in \"\(escaped($0))\"")
-    } + failures.map { FileReport(file: $0.path, failure: $0.reason) }
+    } + failures
   }
 
   /// The paths, with only one of those that lead to the same file.
@@ -100,10 +94,10 @@ struct ConfigurationFileSearch {
       do {
         names = try fileSystem.names(in: folder)
       } catch {
-        failures.append((folder.string, error.description))
+        failures.append(FileReport(file: folder.string, failure: error.description))
         continue
       }
-      let entry = settings.entry(for: folder.string, names: names)
+      let entry = settings.entry(for: folder.string)
       for name in names {
         let path = folder == "." ? FilePath(root: nil, components: name) : folder.appending(name)
         guard let status = try? fileSystem.status(at: path) else { continue }

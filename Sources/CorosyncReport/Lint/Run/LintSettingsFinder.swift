@@ -32,22 +32,15 @@ final class LintSettingsFinder: Sendable {
 
   init(_ ruleNames: RuleNames) { self.ruleNames = ruleNames }
 
-  /// Returns the settings of a folder; `names` are the names in it, if the caller has read them.
-  func entry(for folder: String, names: [FilePath.Component]? = nil) -> FolderSettings {
+  func entry(for folder: String) -> FolderSettings {
     if let entry = known.withLock({ $0[folder] }) { return entry }
     var passed = [folder]
     var entry = FolderSettings()
     var current = absolute(FilePath(folder)).string
     while true {
-      if let found = known.withLock({ $0[current] }) {
-        entry = found
-        break
-      }
       passed.append(current)
-      // Behind a link, `..` leads to another folder than its text says.
-      let isListed = passed.count == 2 && !ArraySlice(folder.utf8).includes("..")
-      if let own = read(in: current, names: isListed ? names : nil) {
-        entry = own
+      if let found = known.withLock({ $0[current] }) ?? read(in: current) {
+        entry = found
         break
       }
       let above = Self.folder(of: current)
@@ -83,9 +76,9 @@ final class LintSettingsFinder: Sendable {
     return slash == path.startIndex ? "/" : String(path[..<slash])
   }
 
-  private func read(in folder: String, names: [FilePath.Component]?) -> FolderSettings? {
+  private func read(in folder: String) -> FolderSettings? {
     let path = folder == "/" ? "/\(LintSettings.fileName)" : "\(folder)/\(LintSettings.fileName)"
-    let names = (names ?? (try? BoundedFileSystem().names(in: FilePath(folder))))?.map(\.string)
+    let names = try? BoundedFileSystem().names(in: FilePath(folder)).map(\.string)
     if let other = misnamedFile(in: folder, among: names ?? []) {
       let failure =
         "\"\(escaped(other))\" is not read; settings are in a file named \"\(LintSettings.fileName)\", with lines \"key: value\": move them there"

@@ -80,7 +80,7 @@ struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
     let warnings = loaded.configuration.quorumWarnings
     try output.print(
       JSONObject(survey, warnings, file: loaded.path),
-      QuorumSimulationReport(survey, warnings: warnings, path: loaded.path).lines)
+      QuorumSimulationReport.lines(survey, warnings: warnings, path: loaded.path))
   }
 
   private func compare(_ old: LoadedConfiguration, _ new: LoadedConfiguration) throws {
@@ -95,7 +95,7 @@ struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
       "after": JSONObject(after, found, file: new.path),
     ]
     try output.print(
-      json, QuorumComparison(effect, warnings: warnings, from: before, to: after).lines)
+      json, QuorumSimulationReport.lines(effect, warnings: warnings, from: before, to: after))
   }
 
   private func answer(_ settings: QuorumSettings, _ path: String) throws {

@@ -1,0 +1,10 @@
+extension BidirectionalCollection {
+  /// Returns the collection without some elements at its start and its end.
+  func trimming(_ isRemoved: (Element) -> Bool) -> SubSequence {
+    drop(while: isRemoved).trimmingEnd(isRemoved)
+  }
+
+  func trimmingEnd(_ isRemoved: (Element) -> Bool) -> SubSequence {
+    lastIndex { !isRemoved($0) }.map { self[...$0] } ?? self[endIndex...]
+  }
+}
