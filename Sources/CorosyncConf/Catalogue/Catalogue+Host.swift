@@ -67,7 +67,6 @@ extension Catalogue {
     entry("run_dir", .string, "Old name of state_dir.")
       .removed(Release(3, 0, 0), use: "system.state_dir", "stored as an unused string")
       .access(.readOnly)
-      .undocumented()
       .source("main.c (2.99)")
   }
 

@@ -128,56 +128,45 @@ extension Catalogue {
       .only(.udp)
       .source("totemconfig.c get_interface_params, totem_config_validate")
 
-    entry("knet_link_priority", .uint8, "Preference of the link; the highest one is used.")
-      .since(2, 99, 0)
+    knetSetting("knet_link_priority", .uint8, "Preference of the link; the highest one is used.")
       .accepts(.range(1...1), on: [.udpu, .udp], else: .refusedAtStart)
       .defaults("1")
-      .only(.knet)
-      .takesEffect(.live, map: .inert)
       .note("Used with link_mode: passive; 0 acts as 1.")
       .source("totemconfig.c get_interface_params; totemknet.c totemknet_refresh_config")
 
-    entry("knet_ping_interval", .uint32, "Interval of the probes of the link.")
-      .since(2, 99, 0)
+    knetSetting("knet_ping_interval", .uint32, "Interval of the probes of the link.")
       .accepts(signed, else: .dropped)
       .zeroIsDefault()
       .computed("token timeout in use / (2 * knet_pong_count)", in: .milliseconds)
-      .only(.knet)
       .takesEffect(.live, map: .inert, pingDefault)
       .source("totemconfig.c calc_knet_ping_timers")
 
-    entry("knet_ping_timeout", .uint32, "Time without an answer after which the link is down.")
-      .since(2, 99, 0)
-      .accepts(signed, else: .dropped)
-      .zeroIsDefault()
-      .computed("token timeout in use / knet_pong_count", in: .milliseconds)
-      .only(.knet)
-      .takesEffect(.live, map: .inert, pingDefault)
-      .note("libknet 1.27 refuses less than 200; from 3.1.8 on that ends the start.")
-      .source("totemconfig.c calc_knet_ping_timers")
+    knetSetting(
+      "knet_ping_timeout", .uint32, "Time without an answer after which the link is down."
+    )
+    .accepts(signed, else: .dropped)
+    .zeroIsDefault()
+    .computed("token timeout in use / knet_pong_count", in: .milliseconds)
+    .takesEffect(.live, map: .inert, pingDefault)
+    .note("libknet 1.27 refuses less than 200; from 3.1.8 on that ends the start.")
+    .source("totemconfig.c calc_knet_ping_timers")
 
-    entry("knet_ping_precision", .uint32, "Number of probes that the average latency is made of.")
-      .since(2, 99, 0)
-      .accepts(signed, else: .dropped)
-      .zeroIsDefault()
-      .defaults("2048", in: .samples)
-      .only(.knet)
-      .takesEffect(.live, map: .inert)
+    knetSetting(
+      "knet_ping_precision", .uint32, "Number of probes that the average latency is made of."
+    )
+    .accepts(signed, else: .dropped)
+    .zeroIsDefault()
+    .defaults("2048", in: .samples)
 
-    entry("knet_pong_count", .uint32, "Answers needed before the link counts as up.")
-      .since(2, 99, 0)
+    knetSetting("knet_pong_count", .uint32, "Answers needed before the link counts as up.")
       .accepts(.range(0...255), else: .refusedByLibknet)
       .zeroIsDefault()
       .defaults("2", in: .count)
-      .only(.knet)
-      .takesEffect(.live, map: .inert)
       .note("libknet keeps eight bits of it. Divides token into the two ping timers.")
 
-    entry("knet_transport", .string, "Protocol below the link.")
-      .since(2, 99, 0)
+    knetSetting("knet_transport", .string, "Protocol below the link.")
       .accepts(.words("udp", "sctp"), else: .refusedAtStart)
       .defaults("udp")
-      .only(.knet)
       .takesEffect(.refusedOnExistingLink, map: .inert)
       .note(
         "sctp is deprecated since 3.1.10 and gone in libknet 2. At a reload an unknown word ends the "
@@ -191,13 +180,11 @@ extension Catalogue {
         Release(2, 99, 0), use: "totem.interface.linknumber",
         "ignored: the section then silently configures link 0"
       )
-      .undocumented()
       .source("coroparse.c main_config_parser_cb (2.4.6)")
 
     entry("dynamic", .string, "Named by manual pages until 2.3.3.")
       .cmap("totem.interface.dynamic")
       .removed(nil, "no release reads it")
-      .undocumented()
       .source("corosync.conf(5) of 1.x")
   }
 
@@ -215,6 +202,13 @@ extension Catalogue {
         "ignored with a node list, and 3.x does not start without one"
       )
       .note("The last member of a section gets the number 0.")
+  }
+
+  /// Makes the entry of a setting that knet has for each link.
+  private static func knetSetting(
+    _ name: String, _ type: CmapType, _ summary: String
+  ) -> CatalogueKeyDefinition {
+    entry(name, type, summary).since(2, 99, 0).only(.knet).takesEffect(.live, map: .inert)
   }
 
   /// The values that fit into the daemon's signed variables.

@@ -2,31 +2,27 @@ extension Catalogue {
   static let logging =
     table(
       "logging", since: Release(1, 0, 0), man: .corosyncConf,
-      source: "logconfig.c corosync_main_config_format_set"
+      source: "logconfig.c corosync_main_config_format_set", effect: .live
     ) {
       entry("timestamp", .string, "Time in front of each line of the log.")
         .accepts(.words("on", "off", "hires"), else: .refusedAtStart)
         .defaults("off", .since(2, 99, 4, .literal("hires")))
-        .live()
         .note("hires is known since 2.99.4; a build whose libqb lacks it falls back to on.")
 
       entry("fileline", .string, "Source file and line in each line of the log.")
         .accepts(.words("on", "off"), else: .refusedAtStart)
         .defaults("off")
-        .live()
 
       entry("function_name", .string, "Source function in each line of the log.")
         .accepts(.words("on", "off"), else: .refusedAtStart)
         .defaults("off")
-        .live()
 
       entry("blackbox", .string, "Keep a flight recorder in memory.")
         .since(2, 4, 4).since(2, 99, 1)
         .accepts(.words("on", "off"), else: .refusedAtStart)
         .defaults("on")
-        .live()
         .source("logconfig.c corosync_main_config_blackbox_set")
-    } + destinations("logging", prefix: "logging", defaults: \.own)
+    } + destinations("logging", prefix: "logging")
 
   static let subsystem =
     table(
@@ -42,8 +38,7 @@ extension Catalogue {
             + "STATS, SYNC, VOTEQ, WD, YKD, and QDEVICE for corosync-qdevice. An empty name or one "
             + "with a dot is never applied; at most 32 are.")
     }
-    + destinations(
-      "logging.logger_subsys", prefix: "logging.logger_subsys.S", defaults: \.inherited)
+    + destinations("logging.logger_subsys", prefix: "logging.logger_subsys.S")
 
   /// Section `logging.logging_daemon`: log settings of another program, from releases in which
   /// several programs shared the file.
@@ -62,27 +57,19 @@ extension Catalogue {
       entry("subsys", .string, "Subsystem of the program.")
         .takesEffect(.none, map: .inert, "live for the name corosync")
     }
-    + destinations(
-      "logging.logging_daemon", prefix: "logging.logging_daemon.D.S", defaults: \.inherited
-    ).map {
+    + destinations("logging.logging_daemon", prefix: "logging.logging_daemon.D.S").map {
       $0.retirement?.kind == .removed
         ? $0
-        : $0.unchecked().undescribed().takesEffect(.none, map: .inert, "live for the name corosync")
+        : $0.unchecked().undocumented()
+          .takesEffect(.none, map: .inert, "live for the name corosync")
     }
 
-  /// The two defaults of a missing key: `own` in the section `logging`, `inherited` in subsections.
-  private struct LoggingKeyDefaults {
-    let own: CatalogueKey.DefaultValue
-    var inherited: CatalogueKey.DefaultValue { .computed("the value in logging") }
-  }
-
   /// The keys that `logging` and its subsections share.
-  private static func destinations(
-    _ section: String, prefix: String,
-    defaults: KeyPath<LoggingKeyDefaults, CatalogueKey.DefaultValue>
-  ) -> [CatalogueKeyDefinition] {
-    func absent(_ value: String) -> CatalogueKey.DefaultValue {
-      LoggingKeyDefaults(own: .literal(value))[keyPath: defaults]
+  private static func destinations(_ section: String, prefix: String) -> [CatalogueKeyDefinition] {
+    /// The default of a key: `own` in `logging` itself, whose values its subsections inherit.
+    func absent(_ own: String?) -> CatalogueKey.DefaultValue {
+      guard section == "logging" else { return .computed("the value in logging") }
+      return own.map { .literal($0) } ?? .none
     }
     return table(
       section, prefix: prefix, since: Release(1, 0, 0), man: .corosyncConf,
@@ -97,7 +84,7 @@ extension Catalogue {
 
       entry("logfile", .string, "Path of the log file.")
         .accepts(.path, else: .refusedAtStart)
-        .defaults(to: LoggingKeyDefaults(own: .none)[keyPath: defaults])
+        .defaults(to: absent(nil))
         .live()
         .note(
           "Opened, and made, even without to_logfile and by corosync -t. At a reload a file that "
@@ -131,7 +118,6 @@ extension Catalogue {
       entry("tags", .string, "Selection of trace lines before 1.0.")
         .sinceUnnumbered("openais and corosync 0.90 to 0.97")
         .removed(Release(0, 98, 0), "read up to 0.97; the manual pages of 1.x still named it")
-        .undocumented()
         .source("mainconfig.c (0.97)")
     }
   }

@@ -31,7 +31,6 @@ extension Catalogue {
       .defaults("1", in: .votes)
       .effect(.live, .since(3, 0, 0, .none))
       .access(.live, .since(3, 0, 0, .inert))
-      .source("votequorum.c votequorum_readconfig")
 
     entry("two_node", .uint8, "Let one of two nodes go on alone.")
       .since(1, 0, 0)
@@ -77,7 +76,6 @@ extension Catalogue {
       .since(1, 0, 0)
       .removed(Release(1, 99, 0), "checked as a number and never read")
       .unit(.milliseconds)
-      .undocumented()
       .source("coroparse.c main_config_parser_cb")
 
     entry("cancel_wait_for_all", .string, "Makes the daemon stop waiting for all nodes.")
@@ -92,7 +90,6 @@ extension Catalogue {
       .since(1, 0, 0)
       .removed(Release(1, 99, 6), use: "quorum.device.timeout", "stored as an unused string")
       .unit(.milliseconds)
-      .undocumented()
       .source("services/votequorum.c (1.4)")
 
     entry("leave_remove", .string, "What 1.99.2 to 1.99.6 called allow_downscale.")
@@ -100,13 +97,11 @@ extension Catalogue {
       .removed(
         Release(1, 99, 7), use: "quorum.allow_downscale", "renamed; stored as an unused string"
       )
-      .undocumented()
       .source("votequorum.c (1.99.6)")
 
     entry("disallowed", .string, "Mode of votequorum in 1.x.")
       .since(1, 0, 0)
       .removed(Release(1, 99, 0), "stored as an unused string")
-      .undocumented()
       .source("services/votequorum.c (1.4)")
   }
 

@@ -100,7 +100,6 @@ extension Catalogue {
       .removed(Release(2, 0, 0), "without effect in 2.x and 3.x; only logged")
       .defaults("0")
       .takesEffect(.restartWithNotice, map: .readOnly)
-      .undocumented()
   }
 }
 

@@ -95,7 +95,7 @@ public final class CatalogueKey: Sendable {
   public var origin: Origin { entry.origin }
 
   /// The manual pages that describe the key; may be empty.
-  public var manPages: [ManPage] { entry.manPages }
+  public var manPages: [ManPage] { entry.manPages ?? [] }
 
   /// The purpose of the key, in one sentence.
   public var summary: String { entry.summary }

@@ -18,9 +18,8 @@ struct CatalogueKeyDefinition: Sendable {
   var effect: Effect?
   var effectNote: String?
   var origin = CatalogueKey.Origin.file
-  var manPages: [CatalogueKey.ManPage] = []
-  /// True if the manual page of the table does not describe the key.
-  var isUndocumented = false
+  /// The manual pages that describe the key; nil for the default of the table, or else for none.
+  var manPages: [CatalogueKey.ManPage]?
   var summary: String
   var note: String?
   var source = ""
@@ -52,9 +51,7 @@ extension CatalogueKeyDefinition.Effect {
 // The vocabulary of the catalogue's tables. Each call adds one fact.
 
 extension CatalogueKeyDefinition {
-  private consuming func with(_ change: (inout CatalogueKeyDefinition) -> Void)
-    -> CatalogueKeyDefinition
-  {
+  private consuming func with(_ change: (inout Self) -> Void) -> Self {
     change(&self)
     return self
   }
@@ -119,9 +116,7 @@ extension CatalogueKeyDefinition {
 
   consuming func unit(_ unit: CatalogueKey.Unit) -> Self { with { $0.unit = unit } }
 
-  consuming func only(_ transports: Transport...) -> Self {
-    with { $0.only = transports }
-  }
+  consuming func only(_ transports: Transport...) -> Self { with { $0.only = transports } }
 
   // MARK: History
 
@@ -140,10 +135,12 @@ extension CatalogueKeyDefinition {
     retired(.deprecated, since, replacement, explanation)
   }
 
+  /// Marks a key that no transport uses any more, and that the manual pages have dropped.
   consuming func removed(_ since: Release?, use replacement: String? = nil, _ explanation: String)
     -> Self
   {
     retired(.removed, since, replacement, explanation).only().takesEffect(.none, map: .inert)
+      .undocumented()
   }
 
   consuming func defective(
@@ -194,12 +191,9 @@ extension CatalogueKeyDefinition {
 
   consuming func cmap(_ key: String) -> Self { with { $0.cmapKey = key } }
 
-  consuming func undocumented() -> Self { with { $0.isUndocumented = true } }
+  consuming func undocumented() -> Self { with { $0.manPages = [] } }
 
   consuming func man(_ pages: CatalogueKey.ManPage...) -> Self { with { $0.manPages = pages } }
-
-  /// Removes the manual pages that a shared table filled in.
-  consuming func undescribed() -> Self { with { $0.manPages = [] } }
 
   consuming func note(_ note: String) -> Self { with { $0.note = note } }
 
@@ -248,10 +242,10 @@ extension Catalogue {
       var key = entry
       key.effect = key.effect ?? effect
       key.only = key.only ?? transport.map { [$0] }
+      key.manPages = key.manPages ?? man.map { [$0] }
       key.section = section
       if key.cmapKey.isEmpty { key.cmapKey = prefix.isEmpty ? key.name : "\(prefix).\(key.name)" }
       if key.since.isEmpty, key.sinceNote == nil, let since { key.since = [since] }
-      if key.manPages.isEmpty, !key.isUndocumented, let man { key.manPages = [man] }
       if key.source.isEmpty { key.source = source }
       return key
     }
