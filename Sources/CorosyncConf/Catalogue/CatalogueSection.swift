@@ -114,10 +114,8 @@ enum ParserSectionKind: Int, Sendable, CaseIterable {
   /// The section `resources` and the two kinds of sections in it.
   case resources, resourcesSystem, resourcesProcess
 
-  /// The parser's rules for a section with this path; nil if those of the enclosing section apply.
-  static func ofSection(_ path: String) -> ParserSectionKind? { byPath[path] }
-
-  private static let byPath: [String: ParserSectionKind] = [
+  /// The parser's rules by the path of a section; other sections get those of the enclosing one.
+  static let byPath: [String: ParserSectionKind] = [
     "totem": .totem, "totem.interface": .interface, "totem.interface.member": .member,
     "quorum": .quorum, "quorum.device": .device,
     "nodelist": .nodelist, "nodelist.node": .node,

@@ -99,7 +99,7 @@ extension SectionPathFacts {
     let path = section.name
     return SectionPathFacts(
       path, prefix: path.isEmpty ? [] : Array("\(path).".utf8), number: number,
-      ParserSectionKind.ofSection(path))
+      ParserSectionKind.byPath[path])
   }
 
   private static let paths = NameHashTable(Catalogue.sections.map(\.name))

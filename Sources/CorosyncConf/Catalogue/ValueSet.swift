@@ -54,8 +54,7 @@ public indirect enum ValueSet: Sendable, Hashable {
         ? words.contains { $0.lowercased() == text.lowercased() } : words.contains(text)
     case .nodeIDs: Self.areNodeIDs(text)
     case .hardwareAddress: Self.isHardwareAddress(text)
-    case .path, .command: text.isEmpty ? false : nil
-    case .address, .multicastAddress, .networkAddress, .user, .group:
+    case .path, .command, .address, .multicastAddress, .networkAddress, .user, .group:
       text.isEmpty ? false : nil
     case .text(let min, let max): (min...max).contains(text.utf8.count)
     case .oneOf(let sets): Self.anyContains(sets, text)
@@ -148,7 +147,7 @@ struct CIntegerParser: Sendable, Hashable {
   }
 
   private init?(_ text: some Collection<UInt8>, base: UInt64?) {
-    var rest = text.drop { $0 == 0x20 || (0x09...0x0D).contains($0) }
+    var rest = text.drop { $0.isWhitespace }
     let sign = rest.first
     let hasMinus = sign == UInt8(ascii: "-")
     if hasMinus || sign == UInt8(ascii: "+") { rest = rest.dropFirst() }

@@ -37,10 +37,7 @@ package struct ShellCommand: Hashable, Sendable, CustomStringConvertible {
   private static func needsNoQuotes(_ word: some StringProtocol) -> Bool {
     // zsh replaces "=name" with the path of a program.
     !word.isEmpty && !word.hasPrefix("=")
-      && word.utf8.allSatisfy { byte in
-        (0x30...0x39).contains(byte) || (0x41...0x5A).contains(byte & ~0x20)
-          || "/._-:=,+@".utf8.contains(byte)
-      }
+      && word.utf8.allSatisfy { $0.isAlphanumeric || "/._-:=,+@".utf8.contains($0) }
   }
 
   private static func quoted(_ word: String) -> String {

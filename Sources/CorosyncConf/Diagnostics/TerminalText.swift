@@ -106,19 +106,13 @@ package func displayWidth(_ text: String) -> Int {
 }
 
 private func width(_ scalar: Unicode.Scalar) -> Int {
-  switch scalar.properties.generalCategory {
-  case .nonspacingMark, .enclosingMark: return 0
-  default: return isWide(scalar.value) ? 2 : 1
-  }
-}
-
-/// Returns true if a character takes two columns, like those of East Asian scripts and pictures.
-private func isWide(_ value: UInt32) -> Bool {
-  switch value {
+  if [.nonspacingMark, .enclosingMark].contains(scalar.properties.generalCategory) { return 0 }
+  return switch scalar.value {
+  // East Asian scripts and pictures take two columns.
   case 0x1100...0x115F, 0x2E80...0xA4CF, 0xAC00...0xD7A3, 0xF900...0xFAFF, 0xFE30...0xFE6F,
     0xFF00...0xFF60, 0xFFE0...0xFFE6, 0x1F300...0x1FAFF, 0x20000...0x3FFFD:
-    true
-  default: false
+    2
+  default: 1
   }
 }
 

@@ -74,15 +74,11 @@ extension ConfigurationPath.Component: CustomStringConvertible {
     switch selector {
     case nil: name
     case .position(let position): "\(name)[\(position)]"
-    case .value(let key, let value):
-      value.contains { "[]\".".contains($0) }
-        ? "\(name)[\(key)=\"\(doublingQuotes(value))\"]" : "\(name)[\(key)=\(value)]"
+    case .value(let key, let value) where value.contains(where: "[]\".".contains):
+      "\(name)[\(key)=\"\(value.replacing("\"", with: "\"\""))\"]"
+    case .value(let key, let value): "\(name)[\(key)=\(value)]"
     }
   }
-}
-
-private func doublingQuotes(_ value: String) -> String {
-  value.split(separator: "\"", omittingEmptySubsequences: false).joined(separator: "\"\"")
 }
 
 extension ConfigurationPath {

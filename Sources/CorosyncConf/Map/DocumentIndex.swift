@@ -56,11 +56,8 @@ public struct DocumentIndex: Sendable {
   /// This is the last line with the key. In `logger_subsys` and `logging_daemon` it is the first
   /// one, except for `subsys` and `name`.
   public func pair(_ key: String, inSection section: Int) -> Line? {
-    let candidates = pairs[section].lazy.map { document.lines[$0] }.filter {
-      document[$0.name].elementsEqual(key.utf8)
-    }
-    return isFirstCounting(key.utf8, inSection: section)
-      ? candidates.first : candidates.reversed().first
+    let lines = pairs(key, inSection: section)
+    return isFirstCounting(key.utf8, inSection: section) ? lines.first : lines.last
   }
 
   /// The lines of a section whose values the daemon uses, in the order in which their keys first
@@ -106,14 +103,11 @@ public struct DocumentIndex: Sendable {
   public func sections(_ path: ConfigurationPath?) -> [Int] {
     guard let path else { return [0] }
     var matches = sections(path.names)
-    var depth = path.components.count
-    while depth > 0 {
-      if let selector = path.components[depth - 1].selector {
-        let names = path.components[..<depth].map(\.name).joined(separator: ".")
-        let chosen = Set(select(sections(names), of: names, by: selector))
-        matches = matches.filter { ancestors(of: $0).contains(where: chosen.contains) }
-      }
-      depth -= 1
+    for (depth, component) in path.components.enumerated() {
+      guard let selector = component.selector else { continue }
+      let names = path.components[...depth].map(\.name).joined(separator: ".")
+      let chosen = Set(select(sections(names), of: names, by: selector))
+      matches = matches.filter { document.ancestors(of: $0).contains(where: chosen.contains) }
     }
     return matches
   }
@@ -139,7 +133,9 @@ public struct DocumentIndex: Sendable {
   }
 
   private func pairs(_ key: String, inSection section: Int) -> [Line] {
-    pairs[section].map { document.lines[$0] }.filter { document[$0.name].elementsEqual(key.utf8) }
+    pairs[section].lazy.map { document.lines[$0] }.filter {
+      document[$0.name].elementsEqual(key.utf8)
+    }
   }
 
   private func select(
@@ -175,16 +171,6 @@ public struct DocumentIndex: Sendable {
   public func linkNumber(ofInterface section: Int) -> Int? {
     guard let value = value("linknumber", inSection: section) else { return 0 }
     return Int(String(decoding: value, as: UTF8.self))
-  }
-
-  private func ancestors(of section: Int) -> [Int] {
-    var result = [section]
-    var current = section
-    while let parent = document.sections[current].parent {
-      result.append(parent)
-      current = parent
-    }
-    return result
   }
 
   /// A value that the daemon uses, with a path that names only this value.
@@ -236,8 +222,7 @@ public struct DocumentIndex: Sendable {
     let found = sections(path.parent).compactMap { section -> FoundValue? in
       guard let value = value(key, inSection: section) else { return nil }
       let parent = path.parent.map { identified(section, as: $0) }
-      return FoundValue(
-        path: parent?.appending(key) ?? path, value: value)
+      return FoundValue(path: parent?.appending(key) ?? path, value: value)
     }
     // Merged sections have one value, the last one.
     var last: [ConfigurationPath: Int] = [:]

@@ -50,13 +50,13 @@ public struct Projection: Sendable {
     var refusal = Refusal.first(in: document, values: store.problems, source: .main)
     for (index, file) in uidgidFiles.enumerated() {
       let known = store.problems.count
-      var reader = UidgidReader(file.document, file: index, users: users, store: store)
+      let source = Source.uidgidFile(index)
+      var reader = UidgidReader(document: file.document, source: source, users: users, store: store)
       reader.run()
       store = reader.store
       refusal =
         refusal
-        ?? Refusal.first(
-          in: file.document, values: store.problems[known...], source: .uidgidFile(index))
+        ?? Refusal.first(in: file.document, values: store.problems[known...], source: source)
     }
     release = document.release
     entries = store.sortedEntries()

@@ -13,36 +13,28 @@ extension ProjectionBuilder {
     case .node:
       notedNode = nil
       noteNode(section: frame.section)
-    case .uidgid:
-      instances.append(Projection.SectionInstance(section: frame.section, role: .uidgid))
+    case .uidgid: note(.uidgid)
     default: break
     }
   }
 
-  /// Handles a closing brace, as the daemon does.
+  /// Handles a closing brace, as the daemon does; `brace` is the index of its line.
   ///
   /// Up to 3.1.9 the closing brace of a subsection is handled as if it closed the enclosing
   /// section.
-  mutating func end(_ line: Line, _ index: Int) {
-    let brace = ClosingBrace(line: index, range: line.content)
+  mutating func end(at brace: Int) {
     switch frame.handler {
-    case .interface: storeLink(brace)
-    case .loggerSubsystem: storeSubsystem(brace)
-    case .loggingDaemon: storeDaemon(brace)
+    case .interface: storeLink(at: brace)
+    case .loggerSubsystem: storeSubsystem(at: brace)
+    case .loggingDaemon: storeDaemon(at: brace)
     case .node: nodePosition += 1
     case .member: endMember()
     default: break
     }
   }
 
-  /// The closing brace of a section, at which its problems are reported.
-  struct ClosingBrace {
-    let line: Int
-    let range: Range<Int>
-  }
-
-  private mutating func report(_ kind: ValueProblem.Kind, _ brace: ClosingBrace) {
-    report(kind, key: frame.path, line: brace.line, range: brace.range)
+  private mutating func report(_ kind: ValueProblem.Kind, at brace: Int) {
+    report(kind, key: frame.path, line: brace, range: document.lines[brace].content)
   }
 
   private mutating func endMember() {
@@ -53,10 +45,10 @@ extension ProjectionBuilder {
 
   // MARK: Links
 
-  private mutating func storeLink(_ brace: ClosingBrace) {
+  private mutating func storeLink(at brace: Int) {
     defer { link.free() }
     if link.isFreed {
-      report(.nestedInterface, brace)
+      report(.nestedInterface, at: brace)
       link.begin()
       return
     }
@@ -86,17 +78,19 @@ extension ProjectionBuilder {
 
   // MARK: Logging
 
-  private mutating func storeSubsystem(_ brace: ClosingBrace) {
-    guard let subsystem = logger.subsystem else { return refuse(.loggerWithoutSubsystem, brace) }
-    if logger.isFreed { return refuse(.nestedLogger, brace) }
+  private mutating func storeSubsystem(at brace: Int) {
+    guard let subsystem = logger.subsystem else {
+      return refuse(.loggerWithoutSubsystem, at: brace)
+    }
+    if logger.isFreed { return refuse(.nestedLogger, at: brace) }
     let prefix = Array("logging.logger_subsys.".utf8) + subsystem.value + [UInt8(ascii: ".")]
-    storeLogger(prefix: prefix, [subsystem], brace)
-    note(.loggerSubsystem(name: subsystem.value), brace)
+    storeLogger(prefix: prefix, [subsystem], at: brace)
+    note(.loggerSubsystem(name: subsystem.value))
   }
 
-  private mutating func storeDaemon(_ brace: ClosingBrace) {
-    guard let name = logger.name else { return refuse(.daemonWithoutName, brace) }
-    if logger.isFreed { return refuse(.nestedLogger, brace) }
+  private mutating func storeDaemon(at brace: Int) {
+    guard let name = logger.name else { return refuse(.daemonWithoutName, at: brace) }
+    if logger.isFreed { return refuse(.nestedLogger, at: brace) }
     let dot = UInt8(ascii: ".")
     let isCorosync = name.value.elementsEqual("corosync".utf8)
     let subsystem = logger.subsystem
@@ -107,17 +101,16 @@ extension ProjectionBuilder {
       prefix += Array("logger_subsys.".utf8)
     }
     if let subsystem { prefix += subsystem.value + [dot] }
-    storeLogger(
-      prefix: prefix, [subsystem, isCorosync ? nil : name].compactMap(\.self), brace)
-    note(.loggingDaemon(name: name.value, subsystem: subsystem?.value), brace)
+    storeLogger(prefix: prefix, [subsystem, isCorosync ? nil : name].compactMap(\.self), at: brace)
+    note(.loggingDaemon(name: name.value, subsystem: subsystem?.value))
   }
 
-  private mutating func note(_ role: Projection.SectionInstance.Role, _ brace: ClosingBrace) {
+  private mutating func note(_ role: Projection.SectionInstance.Role) {
     instances.append(Projection.SectionInstance(section: frame.owner, role: role))
   }
 
-  private mutating func refuse(_ kind: ValueProblem.Kind, _ brace: ClosingBrace) {
-    report(kind, brace)
+  private mutating func refuse(_ kind: ValueProblem.Kind, at brace: Int) {
+    report(kind, at: brace)
     logger.begin()
   }
 
@@ -127,14 +120,13 @@ extension ProjectionBuilder {
   /// Reports only the first key that the map can't store: the section's name is usually at fault,
   /// and that name is part of every key.
   private mutating func storeLogger(
-    prefix: [UInt8], _ names: [LoggerSectionBeingParsed.KeyAndValue], _ brace: ClosingBrace
+    prefix: [UInt8], _ names: [LoggerSectionBeingParsed.KeyAndValue], at brace: Int
   ) {
     defer { logger.free() }
     for item in logger.items.reversed() + names {
       let name = Array((prefix + item.key).prefix(PartialProjection.builtNameLimit))
       if store.set([], name[...], .string(item.value), item.origin) { continue }
-      report(
-        .unstorableName, key: name, value: item.value, line: brace.line, range: item.origin.range)
+      report(.unstorableName, key: name, value: item.value, line: brace, range: item.origin.range)
       return
     }
   }

@@ -66,7 +66,7 @@ struct ProjectionBuilder {
       switch line.kind {
       case .open: open(line, index)
       case .pair: read(line, index)
-      case .close: close(line, index)
+      case .close: close(at: index)
       case .blank, .comment, .invalid: break
       }
     }
@@ -99,9 +99,9 @@ struct ProjectionBuilder {
     return handler.valueRules
   }
 
-  private mutating func close(_ line: Line, _ index: Int) {
+  private mutating func close(at index: Int) {
     if outerFrames.isEmpty { return }
-    if frame.isOwn || !release.separatesSubsections { end(line, index) }
+    if frame.isOwn || !release.separatesSubsections { end(at: index) }
     frame = outerFrames.removeLast()
   }
 

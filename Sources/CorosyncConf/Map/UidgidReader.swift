@@ -2,17 +2,10 @@ import Glibc
 
 /// Turns the lines of a `uidgid.d` file into keys, as the daemon's `uidgid_config_parser_cb` does.
 struct UidgidReader {
-  private let document: Document
-  private let source: Projection.Source
-  private let users: UserLookup
-  private(set) var store: PartialProjection
-
-  init(_ document: Document, file: Int, users: UserLookup, store: PartialProjection) {
-    self.document = document
-    source = .uidgidFile(file)
-    self.users = users
-    self.store = store
-  }
+  let document: Document
+  let source: Projection.Source
+  let users: UserLookup
+  var store: PartialProjection
 
   mutating func run() {
     // The number of refused sections around the current line; the keys in them are ignored.
@@ -157,14 +150,8 @@ extension UserLookup {
     let name = name.map { CChar(bitPattern: $0) } + [0]
     var size = 1024
     while size <= 1 << 20 {
-      let (code, id) = withUnsafeTemporaryAllocation(of: CChar.self, capacity: size) { buffer in
-        name.withUnsafeBufferPointer { name in
-          guard let name = name.baseAddress, let buffer = buffer.baseAddress else {
-            return (EINVAL, UInt32?.none)
-          }
-          return find(name, buffer, size)
-        }
-      }
+      var buffer = [CChar](repeating: 0, count: size)
+      let (code, id) = find(name, &buffer, size)
       switch code {
       case 0: return id.map { .id($0) } ?? .missing
       case ERANGE: size *= 2

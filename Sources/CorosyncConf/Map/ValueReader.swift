@@ -27,13 +27,11 @@ struct ValueReader: Sendable {
     if checks.isEmpty, types.values.allSatisfy({ $0 == .string }) { return nil }
   }
 
-  func type(in release: Release) -> CmapType { types[release] }
-
   /// Converts a value as the daemon does; throws the reason if the daemon refuses it.
   func read(
     _ value: ArraySlice<UInt8>, release: Release, knet: KnetLibrary
   ) throws(ValueProblem.Kind) -> CmapValue {
-    switch (type(in: release), checks.first { $0.holds(in: release) }) {
+    switch (types[release], checks.first { $0.holds(in: release) }) {
     case (.string, let check):
       if let check {
         let allowed = check.list.map { knet[$0] } ?? check.values.words

@@ -13,14 +13,13 @@ enum AddressOnTwoLinksRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     subject.repeatedAddresses.within.map { repeated in
-      let ports = Set(repeated.links.map { subject.configuration.port(of: $0) })
-      let clash =
-        ports.count == 1
-        ? ports.map { ", and with port \($0) twice it can't be bound" }.joined() : ""
+      let port = subject.configuration.port(of: repeated.address.linkNumber)
+      let isSamePort = port == subject.configuration.port(of: repeated.first.linkNumber)
+      let clash = isSamePort ? ", and with port \(port) twice it can't be bound" : ""
       return finding(
-        at: repeated.range,
-        "address \"\(redacted(repeated.text))\" is on two links of node "
-          + "'\(escaped(repeated.otherNode))', so the second link is no second path\(clash)",
+        at: repeated.address.range,
+        "address \"\(redacted(repeated.address.value))\" is on two links of node "
+          + "'\(escaped(repeated.otherNode.label))', so the second link is no second path\(clash)",
         notes: [repeated.note])
     }
   }

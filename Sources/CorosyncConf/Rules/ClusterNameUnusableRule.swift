@@ -31,12 +31,7 @@ enum ClusterNameUnusableRule: Rule {
         "has \(counted(name.utf8.count, "byte")), and the file systems and lock managers of clusters take "
         + "\(limit)"
     }
-    let isPlain = name.utf8.allSatisfy { byte in
-      switch byte {
-      case 48...57, 65...90, 97...122, UInt8(ascii: "-"), UInt8(ascii: "_"): true
-      default: false
-      }
-    }
+    let isPlain = name.utf8.allSatisfy { $0.isAlphanumeric || "-_".utf8.contains($0) }
     return isPlain
       ? nil
       : "has other characters than letters, digits, \"-\" and \"_\", which the file systems and lock "

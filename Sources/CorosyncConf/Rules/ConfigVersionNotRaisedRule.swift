@@ -33,12 +33,7 @@ enum ConfigVersionNotRaisedRule: Rule {
 
   /// The repair is not safe: a low version can also mean that the file was made from an old one.
   private static func raising(above old: UInt64, _ subject: RuleSubject) -> [Diagnostic.FixIt] {
-    guard let next = try? SetConfigVersion.after([old]),
-      let edits = try? next.edits(in: subject.configuration.index)
-    else { return [] }
-    return [
-      Diagnostic.FixIt(
-        "write config_version \(next.version)", isSafe: false, changesMap: true, edits: edits)
-    ]
+    guard let next = try? SetConfigVersion.after([old]) else { return [] }
+    return subject.applying(next, "write config_version \(next.version)")
   }
 }

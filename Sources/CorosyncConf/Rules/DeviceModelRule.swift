@@ -11,18 +11,14 @@ enum DeviceModelRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     if let model = subject.quorum.device?.model {
-      let isGood =
-        subject.allowedValues(insteadOf: model.value, of: "model", in: "quorum.device") == nil
-      guard model.value != "net", !isGood || model.value == "disk" else { return [] }
+      if model.value == "net" { return [] }
       return oneFinding(
         at: model.range, "there is no device model \"\(redacted(model.value))\"; write \"net\"",
         fixIts: subject.replacing(model.range, with: "net"))
     }
-    guard subject.hasSection("quorum.device"),
-      let section = subject.index.sections("quorum.device").first
-    else { return [] }
+    guard subject.hasSection("quorum.device") else { return [] }
     return oneFinding(
-      at: subject.document.sections[section].name,
+      at: subject.place(ofSection: "quorum.device"),
       "without \"model\" the section is ignored; write \"model: net\"")
   }
 }

@@ -12,9 +12,9 @@ enum DuplicateAddressRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     subject.repeatedAddresses.between.map { repeated in
       finding(
-        at: repeated.range,
-        "address \"\(redacted(repeated.text))\" is already used by node "
-          + "'\(escaped(repeated.otherNode))'; write this node's own address",
+        at: repeated.address.range,
+        "address \"\(redacted(repeated.address.value))\" is already used by node "
+          + "'\(escaped(repeated.otherNode.label))'; write this node's own address",
         notes: [repeated.note])
     }
   }

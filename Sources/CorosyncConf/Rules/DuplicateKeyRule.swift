@@ -12,25 +12,22 @@ enum DuplicateKeyRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard subject.hasRepeatedKeys else { return [] }
+    let document = subject.document
     let grownTogether = Set(SectionsGrownTogether.all(in: subject).map(\.section))
     let keys = subject.keys.filter { $0.path != "uidgid" && !grownTogether.contains($0.section) }
-    let subsystems = subsystems(keys, subject)
+    let names = keys.filter { $0.path == "logging.logger_subsys" && $0.name == "subsys" }
+    let subsystems = Dictionary(names.map { ($0.section, document[$0.valueRange]) }) { $1 }
     let places = keys.map { KeyIdentity($0, subsystem: subsystems[$0.section]) }
     let counted = Dictionary(zip(places, keys)) { first, last in
       first.section == last.section && isReadBackwards(first) ? first : last
     }
     let pairs = zip(places, keys).compactMap { place, key in
       counted[place].map { (lost: key, counted: $0) }
-    }.filter { $0.lost.line != $0.counted.line && !isSame($0.lost, $0.counted, subject) }
+    }.filter { document[$0.lost.valueRange] != document[$0.counted.valueRange] }
     if pairs.isEmpty { return [] }
-    let refused = refusedLines(subject)
-    return pairs.map { finding($0, isGood: !refused.contains($0.counted.line), subject) }
-  }
-
-  private static func refusedLines(_ subject: RuleSubject) -> Set<Int> {
-    let document = subject.document
-    return Set(
+    let refused = Set(
       RuleSet.daemonOnly.check(subject).compactMap { document.lineIndex(at: $0.range.lowerBound) })
+    return pairs.map { finding($0, isGood: !refused.contains($0.counted.line), subject) }
   }
 
   /// The identity of a key: only one of the lines that share it counts.
@@ -53,24 +50,9 @@ enum DuplicateKeyRule: Rule {
     }
   }
 
-  private static func subsystems(
-    _ keys: [KeyInSection], _ subject: RuleSubject
-  ) -> [Int: ArraySlice<UInt8>] {
-    let names = keys.filter { $0.path == "logging.logger_subsys" && $0.name == "subsys" }
-    let document = subject.document
-    return Dictionary(names.map { ($0.section, document[$0.valueRange]) }) { $1 }
-  }
-
   private static func isReadBackwards(_ key: KeyInSection) -> Bool {
     ["logging.logger_subsys", "logging.logging_daemon"].contains(key.path)
       && key.name != "subsys" && key.name != "name"
-  }
-
-  private static func isSame(_ key: KeyInSection, _ other: KeyInSection, _ subject: RuleSubject)
-    -> Bool
-  {
-    let document = subject.document
-    return document[key.valueRange].elementsEqual(document[other.valueRange])
   }
 
   /// Returns the finding about a line that does not count.

@@ -13,13 +13,12 @@ enum LayoutRule: Rule {
   /// The name of the findings without a repair: the text around a file may be what its owner wants.
   static let withoutRepair = RuleID(rawValue: CorrectedLayout.Fault.Kind.textAroundFile.rawValue)
 
-  static func check(_ subject: RuleSubject) -> [Diagnostic] { findings(in: subject.document) }
-
   /// Returns the findings of the first step of correction that finds a fault.
-  static func findings(in document: Document) -> [Diagnostic] {
-    let layout = CorrectedLayout.Step.allCases.lazy.compactMap { CorrectedLayout(document, $0) }
-      .first
-    return findings(layout?.faults ?? [], .error)
+  static func check(_ subject: RuleSubject) -> [Diagnostic] {
+    let layouts = CorrectedLayout.Step.allCases.lazy.compactMap {
+      CorrectedLayout(subject.document, $0)
+    }
+    return findings(layouts.first?.faults ?? [], .error)
   }
 
   /// Returns the findings about faults of the layout.

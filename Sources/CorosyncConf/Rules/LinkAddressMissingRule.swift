@@ -16,19 +16,15 @@ enum LinkAddressMissingRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let links = subject.links
     if links.haveEqualCounts { return [] }
-    var findings: [Diagnostic] = []
-    for link in links.configured {
-      guard let present = links.addresses(on: link).first else { continue }
-      let note = Diagnostic.Note(at: present.range, "another node has one for link \(link)")
-      for node in subject.nodes where node.address(on: link) == nil {
-        findings.append(
-          finding(
-            at: subject.place(of: node),
-            "node '\(escaped(node.label))' has no address for link \(link); "
-              + "add \"ring\(link)_addr\", or remove the link from all nodes",
-            notes: [note]))
+    return links.configured.flatMap { link -> [Diagnostic] in
+      guard let present = links.addresses(on: link).first else { return [] }
+      return subject.nodes.filter { $0.address(on: link) == nil }.map { node in
+        finding(
+          at: subject.place(of: node),
+          "node '\(escaped(node.label))' has no address for link \(link); "
+            + "add \"ring\(link)_addr\", or remove the link from all nodes",
+          notes: [Diagnostic.Note(at: present.range, "another node has one for link \(link)")])
       }
     }
-    return findings
   }
 }

@@ -20,7 +20,7 @@ enum LinkWithoutInterfaceRule: Rule {
     let document = subject.document
     return subject.configuration.links.filter { !described.contains("\($0)") }.map { link in
       finding(
-        at: place(of: link, subject),
+        at: subject.configuration.addresses.first { $0.linkNumber == link }?.range ?? 0..<0,
         "Proxmox VE lets no new node join: link \(link) has no section \"interface\", and another "
           + "link has one; write one for every link, or none",
         notes: [Diagnostic.Note(at: document.sections[first].name, "this link has one")])
@@ -33,10 +33,5 @@ enum LinkWithoutInterfaceRule: Rule {
   private static func number(ofInterface section: Int, in index: DocumentIndex) -> String? {
     (index.value("linknumber", inSection: section) ?? index.value("ringnumber", inSection: section))
       .map { String(decoding: $0, as: UTF8.self) }
-  }
-
-  private static func place(of link: LinkNumber, _ subject: RuleSubject) -> Range<Int> {
-    subject.nodes.lazy.compactMap { $0.addresses[link]?.range }.first
-      ?? subject.place(ofSection: "nodelist")
   }
 }

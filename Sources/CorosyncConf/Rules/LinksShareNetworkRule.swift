@@ -34,9 +34,7 @@ enum LinksShareNetworkRule: Rule {
 
   /// The lowest and highest address of a link whose addresses are all in one network.
   private struct AddressRange {
-    let lowest: UInt128
-    let highest: UInt128
-    let network: UInt128
+    let numbers: ClosedRange<UInt128>
     let isV4: Bool
 
     init?(_ addresses: [NodeAddress], _ subject: RuleSubject) {
@@ -53,12 +51,11 @@ enum LinksShareNetworkRule: Rule {
       }
       let bits: UInt128 = isV4 ? 8 : 64
       guard low >> bits == high >> bits else { return nil }
-      (lowest, highest, network) = (low, high, low >> bits)
+      numbers = low...high
     }
 
     func interleaves(_ other: AddressRange) -> Bool {
-      isV4 == other.isV4 && network == other.network && lowest <= other.highest
-        && other.lowest <= highest && !(lowest == other.lowest && highest == other.highest)
+      isV4 == other.isV4 && numbers.overlaps(other.numbers) && numbers != other.numbers
     }
   }
 }

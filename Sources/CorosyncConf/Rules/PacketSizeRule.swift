@@ -28,12 +28,7 @@ enum PacketSizeRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let size = subject.totem.netMTU.flatMap { $0.value == 0 ? nil : $0 }
-    let tiny = size.flatMap { size in
-      size.value < 576 && !ValueEndsDaemonRule.isFatal(netMTU: size.value)
-        ? finding(at: size.range, "netmtu \"\(size.value)\" leaves no room for messages; remove it")
-        : nil
-    }
-    let sizes = [tiny, size.flatMap { tooHigh($0, subject) }].compactMap(\.self)
+    let sizes = [size.flatMap { unusable($0, subject) }].compactMap(\.self)
     guard subject.transport == .udp || subject.transport == .udpu else { return sizes }
     let most = 256_000 / UInt64(size?.value ?? 1500)
     let isFatal = !ValueEndsDaemonRule.check(subject).isEmpty
@@ -48,11 +43,16 @@ enum PacketSizeRule: Rule {
     return windows + sizes
   }
 
-  /// Returns the finding about packets that are too large for knet, or for the 16 bits of a
-  /// datagram's size.
-  private static func tooHigh(_ size: Sourced<UInt32>, _ subject: RuleSubject) -> Diagnostic? {
+  /// Returns the finding about packets that are too small for messages, or too large for knet or
+  /// for the 16 bits of a datagram's size.
+  private static func unusable(_ size: Sourced<UInt32>, _ subject: RuleSubject) -> Diagnostic? {
+    if ValueEndsDaemonRule.isFatal(netMTU: size.value) { return nil }
+    if size.value < 576 {
+      return finding(
+        at: size.range, "netmtu \"\(size.value)\" leaves no room for messages; remove it")
+    }
     let most: UInt32 = subject.transport == .knet ? 65536 : 65535
-    guard size.value > most, !ValueEndsDaemonRule.isFatal(netMTU: size.value) else { return nil }
+    guard size.value > most else { return nil }
     return Diagnostic(
       "netmtu-too-high", .warning, at: size.range,
       "netmtu \"\(size.value)\" is above \(most): large messages get lost, and corosync can die of "

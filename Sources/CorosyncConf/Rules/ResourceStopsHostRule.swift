@@ -13,12 +13,9 @@ enum ResourceStopsHostRule: Rule {
     let keys: [CmapKey] = [
       "resources.system.memory_used.recovery", "resources.system.load_15min.recovery",
     ]
-    return keys.compactMap { key -> Diagnostic? in
-      let recovery = subject.text(key)
-      guard let recovery, recovery.value == "reboot" || recovery.value == "shutdown" else {
-        return nil
-      }
-      return finding(at: recovery.range, "recovery \"\(recovery.value)\" acts on the host at once")
+    let recoveries = keys.compactMap(subject.text)
+    return recoveries.filter { $0.value == "reboot" || $0.value == "shutdown" }.map {
+      finding(at: $0.range, "recovery \"\($0.value)\" acts on the host at once")
     }
   }
 }

@@ -58,11 +58,10 @@ enum RetiredKeyRule: Rule {
       return subject.replacing(
         key.nameRange, with: name, isSafe: true, "rename the key to \"\(name)\"")
     }
-    if let name, saysTheSame(known, key, subject), !places.has(name, besides: key) {
-      let value = subject.document.text(key.valueRange)
-      if Catalogue.key(name, inSection: key.path)?.isRefused(value, by: subject) != true {
-        return subject.replacing(key.nameRange, with: name, "rename the key to \"\(name)\"")
-      }
+    if let name, saysTheSame(known, key, subject), !places.has(name, besides: key),
+      let renaming = subject.renaming(key, to: name)
+    {
+      return renaming
     }
     // Without any number, the section would be about link 0.
     if known.name == "ringnumber", !places.has("linknumber", besides: key) { return [] }
@@ -78,11 +77,9 @@ enum RetiredKeyRule: Rule {
     case "ringnumber":
       // If any node has an address, the daemon refuses settings for a link on which no node has
       // one.
-      let number = UInt8(subject.document.text(key.valueRange))
-      return subject.nodes.allSatisfy(\.linkAddresses.isEmpty)
-        || number.map { number in
-          subject.nodes.contains { $0.addresses[LinkNumber(rawValue: number)] != nil }
-        } ?? false
+      let link = UInt8(subject.document.text(key.valueRange)).map(LinkNumber.init(rawValue:))
+      let links = subject.configuration.links
+      return links.isEmpty || links.contains { $0 == link }
     default: return false
     }
   }

@@ -18,10 +18,7 @@ package enum SyntaxRule: Rule {
         ?? problems(in: document, subject.secrets)
     }
     // A template can consist of lines that corosync reads, with values that it refuses.
-    guard
-      signs.contains(where: {
-        document.bytes.firstIndex(of: $0, in: 0..<document.bytes.count) != nil
-      }),
+    guard signs.contains(where: document.bytes.has),
       let draft = TemplateOrConflictFile(document), !others.check(subject).isEmpty
     else { return [] }
     return [finding(draft)]
@@ -32,7 +29,7 @@ package enum SyntaxRule: Rule {
   /// There is only one finding if the file is a template or an unfinished merge, or is in a form
   /// that the daemon can't read.
   package static func findings(in document: Document) -> [Diagnostic] {
-    if let copied = UnreadableText(document) { return [copied.finding] }
+    if let unreadable = UnreadableText.finding(in: document) { return [unreadable] }
     if document.isWellFormed { return unreadNames(in: document) }
     if let draft = TemplateOrConflictFile(document) { return [finding(draft)] }
     let secrets = Secrets(in: document)

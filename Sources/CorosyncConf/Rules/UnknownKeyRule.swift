@@ -47,10 +47,7 @@ enum UnknownKeyRule: Rule {
     _ name: String, _ key: KeyInSection, _ places: KeysBySection, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
     if places.has(name, besides: key) { return subject.moving(key, to: "\(key.path).\(name)") }
-    let value = subject.document.text(key.valueRange)
-    let isRefused = Catalogue.key(name, inSection: key.path)?.isRefused(value, by: subject) ?? false
-    return isRefused
-      ? [] : subject.replacing(key.nameRange, with: name, "rename the key to \"\(name)\"")
+    return subject.renaming(key, to: name) ?? []
   }
 }
 
@@ -84,8 +81,6 @@ extension KeyInSection {
     guard ownEntry == nil, home.isKnown, !isReserved, !name.contains(".") else { return false }
     return !Self.ofTools.contains(fullPath)
   }
-
-  var isSecret: Bool { Secrets.hides(name) }
 
   /// The place of the key in words.
   func place(_ secrets: Secrets) -> String {

@@ -13,7 +13,7 @@ enum UnreadableTextRule: Rule {
     source: "coroparse.c parse_section")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    UnreadableText(subject.document).map { [$0.finding] } ?? []
+    UnreadableText.finding(in: subject.document).map { [$0] } ?? []
   }
 
   static func explanation(of id: RuleID) -> RuleExplanation { explanations[id] ?? explanation }

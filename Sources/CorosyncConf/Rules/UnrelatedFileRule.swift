@@ -24,10 +24,10 @@ enum UnrelatedFileRule: Rule {
       // The finding is at the line where corosync stops reading, if there is one.
       let line =
         document.problems.first.map { document.lines[$0.line] }
-        ?? document.lines.first { $0.kind != .blank && $0.kind != .comment }
+        ?? document.lines.first { !$0.isBlankOrComment }
       return [Diagnostic(foreign, .error, at: line?.content ?? 0..<0, content.reason)]
     }
-    guard document.lines.allSatisfy({ $0.kind == .blank || $0.kind == .comment }) else { return [] }
+    guard document.lines.allSatisfy(\.isBlankOrComment) else { return [] }
     let hasComments = document.lines.contains { $0.kind == .comment }
     return [
       Diagnostic(

@@ -9,7 +9,7 @@ enum VotesZeroRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let nodes = subject.nodes
-    let without = nodes.compactMap { node in node.votes.flatMap { $0.value == 0 ? $0 : nil } }
+    let without = nodes.compactMap(\.votes).filter { $0.value == 0 }
     guard let first = without.first, without.count * 2 >= nodes.count else { return [] }
     let have = without.count == 1 ? "has" : "have"
     return oneFinding(

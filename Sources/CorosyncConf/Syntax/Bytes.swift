@@ -13,6 +13,9 @@ extension UInt8 {
 
   package var isBlank: Bool { self == .space || self == .tab }
 
+  /// True for the bytes that isspace(3) accepts, and that `\s` matches in Perl.
+  var isWhitespace: Bool { self == .space || (0x09...0x0D).contains(self) }
+
   package var isDigit: Bool { self &- UInt8(ascii: "0") < 10 }
 
   /// True for an ASCII letter or digit.
@@ -29,6 +32,9 @@ extension [UInt8] {
       return start.distance(to: UnsafeRawPointer(found))
     }
   }
+
+  /// True if `byte` occurs; many times faster than `contains`.
+  func has(_ byte: UInt8) -> Bool { firstIndex(of: byte, in: indices) != nil }
 }
 
 extension Span<UInt8> {

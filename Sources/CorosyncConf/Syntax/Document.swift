@@ -84,13 +84,12 @@ public struct Document: Sendable {
   ///
   /// Empty for the top level.
   public func path(ofSection index: Int) -> [Range<Int>] {
-    var names: [Range<Int>] = []
-    var current = index
-    while let parent = sections[current].parent {
-      names.append(sections[current].name)
-      current = parent
-    }
-    return names.reversed()
+    ancestors(of: index).dropLast().reversed().map { sections[$0].name }
+  }
+
+  /// The indices of a section and those around it, from the section itself to the top level.
+  func ancestors(of section: Int) -> [Int] {
+    Array(sequence(first: section) { sections[$0].parent })
   }
 }
 
@@ -141,6 +140,9 @@ public struct Line: Sendable, Hashable {
 
   /// The line without its line end.
   public var content: Range<Int> { range.lowerBound..<contentEnd }
+
+  /// True if the daemon skips the line.
+  var isBlankOrComment: Bool { kind == .blank || kind == .comment }
 }
 
 /// A section of a configuration: `name { … }`, or the top level that holds all others.

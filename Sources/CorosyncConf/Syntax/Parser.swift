@@ -19,7 +19,7 @@ struct Parser {
     self.bytes = bytes
     self.release = release
     blankA0 = release.treatsA0AsBlank
-    hasNUL = bytes.firstIndex(of: 0, in: bytes.indices) != nil
+    hasNUL = bytes.has(0)
     // Estimates: the arrays grow if the lines are shorter.
     lines.reserveCapacity(bytes.count / 16 + 1)
     sections = [

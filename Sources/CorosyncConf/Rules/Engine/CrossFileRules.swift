@@ -258,7 +258,7 @@ extension NodeAddress {
 extension ClusterTraits {
   struct MulticastGroup: Hashable, Sendable {
     let address: ParsedAddress
-    let port: Int
+    var port: Int
 
     init?(_ configuration: Configuration) {
       let written = configuration.interfaces[.lowest]?.multicastAddress?.value
@@ -269,13 +269,10 @@ extension ClusterTraits {
       port = configuration.port(of: .lowest)
     }
 
-    private init(address: ParsedAddress, port: Int) {
-      self.address = address
-      self.port = port
-    }
-
     func moved(by distance: Int) -> MulticastGroup {
-      MulticastGroup(address: address, port: port + distance)
+      var group = self
+      group.port += distance
+      return group
     }
 
     /// Returns the multicast address that the daemon makes from a cluster's name.

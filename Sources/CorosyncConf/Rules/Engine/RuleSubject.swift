@@ -146,13 +146,13 @@ extension RuleSubject {
   var quorum: Quorum { configuration.quorum }
   var timers: Timers { configuration.timers }
 
+  /// The quorum device if its model is `net`, the only one that corosync-qdevice has.
+  var netDevice: QuorumDevice? { quorum.device?.model.value == "net" ? quorum.device : nil }
+
   var usesBroadcast: Bool { interfaces.values.contains { $0.broadcast?.value == "yes" } }
 
   /// Returns the text of a key in the daemon's map; nil if the key is missing or has another type.
-  func text(_ key: CmapKey) -> Sourced<String>? {
-    guard let entry = projection[key], let bytes = entry.value.stringBytes else { return nil }
-    return Sourced(String(decoding: bytes, as: UTF8.self), range: entry.origin.range)
-  }
+  func text(_ key: CmapKey) -> Sourced<String>? { projection[key].text }
 
   /// Returns the number of a key in the daemon's map; nil if the key is missing or has another
   /// type.
@@ -203,15 +203,19 @@ extension Configuration {
 ///
 /// A repair may remove something that the file's author wanted, unless `isSafe` is true.
 extension RuleSubject {
+  /// Returns a repair that makes a change; empty if the change can't be made or alters nothing.
+  func applying(_ change: some EditOperation, _ title: String) -> [Diagnostic.FixIt] {
+    guard let edits = try? change.edits(in: index), !edits.isEmpty else { return [] }
+    return [Diagnostic.FixIt(title, isSafe: false, changesMap: true, edits: edits)]
+  }
+
   /// Returns a repair that sets a key to a value.
   ///
   /// Empty if the key can't be set, or if the section has a misspelt key that was meant as this
   /// one.
   func setting(_ path: String, to value: String, _ title: String) -> [Diagnostic.FixIt] {
-    guard let path = try? ConfigurationPath(parsing: path), !hasMisspelling(of: path),
-      let edits = try? SetKey(path, to: value).edits(in: index), !edits.isEmpty
-    else { return [] }
-    return [Diagnostic.FixIt(title, isSafe: false, changesMap: true, edits: edits)]
+    let path = ConfigurationPath(stringLiteral: path)
+    return hasMisspelling(of: path) ? [] : applying(SetKey(path, to: value), title)
   }
 
   private func hasMisspelling(of path: ConfigurationPath) -> Bool {
@@ -223,10 +227,14 @@ extension RuleSubject {
 
   /// Returns a repair that removes a key everywhere; empty if that is impossible.
   func unsetting(_ path: String, _ title: String = "remove the key") -> [Diagnostic.FixIt] {
-    guard let path = try? ConfigurationPath(parsing: path),
-      let edits = try? UnsetKey(path).edits(in: index)
-    else { return [] }
-    return [Diagnostic.FixIt(title, isSafe: false, changesMap: true, edits: edits)]
+    applying(UnsetKey(ConfigurationPath(stringLiteral: path)), title)
+  }
+
+  /// Returns a repair that renames a key; nil if the daemon refuses its value under the new name.
+  func renaming(_ key: KeyInSection, to name: String) -> [Diagnostic.FixIt]? {
+    let value = document.text(key.valueRange)
+    if Catalogue.key(name, inSection: key.path)?.isRefused(value, by: self) == true { return nil }
+    return replacing(key.nameRange, with: name, "rename the key to \"\(name)\"")
   }
 
   /// Returns a repair that removes a key of a link from all sections `interface` of that link.

@@ -61,7 +61,7 @@ struct CrowdedLineFinder {
   /// In a file that corosync can read, these are only lines with a semicolon at their end, or with
   /// a colon in their value. One word with colons, such as an IPv6 address, is a single value.
   private static func mayHaveSeveral(_ line: Line, in document: Document) -> Bool {
-    if !document.isWellFormed { return line.kind != .comment && line.kind != .blank }
+    if !document.isWellFormed { return !line.isBlankOrComment }
     guard line.kind == .pair, let last = line.value.last else { return false }
     if document.bytes[last] == .semicolon { return true }
     guard document.bytes.firstIndex(of: .colon, in: line.value) != nil else { return false }

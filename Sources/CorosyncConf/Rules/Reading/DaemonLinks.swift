@@ -36,7 +36,7 @@ struct DaemonLinks: Sendable {
   /// The address families that the daemon accepts, the preferred one first.
   let families: [IPAddress.Family]
 
-  init(_ configuration: Configuration, options: RuleOptions, isReload: Bool = false) {
+  init(_ configuration: Configuration, options: RuleOptions, isReload: Bool) {
     let projection = configuration.projection
     nodes = configuration.nodes
     families = Self.families(configuration)

@@ -15,8 +15,7 @@ extension Document {
   package var garbling: Diagnostic? {
     let isHidden = hasGarbledSections
     guard isHidden || !isWellFormed, let faults = CorrectedLayout(self, .characters)?.faults,
-      isHidden
-        || faults.count > max(10, lines.count { $0.kind != .blank && $0.kind != .comment } / 2)
+      isHidden || faults.count > max(10, lines.count { !$0.isBlankOrComment } / 2)
     else { return nil }
     return LayoutRule.findings(faults, .error).first
   }
@@ -61,7 +60,7 @@ extension Document {
     if hasKnownSection { return false }
     return !Set(sections.dropFirst().lazy.map { self[$0.name] }).contains(
       where: Self.isNameOfSection)
-      && lines.contains { $0.kind != .blank && $0.kind != .comment }
+      && lines.contains { !$0.isBlankOrComment }
   }
 
   /// True if a name is that of one of corosync's sections, or close to it.

@@ -30,11 +30,11 @@ struct LookalikeCharacterFinder {
   /// Returns the replacements for each line that is no comment, and for the byte order mark of the
   /// file; none if there are too many.
   static func faults(in document: Document) -> [CorrectedLayout.Fault] {
-    let hasEqualsSign = document.bytes.firstIndex(of: equalsSign, in: document.bytes.indices) != nil
+    let hasEqualsSign = document.bytes.has(equalsSign)
     guard hasEqualsSign || !harmless.containsAll(document.bytes.span) else { return [] }
     var faults: [CorrectedLayout.Fault] = []
     var count = 0
-    for line in document.lines where line.kind != .comment && line.kind != .blank {
+    for line in document.lines where !line.isBlankOrComment {
       guard line.range.count <= FileSizeLimit.correctedLine,
         document[line.content].contains(where: isSuspicious)
           || hasEqualsSign && document[beforeValue(line)].contains(equalsSign)
@@ -58,15 +58,12 @@ struct LookalikeCharacterFinder {
 
   /// The faults of the line: one for each kind, with its replacements in the whole line.
   private var faults: [CorrectedLayout.Fault] {
-    var kinds: [CorrectedLayout.Fault.Kind] = []
-    for place in found where !kinds.contains(place.kind) { kinds.append(place.kind) }
-    return kinds.compactMap { kind in
-      let places = found.filter { $0.kind == kind }
-      return places.first.map { first in
-        CorrectedLayout.Fault(
-          kind: kind, range: first.range, message: first.message,
-          edits: places.map { SourceEdit(range: $0.range, replacement: $0.text.utf8) })
-      }
+    var kinds: Set<CorrectedLayout.Fault.Kind> = []
+    return found.filter { kinds.insert($0.kind).inserted }.map { first in
+      let places = found.filter { $0.kind == first.kind }
+      return CorrectedLayout.Fault(
+        kind: first.kind, range: first.range, message: first.message,
+        edits: places.map { SourceEdit(range: $0.range, replacement: $0.text.utf8) })
     }
   }
 }

@@ -48,7 +48,8 @@ struct ProxmoxMisreadLineFinder {
 
   /// Returns the worse of a line's own fault and `clash`, that of its repeated name.
   private func fault(of line: Line, _ clash: Fault?) -> Fault? {
-    let words = document[line.range].prefix { $0 != .numberSign }.split(whereSeparator: \.endsWord)
+    let words = document[line.range].prefix { $0 != .numberSign }.split(
+      whereSeparator: \.isWhitespace)
     let own: Fault? =
       switch line.kind {
       case .pair: fault(ofKey: line, words)
@@ -139,11 +140,6 @@ struct ProxmoxMisreadLineFinder {
 
   private static let keyForSection = Fault.unreadable(
     "a key with the name of a section", instead: "remove the key")
-}
-
-extension UInt8 {
-  /// True for the characters that `\s` matches in Perl.
-  fileprivate var endsWord: Bool { self == .space || (0x09...0x0D).contains(self) }
 }
 
 extension Configuration {

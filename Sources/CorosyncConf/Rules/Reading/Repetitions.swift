@@ -1,17 +1,13 @@
 /// The addresses that occur twice in the node list.
 struct RepeatedAddresses: Sendable {
   struct Finding: Sendable {
-    let text: String
-    let range: Range<Int>
-    let links: [LinkNumber]
-    let otherNode: String
-    let note: Diagnostic.Note
-  }
+    let address: NodeAddress
 
-  private struct Occurrence {
-    let node: Node
-    let link: LinkNumber
-    let range: Range<Int>
+    /// The first place with the address, and its node.
+    let first: NodeAddress
+    let otherNode: Node
+
+    var note: Diagnostic.Note { Diagnostic.Note(at: first.range, "first used here") }
   }
 
   /// The addresses that two nodes share.
@@ -23,31 +19,19 @@ struct RepeatedAddresses: Sendable {
   /// Finds the repeated addresses, in time proportional to the nodes except for sorting.
   init(_ configuration: Configuration) {
     guard configuration.addresses.mayRepeat(by: { $0.code }) else { return }
-    var first: [ParsedAddress: Occurrence] = [:]
+    var known: [ParsedAddress: (node: Node, address: NodeAddress)] = [:]
     for node in configuration.nodes {
-      for (link, address) in node.addresses where !address.value.isEmpty {
-        let identity = Self.identity(address.value)
-        guard let other = first[identity] else {
-          first[identity] = Occurrence(node: node, link: link, range: address.range)
+      for address in node.linkAddresses where !address.value.isEmpty {
+        // Invalid texts are compared like names, without regard to case.
+        let meaning = address.meaning == .invalid ? .name(address.value) : address.meaning
+        guard let first = known[meaning.identity] else {
+          known[meaning.identity] = (node, address)
           continue
         }
-        let finding = Finding(
-          text: address.value, range: address.range, links: [other.link, link],
-          otherNode: other.node.label, note: Diagnostic.Note(at: other.range, "first used here"))
-        if other.node.position == node.position {
-          within.append(finding)
-        } else {
-          between.append(finding)
-        }
+        let finding = Finding(address: address, first: first.address, otherNode: first.node)
+        if first.node === node { within.append(finding) } else { between.append(finding) }
       }
     }
-  }
-
-  /// Returns the address in a form that is equal for all its spellings; names and invalid texts
-  /// ignore case.
-  private static func identity(_ text: String) -> ParsedAddress {
-    let address = ParsedAddress(text)
-    return address == .invalid ? .name(text.lowercased()) : address.identity
   }
 }
 
@@ -96,29 +80,25 @@ struct RepeatedNodeIDs: Sendable {
 
   /// Finds the repeated ids, in time proportional to the nodes except for sorting.
   init(_ configuration: Configuration, _ transport: Transport?, _ resolver: Resolver?) {
-    let clears = configuration.projection["totem.clear_node_high_bit"].text?.value == "yes"
-    let candidate = { (node: Node) in
-      Self.candidate(node, clears: clears, isKnet: transport == .knet, resolver)
-    }
     guard configuration.nodes.mayRepeat(by: { $0.id.map { UInt64($0.value.rawValue) } }) else {
       return
     }
+    let clears = configuration.projection["totem.clear_node_high_bit"].text?.value == "yes"
     // The daemon reads the nodes in the order of its map, which sorts positions as text.
     let inTextOrder = configuration.nodes.inMapOrder
     var highest: [Int] = []
     for node in inTextOrder { highest.append(max(node.position, highest.last ?? -1)) }
-    let candidates = inTextOrder.map(candidate)
+    let candidates = inTextOrder.map {
+      Self.candidate($0, clears: clears, isKnet: transport == .knet, resolver)
+    }
     var first: [UInt32: Int] = [:]
     for (index, candidate) in candidates.enumerated() {
       guard let candidate, candidate.isWritten, first[candidate.id] == nil else { continue }
       first[candidate.id] = index
     }
-    let order = candidates.indices.sorted {
-      inTextOrder[$0].position < inTextOrder[$1].position
-    }
     var known: [UInt32: Occurrence] = [:]
-    for index in order {
-      guard let candidate = candidates[index] else { continue }
+    let inFileOrder = candidates.compactMap(\.self).sorted { $0.node.position < $1.node.position }
+    for candidate in inFileOrder {
       // The daemon stops at the first node whose position is not lower than the candidate's.
       let compared = highest.prefixCount { $0 < candidate.node.position }
       let seen = first[candidate.id].map { $0 < compared } ?? false

@@ -20,17 +20,11 @@ enum StrayLineFinder {
       if let word = endOfHereDocument(text) { words.insert(word) }
       guard let name = words.contains(Array(text)) ? "the end of a command" : name(ofMark: text)
       else { return nil }
-      return fault(removing: line, at: text.indices, name)
+      return CorrectedLayout.Fault(
+        kind: .textAroundFile, range: text.indices,
+        message: "this line is \(name) and not part of the file; remove it",
+        edits: [.remove(line.range)])
     }
-  }
-
-  private static func fault(
-    removing line: Line, at range: Range<Int>, _ name: String
-  ) -> CorrectedLayout.Fault {
-    CorrectedLayout.Fault(
-      kind: .textAroundFile, range: range,
-      message: "this line is \(name) and not part of the file; remove it",
-      edits: [.remove(line.range)])
   }
 
   /// Finds a mark that forums and ticket systems put around code; it may be on one line with text

@@ -18,35 +18,27 @@ struct TemplateOrConflictFile {
   /// A file made from a template can still have marks in comments that were copied with it.
   init?(_ document: Document) {
     var template: Range<Int>?
-    for line in document.lines where line.kind != .comment && line.kind != .blank {
-      let text = document[line.content].drop { $0 == .space || $0 == .tab }
+    for line in document.lines where !line.isBlankOrComment {
+      let text = document[line.content].drop(while: \.isBlank)
       if Self.isMergeMarker(text) {
-        self.init(kind: .merge, range: text.indices)
+        (kind, range) = (.merge, text.indices)
         return
       }
       template = template ?? Self.tag(in: text) ?? Self.placeholder(in: text)
     }
     guard let template else { return nil }
-    self.init(kind: .template, range: template)
-  }
-
-  private init(kind: Kind, range: Range<Int>) {
-    self.kind = kind
-    self.range = range
+    (kind, range) = (.template, template)
   }
 
   /// Returns true if a line separates two versions of a merged file: the same character seven
   /// times, usually followed by a label.
   private static func isMergeMarker(_ line: ArraySlice<UInt8>) -> Bool {
-    guard let sign = line.first, line.prefix(7).count == 7,
-      line.prefix(7).allSatisfy({ $0 == sign })
-    else { return false }
-    let isNamed = line.count == 7 || line[line.startIndex + 7] == .space
-    switch sign {
-    case UInt8(ascii: "="): return line.count == 7
-    case UInt8(ascii: "<"), UInt8(ascii: ">"), UInt8(ascii: "|"): return isNamed
-    default: return false
+    guard let sign = line.first, line.starts(with: repeatElement(sign, count: 7)) else {
+      return false
     }
+    let label = line.dropFirst(7)
+    if sign == UInt8(ascii: "=") { return label.isEmpty }
+    return "<>|".utf8.contains(sign) && (label.isEmpty || label.first == .space)
   }
 
   /// The opening and closing marks of template tags, as in ERB, Jinja, Terraform and Ruby.
@@ -58,12 +50,12 @@ struct TemplateOrConflictFile {
     // Commands of the heuristics may have variables of a shell.
     if line.starts(with: "exec_".utf8) { return nil }
     var candidates = tags
-    for start in line.indices where canOpen(line[start]) {
+    for start in line.indices where "<{$%#".utf8.contains(line[start]) {
       guard let index = candidates.firstIndex(where: { line[start...].starts(with: $0.open) })
       else { continue }
       let tag = candidates[index]
-      if let end = place(of: tag.close, in: line[(start + tag.open.count)...]) {
-        return start..<end + tag.close.count
+      if let close = line[(start + tag.open.count)...].firstRange(of: tag.close) {
+        return start..<close.upperBound
       }
       // A later mark of this kind has no end either.
       candidates.remove(at: index)
@@ -90,15 +82,4 @@ struct TemplateOrConflictFile {
 
   /// The first and last characters of placeholders.
   private static let signs = ["{}", "<>", "@@", "%%"].map { Array($0.utf8) }
-
-  private static func canOpen(_ byte: UInt8) -> Bool {
-    switch byte {
-    case UInt8(ascii: "<"), .openBrace, UInt8(ascii: "$"), UInt8(ascii: "%"), .numberSign: true
-    default: false
-    }
-  }
-
-  private static func place(of text: [UInt8], in line: ArraySlice<UInt8>) -> Int? {
-    line.indices.first { line[$0] == text[0] && line[$0...].starts(with: text) }
-  }
 }

@@ -1,8 +1,8 @@
-/// A text in a form that corosync can't read.
+/// Finds text in a form that corosync can't read.
 ///
 /// Such a text was saved in another encoding or with other line ends, or copied with something
 /// before each line. All other faults of the text are only consequences of this form.
-struct UnreadableText {
+enum UnreadableText {
   enum Kind: String, CaseIterable {
     case format = "file-format"
     case encoding = "text-encoding"
@@ -12,69 +12,43 @@ struct UnreadableText {
     var id: RuleID { RuleID(rawValue: rawValue) }
   }
 
-  let kind: Kind
-
-  /// The first place that shows the fault.
-  let range: Range<Int>
-  let message: String
-
-  /// The repair; nil if the text has to be corrected by hand.
-  private(set) var repair: Repair?
-
-  struct Repair {
-    let title: String
-    let edits: [SourceEdit]
-  }
-
-  /// Finds the first cause; nil for a text in the right form.
+  /// Returns the finding about the first cause; nil for a text in the right form.
   ///
   /// Takes time in proportion to the text, but hardly any time if corosync can read the text.
-  init?(_ document: Document) {
+  static func finding(in document: Document) -> Diagnostic? {
     let found =
-      Self.otherFormat(document) ?? Self.encoding(document) ?? Self.lineEnds(document)
+      otherFormat(document) ?? encoding(document) ?? lineEnds(document)
       ?? (document.isWellFormed
-        ? Self.capitals(document)
-        : Self.mailCoding(document) ?? Self.patch(document) ?? Self.prefix(document)
-          ?? Self.lineNumbers(document))
+        ? capitals(document)
+        : mailCoding(document) ?? patch(document) ?? prefix(document) ?? lineNumbers(document))
     guard let found else { return nil }
-    self = found
-    if found.repair?.edits.count ?? 0 > FileSizeLimit.edits
-      || document.lines.contains(where: { $0.range.count > FileSizeLimit.correctedLine })
-    {
-      repair = nil
-    }
-  }
-
-  private init(
-    _ kind: Kind, at range: Range<Int>, _ message: String, _ title: String = "",
-    _ edits: [SourceEdit] = []
-  ) {
-    self.kind = kind
-    self.range = range
-    self.message = message
-    repair = edits.isEmpty ? nil : Repair(title: title, edits: edits)
+    let isTooLarge =
+      found.fixIts.contains { $0.edits.count > FileSizeLimit.edits }
+      || document.lines.contains { $0.range.count > FileSizeLimit.correctedLine }
+    return isTooLarge ? found.withoutFixIts : found
   }
 
   /// Returns a text after the repairs of its form, and the fault that has no repair, if any.
-  static func decoding(_ document: Document) -> (text: Document, remaining: UnreadableText?) {
+  static func decoding(_ document: Document) -> (text: Document, remaining: Diagnostic?) {
     var text = document
     // A text can be damaged several times, such as a mail that was saved as UTF-16.
     for _ in 0..<3 {
-      guard let copied = UnreadableText(text) else { break }
-      guard let edits = copied.repair?.edits, let bytes = try? edits.apply(to: text.bytes),
+      guard let fault = finding(in: text) else { break }
+      guard let edits = fault.fixIts.first?.edits, let bytes = try? edits.apply(to: text.bytes),
         !FileSizeLimit.isExceeded(by: bytes)
-      else { return (text, copied) }
+      else { return (text, fault) }
       text = Document(bytes, release: document.release)
     }
     return (text, nil)
   }
 
-  var finding: Diagnostic {
-    Diagnostic(
-      kind.id, .error, at: range, message,
-      fixIts: repair.map {
-        [Diagnostic.FixIt($0.title, isSafe: true, changesMap: true, edits: $0.edits)]
-      } ?? [])
+  /// Creates a finding at the first place that shows the fault; without edits it has no repair.
+  private static func finding(
+    _ kind: Kind, at range: Range<Int>, _ message: String, _ title: String = "",
+    _ edits: [SourceEdit] = []
+  ) -> Diagnostic {
+    let repair = Diagnostic.FixIt(title, isSafe: true, changesMap: true, edits: edits)
+    return Diagnostic(kind.id, .error, at: range, message, fixIts: edits.isEmpty ? [] : [repair])
   }
 }
 
@@ -98,23 +72,22 @@ extension UnreadableText {
     (Array("<html".utf8), "a web page", asText),
   ]
 
-  private static func otherFormat(_ document: Document) -> UnreadableText? {
+  private static func otherFormat(_ document: Document) -> Diagnostic? {
     guard let format = formats.first(where: { document.bytes.starts(with: $0.start) }) else {
       return nil
     }
-    return UnreadableText(
-      .format, at: 0..<format.start.count,
-      "the file is \(format.name); \(format.advice)")
+    return finding(
+      .format, at: 0..<format.start.count, "the file is \(format.name); \(format.advice)")
   }
 
   /// Finds the capital letter with which a word processor or a phone begins each line.
-  private static func capitals(_ document: Document) -> UnreadableText? {
+  private static func capitals(_ document: Document) -> Diagnostic? {
     let names = document.lines.lazy.map(\.name).filter { !$0.isEmpty }
     let capitals = UInt8(ascii: "A")...UInt8(ascii: "Z")
     guard names.allSatisfy({ capitals.contains(document.bytes[$0.lowerBound]) }),
       names.count > 2, let totem = names.first(where: { document.text($0) == "Totem" })
     else { return nil }
-    return UnreadableText(
+    return finding(
       .format, at: totem,
       "each line begins with a capital letter, as a word processor writes it; use small letters",
       "begin each line with a small letter",
@@ -123,11 +96,11 @@ extension UnreadableText {
       })
   }
 
-  private static func encoding(_ document: Document) -> UnreadableText? {
+  private static func encoding(_ document: Document) -> Diagnostic? {
     guard let encoding = WideTextEncoding(of: document.bytes) else { return nil }
     let text = encoding.decoded(document.bytes)
     let isWhole = !text.unicodeScalars.contains("\u{FFFD}")
-    return UnreadableText(
+    return finding(
       .encoding, at: 0..<encoding.markLength,
       "the file is saved as \(encoding.name), which corosync can't read; save it as UTF-8",
       "save it as UTF-8",
@@ -139,12 +112,12 @@ extension UnreadableText {
 
 extension UnreadableText {
   /// Finds the codes of a mail's source: Base64, and quoted-printable with its soft line breaks.
-  private static func mailCoding(_ document: Document) -> UnreadableText? {
+  private static func mailCoding(_ document: Document) -> Diagnostic? {
     let lines = document.lines.map { document[$0.content] }
     if let first = lines.first, first.count >= 60,
       lines.allSatisfy({ $0.allSatisfy { $0.isAlphanumeric || "+/=".utf8.contains($0) } })
     {
-      return UnreadableText(
+      return finding(
         .format, at: first.indices,
         "the file is coded as Base64, as mails carry attachments; decode it: base64 -d")
     }
@@ -162,7 +135,7 @@ extension UnreadableText {
     if mayJoinKey, codedLines.count * 2 <= lines.count { return nil }
     if mayJoinKey || wrappedLines.isEmpty, !document.becomesReadable(with: edits) { return nil }
     guard let line = wrappedLines.first ?? codedLines.first else { return nil }
-    return UnreadableText(
+    return finding(
       .format, at: line.indices,
       "the file is coded as quoted-printable, as mails are sent; save the text that the mail shows",
       "decode it", edits)
@@ -201,7 +174,7 @@ extension Document {
 // MARK: Line ends
 
 extension UnreadableText {
-  private static func lineEnds(_ document: Document) -> UnreadableText? {
+  private static func lineEnds(_ document: Document) -> Diagnostic? {
     if let found = carriageReturns(document) ?? shownLineEnds(document) { return found }
     if document.isWellFormed { return nil }
     // With other line ends, the whole file is a single line.
@@ -211,7 +184,7 @@ extension UnreadableText {
       guard places.count > 2 else { return nil }
       var edits = places.map { SourceEdit(range: $0, replacement: [.lineFeed]) }
       if separator.first == UInt8(ascii: "\\") { edits += unescaping(document.bytes) }
-      return finding("the lines end in \(name), so corosync reads the file as one", edits)
+      return wrongLineEnds("the lines end in \(name), so corosync reads the file as one", edits)
     }.first
   }
 
@@ -225,7 +198,7 @@ extension UnreadableText {
   ]
 
   /// Finds the signs that `cat -A` prints for line ends and tabs.
-  private static func shownLineEnds(_ document: Document) -> UnreadableText? {
+  private static func shownLineEnds(_ document: Document) -> Diagnostic? {
     let sign = UInt8(ascii: "$")
     guard document.lines.count > 2,
       document.lines.allSatisfy({ document[$0.content].last == sign })
@@ -237,14 +210,14 @@ extension UnreadableText {
     let tabs = document.bytes.places(of: Array("^I".utf8)).map {
       SourceEdit(range: $0, replacement: [.tab])
     }
-    return UnreadableText(
+    return finding(
       .lineEnds, at: document.lines[0].content,
       "\"$\" is behind each line, as \"cat -A\" prints it; copy the file without -A",
       "write line ends and tabs", ends + tabs)
   }
 
   /// Finds a sign that a terminal showed behind each line.
-  private static func signBehindLines(_ document: Document) -> UnreadableText? {
+  private static func signBehindLines(_ document: Document) -> Diagnostic? {
     let lines = document.lines.lazy.filter { $0.kind != .blank }.map { document[$0.content] }
     let signs = [("^M", "a line end of Windows"), ("\u{2502}", "the edge of a window")]
     for (sign, name) in signs {
@@ -256,7 +229,7 @@ extension UnreadableText {
         let last = line.dropLast(length).lastIndex { !$0.isBlank }
         return .remove((last.map { $0 + 1 } ?? line.startIndex)..<line.endIndex)
       }
-      return UnreadableText(
+      return finding(
         .lineEnds, at: first.suffix(length).indices,
         "\"\(sign)\" is behind each line, as a terminal shows \(name); remove it",
         "remove it from all lines", Array(edits))
@@ -268,7 +241,7 @@ extension UnreadableText {
   ///
   /// There are three kinds: a carriage return without a line feed, as old Macs write it; one behind
   /// each line feed; and several before a line feed.
-  private static func carriageReturns(_ document: Document) -> UnreadableText? {
+  private static func carriageReturns(_ document: Document) -> Diagnostic? {
     let bytes = document.bytes
     guard var index = bytes.firstIndex(of: .carriageReturn, in: 0..<bytes.count),
       index + 1 < bytes.count, bytes[index + 1] != .lineFeed
@@ -290,27 +263,27 @@ extension UnreadableText {
       $0 > 0 && bytes[$0...].first == .carriageReturn
     }
     if leading.count > 2, leading.count == lines - 1 {
-      return finding(
+      return wrongLineEnds(
         "each line feed is followed by a carriage return, which is part of the next name",
         leading.map { .remove($0..<$0 + 1) })
     }
     if alone.count >= lines {
-      return finding(
+      return wrongLineEnds(
         "the lines end in carriage returns alone, so corosync reads the file as one",
         alone + several)
     }
     if alone.count > 2, document.becomesReadable(with: alone + several) {
-      return finding(
+      return wrongLineEnds(
         "some lines end in carriage returns alone, so corosync joins them", alone + several)
     }
     guard several.count * 2 > lines else { return nil }
-    return finding(
+    return wrongLineEnds(
       "the lines end in two carriage returns, and one of them is part of each value",
       alone + several)
   }
 
-  private static func finding(_ message: String, _ edits: [SourceEdit]) -> UnreadableText {
-    UnreadableText(
+  private static func wrongLineEnds(_ message: String, _ edits: [SourceEdit]) -> Diagnostic {
+    finding(
       .lineEnds, at: 0..<0, "\(message); save it with line feeds", "write line feeds", edits)
   }
 
@@ -347,20 +320,20 @@ extension [UInt8] {
 // MARK: Text before each line
 
 extension UnreadableText {
-  private static func prefix(_ document: Document) -> UnreadableText? {
+  private static func prefix(_ document: Document) -> Diagnostic? {
     let lines = document.lines.filter { $0.kind != .blank }
     guard let (prefix, line) = CopiedLinePrefix.first(in: document) else { return nil }
     let edits = lines.compactMap { line -> SourceEdit? in
       prefix.end(in: document[line.content]).map { .remove(line.range.lowerBound..<$0) }
     }
     guard edits.count > 2, edits.count * 2 > lines.count else { return nil }
-    return UnreadableText(
+    return finding(
       .beforeLines, at: line, "\(prefix.name) is before each line; remove it",
       "remove it from all lines", edits)
   }
 
   /// Finds line numbers on lines of their own, as browsers copy them.
-  private static func lineNumbers(_ document: Document) -> UnreadableText? {
+  private static func lineNumbers(_ document: Document) -> Diagnostic? {
     var numbers: [Line] = []
     for line in document.lines where line.kind == .invalid {
       let text = document[line.content].drop(while: \.isBlank)
@@ -368,16 +341,16 @@ extension UnreadableText {
     }
     // A few numbers may be values that have slipped to the next line.
     guard numbers.count > 3, numbers.count * 3 > document.lines.count else { return nil }
-    return UnreadableText(
+    return finding(
       .beforeLines, at: numbers[0].content, "a line with a number is before each line; remove it",
       "remove the lines with numbers", numbers.map { .remove($0.range) })
   }
 
   /// Finds the difference of two files, as git and diff write it.
-  private static func patch(_ document: Document) -> UnreadableText? {
+  private static func patch(_ document: Document) -> Diagnostic? {
     let lines = document.lines.lazy.map { document[$0.content] }
     guard let first = lines.first(where: { $0.starts(with: "@@ -".utf8) }) else { return nil }
-    return UnreadableText(
+    return finding(
       .format, at: first.indices,
       first.starts(with: "@@ -0,0 ".utf8)
         ? "this is a patch that makes the file; remove its headers and the \"+\" before each line"
