@@ -61,15 +61,14 @@ public final class Configuration: Sendable {
     let nodes = Node.all(in: projection)
     self.nodes = nodes
     quorum = Quorum(projection)
-    let all = (0...LinkNumber.highest.rawValue).map(LinkNumber.init(rawValue:))
     addresses = nodes.flatMap(\.linkAddresses)
     let used = addresses.reduce(0) { $0 | 1 << $1.link }
-    links = all.filter { used & 1 << $0.rawValue != 0 }
+    links = LinkNumber.all.filter { used & 1 << $0.rawValue != 0 }
     let counts = nodes.first.map { $0.position == 0 && !$0.isUnfindable } ?? false
     nodeListCounts = counts
     timers = Timers(
       totem: totem, interfaces: interfaces,
-      links: all.filter {
+      links: LinkNumber.all.filter {
         counts && used & 1 << $0.rawValue != 0 || interfaces[$0]?.hasKeys ?? false
       },
       membersOfLink0: counts ? addresses.count { $0.link == 0 } : 0)

@@ -43,7 +43,7 @@ public enum ConfigurationTree: Sendable, Hashable {
         && Secrets.hides(entry.key.description, value: entry.value.stringBytes ?? [])
       builder.add(entry.key, isHidden ? .secret : .value(entry.value))
     }
-    self = builder.tree()
+    self = builder.tree(at: 0)
   }
 }
 
@@ -67,9 +67,7 @@ extension ConfigurationTree: Encodable {
     case .secret:
       var container = encoder.singleValueContainer()
       try container.encodeNil()
-    case .list(let elements):
-      var container = encoder.unkeyedContainer()
-      for element in elements { try container.encode(element) }
+    case .list(let elements): try elements.encode(to: encoder)
     case .section(let members):
       // The depth is limited by the parts that a name in the map can have: 127.
       var container = encoder.container(keyedBy: JSONMemberName.self)
@@ -224,24 +222,12 @@ struct ConfigurationTreeBuilder {
 
   // MARK: Building
 
-  func tree() -> ConfigurationTree {
-    // A child has a higher index than its parent, so in reverse order the children are made first.
-    var trees = [ConfigurationTree?](repeating: nil, count: places.count)
-    for index in places.indices.reversed() {
-      trees[index] = tree(of: places[index], trees)
-    }
-    return trees[0] ?? .section([])
-  }
-
-  private func tree(of place: TreeNode, _ trees: [ConfigurationTree?]) -> ConfigurationTree? {
-    if let value = place.value { return value }
-    guard place.isList else {
-      return .section(
-        place.children.compactMap { name, place in
-          trees[place].map { ConfigurationTree.Member(name, $0) }
-        })
-    }
-    return .list(Self.inOrder(place.children).compactMap { name, place in trees[place] })
+  /// The tree below a place; it is at most 127 deep, as no name in the map has more parts.
+  func tree(at place: Int) -> ConfigurationTree {
+    let node = places[place]
+    if let value = node.value { return value }
+    if node.isList { return .list(Self.inOrder(node.children).map { tree(at: $1) }) }
+    return .section(node.children.map { ConfigurationTree.Member($0, tree(at: $1)) })
   }
 
   /// Sorts elements by their numbers; elements with names stay in the order of the map.

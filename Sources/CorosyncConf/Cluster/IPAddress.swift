@@ -149,8 +149,7 @@ public struct IPNetwork: Sendable, Hashable, CustomStringConvertible {
   public init?(containing address: IPAddress, prefixLength: Int) {
     guard (0...address.width).contains(prefixLength) else { return nil }
     self.prefixLength = prefixLength
-    let hosts = Self.hostMask(address.width - prefixLength)
-    self.address = address.withNumber(address.number & ~hosts)
+    self.address = address.withNumber(address.number & (.max << (address.width - prefixLength)))
   }
 
   /// Parses an address with a prefix length; nil if either is invalid.
@@ -197,9 +196,7 @@ public struct IPNetwork: Sendable, Hashable, CustomStringConvertible {
     return part == hosts && address.family == .v4 ? "the network's broadcast" : nil
   }
 
-  private var hosts: UInt128 { Self.hostMask(address.width - prefixLength) }
-
-  private static func hostMask(_ bits: Int) -> UInt128 { bits == 128 ? .max : 1 << bits - 1 }
+  private var hosts: UInt128 { ~(UInt128.max << (address.width - prefixLength)) }
 }
 
 extension IPAddress {

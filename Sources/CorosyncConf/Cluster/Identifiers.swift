@@ -23,6 +23,9 @@ public struct LinkNumber: RawRepresentable, Sendable, Hashable, Comparable,
   /// The highest link number that the daemon accepts.
   public static let highest = LinkNumber(rawValue: 7)
 
+  /// Links 0 to 7.
+  static let all = (0...highest.rawValue).map(LinkNumber.init(rawValue:))
+
   public var description: String { String(rawValue) }
 
   public static func < (left: LinkNumber, right: LinkNumber) -> Bool {

@@ -57,13 +57,8 @@ enum ParsedAddress: Hashable, Sendable {
 
   /// True if the daemon can use the address; nil if that depends on a name that is not looked up.
   func isUsable(_ families: [IPAddress.Family], _ resolver: Resolver?) -> Bool? {
-    switch self {
-    case .invalid: return false
-    case .address(let address): return address.converted(to: families) != nil
-    case .name(let name):
-      guard let resolver else { return nil }
-      return resolver.addresses(of: name).contains { families.contains($0.family) }
-    }
+    if case .name = self, resolver == nil { return nil }
+    return address(families, resolver) != nil
   }
 
   /// The address that the daemon uses; nil if there is none or it is unknown.

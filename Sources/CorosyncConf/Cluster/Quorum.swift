@@ -42,6 +42,9 @@ public final class Quorum: Sendable {
   /// The section `quorum.device`; nil if it has no `model`, because the daemon then ignores it.
   public let device: QuorumDevice?
 
+  /// The device if its model is `net`, the only one that corosync-qdevice has.
+  var netDevice: QuorumDevice? { device?.model.value == "net" ? device : nil }
+
   init(_ projection: Projection) {
     provider = projection["quorum.provider"].text
     expectedVotes = projection["quorum.expected_votes"].uint32.flatMap { $0.value == 0 ? nil : $0 }

@@ -89,9 +89,7 @@ extension Timers.Ping {
     let pongs = (interface?.pongCount).map(\.value).nonZero ?? 2
     pongCount = pongs
     timeout = (interface?.pingTimeout).timer(token / pongs)
-    let divisor = pongs.multipliedReportingOverflow(by: 2)
-    interval = (interface?.pingInterval).timer(
-      divisor.overflow || divisor.partialValue == 0 ? 0 : token / divisor.partialValue)
+    interval = (interface?.pingInterval).timer(token / pongs / 2)
   }
 }
 
@@ -153,12 +151,12 @@ public struct RuntimeSettings: Sendable, Hashable {
       guard let key = Catalogue.key(name, inSection: "totem"), key.isKnown(in: release) else {
         continue
       }
-      let value = configuration.projection.value(CmapKey(in: "totem.", name))
+      let value = configuration.projection.value(CmapKey(stringLiteral: "totem." + name))
       values[name] =
         Self.switches.contains(name)
         ? Self.flag(value, key, release) : Self.plain(value, key, release)
     }
-    settings = values.map { Setting(key: CmapKey(in: Self.prefix, $0.key), value: $0.value) }
+    settings = values.map { Setting(key: CmapKey(stringLiteral: Self.prefix + $0), value: $1) }
       .sorted { $0.key < $1.key }
   }
 
@@ -214,11 +212,6 @@ public struct RuntimeSettings: Sendable, Hashable {
     default: .uint32(key.defaultValue(in: release) == .literal("yes") ? 1 : 0)
     }
   }
-}
-
-extension CmapKey {
-  /// Makes a key from a prefix and a name that is known to be valid.
-  fileprivate init(in prefix: String, _ name: String) { self.init(stringLiteral: prefix + name) }
 }
 
 extension CatalogueKey {

@@ -66,6 +66,6 @@ extension Node {
   /// Returns true if the node has this address on a link, in any notation.
   fileprivate func has(_ address: String?, on link: LinkNumber) -> Bool {
     guard let address, let own = addresses[link]?.value else { return false }
-    return own == address || IPAddress(own).map { $0 == IPAddress(address) } ?? false
+    return ComparableAddress(own) == ComparableAddress(address)
   }
 }

@@ -39,9 +39,7 @@ extension EditOperation {
   func applied(to document: Document) throws(EditError) -> Document {
     let edits = try edits(in: DocumentIndex(document))
     do {
-      var changed = Document(try edits.apply(to: document.bytes), release: document.release)
-      changed.isOfProxmox = document.isOfProxmox
-      return changed
+      return try document.edited(edits)
     } catch {
       preconditionFailure("an operation made edits that don't fit: \(error)")
     }
@@ -128,15 +126,11 @@ public enum EditError: Error, Sendable, Hashable, CustomStringConvertible {
 /// Checks that the daemon would read a name or value back as it was given.
 enum ValueRoundTripCheck {
   /// The highest number of bytes in a line, without its line feed.
-  private static let lineLimit = 510
+  static let lineLimit = 510
 
   static func check(name: String) throws(EditError) {
     if name.isEmpty { throw .unwritableName(name, reason: "it is empty") }
-    let isPlain = name.utf8.allSatisfy { byte in
-      byte.isAlphanumeric || byte == UInt8(ascii: "_") || byte == UInt8(ascii: "-")
-        || byte == UInt8(ascii: "/")
-    }
-    if !isPlain {
+    if !name.utf8.allSatisfy({ $0.isAlphanumeric || "_-/".utf8.contains($0) }) {
       throw .unwritableName(
         name, reason: "only letters, digits, \"_\", \"-\" and \"/\" can be in it")
     }
@@ -183,6 +177,13 @@ extension Document {
     if !isWellFormed { throw .notWellFormed(problems: problems.count) }
     if hidesSections { throw .notWellFormed(problems: 1) }
   }
+
+  /// Returns the document with the edits made; throws if they overlap or are out of bounds.
+  func edited(_ edits: [SourceEdit]) throws(SourceEditError) -> Document {
+    var changed = Document(try edits.apply(to: bytes), release: release)
+    changed.isOfProxmox = isOfProxmox
+    return changed
+  }
 }
 
 extension DocumentIndex {
@@ -203,14 +204,9 @@ extension DocumentIndex {
   /// them, sorted and without duplicates.
   private func sections(_ path: ConfigurationPath, around sections: [Int]) -> [Int] {
     let named = Set(self.sections(path.names))
-    var found: Set<Int> = []
-    for section in sections {
-      var current: Int? = section
-      while let candidate = current, !named.contains(candidate) {
-        current = document.sections[candidate].parent
-      }
-      if let current { found.insert(current) }
+    let found = sections.compactMap { section in
+      sequence(first: section) { document.sections[$0].parent }.first(where: named.contains)
     }
-    return found.sorted()
+    return Set(found).sorted()
   }
 }

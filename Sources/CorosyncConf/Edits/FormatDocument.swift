@@ -26,8 +26,7 @@ public struct FormatDocument: EditOperation {
     try document.requireWellFormed()
     let edits = LineFormatter(document, layout).edits()
     guard !edits.isEmpty else { return [] }
-    guard let bytes = try? edits.apply(to: document.bytes),
-      keepsMeaning(of: document, as: Document(bytes, release: document.release))
+    guard let formatted = try? document.edited(edits), keepsMeaning(of: document, as: formatted)
     else { throw .wouldChangeMeaning }
     return edits
   }
@@ -71,9 +70,6 @@ public struct Layout: Sendable, Hashable {
 ///
 /// Only the bytes around names, values and texts of comments are replaced.
 struct LineFormatter {
-  /// The highest number of bytes in a line, without its line feed.
-  private static let lineLimit = 510
-
   private let document: Document
   private let step: [UInt8]
   private let lineEnd: [UInt8]
@@ -94,24 +90,23 @@ struct LineFormatter {
         blanks.append(line)
         continue
       }
-      if !blanks.isEmpty { edits += self.edits(ofBlanks: blanks, keepsOne: !isFirst) }
+      edits += self.edits(ofBlanks: blanks, keepsOne: !isFirst)
       blanks = []
       isFirst = false
       edits += self.edits(of: line)
     }
-    if !blanks.isEmpty { edits += self.edits(ofBlanks: blanks, keepsOne: false) }
-    return edits
+    return edits + self.edits(ofBlanks: blanks, keepsOne: false)
   }
 
   private func edits(ofBlanks blanks: [Line], keepsOne: Bool) -> [SourceEdit] {
-    let range = blanks[0].range.lowerBound..<blanks[blanks.count - 1].range.upperBound
-    return edit(range, to: keepsOne ? lineEnd : [])
+    guard let first = blanks.first, let last = blanks.last else { return [] }
+    return edit(first.range.lowerBound..<last.range.upperBound, to: keepsOne ? lineEnd : [])
   }
 
   private func edits(of line: Line) -> [SourceEdit] {
     guard let parts = parts(of: line), !isOdd(line, parts) else { return [] }
     let length = parts.reduce(0) { $0 + $1.length } - 1
-    guard length <= Self.lineLimit else { return [] }
+    guard length <= ValueRoundTripCheck.lineLimit else { return [] }
     return parts.flatMap { part -> [SourceEdit] in
       guard case .replaced(let range, let bytes) = part else { return [] }
       return edit(range, to: bytes)
@@ -187,7 +182,7 @@ struct LineFormatter {
   ///
   /// That only happens in sections that are nested deeper than any path can be.
   private func indentation(_ depth: Int) -> [UInt8] {
-    guard depth * step.count <= Self.lineLimit else { return [] }
+    guard depth * step.count <= ValueRoundTripCheck.lineLimit else { return [] }
     return [UInt8](repeatElement(step, count: depth).joined())
   }
 

@@ -44,9 +44,8 @@ struct InsertionPoint {
   /// The offset at which a line starts, or the end of the file.
   let offset: Int
 
-  /// True if the line before `offset` has no line end, so that one has to be written first.
-  private let needsLineEnd: Bool
-  private let lineEnd: [UInt8]
+  /// The line end to write first if the line before `offset` has none; otherwise empty.
+  private let missingLineEnd: [UInt8]
 
   /// Creates the place for a new key: behind the section's last key that comes before its first
   /// inner section.
@@ -61,32 +60,33 @@ struct InsertionPoint {
   /// Creates the place behind a line, or at the start of the file if `line` is nil.
   init(behind line: Int?, in document: Document) {
     offset = line.map { document.lines[$0].range.upperBound } ?? 0
-    needsLineEnd = line.map { document.lines[$0].endsWithoutLineEnd } ?? false
-    lineEnd = document.lineEnd
+    let isOpenEnded = line.map { document.lines[$0].contentEnd } == offset
+    missingLineEnd = isOpenEnded ? document.lineEnd : []
   }
 
   /// Creates the place before the line that closes a section.
   ///
   /// The place is the end of the file for the top level, and for a section without a closing brace.
   init(atEndOfSection section: Int, of document: Document) {
-    lineEnd = document.lineEnd
     if let close = document.sections[section].closeLine {
       offset = document.lines[close].range.lowerBound
-      needsLineEnd = false
+      missingLineEnd = []
     } else {
       offset = document.bytes.count
-      needsLineEnd = document.lines.last?.endsWithoutLineEnd ?? false
+      missingLineEnd = document.lines.last?.contentEnd == offset ? document.lineEnd : []
     }
   }
 
-  func insert(_ lines: [UInt8]) -> SourceEdit {
-    .insert((needsLineEnd ? lineEnd : []) + lines, at: offset)
-  }
+  func insert(_ lines: [UInt8]) -> SourceEdit { .insert(missingLineEnd + lines, at: offset) }
 }
 
-extension Line {
-  /// True if the file ends with this line and without a line end.
-  fileprivate var endsWithoutLineEnd: Bool { contentEnd == range.upperBound }
+extension Section {
+  /// The indices of the lines from the opening to the closing brace; nil for the top level, and if
+  /// the closing brace is missing.
+  var lineIndices: ClosedRange<Int>? {
+    guard let openLine, let closeLine else { return nil }
+    return openLine...closeLine
+  }
 }
 
 /// Removes lines and whole sections from a file, each section with its separating blank line.
@@ -105,15 +105,13 @@ struct SectionRemoval {
   /// a comment above it. Above the first of these sections, only the last comment line is removed:
   /// the other lines may be about all the sections.
   mutating func add(section: Int, withComments: Bool = false) {
-    guard let open = document.sections[section].openLine,
-      let close = document.sections[section].closeLine
-    else { return }
-    var (first, last) = (open, close)
+    guard let lines = document.sections[section].lineIndices else { return }
+    var (first, last) = (lines.lowerBound, lines.upperBound)
     if withComments, let isFirst = isFirst(ofCommented: section) {
       repeat { first -= 1 } while !isFirst && isOwnComment(first - 1)
     }
     let before = first > 0 ? document.lines[first - 1].kind : .open
-    let after = close + 1 < document.lines.count ? document.lines[close + 1].kind : .close
+    let after = last + 1 < document.lines.count ? document.lines[last + 1].kind : .close
     if before == .blank, after == .blank || after == .close {
       first -= 1
     } else if before == .open, after == .blank {
@@ -127,7 +125,7 @@ struct SectionRemoval {
   private func isFirst(ofCommented section: Int) -> Bool? {
     let own = document.sections[section]
     let alike = document.sections.filter {
-      $0.parent == own.parent && document[$0.name].elementsEqual(document[own.name])
+      $0.parent == own.parent && document[$0.name] == document[own.name]
     }
     let isCommented = alike.count > 1 && alike.allSatisfy { isOwnComment(($0.openLine ?? 0) - 1) }
     return isCommented ? alike[0].openLine == own.openLine : nil
@@ -136,7 +134,7 @@ struct SectionRemoval {
   /// Returns true if a line is a comment, but not the end of a section that was commented out.
   private func isOwnComment(_ line: Int) -> Bool {
     guard line >= 0, document.lines[line].kind == .comment else { return false }
-    return !document[document.lines[line].content].contains { $0 == UInt8(ascii: "}") }
+    return !document[document.lines[line].content].contains(.closeBrace)
   }
 
   /// The edits; ranges that touch or overlap are joined.
@@ -160,13 +158,11 @@ extension DocumentIndex {
   /// keys that start a new section, never the first key. Comments right above such a key move into
   /// the new section too.
   package func dividing(_ section: Int, before keys: [Int]) -> [SourceEdit] {
-    let siblings = document.sections[section].parent.map { parent in
-      children[parent].filter {
-        document[document.sections[$0].name].elementsEqual(
-          document[document.sections[section].name])
-      }
+    let own = document.sections[section]
+    let siblings = children[own.parent ?? 0].filter {
+      document[document.sections[$0].name] == document[own.name]
     }
-    let template = SectionLayout(like: section, among: siblings ?? [section], in: self)
+    let template = SectionLayout(like: section, among: siblings, in: self)
     return keys.flatMap { edits(before: $0, template) }
   }
 

@@ -13,13 +13,8 @@ struct QuorumSectionUpdater {
   func nodeChangeEdits(voteChange: Int64, newNodeCount: Int) throws(EditError) -> [SourceEdit] {
     var edits = try deviceVoteEdits(voteChange: voteChange)
     // If the device's votes are adjusted, they change by `voteChange` too.
-    let change = edits.isEmpty ? voteChange : 2 * voteChange
-    let quorum = configuration.quorum
-    if let expected = quorum.expectedVotes {
-      let number = UInt32(clamping: max(1, Int64(expected.value) + change))
-      edits += try document.replacingValue(at: expected.range, with: "\(number)")
-    }
-    if let twoNode = quorum.twoNode, twoNode.value, newNodeCount != 2 {
+    edits += try expectedVotesEdits(adding: edits.isEmpty ? voteChange : 2 * voteChange)
+    if let twoNode = configuration.quorum.twoNode, twoNode.value, newNodeCount != 2 {
       edits += try document.replacingValue(at: twoNode.range, with: "0")
     }
     return edits
@@ -28,13 +23,16 @@ struct QuorumSectionUpdater {
   /// Returns the edits that adjust `expected_votes`, if the file has that key, when the quorum
   /// device gets `deviceVotes` votes.
   func expectedVotesEdits(deviceVotes: UInt32) throws(EditError) -> [SourceEdit] {
-    let quorum = configuration.quorum
-    guard let expected = quorum.expectedVotes else { return [] }
     let settings = QuorumSettings(configuration)
     let change = Int64(deviceVotes) - Int64(settings.votesOfDevice ?? 0)
     let all = Int64(settings.votesOfNodes) + Int64(deviceVotes)
     // Someone may have adjusted `expected_votes` by hand already.
-    if change == 0 || Int64(expected.value) == all { return [] }
+    if change == 0 || settings.expectedVotes.map({ Int64($0) }) == all { return [] }
+    return try expectedVotesEdits(adding: change)
+  }
+
+  private func expectedVotesEdits(adding change: Int64) throws(EditError) -> [SourceEdit] {
+    guard let expected = configuration.quorum.expectedVotes else { return [] }
     let number = UInt32(clamping: max(1, Int64(expected.value) + change))
     return try document.replacingValue(at: expected.range, with: "\(number)")
   }
@@ -62,10 +60,9 @@ struct QuorumSectionUpdater {
   /// The option stays off where it would let both nodes act without fencing: on Proxmox VE, and with
   /// `wait_for_all: 0`.
   func twoNodeEdits(after removal: [SourceEdit]) throws(EditError) -> [SourceEdit] {
-    guard configuration.nodes.count <= 3, !isOfProxmox,
-      let bytes = try? removal.apply(to: document.bytes)
+    guard configuration.nodes.count <= 3, !isOfProxmox, let after = try? document.edited(removal)
     else { return [] }
-    let rest = QuorumSettings(Configuration(Document(bytes, release: document.release)))
+    let rest = QuorumSettings(Configuration(after))
     guard rest.needsTwoNode, rest.waitForAll != false else { return [] }
     return try SetKey(QuorumOption.twoNode.path, to: "1").edits(in: configuration.index)
   }

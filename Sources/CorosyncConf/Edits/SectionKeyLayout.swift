@@ -1,9 +1,9 @@
 /// The layout of a section's keys, which new keys copy.
 struct SectionKeyLayout {
-  let indentation: [UInt8]
+  private(set) var indentation: [UInt8]
 
   /// The column, from 0, at which all values start; nil if they don't share one.
-  let valueColumn: Int?
+  private var valueColumn: Int?
 
   /// The bytes between key and value if there is no common column.
   let separator: [UInt8]
@@ -22,8 +22,7 @@ struct SectionKeyLayout {
 
   /// Returns the most frequent text; the last of them in a tie, and nil if `texts` is empty.
   private static func usual(_ texts: [[UInt8]]) -> [UInt8]? {
-    var counts: [[UInt8]: Int] = [:]
-    for text in texts { counts[text, default: 0] += 1 }
+    let counts = Dictionary(texts.map { ($0, 1) }, uniquingKeysWith: +)
     let highest = counts.values.max()
     return texts.last { counts[$0] == highest }
   }
@@ -53,9 +52,8 @@ struct SectionKeyLayout {
   /// Makes a layout for the keys of a new section, one step deeper than `outer`, the layout of the
   /// keys in the enclosing section.
   init(insideNewSectionBeside outer: SectionKeyLayout, step: [UInt8]) {
-    lineEnd = outer.lineEnd
-    indentation = outer.indentation + step
-    separator = outer.separator
+    self = outer
+    indentation += step
     valueColumn = nil
   }
 
@@ -68,6 +66,13 @@ struct SectionKeyLayout {
       line += separator
     }
     return line + Array(value) + lineEnd
+  }
+
+  /// Returns the line of a key; throws if the daemon would not read the value back.
+  func checkedLine(_ key: String, _ value: String) throws(EditError) -> [UInt8] {
+    let line = line(key, value.utf8)
+    try ValueRoundTripCheck.check(value: value, lineLength: line.count - 1)
+    return line
   }
 
   /// Returns the indentation of keys in a section, one step deeper than the line that opens it.
@@ -168,11 +173,7 @@ struct SectionLayout {
   /// Returns the lines of a section with these keys, in the order of the copied section's keys.
   func lines(_ pairs: [KeyValue]) throws(EditError) -> [UInt8] {
     var lines = opening
-    for (key, value) in inOrder(pairs) {
-      let line = keys.line(key, value.utf8)
-      try ValueRoundTripCheck.check(value: value, lineLength: line.count - 1)
-      lines += line
-    }
+    for (key, value) in inOrder(pairs) { lines += try keys.checkedLine(key, value) }
     return lines + closing
   }
 

@@ -152,11 +152,8 @@ public struct UnsetKey: EditOperation {
 
   private func removal(of section: Int, in document: Document) -> SourceEdit? {
     guard let open = document.sections[section].openLine else { return nil }
-    let start = document.lines[open].range.lowerBound
-    guard let close = document.sections[section].closeLine else {
-      return .remove(start..<document.bytes.count)
-    }
-    return .remove(start..<document.lines[close].range.upperBound)
+    let close = document.sections[section].closeLine ?? document.lines.count - 1
+    return .remove(document.lines[open].range.lowerBound..<document.lines[close].range.upperBound)
   }
 }
 
@@ -240,8 +237,7 @@ extension DocumentIndex {
   func inserting(
     _ key: String, _ value: String, inSection section: Int
   ) throws(EditError) -> SourceEdit {
-    let line = SectionKeyLayout(section: section, in: self).line(key, value.utf8)
-    try ValueRoundTripCheck.check(value: value, lineLength: line.count - 1)
+    let line = try SectionKeyLayout(section: section, in: self).checkedLine(key, value)
     return InsertionPoint(inSection: section, of: self).insert(line)
   }
 }

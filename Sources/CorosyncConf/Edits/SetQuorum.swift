@@ -45,10 +45,8 @@ public struct SetQuorum: EditOperation {
   private func optionEdits(in old: Configuration) throws(EditError) -> [SourceEdit] {
     let index = old.index
     var edits: [SourceEdit] = []
-    var last: [QuorumOption: QuorumOptionValue] = [:]
-    for assignment in options { last[assignment.option] = assignment.value }
     for option in QuorumOption.allCases {
-      guard let value = last[option] else { continue }
+      guard let value = options.last(where: { $0.option == option })?.value else { continue }
       if let text = value.text, let written = old.projection["quorum.\(option.rawValue)"] {
         edits += try old.document.replacingValue(at: written.origin.range, with: text)
       } else if let text = value.text {

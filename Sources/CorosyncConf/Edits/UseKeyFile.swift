@@ -24,21 +24,17 @@ package struct UseKeyFile: EditOperation {
     }
     var document = index.document
     if let path {
-      document = try SetKey(Self.keyFile, to: path).applied(to: document)
+      document = try SetKey("totem.keyfile", to: path).applied(to: document)
     } else {
-      for key in [Self.keyFile, Self.key] where !DocumentIndex(document).pairs(key).isEmpty {
+      for key: ConfigurationPath in ["totem.keyfile", "totem.key"]
+      where !DocumentIndex(document).pairs(key).isEmpty {
         document = try UnsetKey(key).applied(to: document)
       }
     }
     if !crypto.isOn {
-      document = try SetKey(Self.cipher, to: "aes256").applied(to: document)
-      document = try SetKey(Self.hash, to: "sha256").applied(to: document)
+      document = try SetKey("totem.crypto_cipher", to: "aes256").applied(to: document)
+      document = try SetKey("totem.crypto_hash", to: "sha256").applied(to: document)
     }
     return SourceEdit.difference(from: index.document.bytes, to: document.bytes)
   }
-
-  private static let keyFile: ConfigurationPath = "totem.keyfile"
-  private static let key: ConfigurationPath = "totem.key"
-  private static let cipher: ConfigurationPath = "totem.crypto_cipher"
-  private static let hash: ConfigurationPath = "totem.crypto_hash"
 }

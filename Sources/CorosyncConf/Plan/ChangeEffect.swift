@@ -43,18 +43,12 @@ struct ReloadEffectPredictor {
   private typealias Change = ConfigurationDifference.Change
 
   private let subject: HazardSubject
-  private let old: Configuration
-  private let new: Configuration
-  private let release: Release
-  private let links: Set<LinkNumber>
+  private var old: Configuration { subject.old }
+  private var new: Configuration { subject.new }
+  private var release: Release { new.document.release }
 
   /// Creates a judge for daemons of the release that the subject's new file was read for.
-  init(_ subject: HazardSubject) {
-    self.subject = subject
-    (old, new) = (subject.old, subject.new)
-    release = new.document.release
-    links = Set(old.links).intersection(new.links)
-  }
+  init(_ subject: HazardSubject) { self.subject = subject }
 
   func effect(of change: ConfigurationDifference.Change) -> ChangeEffect {
     guard let key = Catalogue.key(for: change.key) else { return .none }
@@ -158,7 +152,7 @@ extension ReloadEffectPredictor {
 
   /// Returns the effect of a setting of a link.
   private func effect(of change: Change, _ key: CatalogueKey, on link: LinkNumber) -> ChangeEffect {
-    let isKept = links.contains(link)
+    let isKept = subject.keptLinks.contains(link)
     switch key.name {
     case "mcastport":
       if old.port(of: link) == new.port(of: link) { return .alreadyInEffect }

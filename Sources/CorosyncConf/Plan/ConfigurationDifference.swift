@@ -48,40 +48,24 @@ public struct ConfigurationDifference: Sendable {
 
   /// Compares two configurations; with `sections`, only in these top-level sections.
   public init(from old: Configuration, to new: Configuration, in sections: Set<String>? = nil) {
-    let (before, after) = (ValuesByPath(old, sections), ValuesByPath(new, sections))
+    let (oldNames, newNames) = (NodeKeyPathBuilder(old), NodeKeyPathBuilder(new))
+    let before = oldNames.entries(of: old, in: sections)
+    let after = newNames.entries(of: new, in: sections)
     lazy var secrets = new.secrets.including(old.secrets)
     var changes: [Change] = []
-    for (name, entry) in after.entries where before.entries[name]?.value != entry.value {
+    for (name, entry) in after where before[name]?.value != entry.value {
       changes.append(
-        Change(
-          name: name, key: entry.key, old: before.entries[name]?.value, new: entry.value, secrets))
+        Change(name: name, key: entry.key, old: before[name]?.value, new: entry.value, secrets))
     }
-    for (name, entry) in before.entries where after.entries[name] == nil {
+    for (name, entry) in before where after[name] == nil {
       changes.append(Change(name: name, key: entry.key, old: entry.value, new: nil, secrets))
     }
     self.changes = changes.sorted { $0.name < $1.name }
-    items = DifferenceGrouper(from: old, before.names, to: new, after.names).items(of: self.changes)
+    items = DifferenceGrouper(from: old, oldNames, to: new, newNames).items(of: self.changes)
   }
 
   /// True if both files mean the same.
   public var isEmpty: Bool { changes.isEmpty }
-}
-
-/// The entries of a configuration by readable names, such as `nodelist.node[nodeid=2].ring0_addr`.
-private struct ValuesByPath {
-  let names: NodeKeyPathBuilder
-  let entries: [String: Projection.Entry]
-
-  init(_ configuration: Configuration, _ sections: Set<String>?) {
-    let names = NodeKeyPathBuilder(configuration)
-    self.names = names
-    let compared = configuration.projection.entries.filter { entry in
-      let section = entry.key.description.prefix { $0 != "." }
-      return sections.map { $0.contains(String(section)) } ?? true
-    }
-    entries = Dictionary(
-      compared.map { (names.name(of: $0.key), $0) }, uniquingKeysWith: { _, last in last })
-  }
 }
 
 extension ConfigurationDifference {
@@ -228,14 +212,12 @@ struct DifferenceGrouper {
 /// Names keys of nodes by the node's id instead of its position in the file.
 struct NodeKeyPathBuilder {
   private static let prefix = "nodelist.node."
-  private let selectors: [String: String]
+  private var selectors: [String: String] = [:]
 
   /// The nodes by their selectors, such as `nodeid=2`.
-  let nodes: [String: Node]
+  private(set) var nodes: [String: Node] = [:]
 
   init(_ configuration: Configuration) {
-    var selectors: [String: String] = [:]
-    var nodes: [String: Node] = [:]
     for node in configuration.nodes {
       let best =
         node.id.map { "nodeid=\($0.value)" } ?? node.name.map { "name=\(escaped($0.value))" }
@@ -245,10 +227,19 @@ struct NodeKeyPathBuilder {
       selectors[String(node.position)] = selector
       nodes[selector] = node
     }
-    (self.selectors, self.nodes) = (selectors, nodes)
   }
 
-  func name(of key: CmapKey) -> String {
+  /// Returns the entries by readable names, such as `nodelist.node[nodeid=2].ring0_addr`.
+  func entries(
+    of configuration: Configuration, in sections: Set<String>?
+  ) -> [String: Projection.Entry] {
+    let compared = configuration.projection.entries.filter { entry in
+      sections?.contains(String(entry.key.description.prefix { $0 != "." })) ?? true
+    }
+    return Dictionary(compared.map { (name(of: $0.key), $0) }) { _, last in last }
+  }
+
+  private func name(of key: CmapKey) -> String {
     let name = key.description
     guard key.hasPrefix(Self.prefix) else { return name }
     let rest = name.dropFirst(Self.prefix.count)

@@ -38,6 +38,29 @@ public struct Hazard: Sendable, Hashable {
     self.advice = advice
     self.range = range
   }
+
+  /// True if the hazard also concerns daemons that start with the file, and not only running ones.
+  public var concernsStart: Bool { ID.concerningStart.contains(id) }
+
+  /// True if the hazard stops a change unless the change is made in several steps.
+  public var isRemovedBySteps: Bool { ID.removedBySteps.contains(id) }
+}
+
+extension Hazard.ID {
+  /// The hazards whose only harm is that nodes without the same change are cut off.
+  ///
+  /// They harm nobody if all members have the same encryption key and load the change at once.
+  public static let harmlessTogether: Set<Hazard.ID> = ["crypto-changed", "encryption-switched-on"]
+
+  fileprivate static let concerningStart: Set<Hazard.ID> = [
+    "address-not-here", "device-certificate-outdated", "key-not-read", "never-quorate",
+    "split-brain",
+  ]
+
+  fileprivate static let removedBySteps: Set<Hazard.ID> = [
+    "link-address-changed", "link-transport-changed", "link-port-changed", "all-links-replaced",
+    "last-link-removed", "last-link-of-node-removed",
+  ]
 }
 
 /// A check for one kind of danger in the replacement of a configuration by another.

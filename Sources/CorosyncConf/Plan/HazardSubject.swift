@@ -43,20 +43,19 @@ public struct HazardSubject: Sendable {
 
 /// Changes of a link that both files have.
 extension HazardSubject {
+  /// The links that both files have, lowest first.
+  var keptLinks: [LinkNumber] { old.links.filter(new.links.contains) }
+
   /// Returns true if a link has to be removed and added again, since the daemons refuse its change
   /// or apply only half of it.
   func replaces(_ link: LinkNumber) -> Bool {
     let before = old.nodesByID
     let isMoved = new.nodesByID.contains { id, node in
-      before[id].map { changesAddress(on: link, from: $0, to: node) } ?? false
+      guard let former = before[id]?.addresses[link], let address = node.addresses[link]
+      else { return false }
+      return isAddress(address.value, otherThan: former.value, of: id, on: link)
     }
     return isMoved || changesTransport(of: link) || changesPort(of: link)
-  }
-
-  func changesAddress(on link: LinkNumber, from former: Node, to node: Node) -> Bool {
-    guard let before = former.addresses[link]?.value, let after = node.addresses[link]?.value
-    else { return false }
-    return isAddress(after, otherThan: before, of: node.id?.value, on: link)
   }
 
   /// Returns true if the address of a node on a link changes for the daemons.
@@ -181,27 +180,20 @@ public struct HostFacts: Sendable, Hashable {
 /// The connections that a change removes between the local node and the members that stay.
 struct LinkLoss {
   /// The members that stay and are connected now.
-  let peers: Set<NodeID>
+  private(set) var peers: Set<NodeID> = []
 
   /// The peers that lose all their connected links.
-  let cutOff: Set<NodeID>
+  private(set) var cutOff: Set<NodeID> = []
 
   /// The removed links that are connected to at least one peer.
-  let links: Set<LinkNumber>
+  private(set) var links: Set<LinkNumber> = []
 
   /// The remaining links that are connected to at least one peer.
-  let remaining: Set<LinkNumber>
+  private(set) var remaining: Set<LinkNumber> = []
 
   init(_ subject: HazardSubject) {
     let (before, after) = (subject.old.nodesByID, subject.new.nodesByID)
-    guard let cluster = subject.cluster, let own = after[cluster.localNode] else {
-      (peers, cutOff, links, remaining) = ([], [], [], [])
-      return
-    }
-    var peers: Set<NodeID> = []
-    var cutOff: Set<NodeID> = []
-    var links: Set<LinkNumber> = []
-    var remaining: Set<LinkNumber> = []
+    guard let cluster = subject.cluster, let own = after[cluster.localNode] else { return }
     for (id, connected) in cluster.connectedLinks where before[id] != nil {
       guard let node = after[id] else { continue }
       let kept = connected.filter { node.addresses[$0] != nil && own.addresses[$0] != nil }
@@ -210,7 +202,6 @@ struct LinkLoss {
       links.formUnion(connected.subtracting(kept))
       remaining.formUnion(kept)
     }
-    (self.peers, self.cutOff, self.links, self.remaining) = (peers, cutOff, links, remaining)
   }
 }
 

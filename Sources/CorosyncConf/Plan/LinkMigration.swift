@@ -37,7 +37,7 @@ struct LinkMigration {
     let (before, after) = (Set(old.links), Set(new.links))
     nodes = Set(old.nodesByID.keys).intersection(new.nodesByID.keys)
     if nodes.isEmpty { throw .noCommonNode }
-    let common = before.intersection(after).sorted()
+    let common = subject.keptLinks
     replaced = common.filter { subject.replaces($0) }
     leaving = before.subtracting(after).sorted()
     coming = after.subtracting(before).sorted()
@@ -56,8 +56,7 @@ struct LinkMigration {
   ) throws(MigrationError) -> LinkNumber {
     let used = Set(old.links + new.links + old.interfaces.keys + new.interfaces.keys)
     let ports = Set(old.links.map { old.port(of: $0) } + new.links.map { new.port(of: $0) })
-    for number in LinkNumber.lowest.rawValue...LinkNumber.highest.rawValue {
-      let link = LinkNumber(rawValue: number)
+    for link in LinkNumber.all {
       if link != taken, !used.contains(link), !ports.contains(old.port(of: link)) { return link }
     }
     throw .noSpareLink
@@ -112,9 +111,11 @@ extension LinkMigration {
       titles.append("add \(added.map { "node \(escaped($0.label))" }.joined(separator: ", "))")
     }
     if titles.isEmpty, try list.document.bytes == unversioned(new.document).bytes {
-      list.endWith(new)
+      list.endWith(new.document)
     } else {
-      list.add(titles.isEmpty ? "make the other changes" : titles.joined(separator: ", and "), new)
+      list.add(
+        titles.isEmpty ? "make the other changes" : titles.joined(separator: ", and "),
+        leadingTo: new.document)
     }
   }
 
@@ -177,8 +178,7 @@ struct MigrationStepList {
   init(_ document: Document) { self.document = document }
 
   mutating func add(_ title: String, _ operations: [any EditOperation]) throws(MigrationError) {
-    document = try Self.apply(operations, to: document)
-    steps.append(Migration.Step(title: title, bytes: document.bytes))
+    add(title, leadingTo: try Self.apply(operations, to: document))
   }
 
   static func apply(
@@ -191,14 +191,13 @@ struct MigrationStepList {
     }
   }
 
-  /// Gives the last step the content of a configuration.
-  mutating func endWith(_ configuration: Configuration) {
-    guard let last = steps.popLast() else { return }
-    add(last.title, configuration)
+  /// Gives the last step another content.
+  mutating func endWith(_ result: Document) {
+    if let last = steps.popLast() { add(last.title, leadingTo: result) }
   }
 
-  mutating func add(_ title: String, _ configuration: Configuration) {
-    document = configuration.document
+  mutating func add(_ title: String, leadingTo result: Document) {
+    document = result
     steps.append(Migration.Step(title: title, bytes: document.bytes))
   }
 }

@@ -74,18 +74,6 @@ public struct Migration: Sendable, Hashable {
   }
 }
 
-extension Hazard {
-  /// True if the hazard stops a change unless the change is made in several steps.
-  public var isRemovedBySteps: Bool {
-    switch id {
-    case "link-address-changed", "link-transport-changed", "link-port-changed",
-      "all-links-replaced", "last-link-removed", "last-link-of-node-removed":
-      true
-    default: false
-    }
-  }
-}
-
 /// An error that says why a change can't be made in steps while the cluster runs.
 public enum MigrationError: Error, Sendable, Hashable {
   /// The transport is not knet, the only one with links that a reload can add and remove.

@@ -39,10 +39,8 @@ public struct PlanText: Sendable {
 
   /// The hazards of the change, the worst first.
   public var risks: [String] {
-    let refused = plan.hazards.filter { $0.kind == .refusedByReload }
-    return lines(of: refused, "refused")
-      + lines(of: plan.hazards.filter { $0.kind == .accepted }, "danger")
-      + lines(of: plan.hazards.filter { $0.kind == .notice }, "note")
+    lines(of: .refusedByReload, "refused") + lines(of: .accepted, "danger")
+      + lines(of: .notice, "note")
   }
 
   /// The advice for changes that a reload refuses, without repetitions.
@@ -53,10 +51,10 @@ public struct PlanText: Sendable {
       .prefix(Self.hazardLimit).flatMap { "instead: \($0)".wrapped(width) }
   }
 
-  private func lines(of hazards: [Hazard], _ word: String) -> [String] {
+  private func lines(of kind: Hazard.Kind, _ word: String) -> [String] {
     var counts: [Hazard.ID: Int] = [:]
     var lines: [String] = []
-    for hazard in hazards {
+    for hazard in plan.hazards where hazard.kind == kind {
       counts[hazard.id, default: 0] += 1
       if counts[hazard.id, default: 0] > Self.hazardLimit { continue }
       lines += "\(word): \(hazard.message) [\(hazard.id)]".wrapped(width)
@@ -119,13 +117,12 @@ extension PlanText {
   }
 
   private func name(of node: Node) -> String {
-    node.name == nil
-      ? "node '\(escaped(node.label))'"
-      : "node '\(escaped(node.label))'" + (node.id.map { " (nodeid \($0.value))" } ?? "")
+    let id = node.name == nil ? nil : node.id
+    return "node '\(escaped(node.label))'" + (id.map { " (nodeid \($0.value))" } ?? "")
   }
 
   private func addresses(of node: Node) -> String {
-    let addresses = node.addresses.sorted { $0.key < $1.key }.map { redacted($0.value.value) }
+    let addresses = node.addresses.values.map { redacted($0.value) }
     return addresses.isEmpty ? "no address" : addresses.joined(separator: ", ")
   }
 

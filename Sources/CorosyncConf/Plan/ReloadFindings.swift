@@ -17,29 +17,17 @@ struct ReloadFindings {
 
   init(of new: Configuration, over old: Configuration, options: RuleOptions) {
     let faults = Self.errors(in: RuleSubject(new, options: options))
-    guard let seen = Self.seen(new, over: old) else {
-      refusals = faults.filter { Self.isRefused($0) }
-      startFaults = faults.filter { !Self.isRefused($0) }
-      additions = []
-      return
-    }
-    let identities = Set(faults.map { FindingIdentity($0) })
-    let subject = RuleSubject(reloading: seen, options: options)
-    let seenFaults = Self.errors(in: subject).filter { Self.isRefused($0) }
-    let seenIdentities = Set(seenFaults.map { FindingIdentity($0) })
-    refusals = faults.filter { Self.isRefused($0) && seenIdentities.contains(FindingIdentity($0)) }
-    startFaults = faults.filter {
-      !Self.isRefused($0) || !seenIdentities.contains(FindingIdentity($0))
-    }
-    additions = seenFaults.filter { !identities.contains(FindingIdentity($0)) }
+    let seen = Self.seen(new, over: old).map { RuleSubject(reloading: $0, options: options) }
+    let refused = (seen.map(Self.errors) ?? faults).filter(Self.isRefused)
+    startFaults = faults.without(refused)
+    refusals = faults.without(startFaults)
+    additions = refused.without(faults)
   }
 
   /// Returns the faults that prevent a start, without those that the old file has too.
   func newStartFaults(over old: Configuration, options: RuleOptions) -> [Diagnostic] {
     if startFaults.isEmpty { return [] }
-    let former = Self.errors(in: RuleSubject(old, options: options))
-    let identities = Set(former.map { FindingIdentity($0) })
-    return startFaults.filter { !identities.contains(FindingIdentity($0)) }
+    return startFaults.without(Self.errors(in: RuleSubject(old, options: options)))
   }
 
   private static func errors(in subject: RuleSubject) -> [Diagnostic] {
@@ -59,22 +47,25 @@ struct ReloadFindings {
   /// be read at all.
   private static func seen(_ new: Configuration, over old: Configuration) -> Configuration? {
     var document = new.document
-    let kept = [
-      ("transport", old.totem.transportName?.value, new.totem.transportName?.value),
-      ("ip_version", old.totem.ipVersion?.value, new.totem.ipVersion?.value),
+    let kept: [(ConfigurationPath, String?, String?)] = [
+      ("totem.transport", old.totem.transportName?.value, new.totem.transportName?.value),
+      ("totem.ip_version", old.totem.ipVersion?.value, new.totem.ipVersion?.value),
     ]
-    for (name, before, after) in kept where before != after {
-      guard let path = ConfigurationPath([.init("totem"), .init(name)]) else { return nil }
-      do {
-        document =
-          if let before { try SetKey(path, to: before).apply(to: document) } else {
-            try UnsetKey(path).apply(to: document)
-          }
-      } catch {
-        return nil
-      }
+    for (path, before, after) in kept where before != after {
+      let reset: any EditOperation =
+        if let before { SetKey(path, to: before) } else { UnsetKey(path) }
+      guard let changed = try? reset.apply(to: document) else { return nil }
+      document = changed
     }
     let isSame = document.bytes == new.document.bytes && new.nodeListCounts
     return isSame ? nil : Configuration(document)
+  }
+}
+
+extension [Diagnostic] {
+  /// Returns the findings that are not among `others`, wherever those are in their file.
+  fileprivate func without(_ others: [Diagnostic]) -> [Diagnostic] {
+    let identities = Set(others.map { FindingIdentity($0) })
+    return filter { !identities.contains(FindingIdentity($0)) }
   }
 }

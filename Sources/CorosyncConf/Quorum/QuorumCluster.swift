@@ -113,7 +113,7 @@ extension QuorumCluster {
       let kinds = nodes.kinds(of: group)
       for place in group {
         guard let old = before[place], let now = nodes[place] else { continue }
-        let (votes, expected) = now.configured(of: new, settings.members[place].id)
+        let (votes, expected) = (now.peers[place].votes, now.rules.expected)
         if votes != old.peers[place].votes {
           nodes.change(kinds) { $0.receiveVotes(votes, of: place) }
         }
@@ -189,8 +189,7 @@ extension QuorumCluster {
     var node = Votequorum(own: place, of: settings)
     if settings.device?.masterWins == true && device != nil { node.setFlag(.masterWins, true) }
     node.beginMembership([place])
-    let info = node.nodeInfo
-    node.receive(info)
+    node.receive(node.nodeInfo)
     node.finishMembership()
     return node
   }

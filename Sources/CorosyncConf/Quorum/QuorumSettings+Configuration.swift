@@ -80,10 +80,8 @@ extension QuorumDeviceSettings {
     let votes = device.votes.flatMap { $0.value == .max ? nil : $0.value }
     self.init(votes: votes, algorithm: isNet ? algorithm : nil)
     tieBreaker = device.net.tieBreaker.flatMap { DeviceTieBreaker($0.value) } ?? .lowest
-    switch device.net.keepsActivePartition?.value.lowercased() {
-    case "off", "no", "0": keepsActivePartition = false
-    default: keepsActivePartition = true
-    }
+    keepsActivePartition = !["off", "no", "0"].contains(
+      device.net.keepsActivePartition?.value.lowercased())
   }
 }
 

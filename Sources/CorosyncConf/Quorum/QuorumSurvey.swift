@@ -163,8 +163,6 @@ extension QuorumSettings {
 struct NodeCountsByRole: Sendable, Hashable {
   var counts: [Int]
 
-  var total: Int { counts.reduce(0, +) }
-
   /// The first nodes of each role, as many as ``counts`` says.
   func nodes(of roles: [QuorumRole]) -> Set<NodeID> {
     Set(zip(roles, counts).flatMap { $0.nodes.prefix($1).map(\.id) })

@@ -23,19 +23,14 @@ extension Votequorum {
   mutating func receive(_ info: NodeInfo) {
     let index = info.node
     let before = peers[index]
-    var isDecrease = false
     let isLeaving = info.flags.contains(.leaving)
     update(index) {
       $0.flags = info.flags
       $0.votes = info.votes
       $0.state = isLeaving ? .leaving : .member
     }
-    if isLeaving { isDecrease = true }
-    let byCurrentNodes = isDecrease
-    if !isQuorate && info.flags.contains(.quorate) {
-      isDecrease = true
-      expected = info.expected
-    }
+    let followsSender = !isQuorate && info.flags.contains(.quorate)
+    if followsSender { expected = info.expected }
     let isTrusted = info.flags.contains(.quorate) || rules.tracksExpectedVotes
     let believed = isTrusted ? info.expected : expected
     update(index) { $0.expected = believed }
@@ -46,7 +41,7 @@ extension Votequorum {
     if before.state == .unknown || index == own || info.flags.contains(.first)
       || before != peers[index]
     {
-      recalculate(allowDecrease: isDecrease, byCurrentNodes: byCurrentNodes)
+      recalculate(allowDecrease: isLeaving || followsSender, byCurrentNodes: isLeaving)
     }
     let flags = peers[index].flags
     if rules.waitsForAll && flags.contains(.quorate) && !flags.contains(.waiting) {
@@ -102,22 +97,18 @@ extension Votequorum {
     if new.twoNode && new.device != nil && peers[own].flags.contains(.deviceVotes) {
       new.twoNode = false
     }
+    (new.waitForAll, new.tieBreaker) = (start.waitForAll, start.tieBreaker)
+    new.allowDownscale = start.allowDownscale
+    new.expectedVotesTracking = start.expectedVotesTracking
+    rules = VotequorumSettings(new, places: start.members, running: self)
     let id = start.members[own].id
-    rules = VotequorumSettings(
-      new, running: rules, startedWith: start, trackingBarrier: trackingBarrier,
-      oldDeviceVotes: deviceVotes)
-    let (votes, newExpected) = configured(of: new, id)
-    update(own) { $0.votes = votes }
-    expected = newExpected
+    if let member = new.members.first(where: { $0.id == id }) {
+      update(own) { $0.votes = member.votes }
+    }
+    expected = rules.expected
     deviceVotes = rules.deviceVotes
-    barrier = newExpected
+    barrier = rules.expected
     if !rules.waitsForAll && isWaiting { setWaiting(false) }
-  }
-
-  /// The votes of this node and the expected votes, according to the new settings.
-  func configured(of new: QuorumSettings, _ id: NodeID) -> (votes: UInt32, expected: UInt32) {
-    let votes = new.members.first { $0.id == id }?.votes ?? peers[own].votes
-    return (votes, rules.expected)
   }
 }
 

@@ -154,43 +154,20 @@ struct VotequorumSettings: Sendable, Hashable {
   /// The places of the nodes in `auto_tie_breaker_node`; nil for an id that no node has.
   let listed: [Int?]
 
-  init(_ settings: QuorumSettings) {
-    self.init(
-      settings, allowsDownscale: settings.allowDownscale,
-      tracksExpectedVotes: settings.expectedVotesTracking || settings.allowDownscale,
-      trackingBarrier: 0, oldDeviceVotes: 0, places: settings.members)
-  }
-
-  /// The rules after a reload; options that are read only at a start keep their values.
-  init(
-    _ settings: QuorumSettings, running: VotequorumSettings, startedWith start: QuorumSettings,
-    trackingBarrier: UInt32, oldDeviceVotes: UInt32
-  ) {
-    var settings = settings
-    settings.waitForAll = start.waitForAll == nil ? settings.twoNode : running.waitsForAll
-    settings.tieBreaker = start.tieBreaker
-    self.init(
-      settings, allowsDownscale: running.allowsDownscale,
-      tracksExpectedVotes: running.tracksExpectedVotes, trackingBarrier: trackingBarrier,
-      oldDeviceVotes: oldDeviceVotes, places: start.members)
-  }
-
-  private init(
-    _ settings: QuorumSettings, allowsDownscale: Bool, tracksExpectedVotes: Bool,
-    trackingBarrier: UInt32, oldDeviceVotes: UInt32, places: [QuorumMember]
-  ) {
+  /// Reads the settings at a start, or at a reload of a `running` node that started among `places`.
+  init(_ settings: QuorumSettings, places: [QuorumMember]? = nil, running: Votequorum? = nil) {
     waitsForAll = settings.isWaitingForAll
-    self.allowsDownscale = allowsDownscale
-    self.tracksExpectedVotes = tracksExpectedVotes
+    allowsDownscale = settings.allowDownscale
+    tracksExpectedVotes = settings.expectedVotesTracking || settings.allowDownscale
     twoNode = settings.isTwoNodeInEffect
     tieBreaker = settings.effectiveTieBreaker
     if case .nodes(let ids) = tieBreaker {
-      listed = ids.map { id in places.firstIndex { $0.id == id } }
+      listed = ids.map { id in (places ?? settings.members).firstIndex { $0.id == id } }
     } else {
       listed = []
     }
-    deviceVotes = settings.device == nil ? 0 : settings.votesOfDevice ?? oldDeviceVotes
-    let written = tracksExpectedVotes ? trackingBarrier : settings.expectedVotes ?? 0
+    deviceVotes = settings.device == nil ? 0 : settings.votesOfDevice ?? running?.deviceVotes ?? 0
+    let written = tracksExpectedVotes ? running?.trackingBarrier ?? 0 : settings.expectedVotes ?? 0
     expected = written != 0 ? written : settings.votesOfNodes &+ settings.deviceVotesAdded
   }
 }

@@ -148,20 +148,15 @@ enum KnetEvidence: Equatable {
   /// Finds the evidence in a file; nil if the file names another transport or has no evidence.
   init?(_ index: DocumentIndex, runsKnet: Bool) {
     let document = index.document
-    let totem = index.sections("totem")
-    let transports = totem.flatMap { index.pairs[$0] }.filter {
-      document.text(document.lines[$0].name) == "transport"
-    }
-    if let last = transports.last {
+    if let last = index.pairs("totem.transport").last {
       // Text behind the first word of the value was meant as a comment.
-      let word = document[document.lines[last].value].prefix { $0 != .space && $0 != .tab }
+      let word = document[last.value].prefix { !$0.isBlank }
       guard word.elementsEqual(Transport.knet.rawValue.utf8) else { return nil }
       self = .transport
       return
     }
-    let sections = [("totem", totem), ("totem.interface", index.sections("totem.interface"))]
-    for (path, sections) in sections {
-      for line in sections.flatMap({ index.pairs[$0] }) {
+    for path in ["totem", "totem.interface"] {
+      for line in index.sections(path).flatMap({ index.pairs[$0] }) {
         let name = document.text(document.lines[line].name)
         guard Self.isNew(name, inSection: path) else { continue }
         self = .key(name: name, line: document.lines[line].number)
@@ -211,9 +206,8 @@ private enum OldReleaseEvidence {
         return true
       }
       return index.pairs[section].contains { line in
-        let (name, value) = (
-          document.text(document.lines[line].name), document.text(document.lines[line].value)
-        )
+        let name = document.text(document.lines[line].name)
+        let value = document.text(document.lines[line].value)
         if path == "totem", name == "transport" { return true }
         if path == "totem", name == "crypto_cipher", value == "3des" { return true }
         guard let key = Catalogue.key(name, inSection: path), !key.isWildcard else { return false }
@@ -229,10 +223,7 @@ private enum OldReleaseEvidence {
 /// have no `two_node`.
 struct Misspellings {
   /// The file with the corrected names; line numbers stay the same.
-  var corrected: Document {
-    guard !edits.isEmpty, let bytes = try? edits.apply(to: document.bytes) else { return document }
-    return Document(bytes, release: document.release)
-  }
+  var corrected: Document { edits.isEmpty ? document : (try? document.edited(edits)) ?? document }
 
   private let document: Document
   private var edits: [SourceEdit] = []
@@ -241,10 +232,7 @@ struct Misspellings {
   /// The corrected path of each section; nil if the section is unknown.
   private var paths: [String?] = [""]
 
-  /// The number of lines with each corrected key; sections that the daemon keeps apart count
-  /// separately.
-  private var names: [KeyLocation: Int] = [:]
-
+  /// A corrected key; sections that the daemon keeps apart count separately.
   private struct KeyLocation: Hashable {
     let path: String
     let section: Int?
@@ -254,25 +242,21 @@ struct Misspellings {
   /// Finds the misspellings in time proportional to the file.
   init(in index: DocumentIndex) {
     document = index.document
-    for section in document.sections.indices.dropFirst() { read(section, index) }
+    for section in document.sections.dropFirst() { read(section, index) }
     let keys = index.pairs.indices.flatMap { section in
       index.pairs[section].compactMap { key(onLine: $0, in: section) }
     }
-    for key in keys { names[key.place, default: 0] += 1 }
-    for key in keys where key.isMisspelt && names[key.place] == 1 {
+    let lineCounts = Dictionary(keys.map { ($0.place, 1) }, uniquingKeysWith: +)
+    for key in keys where key.isMisspelt && lineCounts[key.place] == 1 {
       rename(document.lines[key.line].name, to: key.place.name, at: key.line, "key")
     }
   }
 
-  private mutating func read(_ section: Int, _ index: DocumentIndex) {
-    let (name, parent) = (
-      document.text(document.sections[section].name), document.sections[section].parent
-    )
-    guard let parent, let outer = paths[parent],
-      document.sections[section].pathLength < Section.pathLimit
-    else {
-      return paths.append(nil)
-    }
+  private mutating func read(_ section: Section, _ index: DocumentIndex) {
+    let name = document.text(section.name)
+    guard let parent = section.parent, let outer = paths[parent],
+      section.pathLength < Section.pathLimit
+    else { return paths.append(nil) }
     let prefix = outer.isEmpty ? "" : "\(outer)."
     if Catalogue.section(prefix + name) != nil { return paths.append(prefix + name) }
     let near = Catalogue.nearestSections(to: prefix + name).first {
@@ -281,9 +265,7 @@ struct Misspellings {
     }
     paths.append(near)
     guard let near else { return }
-    rename(
-      document.sections[section].name, to: String(near.dropFirst(prefix.count)),
-      at: document.sections[section].openLine, "section")
+    rename(section.name, to: String(near.dropFirst(prefix.count)), at: section.openLine, "section")
   }
 
   /// Returns the corrected name of a key; nil if the key is unknown.

@@ -35,24 +35,21 @@ extension KnetConversionBuilder {
   private mutating func listedNodes(
     _ interfaces: PreKnetInterfaceSections, _ given: [NewNode]
   ) -> [NodeBeingConverted] {
-    let members = interfaces.members.mapValues { $0.map { ComparableAddress($0) } }
     guard !given.isEmpty else {
-      if members.isEmpty {
+      if interfaces.members.isEmpty {
         miss(
           "the file does not say which nodes there are: they found each other by multicast; give "
             + "each with --node NAME=ADDRESS,... and its address on every ring")
       }
-      if let nodes = NodeBeingConverted.pairing(members) { return nodes }
+      if let nodes = NodeBeingConverted.pairing(interfaces.members) { return nodes }
       miss(
         "the sections \"member\" don't say which addresses on the rings belong to one node; give "
           + "each with --node NAME=ADDRESS,ADDRESS")
       return []
     }
     let nodes = given.map { NodeBeingConverted($0) }
-    let known = Set(nodes.flatMap(\.addresses.values).map { ComparableAddress($0) })
-    for address in members.sorted(by: { $0.key < $1.key }).flatMap(\.value)
-    where !known.contains(address) {
-      miss("the member \(quoted(address.text)) is in none of the nodes that were given")
+    for member in interfaces.members(outside: nodes) {
+      miss("the member \(quoted(member)) is in none of the nodes that were given")
     }
     return nodes
   }
@@ -78,21 +75,9 @@ extension KnetConversionBuilder {
         "\(place(line)): no node has an address on ring \(link); give every node \"ring\(link)_addr\" "
           + "or remove the section")
     }
-    refuseLostMembers(nodes, interfaces)
-  }
-
-  /// Reports members of old `interface` sections that are in no node of the node list.
-  ///
-  /// Corosync uses the node list instead of the members, so these members would be lost.
-  private mutating func refuseLostMembers(
-    _ nodes: [NodeBeingConverted], _ interfaces: PreKnetInterfaceSections
-  ) {
-    guard !configuration.nodes.isEmpty else { return }
-    let known = Set(nodes.flatMap(\.addresses.values).map { ComparableAddress($0) })
-    for (_, members) in interfaces.members.sorted(by: { $0.key < $1.key }) {
-      for member in members where !known.contains(ComparableAddress(member)) {
-        miss("the member \(quoted(member)) is in no node of the node list")
-      }
+    // Corosync uses the node list instead of the members, so these members would be lost.
+    for member in interfaces.members(outside: nodes) where !configuration.nodes.isEmpty {
+      miss("the member \(quoted(member)) is in no node of the node list")
     }
   }
 
@@ -105,8 +90,7 @@ extension KnetConversionBuilder {
     let used = nodes.compactMap(\.id).filter { $0.rawValue <= NodeIDAllocator.highest }
     var numbering = NodeIDAllocator(used: used)
     var complete: [NodeBeingConverted] = []
-    for node in nodes {
-      var node = node
+    for var node in nodes {
       let given = node.addresses.values.reduce(String?.none) { given, address in
         names.removeValue(forKey: ComparableAddress(address)) ?? given
       }
@@ -151,10 +135,9 @@ extension KnetConversionBuilder {
   }
 
   private mutating func write(_ new: NodeBeingConverted, over old: NodeBeingConverted) {
-    guard let position = old.position, let section = configuration.nodeSections[position]?.last
-    else { return }
+    let sections = old.position.flatMap { configuration.nodeSections[$0] } ?? []
+    guard let section = sections.last else { return }
     var added: [KeyValue] = []
-    let sections = configuration.nodeSections[position] ?? []
     let line = sections.compactMap { self.line(of: "nodeid", inSection: $0) }.last
     let open = document.sections[section].openLine
     if let name = new.name, old.name == nil {
@@ -207,7 +190,7 @@ extension KnetConversionBuilder {
 /// The name, id and addresses of a node during a conversion.
 struct NodeBeingConverted {
   /// The node's position in the file's node list; nil if the node is not from that list.
-  let position: Int?
+  private(set) var position: Int?
 
   var name: String?
   var id: NodeID?
@@ -221,19 +204,12 @@ struct NodeBeingConverted {
   }
 
   init(_ node: NewNode) {
-    position = nil
     name = node.name
     id = node.id
-    addresses = Dictionary(
-      uniqueKeysWithValues: node.addresses.prefix(8).enumerated().map {
-        (LinkNumber(rawValue: UInt8($0)), $1)
-      })
+    addresses = Dictionary(uniqueKeysWithValues: zip(LinkNumber.all, node.addresses))
   }
 
-  init(addresses: [LinkNumber: String]) {
-    position = nil
-    self.addresses = addresses
-  }
+  init(addresses: [LinkNumber: String]) { self.addresses = addresses }
 
   var label: String {
     if let name { return "node \"\(redacted(name))\"" }
@@ -249,15 +225,12 @@ struct ComparableAddress: Hashable {
 
   init(_ text: String) { self.text = text }
 
-  private var value: IPAddress? { IPAddress(text) }
+  /// The same text for all notations of an address.
+  private var normalized: String { IPAddress(text)?.description ?? text }
 
-  static func == (left: ComparableAddress, right: ComparableAddress) -> Bool {
-    left.value.map { $0 == right.value } ?? (right.value == nil && left.text == right.text)
-  }
+  static func == (left: Self, right: Self) -> Bool { left.normalized == right.normalized }
 
-  func hash(into hasher: inout Hasher) {
-    if let value { value.hash(into: &hasher) } else { text.hash(into: &hasher) }
-  }
+  func hash(into hasher: inout Hasher) { hasher.combine(normalized) }
 }
 
 extension NodeBeingConverted {
@@ -266,25 +239,25 @@ extension NodeBeingConverted {
   ///
   /// With several rings, the last byte of the IPv4 addresses must be different for each node and
   /// the same on every ring.
-  static func pairing(_ members: [LinkNumber: [ComparableAddress]]) -> [NodeBeingConverted]? {
+  static func pairing(_ members: [LinkNumber: [String]]) -> [NodeBeingConverted]? {
     let links = members.keys.sorted()
     guard let first = links.first, let list = members[first] else { return [] }
-    var rows = list.map { [first: $0.text] }
+    var rows = list.map { [first: $0] }
     let places = places(list)
     for link in links.dropFirst() {
       guard let places, let others = members[link].flatMap(Self.places), others.keys == places.keys
       else { return nil }
-      for (host, place) in others { rows[places[host] ?? 0][link] = members[link]?[place].text }
+      for (host, place) in others { rows[places[host] ?? 0][link] = members[link]?[place] }
     }
     return rows.map { NodeBeingConverted(addresses: $0) }
   }
 
   /// Returns the index of each address, by its last byte; nil if two addresses have the same last
   /// byte, or if one is not an IPv4 address.
-  private static func places(_ addresses: [ComparableAddress]) -> [UInt32: Int]? {
+  private static func places(_ addresses: [String]) -> [UInt32: Int]? {
     var places: [UInt32: Int] = [:]
     for (place, address) in addresses.enumerated() {
-      guard case .v4(let number) = IPAddress(address.text),
+      guard case .v4(let number) = IPAddress(address),
         places.updateValue(place, forKey: number & 0xFF) == nil
       else { return nil }
     }

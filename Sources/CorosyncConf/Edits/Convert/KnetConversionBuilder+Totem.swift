@@ -25,13 +25,12 @@ extension KnetConversionBuilder {
     convertTransport(sections, totem)
     convertVersion(totem)
     let hasLinkMode = !lines(of: "link_mode", in: sections).isEmpty
-    for section in sections {
-      for line in index.pairs[section] {
-        if name(ofLine: line) == "rrp_mode" {
-          convert(ringMode: line, links: links, hasLinkMode: hasLinkMode)
-        } else {
-          convert(totemLine: line)
-        }
+    for line in sections.flatMap({ index.pairs[$0] }) {
+      switch name(ofLine: line) {
+      case "rrp_mode": convert(ringMode: line, links: links, hasLinkMode: hasLinkMode)
+      case "nodeid": remove(line: line, "the numbers of all nodes stand in the node list")
+      case "transport", "version", "secauth", "crypto_cipher", "crypto_hash": break
+      default: removeRetired(line: line, section: "totem")
       }
     }
   }
@@ -65,14 +64,6 @@ extension KnetConversionBuilder {
     guard let line = document.lineIndex(at: version.range.lowerBound), value(ofLine: line) != "2"
     else { return }
     set(line: line, to: "2", "the only version of the file's format that corosync takes")
-  }
-
-  private mutating func convert(totemLine line: Int) {
-    switch name(ofLine: line) {
-    case "nodeid": remove(line: line, "the numbers of all nodes stand in the node list")
-    case "transport", "version", "secauth", "crypto_cipher", "crypto_hash": break
-    default: removeRetired(line: line, section: "totem")
-    }
   }
 
   /// Removes a key that has no effect in current releases or with knet.
@@ -126,17 +117,15 @@ extension KnetConversionBuilder {
       hash = "sha256"
       if let line = hashes.last { set(line: line, to: hash, "a cipher needs a hash") }
     }
-    var added: [KeyValue] = []
-    if isForKnet {
-      if hashes.isEmpty, hash != configuration.totem.crypto.effectiveHash {
-        note("added \"crypto_hash: \(hash)\"", at: nil, "a cipher needs a hash")
-        insert([("crypto_hash", hash)], inSection: totem)
-      }
-      return cipher != "none" || hash != "none"
+    if !isForKnet {
+      var added: [KeyValue] = []
+      if ciphers.isEmpty { added.append(("crypto_cipher", cipher)) }
+      if hashes.isEmpty { added.append(("crypto_hash", hash)) }
+      write(added, for: switches, in: totem)
+    } else if hashes.isEmpty, hash != configuration.totem.crypto.effectiveHash {
+      note("added \"crypto_hash: \(hash)\"", at: nil, "a cipher needs a hash")
+      insert([("crypto_hash", hash)], inSection: totem)
     }
-    if ciphers.isEmpty { added.append(("crypto_cipher", cipher)) }
-    if hashes.isEmpty { added.append(("crypto_hash", hash)) }
-    write(added, for: switches, in: totem)
     return cipher != "none" || hash != "none"
   }
 
@@ -177,9 +166,8 @@ extension KnetConversionBuilder {
   mutating func tellOfStrangers(in section: Int) {
     let outer = document.path(ofSection: section).map { document.text($0) }
     for inner in index.children[section] {
-      let (name, line) = (
-        document.text(document.sections[inner].name), document.sections[inner].openLine
-      )
+      let name = document.text(document.sections[inner].name)
+      let line = document.sections[inner].openLine
       miss(
         "\(line.map { "\(place($0)): " } ?? "")the section \(quoted(name)) stands in \(quoted(outer.last ?? "")), "
           + "which goes; is a \"}\" missing before it?")

@@ -53,19 +53,19 @@ struct KnetConversionBuilder {
 
   /// Removes a line without recording the change in `changes`.
   mutating func drop(line: Int, for keys: [KeyValue] = []) {
-    let lines = keys.isEmpty ? [] : style(ofLine: line, keys)
+    let lines = keys.isEmpty ? [] : lines(with: keys, inSection: document.lines[line].section)
     edits.append(
       SourceEdit(range: document.lines[line].range, replacement: comment(ofLine: line) + lines))
   }
 
-  private func style(ofLine line: Int, _ keys: [KeyValue]) -> [UInt8] {
-    let style = SectionKeyLayout(section: document.lines[line].section, in: index)
+  private func lines(with keys: [KeyValue], inSection section: Int) -> [UInt8] {
+    let style = SectionKeyLayout(section: section, in: index)
     return keys.flatMap { style.line($0.key, $0.value.utf8) }
   }
 
   /// Changes the value of a key; a comment behind the old value moves to the line before.
   mutating func set(line: Int, to value: String, _ reason: String) {
-    let name = document.text(document.lines[line].name)
+    let name = name(ofLine: line)
     note(
       "changed \"\(name)\" from \(quoted(self.value(ofLine: line))) to \(quoted(value))", at: line,
       reason)
@@ -76,8 +76,7 @@ struct KnetConversionBuilder {
 
   /// Renames a key; a comment behind its value moves to the line before.
   mutating func rename(line: Int, to name: String, _ reason: String) {
-    note(
-      "renamed \"\(document.text(document.lines[line].name))\" to \"\(name)\"", at: line, reason)
+    note("renamed \"\(self.name(ofLine: line))\" to \"\(name)\"", at: line, reason)
     edits.append(SourceEdit(range: document.lines[line].name, replacement: Array(name.utf8)))
     guard commentStart(in: line) != nil else { return }
     let value = Array(value(ofLine: line).utf8)
@@ -89,12 +88,10 @@ struct KnetConversionBuilder {
   mutating func insert(
     _ keys: [KeyValue], inSection section: Int, behind line: Int? = nil
   ) {
-    let style = SectionKeyLayout(section: section, in: index)
-    let lines = keys.flatMap { style.line($0.key, $0.value.utf8) }
     let point =
       line.map { InsertionPoint(behind: $0, in: document) }
       ?? InsertionPoint(inSection: section, of: index)
-    edits.append(point.insert(lines))
+    edits.append(point.insert(lines(with: keys, inSection: section)))
   }
 
   private mutating func keepComment(ofLine line: Int) {
@@ -118,8 +115,7 @@ struct KnetConversionBuilder {
     let value = document.lines[line].value
     return value.first { place in
       document.bytes[place] == .numberSign
-        && (place == value.lowerBound || document.bytes[place - 1] == .space
-          || document.bytes[place - 1] == .tab)
+        && (place == value.lowerBound || document.bytes[place - 1].isBlank)
     }
   }
 }
@@ -131,6 +127,13 @@ struct PreKnetInterfaceSections {
 
   /// For each link, the index of the line that opens its first section.
   var lines: [LinkNumber: Int] = [:]
+
+  /// Returns the members whose address none of the nodes has, the lowest link first.
+  func members(outside nodes: [NodeBeingConverted]) -> [String] {
+    let known = Set(nodes.flatMap(\.addresses.values).map { ComparableAddress($0) })
+    return members.sorted { $0.key < $1.key }.flatMap(\.value)
+      .filter { !known.contains(ComparableAddress($0)) }
+  }
 }
 
 extension KnetConversionBuilder {
@@ -229,16 +232,9 @@ extension KnetConversionBuilder {
     }
   }
 
-  private func lines(of section: Int) -> Range<Int>? {
-    guard let open = document.sections[section].openLine,
-      let close = document.sections[section].closeLine
-    else { return nil }
-    return open..<(close + 1)
-  }
-
   /// Returns true if a section has comments, also behind values.
   func hasComments(_ section: Int) -> Bool {
-    lines(of: section)?.contains { line in
+    document.sections[section].lineIndices?.contains { line in
       let (kind, value) = (document.lines[line].kind, document.lines[line].value)
       return kind == .comment || kind == .pair && self.value(ofLine: line) != document.text(value)
     } ?? false
@@ -248,21 +244,18 @@ extension KnetConversionBuilder {
   ///
   /// A blank line before it is removed too, unless a key, section or comment follows directly.
   mutating func dropAll(_ section: Int) {
-    guard let lines = lines(of: section) else { return }
+    guard let lines = document.sections[section].lineIndices else { return }
     var first = lines.lowerBound
-    let following = lines.upperBound < document.lines.count ? document.lines[lines.upperBound] : nil
-    if first > 0, document.lines[first - 1].kind == .blank, following?.kind != .open,
-      following?.kind != .comment, following?.kind != .pair
-    {
-      first -= 1
-    }
-    let last = document.lines[lines.upperBound - 1]
+    let following = document.lines.dropFirst(lines.upperBound + 1).first?.kind
+    let isFollowed = following == .open || following == .comment || following == .pair
+    if first > 0, document.lines[first - 1].kind == .blank, !isFollowed { first -= 1 }
+    let last = document.lines[lines.upperBound]
     add(.remove(document.lines[first].range.lowerBound..<last.range.upperBound))
   }
 
   /// Removes a section but keeps the comments in it.
   mutating func dropKeepingComments(_ section: Int) {
-    guard let lines = lines(of: section) else { return }
+    guard let lines = document.sections[section].lineIndices else { return }
     for line in lines where document.lines[line].kind != .comment { drop(line: line) }
   }
 }

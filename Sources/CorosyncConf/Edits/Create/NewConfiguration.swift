@@ -31,18 +31,19 @@ public struct NewConfiguration: Sendable, Hashable {
     try Self.check(addressesOf: nodes, allowsHostNames)
     try Self.check(links, count: nodes[0].addresses.count)
     self.clusterName = clusterName
-    self.nodes = NodeIDAllocator(used: nodes.compactMap(\.id)).number(nodes)
+    var ids = NodeIDAllocator(used: nodes.compactMap(\.id))
+    self.nodes = nodes.map {
+      NewNode(name: $0.name, addresses: $0.addresses, id: $0.id ?? ids.take())
+    }
     self.profile = profile
     // Proxmox VE refuses new nodes if only some links have settings.
     let needed = profile == .proxmox && !links.isEmpty ? nodes[0].addresses.count : 0
-    let others = (0..<needed).map { NewLink(LinkNumber(rawValue: UInt8($0))) }.filter { link in
-      !links.contains { $0.number == link.number }
-    }
-    self.links = (links + others).sorted { $0.number < $1.number }
+    let others = Set(LinkNumber.all.prefix(needed)).subtracting(links.map(\.number))
+    self.links = (links + others.map { NewLink($0) }).sorted { $0.number < $1.number }
   }
 
   /// The content of the file, with a line end behind every line.
-  public var bytes: [UInt8] { Array(NewConfigurationText(self).text.utf8) }
+  public var bytes: [UInt8] { Array(NewConfigurationText(configuration: self).text.utf8) }
 
   private static func check(clusterName name: String) throws(EditError) {
     do {
@@ -83,7 +84,7 @@ public struct NewConfiguration: Sendable, Hashable {
           "node \"\(node.name)\" has \(counted(count, "address", "addresses")) and \"\(first.name)\" "
             + "\(first.addresses.count)", instead: "every node needs one for each link")
       }
-      for (number, text) in node.addresses.enumerated() {
+      for (link, text) in zip(LinkNumber.all, node.addresses) {
         let address = IPAddress(text)
         guard address != nil || allowsHostNames && HostName.isPlausible(text) else {
           throw .refused(
@@ -96,7 +97,6 @@ public struct NewConfiguration: Sendable, Hashable {
               : "nodes \"\(other)\" and \"\(node.name)\" have one address, \"\(text)\"")
         }
         guard let family = address?.family else { continue }
-        let link = LinkNumber(rawValue: UInt8(number))
         let known = families[link] ?? (family, text)
         families[link] = known
         if known.family != family {
@@ -169,14 +169,6 @@ struct NodeIDAllocator {
   mutating func take() -> NodeID {
     while !used.insert(next).inserted { next += 1 }
     return NodeID(rawValue: next)
-  }
-
-  /// Returns the nodes, with an id for each node that had none.
-  func number(_ nodes: [NewNode]) -> [NewNode] {
-    var numbering = self
-    return nodes.map {
-      NewNode(name: $0.name, addresses: $0.addresses, id: $0.id ?? numbering.take())
-    }
   }
 }
 

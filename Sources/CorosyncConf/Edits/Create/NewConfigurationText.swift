@@ -1,7 +1,6 @@
+/// The file of a new cluster, with its comments.
 struct NewConfigurationText {
-  private let configuration: NewConfiguration
-
-  init(_ configuration: NewConfiguration) { self.configuration = configuration }
+  let configuration: NewConfiguration
 
   var text: String {
     [head, totem, nodelist, quorum, logging].joined(separator: "\n\n") + "\n"
@@ -60,8 +59,7 @@ struct NewConfigurationText {
     var keys = ["linknumber: \(link.number)"]
     if let priority = link.priority { keys.append("knet_link_priority: \(priority)") }
     if let port = link.port { keys.append("mcastport: \(port)") }
-    let lines = keys.map { "\t\t\($0)\n" }.joined()
-    return "\n\tinterface {\n\(lines)\t}\n"
+    return "\n\tinterface {\n" + keys.map { "\t\t\($0)\n" }.joined() + "\t}\n"
   }
 
   private var nodelist: String {
@@ -83,39 +81,33 @@ struct NewConfigurationText {
 
   private var quorum: String {
     let count = configuration.nodes.count
-    let twoNodes = """
-      # With two_node either of two nodes may go on alone: this needs fencing. After a start each waits
-      # until it has seen the other one once (wait_for_all, which two_node switches on).
-      quorum {
-      \tprovider: corosync_votequorum
-      \ttwo_node: 1
+    var options = ""
+    let comment: String
+    switch count {
+    case 1:
+      comment =
+        "# A single node decides alone. A second one needs two_node or a quorum device beside it."
+    case 2 where configuration.profile == .proxmox:
+      comment =
+        "# Neither of two nodes has quorum alone. A third vote helps: pvecm qdevice setup ADDRESS"
+    case 2:
+      comment = """
+        # With two_node either of two nodes may go on alone: this needs fencing. After a start each waits
+        # until it has seen the other one once (wait_for_all, which two_node switches on).
+        """
+      options = "\ttwo_node: 1\n"
+    default:
+      comment = "# More than half of all votes are needed to act."
+      if count.isMultiple(of: 2) {
+        options =
+          "\n\t# Of two halves the one with the lowest nodeid goes on.\n\tauto_tie_breaker: 1\n"
       }
-      """
-    let oneNode = """
-      # A single node decides alone. A second one needs two_node or a quorum device beside it.
-      quorum {
-      \tprovider: corosync_votequorum
-      }
-      """
-    let twoNodesOfProxmox = """
-      # Neither of two nodes has quorum alone. A third vote helps: pvecm qdevice setup ADDRESS
-      quorum {
-      \tprovider: corosync_votequorum
-      }
-      """
-    if count == 1 { return oneNode }
-    if count == 2 { return configuration.profile == .proxmox ? twoNodesOfProxmox : twoNodes }
-    let tieBreaker = """
-
-      \t# Of two halves the one with the lowest nodeid goes on.
-      \tauto_tie_breaker: 1
-
-      """
+    }
     return """
-      # More than half of all votes are needed to act.
+      \(comment)
       quorum {
       \tprovider: corosync_votequorum
-      \(count % 2 == 0 ? tieBreaker : "")}
+      \(options)}
       """
   }
 

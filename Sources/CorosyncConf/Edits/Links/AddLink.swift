@@ -58,22 +58,20 @@ public struct AddLink: EditOperation {
     }
     let present = nodes.configuration.links
     if let node = nodes.nodes.first(where: { $0.addresses[link] != nil }) {
-      let free = (0...LinkNumber.highest.rawValue).map { LinkNumber(rawValue: $0) }
-        .first { !present.contains($0) }
+      let free = LinkNumber.all.first { !present.contains($0) }
       let advice = free.map { "link \($0) is free" } ?? "remove a link first"
       throw .refused(
         "link \(link) is in use: node \(node.label) has \(redacted(node.addresses[link]?.value ?? ""))",
         instead: "\(advice); to change its addresses: corosync-edit link move \(link)")
     }
-    let others = present.filter { $0 != link }
-    guard !others.isEmpty || link != .lowest else { return }
+    guard !present.isEmpty || link != .lowest else { return }
     if nodes.configuration.totem.transport != .knet {
       throw .refused(
         "transport \(nodes.configuration.totem.transportName?.value ?? "") has link 0 only",
         instead: "convert the cluster to knet first")
     }
     try nodes.requireNames(
-      because: others.isEmpty
+      because: present.isEmpty
         ? "without link 0 its daemon finds it by that alone"
         : "corosync refuses a second link without one")
   }
@@ -116,11 +114,9 @@ public struct AddLink: EditOperation {
   private func insertion(
     of address: String, for node: Node, in nodes: NodeTable
   ) throws(EditError) -> SourceEdit {
-    let present = nodes.addressLines(of: node)
-    let lower = present.filter { $0.link < link }
-      .max { ($0.link, $0.line) < ($1.link, $1.line) }
-    let higher = present.filter { $0.link > link }
-      .min { ($0.link, $0.line) < ($1.link, $1.line) }
+    let present = nodes.addressLines(of: node).sorted { ($0.link, $0.line) < ($1.link, $1.line) }
+    let lower = present.last { $0.link < link }
+    let higher = present.first { $0.link > link }
     let document = nodes.document
     guard let neighbour = lower ?? higher else {
       guard let section = nodes.sections(of: node).last else {
@@ -128,9 +124,8 @@ public struct AddLink: EditOperation {
       }
       return try nodes.index.inserting(link.addressKey, address, inSection: section)
     }
-    let line = SectionKeyLayout(of: document.lines[neighbour.line], in: document)
-      .line(link.addressKey, address.utf8)
-    try ValueRoundTripCheck.check(value: address, lineLength: line.count - 1)
+    let line = try SectionKeyLayout(of: document.lines[neighbour.line], in: document)
+      .checkedLine(link.addressKey, address)
     let place = lower == nil ? neighbour.line - 1 : neighbour.line
     return InsertionPoint(behind: place, in: document).insert(line)
   }

@@ -202,6 +202,12 @@ struct AddressTable {
     "\"\(text(cell))\" for node \(rows[cell.row].label) on link \(cell.link)"
   }
 
+  private func unreachable(_ cell: Cell, _ kind: String) -> EditError {
+    .refused(
+      "\(subject(cell)) is \(kind) address, by which other nodes can't reach it",
+      instead: "give the node's own address in that network")
+  }
+
   // MARK: One address
 
   private func checkText(_ cell: Cell) throws(EditError) {
@@ -212,9 +218,7 @@ struct AddressTable {
         "\(subject(cell)) is an IPv4 address in IPv6 notation", instead: "write it as IPv4")
     }
     if let kind = address.specialKind, !address.isLoopback || rows.count > 1 {
-      throw .refused(
-        "\(subject(cell)) is \(kind) address, by which other nodes can't reach it",
-        instead: "give the node's own address in that network")
+      throw unreachable(cell, kind)
     }
     if let ipVersion, ipVersion == (address.family == .v4 ? "ipv6" : "ipv4") {
       throw .refused(
@@ -267,12 +271,8 @@ struct AddressTable {
     guard numbers.count > 1, Set(numbers.map { $0 >> 8 }).count == 1 else { return }
     for cell in changed where cell.link == link {
       guard case .v4(let number) = IPAddress(text(cell)) else { continue }
-      let kind = number & 0xFF == 0 ? "network's" : number & 0xFF == 0xFF ? "broadcast" : nil
-      if let kind {
-        throw .refused(
-          "\(subject(cell)) is a \(kind) address, by which other nodes can't reach it",
-          instead: "give the node's own address in that network")
-      }
+      if number & 0xFF == 0 { throw unreachable(cell, "a network's") }
+      if number & 0xFF == 0xFF { throw unreachable(cell, "a broadcast") }
     }
   }
 

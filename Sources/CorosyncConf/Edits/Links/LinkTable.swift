@@ -21,6 +21,11 @@ struct LinkTable {
     return !links.isEmpty && links.allSatisfy { !sections(of: $0).isEmpty }
   }
 
+  /// The links of the nodes that have no section while other links have one.
+  var linksWithoutSection: [LinkNumber] {
+    sections.isEmpty ? [] : configuration.links.filter { sections(of: $0).isEmpty }
+  }
+
   /// Returns the edits that change settings of a link, each in the line that the daemon uses.
   ///
   /// A link without a section gets a new one, even if no settings are given.
@@ -50,21 +55,17 @@ struct LinkTable {
     for link: LinkNumber, with settings: LinkSettings
   ) throws(EditError) -> SourceEdit {
     let pairs = [(key: "linknumber", value: "\(link)")] + settings.pairs
-    let all = sections.flatMap { number, sections in sections.map { (number, $0) } }
-    let lower = all.filter { $0.0 < link.rawValue }.max { ($0.0, $0.1) < ($1.0, $1.1) }
-    if let model = lower?.1 ?? all.map(\.1).max() {
-      let template = SectionLayout(like: model, among: all.map(\.1).sorted(), in: index)
-      // The lowest link comes first, unless the sections are separated by blank lines.
-      if lower == nil, !template.isSpaced, let first = all.map(\.1).min(),
-        let open = index.document.sections[first].openLine
-      {
-        return InsertionPoint(behind: open - 1, in: index.document).insert(
-          try template.lines(pairs))
-      }
-      let close = index.document.sections[model].closeLine
-      return try template.insertion(of: pairs, behind: close, in: index.document)
+    let all = sections.values.joined().sorted()
+    let lower = sections.filter { $0.key < link.rawValue }.max { $0.key < $1.key }?.value.last
+    guard let model = lower ?? all.last else { return try firstSection(pairs) }
+    let template = SectionLayout(like: model, among: all, in: index)
+    // The lowest link comes first, unless the sections are separated by blank lines.
+    if lower == nil, !template.isSpaced, let open = index.document.sections[all[0]].openLine {
+      return InsertionPoint(behind: open - 1, in: index.document).insert(
+        try template.lines(pairs))
     }
-    return try firstSection(pairs)
+    let close = index.document.sections[model].closeLine
+    return try template.insertion(of: pairs, behind: close, in: index.document)
   }
 
   /// Returns the edit that adds the first `interface` section of a file, at the end of `totem`.
@@ -103,14 +104,6 @@ public struct KeepInterfaces: EditOperation {
       edits += try links.edits(giving: LinkSettings(), to: link)
     }
     return edits
-  }
-}
-
-extension LinkTable {
-  /// The links of the nodes that have no section while other links have one.
-  fileprivate var linksWithoutSection: [LinkNumber] {
-    let bare = configuration.links.filter { sections(of: $0).isEmpty }
-    return configuration.projection.interfaceSections.isEmpty ? [] : bare
   }
 }
 
@@ -160,8 +153,7 @@ public struct RemoveLink: EditOperation {
   private func refuseStrayKeys(
     after edits: [SourceEdit], of nodes: NodeTable
   ) throws(EditError) {
-    guard link == .lowest, let bytes = try? edits.apply(to: nodes.document.bytes) else { return }
-    let after = Document(bytes, release: nodes.document.release)
+    guard link == .lowest, let after = try? nodes.document.edited(edits) else { return }
     let stray = Projection(after).entries(prefix: "totem.interface.").first { entry in
       let parts = entry.key.description.split(separator: ".", omittingEmptySubsequences: false)
       return parts.count > 3 && UInt8(parts[2]) == nil

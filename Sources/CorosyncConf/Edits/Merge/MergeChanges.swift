@@ -44,31 +44,25 @@ public struct MergeChanges: EditOperation {
     where !document.isWellFormed {
       throw .notMergeable("\(name) has lines that corosync can't read")
     }
-    let tables = (
-      base: DocumentIndexForMerge(base), theirs: DocumentIndexForMerge(document),
-      mine: DocumentIndexForMerge(mine)
-    )
-    let plan = MergePlan(
-      base: tables.base, theirs: tables.theirs, mine: tables.mine, choices: choices)
+    let (base, mine) = (DocumentIndexForMerge(self.base), DocumentIndexForMerge(self.mine))
+    let theirs = DocumentIndexForMerge(document)
+    let plan = MergePlan(base: base, theirs: theirs, mine: mine, choices: choices)
     guard plan.conflicts.isEmpty else { throw .conflicts(plan.conflicts) }
-    let comments = CommentsToMerge(
-      base: tables.base, theirs: tables.theirs, mine: tables.mine, without: plan.settled)
-    let writer = MergeWriter(plan: plan, comments: comments, mine: tables.mine)
-    let result: [UInt8]
+    let comments = CommentsToMerge(base: base, theirs: theirs, mine: mine, without: plan.settled)
+    let writer = MergeWriter(plan: plan, comments: comments, mine: mine)
+    let result: Document
     do {
-      let reduced = Document(
-        try writer.reductions(of: tables.theirs).apply(to: document.bytes),
-        release: document.release)
-      result = try writer.additions(to: DocumentIndexForMerge(reduced)).apply(to: reduced.bytes)
+      let reduced = try document.edited(writer.reductions(of: theirs))
+      result = try reduced.edited(writer.additions(to: DocumentIndexForMerge(reduced)))
     } catch {
       throw .notMergeable("\(error)")
     }
     // The result must have exactly the planned values; otherwise nothing is changed.
-    let check = DocumentIndexForMerge(Document(result, release: document.release))
-    guard check.document.isWellFormed, check.keys.mapValues(\.value) == plan.values else {
+    guard result.isWellFormed, DocumentIndexForMerge(result).keys.mapValues(\.value) == plan.values
+    else {
       throw .notMergeable("corosync would not read the result as it is meant")
     }
-    return result
+    return result.bytes
   }
 }
 

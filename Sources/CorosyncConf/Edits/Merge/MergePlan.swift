@@ -86,14 +86,9 @@ struct MergePlan {
       old: base.keys[path]?.value, theirs: theirs.keys[path]?.value, mine: mine.keys[path]?.value
     )
     guard values.mine != values.old, values.mine != values.theirs else { return }
-    let isFree = values.theirs == values.old
-    if isFree
-      || choose(
-        MergeConflict(
-          path: path, theirs: Self.remains(values.theirs), mine: Self.remains(values.mine)))
-    {
-      changes.append((path, values.mine))
-    }
+    let conflict = MergeConflict(
+      path: path, theirs: Self.remains(values.theirs), mine: Self.remains(values.mine))
+    if values.theirs == values.old || choose(conflict) { changes.append((path, values.mine)) }
   }
 
   private static func remains(_ value: [UInt8]?) -> MergeConflict.Remains {
@@ -135,7 +130,12 @@ struct CommentsToMerge {
   /// A comment in a section, at any position.
   private struct Comment: Hashable {
     let section: ConfigurationPath?
-    let text: [UInt8]
+    let text: ArraySlice<UInt8>
+
+    init(_ line: Line, in table: DocumentIndexForMerge) {
+      section = table.paths[line.section]
+      text = table.document[line.content].drop(while: \.isBlank)
+    }
   }
 
   /// The lines to add, without their line ends, by their position.
@@ -164,7 +164,7 @@ struct CommentsToMerge {
       switch line.kind {
       case .comment:
         guard counts(line, in: mine) else { continue }
-        let comment = Comment(section: section, text: Self.text(line, in: mine))
+        let comment = Comment(line, in: mine)
         if let count = known[comment], count > 0 {
           known[comment] = count - 1
         } else {
@@ -183,8 +183,7 @@ struct CommentsToMerge {
     place(&waiting, of: nil, .end(of: nil))
     var left = others
     for line in theirs.document.lines where counts(line, in: theirs) {
-      let comment = Comment(
-        section: theirs.paths[line.section], text: Self.text(line, in: theirs))
+      let comment = Comment(line, in: theirs)
       let kept = own[comment] ?? 0
       if kept < old[comment] ?? 0, let count = left[comment], count > kept {
         left[comment] = count - 1
@@ -203,15 +202,8 @@ struct CommentsToMerge {
   }
 
   private static func count(_ table: DocumentIndexForMerge) -> [Comment: Int] {
-    table.document.lines.reduce(into: [:]) { counts, line in
-      guard line.kind == .comment else { return }
-      let comment = Comment(section: table.paths[line.section], text: text(line, in: table))
-      counts[comment, default: 0] += 1
-    }
-  }
-
-  private static func text(_ line: Line, in table: DocumentIndexForMerge) -> [UInt8] {
-    Array(table.document[line.content].drop(while: \.isBlank))
+    let lines = table.document.lines.filter { $0.kind == .comment }
+    return Dictionary(lines.map { (Comment($0, in: table), 1) }, uniquingKeysWith: +)
   }
 }
 
@@ -234,10 +226,8 @@ struct MergeWriter {
     for (path, value) in plan.changes {
       guard let key = theirs.keys[path] else { continue }
       if let value {
-        edits.append(
-          SourceEdit(
-            range: key.line.value,
-            replacement: theirs.document.replacement(ofValueOf: key.line, by: value)))
+        let replacement = theirs.document.replacement(ofValueOf: key.line, by: value)
+        edits.append(SourceEdit(range: key.line.value, replacement: replacement))
       } else {
         for line in key.lines { removal.add(line) }
       }
@@ -288,11 +278,9 @@ struct MergeWriter {
   private func section(_ path: ConfigurationPath, in theirs: DocumentIndexForMerge) -> [UInt8] {
     let document = mine.document
     return (mine.sections[path] ?? []).flatMap { section -> [UInt8] in
-      guard let open = document.sections[section].openLine,
-        let close = document.sections[section].closeLine
-      else { return [] }
-      return document[document.lines[open].range.lowerBound..<document.lines[close].contentEnd]
-        + theirs.document.lineEnd
+      guard let lines = document.sections[section].lineIndices else { return [] }
+      let (open, close) = (document.lines[lines.lowerBound], document.lines[lines.upperBound])
+      return document[open.range.lowerBound..<close.contentEnd] + theirs.document.lineEnd
     }
   }
 

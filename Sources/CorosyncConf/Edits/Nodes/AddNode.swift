@@ -139,11 +139,7 @@ public struct AddNode: EditOperation {
 extension NodeTable {
   /// Returns the section behind which a new node is added, and the section whose layout it copies.
   fileprivate func lastSections() throws(EditError) -> (last: Int, model: Int) {
-    var last: (position: Int, section: Int)?
-    for (position, sections) in configuration.nodeSections where position >= last?.position ?? 0 {
-      last = sections.last.map { (position, $0) }
-    }
-    guard let last = last?.section else {
+    guard let last = configuration.nodeSections.max(by: { $0.key < $1.key })?.value.last else {
       throw .refused("the file has no node list", instead: "list its nodes in nodelist first")
     }
     if !index.children[last].isEmpty, !document.release.separatesSubsections {

@@ -7,11 +7,8 @@ struct NodeTable {
 
   var document: Document { index.document }
 
-  /// The index in ``nodes`` of the node with each id; of the last node if several share the id.
-  private let positions: [NodeID: Int]
-
-  /// The ids that several nodes share.
-  private let repeated: Set<NodeID>
+  /// The nodes with each id; several if they share it.
+  private let owners: [NodeID?: [Node]]
 
   /// Reads the node list of a file.
   ///
@@ -25,14 +22,7 @@ struct NodeTable {
       throw .refused(
         "the file has no node list", instead: "list its nodes in a section nodelist first")
     }
-    var positions: [NodeID: Int] = [:]
-    var repeated: Set<NodeID> = []
-    for (place, node) in configuration.nodes.enumerated() {
-      guard let id = node.id?.value else { continue }
-      if positions.updateValue(place, forKey: id) != nil { repeated.insert(id) }
-    }
-    self.positions = positions
-    self.repeated = repeated
+    owners = Dictionary(grouping: configuration.nodes, by: \.id?.value)
     try refuseDividedSections()
   }
 
@@ -58,14 +48,13 @@ struct NodeTable {
   ///
   /// Throws ``EditError`` if no node has the id, or several nodes have it.
   func node(_ id: NodeID) throws(EditError) -> Node {
-    guard let place = positions[id] else {
-      let known = positions.keys.sorted().map { "\($0)" }.joined(separator: ", ")
+    guard let node = owners[id]?.first else {
+      let known = owners.keys.compactMap(\.self).sorted().map { "\($0)" }.joined(separator: ", ")
       throw .refused(
         "no node has the nodeid \(id)",
         instead: known.isEmpty ? "give the nodes a nodeid first" : "the nodes have \(known)")
     }
-    let node = nodes[place]
-    if repeated.contains(id) {
+    if owners[id]?.count != 1 {
       throw .refused(
         "several nodes have the nodeid \(id)", instead: "give each node a nodeid of its own first")
     }
@@ -74,15 +63,15 @@ struct NodeTable {
 
   /// Throws if a node has no id, or shares it with another one.
   func requireIDs() throws(EditError) {
-    for (place, node) in nodes.enumerated() {
+    for node in nodes {
       guard let id = node.id?.value else {
         throw .refused(
           "node \(node.label) has no nodeid",
           instead: "give every node the one that it runs with (corosync-cmapctl runtime.members)")
       }
-      if let other = positions[id], other != place {
+      if let other = owners[id]?.last, other !== node {
         throw .refused(
-          "nodes \(node.label) and \(nodes[other].label) have the same nodeid \(id)",
+          "nodes \(node.label) and \(other.label) have the same nodeid \(id)",
           instead: "give each node a nodeid of its own first")
       }
     }
@@ -108,17 +97,11 @@ struct NodeTable {
     node.id.map { "nodelist.node[nodeid=\($0.value)]" } ?? "nodelist.node[\(node.position)]"
   }
 
-  /// A line with a key `ringX_addr`.
-  struct AddressLine {
-    let link: LinkNumber
-    let line: Int
-  }
-
   /// Returns the lines with a node's addresses in the order of the file, also those without effect.
-  func addressLines(of node: Node) -> [AddressLine] {
+  func addressLines(of node: Node) -> [(link: LinkNumber, line: Int)] {
     sections(of: node).flatMap { index.pairs[$0] }.compactMap { line in
       let name = document.text(document.lines[line].name)
-      return LinkNumber(ofAddressKey: name).map { AddressLine(link: $0, line: line) }
+      return LinkNumber(ofAddressKey: name).map { ($0, line) }
     }
   }
 
@@ -215,8 +198,7 @@ public struct RenameNode: EditOperation {
     guard let section = nodes.sections(of: node).first else {
       throw .refused("node \(node.label) has no section", instead: "write one first")
     }
-    let line = SectionKeyLayout(section: section, in: nodes.index).line("name", name.utf8)
-    try ValueRoundTripCheck.check(value: name, lineLength: line.count - 1)
+    let line = try SectionKeyLayout(section: section, in: nodes.index).checkedLine("name", name)
     return InsertionPoint(behind: document.sections[section].openLine, in: document).insert(line)
   }
 }

@@ -11,7 +11,7 @@ enum AddressFloatsRule: HazardRule {
     }
     let before = Set(subject.old.nodes.flatMap(\.addresses.values).map(\.value))
     return subject.new.nodes.flatMap { node in
-      node.addresses.sorted { $0.key < $1.key }.compactMap { link, address in
+      node.addresses.compactMap { link, address in
         guard !before.contains(address.value),
           let found = subject.new.address(of: address.value, subject.options.resolver),
           floating.contains(found)

@@ -15,7 +15,7 @@ enum AddressNotHereRule: HazardRule {
     return subject.new.nodes.flatMap { node -> [Hazard] in
       guard let id = node.id?.value else { return [] }
       let old = before[id] ?? former.first(like: node)
-      return node.addresses.sorted { $0.key < $1.key }.compactMap { link, address in
+      return node.addresses.compactMap { link, address in
         guard old?.addresses[link]?.value != address.value,
           let found = subject.new.address(of: address.value, subject.options.resolver)?.unmapped,
           own.contains(found) != (id == machine.node), !found.isLoopback
@@ -52,17 +52,5 @@ enum AddressNotHereRule: HazardRule {
       "link \(link) of node '\(escaped(node.label))' gets the address \"\(redacted(address.value))\", "
         + "which this machine has",
       advice: "give the address that the other machine has", at: address.range)
-  }
-}
-
-extension Hazard {
-  /// True if the hazard also concerns daemons that start with the file, and not only running ones.
-  public var concernsStart: Bool {
-    switch id {
-    case "address-not-here", "device-certificate-outdated", "key-not-read", "never-quorate",
-      "split-brain":
-      true
-    default: false
-    }
   }
 }

@@ -7,8 +7,7 @@ enum AllLinksReplacedRule: HazardRule {
   static let ids: [Hazard.ID] = ["all-links-replaced"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let (old, new) = (subject.old, subject.new)
-    guard !old.links.isEmpty, !new.links.isEmpty, Set(old.links).isDisjoint(with: new.links) else {
+    guard !subject.old.links.isEmpty, !subject.new.links.isEmpty, subject.keptLinks.isEmpty else {
       return []
     }
     return [

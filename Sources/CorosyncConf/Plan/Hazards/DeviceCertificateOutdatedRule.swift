@@ -9,8 +9,7 @@ enum DeviceCertificateOutdatedRule: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let former = subject.old.totem.clusterName?.value,
       let name = subject.new.totem.clusterName, name.value != former,
-      subject.old.quorum.device?.model.value == "net",
-      let device = subject.new.quorum.device, device.model.value == "net",
+      subject.old.quorum.netDevice != nil, let device = subject.new.quorum.netDevice,
       !["off", "no", "0"].contains(device.net.tls?.value.lowercased())
     else { return [] }
     return [

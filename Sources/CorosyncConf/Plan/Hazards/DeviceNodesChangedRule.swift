@@ -9,8 +9,7 @@ enum DeviceNodesChangedRule: HazardRule {
   static let kind = Hazard.Kind.notice
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    guard subject.old.quorum.device?.model.value == "net",
-      let device = subject.new.quorum.device, device.model.value == "net"
+    guard subject.old.quorum.netDevice != nil, let device = subject.new.quorum.netDevice
     else { return [] }
     let former = Set(subject.old.nodes.compactMap(\.id?.value))
     let added = subject.new.nodes.filter { node in

@@ -7,7 +7,7 @@ enum LastLinkRemovedRule: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     // If no link stays at all, another rule reports it.
-    guard !Set(subject.old.links).isDisjoint(with: subject.new.links) else { return [] }
+    guard !subject.keptLinks.isEmpty else { return [] }
     let loss = LinkLoss(subject)
     guard !loss.peers.isEmpty, loss.cutOff == loss.peers else { return [] }
     let isOne = loss.links.count == 1

@@ -10,28 +10,20 @@ enum LinkAddressChangedRule: HazardRule {
     let before = subject.old.nodesByID
     return subject.new.nodes.flatMap { node -> [Hazard] in
       guard let id = node.id?.value, let former = before[id] else { return [] }
-      return node.addresses.keys.sorted().compactMap { link in
-        guard let address = node.addresses[link], let formerAddress = former.addresses[link],
-          subject.changesAddress(on: link, from: former, to: node)
+      return node.addresses.compactMap { link, address in
+        guard let old = former.addresses[link]?.value,
+          subject.isAddress(address.value, otherThan: old, of: id, on: link)
         else { return nil }
+        let change =
+          old == address.value
+          ? "host name \"\(redacted(old))\" has another address now"
+          : "\"\(redacted(old))\" to \"\(redacted(address.value))\""
         return hazard(
-          link, of: node, formerAddress.value, address, transport: subject.old.totem.transport)
+          "link \(link) of node '\(escaped(node.label))' gets another address (\(change)), which a "
+            + "reload refuses",
+          advice: advice(link, subject.old.totem.transport), at: address.range)
       }
     }
-  }
-
-  private static func hazard(
-    _ link: LinkNumber, of node: Node, _ before: String, _ address: Sourced<String>,
-    transport: Transport?
-  ) -> Hazard {
-    let change =
-      before == address.value
-      ? "host name \"\(redacted(before))\" has another address now"
-      : "\"\(redacted(before))\" to \"\(redacted(address.value))\""
-    return hazard(
-      "link \(link) of node '\(escaped(node.label))' gets another address (\(change)), which a "
-        + "reload refuses",
-      advice: advice(link, transport), at: address.range)
   }
 
   /// Returns the advice; only with knet can links be added and removed while corosync runs.

@@ -10,8 +10,7 @@ enum LinkPortChangedRule: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let (old, new) = (subject.old, subject.new)
-    return Set(old.links).intersection(new.links).sorted().compactMap { link in
-      guard subject.changesPort(of: link) else { return nil }
+    return subject.keptLinks.filter(subject.changesPort).map { link in
       let (oldPort, newPort) = (old.port(of: link), new.port(of: link))
       return hazard(
         "link \(link) gets port \(newPort) instead of \(oldPort); \(effect(in: old))",

@@ -7,8 +7,7 @@ enum LinkTransportChangedRule: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let (old, new) = (subject.old, subject.new)
-    return Set(old.links).intersection(new.links).sorted().compactMap { link in
-      guard subject.changesTransport(of: link) else { return nil }
+    return subject.keptLinks.filter(subject.changesTransport).map { link in
       let (before, after) = (old.transportName(of: link), new.transportName(of: link))
       return hazard(
         "link \(link) gets another knet_transport (\"\(redacted(before))\" to "
