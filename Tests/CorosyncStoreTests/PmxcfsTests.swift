@@ -293,8 +293,7 @@ import Testing
     let bench = Self.bench(clock: clock)
     bench.files.set(
       .rule { call, _ in
-        call.name == name && call.path.starts(with: "/etc/pve")
-          && call.path.lastComponent != "corosync.conf" && clock.uptime() < .seconds(4)
+        call.name == name && call.path.starts(with: "/etc/pve") && clock.uptime() < .seconds(4)
           ? .resourceBusy : nil
       })
     try bench.write()

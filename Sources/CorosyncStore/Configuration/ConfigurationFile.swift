@@ -11,7 +11,7 @@ public struct ConfigurationFile: Sendable {
   /// The path without symbolic links, which is the one that is read and replaced.
   public let realPath: FilePath
 
-  private(set) var fileSystem: any FileSystem
+  var fileSystem: any FileSystem
   private let clock: any StoreClock
 
   /// Finds the file at `path`; symbolic links are followed now, and not again later.
@@ -32,10 +32,9 @@ public struct ConfigurationFile: Sendable {
   ///
   /// All calls of `body` use this folder, even if another folder is moved to its path.
   func inHeldFolder<Value>(
-    _ retry: RetryPolicy, _ body: (ConfigurationFile) throws(StoreError) -> Value
+    _ body: (ConfigurationFile) throws(StoreError) -> Value
   ) throws(StoreError) -> Value {
-    let folder = try calling(
-      retry.run(fileSystem.open(realPath.removingLastComponent(), for: .folder)))
+    let folder = try calling(fileSystem.open(realPath.removingLastComponent(), for: .folder))
     defer { fileSystem.close(folder) }
     var file = self
     file.fileSystem = fileSystem.staying(in: folder)
@@ -123,8 +122,10 @@ extension ConfigurationFile {
   public func replace(
     with bytes: [UInt8], over snapshot: Snapshot
   ) throws(StoreError) -> [StoreError] {
-    try inHeldFolder(.short) { (file) throws(StoreError) in
-      let writer = FileWriter(file: file, backend: .directory, retry: .short)
+    var file = self
+    file.fileSystem = Self.retrying(fileSystem)
+    return try file.inHeldFolder { (file) throws(StoreError) in
+      let writer = FileWriter(file: file, backend: .directory)
       let live = try writer.live(ifStill: snapshot)
       let name = try Self.unrecordedName(for: realPath)
       do throws(AbortedWrite) {
@@ -147,6 +148,7 @@ extension ConfigurationFile {
     _ path: FilePath, with bytes: [UInt8], permissions: UInt32,
     fileSystem: any FileSystem = BoundedFileSystem()
   ) throws(StoreError) {
+    let fileSystem = retrying(fileSystem)
     let name = try unrecordedName(for: path)
     let parent = path.removingLastComponent()
     let folder = try calling(
@@ -155,7 +157,7 @@ extension ConfigurationFile {
     let target = folder.path.appending(path.lastComponent ?? name)
     let replacement = AtomicFileReplacement(
       target: target, temporary: folder.path.appending(name),
-      fileSystem: fileSystem.staying(in: folder), retry: .short)
+      fileSystem: fileSystem.staying(in: folder))
     do throws(FileSystemError) {
       let prepared = try replacement.prepare(
         bytes, like: nil, for: .making(permissions: permissions))
@@ -174,11 +176,9 @@ extension ConfigurationFile {
     let id = EntryID(time: SystemClock().now(), number: .random(in: 1...EntryID.lastNumber))
     return try id.temporaryName(for: file)
   }
-}
 
-extension RetryPolicy {
-  /// The retry policy for files that are not on a cluster file system.
-  fileprivate static var short: RetryPolicy {
-    RetryPolicy(limit: .seconds(5), clock: SystemClock())
+  /// Returns a file system that repeats busy calls, for files that are not on pmxcfs.
+  private static func retrying(_ fileSystem: any FileSystem) -> any FileSystem {
+    BoundedFileSystem(fileSystem, repeatingFor: .seconds(5), clock: SystemClock())
   }
 }

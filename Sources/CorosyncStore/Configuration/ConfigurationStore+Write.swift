@@ -26,8 +26,8 @@ extension ConfigurationStore {
   ) throws(StoreError) -> Written {
     guard lock.isHeld else { throw .lockReleased }
     guard bytes.count <= sizeLimit else { throw .tooLarge(file.realPath, limit: sizeLimit) }
-    return try file.inHeldFolder(retry) { (file) throws(StoreError) in
-      let writer = FileWriter(file: file, backend: backend, retry: retry)
+    return try file.inHeldFolder { (file) throws(StoreError) in
+      let writer = FileWriter(file: file, backend: backend)
       let live = try writer.live(ifStill: snapshot, allowingHardLinks: allowingHardLinks)
       let held = try journal.begin(
         change, of: file.realPath, from: snapshot.bytes, to: bytes, under: lock)
@@ -96,8 +96,8 @@ extension ConfigurationStore {
     guard max(bytes.count, wayBack.count) <= sizeLimit else {
       throw .tooLarge(file.realPath, limit: sizeLimit)
     }
-    return try file.inHeldFolder(retry) { (file) throws(StoreError) in
-      let writer = FileWriter(file: file, backend: backend, retry: retry)
+    return try file.inHeldFolder { (file) throws(StoreError) in
+      let writer = FileWriter(file: file, backend: backend)
       let live = try writer.live(ifStill: snapshot, allowingHardLinks: allowingHardLinks)
       try writer.rehearse(live, with: bytes, by: id.temporaryName(for: file.realPath))
       return try journal.begin(
@@ -119,17 +119,17 @@ extension ConfigurationStore {
     guard lock.isHeld else { throw .lockReleased }
     let entry = held.entry
     let bytes = try journal.content(content, of: entry)
-    return try file.inHeldFolder(retry) { (file) throws(StoreError) in
+    return try file.inHeldFolder { (file) throws(StoreError) in
       let snapshot = try file.read()
       guard snapshot.bytes != bytes else { return [] }
       guard try journal.content(of: entry, equalTo: snapshot.bytes) != nil else {
         throw .changedMeanwhile(now: snapshot)
       }
-      let writer = FileWriter(file: file, backend: backend, retry: retry)
+      let writer = FileWriter(file: file, backend: backend)
       let live = try writer.live(ifStill: snapshot, allowingHardLinks: true)
       // A program that was killed here may have left its temporary file.
       let left = entry.file.sibling(entry.temporaryName)
-      _ = try calling(retry.run(file.fileSystem.removeIfPresent(left)))
+      _ = try calling(file.fileSystem.removeIfPresent(left))
       do throws(AbortedWrite) {
         return try writer.replace(live, with: bytes, by: entry.temporaryName)
       } catch {

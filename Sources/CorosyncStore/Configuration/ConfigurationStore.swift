@@ -34,8 +34,6 @@ public struct ConfigurationStore: Sendable {
   package let clock: any StoreClock
   private var fileSystem: any FileSystem { file.fileSystem }
 
-  var retry: RetryPolicy { backend.pmxcfs?.retry(clock) ?? .never }
-
   var sizeLimit: Int { backend.distributes ? Pmxcfs.sizeLimit : ConfigurationFile.sizeLimit }
 
   /// Opens the store for the file at `path`; the file must exist, but the state directory can be
@@ -56,6 +54,7 @@ public struct ConfigurationStore: Sendable {
   ) throws(StoreError) {
     let fileSystem = state.fileSystem
     self.clock = clock
+    var file: ConfigurationFile
     do {
       file = try ConfigurationFile(path: path, fileSystem: fileSystem, clock: clock)
     } catch {
@@ -68,6 +67,8 @@ public struct ConfigurationStore: Sendable {
       self.backend = try ConfigurationBackend(holding: file.realPath, in: fileSystem)
       objection = try Pmxcfs.objection(to: file.realPath, in: fileSystem)
     }
+    file.fileSystem = self.backend.pmxcfs?.retrying(fileSystem, clock: clock) ?? fileSystem
+    self.file = file
     journal = Journal(directory: state, process: process, pmxcfs: self.backend.pmxcfs, clock: clock)
   }
 
@@ -149,13 +150,12 @@ public struct ConfigurationStore: Sendable {
     let pmxcfs = isOfJournal ? nil : backend.pmxcfs
     do {
       try pmxcfs?.takeLock(
-        for: process, in: fileSystem, clock: clock, waiting: limit, whenLocked: whenLocked)
+        for: process, in: journal.fileSystem, clock: clock, waiting: limit, whenLocked: whenLocked)
     } catch {
       fileSystem.close(local)
       throw error
     }
-    return WriteLock(
-      file: local, clusterLock: pmxcfs?.lockDirectory, fileSystem: fileSystem, retry: retry)
+    return WriteLock(file: local, clusterLock: pmxcfs?.lockDirectory, fileSystem: fileSystem)
   }
 
   /// Reads the file of an entry, and finds out which of the recorded contents it has now.
@@ -197,8 +197,7 @@ public struct ConfigurationStore: Sendable {
       candidates.append(backup.sibling(try entry.id.temporaryName(for: backup)))
     }
     var removed: [FilePath] = []
-    for candidate in candidates where try calling(retry.run(fileSystem.removeIfPresent(candidate)))
-    {
+    for candidate in candidates where try calling(fileSystem.removeIfPresent(candidate)) {
       removed.append(candidate)
     }
     return removed

@@ -6,7 +6,6 @@ struct FileWriter {
   let file: ConfigurationFile
 
   let backend: ConfigurationBackend
-  let retry: RetryPolicy
 
   /// Reads the file, and throws if it no longer has the content of `snapshot`.
   func live(
@@ -100,7 +99,7 @@ struct FileWriter {
     -> AtomicFileReplacement
   {
     AtomicFileReplacement(
-      target: target, temporary: target.sibling(name), fileSystem: file.fileSystem, retry: retry)
+      target: target, temporary: target.sibling(name), fileSystem: file.fileSystem)
   }
 
   private func prepare(

@@ -18,6 +18,7 @@ extension Pmxcfs {
   ///
   /// Waits at most `limit`; if `isPatient` is true, at least ``lockLifetime`` for another holder.
   /// If this takes long, `whenLocked` is called once with the holder, or with nil if it is unknown.
+  /// `fileSystem` must not repeat busy calls, because `limit` applies to them too.
   func takeLock(
     for process: ProcessFacts, in fileSystem: any FileSystem, clock: any StoreClock,
     waiting limit: Duration, isPatient: Bool = true, whenLocked: (ProcessFacts?) -> Void
@@ -27,7 +28,7 @@ extension Pmxcfs {
     while true {
       do throws(FileSystemError) {
         try makeLock(in: fileSystem)
-        try? retry(clock).run(record(process, in: fileSystem))
+        try? record(process, in: retrying(fileSystem, clock: clock))
         return
       } catch {
         let waited = clock.uptime() - start

@@ -77,7 +77,11 @@ public struct Pmxcfs: Sendable {
     self.busyLimit = busyLimit
   }
 
-  func retry(_ clock: any StoreClock) -> RetryPolicy { RetryPolicy(limit: busyLimit, clock: clock) }
+  /// Returns a file system that repeats its calls while pmxcfs is busy, which it is for seconds
+  /// after each new membership.
+  func retrying(_ fileSystem: any FileSystem, clock: any StoreClock) -> any FileSystem {
+    BoundedFileSystem(fileSystem, repeatingFor: busyLimit, clock: clock)
+  }
 
   /// The file that shows if the cluster is quorate.
   var members: FilePath { root.appending(".members") }

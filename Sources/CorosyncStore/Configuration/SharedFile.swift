@@ -35,14 +35,15 @@ package struct SharedFile: Sendable {
   package func lock(waiting limit: Duration, isPatient: Bool) throws(StoreError) {
     if pmxcfs.hasLock(process, in: fileSystem) { return }
     try pmxcfs.takeLock(
-      for: process, in: fileSystem, clock: store.clock, waiting: limit, isPatient: isPatient,
+      for: process, in: store.journal.fileSystem, clock: store.clock, waiting: limit,
+      isPatient: isPatient,
       whenLocked: store.whenLocked)
   }
 
   /// Gives the lock back if this program still has it; without quorum it stays until it expires.
   package func unlock() {
     guard pmxcfs.hasLock(process, in: fileSystem) else { return }
-    try? store.retry.run(fileSystem.removeDirectory(pmxcfs.lockDirectory))
+    try? fileSystem.removeDirectory(pmxcfs.lockDirectory)
   }
 
   /// Replaces the file if it still has the content of `snapshot`; the caller has the lock.
@@ -55,12 +56,12 @@ package struct SharedFile: Sendable {
     let path = store.file.realPath
     let backup = pmxcfs.backup(of: path) ?? path
     let (name, backupName) = (try id.temporaryName(for: path), try id.temporaryName(for: backup))
-    try store.file.inHeldFolder(store.retry) { (file) throws(StoreError) in
+    try store.file.inHeldFolder { (file) throws(StoreError) in
       // A program on any node may have died here.
       for name in [name, backupName] {
-        _ = try calling(store.retry.run(file.fileSystem.removeIfPresent(path.sibling(name))))
+        _ = try calling(file.fileSystem.removeIfPresent(path.sibling(name)))
       }
-      let writer = FileWriter(file: file, backend: store.backend, retry: store.retry)
+      let writer = FileWriter(file: file, backend: store.backend)
       let live = try writer.live(ifStill: snapshot)
       do throws(AbortedWrite) {
         if !keepingBackup { try writer.copy(live, to: backup, by: backupName) }

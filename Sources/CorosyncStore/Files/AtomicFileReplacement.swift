@@ -13,7 +13,6 @@ struct AtomicFileReplacement {
   let temporary: FilePath
 
   let fileSystem: any FileSystem
-  let retry: RetryPolicy
 
   /// New content that is on disk beside the target.
   struct PreparedFile {
@@ -32,17 +31,17 @@ struct AtomicFileReplacement {
     _ bytes: [UInt8], like live: LiveFile?, for purpose: OpenPurpose = .creating
   ) throws(FileSystemError) -> PreparedFile {
     removeAbandoned()
-    let file = try retry.run(fileSystem.open(temporary, for: purpose))
+    let file = try fileSystem.open(temporary, for: purpose)
     // A failure does no harm: if locks don't work, other programs never take the file for
     // abandoned.
     _ = try? fileSystem.tryLock(file, shared: false)
     do {
-      try fileSystem.writeAll(bytes, to: file, retry: retry)
+      try fileSystem.writeAll(bytes, to: file)
       var lost: [LostAttribute] = []
       if let live {
         lost = try FileAttributeCopier(live: live, file: file, fileSystem: fileSystem).keep()
       }
-      try retry.run(fileSystem.synchronize(file))
+      try fileSystem.synchronize(file)
       return PreparedFile(file: file, lost: lost)
     } catch {
       fileSystem.close(file)
@@ -51,16 +50,16 @@ struct AtomicFileReplacement {
   }
 
   func swap() throws(FileSystemError) {
-    try retry.run(fileSystem.rename(temporary, to: target))
+    try fileSystem.rename(temporary, to: target)
   }
 
   /// Waits until the new name is on disk, so that it survives a power failure.
   func settle() throws(FileSystemError) {
-    try retry.run(fileSystem.synchronizeDirectory(target.removingLastComponent()))
+    try fileSystem.synchronizeDirectory(target.removingLastComponent())
   }
 
   /// Removes the temporary file if it exists; returns false if it can't be removed.
-  func discard() -> Bool { (try? retry.run(fileSystem.removeIfPresent(temporary))) != nil }
+  func discard() -> Bool { (try? fileSystem.removeIfPresent(temporary)) != nil }
 
   /// Removes the temporary files of programs that died; files that can't be checked stay.
   private func removeAbandoned() {

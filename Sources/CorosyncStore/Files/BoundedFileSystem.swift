@@ -6,40 +6,61 @@ public import SystemPackage
 /// on its own thread. When the time is up, the call throws `Errno.timedOut` and its thread is left
 /// behind.
 public struct BoundedFileSystem: FileSystem {
-  /// The limit for calls that read, and for closing and locking.
-  private let lookLimit: Duration
+  /// The way to deal with a file system that does not carry out a call at once.
+  private enum Policy {
+    /// Calls below `root` are given up. Those that change something get the longer limit, because
+    /// the cluster has to agree on each change first.
+    case giveUp(root: FilePath, looking: Duration, changing: Duration)
+    /// Calls that fail with `EBUSY` are repeated, each for at most this time.
+    case repeatWhileBusy(limit: Duration, clock: any StoreClock)
+  }
 
-  /// The longer limit for all other calls, because the cluster has to agree on each change first.
-  private let changeLimit: Duration
-
-  private let root: FilePath
   private var base: any FileSystem
+  private let policy: Policy
 
   /// Makes the file system of this machine.
   public init() { self.init(LocalFileSystem()) }
 
   init(
-    _ base: any FileSystem, root: FilePath = Pmxcfs().root,
-    looking lookLimit: Duration = .seconds(5),
-    changing changeLimit: Duration = .seconds(60)
+    _ base: any FileSystem, root: FilePath = Pmxcfs().root, looking: Duration = .seconds(5),
+    changing: Duration = .seconds(60)
   ) {
-    (self.base, self.root) = (base, root)
-    (self.lookLimit, self.changeLimit) = (lookLimit, changeLimit)
+    (self.base, policy) = (base, .giveUp(root: root, looking: looking, changing: changing))
   }
 
-  /// Makes a call, on its own thread if its path is below ``root``.
+  /// Makes a file system that repeats the calls for which `base` is too busy, in place of the time
+  /// limit.
+  ///
+  /// That is safe for a write too: a call that reports "busy" has written nothing, and a call that
+  /// has written a part does not report "busy".
+  init(_ base: any FileSystem, repeatingFor limit: Duration, clock: any StoreClock) {
+    (self.base, policy) = (base, .repeatWhileBusy(limit: limit, clock: clock))
+  }
+
+  /// Makes a call as the policy says.
   private func call<Value: Sendable>(
     _ name: String, _ path: FilePath, to destination: FilePath? = nil, changes: Bool = false,
     _ body: @autoclosure @escaping @Sendable () throws(FileSystemError) -> Value
   ) throws(FileSystemError) -> Value {
-    guard path.starts(with: root) else { return try body() }
-    let result = TimeLimitedCall.run(within: changes ? changeLimit : lookLimit) {
-      Result(catching: body)
+    switch policy {
+    case .giveUp(let root, let looking, let changing):
+      guard path.starts(with: root) else { return try body() }
+      let limit = changes ? changing : looking
+      guard let result = TimeLimitedCall.run(within: limit, { Result(catching: body) }) else {
+        throw FileSystemError(call: name, path: path, destination: destination, errno: .timedOut)
+      }
+      return try result.get()
+    case .repeatWhileBusy(let limit, let clock):
+      let deadline = clock.uptime() + limit
+      while true {
+        do throws(FileSystemError) {
+          return try body()
+        } catch {
+          guard error.errno == .resourceBusy, clock.uptime() < deadline else { throw error }
+          clock.sleep(for: .milliseconds(500))
+        }
+      }
     }
-    guard let result else {
-      throw FileSystemError(call: name, path: path, destination: destination, errno: .timedOut)
-    }
-    return try result.get()
   }
 
   public func staying(in folder: OpenFile) -> BoundedFileSystem {

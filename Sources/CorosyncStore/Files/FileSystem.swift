@@ -119,24 +119,17 @@ extension FileSystem {
     return try rest(of: file, limit: limit, expecting: status.size)
   }
 
-  func writeAll(
-    _ bytes: [UInt8], to file: OpenFile, retry: RetryPolicy = .never
-  ) throws(FileSystemError) {
-    // Repeating a write is safe: a call that reports "busy" has written nothing, and a call that
-    // has written a part does not report "busy".
+  func writeAll(_ bytes: [UInt8], to file: OpenFile) throws(FileSystemError) {
     var rest = bytes[...]
-    while !rest.isEmpty { rest = try retry.run(writeSome(rest, to: file)) }
-  }
-
-  /// Writes a first part of `bytes`, which must not be empty, and returns the rest.
-  private func writeSome(
-    _ bytes: ArraySlice<UInt8>, to file: OpenFile
-  ) throws(FileSystemError) -> ArraySlice<UInt8> {
-    let count = try write(bytes, to: file)
-    // A regular file takes at least one byte or gives an error. If a file does neither, this check
-    // prevents an endless loop.
-    guard count > 0 else { throw FileSystemError(call: "write", path: file.path, errno: .ioError) }
-    return bytes.dropFirst(count)
+    while !rest.isEmpty {
+      let count = try write(rest, to: file)
+      // A regular file takes at least one byte or gives an error. If a file does neither, this
+      // check prevents an endless loop.
+      guard count > 0 else {
+        throw FileSystemError(call: "write", path: file.path, errno: .ioError)
+      }
+      rest = rest.dropFirst(count)
+    }
   }
 
   /// Writes a file, and waits until its content is on disk.

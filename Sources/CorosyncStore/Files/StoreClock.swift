@@ -1,5 +1,4 @@
 import Glibc
-import SystemPackage
 
 /// The clock of the store, for the names of journal entries and the limits of all waits.
 public protocol StoreClock: Sendable {
@@ -60,29 +59,5 @@ public struct SystemClock: StoreClock {
     var time = timespec()
     clock_gettime(clock, &time)
     return .seconds(time.tv_sec) + .nanoseconds(time.tv_nsec)
-  }
-}
-
-/// Repeats calls that fail because the file system is busy, up to a limit for each call.
-///
-/// pmxcfs is busy for seconds after each new membership, so every call that changes it needs this.
-struct RetryPolicy {
-  static let never = RetryPolicy(limit: .zero, clock: SystemClock())
-
-  let limit: Duration
-  let clock: any StoreClock
-
-  func run<Value>(
-    _ call: @autoclosure () throws(FileSystemError) -> Value
-  ) throws(FileSystemError) -> Value {
-    let deadline = clock.uptime() + limit
-    while true {
-      do {
-        return try call()
-      } catch {
-        guard error.errno == .resourceBusy, clock.uptime() < deadline else { throw error }
-        clock.sleep(for: .milliseconds(500))
-      }
-    }
   }
 }

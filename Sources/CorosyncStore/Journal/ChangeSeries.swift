@@ -162,8 +162,8 @@ extension Journal {
 
   private func seriesFolder(at path: FilePath) -> RecordFolder {
     RecordFolder(
-      path: path, fileSystem: fileSystem, clock: clock, holding: .reading,
-      retry: pmxcfs?.retry(clock) ?? .never)
+      path: path, fileSystem: pmxcfs?.retrying(fileSystem, clock: clock) ?? fileSystem,
+      clock: clock, holding: .reading)
   }
 
   /// The folder that contains a series.

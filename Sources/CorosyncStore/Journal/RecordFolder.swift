@@ -14,8 +14,6 @@ struct RecordFolder: Sendable {
   /// The purpose for which a record is opened to lock it: as a directory or as a file.
   var holding = OpenPurpose.directory
 
-  var retry = RetryPolicy.never
-
   func path(of id: EntryID) -> FilePath { path.appending(id.description) }
 
   /// True if the record is missing, for example because another program has removed it.
@@ -64,8 +62,8 @@ extension RecordFolder {
     guard let hold = try hold(id, waiting: .zero) else { return nil }
     defer { fileSystem.close(hold) }
     let place = path.appending("damaged-\(id)")
-    try calling(retry.run(fileSystem.rename(path(of: id), to: place)))
-    try calling(retry.run(fileSystem.synchronizeDirectory(path)))
+    try calling(fileSystem.rename(path(of: id), to: place))
+    try calling(fileSystem.synchronizeDirectory(path))
     return place
   }
 
@@ -86,7 +84,7 @@ extension RecordFolder {
   func make(_ id: EntryID, _ bytes: [UInt8]) throws(FileSystemError) -> OpenFile {
     try inFolder(
       make(id, opening: .creating) { (file) throws(FileSystemError) in
-        try fileSystem.writeAll(bytes, to: file, retry: retry)
+        try fileSystem.writeAll(bytes, to: file)
       })
   }
 
@@ -99,16 +97,16 @@ extension RecordFolder {
     var hold: OpenFile?
     var isNamed = false
     do throws(FileSystemError) {
-      let record = try retry.run(fileSystem.open(partial, for: purpose))
+      let record = try fileSystem.open(partial, for: purpose)
       hold = record
       guard try fileSystem.tryLock(record, shared: false) else {
         throw FileSystemError(call: "flock", path: partial, errno: .wouldBlock)
       }
       try fill(record)
-      try retry.run(fileSystem.synchronize(record))
-      try retry.run(fileSystem.rename(partial, to: path(of: id)))
+      try fileSystem.synchronize(record)
+      try fileSystem.rename(partial, to: path(of: id))
       isNamed = true
-      try retry.run(fileSystem.synchronizeDirectory(path))
+      try fileSystem.synchronizeDirectory(path)
       // From now on errors must show the new name of the record.
       return OpenFile(number: record.number, path: path(of: id))
     } catch {
@@ -124,8 +122,8 @@ extension RecordFolder {
   func remove(_ id: EntryID) throws(FileSystemError) {
     // The record is renamed first, because a record with a final name counts as complete.
     let partial = partialPath(of: id)
-    try retry.run(fileSystem.rename(path(of: id), to: partial))
-    try retry.run(removeDirectory(partial))
+    try fileSystem.rename(path(of: id), to: partial)
+    try removeDirectory(partial)
   }
 
   /// Makes something in the folder; makes the folder first if it is missing.
@@ -136,8 +134,8 @@ extension RecordFolder {
       return try make()
     } catch {
       guard error.errno == .noSuchFileOrDirectory else { throw error }
-      try retry.run(fileSystem.makeDirectory(path, permissions: 0o700))
-      try retry.run(fileSystem.synchronizeDirectory(path.removingLastComponent()))
+      try fileSystem.makeDirectory(path, permissions: 0o700)
+      try fileSystem.synchronizeDirectory(path.removingLastComponent())
       return try make()
     }
   }

@@ -172,10 +172,8 @@ public final class WriteLock: Sendable {
 
   private let held: Mutex<HeldLocks?>
   private let fileSystem: any FileSystem
-  private let retry: RetryPolicy
 
-  init(file: OpenFile, clusterLock: FilePath?, fileSystem: any FileSystem, retry: RetryPolicy) {
-    self.retry = retry
+  init(file: OpenFile, clusterLock: FilePath?, fileSystem: any FileSystem) {
     self.held = Mutex(HeldLocks(file: file, clusterLock: clusterLock))
     self.fileSystem = fileSystem
   }
@@ -195,7 +193,7 @@ public final class WriteLock: Sendable {
     defer { fileSystem.close(held.file) }
     guard let directory = held.clusterLock else { return nil }
     do {
-      try retry.run(fileSystem.removeDirectory(directory))
+      try fileSystem.removeDirectory(directory)
       return nil
     } catch {
       return error.errno == .noSuchFileOrDirectory ? nil : .call(error)
