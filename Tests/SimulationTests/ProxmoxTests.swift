@@ -73,7 +73,8 @@ import Testing
     #expect(change { $0.setSSH(1, works: false) }.answer?.kind == .verified)
   }
 
-  @Test func aSeriesIsNotContinuedWithoutItsWayBack() {
+  /// The record says if the user has done without the way back.
+  @Test(arguments: [true, false]) func aSeriesIsContinuedAsItWasBegun(needsOwnCopies: Bool) {
     let contents = ["3000", "4000", "5000"].map {
       Array(Simulation.content(nodes: 2).replacing("3000", with: $0).utf8)
     }
@@ -89,8 +90,9 @@ import Testing
             let editor = try program.live(command: "corosync-edit recover")
               .editor(EditOptions(reachingFrom: program), observer: observer)
             if try editor.openSeries().isEmpty {
-              let plan = ChangeSeries.Plan(
+              var plan = ChangeSeries.Plan(
                 purpose: "two steps", titles: ["one", "two"], contents: contents, user: 0)
+              plan.needsOwnCopies = needsOwnCopies
               try SeriesRecords(context: editor.context).begin(plan, from: editor.store.read())
                 .release()
             }
@@ -107,6 +109,7 @@ import Testing
       world.wait(director, for: .time(.seconds(10)))
       world.state.withLock { $0.setSSH(1, works: false) }
       resume(.onward, SilentObserver())
+      guard needsOwnCopies else { return }
       world.state.withLock { $0.setSSH(1, works: true) }
       resume(.onward, FirstStepOnly())
       world.state.withLock { $0.setSSH(1, works: false) }
@@ -114,6 +117,10 @@ import Testing
       resume(.back, SilentObserver())
     }
     let seen = endings.withLock { $0 }
+    guard needsOwnCopies else {
+      #expect(seen == ["2 completed"])
+      return
+    }
     #expect(
       seen.map { $0.prefix(9) } == ["0 stopped", "1 paused", "1 stopped", "0 complet"], "\(seen)")
     #expect(seen.contains { $0.contains("could not undo this change") })

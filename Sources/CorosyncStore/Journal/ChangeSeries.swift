@@ -29,6 +29,10 @@ public struct ChangeSeries: Hashable, Sendable {
     /// The login name of this user.
     public var login: String?
 
+    /// False if the user has accepted that the changes replace the shared file of Proxmox VE, where
+    /// the nodes can't undo them by themselves.
+    package var needsOwnCopies = true
+
     /// Makes a plan; traps if the numbers of titles and contents do not match.
     public init(
       purpose: String, titles: [String], contents: [[UInt8]], user: UInt32, login: String? = nil
@@ -66,6 +70,7 @@ extension ChangeSeries {
     text.append("purpose", plan.purpose.utf8)
     text.append("user", String(plan.user).utf8)
     text.append("login", plan.login?.utf8)
+    if !plan.needsOwnCopies { text.append("own-copies", "no".utf8) }
     process.append(to: &text)
     text.append("changes", String(plan.titles.count).utf8)
     for (number, title) in plan.titles.enumerated() {
@@ -118,6 +123,7 @@ extension ChangeSeries.Plan {
     self.init(
       purpose: try text.required("purpose") { $0 }, titles: titles, contents: contents,
       user: try text.required("user") { UInt32($0) }, login: text.text("login"))
+    needsOwnCopies = text.text("own-copies") != "no"
   }
 }
 

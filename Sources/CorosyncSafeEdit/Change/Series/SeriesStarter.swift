@@ -34,7 +34,7 @@ struct SeriesStarter: UsesEditContext {
     draft.caveats = try ProxmoxFileChoice(context: context, mode: mode).choose().caveats
     guard let prepared = try migration(of: draft) else { return nil }
     let edit = prepared.edit
-    let plan = try ChangeSeries.Plan(prepared.migration.steps, from: edit.snapshot, request)
+    let plan = try ChangeSeries.Plan(prepared.migration.steps, of: edit, request)
     guard
       mode.confirmWithin == nil
         || !OtherMemberReader(context: context).nodes(changedBy: edit).isEmpty
@@ -48,7 +48,7 @@ struct SeriesStarter: UsesEditContext {
     guard observer.confirm(prepared) else { throw .declined(edit) }
     let held = try records.begin(plan, from: edit.snapshot)
     var mode = mode.forcing(request.waivedChecks)
-    mode.needsOwnCopies = draft.caveats.isEmpty
+    mode.needsOwnCopies = plan.needsOwnCopies
     return SeriesStepRunner(context: context, mode: mode, held: held).run(from: 0, .onward)
   }
 
@@ -66,22 +66,23 @@ struct SeriesStarter: UsesEditContext {
     if direction == .stay { return try records.end(held, at: position, .dropped) }
     guard cluster != nil else { throw .seriesNeedsCluster(series) }
     var mode = mode
-    // Nobody is asked about the remaining steps, so they must be as safe as the last one.
-    mode.needsOwnCopies =
-      direction == .onward && (position == 0 || records.lastChange?.isOfAllNodes == true)
+    // Nobody is asked about the remaining steps, so they must be as safe as the user was told.
+    mode.needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
     return SeriesStepRunner(context: context, mode: mode, held: held).run(from: position, direction)
   }
 }
 
 extension ChangeSeries.Plan {
-  init(
-    _ steps: [Migration.Step], from snapshot: Snapshot, _ request: EditRequest
-  ) throws(SafeEditError) {
+  init(_ steps: [Migration.Step], of edit: PreparedEdit, _ request: EditRequest)
+    throws(SafeEditError)
+  {
     guard steps.count <= ChangeSeries.limit else {
       throw .migration(.tooManySteps(steps.count, limit: ChangeSeries.limit))
     }
     self.init(
       purpose: request.command, titles: steps.map(\.title),
-      contents: [snapshot.bytes] + steps.map(\.bytes), user: request.user, login: request.login)
+      contents: [edit.snapshot.bytes] + steps.map(\.bytes), user: request.user,
+      login: request.login)
+    needsOwnCopies = edit.caveats.isEmpty
   }
 }

@@ -30,7 +30,7 @@ struct VoteChangeSeries: UsesEditContext {
     _ edit: PreparedEdit, _ request: EditRequest
   ) throws(SafeEditError) -> EditOutcome {
     let held = try records.begin(
-      ChangeSeries.Plan(edit.steps, from: edit.snapshot, request), from: edit.snapshot)
+      ChangeSeries.Plan(edit.steps, of: edit, request), from: edit.snapshot)
     defer { held.release() }
     var mode = mode
     mode.needsOwnCopies = true
