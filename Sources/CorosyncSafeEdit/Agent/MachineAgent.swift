@@ -86,8 +86,7 @@ package struct MachineAgent {
     case .pacemaker(let task): try machine.perform(task)
     case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
     case .readPendingRestart:
-      let editor = try live().editor(EditOptions(), observer: SilentObserver())
-      return .output(try JSONEncoder().encode(editor.pendingRestart()))
+      return .output(try JSONEncoder().encode(live().editor().pendingRestart()))
     case .checkFile(let file): try check(Array(file))
     case .readKey(let path):
       guard let key = try files.contentIfPresent(of: FilePath(path)) else {
@@ -212,8 +211,7 @@ extension MachineAgent {
     let path = (try? files.resolve(FilePath(Daemon.defaultFile))) ?? FilePath(Daemon.defaultFile)
     if let bytes = replaced.configuration.map({ Array($0) }) {
       // A change that was cut short would otherwise be finished later.
-      _ = try? live(path.string).editor(EditOptions(), observer: SilentObserver()).recover(
-        isKeeping: true)
+      _ = try? live(path.string).editor().recover(isKeeping: true)
       if try files.contentIfPresent(of: path) != bytes {
         try files.putWhole(bytes, at: path, permissions: replaced.permissions)
       }
@@ -243,7 +241,7 @@ extension MachineAgent {
       defer { files.close(file) }
       try files.setPermissions(of: file, to: 0o600)
     }
-    let editor = try live(Daemon.defaultFile).editor(EditOptions(), observer: SilentObserver())
+    let editor = try live(Daemon.defaultFile).editor()
     try editor.leaveToOthers()
     do {
       return try editor.run(EditRequest(.copy(bytes), command: new.command, user: state.user))

@@ -10,7 +10,7 @@ extension NodeAgent {
     guard let snapshot, let id = EntryID(staging.entry) else {
       throw NodeRefusal("it got an unexpected request")
     }
-    let editor = editor([], proof: .seconds(staging.proofSeconds))
+    let editor = editor(proof: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
     let new = editor.configuration(Array(staging.bytes))
     let wayBack = Configuration(

@@ -4,8 +4,7 @@ import FoundationEssentials
 
 extension NodeAgent {
   func openSeries() throws -> NodeOpenSeries? {
-    let editor = editor([], proof: Daemon.askLimit)
-    guard let series = try editor.openSeries().first else { return nil }
+    guard let series = try editor().openSeries().first else { return nil }
     return NodeOpenSeries(
       id: "\(series.id)", purpose: series.plan.purpose,
       isHeld: try live.store.journal.isHeldByLivingProcess(series))

@@ -159,7 +159,7 @@ package final class NodeAgent {
       }
       return .key(Data(try FileContent.read(path)))
     case .verify:
-      guard let proof = try editor([], proof: Daemon.askLimit).runningProof() else {
+      guard let proof = try editor().runningProof() else {
         throw NodeRefusal("no corosync runs there")
       }
       return .sight(NodeSight(proof))
@@ -200,11 +200,11 @@ package final class NodeAgent {
     return staged
   }
 
-  func editor(_ forced: [String], proof: Duration) -> SafeEditor {
+  func editor(forcing forced: [String] = [], proof: Duration = Daemon.askLimit) -> SafeEditor {
     var options = EditOptions()
     options.forced = Set(forced)
     options.proofLimit = proof
-    return live.editor(options, observer: SilentObserver())
+    return live.editor(options)
   }
 }
 
@@ -212,7 +212,7 @@ package final class NodeAgent {
 
 extension NodeAgent {
   private func look() throws -> NodeFileState {
-    let editor = editor([], proof: .seconds(30))
+    let editor = editor(proof: .seconds(30))
     let open = try editor.openEntries().first(where: \.isOfAllNodes)
     if let open {
       try watch(over: open.id)
@@ -253,7 +253,7 @@ extension NodeAgent {
     let action = content.map { GuardRule(entry, file: $0, state).action }
     // A node that has recorded the change as final waits for no decision.
     let seconds = entry.stage == .stands ? nil : entry.secondsForWord(at: clock.now())
-    let update = SharedFileUpdate(context: editor([], proof: Daemon.askLimit).context)
+    let update = SharedFileUpdate(context: editor().context)
     let isShared = content.map { !update.isDue(for: $0, of: entry) } ?? false
     return NodeOpenChange(
       entry: entry.id.description, secondsForWord: seconds,
@@ -265,7 +265,7 @@ extension NodeAgent {
   ///
   /// The content itself has already been checked.
   private func check(_ candidate: CandidateForNode) throws -> NodeAnswer {
-    let editor = editor(candidate.forced, proof: Daemon.askLimit)
+    let editor = editor(forcing: candidate.forced)
     let bytes = Array(candidate.bytes)
     let base = try live.store.read().bytes
     let request = EditRequest(.candidate(bytes, base: base), command: "", user: 0)

@@ -44,11 +44,8 @@ struct ChangeRecovery: UsesEditContext {
       // An unfinished change is loaded even if the next one will not be.
       let context = context.loaded(by: context.daemon)
       let recovery = try ChangeRecovery(context: context, mode: mode).recover(entry)
-      switch recovery.result {
-      case .failed, .waiting, .waitingForOthers: throw .unfinished(entry, recovery)
-      case .inProgress: throw .busy(entry)
-      case .notWritten, .verified, .completed, .rolledBack, .overtaken, .kept: continue
-      }
+      if recovery.result == .inProgress { throw .busy(entry) }
+      guard recovery.result.isFinal else { throw .unfinished(entry, recovery) }
     }
   }
 
@@ -322,11 +319,7 @@ private struct UnverifiedChange {
   {
     let journal = part.store.journal
     self.held = held
-    if let undone = held.entry.change.undoes {
-      root = try rethrowing(journal.entry(undone))
-    } else {
-      root = held.entry
-    }
+    root = try rethrowing(held.entry.change.undoes.map(journal.entry)) ?? held.entry
     original = part.configuration(try rethrowing(journal.oldBytes(of: root.id)))
     former = part.configuration(try rethrowing(journal.oldBytes(of: held.entry.id)))
     live = part.configuration(snapshot.bytes)
@@ -344,9 +337,7 @@ extension JournalEntry {
   fileprivate var unseenVersion: UInt64? {
     mayBeLoaded && change.members?.count != 1 ? change.newVersion.flatMap { UInt64($0) } : nil
   }
-}
 
-extension JournalEntry {
   /// The result of a change that another program completed.
   fileprivate var result: Recovery.Result {
     switch stage {

@@ -16,8 +16,7 @@ package struct ChangesOfOneCommand {
   package static func all(in store: ConfigurationStore) throws(StoreError) -> [ChangesOfOneCommand]
   {
     var changes: [ChangesOfOneCommand] = []
-    for entry in try store.journal.list().entries.reversed()
-    where store.isAbout(entry) && entry.change.undoes == nil {
+    for entry in try store.entries().reversed() where entry.change.undoes == nil {
       if changes.last?.isContinued(by: entry, in: store.journal) == true {
         changes[changes.count - 1].rest.append(entry)
       } else {

@@ -94,16 +94,18 @@ extension UsesEditContext {
   /// A change would reach only this node, and the others would stop at their next start.
   func requireAskableDaemon() throws(SafeEditError) {
     guard let reason = options.unaskedDaemon else { return }
-    throw .edit(
-      .refused(
-        "a running corosync uses this file, and can't be asked: \(reason)",
-        instead:
-          "run the program of the package or of \"make install\" as root; to change only this "
-          + "node's file, give --here --no-reload"))
+    throw .impossible(
+      "a running corosync uses this file, and can't be asked: \(reason)",
+      instead:
+        "run the program of the package or of \"make install\" as root; to change only this "
+        + "node's file, give --here --no-reload")
   }
 }
 
 extension ConfigurationStore {
+  /// Returns the changes of the file, newest first.
+  func entries() throws(StoreError) -> [JournalEntry] { try journal.list().entries.filter(isAbout) }
+
   /// Returns the unfinished changes of the file, newest first.
   func openEntries() throws(StoreError) -> [JournalEntry] {
     try journal.list().openEntries.filter(isAbout)

@@ -55,7 +55,7 @@ public struct EditOptions: Sendable {
   public var reach: NodeReach?
 
   /// The reader of the copies that other nodes have of a shared file.
-  package var copyReader = ProxmoxCopyReader.ssh
+  var copyReader = ProxmoxCopyReader.ssh
 
   /// True if changes on Proxmox VE are made in the nodes' own copies first: see
   /// ``ProxmoxFileChoice``.

@@ -51,8 +51,13 @@ struct EncryptionChange: UsesEditContext {
       edit.objections.isEmpty, edit.changesEncryptionOfMembers
     else { return nil }
     let protection = ShortTimers(insteadOf: edit.candidate)
-    if protection.beginning.isEmpty { return nil }
-    return extended(request, edit, by: protection.beginning).map { (protection, $0) }
+    let timers = protection.beginning
+    if timers.isEmpty { return nil }
+    if case .operations(let operations) = request.content {
+      return (protection, request.with(.operations(operations + timers)))
+    }
+    guard let protected = try? edit.candidate.document.applying(timers) else { return nil }
+    return (protection, request.with(.candidate(protected.bytes, base: edit.snapshot.bytes)))
   }
 
   /// Returns the change of the encryption that left its short timers in the file, with the content
@@ -62,7 +67,7 @@ struct EncryptionChange: UsesEditContext {
   ) -> (command: String, before: Configuration)? {
     guard live.hasShortTimers else { return nil }
     let journal = store.journal
-    for entry in (try? journal.list().entries) ?? [] where store.isAbout(entry) {
+    for entry in (try? store.entries()) ?? [] {
       guard let old = (try? journal.oldBytes(of: entry.id)).map(configuration),
         let new = (try? journal.newBytes(of: entry.id)).map(configuration)
       else { return nil }
@@ -107,28 +112,5 @@ struct EncryptionChange: UsesEditContext {
     if case .copy = request.content { return false }
     let new = try? request.bytes(over: old.document, store.journal)
     return new.map { old.encryptsDifferently(than: configuration($0)) } ?? false
-  }
-
-  /// Returns a request with further operations; nil if that is not possible.
-  private func extended(
-    _ request: EditRequest, _ edit: PreparedEdit, by more: [any EditOperation]
-  ) -> EditRequest? {
-    switch request.content {
-    case .operations(let operations): return request.with(.operations(operations + more))
-    case .candidate, .restore:
-      return (try? edit.candidate.document.applying(more)).map {
-        request.with(.candidate($0.bytes, base: edit.snapshot.bytes))
-      }
-    case .copy: return nil
-    }
-  }
-}
-
-extension Configuration {
-  /// True if an encryption setting has another value in `other`.
-  func encryptsDifferently(than other: Configuration) -> Bool {
-    ["crypto_model", "crypto_cipher", "crypto_hash", "secauth", "keyfile", "key"].contains {
-      projection["totem.\($0)"]?.value != other.projection["totem.\($0)"]?.value
-    }
   }
 }

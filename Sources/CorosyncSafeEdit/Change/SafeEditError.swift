@@ -129,6 +129,11 @@ public struct DifferentFile: Sendable, Hashable {
 }
 
 extension SafeEditError {
+  /// Returns the error for a change that can't be made like this, with the thing to do instead.
+  static func impossible(_ reason: String, instead: String) -> SafeEditError {
+    .edit(.refused(reason, instead: instead))
+  }
+
   /// The reasons of the error, without its result; never empty.
   package var reasons: [Objection] {
     switch self {

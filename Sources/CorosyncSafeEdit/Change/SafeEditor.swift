@@ -306,10 +306,8 @@ extension SafeEditor {
   package func refuseIfDaemonCannotBeAsked() throws(SafeEditError) { try requireAskableDaemon() }
 
   /// Makes a change that the user has confirmed, without the timers of ``ShortTimers``.
-  func runOnce(_ request: EditRequest, isConfirmed: Bool = true) throws(SafeEditError)
-    -> EditOutcome
-  {
-    try SingleChange(context: context, mode: mode).run(request, isConfirmed: isConfirmed)
+  func runOnce(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
+    try SingleChange(context: context, mode: mode).run(request)
   }
 
   /// Returns the change of the encryption that left its short timers in the file; nil if there is none.

@@ -98,12 +98,9 @@ struct ShortTimers {
     guard !settings.isEmpty, let expected = try? former.document.applying(beginning) else {
       return false
     }
-    return ConfigurationDifference(from: Configuration(expected), to: protected).changes
-      .allSatisfy { $0.name == ConfigurationPath.configVersion.names }
+    return Configuration(expected).changes(to: protected).isEmpty
   }
-}
 
-extension ShortTimers {
   /// True if a change adds these timers because it changes the encryption.
   static func isAdded(from old: Configuration, to new: Configuration) -> Bool {
     old.encryptsDifferently(than: new) && new.hasShortTimers && !old.hasShortTimers

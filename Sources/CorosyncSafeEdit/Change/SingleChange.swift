@@ -117,9 +117,8 @@ struct SingleChange: UsesEditContext {
   /// Throws if only this node would make a change that all nodes must make at the same time.
   private func refuseToCutOff(_ edit: PreparedEdit) throws(SafeEditError) {
     guard options.leavesOthers, edit.changesEncryptionOfMembers else { return }
-    throw .edit(
-      .refused(
-        "encryption can't be changed on one node alone: it would be cut off from the others",
-        instead: "change it on all nodes at once, without --here"))
+    throw .impossible(
+      "encryption can't be changed on one node alone: it would be cut off from the others",
+      instead: "change it on all nodes at once, without --here")
   }
 }

@@ -79,7 +79,9 @@ package struct StoreAndDaemon: Sendable {
 
   /// Returns an editor for the file, with access to the files and names that the daemon reads on
   /// this machine.
-  package func editor(_ options: EditOptions, observer: any EditObserver) -> SafeEditor {
+  package func editor(
+    _ options: EditOptions = EditOptions(), observer: any EditObserver = SilentObserver()
+  ) -> SafeEditor {
     var options = options
     options.release = options.chosenRelease ?? release()
     options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil

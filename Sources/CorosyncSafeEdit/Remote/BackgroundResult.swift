@@ -5,43 +5,35 @@ import Synchronization
 
 /// The result of work that begins before anyone waits for it.
 final class BackgroundResult<Value: Sendable>: Sendable {
-  private enum State {
-    case begun
-    case delayed(@Sendable () -> Value)
-    case done(Value)
-  }
-
-  private let state: Mutex<State>
+  private let work: @Sendable () -> Value
+  private let isOnThread: Bool
+  private let result = Mutex<Value?>(nil)
   private let isDone = DispatchGroup()
 
   /// Begins the work on a new thread; if `onThread` is false, the first use of the value does the
   /// work.
   init(onThread: Bool, _ work: @escaping @Sendable () -> Value) {
-    state = Mutex(onThread ? .begun : .delayed(work))
+    (self.work, isOnThread) = (work, onThread)
     guard onThread else { return }
     isDone.enter()
     // A queue of its own gets a thread at once, however many others wait.
     DispatchQueue(label: "corosync-edit.awaited").async { [self] in
       let value = work()
-      state.withLock { $0 = .done(value) }
+      result.withLock { $0 = value }
       isDone.leave()
     }
   }
 
   /// True if ``value`` is returned at once, or is computed on the caller's thread.
-  var isThere: Bool { state.withLock { if case .begun = $0 { false } else { true } } }
+  var isThere: Bool { !isOnThread || result.withLock { $0 != nil } }
 
   /// The result; waits for it if needed.
   var value: Value {
     isDone.wait()
-    switch state.withLock({ $0 }) {
-    case .done(let value): return value
-    case .delayed(let work):
-      let value = work()
-      state.withLock { $0 = .done(value) }
-      return value
-    case .begun: preconditionFailure("the work ended without a result")
-    }
+    if let value = result.withLock({ $0 }) { return value }
+    let value = work()
+    result.withLock { $0 = value }
+    return value
   }
 
   /// Returns all values in their order; tells the user the names of those that take long.

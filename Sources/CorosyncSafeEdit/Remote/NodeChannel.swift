@@ -80,12 +80,11 @@ final class NodeChannel: Sendable {
     return try body(stream)
   }
 
-  func send(_ message: some Encodable) throws { try send(Self.line(of: message)) }
-
-  private static func line(of message: some Encodable) throws -> [UInt8] {
+  func send(_ message: some Encodable) throws {
     let encoder = JSONEncoder()
     encoder.outputFormatting = .withoutEscapingSlashes
-    return Array(try encoder.encode(message)) + [UInt8(ascii: "\n")]
+    let line: [UInt8] = Array(try encoder.encode(message)) + [UInt8(ascii: "\n")]
+    try send(line)
   }
 
   func send(_ bytes: [UInt8]) throws(ConnectionLost) {
@@ -111,13 +110,13 @@ final class NodeChannel: Sendable {
     let deadline = clock.uptime() + limit
     for _ in 0..<100 {
       guard let line = try line(within: clock.remaining(until: deadline)) else { return nil }
-      if let message = decode(type, from: line) { return message }
+      if let message = Self.decode(type, from: line) { return message }
     }
     throw ConnectionLost()
   }
 
   /// Returns the message in a line; nil if the line has no message of this type.
-  func decode<Message: Decodable & Sendable>(_ type: Message.Type, from line: [UInt8]) -> Message? {
+  static func decode<Message: Decodable>(_ type: Message.Type, from line: [UInt8]) -> Message? {
     try? JSONDecoder().decode(type, from: Data(line))
   }
 

@@ -72,7 +72,7 @@ final class NodeConnection: Sendable {
     self.process = process
     greeting = BackgroundResult(onThread: process.isReal) { [channel = process.channel] in
       Result { () throws(NodeChannel.ConnectionLost) in
-        try Greeting(of: channel, destination.role)
+        try SSHCommand.greeting(of: channel) { Greeting.decode($0, as: destination.role) }
       }
     }
   }
@@ -143,24 +143,13 @@ extension NodeConnection {
     case machine(MachineReport)
     case state
 
-    /// Reads the message, and sends the executable if the machine asks for it; nil if no message
-    /// arrives in time.
-    fileprivate init?(of channel: NodeChannel, _ role: AgentRole) throws(NodeChannel.ConnectionLost)
-    {
-      func read<Message: Decodable & Sendable>(_ type: Message.Type) throws(NodeChannel
-        .ConnectionLost)
-        -> Message?
-      {
-        try SSHCommand.greeting(type, of: channel)
+    /// Returns the greeting in a line; nil if the line has none for this role.
+    fileprivate static func decode(_ line: [UInt8], as role: AgentRole) -> Greeting? {
+      switch role {
+      case .node: NodeChannel.decode(NodeGreeting.self, from: line).map { .node($0) }
+      case .machine: NodeChannel.decode(MachineReport.self, from: line).map { .machine($0) }
+      case .state: NodeChannel.decode(MachineStateGreeting.self, from: line).map { _ in .state }
       }
-      let greeting: Greeting? =
-        switch role {
-        case .node: try read(NodeGreeting.self).map { .node($0) }
-        case .machine: try read(MachineReport.self).map { .machine($0) }
-        case .state: try read(MachineStateGreeting.self).map { _ in .state }
-        }
-      guard let greeting else { return nil }
-      self = greeting
     }
   }
 

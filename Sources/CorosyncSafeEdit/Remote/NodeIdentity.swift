@@ -28,7 +28,7 @@ struct NodeIdentity: Sendable {
   ) {
     let id = node.id?.value
     (self.id, self.key, self.clusterNames) = (id, key, clusterNames)
-    own = state.flatMap { live.nodes(in: [$0.localNode]).first }
+    own = live.node(state?.localNode)
     isMember = id.map { state?.joinedIDs.contains($0) ?? false } ?? false
     let running = (state?.links ?? []).filter { $0.peer == id }.compactMap(\.remoteAddress)
     addresses = Set(node.addresses.values.flatMap { Self.addresses(of: $0.value) } + running)
@@ -79,9 +79,7 @@ struct NodeIdentity: Sendable {
 
   /// True if a file has this machine's node, with one of its addresses.
   private func knowsThisNode(_ file: Configuration) -> Bool {
-    guard let own, let other = file.nodes.first(where: { $0.id?.value == own.id?.value }) else {
-      return false
-    }
+    guard let own, let other = file.node(own.id?.value) else { return false }
     return !Set(own.addresses.values.map(\.value))
       .isDisjoint(with: other.addresses.values.map(\.value))
   }

@@ -41,36 +41,20 @@ public struct NodeReach: Sendable {
     }
     let missing = destinations.filter { open($0) == nil }
     var started = connect(to: missing, from: local, state: state)[...]
-    var connections: [NodeConnection] = []
-    var failures: [UnreachableNode] = []
-    for destination in destinations {
-      switch open(destination).map({ .success($0) }) ?? started.removeFirst() {
-      case .success(let connection): connections.append(connection)
-      case .failure(let failure): failures.append(UnreachableNode(destination, failure))
-      }
-    }
-    return (connections, failures)
-  }
-
-  /// Starts the program on one machine, which may not be a node yet.
-  func connect(
-    to destination: NodeDestination, state: FilePath
-  ) throws(NodeConnection.Failure) -> NodeConnection {
-    try connect(to: [destination], from: nil, state: state)[0].get()
+    return destinations.map { destination in
+      let connection: Connecting = open(destination).map { .success($0) } ?? started.removeFirst()
+      return connection.mapError { UnreachableNode(destination, $0) }
+    }.valuesAndErrors()
   }
 
   /// Keeps the connections of a closed change open for the next one.
   func keep(_ group: [NodeConnection]) { kept.put(group) }
 
-  func destination(of node: Node) -> NodeDestination {
-    destination(
+  /// Returns the destination of a node; with an `identity`, only that machine may answer there.
+  func destination(of node: Node, expecting identity: NodeIdentity? = nil) -> NodeDestination {
+    var destination = destination(
       label: node.label, id: node.id?.value, name: node.name?.value,
       addresses: node.addresses.sorted { $0.key < $1.key }.map(\.value.value))
-  }
-
-  /// Returns the destination of a node at which only a machine with this identity may answer.
-  func destination(of node: Node, expecting identity: NodeIdentity?) -> NodeDestination {
-    var destination = destination(of: node)
     destination.identity = identity
     return destination
   }
@@ -93,22 +77,6 @@ public struct NodeReach: Sendable {
       targets: given.isEmpty ? first + rest.filter { !first.contains($0) } : given, options: options
     )
   }
-
-  /// Returns the reports of machines, whatever cluster they are in.
-  ///
-  /// The user is not asked for passwords.
-  func reports(of destinations: [NodeDestination]) -> [Result<MachineReport, UnreachableNode>] {
-    let destinations = destinations.map { $0.asked(as: .machine) }
-    return zip(destinations, answers(of: destinations)).map { destination, answer in
-      answer.mapError { UnreachableNode(destination, $0) }.flatMap { connection in
-        guard let report = connection.machine else {
-          let failure = NodeConnection.Failure(reason: NodeAnswer.makesNoSense)
-          return .failure(UnreachableNode(destination, failure))
-        }
-        return .success(report)
-      }
-    }
-  }
 }
 
 // MARK: Connections to several machines at the same time
@@ -117,10 +85,10 @@ extension NodeReach {
   typealias Connecting = Result<NodeConnection, NodeConnection.Failure>
 
   /// The started connections to the addresses of one machine; the first that answers is used.
-  struct Attempts {
-    fileprivate var plan: SSHLoginOrder
-    fileprivate var running: [Connecting] = []
-    fileprivate var result: Connecting?
+  fileprivate struct Attempts {
+    var plan: SSHLoginOrder
+    var running: [Connecting] = []
+    var result: Connecting?
 
     var destination: NodeDestination { plan.destination }
   }
@@ -147,7 +115,7 @@ extension NodeReach {
 
   /// Starts the program on machines without which the command can go on.
   func answers(of destinations: [NodeDestination]) -> [Connecting] {
-    inParts(destinations) { attempts(at: $0) }
+    inParts(destinations) { attempts(by: plan(for: $0, .optionalAtOnce)) }
   }
 
   private func inParts(
@@ -163,11 +131,6 @@ extension NodeReach {
       try NodeConnection.local(destination, state: state, by: self)
     }
     return Attempts(plan: SSHLoginOrder(withoutLoginOn: destination), running: [connection])
-  }
-
-  /// Begins connections to a machine without which the command can go on.
-  func attempts(at destination: NodeDestination) -> Attempts {
-    attempts(by: plan(for: destination, .optionalAtOnce))
   }
 
   func plan(for destination: NodeDestination, _ need: SSHLoginOrder.MachineImportance)
@@ -193,7 +156,7 @@ extension NodeReach {
   }
 
   /// Waits until each machine has answered at one of its addresses, or has failed at all of them.
-  func firstAnswers(of machines: [Attempts]) -> [Connecting] {
+  private func firstAnswers(of machines: [Attempts]) -> [Connecting] {
     let clock = machine.clock
     let begin = clock.uptime()
     var notice = LongWaitNotice(from: begin)

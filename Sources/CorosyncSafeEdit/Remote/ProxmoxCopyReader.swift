@@ -1,29 +1,23 @@
-package import CorosyncConf
-package import SystemPackage
+import CorosyncConf
+import SystemPackage
 
 /// A reader of the file that each node's daemon uses on Proxmox VE.
-package struct ProxmoxCopyReader: Sendable {
+struct ProxmoxCopyReader: Sendable {
   /// Returns the file at a path on some nodes, in their order; nil for a node that does not have
   /// it.
-  package var copies: @Sendable (FilePath, [Node], NodeReach) -> [Result<[UInt8]?, UnreachableNode>]
+  var copies: @Sendable (FilePath, [Node], NodeReach) -> [Result<[UInt8]?, UnreachableNode>]
 
   /// Returns the reports of the nodes' machines, in their order; nil to ask for no reports.
-  package var reports: (@Sendable ([Node], NodeReach) -> [Result<MachineReport, UnreachableNode>])?
-
-  package init(
-    copies: @escaping @Sendable (FilePath, [Node], NodeReach) -> [Result<[UInt8]?, UnreachableNode>]
-  ) {
-    self.copies = copies
-  }
+  var reports: (@Sendable ([Node], NodeReach) -> [Result<MachineReport, UnreachableNode>])?
 
   /// Reads over ssh, which root can use between all nodes of Proxmox VE.
-  package static let ssh: ProxmoxCopyReader = {
-    var reader = copiesOverSSH
-    reader.reports = { nodes, reach in reach.reports(of: nodes.map { reach.destination(of: $0) }) }
-    return reader
-  }()
+  static let ssh = ProxmoxCopyReader(copies: copiesOverSSH) { nodes, reach in
+    reach.reports(of: nodes.map { reach.destination(of: $0) })
+  }
 
-  private static let copiesOverSSH = ProxmoxCopyReader { path, nodes, reach in
+  private static func copiesOverSSH(
+    at path: FilePath, of nodes: [Node], by reach: NodeReach
+  ) -> [Result<[UInt8]?, UnreachableNode>] {
     let read: ShellCommand = "timeout 10 cat \(path) 2>/dev/null || [ ! -e \(path) ]"
     let script = RemoteScript(text: read.description, limit: 10, tellsOfWait: false)
     let destinations = nodes.map { reach.destination(of: $0) }

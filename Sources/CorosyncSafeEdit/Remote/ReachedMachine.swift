@@ -63,18 +63,23 @@ extension NodeReach {
   ) -> (machines: [ReachedMachine], missing: [UnreachableNode]) {
     let connections = connect(
       to: destinations.map { $0.asked(as: .machine) }, from: local, state: state)
-    var (machines, missing) = ([ReachedMachine](), [UnreachableNode]())
-    for (destination, connection) in zip(destinations, connections) {
-      do throws(NodeConnection.Failure) {
-        let connection = try connection.get()
-        guard let report = connection.machine else {
-          throw NodeConnection.Failure(reason: NodeAnswer.makesNoSense)
-        }
-        machines.append(ReachedMachine(report: report, connection: connection))
-      } catch {
-        missing.append(UnreachableNode(destination, error))
-      }
-    }
-    return (machines, missing)
+    return zip(destinations, connections).map(reachedMachine).valuesAndErrors()
+  }
+
+  /// Returns the reports of machines, whatever cluster they are in.
+  ///
+  /// The user is not asked for passwords.
+  func reports(of destinations: [NodeDestination]) -> [Result<MachineReport, UnreachableNode>] {
+    let connections = answers(of: destinations.map { $0.asked(as: .machine) })
+    return zip(destinations, connections).map(reachedMachine).map { $0.map(\.report) }
+  }
+
+  private func reachedMachine(
+    at destination: NodeDestination, by connection: Connecting
+  ) -> Result<ReachedMachine, UnreachableNode> {
+    connection.flatMap { connection in
+      connection.machine.map { .success(ReachedMachine(report: $0, connection: connection)) }
+        ?? .failure(NodeConnection.Failure(reason: NodeAnswer.makesNoSense))
+    }.mapError { UnreachableNode(destination, $0) }
   }
 }

@@ -127,14 +127,14 @@ package enum SSHCommand {
   /// Returns the first message of the program on the other machine; nil if none arrives in time.
   ///
   /// Sends this program to the machine if the machine asks for it.
-  static func greeting<Greeting: Decodable & Sendable>(
-    _ type: Greeting.Type, of channel: NodeChannel
+  static func greeting<Greeting>(
+    of channel: NodeChannel, decode: (_ line: [UInt8]) -> Greeting?
   ) throws(NodeChannel.ConnectionLost) -> Greeting? {
     let limit = Duration.seconds(loginSeconds)
     var deadline = channel.clock.uptime() + limit
     var isStarted = false
     while let line = try channel.line(within: channel.clock.remaining(until: deadline)) {
-      if let greeting = channel.decode(type, from: line) { return greeting }
+      if let greeting = decode(line) { return greeting }
       let text = String(decoding: line, as: UTF8.self)
       let isStep: Bool
       if isStarted {

@@ -134,6 +134,6 @@ struct SSHLoginOrder: Sendable {
   }
 
   private func login(at target: SSHTarget) -> SSHPasswordLogin? {
-    folder.map { SSHPasswordLogin(target, options: destination.options, in: $0) }
+    folder.map { SSHPasswordLogin(target: target, options: destination.options, folder: $0) }
   }
 }

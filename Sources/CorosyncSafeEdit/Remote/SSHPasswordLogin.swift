@@ -15,13 +15,10 @@ struct SSHPasswordLogin {
   }()
 
   let target: SSHTarget
-  private let options: [String]
-  private let folder: FilePath
 
-  /// `options` are the ssh options for the machine.
-  init(_ target: SSHTarget, options: [String], in folder: FilePath) {
-    (self.target, self.options, self.folder) = (target, options, folder)
-  }
+  /// The ssh options for the machine.
+  let options: [String]
+  let folder: FilePath
 
   private var socket: String {
     let name = Checksum(Array((options + target.arguments).joined(separator: " ").utf8)).text

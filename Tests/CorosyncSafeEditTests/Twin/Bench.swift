@@ -1,10 +1,11 @@
 import CorosyncConf
-import CorosyncSafeEdit
 import CorosyncStore
 import Glibc
 import Synchronization
 import SystemPackage
 import TestSupport
+
+@testable import CorosyncSafeEdit
 
 /// A real file, a cluster in memory that runs it, and the editor that changes them.
 struct Bench {

@@ -1,9 +1,10 @@
 import CorosyncConf
-import CorosyncSafeEdit
 import CorosyncStore
 import Synchronization
 import SystemPackage
 import TestSupport
+
+@testable import CorosyncSafeEdit
 
 /// A model of how the cluster file system of Proxmox VE distributes `corosync.conf`.
 ///

@@ -46,7 +46,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     with draft: PreparedEdit
   ) throws(SafeEditError) -> (edit: PreparedEdit, isNeeded: Bool) {
     let views = try wait.states(of: group)
-    try refuseDuringSeries(of: zip(group, views))
+    try SeriesRecords(context: context)
+      .refuseDuringOtherSeries(than: mode.series, on: Array(zip(group, views)))
     contents = Set(views.map(\.file))
     number = views.map(\.nextNumber).max() ?? 1
     let usedVersion = views.map(\.highestVersion).max() ?? 0
@@ -67,29 +68,6 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
         .reached(nodes, version: edit.live.configVersion, haveOneFile: haveOneFile))
     }
     return (edit, true)
-  }
-
-  /// Throws if another node has recorded a series to which this change does not belong.
-  ///
-  /// That happens if this node was not a member when the series started.
-  private func refuseDuringSeries(
-    of views: some Sequence<(NodeConnection, NodeFileState)>
-  ) throws(SafeEditError) {
-    if options.unifiesFiles { return }
-    // On Proxmox VE all nodes see one record, but a series may have begun since the first look.
-    if store.backend.distributes {
-      if mode.series == nil { try SeriesRecords(context: context).refuseDuringSeries() }
-      return
-    }
-    for (node, view) in views {
-      guard let open = view.series, open.id != mode.series?.id.description else { continue }
-      let advice =
-        open.isHeld
-        ? "it is under way there"
-        : "to finish it, run there: \(node.shell.line("corosync-edit recover"))"
-      throw .nodeRefused(
-        node.label, reason: "\"\(escaped(open.purpose))\" is not finished; \(advice)")
-    }
   }
 
   /// Returns a change of only `config_version`, for nodes whose files differ from this one's.

@@ -110,8 +110,7 @@ struct OpenChangeWait: UsesEditContext {
     let live = try liveConfiguration()
     let identity = members.identities()
     for (connection, view) in views {
-      guard let node = live.nodes(in: [connection.node]).first,
-        let reason = identity(node).mismatch(with: view)
+      guard let node = live.node(connection.node), let reason = identity(node).mismatch(with: view)
       else { continue }
       let stranger = UnreachableNode(label: connection.label, reason: reason, advice: nil)
       throw .objected([Objection(unreachable: stranger)])

@@ -89,10 +89,9 @@ struct OtherMemberReader: UsesEditContext {
     to nodes: [Node], from local: NodeID, by reach: NodeReach
   ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode]) {
     if options.lacksProgram {
-      throw .edit(
-        .refused(
-          "each node has its own file, and corosync-edit, which changes them, is not installed here",
-          instead: "install it on this node, in /usr/sbin or in a folder of PATH"))
+      throw .impossible(
+        "each node has its own file, and corosync-edit, which changes them, is not installed here",
+        instead: "install it on this node, in /usr/sbin or in a folder of PATH")
     }
     return reach.connect(to: nodes, from: local, state: store.journal.directory.path)
   }
@@ -130,10 +129,9 @@ struct OtherMemberReader: UsesEditContext {
     } else {
       throw .nodeRefused(name, reason: "this node's file has no node of this name")
     }
-    return try rethrowing(
-      reach.connect(to: destination, state: store.journal.directory.path),
-      as: { (failure: NodeConnection.Failure) in
-        .nodeRefused(name, reason: UnreachableNode(destination, failure).reasonWithAdvice)
-      })
+    let results = reach.connect(to: [destination], from: nil, state: store.journal.directory.path)
+    return try rethrowing(results[0].get()) { (failure: NodeConnection.Failure) in
+      .nodeRefused(name, reason: UnreachableNode(destination, failure).reasonWithAdvice)
+    }
   }
 }

@@ -66,24 +66,15 @@ package struct ChangeGuard: UsesEditContext {
       let editor = SafeEditor(
         store: live.store, cluster: cluster, options: EditOptions(reachingFrom: live.machine),
         observer: SilentObserver())
-      let result = watched(by: live.machine.startGuard(of: id, state: journal.directory.path)) {
-        ChangeGuard(context: editor.context, held: held, cluster: cluster).run()
-      }
+      // A second guard takes over if this one is killed, which the other nodes would not notice.
+      let next = live.machine.startGuard(of: id, state: journal.directory.path)
+      _ = next.isRunning(within: .seconds(5))
+      let result = ChangeGuard(context: editor.context, held: held, cluster: cluster).run()
+      next.dismiss()
       held.release()
       UnconfirmedSeriesUndo(after: held.entry, result, in: live)?.undo()
       return
     }
-  }
-
-  /// Runs `work` while a second guard waits, which takes over if this program is killed.
-  ///
-  /// The other nodes don't notice that a guard is missing.
-  private static func watched(
-    by next: any RunningGuard, _ work: () -> Recovery.Result
-  ) -> Recovery.Result {
-    _ = next.isRunning(within: .seconds(5))
-    defer { next.dismiss() }
-    return work()
   }
 
   /// Returns the change of all nodes that is not complete on this node, for example after a restart

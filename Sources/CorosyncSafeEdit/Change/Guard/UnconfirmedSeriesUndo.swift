@@ -28,7 +28,7 @@ struct UnconfirmedSeriesUndo {
     var options = EditOptions(reachingFrom: live.machine)
     // A node may be missing, and the user can't be asked to override that check.
     options.forced = [Preflight.Check.members.rawValue]
-    editor = live.editor(options, observer: SilentObserver())
+    editor = live.editor(options)
     purpose = step.purpose
     if series == nil { return nil }
   }

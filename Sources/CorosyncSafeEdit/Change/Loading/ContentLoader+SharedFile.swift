@@ -53,17 +53,13 @@ extension ContentLoader {
   private func laterFile(than configuration: Configuration, over former: Configuration)
     -> FileChangedMeanwhile?
   {
-    guard store.backend.distributes, let bytes = try? store.read().bytes,
-      bytes != configuration.document.bytes
-    else { return nil }
+    guard let bytes = try? store.read().bytes, bytes != configuration.document.bytes else {
+      return nil
+    }
     let now = self.configuration(bytes)
     guard (now.configVersion ?? 0) > (configuration.configVersion ?? 0) else { return nil }
-    func names(_ old: Configuration, _ new: Configuration) -> Set<String> {
-      Set(ConfigurationDifference(from: old, to: new).changes.map(\.name))
-        .subtracting([ConfigurationPath.configVersion.names])
-    }
-    let theirs = names(configuration, now)
-    return FileChangedMeanwhile(
-      configuration: now, hasChange: names(former, configuration).isDisjoint(with: theirs))
+    let ours = Set(former.changes(to: configuration).map(\.name))
+    let theirs = configuration.changes(to: now).map(\.name)
+    return FileChangedMeanwhile(configuration: now, hasChange: ours.isDisjoint(with: theirs))
   }
 }

@@ -27,7 +27,7 @@ struct Reload: UsesEditContext {
     let snapshot = try rethrowing(store.read())
     let configuration = configuration(snapshot.bytes)
     if let fault = try ProxmoxCopies(context: context).ownFault(besides: configuration) {
-      throw .edit(.refused(fault.reason, instead: fault.advice))
+      throw .impossible(fault.reason, instead: fault.advice)
     }
     if store.backend.distributes, let reach = options.reach {
       _ = try KeyFileComparison(context: context).requireSameKeys(

@@ -24,6 +24,7 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
   }
 
   mutating func keep() -> EditOutcome {
+    defer { held.release() }
     // Without a state of the cluster nothing was verified.
     if cluster != nil, load.state == nil { return rollBack(for: []) }
     if let version = load.later?.configVersion {
@@ -40,25 +41,19 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
     } catch {
       warnings.append("old changes could not be removed from the journal: \(error)")
     }
-    return end(
-      EditOutcome(
-        cluster == nil ? .written : .verified, edit, entry: id,
-        version: (load.later ?? edit.candidate).configVersion, state: load.state,
-        warnings: warnings))
+    return EditOutcome(
+      cluster == nil ? .written : .verified, edit, entry: id,
+      version: (load.later ?? edit.candidate).configVersion, state: load.state, warnings: warnings)
   }
 
   func rollBack(for reasons: [String]) -> EditOutcome {
     guard let cluster else {
       preconditionFailure("only a cluster can fail to load a file")
     }
+    defer { held.release() }
     var load = load
     load.reasons = reasons
-    return end(
-      Rollback(context: context, mode: mode).run(held, edit, on: cluster, after: load, warnings))
-  }
-
-  private func end(_ outcome: EditOutcome) -> EditOutcome {
-    held.release()
-    return outcome
+    return Rollback(context: context, mode: mode)
+      .run(held, edit, on: cluster, after: load, warnings)
   }
 }

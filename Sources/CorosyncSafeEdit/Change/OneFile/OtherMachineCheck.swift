@@ -37,20 +37,16 @@ struct OtherMachineCheck: UsesEditContext {
     else { return [] }
     let others = state.joinedIDs.subtracting([state.localNode])
     let moved = edit.candidate.nodes(in: others).filter { node in
-      let former = edit.live.nodes.first { $0.id?.value == node.id?.value }
+      let former = edit.live.node(node.id?.value)
       return node.addresses.contains { $1.value != former?.addresses[$0]?.value }
     }
-    var objections: [Objection] = []
-    var warnings = try keys.requireSameKeys(for: edit.candidate, in: state, by: reach)
-      .map { warning($0, about: "its key file") }
-    for (node, answer) in zip(moved, reports(moved, reach)) {
-      switch answer {
-      case .success(let report): objections += self.objections(in: report, of: node, edit)
-      case .failure(let missing): warnings.append(warning(missing, about: "its addresses"))
-      }
-    }
-    if !objections.isEmpty { throw .objected(objections) }
-    return warnings
+    let withoutKey = try keys.requireSameKeys(for: edit.candidate, in: state, by: reach)
+    let (found, withoutAddresses) = zip(moved, reports(moved, reach)).map { node, report in
+      report.map { objections(in: $0, of: node, edit) }
+    }.valuesAndErrors()
+    guard found.allSatisfy(\.isEmpty) else { throw .objected(found.flatMap(\.self)) }
+    return withoutKey.map { warning($0, about: "its key file") }
+      + withoutAddresses.map { warning($0, about: "its addresses") }
   }
 
   private func objections(

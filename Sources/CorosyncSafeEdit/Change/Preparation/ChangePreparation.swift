@@ -46,7 +46,9 @@ struct ChangePreparation: UsesEditContext {
       if case .copy = request.content {
         edit.acceptLowerVersion()
         // A node of Proxmox VE needs the file that the others have, or it can't join them.
-        if !store.backend.distributes { edit.objections.accept(where: \.isUnreadableForProxmox) }
+        if !store.backend.distributes {
+          edit.objections.findings.removeAll(where: \.isUnreadableForProxmox)
+        }
       }
       return edit
     }
@@ -108,15 +110,9 @@ struct ChangePreparation: UsesEditContext {
   ) throws(SafeEditError) -> Document {
     switch request.content {
     case .operations(let operations):
-      do {
-        let document = try live.document.applying(operations)
-        if store.backend.distributes || live.document.isInOrderOfProxmox {
-          return try KeepInterfaces(asIn: live).apply(to: document)
-        }
-        return document
-      } catch {
-        throw .edit(error)
-      }
+      let new = try rethrowing(live.document.applying(operations), as: SafeEditError.edit)
+      guard store.backend.distributes || live.document.isInOrderOfProxmox else { return new }
+      return try rethrowing(KeepInterfaces(asIn: live).apply(to: new), as: SafeEditError.edit)
     case .candidate(let bytes, let base):
       return try content(ofCandidate: document(bytes), base, request.versionRole, live, snapshot)
     case .copy(let bytes): return document(bytes)
@@ -161,10 +157,9 @@ struct ChangePreparation: UsesEditContext {
     let highest = inUse.max() ?? 0
     if let own, own > highest || request.setsVersion {
       guard own <= max(highest, UInt64(Int64.max)) else {
-        throw .edit(
-          .refused(
-            "config_version \(own) is too high to leave room for later changes",
-            instead: "give a number a little above \(highest)"))
+        throw .impossible(
+          "config_version \(own) is too high to leave room for later changes",
+          instead: "give a number a little above \(highest)")
       }
       return document
     }

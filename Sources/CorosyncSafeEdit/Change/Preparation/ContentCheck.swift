@@ -81,7 +81,7 @@ struct ContentCheck: UsesEditContext {
   /// The reader of the daemon's machine; nil if no running daemon uses the file.
   private var host: HostReader? { cluster == nil ? nil : options.host }
 
-  var ruleOptions: RuleOptions {
+  private var ruleOptions: RuleOptions {
     RuleOptions(profile: store.isOfProxmox ? .proxmox : nil, resolver: host?.resolver)
   }
 

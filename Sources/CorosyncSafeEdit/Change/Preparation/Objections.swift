@@ -3,7 +3,7 @@ public import CorosyncConf
 /// The objections to a change.
 public struct Objections: Sendable, Hashable {
   /// The errors that the rules find in the new file.
-  public private(set) var findings: [Diagnostic]
+  public internal(set) var findings: [Diagnostic]
   /// The hazards of a reload for the cluster.
   public internal(set) var hazards: [Hazard]
   /// The failed checks of the running cluster.
@@ -27,11 +27,6 @@ public struct Objections: Sendable, Hashable {
 
   /// The hazards that don't merely follow from an error in the new file.
   package var independentHazards: [Hazard] { hazards.independent(of: findings) }
-
-  /// Removes some of the findings.
-  mutating func accept(where isAccepted: (Diagnostic) -> Bool) {
-    findings.removeAll(where: isAccepted)
-  }
 
   /// True for findings about files that the daemons or Proxmox VE can't read, which must never be
   /// written.

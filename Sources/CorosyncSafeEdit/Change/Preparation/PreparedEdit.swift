@@ -62,7 +62,7 @@ public struct PreparedEdit: Sendable {
   /// The file of another node is copied with its `config_version` unchanged.
   mutating func acceptLowerVersion() {
     newFindings.removeAll { $0.rule == Self.versionNotRaised }
-    objections.accept { $0.rule == Self.versionNotRaised }
+    objections.findings.removeAll { $0.rule == Self.versionNotRaised }
   }
 
   private static let versionNotRaised: RuleID = "config-version-not-raised"

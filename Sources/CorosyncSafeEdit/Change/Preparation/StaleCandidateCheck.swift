@@ -23,14 +23,14 @@ struct StaleCandidateCheck: UsesEditContext {
     let before = last.map { configuration($0.base) }
     // A candidate that equals the content before the last change is not stale: it undoes that
     // change.
-    if let before, changes(from: before, to: candidate).isEmpty { return }
+    if let before, before.changes(to: candidate).isEmpty { return }
     if version < current {
       throw .staleCandidate(
         base: nil, live: snapshot,
         reason:
           "the new file was made from config_version \(version), and the live one has \(current)")
     }
-    if let last, let before, lacks(changes(from: before, to: live), candidate) {
+    if let last, let before, lacks(before.changes(to: live), candidate) {
       throw .staleCandidate(
         base: last.base, live: snapshot,
         reason: "the new file lacks the last change, \(last.id): it seems to be older")
@@ -43,20 +43,12 @@ struct StaleCandidateCheck: UsesEditContext {
     to snapshot: Snapshot
   ) throws(StoreError) -> (id: EntryID, base: [UInt8])? {
     let journal = store.journal
-    let last = try journal.list().entries.first(where: store.isAbout)
+    let last = try store.entries().first
     // A damaged record must not block later changes.
     guard let last, let new = try? journal.newBytes(of: last.id), new == snapshot.bytes,
       let old = try? journal.oldBytes(of: last.id)
     else { return nil }
     return (last.id, old)
-  }
-
-  /// The differences between two configurations, without `config_version`.
-  private func changes(
-    from old: Configuration, to new: Configuration
-  ) -> [ConfigurationDifference.Change] {
-    ConfigurationDifference(from: old, to: new).changes
-      .filter { $0.name != ConfigurationPath.configVersion.names }
   }
 
   /// True if a configuration still has the old value of every changed key.

@@ -62,24 +62,21 @@ struct ProxmoxCopies: UsesEditContext {
     let document = candidate.document
     guard store.isOfProxmox, let real = candidate.totem.configVersion else { return }
     guard let found = ProxmoxVersion(firstIn: document.bytes) else {
-      throw .edit(
-        .refused(
-          "Proxmox VE finds no config_version in the new content, and would not copy it to any node",
-          instead: "write the number after \"config_version: \" without a sign"))
+      throw .impossible(
+        "Proxmox VE finds no config_version in the new content, and would not copy it to any node",
+        instead: "write the number after \"config_version: \" without a sign")
     }
     guard found.value < highest else { return }
     if found.range == real.range {
-      throw .edit(
-        .refused(
-          "Proxmox VE would keep the old content, which has config_version \(highest)",
-          instead: "give a number above that"))
+      throw .impossible(
+        "Proxmox VE would keep the old content, which has config_version \(highest)",
+        instead: "give a number above that")
     }
     let line = document.position(of: found.range.lowerBound).line
-    throw .edit(
-      .refused(
-        "Proxmox VE takes the \(found.value) in line \(line) of the new content for its version, and "
-          + "would keep the old one, which has \(highest)",
-        instead: "write that line without \"config_version:\""))
+    throw .impossible(
+      "Proxmox VE takes the \(found.value) in line \(line) of the new content for its version, and "
+        + "would keep the old one, which has \(highest)",
+      instead: "write that line without \"config_version:\"")
   }
 
   /// Returns an old content with a `config_version` that Proxmox VE accepts for a rollback.
@@ -104,8 +101,7 @@ struct ProxmoxCopies: UsesEditContext {
     let bytes = try rethrowing(store.nodeCopy())
     guard bytes != file.document.bytes else { return nil }
     let state = try clusterState()
-    let own = state.flatMap { state in file.nodes(in: [state.localNode]).first }
-    let label = own?.label ?? store.journal.process.node ?? "NODE"
+    let label = file.node(state?.localNode)?.label ?? store.journal.process.node ?? "NODE"
     return fault(
       of: bytes, "this node's own \(escaped(path.string))", node: label, besides: file,
       mayDiffer: state?.quorum?.isQuorate == false)
@@ -168,19 +164,12 @@ struct ProxmoxCopies: UsesEditContext {
       return ([], [])
     }
     let nodes = file.nodes(in: members)
-    var faults: [ProxmoxCopyFault] = []
-    var missing: [UnreachableNode] = []
-    for (node, copy) in zip(nodes, options.copyReader.copies(path, nodes, reach)) {
-      switch copy {
-      case .success(let bytes):
-        let name = "\(escaped(path.string)) of \(escaped(node.label))"
-        if let fault = fault(of: bytes, name, node: node.label, besides: file) {
-          faults.append(fault)
-        }
-      case .failure(let node): missing.append(node)
-      }
-    }
-    return (faults, missing)
+    let copies = options.copyReader.copies(path, nodes, reach)
+    let (faults, missing) = zip(nodes, copies).map { node, copy in
+      let name = "\(escaped(path.string)) of \(escaped(node.label))"
+      return copy.map { fault(of: $0, name, node: node.label, besides: file) }
+    }.valuesAndErrors()
+    return (faults.compactMap(\.self), missing)
   }
 
   /// Returns the copy of the node with this name, nodeid or ssh target; nil without Proxmox VE.

@@ -22,15 +22,12 @@ struct ProxmoxFileChoice: UsesEditContext {
     }
     // A job overrides checks because it changes all nodes at the same time.
     guard mode.confirmWithin == nil, options.job == nil, !mode.needsOwnCopies else {
-      throw .edit(
-        .refused(
-          "the nodes could not undo this change by themselves: \(obstacle)",
-          instead: "correct that first; to see all nodes: \(here: "corosync-edit verify")"))
+      throw .impossible(
+        "the nodes could not undo this change by themselves: \(obstacle)",
+        instead: "correct that first; to see all nodes: \(here: "corosync-edit verify")")
     }
     // The copies also differ from the shared file during a step of somebody's series.
-    if mode.series == nil, !options.unifiesFiles {
-      try SeriesRecords(context: context).refuseDuringSeries()
-    }
+    try SeriesRecords(context: context).refuseDuringOtherSeries(than: mode.series, on: [])
     var options = options
     options.changesOwnCopies = false
     let caveat = "if this change costs the quorum, it can't be rolled back: \(obstacle)"

@@ -8,9 +8,6 @@ struct SeriesRecords: UsesEditContext {
 
   private var members: OtherMemberReader { OtherMemberReader(context: context) }
 
-  /// This node's last change of the file; nil if the journal has none.
-  var lastChange: JournalEntry? { try? store.journal.list().entries.first(where: store.isAbout) }
-
   /// Returns the unfinished series of the file; closes those that are over, and moves damaged ones away.
   func open() throws(SafeEditError) -> [ChangeSeries] {
     if !options.isDryRun { try rethrowing(setDamagedSeriesAside()) }
@@ -46,7 +43,7 @@ struct SeriesRecords: UsesEditContext {
   ///
   /// A shared file alone does not show that, because another node may still roll the step back.
   private func hasVerified(_ series: ChangeSeries) -> Bool {
-    guard let entry = lastChange, entry.isOfAllNodes, entry.stage == .verified,
+    guard let entry = try? store.entries().first, entry.isOfAllNodes, entry.stage == .verified,
       let bytes = try? store.journal.newBytes(of: entry.id)
     else { return false }
     return unversioned(bytes) == series.plan.contents.last.map(unversioned)
@@ -138,6 +135,29 @@ struct SeriesRecords: UsesEditContext {
   /// Throws if a series of changes is unfinished.
   func refuseDuringSeries() throws(SafeEditError) {
     if let series = try open().first { throw try refusal(for: series) }
+  }
+
+  /// Throws if a series to which a change does not belong has begun since the first look, or while
+  /// this node was not a member.
+  ///
+  /// On Proxmox VE all nodes see one record; otherwise the states of the `nodes` show theirs.
+  func refuseDuringOtherSeries(
+    than own: ChangeSeries?, on nodes: [(NodeConnection, NodeFileState)]
+  ) throws(SafeEditError) {
+    if options.unifiesFiles { return }
+    if store.backend.distributes {
+      if own == nil { try refuseDuringSeries() }
+      return
+    }
+    for (node, view) in nodes {
+      guard let open = view.series, open.id != own?.id.description else { continue }
+      let advice =
+        open.isHeld
+        ? "it is under way there"
+        : "to finish it, run there: \(node.shell.line("corosync-edit recover"))"
+      throw .nodeRefused(
+        node.label, reason: "\"\(escaped(open.purpose))\" is not finished; \(advice)")
+    }
   }
 
   func refusal(for series: ChangeSeries) throws(SafeEditError) -> SafeEditError {
