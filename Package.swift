@@ -138,7 +138,8 @@ let package = Package(
       ]),
 
     .testTarget(
-      name: "CommandTests", dependencies: ["CorosyncConf", "corosync-edit", "TestSupport"]),
+      name: "CommandTests",
+      dependencies: ["CorosyncConf", "CorosyncSafeEdit", "corosync-edit", "TestSupport"]),
     .testTarget(
       name: "DocumentationTests",
       dependencies: [

@@ -21,6 +21,9 @@ enum ExitStatus: Int32 {
   case uncertain = 5
 
   var code: ExitCode { ExitCode(rawValue) }
+
+  /// Ends the command with this status if that is a failure.
+  func throwUnlessDone() throws { if self != .done { throw code } }
 }
 
 /// An error to print, with the exit status.

@@ -28,10 +28,11 @@ extension PlainClusterTests {
       return result
     }
 
-    @Test func statusTellsOtherUsersToUseSudo() throws {
+    @Test(arguments: ["HOME=/nonexistent", ""])
+    func statusTellsOtherUsersToUseSudo(home: String) throws {
       // The user may not be allowed to enter the folder of the program, so root opens it.
       let script = """
-        HOME=/nonexistent PATH=/usr/bin:/bin setpriv --reuid 65534 --regid 65534 --clear-groups \
+        env -i \(home) PATH=/usr/bin:/bin setpriv --reuid 65534 --regid 65534 --clear-groups \
         /proc/self/fd/3 status 3<"$0"
         """
       let program = try CommandProcess.path(ofProduct: "corosync-edit")

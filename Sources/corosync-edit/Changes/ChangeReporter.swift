@@ -39,7 +39,7 @@ struct ChangeReporter: EditObserver {
       console.complain("error: not confirmed; give --yes to begin without being asked")
       return false
     }
-    return agrees(to: "Begin?")
+    return console.agrees(to: "Begin?")
   }
 
   private func notes(before edit: PreparedEdit) -> [String] {
@@ -47,15 +47,10 @@ struct ChangeReporter: EditObserver {
       + edit.caveats.map { "warning: \($0)" }
   }
 
-  /// Asks the user; no answer counts as no.
-  private func agrees(to question: String) -> Bool {
-    console.ask("\(question) [y/N]")?.hasPrefix("y") ?? false
-  }
-
   func goOn(with step: SeriesStep) -> Bool {
     signals?.mayEnd(saying: SeriesText.finalLines(before: step, path))
     guard asksAtEachStep else { return true }
-    return agrees(to: "\(SeriesText.heading(step))?")
+    return console.agrees(to: "\(SeriesText.heading(step))?")
   }
 
   func confirm(_ edit: PreparedEdit) -> Bool { ask(edit, "Write this to \(path)?") }
@@ -69,14 +64,14 @@ struct ChangeReporter: EditObserver {
     }
     let text = PreparedChangeText(edit: edit, path: path)
     if isConfirmed {
-      guard !console.isForPrograms else { return true }
+      guard console.format == .text else { return true }
       console.output(text.difference + text.plan)
       console.note(text.warningsOnCluster)
       return true
     }
     guard console.isInteractive else { return false }
     console.complain(text.difference + text.plan + text.warnings)
-    return agrees(to: question)
+    return console.agrees(to: question)
   }
 
   private func connectionAdvice(_ edit: PreparedEdit) -> [String] {
@@ -94,8 +89,7 @@ struct ChangeReporter: EditObserver {
       let others = nodes.dropFirst().map { escaped($0) }.joined(separator: ", ")
       let files =
         haveOneFile
-        ? "the same file on all, config_version \(version.map { String($0) } ?? "none")"
-        : "their files differ"
+        ? "the same file on all, config_version \(versionText(version))" : "their files differ"
       let line = "\(escaped(nodes.first ?? "")) (here), \(others): reached with ssh, \(files)"
       haveOneFile ? console.stage(line) : console.note(line)
     case .waitingForOther(let entry):

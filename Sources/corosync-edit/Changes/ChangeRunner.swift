@@ -8,7 +8,6 @@ import SystemPackage
 struct ChangeRunner {
   let workspace: TargetFile
   let options: ChangeOptions
-  let output: OutputOptions
 
   /// Notes for the user about a change that passes all checks.
   ///
@@ -36,32 +35,28 @@ struct ChangeRunner {
   /// The handling of signals can be set up only once in a process.
   var signals: StopSignals?
 
-  private var console: Console { output.console }
+  private var console: Console { workspace.console }
 
-  init(
-    _ workspace: TargetFile, _ options: ChangeOptions, _ output: OutputOptions,
-    beforehand: [String] = []
-  ) {
+  init(_ workspace: TargetFile, _ options: ChangeOptions, beforehand: [String] = []) {
     self.workspace = workspace
     self.options = options
-    self.output = output
     self.beforehand = beforehand
   }
 
   /// The editor of the file; it does not use the daemon if `--no-reload` is given.
-  var editor: SafeEditor { editor(stoppedBy: nil) }
+  var editor: SafeEditor { editor(stoppedBy: nil, notes: beforehand) }
 
-  private func editor(stoppedBy signals: StopSignals?) -> SafeEditor {
+  private func editor(stoppedBy signals: StopSignals?, notes: [String]) -> SafeEditor {
     var editOptions = EditOptions(
       reach: options.nodes.reach(for: console), forced: options.overridden.force,
-      limit: options.proof.limit)
-    editOptions.isDryRun = options.dryRun || options.output != nil
+      limit: options.proof.limit, isDryRun: options.dryRun || options.output != nil)
+    editOptions.isLoaded = !options.noReload
     editOptions.confirmWithin = options.confirmWithin
     editOptions.leavesOthers = options.nodes.here
     editOptions.unifiesFiles = unifiesFiles
     return workspace.editor(
-      editOptions, console: console, isConfirmed: options.yes, usesCluster: !options.noReload,
-      asksAtEachStep: options.oneStepAtATime, beforehand: beforehand, signals: signals)
+      editOptions, isConfirmed: options.yes, asksAtEachStep: options.oneStepAtATime,
+      beforehand: notes, signals: signals)
   }
 
   /// Runs the change and prints the outcome; throws the exit code unless it succeeded.
@@ -72,8 +67,8 @@ struct ChangeRunner {
   func run(
     _ content: EditRequest.Content, from source: String? = nil, inSteps: Bool = false
   ) throws {
-    outliveTerminal()
-    if options.output == "-", output.format == .json {
+    Signals.outliveTerminal()
+    if options.output == "-", console.format == .json {
       throw ValidationError(
         "--output - prints the file, --format json does not; choose one of them")
     }
@@ -86,29 +81,52 @@ struct ChangeRunner {
     var request = EditRequest(content)
     request.versionRole = versionRole
     let kept = source.map { ["the new content is in \($0)"] } ?? []
-    let signals =
-      signals ?? StopSignals(workspace, console, finalLines: ["nothing was written"] + kept)
+    let signals = signals ?? StopSignals(workspace, finalLines: ["nothing was written"] + kept)
     let source = source ?? workspace.path
-    guard options.restart else {
-      return try change(request, source, inSteps: inSteps, signals) { json in
-        if output.format == .json { try console.output(json: json) }
+    if options.restart { return try changeAndRestart(request, source, inSteps: inSteps, signals) }
+    try change(request, source, inSteps: inSteps, signals) { try console.printIfJSON($0) }
+  }
+
+  /// Makes a change and the restart that it needs, and prints one JSON value for both.
+  private func changeAndRestart(
+    _ request: EditRequest, _ source: String, inSteps: Bool, _ signals: StopSignals
+  ) throws {
+    var reporter = try JobReporter(options, workspace, signals: signals)
+    var notes: [String] = []
+    // Nothing may be written if the restart would be refused, so both are checked beforehand. An
+    // error in the change is shown by the change itself.
+    if let edit = try? editor.prepare(request) {
+      if edit.needsAllStopped {
+        return try reporter.perform(
+          .restart(with: request.content), asking: "Stop all nodes for this?")
+      }
+      if !edit.isUnchanged {
+        notes = try reporter.check(.restart(after: edit)).notes.map { "then: \($0)" }
       }
     }
-    let restart = try RestartAfterChange(workspace, options, output, signals)
-    // An error is shown by the change itself.
-    let edit = try? editor.prepare(request)
-    if edit?.needsAllStopped == true { return try restart.run(with: content) }
-    let notes = try edit.map(restart.check) ?? []
     var runner = self
     runner.beforehand += notes
     var result: (any Encodable)?
     do {
       try runner.change(request, source, inSteps: inSteps, signals) { result = $0 }
     } catch {
-      if let result, output.format == .json { try console.output(json: result) }
+      if let result { try console.printIfJSON(result) }
       throw error
     }
-    if let result { try restart.run(after: result, isAgreed: !notes.isEmpty) }
+    guard let result else { return }
+
+    let state =
+      "the file is in place, but no node was restarted; to do that: "
+      + "\(here: "corosync-edit restart --if-needed")"
+    signals.mayEnd(saying: [state])
+    reporter.stateIfRefused = state
+    // The user has seen the notes, and so has agreed to the restart with the change.
+    if !notes.isEmpty { reporter.asks = false }
+    // Only now can the nodes tell which of them need a restart.
+    let job = try reporter.prepare(.restart(onlyIfNeeded: true), asking: "Restart?")
+    let outcome = try reporter.run(job)
+    try console.printIfJSON(MergedJSON(parts: [result, ["job": outcome] as JSONObject]))
+    if job.hasWork { reporter.showText(outcome) }
   }
 
   /// Makes a change and prints its outcome as text; `report` gets the outcome for JSON.
@@ -119,19 +137,17 @@ struct ChangeRunner {
     if let outcome = try followMovedNetwork(for: request, signals) {
       return try finish(outcome, source, report)
     }
-    let editor = editor(stoppedBy: signals)
+    let editor = editor(stoppedBy: signals, notes: beforehand)
     let isInSteps =
       (inSteps || options.inSteps) && editor.cluster != nil && options.output == nil
-    let series = try explainingErrors(source, inSteps: true) { () throws(SafeEditError) in
-      isInSteps ? try editor.runInSteps(request) : nil
-    }
-    if let series {
+    if isInSteps,
+      let series = try explainingErrors(of: editor.runInSteps(request), source, inSteps: true)
+    {
       if case .dryRun = series.ending { console.note(beforehand) }
       try report(series)
-      return try SeriesRunner(workspace: workspace, editor: editor, output: output).show(series)
+      return try SeriesRunner(workspace: workspace, editor: editor).show(series)
     }
-    let outcome = try explainingErrors(source) { () throws(SafeEditError) in try editor.run(request)
-    }
+    let outcome = try explainingErrors(of: editor.run(request), source)
     if outcome.result == .dryRun { console.note(beforehand) }
     try finish(outcome, source, report)
   }
@@ -142,12 +158,9 @@ struct ChangeRunner {
   ) throws -> EditOutcome? {
     guard let (link, addresses) = movedLink, options.output == nil else { return nil }
     // The notes are about a move in steps.
-    var runner = self
-    runner.beforehand = []
-    return try explainingErrors(workspace.path) { () throws(SafeEditError) in
-      try runner.editor(stoppedBy: signals).followMovedNetwork(
-        of: link, to: addresses, for: request)
-    }
+    let editor = editor(stoppedBy: signals, notes: [])
+    return try explainingErrors(
+      of: editor.followMovedNetwork(of: link, to: addresses, for: request), workspace.path)
   }
 
   /// Prints the outcome; throws the exit code unless the change succeeded.
@@ -161,20 +174,20 @@ struct ChangeRunner {
           rawValue: CModeT(outcome.edit.snapshot.status.permissions)))
     }
     try report(outcome)
-    if output.format == .text, let path = options.output {
+    if console.format == .text, let path = options.output {
       // The file is not in place yet, so its warnings are shown now.
       let text = PreparedChangeText(edit: outcome.edit, path: path == "-" ? "<stdout>" : path)
       console.note(text.warnings + outcome.warnings.map { "warning: \($0)" })
-    } else if output.format == .text {
+    } else if console.format == .text {
       show(outcome, source)
     }
-    let status = outcome.result.exitStatus
-    if status != .done { throw status.code }
+    try outcome.result.exitStatus.throwUnlessDone()
   }
 
   /// Runs `body`, which can fail before anything is written, and shows its error.
-  private func explainingErrors<Outcome>(
-    _ source: String, inSteps: Bool = false, _ body: () throws(SafeEditError) -> Outcome
+  func explainingErrors<Outcome>(
+    of body: @autoclosure () throws(SafeEditError) -> Outcome, _ source: String,
+    inSteps: Bool = false
   ) throws -> Outcome {
     do throws(SafeEditError) {
       return try body()
@@ -225,7 +238,7 @@ struct ChangeRunner {
   /// With `inSteps` the steps of the change are not offered, because they were shown before the
   /// question.
   func show(_ error: SafeEditError, _ source: String, inSteps: Bool = false) throws {
-    if output.format == .json { try showJSON(error) }
+    if console.format == .json { try console.output(json: json(of: error)) }
     var advice = error.advice
     switch error {
     case .refused(let edit):
@@ -258,8 +271,7 @@ struct ChangeRunner {
       return
     case .edit(.notWellFormed):
       let document = try workspace.configuration().document
-      let text = FindingText(path: workspace.path, document: document)
-      console.complain(SyntaxRule.findings(in: document).flatMap(text.lines))
+      console.complain(FindingText(path: workspace.path, document: document).syntaxErrors)
       advice = ["to see what can be repaired: \(command: "corosync-edit lint \(workspace.path)")"]
     default: console.complain(error.details)
     }
@@ -267,16 +279,13 @@ struct ChangeRunner {
     console.complain(advice)
   }
 
-  private func showJSON(_ error: SafeEditError) throws {
+  private func json(of error: SafeEditError) -> JSONObject {
     switch error {
-    case .refused(let edit):
-      try console.output(json: JSONObject("refused", edit))
+    case .refused(let edit): return JSONObject("refused", edit)
     case .declined(let edit):
       let reason = console.isInteractive ? error.description : Self.notConfirmed
-      try console.output(
-        json: JSONObject("declined", edit, reasons: [reason]))
-    default:
-      try console.output(json: JSONObject(failed: workspace.path, [error.description]))
+      return JSONObject("declined", edit, reasons: [reason])
+    default: return JSONObject(failed: workspace.path, [error.description])
     }
   }
 
@@ -288,20 +297,4 @@ extension Console {
     complain("what was changed meanwhile:")
     complain(LineDifference(from: base, to: live).lines)
   }
-}
-
-/// An edit that is computed later, from the content that the file has at the time of the change.
-struct DeferredEdit: EditOperation {
-  let description: String
-  private let edits: @Sendable (DocumentIndex) throws(EditError) -> [SourceEdit]
-
-  init(
-    _ description: String,
-    _ edits: @escaping @Sendable (DocumentIndex) throws(EditError) -> [SourceEdit]
-  ) {
-    self.description = description
-    self.edits = edits
-  }
-
-  func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] { try edits(index) }
 }

@@ -17,6 +17,9 @@ struct FindingText {
     return [first] + finding.notes.map { "\(place($0.range)): note: \($0.message)" }
   }
 
+  /// The lines for the mistakes in the syntax of the document.
+  var syntaxErrors: [String] { SyntaxRule.findings(in: document).flatMap(lines) }
+
   func place(_ range: Range<Int>) -> String {
     let position = document.position(of: range.lowerBound)
     let isBehind = addedLine.map { position.line > $0 } ?? false

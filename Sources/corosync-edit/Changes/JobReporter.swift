@@ -1,55 +1,56 @@
-import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
-import CorosyncStore
 import SystemPackage
 
 /// Asks the user about a job, and shows its progress and its result.
 struct JobReporter {
   private let runner: JobRunner
   private let path: String
-  private let output: OutputOptions
+  private let console: Console
   var asks: Bool
 
   /// The last words if the job does not begin; nil to say that nothing was changed.
   var stateIfRefused: String?
-  private var console: Console { output.console }
 
   /// Sets up the runner; `signals` are those of an earlier change, if this program has made one.
   init(
-    _ options: EditOptions, _ files: FileOptions?, _ output: OutputOptions, asks: Bool,
+    _ options: EditOptions, _ files: FileOptions?, _ console: Console, isConfirmed: Bool,
     signals: StopSignals? = nil
   ) throws {
-    outliveTerminal()
+    Signals.outliveTerminal()
     var options = options
     if let release = files?.target.corosync { options.release = release }
-    (path, self.output, self.asks) = (files?.file ?? Daemon.file(), output, asks)
-    let signals = signals ?? StopSignals(ofJob: output.console)
+    (path, self.console) = (files?.file ?? Daemon.file(), console)
+    asks = !isConfirmed && !options.isDryRun
+    let signals = signals ?? StopSignals(ofJob: console)
     runner = try JobRunner(
       for: EditRequest(.operations([])), path: files?.file,
       state: files?.stateDir.map { FilePath($0) }, options: options,
       observer: JobProgress(
-        base: ChangeReporter(path: path, isConfirmed: true, console: output.console),
+        base: ChangeReporter(path: path, isConfirmed: true, console: console),
         signals: signals))
   }
 
   /// Sets up the runner of a job that changes the running cluster of a workspace.
   init(
-    _ job: some JobSettings, _ workspace: TargetFile, _ files: FileOptions, _ output: OutputOptions,
-    isHere: Bool = false, signals: StopSignals? = nil
+    _ job: some JobSettings, _ workspace: TargetFile, isHere: Bool = false,
+    signals: StopSignals? = nil
   ) throws {
     if let reason = workspace.reasonForNoCluster {
       throw CommandError(.daemon, "\(reason); run this on a member of the cluster")
     }
-    if isHere || variable("COROSYNC_EDIT_HERE") ?? "" != "",
-      try workspace.configuration().nodes.count > 1
-    {
+    if isHere || NodeReach.isSwitchedOff, try workspace.configuration().nodes.count > 1 {
       throw CommandError(
         .refused, "this command needs all nodes; leave out --here and COROSYNC_EDIT_HERE")
     }
     try self.init(
-      EditOptions(job, output.console), files, output, asks: !job.yes && !job.dryRun,
+      EditOptions(job, workspace.console), workspace.files, workspace.console, isConfirmed: job.yes,
       signals: signals)
+  }
+
+  /// Prepares a job, runs it and prints its result.
+  func perform(_ job: ClusterJob, asking question: String, notes: [String] = []) throws {
+    try show(run(prepare(job, asking: question, notes: notes)))
   }
 
   /// Checks a job, shows what it will do and asks; ends the command if it must not run.
@@ -69,29 +70,24 @@ struct JobReporter {
     console.complain(lines)
     guard console.isInteractive else {
       let reason = "not confirmed; give --yes to begin without being asked"
-      try output.printFailure(path, [reason])
+      try console.printIfJSON(JSONObject(failed: path, [reason]))
       throw CommandError(.refused, reason)
     }
-    guard console.ask("\(question) [y/N]")?.hasPrefix("y") ?? false else {
+    guard console.agrees(to: question) else {
       throw CommandError(.refused, stateIfRefused ?? "nothing was changed")
     }
     return prepared
   }
 
   /// Checks a job without a word; ends the command if the job is refused.
-  func check(_ job: ClusterJob) throws -> PreparedJob {
-    try refusing { () throws(SafeEditError) in try runner.prepare(job) }
-  }
+  func check(_ job: ClusterJob) throws -> PreparedJob { try refusing(runner.prepare(job)) }
 
   /// Runs a job; if it does not succeed, shows that and ends the command.
   ///
   /// With `refusesLate`, a job whose first change is refused counts as refused, not as rolled back.
   func run(_ job: PreparedJob, refusesLate: Bool = true) throws -> JobOutcome {
-    let outcome = try refusing { () throws(SafeEditError) in
-      let outcome = try job.run()
-      if refusesLate, let refusal = outcome.refusal { throw refusal }
-      return outcome
-    }
+    let outcome = try refusing(job.run())
+    if refusesLate, let refusal = outcome.refusal { try refuse(refusal) }
     guard outcome.exitStatus == .done else {
       try show(outcome)
       throw outcome.exitStatus.code
@@ -101,18 +97,18 @@ struct JobReporter {
 
   /// Ends the unfinished job of this machine; returns nil if there is none.
   func resume(_ direction: SeriesDirection) throws -> JobOutcome? {
-    try refusing { () throws(SafeEditError) in try runner.resume(direction) }
+    try refusing(runner.resume(direction))
   }
 
   /// Prints a result; in JSON, `more` adds fields to it or replaces them.
   func show(_ outcome: JobOutcome, adding more: [any Encodable] = []) throws {
-    if output.format == .json { try console.output(json: MergedJSON(parts: [outcome] + more)) }
+    try console.printIfJSON(MergedJSON(parts: [outcome] + more))
     showText(outcome)
   }
 
   /// Prints a result for people; if the output is JSON, only its errors and advice.
   func showText(_ outcome: JobOutcome) {
-    if output.format == .text { console.output(Self.steps(of: outcome) + [outcome.summary]) }
+    if console.format == .text { console.output(Self.steps(of: outcome) + [outcome.summary]) }
     console.note(
       outcome.warnings.flatMap {
         ["warning: \($0)"] + ($0.advice.isEmpty ? [] : ["  \($0.advice)"])
@@ -137,33 +133,34 @@ struct JobReporter {
     }
   }
 
-  private func refusing<Value>(_ body: () throws(SafeEditError) -> Value) throws -> Value {
+  private func refusing<Value>(_ body: @autoclosure () throws(SafeEditError) -> Value) throws
+    -> Value
+  {
     do throws(SafeEditError) {
       return try body()
     } catch {
-      if output.format == .json, case .refused(let edit) = error {
-        try console.output(json: JSONObject("refused", edit))
-      } else {
-        try output.printFailure(path, error.reasons.map(\.description))
-      }
-      let lines = SeriesText.explanation(of: error, path)
-      if let stateIfRefused, !error.details.isEmpty {
-        console.complain(lines.dropLast() + ["error: \(stateIfRefused)"])
-      } else {
-        console.complain(lines + [stateIfRefused].compactMap(\.self))
-      }
-      // A job is more than its file, so copying that by hand does not help.
-      if case .unreachable = error {} else { console.complain(error.advice) }
-      throw error.exitStatus.code
+      try refuse(error)
     }
+  }
+
+  private func refuse(_ error: SafeEditError) throws -> Never {
+    if case .refused(let edit) = error {
+      try console.printIfJSON(JSONObject("refused", edit))
+    } else {
+      try console.printIfJSON(JSONObject(failed: path, error.reasons.map(\.description)))
+    }
+    console.complain(error.lines(for: path, state: stateIfRefused))
+    // A job is more than its file, so copying that by hand does not help.
+    if case .unreachable = error {} else { console.complain(error.advice) }
+    throw error.exitStatus.code
   }
 }
 
 extension EditOptions {
   init(_ job: some JobSettings, _ console: Console) {
-    self.init()
-    (forced, isDryRun) = (Set(job.overridden.force), job.dryRun)
-    (proofLimit, reach) = (job.proof.limit, job.ssh.reach(for: console))
+    self.init(
+      reach: job.ssh.reach(for: console), forced: job.overridden.force, limit: job.proof.limit,
+      isDryRun: job.dryRun)
   }
 }
 

@@ -1,8 +1,6 @@
 import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
-import CorosyncStore
-import SystemPackage
 
 /// A configuration, with the other files that the daemon reads with it.
 struct LoadedConfiguration {
@@ -14,14 +12,14 @@ struct LoadedConfiguration {
 
   /// Reads the file that the options name, or else the usual one.
   init(_ files: FileOptions) throws {
-    try self.init(files.file ?? Daemon.file(), for: files.target.release)
+    try self.init(files.path, for: files.target.release)
   }
 
   /// Reads a file, or the standard input for `-`, and the files of `uidgid.d` beside it.
   ///
   /// Throws ``CommandError`` if the text was saved or copied in a form that hides its sections.
   init(_ path: String, for release: Release) throws {
-    self.path = path == "-" ? "<stdin>" : path
+    self.path = InputReader.name(of: path)
     let document = Document(try InputReader.read(path), release: release)
     try document.requireSections(in: self.path)
     folder = path == "-" ? nil : UidgidFolder(beside: path)
@@ -42,7 +40,7 @@ struct LoadedConfiguration {
   var refusals: [String] {
     let text = FindingText(path: path, document: configuration.document)
     let own = RuleSet.daemonOnly.check(configuration).filter { $0.severity == .error }
-    return own.flatMap { text.lines($0) } + uidgidFiles.indices.flatMap { refusals(ofFile: $0) }
+    return own.flatMap(text.lines) + uidgidFiles.indices.flatMap { refusals(ofFile: $0) }
   }
 
   private func refusals(ofFile index: Int) -> [String] {
@@ -77,6 +75,22 @@ struct LoadedConfiguration {
   private var hasUidgid: Bool {
     !uidgidFiles.isEmpty || configuration.projection.instances.contains { $0.role == .uidgid }
   }
+
+  /// The state of the cluster if the running corosync uses the file.
+  ///
+  /// A note says if corosync runs another `config_version` than the file has, because the link
+  /// states then don't belong to the file that is drawn.
+  func runningState(_ console: Console) throws -> ClusterState? {
+    guard let state = try LiveClusterState.state(ofFile: path) else { return nil }
+    let version = configuration.totem.configVersion?.value
+    if version != state.loadedVersion {
+      func name(_ version: UInt64?) -> String { version.map { "config_version \($0)" } ?? "none" }
+      console.note(
+        "note: the file has \(name(version)), and corosync runs \(name(state.loadedVersion)): the "
+          + "link states are those of the running configuration")
+    }
+    return state
+  }
 }
 
 extension Document {
@@ -96,57 +110,5 @@ extension Document {
     }
     let place = FindingText(path: path, document: self).place(finding.range)
     throw CommandError(.refused, "\(place): \(finding.message) [\(finding.rule)]")
-  }
-}
-
-/// The state of the running corosync, if it uses a given file.
-struct LiveClusterState {
-  let state: ClusterState
-
-  /// Nil if no running corosync uses the file; throws if corosync can't be asked.
-  init?(of path: String, _ daemon: Daemon?) throws {
-    #if Runtime
-    guard let daemon, path != "-", Self.isOwn(path, daemon) else { return nil }
-    do {
-      state = try LocalCluster().state(within: Daemon.askLimit)
-    } catch {
-      throw CommandError(.daemon, "\(error); \"--offline\" draws the file alone")
-    }
-    #else
-    return nil
-    #endif
-  }
-
-  private static func isOwn(_ path: String, _ daemon: Daemon) -> Bool {
-    guard let file = try? ConfigurationFile(path: FilePath(path)) else { return false }
-    if file.realPath.starts(with: "/etc/pve") { return file.realPath == "/etc/pve/corosync.conf" }
-    return daemon.uses(file)
-  }
-
-  /// True if a running corosync uses the file, and runs with knet.
-  static func runsKnet(_ path: String, _ daemon: Daemon?) throws -> Bool {
-    #if Runtime
-    guard let daemon, path != "-", isOwn(path, daemon) else { return false }
-    do {
-      let transport = try LocalCluster().value(of: "totem.transport", within: Daemon.askLimit)
-      return transport == nil || transport == .text("knet")
-    } catch {
-      throw CommandError(.daemon, "\(error); copy the file, and convert the copy")
-    }
-    #else
-    return false
-    #endif
-  }
-
-  /// Prints a note if corosync runs another `config_version` than the file has.
-  ///
-  /// The link states then belong to the running configuration, not to the file that is drawn.
-  func warnOfOtherVersion(than configuration: Configuration, _ console: Console) {
-    let version = configuration.totem.configVersion?.value
-    guard version != state.loadedVersion else { return }
-    func name(_ version: UInt64?) -> String { version.map { "config_version \($0)" } ?? "none" }
-    console.note(
-      "note: the file has \(name(version)), and corosync runs \(name(state.loadedVersion)): the "
-        + "link states are those of the running configuration")
   }
 }

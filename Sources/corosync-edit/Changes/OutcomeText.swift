@@ -8,7 +8,7 @@ struct OutcomeText {
   var reasonForNoCluster: String?
 
   var summary: String {
-    let version = outcome.version.map { String($0) } ?? "none"
+    let version = versionText(outcome.version)
     return switch outcome.result {
     case .unchanged: "nothing to do: \(path) is already as requested"
     case .dryRun: "dry run: nothing was written"
@@ -90,7 +90,7 @@ struct OutcomeText {
       guard member.isJoined || node != nil else { return nil }
       let name = (node ?? outcome.edit.live.node(member.id)).map { escaped($0.label) }
       return "  \(name ?? "nodeid \(member.id)"): \(member.isJoined ? "joined" : "away"), "
-        + "config_version \(member.configVersion.map { "\($0)" } ?? "none")"
+        + "config_version \(versionText(member.configVersion))"
     } + advice
   }
 

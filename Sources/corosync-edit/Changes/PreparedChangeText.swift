@@ -66,6 +66,20 @@ struct PreparedChangeText {
 
 /// Lines that are printed with an error, besides its own text.
 extension SafeEditError {
+  /// The reason why a step or a job could not begin, with all objections.
+  ///
+  /// If a change was made before it, `state` takes the place of "nothing was written".
+  func lines(for path: String, state: String? = nil) -> [String] {
+    if let state { return reasons.flatMap(\.lines) + ["error: \(state)"] }
+    let details =
+      switch self {
+      case .refused(let edit): PreparedChangeText(edit: edit, path: path).objections
+      case .unfinished(_, let recovery): recovery.result.reasons.map { "error: \($0)" }
+      default: self.details
+      }
+    return details + ["error: \(self)"]
+  }
+
   /// The lines above the error itself.
   var details: [String] {
     switch self {

@@ -1,4 +1,3 @@
-import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
@@ -7,9 +6,8 @@ import CorosyncStore
 struct SeriesRunner {
   let workspace: TargetFile
   let editor: SafeEditor
-  let output: OutputOptions
 
-  private var console: Console { output.console }
+  private var console: Console { workspace.console }
 
   /// Continues an unfinished series or undoes it, without printing the result.
   func resume(
@@ -19,9 +17,8 @@ struct SeriesRunner {
     do throws(SafeEditError) {
       return try editor.resume(series, direction)
     } catch {
-      try output.printFailure(workspace.path, [error.description])
-      console.complain(SeriesText.explanation(of: error, workspace.path))
-      console.complain(error.advice)
+      try console.printIfJSON(JSONObject(failed: workspace.path, [error.description]))
+      console.complain(error.lines(for: workspace.path) + error.advice)
       throw error.exitStatus.code
     }
   }
@@ -30,7 +27,7 @@ struct SeriesRunner {
   func show(_ outcome: SeriesOutcome) throws {
     let text = SeriesText(
       outcome: outcome, path: workspace.path, forced: editor.options.forced)
-    if output.format == .text {
+    if console.format == .text {
       if case .dryRun = outcome.ending { showSteps(of: outcome.series, from: outcome.position) }
       if let last = outcome.lastStep {
         console.output(OutcomeText(outcome: last, path: workspace.path).memberLines)
@@ -41,14 +38,14 @@ struct SeriesRunner {
     let warnings = outcome.warnings + (outcome.lastStep?.warnings ?? [])
     console.note(warnings.map { "warning: \($0)" })
     if case .stopped(let error) = outcome.ending {
-      console.complain(SeriesText.explanation(of: error, workspace.path))
+      console.complain(error.lines(for: workspace.path))
     } else if case .failed(let step) = outcome.ending, case .rolledBack = step.result {
       // The reasons were printed when the rollback began.
     } else {
       console.complain(outcome.reasons.map { "error: \($0)" })
     }
     console.complain(text.advice)
-    if outcome.exitStatus != .done { throw outcome.exitStatus.code }
+    try outcome.exitStatus.throwUnlessDone()
   }
 
   /// Shows the remaining steps, with the lines that each one changes.

@@ -18,7 +18,7 @@ struct SeriesText {
       + numbered(titles)
   }
 
-  private static func numbered(_ titles: [String]) -> [String] {
+  static func numbered(_ titles: [String]) -> [String] {
     titles.enumerated().map { "  \($0 + 1). \($1)" }
   }
 
@@ -88,18 +88,6 @@ struct SeriesText {
       "to leave it as it is: \(here: recover.appending(["--keep"]))",
     ]
   }
-
-  /// The reason why a step could not begin, with all objections.
-  static func explanation(of error: SafeEditError, _ path: String) -> [String] {
-    let details =
-      switch error {
-      case .refused(let edit): PreparedChangeText(edit: edit, path: path).objections
-      case .unfinished(_, let recovery): recovery.result.reasons.map { "error: \($0)" }
-      default: error.details
-      }
-    return details + ["error: \(error)"]
-  }
-
 }
 
 extension SafeEditError {

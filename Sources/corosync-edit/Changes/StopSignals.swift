@@ -31,11 +31,9 @@ final class StopSignals: Sendable {
   ///
   /// If a signal arrives before anything is written, the program prints `finalLines` and exits with
   /// `status`.
-  convenience init(
-    _ workspace: TargetFile, _ console: Console, finalLines: [String], status: ExitStatus = .refused
-  ) {
+  convenience init(_ workspace: TargetFile, finalLines: [String], status: ExitStatus = .refused) {
     let (store, path, release) = (workspace.store, workspace.path, workspace.release)
-    self.init(console, State(finalLines: finalLines, status: status)) {
+    self.init(workspace.console, State(finalLines: finalLines, status: status)) {
       let bytes = try? store.read().bytes
       let live = bytes.map { Configuration(Document($0, release: release)) }
       let version = live?.totem.configVersion.map { String($0.value) } ?? "unknown"

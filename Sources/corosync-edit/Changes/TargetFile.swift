@@ -13,6 +13,9 @@ final class TargetFile {
   /// The options by which the file was found.
   let files: FileOptions
 
+  /// The console of the command, for all questions and messages about the file.
+  let console: Console
+
   var store: ConfigurationStore { live.store }
 
   /// The running daemon that uses the file; nil if there is none.
@@ -24,12 +27,11 @@ final class TargetFile {
   var path: String { store.file.path.string }
 
   /// Finds the file and its daemon; throws if the file can't be used.
-  init(_ options: FileOptions) throws {
-    files = options
+  init(_ files: FileOptions, _ console: Console) throws {
+    (self.files, self.console) = (files, console)
     live = try StoreAndDaemon(
-      path: options.file, state: options.stateDir.map { FilePath($0) }, command: CurrentUser.command
-    )
-    release = options.target.corosync ?? live.release()
+      path: files.file, state: files.stateDir.map { FilePath($0) }, command: CurrentUser.command)
+    release = files.target.corosync ?? live.release()
     try InputReader.withinLimit(try live.store.read().bytes, of: path)
   }
 
@@ -51,13 +53,11 @@ final class TargetFile {
 
   /// Returns the editor that changes the file, with the rules of the corosync release in use.
   func editor(
-    _ options: EditOptions, console: Console, isConfirmed: Bool = false,
-    usesCluster: Bool = true, asksAtEachStep: Bool = false, beforehand: [String] = [],
-    signals: StopSignals? = nil
+    _ options: EditOptions = EditOptions(), isConfirmed: Bool = false, asksAtEachStep: Bool = false,
+    beforehand: [String] = [], signals: StopSignals? = nil
   ) -> SafeEditor {
     var options = options
     options.release = release
-    options.isLoaded = usesCluster
     return live.editor(
       options,
       observer: ChangeReporter(
@@ -67,43 +67,38 @@ final class TargetFile {
   }
 }
 
-/// The parts of the workflow that commands without changes need.
-struct ReadOnlyTargetFile {
-  let workspace: TargetFile
-  let console: Console
+// MARK: For commands that only read
 
+extension TargetFile {
   /// Finds the file, and warns of changes that were left unfinished.
   ///
   /// Without the warning a user could restart corosync with a file that the cluster was never seen
   /// to run.
-  init(_ files: FileOptions, _ console: Console) throws {
-    workspace = try TargetFile(files)
-    self.console = console
-    if let job = try editor().unfinishedJob() {
+  convenience init(reading input: InputOptions, _ console: Console) throws {
+    try self.init(input.filesForReading, console)
+    if let job = try dryRunEditor().unfinishedJob() {
       console.complain(["warning: \(job)", "  \(job.objection.advice)"])
     } else {
       try warnOfOpenEntries()
     }
-    if let objection = workspace.store.objection { console.complain("warning: \(objection)") }
+    if let objection = store.objection { console.complain("warning: \(objection)") }
     try warnOfOpenSeries()
   }
 
   /// Returns an editor for dry runs; it connects to other nodes only if `nodes` is given and allows
   /// that.
-  func editor(reaching nodes: NodeReachOptions? = nil) -> SafeEditor {
-    var options = EditOptions(reach: nodes?.reach(for: console), limit: .seconds(10))
-    options.isDryRun = true
-    return workspace.editor(options, console: console)
+  func dryRunEditor(reaching nodes: NodeReachOptions? = nil) -> SafeEditor {
+    editor(EditOptions(reach: nodes?.reach(for: console), limit: .seconds(10), isDryRun: true))
   }
 
   private func warnOfOpenEntries() throws {
-    for entry in try editor().openEntries() {
+    for entry in try dryRunEditor().openEntries() {
       if let seconds = entry.secondsForWord(at: SystemClock().now()), seconds > 0 {
         console.complain(
           "warning: change \(entry.id) is taken back in \(seconds) s unless you run "
             + "\"\(here: "corosync-edit confirm")\"; \"\(here: "corosync-edit rollback")\" does so at once"
         )
-      } else if try !workspace.store.journal.isHeldByLivingProcess(entry.id) {
+      } else if try !store.journal.isHeldByLivingProcess(entry.id) {
         console.complain(
           "warning: change \(entry.id) was left unfinished by process \(entry.process.id); "
             + "\"\(here: "corosync-edit recover")\" proves or undoes it")
@@ -113,7 +108,7 @@ struct ReadOnlyTargetFile {
 
   private func warnOfOpenSeries() throws {
     do {
-      try editor().refuseDuringSeries()
+      try dryRunEditor().refuseDuringSeries()
     } catch {
       switch error {
       case .unfinishedSeries, .seriesElsewhere:
@@ -125,13 +120,13 @@ struct ReadOnlyTargetFile {
   }
 
   func view() throws -> FileAndCluster {
-    let state = try workspace.clusterState()
-    let configuration = try workspace.configuration()
+    let state = try clusterState()
+    let configuration = try self.configuration()
     // The running state is shown even if the file can't be read.
-    if state == nil { try configuration.document.requireSections(in: workspace.path) }
+    if state == nil { try configuration.document.requireSections(in: path) }
     return FileAndCluster(
-      path: workspace.path, configuration: configuration.withoutSecrets, state: state,
-      reason: workspace.reasonForNoCluster,
-      linkCounters: workspace.cluster?.linkCounters(of: configuration) ?? [])
+      path: path, configuration: configuration.withoutSecrets, state: state,
+      reason: reasonForNoCluster,
+      linkCounters: cluster?.linkCounters(of: configuration) ?? [])
   }
 }

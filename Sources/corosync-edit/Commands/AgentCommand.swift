@@ -48,7 +48,7 @@ struct AgentCommand: ParsableCommand {
   }
 
   func run() {
-    outliveTerminal()
+    Signals.outliveTerminal()
     let state = stateDir.map { FilePath($0) }
     if machine, health { return MachineState.tell() }
     if machine { return MachineAgent.run(state: state) }
@@ -71,7 +71,7 @@ struct GuardCommand: ParsableCommand {
   var stateDir: String?
 
   func run() throws {
-    outliveTerminal()
+    Signals.outliveTerminal()
     let state = stateDir.map { FilePath($0) }
     guard let id = try id ?? ChangeGuard.openChange(state: state) else { return }
     try ChangeGuard.watch(over: id, state: state)
@@ -123,9 +123,7 @@ enum RunOnMember {
 
   /// Replaces this program with another one; throws if that can't be started.
   static func replaceProgram(_ path: String, _ words: [String]) throws -> Never {
-    var pointers = words.map { strdup($0) }
-    pointers.append(nil)
-    execvp(path, pointers)
+    execvp(path, words.map { strdup($0) } + [nil])
     throw CommandError(
       .files, "cannot run \(words.first ?? path): \(String(cString: strerror(errno)))")
   }
@@ -156,8 +154,7 @@ struct RelayCommand: ParsableCommand {
   }
 
   private static func hexadecimal(_ byte: UInt8) -> String {
-    let digits = String(byte, radix: 16)
-    return digits.count == 1 ? "0\(digits)" : digits
+    (byte < 16 ? "0" : "") + String(byte, radix: 16)
   }
 
   private static func decoded(_ digits: String) -> String? {

@@ -67,8 +67,8 @@ struct ApplyCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files)
-    var runner = ChangeRunner(workspace, change, output)
+    let workspace = try TargetFile(files, console)
+    var runner = ChangeRunner(workspace, change)
     runner.throwsStaleCandidates = true
     runner.versionRole = owned ? .ignored : .age
     let bytes = try InputReader.read(candidate)
@@ -96,7 +96,7 @@ struct ApplyCommand: ChangingCommand {
 
   /// Removes the candidate if it is a copy that `edit` kept, with no unsaved text beside it.
   private func removeKeptCopy(_ workspace: TargetFile) {
-    for copy in UnfinishedEditCopy.all(in: workspace, files)
+    for copy in UnfinishedEditCopy.all(in: workspace)
     where copy.path == candidate && copy.unsaved.isEmpty {
       UnfinishedEditCopy.remove(FilePath(candidate).removingLastComponent())
     }

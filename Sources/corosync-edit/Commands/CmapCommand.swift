@@ -1,6 +1,5 @@
 import ArgumentParser
 import CorosyncConf
-import CorosyncSafeEdit
 
 struct CmapCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
@@ -17,7 +16,7 @@ struct CmapCommand: CommandWithOutput {
   func run() throws {
     let loaded = try LoadedConfiguration(input.files)
     let entries = loaded.shown(withSecrets: secrets.showSecrets).projection.entries
-    if output.format == .json {
+    if console.format == .json {
       let json = entries.map { entry -> JSONObject in
         let value = isHidden(entry) ? ConfigurationTree.secret : .value(entry.value)
         return ["key": "\(entry.key)", "type": entry.value.type.label, "value": value]
@@ -26,7 +25,7 @@ struct CmapCommand: CommandWithOutput {
     } else {
       console.output(bytes: text(of: entries))
     }
-    try loaded.report(to: output.console)
+    try loaded.report(to: console)
   }
 
   private func text(of entries: [Projection.Entry]) -> [UInt8] {

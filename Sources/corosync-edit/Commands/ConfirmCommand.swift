@@ -29,7 +29,7 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
       "result": more == nil ? "confirmed" : "waiting", "entry": "\(entry)", "seconds": more,
     ]
     let state = more.map { "waits \($0) s from now on" } ?? "is confirmed on all nodes"
-    try output.print(json, ["change \(entry) \(state)"])
+    try console.print(json, ["change \(entry) \(state)"])
   }
 }
 
@@ -48,7 +48,7 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
     let line =
       "change \(entry) is being taken back on all nodes; to see when it is done: "
       + "\(here: "corosync-edit verify")"
-    try output.print(json, [line])
+    try console.print(json, [line])
   }
 }
 
@@ -62,7 +62,7 @@ extension ConfirmOrRollbackCommand {
   /// Sends the decision to all nodes; returns the id of the change.
   fileprivate func decide(_ decision: UserDecision) throws -> EntryID {
     let options = EditOptions(reach: nodes.reach(for: console))
-    let editor = try TargetFile(files).editor(options, console: console)
+    let editor = try TargetFile(files, console).editor(options)
     let entry: JournalEntry?
     do throws(SafeEditError) {
       entry = try editor.decide(decision)

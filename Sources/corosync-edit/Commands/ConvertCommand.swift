@@ -46,19 +46,19 @@ struct ConvertCommand: CommandWithOutput {
         "--in-place writes the file itself; it can't be used with --output or the standard input")
     }
     if change.restart, !inPlace { throw ValidationError("--restart needs --in-place") }
-    if output.format == .json, change.output == "-" {
+    if console.format == .json, change.output == "-" {
       throw ValidationError("--format json prints the file's text; give --output a path, not -")
     }
   }
 
   func run() throws {
     let files = input.files
-    let workspace = inPlace ? try TargetFile(files) : nil
-    let path = workspace?.path ?? files.file ?? Daemon.file()
+    let workspace = inPlace ? try TargetFile(files, console) : nil
+    let path = workspace?.path ?? files.path
     let bytes = try InputReader.read(path)
     let release = workspace?.release ?? files.target.release
     let old = DocumentIndex(Document(bytes, release: release))
-    let runsKnet = try LiveClusterState.runsKnet(path, Daemon.find())
+    let runsKnet = try LiveClusterState.runsKnet(path)
     let operation = try operation(runsKnet: runsKnet)
     let conversion: Conversion
     let new: Document
@@ -66,7 +66,7 @@ struct ConvertCommand: CommandWithOutput {
       conversion = try operation.conversion(of: old)
       new = try converted(old, operation, conversion)
     } catch {
-      try refuse(error, old.document, path == "-" ? "<stdin>" : path)
+      try refuse(error, old.document, InputReader.name(of: path))
       throw ExitStatus.refused.code
     }
     let isForKnet = Configuration(old.document).totem.transportName?.value == "knet"
@@ -76,13 +76,12 @@ struct ConvertCommand: CommandWithOutput {
       isDryRun: change.dryRun)
     if let workspace {
       console.note(change.restart ? report.changeLines : report.linesInPlace)
-      let runner = ChangeRunner(workspace, change, output)
-      return try runner.run(.candidate(new.bytes, base: bytes), from: path)
+      return try ChangeRunner(workspace, change).run(.candidate(new.bytes, base: bytes), from: path)
     }
     let findings = RuleSet.standard.check(Configuration(new))
-    try refuseErrors(findings, new, path == "-" ? "<stdin>" : path)
+    try refuseErrors(findings, new, InputReader.name(of: path))
     try write(new, report)
-    if !conversion.changes.isEmpty, output.format == .text { tell(findings, new) }
+    if !conversion.changes.isEmpty, console.format == .text { tell(findings, new) }
   }
 
   /// Shows the warnings about the new file.
@@ -130,13 +129,12 @@ struct ConvertCommand: CommandWithOutput {
   /// Shows why the file can't be converted, with one line for each thing that is missing.
   private func refuse(_ error: EditError, _ document: Document, _ path: String) throws {
     if case .notConvertible(let missing) = error {
-      try output.printFailure(path, missing)
+      try console.printIfJSON(JSONObject(failed: path, missing))
       return console.complain(missing.map { "\(escaped(path)): error: \($0)" })
     }
-    try output.printFailure(path, [error.description])
+    try console.printIfJSON(JSONObject(failed: path, [error.description]))
     if case .notWellFormed = error {
-      let text = FindingText(path: path, document: document)
-      console.complain(SyntaxRule.findings(in: document).flatMap(text.lines))
+      console.complain(FindingText(path: path, document: document).syntaxErrors)
     }
     console.complain("error: \(error)")
   }
@@ -144,9 +142,8 @@ struct ConvertCommand: CommandWithOutput {
   private func refuseErrors(_ findings: [Diagnostic], _ new: Document, _ path: String) throws {
     let errors = findings.filter { $0.severity == .error }
     guard !errors.isEmpty else { return }
-    let text = FindingText(path: "<converted>", document: new)
-    let lines = errors.flatMap(text.lines)
-    try output.printFailure(path, lines)
+    let lines = errors.flatMap(FindingText(path: "<converted>", document: new).lines)
+    try console.printIfJSON(JSONObject(failed: path, lines))
     console.complain(lines)
     throw CommandError(
       .refused, "corosync or the cluster would not work with the result; nothing was written")
@@ -156,7 +153,7 @@ struct ConvertCommand: CommandWithOutput {
     if let path = change.output, path != "-", !change.dryRun {
       try NewFileWriter.write(new.bytes, to: path, console)
     }
-    if output.format == .json { return try console.output(json: report.json) }
+    if console.format == .json { return try console.output(json: report.json) }
     let isPrinted = (change.output ?? "-") == "-" && !change.dryRun
     if isPrinted { console.output(bytes: new.bytes) }
     for line in report.lines { isPrinted ? console.note(line) : console.output(line) }
@@ -234,11 +231,10 @@ private struct ConversionReport {
 
   var lines: [String] {
     if conversion.changes.isEmpty { return changeLines }
-    let steps = steps.enumerated().map { "  \($0 + 1). \($1)" }
     let head =
       wasForKnet
       ? "the file already used knet, so the cluster need not be stopped; next steps:"
       : "the cluster has to be stopped for this, in this order:"
-    return changeLines + [head] + steps
+    return changeLines + [head] + SeriesText.numbered(steps)
   }
 }

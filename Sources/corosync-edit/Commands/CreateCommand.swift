@@ -88,32 +88,33 @@ struct CreateCommand: CommandWithConsole {
     try refuse(
       RuleSet.standard.check(Configuration(document), options: RuleOptions(profile: profile)))
     if start { return try start(new) }
-    if dryRun { return try shown.print(json(new), ["dry run: nothing was written"]) }
+    if dryRun { return try console.print(json(new), ["dry run: nothing was written"]) }
     try writingFiles(of: new, key: ClusterJob.makeKey()) {
-      guard shown.format == .json else { return }
+      guard console.format == .json else { return }
       try console.output(json: json(new))
       try StandardOutput.check()
     }
-    if let key { NewFileWriter.tell(key, console) }
     console.note(nextSteps)
   }
 
   /// Writes the files that the user has asked for; if that or `body` fails, none of them is kept, so
   /// that the user can repeat the command.
-  private func writingFiles(of new: NewConfiguration, key bytes: [UInt8], _ body: () throws -> Void)
-    throws
-  {
+  private func writingFiles<Value>(
+    of new: NewConfiguration, key bytes: [UInt8], _ body: () throws -> Value
+  ) throws -> Value {
     var made: [String] = []
     do {
       if let key {
         try NewFileWriter.make(key, of: bytes, .ownerRead)
         made.append(key)
       }
-      if let path = output ?? (shown.format == .text && !start ? "-" : nil) {
+      if let path = output ?? (console.format == .text && !start ? "-" : nil) {
         try NewFileWriter.write(new.bytes, to: path, console)
         if path != "-" { made.append(path) }
       }
-      try body()
+      let value = try body()
+      if let key { NewFileWriter.tell(key, console) }
+      return value
     } catch {
       // An unfinished job may still make a cluster that needs them.
       for path in made where error as? ExitCode != ExitStatus.uncertain.code { unlink(path) }
@@ -128,21 +129,19 @@ struct CreateCommand: CommandWithConsole {
         "on Proxmox VE a cluster is made by its own command; on the first machine: "
           + "\(command: "pvecm create \(name)"); then on each other one: pvecm add ADDRESS")
     }
-    var options = EditOptions(reach: ssh.reach(for: console), forced: force, limit: proof.limit)
-    options.isDryRun = dryRun
-    let reporter = try JobReporter(options, nil, shown, asks: !yes && !dryRun)
+    let options = EditOptions(
+      reach: ssh.reach(for: console), forced: force, limit: proof.limit, isDryRun: dryRun)
+    let reporter = try JobReporter(options, nil, console, isConfirmed: yes)
     let job = try reporter.prepare(.createCluster(new), asking: "Start the cluster?")
     if dryRun { return try reporter.show(try reporter.run(job), adding: [json(new)]) }
     guard let bytes = job.clusterKey else { throw CommandError(.files, "the key can't be read") }
-    var outcome: JobOutcome?
-    try writingFiles(of: new, key: bytes) { outcome = try reporter.run(job) }
-    if let key { NewFileWriter.tell(key, console) }
-    if let outcome { try reporter.show(outcome, adding: [json(new)]) }
+    let outcome = try writingFiles(of: new, key: bytes) { try reporter.run(job) }
+    try reporter.show(outcome, adding: [json(new)])
   }
 
   func validate() throws {
     if key == "-" { throw ValidationError("--key takes the path of a file") }
-    if shown.format == .json, output == "-" {
+    if console.format == .json, output == "-" {
       throw ValidationError("--format json prints the file's text; give --output a path, not -")
     }
     let checks = start ? NewcomerCheck.forcible : []

@@ -35,7 +35,7 @@ struct DiffCommand: CommandWithOutput, ReadOnlyCommand {
   func run() throws {
     let sides = try DiffSide.read(old, new, for: target.release)
     let report = DiffReport(from: sides.old, to: sides.new)
-    try output.print(report.json, report.lines)
+    try console.print(report.json, report.lines)
     if report.outcome == .meaning { throw ExitStatus.refused.code }
   }
 }
@@ -79,8 +79,7 @@ struct DiffReport {
   /// It includes this machine's key file and host names if one side is the map or the file of the
   /// daemon that runs here.
   private static func subject(from old: DiffSide, to new: DiffSide) -> HazardSubject {
-    let cluster = old.cluster ?? new.cluster
-    guard let cluster else {
+    guard let cluster = old.cluster ?? new.cluster else {
       return HazardSubject(from: old.configuration, to: new.configuration)
     }
     let file = Daemon.find()?.configurationFile ?? Daemon.defaultFile
@@ -90,9 +89,8 @@ struct DiffReport {
       host: host.facts(for: new.configuration), options: RuleOptions(resolver: host.resolver))
   }
 
-  /// The steps that make the change if it can't be made as a whole.
-  var steps: [String] {
-    PlanText(plan, from: old.configuration, to: new.configuration).steps
+  private var text: PlanText {
+    PlanText(plan, from: old.configuration, to: new.configuration, width: width)
   }
 
   var lines: [String] {
@@ -102,7 +100,7 @@ struct DiffReport {
       return ["no difference in meaning: only comments, layout or order differ"] + refusals
     case .meaning where !refusals.isEmpty && Self.isUnreadable(new): return refusals
     case .meaning:
-      let text = PlanText(plan, from: old.configuration, to: new.configuration, width: width)
+      let text = text
       let steps = text.steps
       return refusals + text.risks + version + text.changes + nothingTaken + startFaults
         + (steps.isEmpty ? text.advice : SeriesText.offer(steps))
@@ -118,7 +116,7 @@ struct DiffReport {
 
   private var version: [String] {
     let (before, after) = (plan.oldVersion, plan.newVersion)
-    let texts = [before, after].map { $0.map { "\($0)" } ?? "none" }
+    let texts = [before, after].map(versionText)
     if before != after {
       let isLower = before ?? 0 > after ?? 0
       let rest =
@@ -131,9 +129,7 @@ struct DiffReport {
   }
 
   private var refusals: [String] {
-    let text = FindingText(path: new.name, document: new.configuration.document)
-    return plan.refusals.flatMap { text.lines($0) }
-      + (plan.refusals.isEmpty ? [] : ["a reload of the new file is refused"])
+    lines(of: plan.refusals, meaning: "a reload of the new file is refused")
   }
 
   /// A note that a refused reload also drops the changes that would take effect on their own.
@@ -143,9 +139,12 @@ struct DiffReport {
   }
 
   private var startFaults: [String] {
+    lines(of: plan.startFaults, meaning: "corosync does not start with the new file")
+  }
+
+  private func lines(of findings: [Diagnostic], meaning: String) -> [String] {
     let text = FindingText(path: new.name, document: new.configuration.document)
-    return plan.startFaults.flatMap { text.lines($0) }
-      + (plan.startFaults.isEmpty ? [] : ["corosync does not start with the new file"])
+    return findings.isEmpty ? [] : findings.flatMap(text.lines) + [meaning]
   }
 }
 
@@ -159,7 +158,7 @@ extension DiffReport {
     return [
       "old": old.name, "new": new.name, "difference": outcome.rawValue,
       "oldVersion": plan.oldVersion, "newVersion": plan.newVersion,
-      "changes": plan.steps.map { JSONObject($0) }, "plan": JSONObject(plan, steps: steps),
+      "changes": plan.steps.map { JSONObject($0) }, "plan": JSONObject(plan, steps: text.steps),
       "hazards": plan.hazards.map { JSONObject($0, isRefused: $0.kind == .refusedByReload) },
       "findings": findings,
     ]
@@ -189,7 +188,7 @@ struct DiffSide {
   }
 
   private init(_ name: String, for release: Release, besides other: Configuration? = nil) throws {
-    self.name = name == "-" ? "<stdin>" : name
+    self.name = InputReader.name(of: name)
     isRunning = name == Self.running
     if isRunning {
       (configuration, cluster) = try Self.loaded(for: release, besides: other)
@@ -203,19 +202,15 @@ struct DiffSide {
       throw Self.isFolder(name)
         ? CommandError(.files, "\"\(name)\" is a folder; name the file in it") : error
     }
-    cluster = Self.state(ifDaemonUses: name)
+    // A comparison of files needs no daemon, so one that can't be asked is no error.
+    cluster = try? LiveClusterState.state(ofFile: name)
   }
 
   /// The argument that selects the daemon's map instead of a file.
   static let running = "running"
 
   private static func isFolder(_ path: String) -> Bool {
-    guard path != "-",
-      let descriptor = try? FileDescriptor.open(
-        FilePath(path), .readOnly, options: [.directory, .closeOnExec])
-    else { return false }
-    try? descriptor.close()
-    return true
+    path != "-" && (try? LocalFileSystem().names(in: FilePath(path))) != nil
   }
 
   private static func loaded(
@@ -233,13 +228,5 @@ struct DiffSide {
     #else
     throw CommandError(.daemon, "this program was built without the parts that talk to corosync")
     #endif
-  }
-
-  /// The state of the running daemon, if it uses the file.
-  ///
-  /// A daemon that can't be asked gives nil and no error, because a comparison of files needs no
-  /// daemon.
-  private static func state(ifDaemonUses path: String) -> ClusterState? {
-    (try? LiveClusterState(of: path, Daemon.find()))?.state
   }
 }

@@ -52,9 +52,9 @@ struct DoctorCommand: CommandWithOutput, ReadOnlyCommand {
       case .invalidNode: throw ValidationError(error.description)
       }
     }
-    try output.print(report, report.lines)
+    try console.print(report, report.lines)
     let told = Set(report.causes.map(\.node))
-    if output.format == .text {
+    if console.format == .text {
       console.note(report.notAsked.filter { !told.contains($0.label) }.map(\.note))
     }
     if !report.causes.isEmpty { throw ExitStatus.refused.code }

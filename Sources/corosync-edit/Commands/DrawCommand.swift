@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
 
-struct DrawCommand: CommandWithConsole, ReadOnlyCommand {
+struct DrawCommand: ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "draw", abstract: "Draw the nodes and the links between them.",
     discussion: """
@@ -59,17 +59,14 @@ struct DrawCommand: CommandWithConsole, ReadOnlyCommand {
   }
 
   func run() throws {
-    let daemon = Daemon.find()
-    let path = input.files.file ?? Daemon.file(of: daemon)
-    let loaded = try LoadedConfiguration(path, for: input.named.target.release)
-    let live = offline ? nil : try LiveClusterState(of: path, daemon)
-    live?.warnOfOtherVersion(than: loaded.configuration, console)
-    let drawing = Drawing(loaded.configuration, state: live?.state)
-    try NewFileWriter.write(try content(drawing, console), to: output ?? "-", console)
+    let loaded = try LoadedConfiguration(input.files)
+    let state = offline ? nil : try loaded.runningState(console)
+    let drawing = Drawing(loaded.configuration, state: state)
+    try NewFileWriter.write(try content(drawing), to: output ?? "-", console)
     try loaded.report(to: console)
   }
 
-  private func content(_ drawing: Drawing, _ console: Console) throws -> [UInt8] {
+  private func content(_ drawing: Drawing) throws -> [UInt8] {
     switch format {
     case .text:
       let columns = output == nil ? console.columns : nil

@@ -41,10 +41,10 @@ struct ExplainCommand: CommandWithOutput {
             : "; did you mean \(CorosyncConf.list(nearest, "or"))?"))
     }
     switch explanation {
-    case .rule(let rule): try output.print(rule, Self.blocks([rule.lines]))
-    case .keys(let keys): try output.print(keys, Self.blocks(keys.map(\.lines)))
+    case .rule(let rule): try console.print(rule, Self.blocks([rule.lines]))
+    case .keys(let keys): try console.print(keys, Self.blocks(keys.map(\.lines)))
     case .messages(let messages):
-      try output.print(messages, Self.blocks(messages.map(\.lines)))
+      try console.print(messages, Self.blocks(messages.map(\.lines)))
     }
   }
 
@@ -53,7 +53,7 @@ struct ExplainCommand: CommandWithOutput {
     try InputReader.readPieces { log.read($0) }
     log.finish()
     let entries = log.entries
-    try output.print(entries, Self.blocks(entries.map(\.lines)))
+    try console.print(entries, Self.blocks(entries.map(\.lines)))
     if entries.isEmpty {
       throw CommandError(.refused, "no known message in \(counted(log.lineCount, "line"))")
     }
@@ -61,7 +61,7 @@ struct ExplainCommand: CommandWithOutput {
 
   private func list() throws {
     let rules = RuleDescription.all
-    try output.print(
+    try console.print(
       rules,
       rules.flatMap { ["\($0.rule): \($0.severity ?? "warning")", "  \($0.finds)"] }
         .flatMap(ExplanationLayout.lines))

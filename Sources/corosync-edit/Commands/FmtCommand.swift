@@ -41,12 +41,12 @@ struct FmtCommand: CommandWithConsole {
       }
       if status.rawValue > worst.rawValue { worst = status }
     }
-    if worst != .done { throw worst.code }
+    try worst.throwUnlessDone()
   }
 
   /// Lays out a file, or the standard input for `-`; returns the exit status.
   private func format(_ path: String, for release: Release) throws -> ExitStatus {
-    let name = path == "-" ? "<stdin>" : path
+    let name = InputReader.name(of: path)
     let file = path == "-" ? nil : try ConfigurationFile(path: FilePath(path))
     let snapshot = try file?.read()
     let old =
@@ -60,8 +60,7 @@ struct FmtCommand: CommandWithConsole {
       if let objection = document.objection(to: .rewrite) { throw objection }
       new = try FormatDocument(layout.layout).apply(to: document).bytes
     } catch {
-      let text = FindingText(path: name, document: document)
-      console.complain(SyntaxRule.findings(in: document).flatMap(text.lines))
+      console.complain(FindingText(path: name, document: document).syntaxErrors)
       console.complain("error: \(escaped(name)): \(error)")
       return .refused
     }

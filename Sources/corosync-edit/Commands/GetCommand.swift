@@ -1,7 +1,6 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncReport
-import CorosyncSafeEdit
 
 struct GetCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
@@ -22,7 +21,7 @@ struct GetCommand: CommandWithOutput {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let file = input.files.file ?? Daemon.file()
+    let file = input.files.path
     let release = input.files.target.corosync ?? .newest
     let document = Document(try InputReader.read(file), release: release)
     let showsSecrets = secretOptions.showSecrets
@@ -35,7 +34,7 @@ struct GetCommand: CommandWithOutput {
     func isHidden(_ found: DocumentIndex.FoundValue) -> Bool {
       !showsSecrets && secrets.hides(found.value, ofKey: found.path.last.name)
     }
-    if output.format == .json {
+    if console.format == .json {
       let json = values.map { found -> JSONObject in
         // A secret is null, not missing.
         let value: any Encodable =
@@ -60,7 +59,7 @@ struct GetCommand: CommandWithOutput {
     if isOne, isHidden(values[0]) {
       throw CommandError(.refused, "\"\(path.label)\" is a secret; --show-secrets prints it")
     }
-    guard output.format == .text else { return }
+    guard console.format == .text else { return }
     for found in values {
       let value = isHidden(found) ? ShowReport.hiddenSecret : escaped(found.value)
       console.output(value: isOne ? value : "\(name(of: found)): \(value)")

@@ -16,7 +16,7 @@ struct HistoryCommand: CommandWithOutput {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     if let id { try show(id, workspace) } else { try list(workspace) }
   }
 
@@ -24,20 +24,20 @@ struct HistoryCommand: CommandWithOutput {
     let listing = try workspace.store.journal.list()
     let entries = listing.entries.filter { workspace.store.isAbout($0) }
     for damaged in listing.damaged { console.complain("warning: \(damaged.error)") }
-    try output.print(
+    try console.print(
       entries.map { JSONObject($0) },
       console.fitted { limit in
         let list = ShortenedList(ChangesOfOneCommand.byJob(entries), limit: limit) { _ in "older" }
         return list.shown.map(\.line) + list.rest
       })
-    if output.format == .json { return }
+    if console.format == .json { return }
     if entries.isEmpty { console.note("no changes of \(workspace.path) are on record") }
   }
 
   private func show(_ id: EntryID, _ workspace: TargetFile) throws {
     let entry = try workspace.entry(id)
     let journal = workspace.store.journal
-    try output.print(
+    try console.print(
       JSONObject(entry),
       [ChangesOfOneCommand(entry).line]
         + LineDifference(from: journal.oldBytes(of: id), to: journal.newBytes(of: id)).lines)
@@ -49,7 +49,7 @@ extension ChangesOfOneCommand {
   fileprivate var line: String {
     let (begin, end) = (first.change, entries.last ?? first)
     let versions = [begin.oldVersion, end.change.newVersion]
-      .map { text in text.flatMap { UInt64($0) }?.description ?? "none" }.joined(separator: " -> ")
+      .map { versionText($0.flatMap { UInt64($0) }) }.joined(separator: " -> ")
     let user = begin.login.map { escaped($0) } ?? "uid \(begin.user)"
     return "\(first.id)  \(end.stage.rawValue)  \(versions)  \(user)  \(escaped(begin.command))"
   }

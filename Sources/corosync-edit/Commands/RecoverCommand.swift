@@ -34,25 +34,25 @@ struct RecoverCommand: CommandWithOutput {
   }
 
   func run() throws {
-    outliveTerminal()
+    Signals.outliveTerminal()
     let options = EditOptions(
       reach: nodes.reach(for: console), forced: overridden.force, limit: proof.limit)
     if JobRunner.hasWork(path: files.file, state: files.stateDir.map { FilePath($0) }, direction) {
       return try endJob(options)
     }
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     let signals = StopSignals(
-      workspace, output.console,
+      workspace,
       finalLines: ["to finish or undo what is left: \(here: "corosync-edit recover")"],
       status: .uncertain)
-    let editor = workspace.editor(options, console: output.console, signals: signals)
+    let editor = workspace.editor(options, signals: signals)
     for damaged in (try? workspace.store.journal.list().damaged) ?? [] {
       console.complain("warning: \(damaged.error); it is left as it is")
     }
     let recoveries = try editor.recover(isKeeping: keep)
     let series = try editor.openSeries().first
-    let copies = UnfinishedEditCopy.all(in: workspace, files)
-    if output.format == .text {
+    let copies = UnfinishedEditCopy.all(in: workspace)
+    if console.format == .text {
       for recovery in recoveries { show(recovery) }
       // Only the first advice is printed, because a rollback and the change that it undoes need the
       // same advice.
@@ -60,20 +60,13 @@ struct RecoverCommand: CommandWithOutput {
       if recoveries.isEmpty, series == nil { console.output("nothing was left unfinished") }
       console.output(copies.flatMap(\.lines))
     }
-    // With `--back`, a last step that was rolled back counts as a success.
-    let wanted: [ExitStatus] = back ? [.done, .rolledBack] : [.done]
-    let worst =
-      recoveries.map(\.result.exitStatus).filter { !wanted.contains($0) }.map(\.rawValue).max() ?? 0
-    let runner = SeriesRunner(workspace: workspace, editor: editor, output: output)
+    let failures = recoveries.map(\.result.exitStatus).filter { !successes.contains($0) }
+    let worst = failures.map(\.rawValue).max() ?? 0
+    let runner = SeriesRunner(workspace: workspace, editor: editor)
     // A step that could not be verified is not tried again automatically.
     let outcome = try worst == 0 ? series.map { try runner.resume($0, direction) } : nil
-    if output.format == .json {
-      let json: JSONObject = [
-        "changes": recoveries, "series": outcome,
-        "keptCopies": copies,
-      ]
-      try console.output(json: json)
-    }
+    let json: JSONObject = ["changes": recoveries, "series": outcome, "keptCopies": copies]
+    try console.printIfJSON(json)
     if let outcome { try runner.show(outcome) }
     if worst != 0 {
       if series != nil { console.complain(SeriesText.advice) }
@@ -87,16 +80,17 @@ struct RecoverCommand: CommandWithOutput {
         .refused,
         "a job is unfinished, and needs all nodes; leave out --here and COROSYNC_EDIT_HERE")
     }
-    let reporter = try JobReporter(options, files, output, asks: false)
+    let reporter = try JobReporter(options, files, console, isConfirmed: true)
     let outcome = try reporter.resume(direction)
     let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "job": outcome]
-    if output.format == .json { try console.output(json: json) }
+    try console.printIfJSON(json)
     guard let outcome else { return }
     reporter.showText(outcome)
-    if outcome.exitStatus != .done, !(back && outcome.result == .rolledBack) {
-      throw outcome.exitStatus.code
-    }
+    if !successes.contains(outcome.exitStatus) { throw outcome.exitStatus.code }
   }
+
+  /// With `--back`, what was rolled back counts as a success.
+  private var successes: [ExitStatus] { back ? [.done, .rolledBack] : [.done] }
 
   private var direction: SeriesDirection { back ? .back : keep ? .stay : .onward }
 

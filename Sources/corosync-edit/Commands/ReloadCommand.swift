@@ -25,10 +25,10 @@ struct ReloadCommand: CommandWithOutput {
   func validate() throws { try overridden.check() }
 
   func run() throws {
-    outliveTerminal()
-    let workspace = try TargetFile(files)
+    Signals.outliveTerminal()
+    let workspace = try TargetFile(files, console)
     let signals = StopSignals(
-      workspace, output.console,
+      workspace,
       finalLines: ["\"\(here: "corosync-edit verify")\" tells if the cluster runs the file"],
       status: .uncertain)
     guard let outcome = try reload(workspace, signals) else {
@@ -36,7 +36,7 @@ struct ReloadCommand: CommandWithOutput {
         .daemon, "nothing to reload: \(workspace.reasonForNoCluster ?? "no cluster")")
     }
     let (reasons, version) = (outcome.reasons, outcome.configuration.totem.configVersion?.value)
-    if output.format == .json {
+    if console.format == .json {
       let members = outcome.state?.members.map { MemberJSON($0, in: outcome.configuration) }
       let json: JSONObject = [
         "result": reasons.isEmpty ? "verified" : "uncertain", "file": workspace.path,
@@ -67,21 +67,19 @@ struct ReloadCommand: CommandWithOutput {
     let options = EditOptions(
       reach: nodes.reach(for: console), forced: overridden.force, limit: proof.limit)
     do {
-      let editor = workspace.editor(options, console: output.console, signals: signals)
+      let editor = workspace.editor(options, signals: signals)
       if options.reach == nil {
         // With `--here` the configuration files may differ, but a node with another key file would
         // be cut off.
-        output.console.note(
-          try editor.requireSameKeys(by: nodes.ssh.reach(for: output.console)).map {
+        console.note(
+          try editor.requireSameKeys(by: nodes.ssh.reach(for: console)).map {
             "note: the key file of \(escaped($0.label)) was not compared: \(escaped($0.reason))"
           })
       }
       return try editor.reload()
     } catch {
       if case .refused(let edit) = error {
-        if output.format == .json {
-          try console.output(json: JSONObject("refused", edit))
-        }
+        try console.printIfJSON(JSONObject("refused", edit))
         console.complain(PreparedChangeText(edit: edit, path: workspace.path).objections)
         throw CommandError(.refused, "nothing was loaded")
       }

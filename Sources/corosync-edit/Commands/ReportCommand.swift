@@ -4,7 +4,7 @@ import CorosyncReport
 import CorosyncSafeEdit
 import CorosyncStore
 
-struct ReportCommand: CommandWithConsole, ReadOnlyCommand {
+struct ReportCommand: ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "report",
     abstract: "Write an HTML page about links, fault tolerance and mistakes.",
@@ -43,16 +43,12 @@ struct ReportCommand: CommandWithConsole, ReadOnlyCommand {
   }
 
   func run() throws {
-    let daemon = Daemon.find()
-    let path = input.files.file ?? Daemon.file(of: daemon)
-    let release = input.named.target.release
-    let loaded = try LoadedConfiguration(path, for: release)
-    let live = offline ? nil : try LiveClusterState(of: path, daemon)
-    live?.warnOfOtherVersion(than: loaded.configuration, console)
+    let loaded = try LoadedConfiguration(input.files)
+    let state = offline ? nil : try loaded.runningState(console)
     let report = findings(loaded.configuration, at: loaded.path)
     let page = ClusterPage(
-      loaded.configuration, report: report, state: live?.state,
-      change: try candidate.map { try change(to: $0, from: path, report, for: release) },
+      loaded.configuration, report: report, state: state,
+      change: try candidate.map { try change(to: $0, from: loaded, report) },
       time: "\(SystemClock().now())".prefix(16).replacing("T", with: " ") + " UTC")
     try NewFileWriter.write(Array(page.html.utf8), to: html, console)
     try loaded.report(to: console)
@@ -70,9 +66,10 @@ struct ReportCommand: CommandWithConsole, ReadOnlyCommand {
   }
 
   private func change(
-    to candidate: String, from path: String, _ report: FileReport, for release: Release
+    to candidate: String, from loaded: LoadedConfiguration, _ report: FileReport
   ) throws -> ClusterPage.Change {
-    let sides = try DiffSide.read(path, candidate, for: release)
+    let sides = try DiffSide.read(
+      loaded.path, candidate, for: loaded.configuration.document.release)
     var difference = DiffReport(from: sides.old, to: sides.new)
     difference.width = .max
     return ClusterPage.Change(

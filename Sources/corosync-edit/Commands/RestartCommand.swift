@@ -25,9 +25,7 @@ struct RestartCommand: CommandWithOutput {
 
   func run() throws {
     // An interrupted restart is continued even if it has left this node's corosync stopped.
-    let reporter = try JobReporter(
-      EditOptions(job, console), files, output, asks: !job.yes && !job.dryRun)
-    let restart = ClusterJob.restart(allAtOnce: all, onlyIfNeeded: ifNeeded)
-    try reporter.show(try reporter.run(try reporter.prepare(restart, asking: "Restart?")))
+    let reporter = try JobReporter(EditOptions(job, console), files, console, isConfirmed: job.yes)
+    try reporter.perform(.restart(allAtOnce: all, onlyIfNeeded: ifNeeded), asking: "Restart?")
   }
 }

@@ -28,17 +28,17 @@ struct RestoreCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     let changes = try ChangesOfOneCommand.all(in: workspace.store)
     let chosen = try choice.change(among: changes, in: workspace)
     try refuseImpossible(chosen, workspace)
     let id = chosen.first.id
     if choice != .id(id) || chosen.isInSteps {
-      output.console.note(
+      console.note(
         "taking back \(chosen.isInSteps ? "all steps of " : "")change \(id): "
           + escaped(chosen.command))
     }
-    var runner = ChangeRunner(workspace, change, output)
+    var runner = ChangeRunner(workspace, change)
     do {
       if !onlyThis {
         runner.beforehand = try ChangesLostByRestore(than: chosen, among: changes, workspace).lines
@@ -48,7 +48,7 @@ struct RestoreCommand: ChangingCommand {
         inSteps: chosen.isInSteps)
     } catch {
       let old = workspace.store.journal.directory.path.appending("entries/\(id)/old.conf")
-      output.console.note("the content from before that change is in \(old)")
+      console.note("the content from before that change is in \(old)")
       throw error
     }
   }

@@ -35,9 +35,9 @@ struct SetCommand: ChangingCommand {
     } catch {
       throw ValidationError(error.description)
     }
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     do {
-      try ChangeRunner(workspace, change, output).run(.operations(operations))
+      try ChangeRunner(workspace, change).run(.operations(operations))
     } catch {
       if !change.overridden.force.contains("key-not-read") { tellMeantPaths(operations, workspace) }
       throw error
@@ -114,17 +114,10 @@ struct SetCommand: ChangingCommand {
 
   /// Divides `PATH=VALUE` at the first equals sign that is not in a selector.
   static func split(_ argument: String) -> (path: String, value: String)? {
-    var isInSelector = false
-    for index in argument.indices {
-      switch argument[index] {
-      case "[": isInSelector = true
-      case "]": isInSelector = false
-      case "=" where !isInSelector:
-        return (String(argument[..<index]), String(argument[argument.index(after: index)...]))
-      default: break
-      }
+    guard let sign = argument.indicesOutsideSelectors.first(where: { argument[$0] == "=" }) else {
+      return nil
     }
-    return nil
+    return (String(argument[..<sign]), String(argument[sign...].dropFirst()))
   }
 }
 
@@ -143,7 +136,7 @@ struct UnsetCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     let index = try workspace.configuration().index
     let missing = paths.filter { !index.has($0) }
     if missing.count < paths.count { try refuseFiles(among: missing) }
@@ -155,7 +148,7 @@ struct UnsetCommand: ChangingCommand {
         index.has(path) ? try UnsetKey(path).edits(in: index) : []
       }
     }
-    try ChangeRunner(workspace, change, output).run(.operations(removals))
+    try ChangeRunner(workspace, change).run(.operations(removals))
   }
 
   /// Throws if a path that the file does not have was probably meant as a file.
@@ -168,6 +161,17 @@ struct UnsetCommand: ChangingCommand {
       throw ValidationError(
         "\"\(escaped(path.label))\" is no key of corosync, and looks like a file; to change that file, "
           + "write --file before it")
+    }
+  }
+}
+
+extension String {
+  /// The places in the path of a key that are not between brackets.
+  var indicesOutsideSelectors: [Index] {
+    var isInSelector = false
+    return indices.filter { index in
+      if self[index] == "[" || self[index] == "]" { isInSelector = self[index] == "[" }
+      return !isInSelector
     }
   }
 }

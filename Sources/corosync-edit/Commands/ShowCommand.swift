@@ -1,7 +1,6 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncReport
-import CorosyncSafeEdit
 
 struct ShowCommand: CommandWithOutput {
   static let configuration = CommandConfiguration(
@@ -19,12 +18,12 @@ struct ShowCommand: CommandWithOutput {
     let loaded = try LoadedConfiguration(input.files)
     let configuration = loaded.shown(withSecrets: secrets.showSecrets)
     let tree = ShowReport.tree(configuration, showsSecrets: secrets.showSecrets)
-    if output.format == .json {
+    if console.format == .json {
       try console.output(json: tree)
     } else {
       for line in ShowReport.lines(tree) { console.output(value: line) }
     }
-    try loaded.report(to: output.console)
+    try loaded.report(to: console)
   }
 }
 

@@ -29,11 +29,11 @@ struct SyncCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     guard let reach = change.nodes.reach(for: console) else {
       throw ValidationError("sync reads the file of another node, so --here makes no sense")
     }
-    let editor = workspace.editor(EditOptions(), console: console)
+    let editor = workspace.editor()
     if !change.dryRun { try editor.refuseIfDaemonCannotBeAsked() }
     let isForStart = workspace.cluster == nil && !change.dryRun
     let copy = withKey ? nil : try editor.nodeCopy(of: from, by: reach)
@@ -49,7 +49,7 @@ struct SyncCommand: ChangingCommand {
       }
     }
     if isForStart { try editor.leaveToOthers() }
-    var runner = ChangeRunner(workspace, change, output)
+    var runner = ChangeRunner(workspace, change)
     runner.unifiesFiles = true
     let isJoining = try change.output == nil && editor.joinsWithPacemaker(by: bytes)
     if isJoining { runner.beforehand = [Pacemaker.announcement(for: "this machine")] }

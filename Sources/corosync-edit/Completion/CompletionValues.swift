@@ -136,15 +136,8 @@ extension CompletionValues {
 
   /// The path up to its first separating dot with at least `count` characters before it.
   private static func step(of path: String, behind count: Int) -> Substring {
-    var isInSelector = false
-    for (position, index) in path.indices.enumerated() {
-      switch path[index] {
-      case "[": isInSelector = true
-      case "]": isInSelector = false
-      case "." where !isInSelector && position >= count: return path[...index]
-      default: break
-      }
-    }
-    return path[...]
+    let start = path.dropFirst(count).startIndex
+    let dot = path.indicesOutsideSelectors.first { $0 >= start && path[$0] == "." }
+    return dot.map { path[...$0] } ?? path[...]
   }
 }

@@ -6,21 +6,16 @@ import SystemPackage
 
 /// Prints results and messages; the caller leaves out secrets.
 struct Console {
-  let isQuiet: Bool
-  let colorsOutput: Bool
-  let colorsErrors: Bool
+  var isQuiet = false
+  var color = ColorChoice.auto
 
   /// True if each stage of a change is printed on a line of its own.
   var isVerbose = false
 
-  /// True if the standard output is for one JSON value alone.
-  var isForPrograms = false
+  /// The format of results; with JSON, the standard output is for one value alone.
+  var format = OutputOptions.Format.text
 
-  init(isQuiet: Bool = false, color: ColorChoice = .auto) {
-    self.isQuiet = isQuiet
-    colorsOutput = color.colors(STDOUT_FILENO)
-    colorsErrors = color.colors(STDERR_FILENO)
-  }
+  var colorsOutput: Bool { color.colors(STDOUT_FILENO) }
 
   var isInteractive: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDERR_FILENO) == 1 }
 
@@ -60,14 +55,12 @@ struct Console {
 
   /// Breaks a line of a result to the width of the terminal; unchanged if the output is no
   /// terminal.
-  func wrapped(_ line: String) -> [String] { Self.wrapped(line, for: STDOUT_FILENO) }
-
-  private static func wrapped(_ line: String, for file: Int32) -> [String] {
-    size(of: file).map { WrappedLine(line, width: $0.columns).lines } ?? [line]
+  func wrapped(_ line: String, for file: Int32 = STDOUT_FILENO) -> [String] {
+    Self.size(of: file).map { WrappedLine(line, width: $0.columns).lines } ?? [line]
   }
 
   func output(_ text: String) {
-    StandardOutput.write(bytes(of: text, for: STDOUT_FILENO, isColored: colorsOutput))
+    StandardOutput.write(bytes(of: text, for: STDOUT_FILENO))
   }
 
   func output(_ lines: some Sequence<String>) {
@@ -83,6 +76,16 @@ struct Console {
 
   func output(bytes: [UInt8]) { StandardOutput.write(bytes) }
 
+  /// Prints a result in the chosen format: the value as JSON, or the lines as text.
+  func print<Value: Encodable>(
+    _ value: @autoclosure () throws -> Value, _ lines: @autoclosure () throws -> [String]
+  ) throws {
+    if format == .json { try output(json: value()) } else { output(try lines()) }
+  }
+
+  /// Prints a result if the format is JSON; the caller prints the text.
+  func printIfJSON(_ value: some Encodable) throws { try print(value, []) }
+
   /// Prints a message about the work that is not a result; silent with `--quiet`.
   func note(_ text: String) {
     if !isQuiet { complain(text) }
@@ -94,7 +97,7 @@ struct Console {
 
   /// Prints an error or a warning, even with `--quiet`.
   func complain(_ text: String) {
-    writeError(bytes(of: text, for: STDERR_FILENO, isColored: colorsErrors))
+    writeError(bytes(of: text, for: STDERR_FILENO))
   }
 
   func complain(_ lines: [String]) {
@@ -109,12 +112,15 @@ struct Console {
     return line.split(separator: " ").joined(separator: " ").lowercased()
   }
 
+  /// Asks the user; no answer counts as no.
+  func agrees(to question: String) -> Bool { ask("\(question) [y/N]")?.hasPrefix("y") ?? false }
+
   /// The bytes of a text for a terminal, without characters that control it.
-  private func bytes(of text: String, for file: Int32, isColored: Bool) -> [UInt8] {
+  private func bytes(of text: String, for file: Int32) -> [UInt8] {
     let text = printable(text)
-    let color = isColored ? Self.color(of: text) : nil
-    return Self.wrapped(text, for: file).flatMap { line in
-      Array((color.map { "\u{1B}[\($0)m\(line)\u{1B}[0m\n" } ?? "\(line)\n").utf8)
+    let code = color.colors(file) ? Self.color(of: text) : nil
+    return wrapped(text, for: file).flatMap { line in
+      Array((code.map { "\u{1B}[\($0)m\(line)\u{1B}[0m\n" } ?? "\(line)\n").utf8)
     }
   }
 

@@ -6,14 +6,11 @@ import Glibc
 extension EditRequest {
   /// Creates a request that records the typed command and the user who typed it.
   init(_ content: Content) {
-    self.init(
-      content, command: CurrentUser.command, user: CurrentUser.user, login: CurrentUser.login)
+    self.init(content, command: CurrentUser.command, user: geteuid(), login: CurrentUser.login)
   }
 }
 
 enum CurrentUser {
-  static var user: UInt32 { geteuid() }
-
   /// The login name, from before `sudo` if that was used.
   static var login: String? {
     ["SUDO_USER", "LOGNAME", "USER"].lazy.compactMap { variable($0) }.first

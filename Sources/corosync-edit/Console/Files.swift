@@ -9,6 +9,9 @@ extension InputReader {
     if path == "-" { ProgressLine.end() }
     return try content(of: path)
   }
+
+  /// The name of an input in messages.
+  static func name(of path: String) -> String { path == "-" ? "<stdin>" : path }
 }
 
 /// Writes files that a command creates.

@@ -61,6 +61,3 @@ enum Signals {
     return handler == unsafeBitCast(SIG_IGN, to: Int.self)
   }
 }
-
-/// Calls ``Signals/outliveTerminal()``.
-func outliveTerminal() { Signals.outliveTerminal() }

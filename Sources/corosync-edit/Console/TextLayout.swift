@@ -73,15 +73,10 @@ struct TextTable {
   /// The width in columns that every terminal is expected to have.
   private static let width = 80
 
-  private let rows: [[String]]
+  let rows: [[String]]
 
   /// The columns that are aligned to the right.
-  private let rightAligned: Set<Int>
-
-  init(_ rows: [[String]], rightAligned: Set<Int> = []) {
-    self.rows = rows
-    self.rightAligned = rightAligned
-  }
+  var rightAligned: Set<Int> = []
 
   /// The lines of the table; a last column that is too wide continues below.
   var lines: [String] {
@@ -108,3 +103,6 @@ struct TextTable {
     }
   }
 }
+
+/// A `config_version` as it is printed.
+func versionText(_ version: UInt64?) -> String { version?.description ?? "none" }

@@ -73,8 +73,10 @@ enum Help {
   /// `--help` only names the rare options; the command `help` explains them too.
   static func arranged(_ text: String, for arguments: [String]) -> String {
     if text == CorosyncEditCommand.helpMessage() { return overview }
-    let text = text.replacing(/(?: \[--[a-z-]+(?: <[^>]*>)?(?: \.\.\.)?\])+/, with: " [<options>]")
-      .replacing(/(?: \[<options>\])(?=.* \[<options>\])/, with: "")
+    // One word stands for all options in the line of the usage, at the place of the last one.
+    let option = #/ \[--[a-z-]+(?: <[^>]*>)?(?: \.\.\.)?\]/#
+    let last = text.ranges(of: option).last
+    let text = text.replacing(option) { $0.range == last ? " [<options>]" : "" }
     guard let start = text.firstRange(of: "\nOPTIONS:\n"), !text.contains("\nSUBCOMMANDS:\n")
     else { return text }
     var (usual, rare, isRare) = ("", "", false)

@@ -85,12 +85,10 @@ extension ChangeOptions {
   /// The way to reach machines that are not members, but whose files are changed together with the
   /// cluster's.
   ///
-  /// Nil if nodes share one file, or if nothing is changed.
-  func reachOutside(_ workspace: TargetFile, _ console: Console) -> NodeReach? {
-    guard reachesCluster(of: workspace), !dryRun, !workspace.store.backend.distributes else {
-      return nil
-    }
-    return nodes.reach(for: console)
+  /// Nil if nodes share one file, or if the change is not for a running cluster.
+  func reachOutside(_ workspace: TargetFile) -> NodeReach? {
+    guard reachesCluster(of: workspace), !workspace.store.backend.distributes else { return nil }
+    return nodes.reach(for: workspace.console)
   }
 }
 
@@ -149,8 +147,7 @@ struct NodeReachOptions: ParsableArguments {
 
   /// The way to reach the other nodes; nil if only this node's file is changed.
   func reach(for console: Console) -> NodeReach? {
-    guard !here, !NodeReach.isSwitchedOff else { return nil }
-    return ssh.reach(for: console)
+    here || NodeReach.isSwitchedOff ? nil : ssh.reach(for: console)
   }
 }
 
@@ -204,9 +201,10 @@ func nameAndValue(_ text: String) -> (name: String, value: String)? {
 }
 
 extension EditOptions {
-  /// Creates the options for the values of `--ssh`, `--force` and `--timeout`.
-  init(reach: NodeReach?, forced: [String] = [], limit: Duration? = nil) {
+  /// Creates the options for the values of `--ssh`, `--force`, `--timeout` and `--dry-run`.
+  init(reach: NodeReach?, forced: [String] = [], limit: Duration? = nil, isDryRun: Bool = false) {
     self.init()
+    self.isDryRun = isDryRun
     (self.reach, self.forced, proofLimit) = (reach, Set(forced), limit ?? proofLimit)
   }
 }

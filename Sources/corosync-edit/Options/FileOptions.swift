@@ -1,6 +1,7 @@
 public import ArgumentParser
 public import CorosyncConf
 import CorosyncSafeEdit
+import CorosyncStore
 
 struct FileOptions: ParsableArguments {
   @Option(
@@ -34,6 +35,9 @@ struct FileOptions: ParsableArguments {
   var cluster: String?
 
   @OptionGroup var target: ReleaseOptions
+
+  /// The file that was given, or else the usual one.
+  var path: String { file ?? Daemon.file() }
 }
 
 /// The file that a command reads, given with `--file` or without.
@@ -49,6 +53,16 @@ struct InputOptions: ParsableArguments {
   var files: FileOptions {
     var files = named
     if let path { files.file = path }
+    return files
+  }
+
+  /// ``files`` for a command that writes nothing, and so also works for a user without `HOME`.
+  var filesForReading: FileOptions {
+    var files = files
+    // Such a user has no journal, and a folder that does not exist is read as an empty one.
+    if (try? StateDirectory(ofThisUserAt: nil)) == nil, files.stateDir == nil {
+      files.stateDir = "/nonexistent"
+    }
     return files
   }
 

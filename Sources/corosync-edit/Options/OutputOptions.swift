@@ -15,22 +15,8 @@ struct OutputOptions: ParsableArguments {
 
   var console: Console {
     var console = shown.console
-    console.isForPrograms = format == .json
+    console.format = format
     return console
-  }
-
-  /// Prints a result: the value as JSON, or the lines as text.
-  func print<Value: Encodable>(
-    _ value: @autoclosure () throws -> Value, _ lines: @autoclosure () throws -> [String]
-  ) throws {
-    if format == .json { try console.output(json: value()) } else { console.output(try lines()) }
-  }
-
-  /// Prints the reasons as JSON if something could not be checked.
-  ///
-  /// In the text format this does nothing, and the caller shows the reasons.
-  func printFailure(_ file: String, _ reasons: [String]) throws {
-    if format == .json { try console.output(json: JSONObject(failed: file, reasons)) }
   }
 }
 
@@ -56,9 +42,7 @@ struct ConsoleOptions: ParsableArguments {
   }
 
   var console: Console {
-    var console = Console(isQuiet: quiet, color: noColor ? .never : color ?? .auto)
-    console.isVerbose = verbose
-    return console
+    Console(isQuiet: quiet, color: noColor ? .never : color ?? .auto, isVerbose: verbose)
   }
 }
 

@@ -50,15 +50,14 @@ struct DeviceAddCommand: ChangingCommand {
   func validate() throws { try FileArgumentCheck.refuseConfiguration(among: [host]) }
 
   func run() throws {
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     var settings = device.settings
     settings.host = host
     settings.hostAddresses = HostNameLookup.addresses(of: host)
-    let warnings = try DevicePreflightReporter(workspace: workspace, output: output)
-      .require(settings, isNew: true, change)
+    let warnings = try check(settings, isNew: true, workspace)
     let steps = DeviceInstructions(workspace)
     let notes = steps.beforeAdding(host, usesCertificates: settings.encryption != .off) + warnings
-    try ChangeRunner(workspace, change, output, beforehand: notes)
+    try ChangeRunner(workspace, change, beforehand: notes)
       .run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
     if change.output == nil { console.note(steps.afterAdding(isDone: !change.dryRun)) }
   }
@@ -98,15 +97,35 @@ struct DeviceSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     var settings = settings
     settings.hostAddresses = host.map { HostNameLookup.addresses(of: $0) } ?? []
-    let warnings = try DevicePreflightReporter(workspace: workspace, output: output).require(
-      settings, change)
+    let warnings = try check(settings, isNew: false, workspace)
     let steps = DeviceInstructions(workspace)
-    try ChangeRunner(workspace, change, output, beforehand: warnings).run(
+    try ChangeRunner(workspace, change, beforehand: warnings).run(
       .operations([SetDevice(settings)]))
     if change.output == nil { console.note(steps.afterChanging(settings, isDone: !change.dryRun)) }
+  }
+}
+
+extension ChangingCommand {
+  /// Checks the settings of a device; prints the objections and throws, unless `--force` overrides
+  /// them all.
+  ///
+  /// A file that no daemon here uses may be meant for other machines. The objections are then only
+  /// returned, as warnings. `isNew` is true if the cluster has no device yet.
+  fileprivate func check(_ settings: DeviceSettings, isNew: Bool, _ workspace: TargetFile) throws
+    -> [String]
+  {
+    let isLive = change.reachesCluster(of: workspace)
+    let all = try DevicePreflight.objections(
+      to: settings, addedTo: isNew && isLive ? workspace.cluster : nil)
+    guard isLive else { return all.map { "warning: \($0.headline)" } }
+    let objections = all.filter { !$0.isOverridden(by: change.overridden.force) }
+    if objections.isEmpty { return [] }
+    try console.printIfJSON(JSONObject(failed: workspace.path, objections.map(\.message)))
+    console.complain(objections.flatMap(\.lines))
+    throw CommandError(.refused, "the change is refused; nothing was written")
   }
 }
 
@@ -142,22 +161,20 @@ struct DeviceRemoveCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     let operation = RemoveDevice(restoringTwoNode: twoNode)
     if ifNeeded.isGiven, !withService, operation.isMade(in: try workspace.configuration().index) {
-      return try ChangeRunner(workspace, change, output).run(.operations([EditIfNeeded(operation)]))
+      return try ChangeRunner(workspace, change).run(.operations([EditIfNeeded(operation)]))
     }
     // The host is known only while the device is in the file.
     let steps = DeviceInstructions(workspace)
-    let services =
-      withService && !change.dryRun ? try DeviceServices(workspace, change, output) : nil
+    let services = withService && !change.dryRun ? try DeviceServices(workspace, change) : nil
     // An interrupted run may have removed the device from the file, but not stopped the services.
     let isGone = try withService && workspace.configuration().quorum.device == nil
     let removal = isGone ? [] : [operation]
     let left = try QuorumWithTwoNodesLeft(
       after: removal, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
-    try ChangeRunner(workspace, change, output, beforehand: left?.notes ?? []).run(
-      .operations(removal))
+    try ChangeRunner(workspace, change, beforehand: left?.notes ?? []).run(.operations(removal))
     if let services {
       try services.remove()
     } else if change.output == nil, !withService {
@@ -179,8 +196,8 @@ struct DeviceShowCommand: CommandWithOutput, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let report = try DeviceReport(ReadOnlyTargetFile(input.files, console).workspace)
-    try output.print(report.json, report.lines)
+    let report = try DeviceReport(TargetFile(reading: input, console))
+    try console.print(report.json, report.lines)
   }
 }
 

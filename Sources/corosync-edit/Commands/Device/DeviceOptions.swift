@@ -26,18 +26,18 @@ struct DeviceOptions: ParsableArguments {
     help: ArgumentHelp(
       "The time in which corosync-qdevice must report to corosync. Default: 10000.", valueName: "ms"
     ))
-  var deviceTimeout: UInt32?
+  var deviceTimeout: Milliseconds?
 
   @Option(
     help: ArgumentHelp(
       "Replaces --device-timeout while nodes join or leave. Default: 30000.", valueName: "ms"))
-  var syncTimeout: UInt32?
+  var syncTimeout: Milliseconds?
 
   @Option(
     help: ArgumentHelp(
       "The time limit for connecting to corosync-qnetd, 1000 to 120000. Default: 0.8 of the device's timeout.",
       valueName: "ms"))
-  var connectTimeout: UInt32?
+  var connectTimeout: Milliseconds?
 
   @Option(
     help: ArgumentHelp(
@@ -58,15 +58,16 @@ struct DeviceOptions: ParsableArguments {
     settings.encryption = tls
     settings.tieBreaker = tieBreaker
     settings.votes = votes
-    settings.timeout = deviceTimeout.map { Milliseconds(rawValue: $0) }
-    settings.syncTimeout = syncTimeout.map { Milliseconds(rawValue: $0) }
-    settings.connectTimeout = connectTimeout.map { Milliseconds(rawValue: $0) }
+    settings.timeout = deviceTimeout
+    settings.syncTimeout = syncTimeout
+    settings.connectTimeout = connectTimeout
     settings.keepsActivePartition = keepActive.map { $0 == .on }
     settings.heuristics = heuristics.settings
     return settings
   }
 }
 
+extension Milliseconds: ExpressibleByArgument {}
 extension DeviceAlgorithm: ExpressibleByArgument {}
 extension DeviceEncryption: ExpressibleByArgument {}
 extension DeviceHeuristics.Mode: ExpressibleByArgument {}
@@ -101,19 +102,19 @@ struct HeuristicsOptions: ParsableArguments {
     help: ArgumentHelp(
       "The time between two runs, 1000 to 3600000. Default: 3 times the device's timeout.",
       valueName: "ms"))
-  var heuristicsInterval: UInt32?
+  var heuristicsInterval: Milliseconds?
 
   @Option(
     help: ArgumentHelp(
       "The time limit for the commands, 1000 to 120000. Default: half of the device's timeout.",
       valueName: "ms"))
-  var heuristicsTimeout: UInt32?
+  var heuristicsTimeout: Milliseconds?
 
   @Option(
     help: ArgumentHelp(
       "The time limit for the commands while nodes join or leave. Default: half of --sync-timeout.",
       valueName: "ms"))
-  var heuristicsSyncTimeout: UInt32?
+  var heuristicsSyncTimeout: Milliseconds?
 
   func validate() throws {
     var names: Set<String> = []
@@ -125,9 +126,9 @@ struct HeuristicsOptions: ParsableArguments {
   var settings: DeviceHeuristics {
     var settings = DeviceHeuristics()
     settings.mode = heuristics
-    settings.interval = heuristicsInterval.map { Milliseconds(rawValue: $0) }
-    settings.timeout = heuristicsTimeout.map { Milliseconds(rawValue: $0) }
-    settings.syncTimeout = heuristicsSyncTimeout.map { Milliseconds(rawValue: $0) }
+    settings.interval = heuristicsInterval
+    settings.timeout = heuristicsTimeout
+    settings.syncTimeout = heuristicsSyncTimeout
     settings.commands = exec
     return settings
   }

@@ -1,7 +1,6 @@
 import CorosyncConf
 import CorosyncRuntime
 import CorosyncSafeEdit
-import CorosyncStore
 
 /// The quorum device in the file, in the running daemon and in corosync-qdevice, as text and as
 /// JSON.

@@ -8,17 +8,16 @@ struct DeviceServices {
   private let console: Console
 
   /// Connects to all nodes while the device still votes.
-  init(_ workspace: TargetFile, _ change: ChangeOptions, _ output: OutputOptions) throws {
-    guard let state = try workspace.clusterState(),
-      let reach = change.nodes.reach(for: output.console)
+  init(_ workspace: TargetFile, _ change: ChangeOptions) throws {
+    console = workspace.console
+    guard let state = try workspace.clusterState(), let reach = change.nodes.reach(for: console)
     else {
       throw CommandError(
         .daemon,
         workspace.reasonForNoCluster ?? "other nodes are out of reach: COROSYNC_EDIT_HERE is set")
     }
-    (nodes, missing) = workspace.editor(EditOptions(), console: output.console)
+    (nodes, missing) = workspace.editor()
       .machines(of: try workspace.configuration().nodes, from: state.localNode, by: reach)
-    console = output.console
   }
 
   /// Stops and disables the services, and removes their certificates; throws an exit code if that

@@ -35,14 +35,13 @@ struct DeviceSetupCommand: CommandWithOutput {
   func run() throws {
     var settings = device.settings
     settings.algorithm = algorithm
-    let workspace = try TargetFile(files)
-    let reporter = try JobReporter(job, workspace, files, output)
+    let workspace = try TargetFile(files, console)
+    let reporter = try JobReporter(job, workspace)
     let prepared = try reporter.prepare(.setUpDevice(host: host, settings), asking: "Set it up?")
     let outcome = try reporter.run(prepared, refusesLate: false)
     // Programs read the fields of the change, too.
-    var options = EditOptions()
-    options.isDryRun = job.dryRun
-    let change = try outcome.change ?? workspace.editor(options, console: console).change()
+    let options = EditOptions(reach: nil, isDryRun: job.dryRun)
+    let change = try outcome.change ?? workspace.editor(options).change()
     let device: JSONObject = [
       "host": host, "votesOn": outcome.machines.map(\.name),
       "hasNewCertificates": prepared.makesCertificates,

@@ -17,29 +17,29 @@ struct EditCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    let workspace = try TargetFile(files)
-    var runner = ChangeRunner(workspace, change, output)
+    let workspace = try TargetFile(files, console)
+    var runner = ChangeRunner(workspace, change)
     runner.throwsStaleCandidates = true
     let editor = try UserTextEditor()
     try refuseDuringSeries(runner)
-    try mentionKeptCopies(UnfinishedEditCopy.all(in: workspace, files))
+    try mentionKeptCopies(UnfinishedEditCopy.all(in: workspace))
     var copy = try WorkingCopy(of: workspace.store.read().bytes, in: workspace)
-    runner.signals = StopSignals(workspace, console, finalLines: finalLines(copy))
+    runner.signals = StopSignals(workspace, finalLines: finalLines(copy))
     do {
       var isSaved = false
       while let bytes = try edited(&copy, isSaved: isSaved, runner, editor) {
         do {
           try runner.run(.candidate(bytes, base: copy.original), from: copy.path.string)
-          if change.dryRun { copy.keep(console, for: files) } else { copy.remove() }
+          if change.dryRun { copy.keep() } else { copy.remove() }
           return
         } catch SafeEditError.staleCandidate {
           // Somebody changed the file while the user was asked.
           isSaved = true
         }
       }
-      copy.close(console, for: files)
+      copy.close()
     } catch {
-      copy.close(console, for: files)
+      copy.close()
       throw error
     }
   }
@@ -95,22 +95,21 @@ struct EditCommand: ChangingCommand {
       let faults = try faults(of: bytes, in: copy, runner)
       if faults.isEmpty { return bytes }
       console.complain(faults)
-      try askWhatToDo(copy, from: copy.original, to: bytes)
+      try askWhatToDo(from: copy.original, to: bytes)
     }
   }
 
   private func faults(
     of bytes: [UInt8], in copy: WorkingCopy, _ runner: ChangeRunner
   ) throws -> [String] {
-    let request = EditRequest(.candidate(bytes, base: copy.original))
-    let edit = try runner.editor.prepare(request)
+    let edit = try runner.editor.prepare(EditRequest(.candidate(bytes, base: copy.original)))
     if change.restart, edit.needsAllStopped, edit.objections.findings.isEmpty { return [] }
     return PreparedChangeText(edit: edit, path: copy.path.string, isOwnText: true).objections
   }
 
   /// Asks the user what to do; returns if the user wants to edit again, and throws to stop and keep
   /// the copy.
-  private func askWhatToDo(_ copy: WorkingCopy, from base: [UInt8], to bytes: [UInt8]) throws {
+  private func askWhatToDo(from base: [UInt8], to bytes: [UInt8]) throws {
     guard console.isInteractive else {
       throw CommandError(.refused, "the copy has errors; correct them there, then put it in place")
     }
@@ -150,7 +149,7 @@ extension EditCommand {
       case "e":
         let former = copy
         copy = try WorkingCopy(of: live, in: workspace)
-        former.keep(console, for: files)
+        former.keep()
         return false
       case nil, "q", "s": throw CommandError(.refused, "nothing was written")
       default: continue

@@ -10,12 +10,13 @@ struct WorkingCopy {
   let path: FilePath
   let original: [UInt8]
   private let folder: FilePath
+  private let workspace: TargetFile
 
   /// Makes the copy in a new folder below the state folder, which only its owner can read.
   ///
   /// `bytes` is the first content of the copy, if that differs from `original`.
   init(of original: [UInt8], with bytes: [UInt8]? = nil, in workspace: TargetFile) throws {
-    self.original = original
+    (self.original, self.workspace) = (original, workspace)
     let parent = UnfinishedEditCopy.folder(in: workspace)
     let live = workspace.store.file.realPath
     let mark = "\(time(nil))-\(getpid())"
@@ -50,14 +51,12 @@ struct WorkingCopy {
   func remove() { UnfinishedEditCopy.remove(folder) }
 
   /// Removes the copy if nothing was typed in it; otherwise says where it is.
-  func close(_ console: Console, for files: FileOptions) {
-    if UnfinishedEditCopy(path, files).hasText { keep(console, for: files) } else { remove() }
-  }
+  func close() { if UnfinishedEditCopy(path, workspace.files).hasText { keep() } else { remove() } }
 
   /// Says where the copy is and how to continue with it.
-  func keep(_ console: Console, for files: FileOptions) {
-    console.complain("what you typed is kept: \(path)")
-    console.complain(UnfinishedEditCopy(path, files).advice)
+  func keep() {
+    workspace.console.complain("what you typed is kept: \(path)")
+    workspace.console.complain(UnfinishedEditCopy(path, workspace.files).advice)
   }
 
   private static func makeFolder(_ path: FilePath) throws {
@@ -109,7 +108,7 @@ extension UnfinishedEditCopy {
   }
 
   /// The copies of the workspace's file that are being edited or have typed text, oldest first.
-  static func all(in workspace: TargetFile, _ files: FileOptions) -> [UnfinishedEditCopy] {
+  static func all(in workspace: TargetFile) -> [UnfinishedEditCopy] {
     let parent = folder(in: workspace)
     let names = (try? LocalFileSystem().names(in: parent)) ?? []
     return names.map(\.string).sorted().compactMap { name in
@@ -118,7 +117,7 @@ extension UnfinishedEditCopy {
       guard let origin = try? InputReader.read(folder.appending(originName).string),
         origin.elementsEqual(live.string.utf8), let file = live.lastComponent
       else { return nil }
-      let copy = UnfinishedEditCopy(folder.appending(file), files)
+      let copy = UnfinishedEditCopy(folder.appending(file), workspace.files)
       return copy.isOpen || copy.hasText ? copy : nil
     }
   }

@@ -28,11 +28,10 @@ struct KeyRenewCommand: CommandWithOutput {
   @Flag(help: .hidden) var here = false
 
   func run() throws {
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     if workspace.cluster == nil {
       throw CommandError(.refused, "no corosync runs here with this file; run this on a member")
     }
-    let reporter = try JobReporter(job, workspace, files, output, isHere: here)
-    try reporter.show(try reporter.run(try reporter.prepare(.renewKey, asking: "Renew the key?")))
+    try JobReporter(job, workspace, isHere: here).perform(.renewKey, asking: "Renew the key?")
   }
 }

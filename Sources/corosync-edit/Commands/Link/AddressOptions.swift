@@ -42,7 +42,7 @@ struct AddressOptions: ParsableArguments {
   /// Host names are looked up here, unless `--keep-names` is given. Nodes that can be reached are
   /// asked for their address in the network.
   func source(
-    _ workspace: TargetFile, _ nodes: NodeReachOptions, _ console: Console
+    _ workspace: TargetFile, _ nodes: NodeReachOptions
   ) throws -> (addresses: LinkAddresses, notes: [String]) {
     var given: [String: String] = [:]
     for (node, address) in try pairs() {
@@ -50,10 +50,10 @@ struct AddressOptions: ParsableArguments {
     }
     var notes: [String] = []
     if let network {
-      if let reach = nodes.reach(for: console), workspace.cluster != nil {
+      if let reach = nodes.reach(for: workspace.console), workspace.cluster != nil {
         let configuration = try workspace.configuration()
         let ids = given.keys.compactMap { try? configuration.nodeID(of: $0) }
-        for (id, address) in try Self.addresses(in: network, workspace, reach, console)
+        for (id, address) in try Self.addresses(in: network, workspace, reach)
         where !ids.contains(id) {
           given["\(id)"] = address
         }
@@ -72,16 +72,16 @@ struct AddressOptions: ParsableArguments {
   /// A machine is left out unless it has exactly one address in the network; the checks of the
   /// change report such machines later.
   private static func addresses(
-    in network: IPNetwork, _ workspace: TargetFile, _ reach: NodeReach, _ console: Console
+    in network: IPNetwork, _ workspace: TargetFile, _ reach: NodeReach
   ) throws -> [NodeID: String] {
     guard let state = try workspace.clusterState(), state.joined.count > 1 else { return [:] }
-    let others = try workspace.editor(EditOptions(reach: reach), console: console)
+    let others = try workspace.editor(EditOptions(reach: reach))
       .otherNodes(seesCluster: false).nodes
     let machines =
       others.map { ($0.id, $0.addresses) } + [(state.localNode, NetworkInterfaces.addresses())]
     let floating = Pacemaker.here()?.floatingAddresses ?? []
     let live = try workspace.configuration()
-    console.note(note(ifMissing: network, on: machines, of: live))
+    workspace.console.note(note(ifMissing: network, on: machines, of: live))
     return machines.reduce(into: [:]) { found, machine in
       let fitting = machine.1.filter { network.contains($0) && !floating.contains($0) }
       if fitting.count == 1 { found[machine.0] = "\(fitting[0])" }

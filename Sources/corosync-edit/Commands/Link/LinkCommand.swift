@@ -30,8 +30,8 @@ struct LinkListCommand: CommandWithOutput, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let report = LinkListReport(try ReadOnlyTargetFile(input.files, console).view())
-    try output.print(report.json, console.fitted(report.lines))
+    let report = LinkListReport(try TargetFile(reading: input, console).view())
+    try console.print(report.json, console.fitted(report.lines))
   }
 }
 
@@ -70,8 +70,8 @@ struct LinkAddCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files)
-    let (source, notes) = try addresses.source(workspace, change.nodes, console)
+    let workspace = try TargetFile(files, console)
+    let (source, notes) = try addresses.source(workspace, change.nodes)
     let (link, settings, keepNames) = (link, settings.settings, addresses.keepNames)
     let addition = DeferredEdit("add link \(link)") { [ifNeeded] index throws(EditError) in
       try settings.checkPings()
@@ -80,7 +80,7 @@ struct LinkAddCommand: ChangingCommand {
         allowsHostNames: keepNames)
       return try ifNeeded.applied(to: addition).edits(in: index)
     }
-    try ChangeRunner(workspace, change, output, beforehand: notes).run(.operations([addition]))
+    try ChangeRunner(workspace, change, beforehand: notes).run(.operations([addition]))
   }
 }
 
@@ -95,7 +95,7 @@ struct LinkRemoveCommand: ChangingCommand {
   @OptionGroup var options: CommonChangeOptions
 
   func run() throws {
-    try ChangeRunner(TargetFile(files), change, output)
+    try ChangeRunner(TargetFile(files, console), change)
       .run(.operations([ifNeeded.applied(to: RemoveLink(link))]))
   }
 }
@@ -125,7 +125,7 @@ struct LinkSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    try ChangeRunner(TargetFile(files), change, output)
+    try ChangeRunner(TargetFile(files, console), change)
       .run(.operations([SetLink(link, settings: settings.settings)]), inSteps: true)
   }
 }
@@ -141,12 +141,12 @@ struct LinkSettingsOptions: ParsableArguments {
   var transport: String?
 
   @Option(help: ArgumentHelp("The time between two pings, at least 200.", valueName: "ms"))
-  var pingInterval: UInt32?
+  var pingInterval: Milliseconds?
 
   @Option(
     help: ArgumentHelp(
       "The link is down after this time without an answer, at least 200.", valueName: "ms"))
-  var pingTimeout: UInt32?
+  var pingTimeout: Milliseconds?
 
   @Option(help: ArgumentHelp("The number of pings for computing the latency.", valueName: "count"))
   var pingPrecision: UInt32?
@@ -157,9 +157,8 @@ struct LinkSettingsOptions: ParsableArguments {
   var settings: LinkSettings {
     LinkSettings(
       port: port, priority: priority, transport: transport,
-      pingInterval: pingInterval.map { Milliseconds(rawValue: $0) },
-      pingTimeout: pingTimeout.map { Milliseconds(rawValue: $0) },
-      pingPrecision: pingPrecision, pongCount: pongCount)
+      pingInterval: pingInterval, pingTimeout: pingTimeout, pingPrecision: pingPrecision,
+      pongCount: pongCount)
   }
 }
 
@@ -197,14 +196,14 @@ struct LinkMoveCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files)
-    var runner = ChangeRunner(workspace, change, output)
+    let workspace = try TargetFile(files, console)
+    var runner = ChangeRunner(workspace, change)
     let (link, keepNames) = (link, addresses.keepNames)
     let operation: DeferredEdit
     if let swap {
       operation = Self.exchange(link, swap)
     } else {
-      let (source, notes) = try addresses.source(workspace, change.nodes, console)
+      let (source, notes) = try addresses.source(workspace, change.nodes)
       operation = DeferredEdit("move link \(link)") { index throws(EditError) in
         try ReaddressLink(
           link, addresses: source.addresses(in: Configuration(index.document)),

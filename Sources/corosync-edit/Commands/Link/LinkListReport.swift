@@ -121,10 +121,9 @@ struct LinkListReport {
       ]
     }
     let list = ShortenedList(rows, limit: limit) { "of link \($0[1])" }
+    let head = ["", "link", "to", "latency", "MTU", "pings lost", "times down"]
     return ["counted on this node since its corosync started:"]
-      + TextTable([["", "link", "to", "latency", "MTU", "pings lost", "times down"]] + list.shown)
-      .lines
-      + list.rest.map { "  \($0)" }
+      + TextTable(rows: [head] + list.shown).lines + list.rest.map { "  \($0)" }
   }
 
   private var head: String {
@@ -143,7 +142,7 @@ struct LinkListReport {
     }
     let list = ShortenedList(rows, limit: limit) { $0[3] }
     return ["link \(link): \(priority)port \(view.configuration.port(of: link))\(knet)"]
-      + TextTable(list.shown).lines + list.rest.map { "  \($0)" }
+      + TextTable(rows: list.shown).lines + list.rest.map { "  \($0)" }
   }
 
   /// The state in words; `hasAddress` is true if an interface here has this node's address.

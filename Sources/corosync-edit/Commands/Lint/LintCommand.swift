@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
-import Glibc
+import CorosyncStore
 
 struct LintCommand: CommandWithConsole {
   static let configuration = CommandConfiguration(
@@ -16,6 +16,15 @@ struct LintCommand: CommandWithConsole {
         corosync-edit lint --fix corosync.conf
         corosync-edit lint . --base origin/main
       """)
+
+  enum Format: String, ExpressibleByArgument, CaseIterable {
+    case text
+    case json
+    case sarif
+    case github
+    case gitlab
+    case junit
+  }
 
   @OptionGroup var input: InputListOptions
   @OptionGroup var selection: LintSelectionOptions
@@ -50,9 +59,12 @@ struct LintCommand: CommandWithConsole {
   @Option(help: .hidden)
   var failed: [String] = []
 
-  @OptionGroup var output: LintOutputOptions
+  @Option(help: "Print findings as text for people or in the format of a program.")
+  var format = Format.text
 
-  var console: Console { output.console }
+  @OptionGroup var shown: ConsoleOptions
+
+  var console: Console { shown.console }
 
   private var paths: [String] { input.all }
 
@@ -67,7 +79,7 @@ struct LintCommand: CommandWithConsole {
     }
     // The user may type the input at the terminal, so the "working" notice must not appear.
     if paths.contains("-") { ProgressLine.end() }
-    let reporter = LintReporter(format: output.format, console: console)
+    let reporter = LintReporter(format: format, console: console)
     let result: LintResult
     do {
       result = try run.lint(paths, progress: reporter.showProgress)
@@ -87,7 +99,7 @@ struct LintCommand: CommandWithConsole {
   /// True if a variable is set by which systems for CI make themselves known.
   private static var isInCI: Bool {
     ["CI", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION"].contains { (name: String) in
-      getenv(name).map { !["", "0", "false"].contains(String(cString: $0).lowercased()) } ?? false
+      !["", "0", "false"].contains(variable(name)?.lowercased() ?? "")
     }
   }
 
@@ -114,7 +126,7 @@ struct LintCommand: CommandWithConsole {
     if updateBaseline, fix || diff {
       throw ValidationError("--update-baseline does not go with --fix and --diff")
     }
-    if diff, output.format != .text {
+    if diff, format != .text {
       throw ValidationError("--diff prints a difference, and takes no --format")
     }
     if let base, base.isEmpty || base.hasPrefix("-") {
@@ -122,7 +134,7 @@ struct LintCommand: CommandWithConsole {
     }
     guard paths.contains("-"), fix, !diff else { return }
     if paths.count > 1 { throw ValidationError("--fix with - takes no other path") }
-    if output.format != .text {
+    if format != .text {
       throw ValidationError("--fix with - prints the repaired text, and takes no --format")
     }
   }

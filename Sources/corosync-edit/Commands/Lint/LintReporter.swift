@@ -3,7 +3,7 @@ import CorosyncReport
 
 /// Prints the result of `lint`.
 struct LintReporter {
-  let format: LintOutputOptions.Format
+  let format: LintCommand.Format
   let console: Console
 
   func showProgress(_ done: Int, of count: Int) {

@@ -58,7 +58,7 @@ struct NodeAddCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     var addresses: [LinkNumber: String] = [:]
     for (link, address) in try Self.pairs(self.addresses) {
       addresses[link] = keepNames ? address : try HostNameLookup.address(of: address)
@@ -67,23 +67,17 @@ struct NodeAddCommand: ChangingCommand {
       name: name, id: nodeid.map { NodeID(rawValue: $0) }, addresses: addresses, votes: votes,
       formerIDs: try former(in: workspace), allowsHostNames: keepNames)
     if ifNeeded.isGiven, try isDone(addition, in: workspace) {
-      return try ChangeRunner(workspace, change, output).run(.operations([EditIfNeeded(addition)]))
+      return try ChangeRunner(workspace, change).run(.operations([EditIfNeeded(addition)]))
     }
     if change.output == nil, let proxmox = ProxmoxNodeAdvice(workspace) {
       throw proxmox.refusalToAdd(addition)
     }
-    let steps = NodeInstructions(workspace, change, output)
+    let steps = NodeInstructions(workspace, change)
     if start { return try join(addition, workspace, steps) }
     if workspace.cluster != nil { try refuseKnown(addition, in: workspace.configuration()) }
-    var runner = ChangeRunner(workspace, change, output)
-    runner.beforehand = steps.beforeAdding(addition)
-    let files: NewcomerFileSender?
-    do throws(SafeEditError) {
-      files = try NewcomerFileSender(addition, workspace, change, output, withKey: withKey)
-    } catch {
-      try runner.show(error, workspace.path)
-      throw error.exitStatus.code
-    }
+    var runner = ChangeRunner(workspace, change, beforehand: steps.beforeAdding(addition))
+    let files = try runner.explainingErrors(
+      of: NewcomerFileSender(addition, workspace, change, withKey: withKey), workspace.path)
     if files?.report.pacemaker != nil {
       runner.beforehand.append(Pacemaker.announcement(for: name))
     }
@@ -95,10 +89,8 @@ struct NodeAddCommand: ChangingCommand {
   }
 
   private func join(_ node: AddNode, _ workspace: TargetFile, _ steps: NodeInstructions) throws {
-    let reporter = try JobReporter(change, workspace, files, output)
-    let prepared = try reporter.prepare(
+    try JobReporter(change, workspace).perform(
       .addNode(node), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(node))
-    try reporter.show(try reporter.run(prepared))
     steps.printAfterJoining(name)
   }
 

@@ -29,8 +29,8 @@ struct NodeListCommand: CommandWithOutput, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let report = NodeListReport(try ReadOnlyTargetFile(input.files, console).view())
-    try output.print(report.json, console.fitted(report.lines))
+    let report = NodeListReport(try TargetFile(reading: input, console).view())
+    try console.print(report.json, console.fitted(report.lines))
   }
 }
 
@@ -59,19 +59,16 @@ struct NodeRemoveCommand: ChangingCommand {
   func validate() throws { if stop { try change.refuseForJob() } }
 
   func run() throws {
-    let workspace = try TargetFile(files)
-    let steps = NodeInstructions(workspace, change, output)
+    let workspace = try TargetFile(files, console)
+    let steps = NodeInstructions(workspace, change)
     let (live, isOptional) = (try workspace.configuration(), ifNeeded.isGiven)
     let present = node.filter { !isOptional || !live.lacksNode($0) }
     if stop, !present.isEmpty {
-      let reporter = try JobReporter(change, workspace, files, output)
-      let job = try reporter.prepare(
-        .removeNodes(present, puttingFilesAside: withFiles),
-        asking: "Stop and remove?")
-      return try reporter.show(try reporter.run(job))
+      return try JobReporter(change, workspace).perform(
+        .removeNodes(present, puttingFilesAside: withFiles), asking: "Stop and remove?")
     }
     let labels = present.map { steps.label(of: $0) }
-    var runner = ChangeRunner(workspace, change, output)
+    var runner = ChangeRunner(workspace, change)
     runner.adviceWithoutQuorum = try advice(workspace, besides: labels)
     let removals = node.map { name in
       DeferredEdit("remove node \(name)") { [last = present.last] index throws(EditError) in
@@ -86,9 +83,10 @@ struct NodeRemoveCommand: ChangingCommand {
       + (try QuorumWithTwoNodesLeft(
         after: removals, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)?
         .notes ?? [])
-    let machines = withFiles ? RemovedNodeCleanup(node, workspace, change, output) : nil
+    let machines = withFiles ? RemovedNodeCleanup(node, workspace, change) : nil
     try runner.run(.operations(removals))
-    steps.printAfterRemoving(labels, withoutFiles: machines?.putFilesAside() ?? [])
+    let withoutFiles = machines?.putFilesAside() ?? []
+    for label in labels { steps.printAfterRemoving(label, hasFiles: !withoutFiles.contains(label)) }
   }
 
   /// Advice for several dead nodes, which can't be removed one by one without losing quorum.
@@ -128,7 +126,7 @@ struct NodeRenameCommand: ChangingCommand {
 
   func run() throws {
     try FileArgumentCheck.refuseConfiguration(among: [name])
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     let machine = try LocalMachine(workspace)
     let (node, name) = (node, name)
     let renaming = DeferredEdit("rename node \(node)") { index throws(EditError) in
@@ -137,12 +135,11 @@ struct NodeRenameCommand: ChangingCommand {
       try machine?.requireFound(id, as: name, configuration.node(id)?.addresses[.lowest]?.value)
       return try RenameNode(id, to: name).edits(in: index)
     }
-    let steps = NodeInstructions(workspace, change, output)
+    let steps = NodeInstructions(workspace, change)
     let id = steps.id(of: node)
     let old = steps.label(of: node)
-    var runner = ChangeRunner(workspace, change, output)
-    runner.beforehand = ProxmoxNodeAdvice(workspace)?.beforeRenaming(old, to: name) ?? []
-    try runner.run(.operations([renaming]))
+    let notes = ProxmoxNodeAdvice(workspace)?.beforeRenaming(old, to: name) ?? []
+    try ChangeRunner(workspace, change, beforehand: notes).run(.operations([renaming]))
     // If the name is unchanged, no steps are printed: they would tell the user to remove a name
     // that the node still has.
     if old == name { return }
@@ -185,7 +182,7 @@ private struct NodeListReport {
     let state = view.reason == nil ? ["state"] : []
     let list = ShortenedList(view.configuration.nodes, limit: limit) { self.state(of: $0) }
     return TextTable(
-      [["nodeid", "name", "votes"] + state + ["addresses"]] + list.shown.map { row(of: $0) },
+      rows: [["nodeid", "name", "votes"] + state + ["addresses"]] + list.shown.map { row(of: $0) },
       rightAligned: [0, 2]
     ).lines + list.rest + (view.reason.map { ["states: unknown: \($0)"] } ?? [])
   }

@@ -7,18 +7,18 @@ import CorosyncStore
 /// programs.
 struct NodeInstructions {
   private let workspace: TargetFile
-  private let console: Console
+  private var console: Console { workspace.console }
 
   /// The heading of the steps; nil with `--output`, for which no steps are printed.
   private var occasion: String?
 
-  init(_ workspace: TargetFile, _ change: ChangeOptions, _ output: OutputOptions) {
-    self.init(workspace, output, isDryRun: change.dryRun)
+  init(_ workspace: TargetFile, _ change: ChangeOptions) {
+    self.init(workspace, isDryRun: change.dryRun)
     if change.output != nil { occasion = nil }
   }
 
-  init(_ workspace: TargetFile, _ output: OutputOptions, isDryRun: Bool) {
-    (self.workspace, console) = (workspace, output.console)
+  init(_ workspace: TargetFile, isDryRun: Bool) {
+    self.workspace = workspace
     occasion = isDryRun ? "to do after the change" : "left to do"
   }
 
@@ -32,16 +32,11 @@ struct NodeInstructions {
   func id(of node: String) -> NodeID? { try? configuration.nodeID(of: node) }
 
   /// The label of the node with this name or id.
-  func label(of node: String) -> String {
-    let configuration = configuration
-    let id = try? configuration.nodeID(of: node)
-    return configuration.node(id)?.label ?? node
-  }
+  func label(of node: String) -> String { configuration.node(id(of: node))?.label ?? node }
 
   private func print(_ steps: [String], at place: String) {
-    guard let occasion else { return }
-    console.note("\(occasion)\(place):")
-    for step in steps { console.note("  \(step)") }
+    guard let occasion, !steps.isEmpty else { return }
+    console.note(["\(occasion)\(place):"] + steps.map { "  \($0)" })
   }
 
   // MARK: Adding
@@ -74,7 +69,8 @@ struct NodeInstructions {
     if !missing.isEmpty {
       steps.append("copy \(list(missing)) from this node")
       if workspace.cluster != nil {
-        let sync: ShellCommand = "corosync-edit sync --from \(peer(configuration)) --with-key"
+        let peer = configuration.nodes.first?.addressInAdvice ?? "NODE"
+        let sync: ShellCommand = "corosync-edit sync --from \(peer) --with-key"
         steps.append(
           machine.map { "  or there, with ssh: \($0.line(sync))" }
             ?? "  or install corosync-edit there, and with ssh: \(sync)")
@@ -116,10 +112,6 @@ struct NodeInstructions {
     .joined(separator: " and ")
   }
 
-  private func peer(_ configuration: Configuration) -> String {
-    configuration.nodes.first.map { $0.addresses[.lowest]?.withoutSecret ?? $0.label } ?? "NODE"
-  }
-
   /// Prints the steps in other programs after a node has joined.
   func printAfterJoining(_ name: String) {
     let runsPcsd = (try? ServiceControl("pcsd").state())?.isRunning ?? false
@@ -130,21 +122,13 @@ struct NodeInstructions {
       [device].compactMap(\.self)
       + (runsPcsd
         ? ["make it known to pcs, on this node: \(command: "pcs host auth \(name)")"] : [])
-    if !steps.isEmpty { print(steps, at: " for \(escaped(name))") }
+    print(steps, at: " for \(escaped(name))")
   }
 
   // MARK: Removing
 
-  /// Prints the steps after nodes were removed.
-  ///
-  /// `withoutFiles` has the labels of the nodes whose files were put aside.
-  func printAfterRemoving(_ labels: [String], withoutFiles: Set<String>) {
-    for label in labels {
-      printAfterRemoving(label, hasFiles: !withoutFiles.contains(label))
-    }
-  }
-
-  private func printAfterRemoving(_ label: String, hasFiles: Bool) {
+  /// Prints the steps after a node was removed; `hasFiles` is false if its files were put aside.
+  func printAfterRemoving(_ label: String, hasFiles: Bool) {
     let steps =
       isProxmox
       ? [
@@ -176,7 +160,7 @@ struct NodeInstructions {
       return nil
     }
     let options = EditOptions(reach: nodes.reach(for: console))
-    let report = workspace.editor(options, console: console).reports(of: [node]).first
+    let report = workspace.editor(options).reports(of: [node]).first
     return try? report?.get().hostName
   }
 
@@ -195,9 +179,13 @@ struct NodeInstructions {
       : Pacemaker.here() == nil
         ? ""
         : "with Pacemaker: start it on all nodes, and change what names \(old) in its configuration"
-    let steps = [hostName, others].filter { !$0.isEmpty }
-    if !steps.isEmpty { print(steps, at: " for \(name)") }
+    print([hostName, others].filter { !$0.isEmpty }, at: " for \(name)")
   }
+}
+
+extension Node {
+  /// The address by which a command in advice reaches the node from another machine.
+  var addressInAdvice: String { addresses[.lowest]?.withoutSecret ?? label }
 }
 
 /// True if a host name is the name of a node, or if both are equal without their domains.
@@ -226,13 +214,11 @@ struct LocalMachine: Sendable {
   /// addresses on link 0; it does not resolve names for this. Source: totemconfig.c
   /// find_local_node.
   func requireFound(_ id: NodeID, as name: String, _ address: String?) throws(EditError) {
-    guard id == node, !fits(name), address != hostName else { return }
+    guard id == node, !isName(name, of: hostName), address != hostName else { return }
     if let address, let found = IPAddress(address), addresses.contains(found) { return }
     throw .refused(
       "the daemon of this node would not find it: the host name is \(hostName), and "
         + "ring0_addr is \(address.map { "\($0), which this machine does not have" } ?? "missing")",
       instead: "change the machine's host name first")
   }
-
-  func fits(_ name: String) -> Bool { isName(name, of: hostName) }
 }

@@ -33,16 +33,14 @@ struct NodeReplaceCommand: CommandWithOutput {
   func validate() throws { _ = try NodeAddCommand.pairs(addresses) }
 
   func run() throws {
-    let workspace = try TargetFile(files)
-    let steps = NodeInstructions(workspace, output, isDryRun: job.dryRun)
+    let workspace = try TargetFile(files, console)
+    let steps = NodeInstructions(workspace, isDryRun: job.dryRun)
     let name = steps.label(of: node)
     if let proxmox = ProxmoxNodeAdvice(workspace) { throw proxmox.refusalToReplace(name) }
     let places = try Dictionary(uniqueKeysWithValues: NodeAddCommand.pairs(addresses))
       .mapValues { try HostNameLookup.address(of: $0) }
-    let reporter = try JobReporter(job, workspace, files, output)
-    let prepared = try reporter.prepare(
+    try JobReporter(job, workspace).perform(
       .replaceNode(node, addresses: places), asking: "Replace \(redacted(name))?")
-    try reporter.show(try reporter.run(prepared))
     steps.printAfterJoining(name)
   }
 }

@@ -1,6 +1,5 @@
 import CorosyncConf
 import CorosyncSafeEdit
-import CorosyncStore
 
 /// Copies the configuration file, and the key file if that is requested, to the machine of a new
 /// node.
@@ -19,14 +18,12 @@ struct NewcomerFileSender {
   /// one file. Also nil, with a note, if the machine can't be reached and needs no key. Throws
   /// ``SafeEditError/objected(_:)`` if the machine can't join the cluster or can't get its files.
   init?(
-    _ node: AddNode, _ workspace: TargetFile, _ change: ChangeOptions, _ output: OutputOptions,
+    _ node: AddNode, _ workspace: TargetFile, _ change: ChangeOptions,
     withKey: Bool
   ) throws(SafeEditError) {
-    guard change.reachesCluster(of: workspace), !workspace.store.backend.distributes,
-      let reach = change.nodes.reach(for: output.console)
-    else { return nil }
-    editor = workspace.editor(EditOptions(), console: output.console)
-    console = output.console
+    guard let reach = change.reachOutside(workspace) else { return nil }
+    editor = workspace.editor()
+    console = workspace.console
     self.withKey = withKey
     let addresses = node.addresses.sorted { $0.key < $1.key }.map(\.value)
     do throws(UnreachableNode) {
@@ -67,21 +64,19 @@ struct RemovedNodeCleanup {
   /// Nil if nodes have no files of their own, or if nothing is changed. A note names the machines
   /// that can't be reached.
   init?(
-    _ nodes: [String], _ workspace: TargetFile, _ change: ChangeOptions, _ output: OutputOptions
+    _ nodes: [String], _ workspace: TargetFile, _ change: ChangeOptions
   ) {
-    guard let reach = change.reachOutside(workspace, output.console),
+    guard !change.dryRun, let reach = change.reachOutside(workspace),
       let configuration = try? workspace.configuration()
     else { return nil }
-    let console = output.console
-    let editor = workspace.editor(EditOptions(), console: console)
     let ids = nodes.compactMap { try? configuration.nodeID(of: $0) }
     let removed = configuration.nodes.filter { $0.id.map { ids.contains($0.value) } ?? false }
-    let found = editor.machines(of: removed, from: nil, by: reach)
+    let found = workspace.editor().machines(of: removed, from: nil, by: reach)
+    (machines, console) = (found.machines, workspace.console)
     console.note(
       found.missing.map {
         "note: \(escaped($0.label)) \($0.problem), so it keeps its files: \(escaped($0.reason))"
       })
-    (machines, self.console) = (found.machines, console)
   }
 
   /// Puts the files aside and shows what failed; returns the labels of the nodes for which it

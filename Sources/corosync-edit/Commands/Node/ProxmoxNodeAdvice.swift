@@ -13,11 +13,8 @@ struct ProxmoxNodeAdvice {
     guard workspace.store.isOfProxmox, let configuration = try? workspace.configuration() else {
       return nil
     }
-    self.init(configuration, joined: (try? workspace.clusterState())?.joinedIDs)
-  }
-
-  /// `joined` are the members of the running cluster; nil if this is unknown.
-  init(_ configuration: Configuration, joined: Set<NodeID>?) {
+    // If the members are not known, every node counts as one.
+    let joined = (try? workspace.clusterState())?.joinedIDs
     peers = configuration.nodes.filter { node in
       node.id.map { joined?.contains($0.value) ?? true } ?? true
     }
@@ -28,8 +25,7 @@ struct ProxmoxNodeAdvice {
   /// `pvecm` refuses a machine that has guests, a key or a cluster of its own, unless it is forced.
   /// If the node were already in the file, `pvecm` would always have to be forced.
   func refusalToAdd(_ node: AddNode) -> CommandError {
-    let peer = peers.first.map { $0.addresses[.lowest]?.withoutSecret ?? $0.label } ?? "NODE"
-    var words = ["pvecm", "add", peer]
+    var words = ["pvecm", "add", peers.first?.addressInAdvice ?? "NODE"]
     if let id = node.id { words += ["--nodeid", "\(id)"] }
     if let votes = node.votes { words += ["--votes", "\(votes)"] }
     words += node.addresses.sorted { $0.key < $1.key }.flatMap { ["--link\($0.key)", $0.value] }
@@ -41,8 +37,7 @@ struct ProxmoxNodeAdvice {
 
   /// Returns the reason why no node is replaced here, with the commands that do it.
   func refusalToReplace(_ label: String) -> CommandError {
-    let peer = peers.first { $0.label != label }
-    let address = peer.map { $0.addresses[.lowest]?.withoutSecret ?? $0.label } ?? "NODE"
+    let address = peers.first { $0.label != label }?.addressInAdvice ?? "NODE"
     return CommandError(
       .refused,
       "on Proxmox VE a machine joins by itself; nothing was written; run here: "

@@ -25,14 +25,14 @@ struct QuorumShowCommand: CommandWithOutput, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let workspace = try TargetFile(input.files)
+    let workspace = try TargetFile(input.filesForReading, console)
     let configuration = try workspace.configuration()
     try configuration.checkNodeCount(at: workspace.path)
     let report = QuorumShowReport(
       configuration, running: try workspace.cluster?.runningQuorum(),
       reason: workspace.reasonForNoCluster ?? "corosync runs without a quorum provider",
       file: workspace.path)
-    try output.print(report.json, console.fitted(report.lines))
+    try console.print(report.json, console.fitted(report.lines))
   }
 }
 

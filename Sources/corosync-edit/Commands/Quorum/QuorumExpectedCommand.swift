@@ -37,8 +37,8 @@ struct QuorumExpectedCommand: CommandWithOutput {
   }
 
   func run() throws {
-    outliveTerminal()
-    let workspace = try TargetFile(files)
+    Signals.outliveTerminal()
+    let workspace = try TargetFile(files, console)
     guard let cluster = workspace.cluster as? any QuorumRuntime & ClusterRuntime else {
       throw CommandError(
         .daemon, "no quorum to change: \(workspace.reasonForNoCluster ?? "no cluster")")
@@ -59,15 +59,13 @@ struct QuorumExpectedCommand: CommandWithOutput {
       ]
     }
     if change.isDone {
-      return try output.print(
+      return try console.print(
         json("unchanged"), ["unchanged: \(counted(change.votes, "vote")) expected already"])
     }
     let objections = change.check.objections.filter { !$0.isOverridden(by: overridden.force) }
     if !objections.isEmpty {
       let names = objections.filter(\.isForcible).map(\.id)
-      if output.format == .json {
-        try console.output(json: json("refused", objections.map(\.message), forcible: names))
-      }
+      try console.printIfJSON(json("refused", objections.map(\.message), forcible: names))
       console.complain(
         objections.map { "error: \($0.headline)" })
       if names.count == objections.count {
@@ -75,23 +73,22 @@ struct QuorumExpectedCommand: CommandWithOutput {
         console.complain("if they are certainly switched off: \(forces)")
       }
       console.complain(change.check.advice)
-      console.complain("error: nothing was changed")
-      throw ExitStatus.refused.code
+      throw CommandError(.refused, "nothing was changed")
     }
     if dryRun {
-      return try output.print(json("dry-run"), risks + ["dry run: nothing was changed"])
+      return try console.print(json("dry-run"), risks + ["dry run: nothing was changed"])
     }
     guard yes || isConfirmed(change.votes, risks) else {
-      if output.format == .json { try console.output(json: json("declined")) }
+      try console.printIfJSON(json("declined"))
       throw CommandError(
         .refused,
         console.isInteractive
           ? "nothing was changed" : "not confirmed; give --yes to set it without being asked")
     }
-    if yes, output.format == .text { console.note(risks.dropFirst().map { "note: \($0)" }) }
+    if yes, console.format == .text { console.note(risks.dropFirst().map { "note: \($0)" }) }
     switch try carryOut(change) {
     case .done(let status):
-      try output.print(json("done", after: status), ["done: \(status.summary)"])
+      try console.print(json("done", after: status), ["done: \(status.summary)"])
     case .refused:
       throw CommandError(
         .refused,
@@ -101,7 +98,7 @@ struct QuorumExpectedCommand: CommandWithOutput {
       let reason =
         "corosync took the number, but after 10 seconds this node "
         + (after == nil ? "still expects another one" : "has no quorum")
-      if output.format == .text { throw CommandError(.uncertain, reason) }
+      if console.format == .text { throw CommandError(.uncertain, reason) }
       try console.output(json: json("uncertain", [reason], after: after))
       throw ExitStatus.uncertain.code
     }

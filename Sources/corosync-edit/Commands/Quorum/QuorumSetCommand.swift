@@ -33,12 +33,12 @@ struct QuorumSetCommand: ChangingCommand {
   }
 
   func run() throws {
-    let workspace = try TargetFile(files)
+    let workspace = try TargetFile(files, console)
     let configuration = try workspace.configuration()
     let parser = QuorumAssignmentParser(configuration)
     let operation = SetQuorum(
       try parser.assignments(arguments), votes: try parser.votes(votes))
-    var runner = ChangeRunner(workspace, change, output)
+    var runner = ChangeRunner(workspace, change)
     if operation.options.contains(SetQuorum.Assignment(.twoNode, .on)) {
       runner.beforehand = [Self.needOfFencing]
     }

@@ -1,7 +1,6 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncReport
-import CorosyncSafeEdit
 
 struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
@@ -58,7 +57,7 @@ struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
 
   func run() throws {
     let release = input.named.target.release
-    let loaded = try load(input.files.file ?? Daemon.file(), for: release)
+    let loaded = try load(input.files.path, for: release)
     if let before {
       try compare(try load(before, for: release), loaded)
     } else if fail.isEmpty && partition == nil {
@@ -70,7 +69,7 @@ struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
 
   private func load(_ path: String, for release: Release) throws -> LoadedConfiguration {
     let loaded = try LoadedConfiguration(path, for: release)
-    try loaded.report(to: output.console, asJSON: output.format == .json)
+    try loaded.report(to: console, asJSON: console.format == .json)
     try loaded.configuration.checkNodeCount(at: loaded.path)
     return loaded
   }
@@ -78,7 +77,7 @@ struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
   private func show(_ loaded: LoadedConfiguration) throws {
     let survey = QuorumSurvey(QuorumSettings(loaded.configuration))
     let warnings = loaded.configuration.quorumWarnings
-    try output.print(
+    try console.print(
       JSONObject(survey, warnings, file: loaded.path),
       QuorumSimulationReport.lines(survey, warnings: warnings, path: loaded.path))
   }
@@ -94,7 +93,7 @@ struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
       "warnings": warnings, "before": JSONObject(before, known, file: old.path),
       "after": JSONObject(after, found, file: new.path),
     ]
-    try output.print(
+    try console.print(
       json, QuorumSimulationReport.lines(effect, warnings: warnings, from: before, to: after))
   }
 
@@ -111,9 +110,9 @@ struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
     let json: JSONObject = [
       "file": path, "quorate": quorateParts > 0, "groups": verdicts.map { JSONObject($0, names) },
     ]
-    try output.print(json, lines)
+    try console.print(json, lines)
     if let partition, !partition.contains("/"), fail.isEmpty {
-      output.console.note(
+      console.note(
         "note: nodes that --partition leaves out count as failed; write a split as A,B/C")
     }
     if quorateParts == 0 { throw ExitStatus.refused.code }

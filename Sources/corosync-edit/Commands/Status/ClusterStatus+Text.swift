@@ -7,7 +7,6 @@ extension ClusterStatus {
   ///
   /// `limit` shortens the lists: see ``Console/fitted(_:)``.
   func lines(_ limit: Int?, keptCopies: [UnfinishedEditCopy]) -> [String] {
-    func name(_ version: UInt64?) -> String { version.map { "\($0)" } ?? "none" }
     let totem = cluster.configuration.totem
     let crypto = totem.crypto
     let head = [
@@ -15,19 +14,18 @@ extension ClusterStatus {
       "cluster:   \(totem.clusterName.map { redacted($0.value) } ?? "without a name")",
       "transport: \(redacted(transport)), cipher \(redacted(crypto.effectiveCipher)), "
         + "hash \(redacted(crypto.effectiveHash))",
-      "version:   \(name(totem.configVersion?.value)) in the file"
-        + (running.map { ", \(name($0.state.loadedVersion)) running" } ?? ""),
+      "version:   \(versionText(totem.configVersion?.value)) in the file"
+        + (running.map { ", \(versionText($0.state.loadedVersion)) running" } ?? ""),
     ]
     let reports = nodes.map { ShortenedList($0.map(\.cells), limit: limit) { $0[2] } }
     return head + (running.map { lists($0, limit) } ?? [])
       + (reports.map {
         $0.shown.isEmpty
-          ? [] : ["as each node sees it:"] + TextTable($0.shown).lines + $0.rest.map { "  \($0)" }
+          ? []
+          : ["as each node sees it:"] + TextTable(rows: $0.shown).lines + $0.rest.map { "  \($0)" }
       } ?? [])
       + (running.map(sums) ?? ["running:   unknown: \(cluster.reason ?? "no cluster")"])
-      + (joinCheck.map { check in
-        check.problems.map { "error: \($0)" } + JoinProblemText(check, on: nil).steps
-      } ?? [])
+      + (joinCheck?.lines ?? [])
       + keptCopies.flatMap(\.lines)
       + (cluster.configuration.taskBeforeUpgrade.map { ["warning: \($0)"] } ?? [])
   }
@@ -94,7 +92,7 @@ extension ClusterStatus.ReportedNode {
     guard let hasSameFile else { return ["", redacted(name), messages.joined()] }
     let facts = [
       hasSameFile ? "the same file" : "ANOTHER FILE",
-      "runs config_version \(configVersion.map { String($0) } ?? "none")",
+      "runs config_version \(versionText(configVersion))",
       quorate.map { $0 ? "quorate" : "NOT quorate" } ?? "no quorum provider",
       "sees \(counted(members?.count ?? 0, "member"))",
     ]

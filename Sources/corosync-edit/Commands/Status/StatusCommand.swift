@@ -35,13 +35,13 @@ struct StatusCommand: CommandWithOutput, ReadOnlyCommand {
   }
 
   private func lines() throws -> [String] {
-    let inspection = try ReadOnlyTargetFile(input.files, console)
+    let workspace = try TargetFile(reading: input, console)
     let status = try ClusterStatus(
-      of: inspection.view(), by: inspection.editor(reaching: nodes), asksMembers: all,
+      of: workspace.view(), by: workspace.dryRunEditor(reaching: nodes), asksMembers: all,
       explainsStop: !watch)
     console.note(status.notAsked.map(\.note))
-    let copies = UnfinishedEditCopy.all(in: inspection.workspace, input.files)
-    guard output.format == .json else {
+    let copies = UnfinishedEditCopy.all(in: workspace)
+    guard console.format == .json else {
       return console.fitted { status.lines($0, keptCopies: copies) }
     }
     let json = try JSON.bytes(of: status.json.adding(["keptCopies": copies]))

@@ -59,17 +59,16 @@ struct VerifyCommand: ReadOnlyCommand {
   }
 
   private func verify() throws -> VerifyReport {
-    let inspection = try ReadOnlyTargetFile(input.files, console)
+    let workspace = try TargetFile(reading: input, console)
     do {
-      let report = try inspection.editor(reaching: nodes).verify()
+      let report = try workspace.dryRunEditor(reaching: nodes).verify()
       console.note(report.notAsked.map(\.note))
       return report
     } catch let error as NoClusterError {
       console.note(error.notAsked.map(\.note))
-      var reasons = [inspection.workspace.reasonForNoCluster ?? "no cluster"]
+      var reasons = [workspace.reasonForNoCluster ?? "no cluster"]
       if let check = error.joinCheck, format == .text {
-        console.complain(
-          check.problems.map { "error: \($0)" } + JoinProblemText(check, on: nil).steps)
+        console.complain(check.lines)
       } else {
         reasons += error.joinCheck?.problems ?? []
       }
@@ -81,11 +80,9 @@ struct VerifyCommand: ReadOnlyCommand {
 extension VerifyReport {
   /// The steps that help against the problems, as text.
   fileprivate var steps: [String] {
-    problems.flatMap { problem in
-      problem.joinCheck.map { JoinProblemText($0, on: problem.node).steps } ?? []
-    }
+    problems.flatMap { $0.joinCheck?.steps(on: $0.node) ?? [] }
       + (isForDoctor
-        ? [JoinProblemText.more(running.configuration.doctorCommand(for: running.state))] : [])
+        ? [JoinCheck.moreChecks(running.configuration.doctorCommand(for: running.state))] : [])
   }
 
   var summary: String {
