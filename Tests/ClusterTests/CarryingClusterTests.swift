@@ -56,6 +56,25 @@ struct CarryingClusterTests {
     try ClusterTests.nodes.map { try lab.run(["cat", "/run/corosync.pid"], on: $0).output }
   }
 
+  /// Makes the next calls of `crm_node --remove` change the configuration and not the caches, as
+  /// happens by chance on a busy machine.
+  private func loseRequestsToForget(_ count: Int) throws {
+    let script = """
+      #!/bin/sh
+      case $1 in --remove=*)
+        echo >>"$0.calls"
+        if [ "$(wc -l <"$0.calls")" -le \(count) ]; then
+          exec cibadmin --delete-all --force --xpath "//*[@uname='${1#*=}']"
+        fi
+      esac
+      exec /usr/sbin/crm_node "$@"
+      """
+    let install = #"printf '%s\n' "$1" >"$0" && chmod +x "$0""#
+    let result = try CommandProcess.run(
+      ["sh", "-c", install, "\(lab.labFolder)/bin/crm_node", script])
+    try #require(result.status == 0, "\(result)")
+  }
+
   @Test func changesByAReloadDisturbNothing() throws {
     try unnoticed {
       #expect(try done("set totem.token 4000").errors.contains("carries Pacemaker (DC: "))
@@ -79,9 +98,9 @@ struct CarryingClusterTests {
     try unnoticed {
       let program = try lab.start(LabCluster.program + ["restart", "--all", "--yes"], on: "uno")
       try program.waitForMessage("stop all nodes")
-      _ = try lab.run(
-        ["timeout", "60", "sh", "-c", "while systemctl is-active corosync; do sleep 0.1; done"],
-        on: "uno")
+      // corosync starts again at once, so a look at the service could miss that it was stopped.
+      let isGone = try poll(within: .seconds(120)) { try daemons()[0] != before[0] ? true : nil }
+      try #require(isGone == true)
       kill(program.id, SIGKILL)
       _ = try program.wait()
       let recovered = try lab.edit("recover", on: "dos")
@@ -104,8 +123,12 @@ struct CarryingClusterTests {
     }
     // Another test moves link 0 to network 1.
     let address = try lab.commonFile().contains("10.10.1.3") ? "10.10.1.3" : "10.10.0.3"
+    try loseRequestsToForget(8)
     try unnoticed(leaving: "tres") { try done("node remove tres --stop --with-files") }
-    #expect(try !lab.run(["crm_node", "--list"], on: "dos").output.contains("tres"))
+    for node in ["uno", "dos"] {
+      let known = try lab.run(["crm_node", "--list"], on: node).output
+      #expect(known.contains("uno") && !known.contains("tres"), "\(known)")
+    }
     #expect(try lab.run(["systemctl", "is-enabled", "pacemaker"], on: "tres").status != 0)
     try unnoticed { try done("node add tres --addr \(address) --start") }
     #expect(try lab.run(["systemctl", "is-enabled", "pacemaker"], on: "tres").status == 0)

@@ -213,28 +213,34 @@ private struct StopAndDisableServices: JobStep {
   }
 }
 
-/// The step that makes the Pacemaker of a member forget the machines that have left.
+/// The step that makes the Pacemakers of all members forget the machines that have left.
 private struct RemoveNodesFromPacemaker: JobStep {
   let title = "make Pacemaker forget the node"
-  func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try ask(context).known.isEmpty }
 
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try known(context).isEmpty }
+
+  /// Repeats the request until it has had its effect.
   func run(_ context: JobContext) throws(StepFailure) {
-    let (member, known) = try ask(context)
-    for name in known { try context.perform(.pacemaker(.forget(name)), on: [member]) }
     try context.wait { () throws(StepFailure) in
-      try ask(context).known.map { Objection(message: "Pacemaker still knows \(escaped($0))") }
+      guard let (member, name) = try known(context).first else { return [] }
+      let request = PacemakerTask.forget(name)
+      try context.perform(.pacemaker(request), on: [member])
+      return [
+        Objection(
+          node: member.name, message: "its Pacemaker still knows \(escaped(name))",
+          advice: "run there: \(request.command)")
+      ]
     }
   }
 
-  /// Returns a member whose Pacemaker answers, with the names that it has for the leaving nodes.
-  private func ask(
+  /// Returns the members whose Pacemaker knows a leaving node, each with its name for that node.
+  private func known(
     _ context: JobContext
-  ) throws(StepFailure) -> (member: JobRecord.Participant, known: [String]) {
-    for (member, workloads) in try context.workloads(of: context.members) {
-      guard let nodes = workloads.pacemaker?.nodes else { continue }
-      let known = nodes.filter { node in context.outsiders.contains { $0.id == node.id } }
-      return (member, known.map(\.name))
+  ) throws(StepFailure) -> [(member: JobRecord.Participant, name: String)] {
+    let carriers = try context.workloads(of: context.members).filter { $0.value.pacemaker != nil }
+    if carriers.isEmpty { throw StepFailure("Pacemaker answers on no member") }
+    return carriers.flatMap { member, workloads in
+      context.outsiders.compactMap { workloads.pacemaker?.name(of: $0.id) }.map { (member, $0) }
     }
-    throw StepFailure("Pacemaker answers on no member")
   }
 }

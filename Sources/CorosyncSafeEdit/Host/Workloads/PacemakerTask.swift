@@ -8,6 +8,8 @@ enum PacemakerTask: Codable, Hashable, Sendable {
   /// Wait until Pacemaker has nothing left to do.
   case settle
   /// Remove the node with this name from the configuration and from all caches.
+  ///
+  /// crm_node does not wait for the controller, which misses every second request on a busy machine.
   case forget(String)
 
   /// The time limit of a request in seconds.
@@ -27,20 +29,6 @@ enum PacemakerTask: Codable, Hashable, Sendable {
 
   /// Carries the request out; throws ``NodeRefusal`` if it fails.
   func perform() throws {
-    try runCommand()
-    guard case .forget(let name) = self else { return }
-    // crm_node does not wait for the controllers, which sometimes keep the node in their caches.
-    for _ in 1...5 {
-      SystemClock().sleep(for: .seconds(1))
-      let lines = ExternalProgram("crm_node", ["--list"]).successfulRun()?.text.split(
-        separator: "\n")
-      if lines?.contains(where: { $0.contains(" \(name) ") }) == false { return }
-      try runCommand()
-    }
-    throw NodeRefusal("\"crm_node --list\" still shows \(escaped(name))")
-  }
-
-  private func runCommand() throws {
     let result = try ExternalProgram(words[0], Array(words.dropFirst()), limit: Self.limit).run()
     guard result.isSuccess else {
       throw NodeRefusal(
