@@ -56,6 +56,13 @@ import Testing
     }
   }
 
+  /// An agent that was stopped writes the record after the job has given up.
+  @Test func aRecordThatComesLateIsRemovedAsAdvised() {
+    let run = JobSimulation.run(.addNode, seed: 1_000_008_274, tellsStory: true, results: .none)
+    #expect(run.story.contains { $0.contains("it has no record of the job") })
+    #expect(run.failures == [])
+  }
+
   /// Makes one half of `count` runs, and records the failed ones.
   private func simulate(
     _ name: String, from start: UInt64, count: UInt64,

@@ -27,6 +27,9 @@ final class JobSimulation: Sendable {
 
     /// The nodes that were away when the job began, and so took no part in it.
     var absent: [Int] = []
+
+    /// True if the last refusal has advised to undo the job.
+    var isUndoAdvised = false
     var failures: [String] = []
   }
 
@@ -112,7 +115,9 @@ final class JobSimulation: Sendable {
       let open = nodes.filter(\.hasJobRecord).map(\.number)
       if open.isEmpty { return }
       for node in open where nodes[node].hasJobRecord {
-        let isBack = round == 0 && world.state.withLock { $0.random.chance(50) }
+        let isBack =
+          round == 0
+          ? world.state.withLock { $0.random.chance(50) } : knowledge.withLock { $0.isUndoAdvised }
         start(isBack ? .recoverBack : .recover, on: node)
         simulation.wait(director, most: .seconds(600))
       }
@@ -143,6 +148,8 @@ final class JobSimulation: Sendable {
         if isRunner { tell(outcome?.result, "\(outcome?.reasons ?? [])", by: number) }
       } catch {
         let reasons = (error as? SafeEditError)?.reasons
+        let isUndoAdvised = reasons?.contains { $0.advice.hasPrefix("undo the job") } == true
+        knowledge.withLock { $0.isUndoAdvised = isUndoAdvised }
         if isRunner { tell(nil, "\(reasons.map { "\($0)" } ?? "\(error)")", by: number) }
       }
     }
