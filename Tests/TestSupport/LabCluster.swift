@@ -39,6 +39,9 @@ public final class LabCluster: Sendable {
   /// The words before a command that run it on a node, by the name of the node.
   private let ways = Mutex<[String: [String]]>([:])
 
+  /// The program that takes the lab down after a line of input, or if the tests are killed.
+  private let cleaner: Mutex<CommandProcess>
+
   /// The folder with the lab's state, which no other lab uses.
   private var state: String { folder["lab"] }
 
@@ -46,6 +49,10 @@ public final class LabCluster: Sendable {
   public init(_ options: [String] = []) throws {
     folder = try CommandFolder()
     hasSSH = options.contains("--ssh")
+    // In a session of its own, it does not get the signals that end the tests.
+    let waiting = ["setsid", "--wait", "sh", "-c", #"read -r line; exec "$@""#, "sh"]
+    let down = [Self.script, "down", "--all", "--state", folder["lab"]]
+    cleaner = Mutex(try CommandProcess(waiting + down, input: nil))
     do {
       try lab(["up", "--timeout", "180"] + options)
     } catch {
@@ -58,7 +65,11 @@ public final class LabCluster: Sendable {
 
   /// Ends the lab, which can't be used any more.
   public func takeDown() {
-    _ = try? CommandProcess.run([Self.script, "down", "--all", "--state", state])
+    cleaner.withLock {
+      try? $0.send("")
+      $0.endInput()
+      _ = try? $0.wait()
+    }
   }
 
   /// Runs a command of the lab script; throws if it fails.
