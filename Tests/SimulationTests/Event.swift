@@ -129,7 +129,7 @@ extension World.State {
       guard fault != .lostSSH else { return }
       nodes[node].side = 0
       schedule(.gather, after: random.number(.milliseconds(200)...(.seconds(3))))
-    case .restartedDaemon: startCorosync(node)
+    case .restartedDaemon: if !nodes[node].wasDisabled { startCorosync(node) }
     default: break
     }
   }

@@ -39,6 +39,9 @@ struct Node {
   /// True if corosync is started with the machine.
   var isEnabled = true
 
+  /// True if a job has disabled corosync, so that nobody starts it by hand either.
+  var wasDisabled = false
+
   var device = Device()
 
   /// The file system of Proxmox VE; nil on a plain cluster.

@@ -247,7 +247,7 @@ final class JobSimulation: Sendable {
     if world.state.withLock({ $0.hadTwoMajorities }) { failures.append("two parts had quorum") }
 
     // Every node can start from its files, and joins the others.
-    let members = missing == nil ? 0..<job.count : job.members
+    let members = missing == nil ? job.membersAfter : job.membersBefore
     // A change of the second operator may be open, or may have missed a node that was stopped.
     if nodes.contains(where: { $0.content.contains("join:".utf8) })
       || nodes.contains(where: \.hasOpenChange)

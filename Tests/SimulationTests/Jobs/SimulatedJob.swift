@@ -12,6 +12,7 @@ struct SimulatedJob: Sendable {
     case renewKey = "key renew"
     case addNode = "node add"
     case replaceNode = "node replace"
+    case removeNode = "node remove"
     case create
     case setUpDevice = "qdevice setup"
     case restart
@@ -26,16 +27,27 @@ struct SimulatedJob: Sendable {
   /// with a new file for which all nodes stop.
   private let isVariant: Bool
 
-  /// The machines that are members before the job; all are afterwards.
+  /// The machines that are members before and after the job.
   let members: Range<Int>
+
+  var membersBefore: Range<Int> { kind == .removeNode ? 0..<count : members }
+  var membersAfter: Range<Int> { kind == .removeNode ? members : 0..<count }
 
   init(_ kind: Kind, _ random: inout SplitMix64) {
     self.kind = kind
-    count = random.pick(
-      kind == .replaceNode ? [3, 3, 4] : kind == .renewKey ? [1, 2, 3, 3, 4] : [2, 3, 3, 4])
+    count =
+      switch kind {
+      case .replaceNode, .removeNode: random.pick([3, 3, 4])
+      case .renewKey: random.pick([1, 2, 3, 3, 4])
+      default: random.pick([2, 3, 3, 4])
+      }
     isVariant = random.chance(30)
     members =
-      0..<(kind == .create ? 0 : kind == .addNode || kind == .replaceNode ? count - 1 : count)
+      switch kind {
+      case .create: 0..<0
+      case .addNode, .replaceNode, .removeNode: 0..<count - 1
+      default: 0..<count
+      }
   }
 
   /// The approximate number of calls of the job without a fault.
@@ -44,7 +56,7 @@ struct SimulatedJob: Sendable {
     case .renewKey: 1100 * count
     case .addNode, .setUpDevice: 800 * count
     case .replaceNode: (isVariant ? 1100 : 250) * count
-    case .create, .restart: 400 * count
+    case .create, .restart, .removeNode: 400 * count
     }
   }
 
@@ -58,6 +70,7 @@ struct SimulatedJob: Sendable {
         let id = NodeID(rawValue: UInt32(count))
         return .addNode(AddNode(name: "node\(count)", id: id, addresses: [0: address]))
       case .replaceNode: return .replaceNode("node\(count)", addresses: [0: address])
+      case .removeNode: return .removeNodes(["node\(count)"])
       case .create:
         let nodes = (1...count).map { NewNode(name: "node\($0)", addresses: ["10.0.0.\($0)"]) }
         return .createCluster(try NewConfiguration(clusterName: "demo", nodes: nodes))
@@ -83,7 +96,7 @@ struct SimulatedJob: Sendable {
   func setUp(_ state: inout World.State) {
     for node in state.nodes.indices {
       let files = state.nodes[node].files
-      if members.contains(node) {
+      if membersBefore.contains(node) {
         files.put(Node.key, Self.oldKey)
         if kind == .setUpDevice, isVariant { state.nodes[node].device.certificates = "another" }
         state.startCorosync(node)
@@ -128,7 +141,10 @@ struct SimulatedJob: Sendable {
 
   /// Returns the reason why the job is not done on machines; nil if it is.
   func missingPart(on nodes: [Node]) -> String? {
-    let marks = nodes.map { Marks($0) }
+    for node in nodes where !membersAfter.contains(node.number) {
+      if node.corosync.isRunning || node.isEnabled { return "the node is not stopped for good" }
+    }
+    let marks = nodes.filter { membersAfter.contains($0.number) }.map { Marks($0) }
     let own = marks[0]
     func has(_ text: String) -> Bool { own.lines.contains { $0.contains(text) } }
     guard marks.allSatisfy({ $0.lines == own.lines && $0.key == own.key }), own.key != nil else {
@@ -141,6 +157,7 @@ struct SimulatedJob: Sendable {
       return own.key != Self.oldKey && has("aes256") && !has("keyfile") && !has("miss_count")
         ? nil : "the key is not renewed"
     case .addNode, .replaceNode: return has(address) ? nil : "the file lacks the node"
+    case .removeNode: return has("node\(count)") ? "the file has the node" : nil
     case .restart:
       if isVariant, !has("hold") { return "the file is the old one" }
       return nodes.allSatisfy { $0.corosync.start > 1 } ? nil : "a node was not restarted"

@@ -107,6 +107,7 @@ extension SimulatedProgram: JobMachine {
       switch (service, action) {
       case (.corosync, .enable), (.corosync, .disable):
         state.nodes[node].isEnabled = action == .enable
+        state.nodes[node].wasDisabled = action == .disable
       case (.corosync, .stop): state.stopCorosync(node, "stopped")
       case (.corosync, _):
         state.startCorosync(node)
