@@ -44,11 +44,12 @@ struct DoctorTests {
     let others = (1...2).map { (number: UInt32) in
       let state = Self.state(number, file: machine.report.file)
       return MachineCheckInput.OtherMachine(
-        label: state.report.hostName, report: state.report, state: state, asked: 999...1001)
+        label: state.report.hostName, report: state.report, state: state)
     }
+    var machine = machine
+    machine.asked = 999...1001
     return MachineDiagnosis(
-      MachineCheckInput(
-        machine.report, state: machine, asked: 999...1001, others: others, isHere: true)
+      MachineCheckInput(machine.report, state: machine, others: others, isHere: true)
     ).causes
   }
 

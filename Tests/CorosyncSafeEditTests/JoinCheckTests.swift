@@ -78,7 +78,9 @@ struct JoinCheckTests {
   ]
 
   @Test(arguments: cases) func theReasonIsNamedWithWhatToType(_ row: Case) {
-    let others = [(label: "uno", report: Self.uno(version: row.version))]
+    let others = [
+      MachineCheckInput.OtherMachine(label: "uno", report: Self.uno(version: row.version))
+    ]
     let check = JoinCheck(row.machine, others: others, isHere: true)
     #expect(check.problems == [row.problem])
     #expect(check.commands == row.commands)

@@ -79,7 +79,7 @@ extension UsesEditContext {
     // If the daemon runs the file already, the file is returned, because the daemon's map has no
     // layout.
     if ExpectedCmap(reloading: file, over: file).differences(in: map).isEmpty { return file }
-    return Configuration(DocumentFromCmap(map, release: options.release, besides: file).document)
+    return Configuration(cmap: map, release: options.release, besides: file)
   }
 
   /// True if changes are made on all members, each of which has its own file or its own copy.

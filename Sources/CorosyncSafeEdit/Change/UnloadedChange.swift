@@ -24,7 +24,7 @@ struct UnloadedChange: UsesEditContext {
     let running = try running(besides: edit.live)
     let wanted = wanted(by: request, over: running, edit.live)
     func isSame(_ old: Configuration, _ new: Configuration) -> Bool {
-      DifferenceFromRunningCluster(from: old, to: new, isExact: request.setsVersion).isEmpty
+      old.runsLike(new, isExact: request.setsVersion)
     }
     let runEverywhere = state.joined.allSatisfy { $0.configVersion == state.loadedVersion }
     if runEverywhere, let wanted, isSame(running, wanted) {

@@ -46,6 +46,23 @@ public protocol QuorumRuntime: Sendable {
   func setExpectedVotes(_ votes: UInt32, within limit: Duration) throws(RuntimeError) -> Bool
 }
 
+extension ClusterRuntime {
+  /// Returns the daemon's quorum status; nil if it has no quorum provider or can't report on it.
+  package func runningQuorum() throws(RuntimeError) -> QuorumStatus? {
+    try (self as? any QuorumRuntime)?.quorumStatus(within: Daemon.askLimit)
+  }
+
+  /// The daemon's working directory, which no reload changes; nil if the daemon does not answer.
+  var stateDirectory: String? {
+    do {
+      let written = try value(of: "system.state_dir", within: Daemon.askLimit)
+      return written?.text ?? Configuration.usualStateDirectory
+    } catch {
+      return nil
+    }
+  }
+}
+
 /// Parts of the state that a change or its rollback compares.
 extension ClusterState {
   /// The number of times that a member has joined; nil if the node is not a member.

@@ -86,10 +86,3 @@ package enum DevicePreflight {
       advice: "remove quorum.\(option) and restart corosync on all nodes, one after the other")
   }
 }
-
-extension ClusterRuntime {
-  /// Returns the daemon's quorum status; nil if it has no quorum provider or can't report on it.
-  package func runningQuorum() throws(RuntimeError) -> QuorumStatus? {
-    try (self as? any QuorumRuntime)?.quorumStatus(within: Daemon.askLimit)
-  }
-}

@@ -25,7 +25,7 @@ package struct FileAndCluster {
   /// The links on which this node has an address that no interface of this machine has, sorted.
   package var linksWithoutAddress: [LinkNumber] {
     guard let own = configuration.node(state?.localNode) else { return [] }
-    let addresses = NetworkInterfaces.addresses()
+    let addresses = NetworkInterface.addresses()
     return own.addresses.filter { _, text in
       IPAddress(text.value).map { !addresses.contains($0) } ?? false
     }.map(\.key).sorted()

@@ -123,8 +123,7 @@ extension Verification.Failure {
     }
     return switch self {
     case .memberVersion(let id, let found):
-      "\(configuration.label(of: id)) runs config_version "
-        + "\(found.map { String($0) } ?? "none"), not \(version)"
+      "\(configuration.label(of: id)) runs config_version \(versionText(found)), not \(version)"
     case .memberLost(let id): "\(configuration.label(of: id)) is no longer a member"
     case .memberRejoined(let id): "\(configuration.label(of: id)) left the cluster and came back"
     case .linkDown(let link, let id):
@@ -202,3 +201,6 @@ extension Configuration {
   /// The `config_version` as text for the journal.
   var versionText: String? { configVersion.map { String($0) } }
 }
+
+/// Returns a `config_version` as it is printed.
+package func versionText(_ version: UInt64?) -> String { version?.description ?? "none" }

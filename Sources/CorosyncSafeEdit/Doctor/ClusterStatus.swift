@@ -15,9 +15,6 @@ package struct ClusterStatus {
   /// The reason why no corosync runs here; nil if one does, or if that was not checked.
   package private(set) var joinCheck: JoinCheck?
 
-  /// The nodes that could not be asked for ``joinCheck``.
-  package private(set) var notAsked: [UnreachableNode] = []
-
   /// The members that were asked, and whose corosync needs a restart to use the file.
   package private(set) var restartNeeded: [String] = []
 
@@ -49,9 +46,7 @@ package struct ClusterStatus {
       let file = try rethrowing(editor.store.read()).bytes
       nodes = others.map { ReportedNode($0, besides: file) } + missing.map { ReportedNode($0) }
     }
-    if explainsStop, running == nil, let found = try editor.joinCheck() {
-      (joinCheck, notAsked) = (found.check, found.missing)
-    }
+    if explainsStop, running == nil { joinCheck = try editor.joinCheck() }
   }
 
   package var transport: String { cluster.configuration.totem.transportName?.value ?? "knet" }
@@ -204,10 +199,9 @@ extension SafeEditor {
     }
     if missing.isEmpty { return names }
     if let map = try? cluster?.configuration(within: Daemon.askLimit) {
-      search(Configuration(DocumentFromCmap(map, release: options.release).document))
+      search(Configuration(cmap: map, release: options.release))
     }
-    for entry in (try? store.journal.list().entries) ?? []
-    where store.isAbout(entry) && !missing.isEmpty {
+    for entry in (try? store.entries()) ?? [] where !missing.isEmpty {
       if let bytes = try? store.journal.oldBytes(of: entry.id) { search(configuration(bytes)) }
     }
     return names

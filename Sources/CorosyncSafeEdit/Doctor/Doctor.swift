@@ -70,7 +70,9 @@ public struct Doctor: Sendable {
     let age = since.map { LocalTime.now.seconds - $0.seconds } ?? 0
     let request = MachineState.Request(logAge: max(age, ClusterDiagnosis.recentPast))
     let state = BackgroundResult(onThread: true) { MachineState.here(request) }
-    if let reach = reach ?? name.map({ _ in NodeReach() }) { Self.ask(&others, request, by: reach) }
+    if let reach = reach ?? name.map({ _ in NodeReach() }) {
+      others = MachineStateFetcher(request: request, reach: reach).ask(others)
+    }
     let here = StatesOfAllMachines.Machine(
       label: own?.label ?? state.value.report.hostName, node: own, state: state.value)
     var picture = StatesOfAllMachines(here: here, others: others, file: file)
@@ -79,21 +81,5 @@ public struct Doctor: Sendable {
       named == nil ? $0.label == name : $0.node === named
     }
     return (picture, name.map { _ in isHere ? 0 : position ?? 0 })
-  }
-
-  private static func ask(
-    _ machines: inout [StatesOfAllMachines.Machine], _ request: MachineState.Request,
-    by reach: NodeReach
-  ) {
-    let destinations = machines.map { machine in
-      machine.node.map { reach.destination(of: $0) }
-        ?? reach.destination(label: machine.label, id: nil, name: machine.label, addresses: [])
-    }
-    for (index, answer) in MachineStateFetcher.answers(of: destinations, to: request).enumerated() {
-      switch answer {
-      case .success(let answer): (machines[index].state, machines[index].asked) = answer
-      case .failure(let failure): machines[index].failure = failure
-      }
-    }
   }
 }

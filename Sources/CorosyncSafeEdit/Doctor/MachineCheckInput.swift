@@ -10,18 +10,12 @@ struct MachineCheckInput {
 
     /// The state of the machine; nil if it sent only the report.
     var state: MachineState?
-
-    /// The times of the request and the answer, in seconds since 1970.
-    var asked: ClosedRange<Double>?
   }
 
   let report: MachineReport
 
   /// The state of the machine; nil if it sent only the report.
   let state: MachineState?
-
-  /// The times of the request and the answer, in seconds since 1970; nil for this machine.
-  var asked: ClosedRange<Double>?
 
   let others: [OtherMachine]
 
@@ -43,12 +37,8 @@ struct MachineCheckInput {
   /// The machine's node in this file; nil if it has none.
   let node: Node?
 
-  init(
-    _ machine: MachineReport, state: MachineState? = nil, asked: ClosedRange<Double>? = nil,
-    others: [OtherMachine], isHere: Bool
-  ) {
-    (self.report, self.state, self.asked, self.others) = (machine, state, asked, others)
-    self.isHere = isHere
+  init(_ machine: MachineReport, state: MachineState? = nil, others: [OtherMachine], isHere: Bool) {
+    (self.report, self.state, self.others, self.isHere) = (machine, state, others, isHere)
     let running = others.filter { $0.report.cluster != nil && $0.report.file != nil }
     // If one member has another file or key file than the rest, the files of the rest count as
     // correct; in a tie, the later content does.
@@ -70,8 +60,6 @@ struct MachineCheckInput {
 
   /// The facts about the machine, in the form that the rules need.
   var facts: RuleOptions.Machine { report.facts(names: state?.names) }
-
-  var manager: ServiceManager { state?.manager ?? .systemd }
 
   /// Returns the command that copies the member's files; empty if there is no member.
   func bringFiles(withKey: Bool) -> [ShellCommand] {
@@ -113,6 +101,9 @@ extension MachineReport {
   /// The nodeid in the running cluster; nil if no corosync answers.
   var nodeID: NodeID? { cluster.map { NodeID(rawValue: $0.node) } }
 
+  /// The parsed ``addresses``.
+  var ipAddresses: [IPAddress] { addresses.compactMap { IPAddress($0) } }
+
   /// Returns the facts about the machine, in the form that the rules need.
   ///
   /// `names` has the addresses that host names resolve to on that machine; nil if they are unknown.
@@ -122,7 +113,7 @@ extension MachineReport {
       Resolver { name in (names[name] ?? []).compactMap { IPAddress($0) } }
     }
     return RuleOptions.Machine(
-      hostName: hostName, addresses: addresses.compactMap { IPAddress($0) }, resolver: resolver
+      hostName: hostName, addresses: ipAddresses, resolver: resolver
     ) { path in
       guard let key, key.path == path else { return nil }
       return key.facts

@@ -57,7 +57,7 @@ package struct MachineDiagnosis: Sendable {
 
   /// Adds the command that starts corosync, after all commands that must run before the start.
   private mutating func start(_ machine: MachineCheckInput) {
-    let (manager, report) = (machine.manager, machine.report)
+    let (manager, report) = (machine.state?.manager ?? .systemd, machine.report)
     let start = manager == .systemd ? report.systemctl(.start) : manager.start("corosync")
     let blocking = causes.indices.filter {
       causes[$0].kind.isBlocking && !causes[$0].isMendedAbove

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 import CorosyncRuntime
 import CorosyncStore
 import FoundationEssentials
@@ -133,6 +134,10 @@ package struct MachineState: Codable, Sendable {
   /// The keys that corosync will use only after a restart; nil if there are none.
   var keysForRestart: [String]?
 
+  /// The times of the request and the answer on the clock of the machine that asked, in seconds
+  /// since 1970; nil for that machine's own state.
+  var asked: ClosedRange<Double>?
+
   /// The names in the protocol; a property that is missing here is not sent.
   private enum CodingKeys: String, CodingKey {
     case report = "machine"
@@ -145,6 +150,13 @@ package struct MachineState: Codable, Sendable {
 }
 
 extension MachineState {
+  /// Returns the last error of a service for which there is advice; nil if there is none.
+  func lastKnownError(of service: String) -> (line: String, advice: String)? {
+    logged[service]?.reversed().lazy.compactMap { line in
+      DaemonMessage.advice(for: line).map { (line, $0) }
+    }.first
+  }
+
   /// Sends a greeting, waits for the request, and sends the state of this machine.
   package static func tell() {
     let channel = NodeChannel(reading: .standardInput, writing: .standardOutput)
@@ -224,7 +236,7 @@ extension MachineState {
   }
 
   private mutating func readQuorum(_ file: Configuration?) {
-    daemon = DaemonState.ofDaemon()
+    daemon = try? DaemonState.here()
     guard daemon?.quorum?.device == "withheld", let device = file?.quorum.device else { return }
     let address = device.net.host.flatMap { (names ?? [:]).address(of: $0.value) }
     let port = device.net.port.flatMap { UInt16($0.value) } ?? 5403
@@ -237,13 +249,12 @@ extension MachineState {
   private mutating func readLogs(since: LocalTime, _ file: Configuration?, _ journal: Journal?) {
     eventLog = .here(since: since, file?.logging.settings)
     guard let entries = try? journal?.list().entries else { return }
-    let secrets = file?.secrets
     eventLog.add(
       entries.map { entry in
         let command = String(entry.change.command.prefix(120))
         return LogEvent(
           time: Double(entry.id.time.secondsSince1970), kind: .change,
-          name: secrets?.hidden(in: command) ?? command)
+          name: file?.secrets.hidden(in: command) ?? command)
       }.filter { $0.time >= since.seconds })
   }
 
@@ -276,7 +287,7 @@ extension MachineState {
   private static func portHolders(
     _ file: Configuration, _ own: Node?, _ machine: MachineReport, _ names: [String: [String]]
   ) -> [ProgramOnPort] {
-    let usable = machine.addresses.compactMap { IPAddress($0) }.filter { !$0.isLoopback }
+    let usable = machine.ipAddresses.filter { !$0.isLoopback }
     return file.links.flatMap { link in
       let address = own?.addresses[link].flatMap { names.address(of: $0.value) }
       return ProgramOnPort.others(at: [file.port(of: link)], on: address.map { [$0] } ?? usable)
@@ -295,7 +306,7 @@ extension MachineState {
   }
 
   private static func folderFaults(_ file: Configuration?) -> [FolderFault] {
-    let work = file?.projection["system.state_dir"]?.value.text ?? "/var/lib/corosync"
+    let work = file?.stateDirectory ?? Configuration.usualStateDirectory
     let log = file.flatMap { DaemonLog.file($0.logging.settings) }
     let folders = [work, log?.removingLastComponent().string, "/run", "/dev/shm"]
     return folders.compactMap(\.self).compactMap { path in
@@ -313,28 +324,21 @@ extension MachineState {
     if let errors = file.flatMap({ DaemonLog.errorsSinceStart($0.logging.settings) }) {
       logged["corosync"] = errors
     }
-    let secrets = file.map { Secrets(in: $0.document) }
     return logged.mapValues { lines in
       lines.filter { !$0.isExit }.suffix(100).map { line in
         let line = String(line.text.prefix(500))
-        return secrets?.hidden(in: line) ?? line
+        return file?.secrets.hidden(in: line) ?? line
       }
     }
   }
 }
 
 extension MachineState.DaemonState {
-  /// Returns the state that the corosync of this machine reports; nil if it does not answer.
-  fileprivate static func ofDaemon() -> Self? {
+  /// Returns the state that the corosync of this machine reports; nil in a build that can't ask it.
+  fileprivate static func here() throws(RuntimeError) -> Self? {
     #if Runtime
-    let status: QuorumStatus?
-    do {
-      status = try LocalCluster().quorumStatus(within: Daemon.askLimit)
-    } catch {
-      return nil
-    }
     return Self(
-      quorum: status.map { status in
+      quorum: try LocalCluster().runningQuorum().map { status in
         MachineState.Quorum(
           isQuorate: status.isQuorate, votes: status.totalVotes,
           expected: status.highestExpectedVotes, needed: status.quorum,

@@ -3,33 +3,39 @@ import CorosyncConf
 /// Asks machines for their states with ssh, each at all of its addresses at once.
 ///
 /// The user is never asked for a password.
-enum MachineStateFetcher {
-  /// The state of a machine, with the times of request and answer in seconds since 1970.
-  typealias Answer = Result<(state: MachineState, asked: ClosedRange<Double>), UnreachableNode>
+struct MachineStateFetcher {
+  typealias Machine = StatesOfAllMachines.Machine
 
-  /// Returns the answers in the order of the machines.
+  let request: MachineState.Request
+  let reach: NodeReach
+
+  /// Returns the machines in their order, each with its state or its failure.
   ///
   /// Machines are asked at the same time, so that they all see the same moment of the network.
-  static func answers(
-    of destinations: [NodeDestination], to request: MachineState.Request
-  ) -> [Answer] {
-    stride(from: 0, to: destinations.count, by: 2 * NodeReach.atOnce).flatMap { start in
-      destinations.dropFirst(start).prefix(2 * NodeReach.atOnce).map { destination in
-        BackgroundResult(onThread: true) { answer(of: destination.asked(as: .state), to: request) }
+  func ask(_ machines: [Machine]) -> [Machine] {
+    stride(from: 0, to: machines.count, by: 2 * NodeReach.atOnce).flatMap { start in
+      machines.dropFirst(start).prefix(2 * NodeReach.atOnce).map { machine in
+        let destination =
+          machine.node.map { reach.destination(of: $0) }
+          ?? reach.destination(label: machine.label, id: nil, name: machine.label, addresses: [])
+        return BackgroundResult(onThread: true) { ask(machine, at: destination.asked(as: .state)) }
       }.map(\.value)
     }
   }
 
-  private static func answer(of destination: NodeDestination, to request: MachineState.Request)
-    -> Answer
-  {
-    NodeReach().answers(of: [destination])[0].flatMap { connection in
+  private func ask(_ machine: Machine, at destination: NodeDestination) -> Machine {
+    var machine = machine
+    do throws(NodeConnection.Failure) {
+      let connection = try NodeReach().answers(of: [destination])[0].get()
       defer { connection.channel.close() }
       let start = LocalTime.now.seconds
       try? connection.channel.send(request)
-      guard let state = try? connection.channel.message(MachineState.self, within: .seconds(90))
-      else { return .failure(NodeConnection.Failure(reason: "it stopped answering")) }
-      return .success((state, start...max(start, LocalTime.now.seconds)))
-    }.mapError { UnreachableNode(destination, $0) }
+      machine.state = try? connection.channel.message(MachineState.self, within: .seconds(90))
+      if machine.state == nil { throw NodeConnection.Failure(reason: "it stopped answering") }
+      machine.state?.asked = start...max(start, LocalTime.now.seconds)
+    } catch {
+      machine.failure = UnreachableNode(destination, error)
+    }
+    return machine
   }
 }

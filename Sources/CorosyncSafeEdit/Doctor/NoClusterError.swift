@@ -3,9 +3,6 @@ public struct NoClusterError: Error, CustomStringConvertible {
   /// The reasons why this machine's corosync does not run; nil if it runs, or has another file.
   package let joinCheck: JoinCheck?
 
-  /// The nodes that could not be asked for these reasons.
-  package let notAsked: [UnreachableNode]
-
   /// The error in one line, with the known reasons.
   public var description: String {
     (["no running corosync that can be asked uses the file"] + (joinCheck?.problems ?? []))

@@ -11,9 +11,6 @@ struct StatesOfAllMachines {
     /// The answer; nil if the machine was not asked, or could not be.
     var state: MachineState?
 
-    /// The times of the request and the answer, in seconds since 1970; nil for this machine.
-    var asked: ClosedRange<Double>?
-
     /// The reason why it could not be asked; nil if it answered, or was not asked.
     var failure: UnreachableNode?
 
@@ -56,8 +53,7 @@ struct StatesOfAllMachines {
     let names = machines[0].state?.names ?? [:]
     let absent = machines.indices.filter { machines[$0].state == nil && !isMember(machines[$0]) }
     for index in absent {
-      let texts =
-        machines[index].node?.addresses.sorted { $0.key < $1.key }.map(\.value.value) ?? []
+      let texts = machines[index].node?.addresses.values.map(\.value) ?? []
       machines[index].addresses = texts.compactMap(names.address)
     }
     let answering = answering(absent.flatMap { machines[$0].addresses })
@@ -77,12 +73,10 @@ struct StatesOfAllMachines {
     guard let state = machines[index].state else { return nil }
     let others = machines.indices.filter { $0 != index }.map { machines[$0] }.compactMap { other in
       other.state.map {
-        MachineCheckInput.OtherMachine(
-          label: other.label, report: $0.report, state: $0, asked: other.asked)
+        MachineCheckInput.OtherMachine(label: other.label, report: $0.report, state: $0)
       }
     }
-    return MachineCheckInput(
-      state.report, state: state, asked: machines[index].asked, others: others, isHere: index == 0)
+    return MachineCheckInput(state.report, state: state, others: others, isHere: index == 0)
   }
 
   /// The events of all machines, on the clock of this one.
@@ -94,7 +88,7 @@ struct StatesOfAllMachines {
       names[id] = machine.label
       guard let state = machine.state, state.eventLog.hasCorosync else { continue }
       // A machine reads its clock just before it answers.
-      let lead = machine.asked.map { state.time - $0.upperBound } ?? 0
+      let lead = state.asked.map { state.time - $0.upperBound } ?? 0
       logs[id] = state.eventLog.events.map { event in
         var event = event
         if abs(lead) > 3 { event.time -= lead }

@@ -92,16 +92,13 @@ extension SafeEditor {
   /// running corosync uses the file, and ``SafeEditError`` if the file or the daemon can't be read.
   public func verify() throws -> VerifyReport {
     typealias Problem = VerifyReport.Problem
-    guard let running = try runningProof() else {
-      let found = try joinCheck()
-      throw NoClusterError(joinCheck: found?.check, notAsked: found?.missing ?? [])
-    }
+    guard let running = try runningProof() else { throw NoClusterError(joinCheck: try joinCheck()) }
     let copies = copyFaults(in: running)
     let (others, missing) = try otherNodes()
     let file = try rethrowing(store.read()).bytes
     let own = running.messages
     let node = own.isEmpty ? nil : running.configuration.node(running.state.localNode)
-    var problems = node.map { MachineReport.here().addressProblems(of: $0) } ?? []
+    var problems = node.map { addressProblems(of: $0, on: .here()) } ?? []
     if let job = try unfinishedJob() {
       problems.append(Problem(kind: .unfinishedJob, description: job.description))
     }
@@ -127,34 +124,30 @@ extension SafeEditor {
       linkCounters: cluster?.linkCounters(of: running.configuration) ?? [])
   }
 
+  /// Returns the problems of a machine's interfaces with the addresses of its node.
+  private func addressProblems(of node: Node, on machine: MachineReport) -> [VerifyReport.Problem] {
+    node.addresses.compactMap { link, text in
+      IPAddress(text.value).flatMap { AddressCheck.fault(of: $0, on: link, machine) }
+    }.map { VerifyReport.Problem(kind: .address, description: $0.message) }
+  }
+
   /// Returns a problem for each node that is away, with the reasons if its machine can be asked.
   private func absences(in running: RunningProof) -> [VerifyReport.Problem] {
-    let checks = joinChecks(of: running.away, in: running.configuration)
-    return running.away.map { id in
-      let label = running.configuration.node(id)?.label ?? "nodeid \(id)"
+    let nodes = running.configuration.nodes(awayFrom: running.state)
+    let answers = reports(of: nodes)
+    lazy var here = MachineReport.here()
+    let checks = answers.map { $0.map { JoinCheck($0, besides: here, in: running.configuration) } }
+    return nodes.indices.map { index in
+      let (label, check) = (nodes[index].label, checks.isEmpty ? nil : checks[index])
       let reason =
-        switch checks[id] {
+        switch check {
         case .success(let check): ": " + check.problems.joined(separator: "; ")
         case .failure(let node): ", and \(node.problem)"
         case nil: ""
         }
       return VerifyReport.Problem(
         kind: .nodeAway, node: label, description: "\(label) is away\(reason)",
-        joinCheck: try? checks[id]?.get())
+        joinCheck: try? check?.get())
     }
-  }
-}
-
-extension MachineReport {
-  /// Returns the problems of the machine's interfaces with the addresses of its node.
-  fileprivate func addressProblems(of node: Node) -> [VerifyReport.Problem] {
-    let all = addresses.compactMap { IPAddress($0) }
-    let out = unplugged.compactMap { IPAddress($0) }
-    return node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
-      guard let address = IPAddress(text.value) else { return nil }
-      let name = "\(address), the address of link \(link)"
-      if !all.contains(address) { return "no interface has \(name)" }
-      return out.contains(address) ? "the interface with \(name), is down or has no cable" : nil
-    }.map { VerifyReport.Problem(kind: .address, description: $0) }
   }
 }

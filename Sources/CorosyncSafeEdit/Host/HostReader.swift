@@ -74,7 +74,7 @@ extension HostReader {
       keyFile: { content(ofKeyFile: $0) },
       machine: {
         guard let node = node() else { return nil }
-        var machine = HostFacts.Machine(node: node, addresses: NetworkInterfaces.addresses())
+        var machine = HostFacts.Machine(node: node, addresses: NetworkInterface.addresses())
         let (pacemaker, files) = (Pacemaker.here(), WorkloadFileReader())
         let ha = ProxmoxHA(in: files)
         machine.namesInPacemaker = pacemaker?.runningNames
@@ -113,7 +113,7 @@ extension RuleOptions.Machine {
   /// The facts about this machine.
   static var here: RuleOptions.Machine {
     RuleOptions.Machine(
-      hostName: CorosyncStore.hostName(), addresses: NetworkInterfaces.addresses(),
+      hostName: CorosyncStore.hostName(), addresses: NetworkInterface.addresses(),
       resolver: .system
     ) { path in
       // Users other than root get no facts about files that only root may read.

@@ -18,7 +18,7 @@ struct JobRecord: Codable, Hashable, Sendable {
 
     init(_ node: Node, isMember: Bool) {
       (name, id, self.isMember) = (node.label, node.id?.value.rawValue ?? 0, isMember)
-      addresses = node.addresses.sorted { $0.key < $1.key }.map(\.value.value)
+      addresses = node.addresses.values.map(\.value)
     }
   }
 

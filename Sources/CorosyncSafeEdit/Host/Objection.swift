@@ -63,13 +63,6 @@ extension Objection {
   }
 }
 
-extension Array {
-  /// Returns the errors of results.
-  func failures<Value>() -> [Objection] where Element == Result<Value, Objection> {
-    compactMap { if case .failure(let objection) = $0 { objection } else { nil } }
-  }
-}
-
 // Nodes send their objections without their own name.
 extension Objection: Codable {
   private enum CodingKeys: CodingKey { case node, id, message, advice, isForcible }

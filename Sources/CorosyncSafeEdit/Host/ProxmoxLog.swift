@@ -5,10 +5,6 @@ package struct ProxmoxLog: Sendable {
   /// Adds a text to the log, with the login name of the user who caused it.
   let write: @Sendable (_ text: String, _ login: String) -> Void
 
-  package init(write: @escaping @Sendable (_ text: String, _ login: String) -> Void) {
-    self.write = write
-  }
-
   /// Writes with Proxmox's own module for Perl; a failure has no consequences.
   package static let perl = ProxmoxLog { text, login in
     let program = """

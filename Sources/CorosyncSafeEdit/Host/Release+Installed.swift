@@ -28,7 +28,7 @@ extension Release {
     var found: Release?
     var end = 0
     // Two digits around a dot are rare, so most of the program is only searched for dots.
-    while let dot = program.firstIndex(of: UInt8(ascii: "."), from: end) {
+    while let dot = program.firstIndex(of: UInt8(ascii: "."), in: end..<program.count) {
       end = dot + 1
       guard dot > 0, end < program.count, program[dot - 1].isDigit, program[end].isDigit else {
         continue
@@ -54,17 +54,5 @@ extension Release {
     // The output is: Corosync Cluster Engine, version '3.1.7'
     guard let text, let quote = text.firstIndex(of: "'") else { return nil }
     return Release(text[text.index(after: quote)...])
-  }
-}
-
-extension [UInt8] {
-  /// Returns the first place of a byte at or after `start`; nil if there is none.
-  fileprivate func firstIndex(of byte: UInt8, from start: Int) -> Int? {
-    withUnsafeBytes { bytes in
-      guard start < bytes.count, let base = bytes.baseAddress else { return nil }
-      return memchr(base + start, Int32(byte), bytes.count - start).map {
-        UnsafeRawPointer($0) - base
-      }
-    }
   }
 }

@@ -56,7 +56,11 @@ package struct ServiceControl: Codable, Sendable, Hashable, CustomStringConverti
     guard result.isSuccess, let shown = ServiceState.parse(result.text)[name] else {
       throw refusal("can't be queried", result)
     }
-    return State(shown)
+    return State(
+      isInstalled: shown.load != "not-found",
+      isRunning: ["active", "activating", "reloading"].contains(shown.active),
+      isEnabled: ["enabled", "enabled-runtime", "alias"].contains(shown.file),
+      isMasked: shown.load == "masked")
   }
 
   private func stateOfScript() throws -> State {
@@ -97,14 +101,5 @@ package struct ServiceControl: Codable, Sendable, Hashable, CustomStringConverti
     } catch {
       throw NodeRefusal(error.description)
     }
-  }
-}
-
-extension ServiceControl.State {
-  fileprivate init(_ shown: ServiceState) {
-    isInstalled = shown.load != "not-found"
-    isRunning = ["active", "activating", "reloading"].contains(shown.active)
-    isEnabled = ["enabled", "enabled-runtime", "alias"].contains(shown.file)
-    isMasked = shown.load == "masked"
   }
 }

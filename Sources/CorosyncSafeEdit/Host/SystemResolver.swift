@@ -30,8 +30,9 @@ extension Resolver {
     var first: UnsafeMutablePointer<addrinfo>?
     guard getaddrinfo(name, nil, &hints, &first) == 0, let first else { return [] }
     defer { freeaddrinfo(first) }
-    return distinctAddresses(
-      of: sequence(first: first, next: \.pointee.ai_next).map(\.pointee.ai_addr))
+    var seen: Set<IPAddress> = []
+    return sequence(first: first, next: \.pointee.ai_next)
+      .compactMap { IPAddress(socket: $0.pointee.ai_addr) }.filter { seen.insert($0).inserted }
   }
   #endif
 }

@@ -29,17 +29,15 @@ public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertibl
 
   /// Returns the objection to other changes; `machine` has the record, and is nil for this one.
   func objection(on machine: String?) -> Objection {
-    let commands = [("finish", "recover")] + (canBeUndone ? [("undo", "recover --back")] : [])
-    let ways = commands.map { verb, words in
-      let command = ShellCommand(
-        words: ["corosync-edit"] + words.split(separator: " ").map { "\($0)" })
-      return machine.map { "\(verb) it on \(escaped($0)): \(command)" }
-        ?? "\(verb) it: \(here: command)"
+    func way(_ verb: String, _ command: ShellCommand) -> String {
+      machine.map { "\(verb) it on \(escaped($0)): \(command)" } ?? "\(verb) it: \(here: command)"
     }
+    let ways =
+      way("finish", "corosync-edit recover")
+      + (canBeUndone ? "; or \(way("undo", "corosync-edit recover --back"))" : "")
     return Objection(
       id: Self.objectionID, message: description,
-      advice: process != nil
-        ? "wait until it has ended" : "unless it still runs, \(ways.joined(separator: "; or "))")
+      advice: process != nil ? "wait until it has ended" : "unless it still runs, \(ways)")
   }
 
   package static let objectionID = "job-unfinished"

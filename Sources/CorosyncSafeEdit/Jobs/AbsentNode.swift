@@ -68,9 +68,7 @@ struct AbsentNode {
         advice: "when ssh reaches that node, this says what to type: "
           + "\(here: "corosync-edit doctor \(node.label)")")
     }
-    let own = runner.machine.report()
-    let member = live.nodes.first { $0.id?.value.rawValue == own.cluster?.node }?.label
-    let check = JoinCheck(state.report, others: [(member ?? own.hostName, own)], isHere: false)
+    let check = JoinCheck(state.report, besides: runner.machine.report(), in: live)
     return Objection(
       node: node.label, message: "it is away: \(check.problems.joined(separator: "; "))",
       advice: check.commands.isEmpty ? "" : "run there: \(ShellCommand(inOrder: check.commands))")

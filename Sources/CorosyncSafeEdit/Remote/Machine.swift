@@ -60,7 +60,7 @@ typealias AgentCommand = (executable: Executable, arguments: [String])
 /// The machine on which this program runs.
 struct ThisMachine: Machine {
   var clock: any StoreClock { SystemClock() }
-  var addresses: [IPAddress] { NetworkInterfaces.addresses() }
+  var addresses: [IPAddress] { NetworkInterface.addresses() }
   var loginFolder: FilePath? { SSHPasswordLogin.folder }
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }

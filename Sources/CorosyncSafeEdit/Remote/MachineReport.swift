@@ -85,8 +85,8 @@ package struct MachineReport: Codable, Sendable, Hashable {
     let jobs = try? JobFolder(in: StateDirectory(ofThisUserAt: nil), clock: SystemClock())
     return MachineReport(
       hostName: CorosyncStore.hostName(),
-      addresses: NetworkInterfaces.addresses().map(\.description),
-      unplugged: NetworkInterfaces.addresses(areConnected: false).map(\.description), path: path,
+      addresses: NetworkInterface.addresses().map(\.description),
+      unplugged: NetworkInterface.addresses(onlyUnplugged: true).map(\.description), path: path,
       file: bytes.map { Data($0) },
       keyFile: keyPath.map { KeyFileReport($0) }
         ?? KeyFileReport(ifThere: Configuration.usualKeyPath),

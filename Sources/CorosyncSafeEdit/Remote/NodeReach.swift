@@ -54,7 +54,7 @@ public struct NodeReach: Sendable {
   func destination(of node: Node, expecting identity: NodeIdentity? = nil) -> NodeDestination {
     var destination = destination(
       label: node.label, id: node.id?.value, name: node.name?.value,
-      addresses: node.addresses.sorted { $0.key < $1.key }.map(\.value.value))
+      addresses: node.addresses.values.map(\.value))
     destination.identity = identity
     return destination
   }

@@ -9,4 +9,9 @@ extension Sequence {
       }
     }
   }
+
+  /// Returns the errors of results.
+  func failures<Value>() -> [Objection] where Element == Result<Value, Objection> {
+    valuesAndErrors().1
+  }
 }

@@ -62,7 +62,7 @@ struct DiffReport {
   init(from old: DiffSide, to new: DiffSide) {
     self.old = old
     self.new = new
-    let compared = old.isRunning || new.isRunning ? DocumentFromCmap.sections : nil
+    let compared = old.isRunning || new.isRunning ? Configuration.comparableSections : nil
     plan = Plan(Self.subject(from: old, to: new), in: compared)
     let isSame = old.configuration.document.bytes == new.configuration.document.bytes
     let means = !plan.items.isEmpty || plan.oldVersion != plan.newVersion
@@ -220,8 +220,8 @@ struct DiffSide {
     let cluster = LocalCluster()
     do {
       let map = try cluster.configuration(within: Daemon.askLimit)
-      let document = DocumentFromCmap(map, release: release, besides: other).document
-      return (Configuration(document), try cluster.state(within: Daemon.askLimit))
+      let running = Configuration(cmap: map, release: release, besides: other)
+      return (running, try cluster.state(within: Daemon.askLimit))
     } catch {
       throw CommandError(.daemon, "cannot read what the running corosync has loaded: \(error)")
     }

@@ -103,6 +103,3 @@ struct TextTable {
     }
   }
 }
-
-/// A `config_version` as it is printed.
-func versionText(_ version: UInt64?) -> String { version?.description ?? "none" }

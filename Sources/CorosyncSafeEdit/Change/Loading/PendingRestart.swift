@@ -35,7 +35,7 @@ extension UsesEditContext {
     let waiting = Set(ExpectedCmap(reloading: file, over: file).waiting(in: map))
     let running =
       waiting.isEmpty
-      ? nil : Configuration(DocumentFromCmap(map, release: options.release, besides: file).document)
+      ? nil : Configuration(cmap: map, release: options.release, besides: file)
     let started = contentAtStart().flatMap { $0 == file.document.bytes ? nil : configuration($0) }
     func plan(from old: Configuration?) -> Plan? {
       old.map { Plan(from: $0, to: file, rules: HazardRuleSet([])) }

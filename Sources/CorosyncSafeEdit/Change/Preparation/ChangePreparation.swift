@@ -56,14 +56,9 @@ struct ChangePreparation: UsesEditContext {
     // contains.
     let running = try running(besides: live)
     var takesOtherVersion =
-      request.setsVersion || mode.forced.contains("version")
-      || DifferenceFromRunningCluster(from: running, to: candidate).isEmpty
+      request.setsVersion || mode.forced.contains("version") || running.runsLike(candidate)
     // If the file has the old content already, loading it is what the user asks for.
-    if case .restore = request.content,
-      DifferenceFromRunningCluster(from: live, to: candidate).isEmpty
-    {
-      takesOtherVersion = true
-    }
+    if case .restore = request.content, live.runsLike(candidate) { takesOtherVersion = true }
     return contentCheck.check(
       candidate, over: live, snapshot, state, addedLine: addedLine, running: running,
       accepting: takesOtherVersion ? [.version] : [])

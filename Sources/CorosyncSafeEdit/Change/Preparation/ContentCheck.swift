@@ -20,7 +20,7 @@ struct ContentCheck: UsesEditContext {
     let (new, old) = findings(in: candidate, over: live)
     // Without a running daemon the file is for the next start on this machine.
     let facts =
-      host?.facts(for: candidate, reloadedBy: cluster)
+      host?.facts(for: candidate) { cluster?.stateDirectory }
       ?? options.host.map { HostFacts(machine: $0.machine()) }
     let subject = HazardSubject(
       from: running ?? live, to: candidate, cluster: state, host: facts, options: ruleOptions)

@@ -6,32 +6,23 @@ enum AddressCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CheckResult {
     guard let node = machine.node else { return .skipped }
-    let all = machine.report.addresses.compactMap { IPAddress($0) }
-    let out = machine.report.unplugged.compactMap { IPAddress($0) }
     // Only knet uses an address that is added later.
     let needsRestart = machine.configuration?.totem.transport != .knet
-    let causes: [Cause] = node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
-      guard let address = machine.address(text.value), !address.isLoopback else { return nil }
-      if !all.contains(address) {
+    let causes: [Cause] = node.addresses.compactMap { link, text in
+      guard let address = machine.address(text.value), !address.isLoopback,
+        var cause = fault(of: address, on: link, machine.report)
+      else { return nil }
+      if cause.kind == .addressMissing {
         // corosync has not loaded this file, so its addresses are no reason to change the machine.
         if machine.hasOtherVersion { return nil }
-        return Cause(
-          kind: .addressMissing,
-          message: "no interface has \(address), the address of link \(link)",
-          commands: addition(of: address, to: machine),
-          advice: "add the address to an interface in the machine's network settings"
-            + (machine.others.isEmpty
-              ? "; if all nodes have moved: corosync-edit link move \(link) --network NETWORK"
-              : ""),
-          needsRestart: needsRestart)
+        let move = "; if all nodes have moved: corosync-edit link move \(link) --network NETWORK"
+        cause.advice =
+          "add the address to an interface in the machine's network settings"
+          + (machine.others.isEmpty ? move : "")
+        (cause.commands, cause.needsRestart) = (addition(of: address, to: machine), needsRestart)
+        return cause
       }
-      guard out.contains(address) else { return nil }
-      guard let interface = machine.state?.interfaces.first(with: address) else {
-        return Cause(
-          kind: .interfaceDown,
-          message:
-            "the interface with \(address), the address of link \(link), is down or has no cable")
-      }
+      guard let interface = machine.state?.interfaces.first(with: address) else { return cause }
       let name = "\(escaped(interface.name)) with \(address), the address of link \(link),"
       if interface.isUp {
         return Cause(
@@ -43,6 +34,18 @@ enum AddressCheck: MachineCheck {
         commands: ["ip link set \(interface.name) up"], needsRestart: needsRestart)
     }
     return .found(causes)
+  }
+
+  /// Returns the cause, without a solution, if no working interface has the address of a link.
+  static func fault(of address: IPAddress, on link: LinkNumber, _ machine: MachineReport) -> Cause?
+  {
+    let name = "\(address), the address of link \(link)"
+    guard machine.ipAddresses.contains(address) else {
+      return Cause(kind: .addressMissing, message: "no interface has \(name)")
+    }
+    guard machine.unplugged.contains(where: { IPAddress($0) == address }) else { return nil }
+    return Cause(
+      kind: .interfaceDown, message: "the interface with \(name), is down or has no cable")
   }
 
   /// Returns the command that gives an interface the address; empty if the interface is not clear.

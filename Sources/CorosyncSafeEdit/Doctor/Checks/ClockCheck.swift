@@ -9,10 +9,7 @@ enum ClockCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CheckResult {
     guard let own = machine.state else { return .skipped }
-    let difference = own.difference(machine.asked)
-    let differences = machine.others.compactMap { other in
-      other.state.map { difference - $0.difference(other.asked) }
-    }
+    let differences = machine.others.compactMap(\.state).map { own.clockLead - $0.clockLead }
     // With two clocks it is unknown which one is right, so the checked machine gets the report.
     let wrong = differences.filter { abs($0) > tolerance }
     if differences.isEmpty { return .skipped }
@@ -27,11 +24,8 @@ enum ClockCheck: MachineCheck {
 }
 
 extension MachineState {
-  /// Returns the seconds by which the clock is at least ahead of this machine's; negative if
-  /// behind.
-  ///
-  /// `asked` has the times of the request and the answer; it is nil for this machine.
-  fileprivate func difference(_ asked: ClosedRange<Double>?) -> Double {
+  /// The seconds by which the clock is at least ahead of this machine's; negative if behind.
+  fileprivate var clockLead: Double {
     guard let asked else { return 0 }
     return time < asked.lowerBound ? time - asked.lowerBound : max(0, time - asked.upperBound)
   }

@@ -97,13 +97,14 @@ enum ConfigurationFileCheck: MachineCheck {
     if machine.isMember, machine.report.cluster?.version == running {
       return Cause(
         kind: .fileNotLoaded, message: "\(machine.own) file differs from that of \(label)",
-        commands: ["corosync-edit sync --from \(member.label)"])
+        commands: machine.bringFiles(withKey: false))
     }
     return Cause(
       kind: isOther ? .fileDiffers : .fileOutdated,
       message: isOther
         ? "\(machine.own) file differs from that of \(label), but has the same config_version"
-        : "\(label) runs config_version \(text(running)), \(machine.own) file has \(text(version))",
+        : "\(label) runs config_version \(versionText(running)), "
+          + "\(machine.own) file has \(versionText(version))",
       commands: machine.isWorkingMember ? machine.bringFiles(withKey: false) : machine.bringFiles(),
       needsRestart: true)
   }
@@ -116,8 +117,8 @@ enum ConfigurationFileCheck: MachineCheck {
     }
     return .problem(
       .versionNotLoaded,
-      "corosync runs config_version \(text(machine.report.cluster?.version)), and "
-        + "\(machine.own) file has \(text(file.configVersion))",
+      "corosync runs config_version \(versionText(machine.report.cluster?.version)), and "
+        + "\(machine.own) file has \(versionText(file.configVersion))",
       commands: ["corosync-edit reload"])
   }
 
@@ -135,7 +136,7 @@ enum ConfigurationFileCheck: MachineCheck {
     else { return nil }
     let name = node.name?.value ?? machine.report.hostName
     let options =
-      node.addresses.sorted { $0.key < $1.key }.flatMap { link, address in
+      node.addresses.flatMap { link, address in
         ["--addr", (link.rawValue == 0 ? "" : "\(link)=") + address.value]
       } + (machine.configuration?.keyPath == nil ? [] : ["--with-key"])
     return Cause(
@@ -144,8 +145,6 @@ enum ConfigurationFileCheck: MachineCheck {
       advice: "if it is to be a node again, run on \(escaped(member.label)): "
         + "\(command: "corosync-edit node add \(name) \(options)")")
   }
-
-  private static func text(_ version: UInt64?) -> String { version.map { "\($0)" } ?? "none" }
 }
 
 extension MachineCheckInput {

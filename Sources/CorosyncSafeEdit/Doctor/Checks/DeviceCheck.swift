@@ -38,14 +38,13 @@ enum DeviceCheck: MachineCheck {
         .deviceHostAway, "corosync-qnetd does not run on \(redacted(host))",
         commands: [state.manager.start("corosync-qnetd")], place: host)
     case .accepted:
-      let logged = state.logged["corosync-qdevice"]?.lazy.reversed().compactMap { line in
-        DaemonMessage.advice(for: line).map { (line, $0) }
-      }.first
+      let logged = state.lastKnownError(of: service)
       return .problem(
         .deviceSilent,
         "the quorum device gives this node no vote"
-          + (logged.map { ": \(escaped($0.0))" } ?? ""),
-        advice: logged?.1 ?? "\"corosync-edit qdevice show\" on the node tells what it waits for")
+          + (logged.map { ": \(escaped($0.line))" } ?? ""),
+        advice: logged?.advice
+          ?? "\"corosync-edit qdevice show\" on the node tells what it waits for")
     default:
       return .problem(
         .deviceHostAway, "\(redacted(host)), the host of the quorum device, does not answer",

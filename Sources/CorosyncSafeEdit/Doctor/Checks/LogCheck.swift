@@ -8,8 +8,7 @@ enum LogCheck: MachineCheck {
   static func check(_ machine: MachineCheckInput) -> CheckResult {
     // The log of a running corosync belongs to the history of the cluster.
     guard let state = machine.state, !machine.report.isRunning else { return .skipped }
-    for line in (state.logged["corosync"] ?? []).reversed() {
-      guard let advice = DaemonMessage.advice(for: line) else { continue }
+    if let (line, advice) = state.lastKnownError(of: "corosync") {
       return .problem(
         .corosyncFailed, "corosync has ended, and logged: \(escaped(line.clause))", advice: advice)
     }

@@ -9,7 +9,7 @@ enum MTUCheck: MachineCheck {
     guard let node = machine.node, let state = machine.state,
       machine.others.contains(where: { $0.state != nil })
     else { return .skipped }
-    let causes: [Cause] = node.addresses.sorted { $0.key < $1.key }.compactMap { link, text in
+    let causes: [Cause] = node.addresses.compactMap { link, text in
       guard let address = machine.address(text.value),
         let own = state.interfaces.first(with: address),
         let network = own.addresses.first(where: { $0.address == address })?.network

@@ -15,7 +15,7 @@ enum MovedNetworkCheck {
       for link in file.links {
         let isDead = machines.allSatisfy { label, machine in
           let text = file.nodes.first { $0.label == label }?.addresses[link]?.value
-          return text.flatMap { IPAddress($0) }.map { !machine.has($0) } ?? false
+          return text.flatMap { IPAddress($0) }.map(machine.report.ipAddresses.contains) == false
         }
         let networks = isDead ? newNetworks(for: link, in: file, machines.map(\.input)) : []
         guard let first = networks.first else { continue }
@@ -55,8 +55,4 @@ enum MovedNetworkCheck {
     let meant = shared.filter { written.contains(where: $0.contains) }
     return meant.isEmpty ? shared : meant
   }
-}
-
-extension MachineCheckInput {
-  fileprivate func has(_ address: IPAddress) -> Bool { report.addresses.contains("\(address)") }
 }

@@ -2,6 +2,20 @@ import CorosyncConf
 import Glibc
 
 extension IPAddress {
+  /// Reads the address of a socket; nil if there is none, or if it is of another family.
+  init?(socket: UnsafeMutablePointer<sockaddr>?) {
+    guard let socket else { return nil }
+    let bytes = UnsafeRawPointer(socket)
+    switch Int32(socket.pointee.sa_family) {
+    case AF_INET:
+      self = .v4(UInt32(bigEndian: bytes.loadUnaligned(as: sockaddr_in.self).sin_addr.s_addr))
+    case AF_INET6:
+      let address = bytes.loadUnaligned(as: sockaddr_in6.self).sin6_addr
+      self = .v6(withUnsafeBytes(of: address) { $0.reduce(0) { $0 << 8 | UInt128($1) } })
+    default: return nil
+    }
+  }
+
   /// `AF_INET` or `AF_INET6`.
   var socketFamily: Int32 { if case .v4 = self { AF_INET } else { AF_INET6 } }
 

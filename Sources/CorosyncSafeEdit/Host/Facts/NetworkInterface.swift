@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 import CorosyncStore
 import Glibc
 
@@ -33,32 +33,51 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
   /// Returns the interfaces of this machine in the order of the kernel; empty if they can't be
   /// read.
   static func all() -> [NetworkInterface] {
-    var first: UnsafeMutablePointer<ifaddrs>?
-    guard getifaddrs(&first) == 0, let first else { return [] }
-    defer { freeifaddrs(first) }
     var interfaces: [NetworkInterface] = []
-    for entry in sequence(first: first, next: \.pointee.ifa_next) {
-      let name = String(cString: entry.pointee.ifa_name)
+    forEachEntry { entry in
+      let name = String(cString: entry.ifa_name)
       let place = interfaces.firstIndex { $0.name == name } ?? interfaces.count
       if place == interfaces.count {
-        let flags = entry.pointee.ifa_flags
+        let flags = entry.ifa_flags
         interfaces.append(
           NetworkInterface(
             name: name, isUp: flags & UInt32(IFF_UP) != 0,
             hasCable: flags & UInt32(IFF_RUNNING) != 0,
             isLoopback: flags & UInt32(IFF_LOOPBACK) != 0, mtu: mtu(of: name)))
       }
-      if let address = entry.pointee.ifa_addr, Int32(address.pointee.sa_family) == AF_PACKET {
+      if let address = entry.ifa_addr, Int32(address.pointee.sa_family) == AF_PACKET {
         // This is a `sockaddr_ll`; see packet(7).
         let bytes = UnsafeRawBufferPointer(start: address, count: 18)
         if bytes[11] == 6 { interfaces[place].hardwareAddress = hardwareAddressText(bytes[12...]) }
       }
-      if let address = entry.pointee.ifa_addr.flatMap(ipAddress(of:)) {
-        let length = prefixLength(entry.pointee.ifa_netmask)
+      if let address = IPAddress(socket: entry.ifa_addr) {
+        let length = IPAddress(socket: entry.ifa_netmask)?.number.nonzeroBitCount ?? 0
         interfaces[place].addresses.append(Address(text: "\(address)", prefixLength: length))
       }
     }
     return interfaces
+  }
+
+  /// Returns all addresses, including loopback ones; empty if they can't be read.
+  ///
+  /// `onlyUnplugged` leaves out the interfaces that are up and have a cable.
+  package static func addresses(onlyUnplugged: Bool = false) -> [IPAddress] {
+    var found: [IPAddress] = []
+    forEachEntry { entry in
+      guard !onlyUnplugged || entry.ifa_flags & UInt32(IFF_RUNNING) == 0,
+        let address = IPAddress(socket: entry.ifa_addr), !found.contains(address)
+      else { return }
+      found.append(address)
+    }
+    return found
+  }
+
+  /// Calls `body` with each entry of getifaddrs(3), whose pointers are valid only during the call.
+  private static func forEachEntry(_ body: (ifaddrs) -> Void) {
+    var first: UnsafeMutablePointer<ifaddrs>?
+    guard getifaddrs(&first) == 0, let first else { return }
+    defer { freeifaddrs(first) }
+    for entry in sequence(first: first, next: \.pointee.ifa_next) { body(entry.pointee) }
   }
 
   /// Returns the bytes that each interface has received and sent, by its name.
@@ -82,14 +101,6 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
     var request = ifreq()
     withUnsafeMutableBytes(of: &request.ifr_ifrn) { $0.copyBytes(from: name.utf8.prefix(15)) }
     return ioctl(file, UInt(SIOCGIFMTU), &request) == 0 ? Int(request.ifr_ifru.ifru_mtu) : 0
-  }
-
-  private static func prefixLength(_ mask: UnsafeMutablePointer<sockaddr>?) -> Int {
-    switch mask.flatMap(ipAddress(of:)) {
-    case .v4(let bits): bits.nonzeroBitCount
-    case .v6(let bits): bits.nonzeroBitCount
-    case nil: 0
-    }
   }
 }
 

@@ -78,7 +78,7 @@ struct AddressOptions: ParsableArguments {
     let others = try workspace.editor(EditOptions(reach: reach))
       .otherNodes(seesCluster: false).nodes
     let machines =
-      others.map { ($0.id, $0.addresses) } + [(state.localNode, NetworkInterfaces.addresses())]
+      others.map { ($0.id, $0.addresses) } + [(state.localNode, NetworkInterface.addresses())]
     let floating = Pacemaker.here()?.floatingAddresses ?? []
     let live = try workspace.configuration()
     workspace.console.note(note(ifMissing: network, on: machines, of: live))

@@ -203,7 +203,7 @@ struct LocalMachine: Sendable {
   init?(_ workspace: TargetFile) throws {
     guard let state = try workspace.clusterState() else { return nil }
     node = state.localNode
-    addresses = NetworkInterfaces.addresses()
+    addresses = NetworkInterface.addresses()
     hostName = CorosyncStore.hostName()
   }
 

@@ -39,7 +39,7 @@ struct StatusCommand: CommandWithOutput, ReadOnlyCommand {
     let status = try ClusterStatus(
       of: workspace.view(), by: workspace.dryRunEditor(reaching: nodes), asksMembers: all,
       explainsStop: !watch)
-    console.note(status.notAsked.map(\.note))
+    console.note(status.joinCheck?.notAsked.map(\.note) ?? [])
     let copies = UnfinishedEditCopy.all(in: workspace)
     guard console.format == .json else {
       return console.fitted { status.lines($0, keptCopies: copies) }

@@ -65,7 +65,7 @@ struct VerifyCommand: ReadOnlyCommand {
       console.note(report.notAsked.map(\.note))
       return report
     } catch let error as NoClusterError {
-      console.note(error.notAsked.map(\.note))
+      console.note(error.joinCheck?.notAsked.map(\.note) ?? [])
       var reasons = [workspace.reasonForNoCluster ?? "no cluster"]
       if let check = error.joinCheck, format == .text {
         console.complain(check.lines)

@@ -1,22 +1,25 @@
 package import CorosyncConf
 
-/// The configuration that a daemon has loaded, written as a file.
-///
-/// Use this only to compare it with a file: comments, order and layout are lost, and keys that the
-/// daemon created itself are left out.
-package struct DocumentFromCmap {
+/// The configuration that a daemon has loaded, and its comparison with a file.
+extension Configuration {
   /// The sections that can be compared with a file; `resources` has keys of the daemon itself.
-  package static let sections: Set<String> = [
+  package static let comparableSections: Set<String> = [
     "logging", "nodelist", "nozzle", "quorum", "system", "totem",
   ]
 
-  package let document: Document
+  /// True if the ``comparableSections`` are equal; `isExact` includes `config_version`.
+  func runsLike(_ other: Configuration, isExact: Bool = false) -> Bool {
+    ConfigurationDifference(from: self, to: other, in: Self.comparableSections).changes
+      .allSatisfy { !isExact && $0.name == ConfigurationPath.configVersion.names }
+  }
 
-  /// Writes a map as a file.
+  /// Writes a daemon's map as a file, only to compare it: comments, order and layout are lost.
   ///
   /// Keys that the daemon fills in by itself are left out, unless `file` has them too. Keys that
   /// it overwrites get the values of `file`.
-  package init(_ map: [CmapKey: CmapValue], release: Release, besides file: Configuration? = nil) {
+  package convenience init(
+    cmap map: [CmapKey: CmapValue], release: Release, besides file: Configuration? = nil
+  ) {
     var sections: [String: [(name: String, value: CmapValue)]] = [:]
     let own = DaemonCreatedKeys(map)
     // These keys may come from files in `uidgid.d`, which are not available here.
@@ -28,11 +31,8 @@ package struct DocumentFromCmap {
       let name = String(key.description[key.description.index(after: dot)...])
       sections[String(key.description[..<dot]), default: []].append((name, value))
     }
-    var bytes: [UInt8] = []
-    for path in sections.keys.sorted(by: Self.precedes) {
-      bytes += Self.text(of: path, sections[path] ?? [])
-    }
-    document = Document(bytes, release: release)
+    let bytes = sections.sorted { Self.precedes($0.key, $1.key) }.flatMap(Self.text)
+    self.init(Document(bytes, release: release))
   }
 
   /// Sorts nodes by their numbers and all other sections by name.
