@@ -71,9 +71,7 @@ public final class CorosyncDaemon: Sendable {
     try withMap(.configuration, within: limit) { (map, policy) throws(RuntimeError) in
       let site = CallSite(.cmapDelete, .key(key))
       let handle = map.handle
-      let code = try policy.attempt(site) { cmap_delete(handle, key.description) }
-      guard code == .ok || code == .notExist else { throw .callFailed(site, code) }
-      return code == .ok
+      return try policy.run(site, tolerating: .notExist) { cmap_delete(handle, key.description) }
     }
   }
 
@@ -84,12 +82,10 @@ public final class CorosyncDaemon: Sendable {
   /// ``RuntimeError/outcomeIsUnknown``. Source: corosync-cfgtool(8) option -R.
   public func reload(within limit: Duration) throws(RuntimeError) -> ReloadVerdict {
     try withCfg(within: limit) { (handle, policy) throws(RuntimeError) in
-      let site = CallSite(.cfgReload)
-      switch try policy.attempt(site, { corosync_cfg_reload_config(handle) }) {
-      case .ok: return .accepted
-      case .invalidParameter: return .refused
-      case let code: throw .callFailed(site, code)
+      let isAccepted = try policy.run(CallSite(.cfgReload), tolerating: .invalidParameter) {
+        corosync_cfg_reload_config(handle)
       }
+      return isAccepted ? .accepted : .refused
     }
   }
 
@@ -157,11 +153,8 @@ public final class CorosyncDaemon: Sendable {
   ) throws(RuntimeError) -> Bool {
     try thread.perform(within: limit) { (session, policy) throws(RuntimeError) in
       try session.withVotequorum(policy) { (handle) throws(RuntimeError) in
-        let site = CallSite(.votequorumSetExpected)
-        switch try policy.attempt(site, { votequorum_setexpected(handle, votes) }) {
-        case .ok: return true
-        case .invalidParameter: return false
-        case let code: throw .callFailed(site, code)
+        try policy.run(CallSite(.votequorumSetExpected), tolerating: .invalidParameter) {
+          votequorum_setexpected(handle, votes)
         }
       }
     }

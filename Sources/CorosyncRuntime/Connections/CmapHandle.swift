@@ -48,20 +48,14 @@ struct CmapHandle: DaemonHandle, ~Copyable {
       case .invalidParameter: break
       default: throw .callFailed(site, code)
       }
-      guard let needed = try self.length(of: site, key, policy) else { return nil }
+      var needed = 0
+      let exists = try policy.run(site, tolerating: .notExist) {
+        cmap_get(handle, key.description, nil, &needed, nil)
+      }
+      guard exists else { return nil }
       reserve(needed)
     }
     throw .callFailed(site, .invalidParameter)
-  }
-
-  private func length(
-    of site: CallSite, _ key: CmapKey, _ policy: DaemonCallPolicy
-  ) throws(RuntimeError) -> Int? {
-    var count = 0
-    let code = try policy.attempt(site) { cmap_get(handle, key.description, nil, &count, nil) }
-    guard code != .notExist else { return nil }
-    guard code == .ok else { throw .callFailed(site, code) }
-    return count
   }
 
   private mutating func reserve(_ length: Int) {
@@ -105,11 +99,10 @@ struct CmapHandle: DaemonHandle, ~Copyable {
     var name = [CChar](repeating: 0, count: Int(CMAP_KEYNAME_MAXLEN) + 1)
     var length = 0
     var type = CMAP_VALUETYPE_INT8
-    let code = try policy.attempt(site) {
+    let exists = try policy.run(site, tolerating: .noSections) {
       cmap_iter_next(handle, iteration, &name, &length, &type)
     }
-    guard code != .noSections else { return nil }
-    guard code == .ok else { throw .callFailed(site, code) }
+    guard exists else { return nil }
     let bytes = name.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }
     guard let key = CmapKey(bytes: bytes) else { throw .unexpectedAnswer(site) }
     return (key, length)

@@ -15,6 +15,15 @@ struct DaemonCallPolicy: Sendable {
     guard code == .ok else { throw .callFailed(site, code) }
   }
 
+  /// Makes a call; returns false instead of throwing if the daemon answers with this error.
+  func run(
+    _ site: CallSite, tolerating error: CorosyncErrorCode, _ call: () -> cs_error_t
+  ) throws(RuntimeError) -> Bool {
+    let code = try attempt(site, call)
+    guard code == .ok || code == error else { throw .callFailed(site, code) }
+    return code == .ok
+  }
+
   /// Makes a call and returns the daemon's answer.
   ///
   /// While the daemon is starting or busy, the call is repeated with growing pauses until the
@@ -25,7 +34,9 @@ struct DaemonCallPolicy: Sendable {
     var pause = DaemonCallPolicy.shortestPause
     var mayBeSent = false
     while true {
-      try begin(site)
+      guard deadline > .now, ticket.begin(site) else {
+        throw .deadlinePassed(site: site, wasSent: false)
+      }
       let answer = call()
       guard answer != CS_NO_LIBRARY else { throw .noLibrary(site) }
       let code = CorosyncErrorCode(rawValue: answer.rawValue)
@@ -37,12 +48,6 @@ struct DaemonCallPolicy: Sendable {
       guard remaining > .zero else { throw .deadlinePassed(site: site, wasSent: mayBeSent) }
       SystemClock().sleep(for: min(pause, remaining))
       pause = min(pause * 2, DaemonCallPolicy.longestPause)
-    }
-  }
-
-  private func begin(_ site: CallSite) throws(RuntimeError) {
-    guard deadline > .now, ticket.begin(site) else {
-      throw .deadlinePassed(site: site, wasSent: false)
     }
   }
 }

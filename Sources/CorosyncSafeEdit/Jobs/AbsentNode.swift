@@ -56,9 +56,8 @@ struct AbsentNode {
     if isAnnounced, obstacle == nil, let machine,
       let key = try? runner.state.fileSystem.contentIfPresent(of: FilePath(path))
     {
-      let files = FilesForNewcomer(
-        configuration: Data(live.document.bytes), key: nil, command: runner.command)
-      for task in [MachineTask.putKey(Data(key), path: path), .putFile(files)] {
+      let putFile = MachineTask.putFile(live.document.bytes, by: runner.command)
+      for task in [.putKey(Data(key), path: path), putFile] {
         guard (try? machine.answer(to: .machine(task))) != nil else { break }
       }
     }

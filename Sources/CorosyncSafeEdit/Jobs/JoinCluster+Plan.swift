@@ -30,9 +30,11 @@ extension ClusterJob {
   /// This program can run on one of these machines or on any other.
   public static func createCluster(_ configuration: NewConfiguration) -> ClusterJob {
     let file = Configuration(Document(configuration.bytes))
-    let machines = file.nodes.map { JobRecord.Participant($0, isMember: false) }
+    let machines = file.nodes.map { Participant($0, isMember: false) }
     return ClusterJob(subject: "create \(Checksum(configuration.bytes).text)", machines: machines) {
-      context throws(StepFailure) in try JoinCluster.plan(creating: file, machines, context)
+      context throws(StepFailure) in
+      try context.reach(machines)
+      return try JoinCluster.plan([file.document], newcomer: nil, cluster: file, context)
     }
   }
 
@@ -100,10 +102,8 @@ extension JoinCluster {
     _ label: String, in live: Configuration, _ context: JobContext
   ) throws(StepFailure) -> Node {
     let store = try context.editor().store
-    let entries = ((try? store.journal.list().entries) ?? [])
-      .filter { store.isAbout($0) }.prefix {
-        $0.change.command == context.runner.command
-      }
+    let entries = ((try? store.entries()) ?? [])
+      .prefix { $0.change.command == context.runner.command }
     let former = entries.compactMap { try? store.journal.oldBytes(of: $0.id) }
     for file in [live] + former.map({ Configuration(Document($0)) }) {
       if let id = try? file.nodeID(of: label), let node = file.nodes(in: [id]).first { return node }
@@ -127,8 +127,8 @@ extension JoinCluster {
     let wanted = Configuration(documents[documents.count - 1])
     let change = operations.isEmpty ? nil : try context.dryRun(Array(operations.prefix(1)))
     let newcomer = wanted.nodes.filter { $0.name?.value == name }
-      .map { JobRecord.Participant($0, isMember: false) }
-    let members = live.nodes(in: state.joinedIDs).map { JobRecord.Participant($0, isMember: true) }
+      .map { Participant($0, isMember: false) }
+    let members = live.nodes(in: state.joinedIDs).map { Participant($0, isMember: true) }
     try context.reach(newcomer)
     if let edit = change?.edit, case let missing = context.connect(members), !missing.isEmpty {
       throw StepFailure(refused: .unreachable(missing, edit))
@@ -139,15 +139,8 @@ extension JoinCluster {
     return plan
   }
 
-  fileprivate static func plan(
-    creating file: Configuration, _ machines: [JobRecord.Participant], _ context: JobContext
-  ) throws(StepFailure) -> JobPlan {
-    try context.reach(machines)
-    return try plan([file.document], newcomer: nil, cluster: file, context)
-  }
-
   /// Checks the new machines, and says what happens to them.
-  private static func plan(
+  fileprivate static func plan(
     _ documents: [Document], newcomer: String?, cluster: Configuration, _ context: JobContext
   ) throws(StepFailure) -> JobPlan {
     let states = try context.states(of: context.outsiders, services: ServiceControl.stack)

@@ -54,21 +54,19 @@ struct JoinCluster: Job {
   func files(_ context: JobContext) throws(StepFailure) -> (file: Configuration, key: [UInt8]?) {
     let file = newcomer == nil ? configuration : try context.cluster().live
     guard let path = file.keyPath else { return (file, nil) }
-    var holders = context.here.map { [$0] } ?? []
+    var holder = context.here
     if newcomer == nil {
       let states = try context.states(of: context.machines, keys: [path])
-      holders = states.filter { $0.state.hasReplacedFiles && !$0.state.keys.isEmpty }.map(\.machine)
-      holders += Self.holders(ofUnrecorded: file, states)
+      let served = states.first { $0.state.hasReplacedFiles && !$0.state.keys.isEmpty }
+      holder = served?.machine ?? Self.holders(ofUnrecorded: file, states).first
     }
-    let key = try context.outputs(of: .readKey(path: path), on: Array(holders.prefix(1))).first
-    return (file, key ?? context.newKey)
+    return (file, try context.key(at: path, on: holder) ?? context.newKey)
   }
 
   /// Returns the machines that have this file with a key from a job that has no record.
   static func holders(
-    ofUnrecorded file: Configuration,
-    _ states: [(machine: JobRecord.Participant, state: JobMachineState)]
-  ) -> [JobRecord.Participant] {
+    ofUnrecorded file: Configuration, _ states: [ParticipantState]
+  ) -> [Participant] {
     // If a machine has the same key with another file, the key belongs to a cluster that was
     // changed since.
     func same(_ state: JobMachineState) -> Bool { state.report.bytes == file.document.bytes }
@@ -98,7 +96,7 @@ struct JoinCluster: Job {
 
 /// A machine that joins a cluster.
 private struct Newcomer {
-  let machine: JobRecord.Participant
+  let machine: Participant
   let state: JobMachineState
 
   /// True if it has the cluster's file and key, and if its corosync also runs them.
@@ -126,7 +124,7 @@ private struct StopServices: JobStep {
     for newcomer in running where !newcomer.state.hasReplacedFiles {
       let (report, name) = (newcomer.state.report, newcomer.machine.name)
       guard report.cluster?.members.count ?? 0 > 1 else { continue }
-      throw StepFailure([Objection(node: name, message: "it runs \(report.clusterText)")])
+      throw StepFailure("it runs \(report.clusterText)", on: name)
     }
     for service in ServiceControl.stack {
       let machines = running.filter { $0.state[service].isRunning || service == .corosync }
@@ -162,8 +160,7 @@ private struct SendFilesToNewcomers: JobStep {
   func run(_ context: JobContext) throws(StepFailure) {
     let (file, key) = try job.files(context)
     let files = FilesForNewcomer(
-      configuration: Data(file.document.bytes),
-      key: key.map { Data($0) },
+      configuration: Data(file.document.bytes), key: key.map { Data($0) },
       command: context.runner.command)
     let machines = try job.newcomers(context).filter { !$0.runsFiles }.map(\.machine)
     try context.perform(.replaceFiles(files), on: machines)
@@ -180,21 +177,19 @@ private struct SendFilesToNewcomers: JobStep {
 private struct StartCorosync: JobStep {
   let title = "start corosync, and wait until all are members"
 
-  func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try problems(context).isEmpty }
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.missingMembers(on: context.outsiders, of: context.machines).isEmpty
+  }
 
   func run(_ context: JobContext) throws(StepFailure) {
     try context.perform(.service(.corosync, .start), on: context.outsiders)
-    try context.wait { () throws(StepFailure) in try problems(context) }
-  }
-
-  private func problems(_ context: JobContext) throws(StepFailure) -> [Objection] {
-    try context.missingMembers(on: context.outsiders, of: context.machines)
+    try context.awaitMembership(of: context.outsiders)
   }
 }
 
 /// The step that gives new machines one key for Pacemaker, starts it, and waits until it is online.
 private struct StartPacemaker: JobStep {
-  let machines: (JobContext) -> [JobRecord.Participant]
+  let machines: (JobContext) -> [Participant]
   let title = "start Pacemaker with the cluster's key, and wait until it is online"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
@@ -206,7 +201,7 @@ private struct StartPacemaker: JobStep {
     let (machines, path) = (machines(context), Pacemaker.keyPath.string)
     let states = try context.states(of: context.members + machines, keys: [path])
     if let source = states.first(where: { !$0.state.keys.isEmpty }),
-      let key = try context.outputs(of: .readKey(path: path), on: [source.machine]).first
+      let key = try context.key(at: path, on: source.machine)
     {
       let others = states.filter { !$0.machine.isMember && $0.state.keys != source.state.keys }
       try context.perform(.putPacemakerKey(Data(key)), on: others.map(\.machine))

@@ -67,9 +67,9 @@ extension LeaveCluster {
       $0.hazardRules = $0.hazardRules.without(["member-removed"])
     }
     let wanted = try refusing(rethrowing(live.document.applying(removals), as: SafeEditError.edit))
-    let leaving = live.nodes(in: Set(ids)).map { JobRecord.Participant($0, isMember: false) }
+    let leaving = live.nodes(in: Set(ids)).map { Participant($0, isMember: false) }
     let staying = live.nodes(in: state.joinedIDs.subtracting(ids))
-    try context.reach(staying.map { JobRecord.Participant($0, isMember: true) } + leaving)
+    try context.reach(staying.map { Participant($0, isMember: true) } + leaving)
     let states = try context.states(of: leaving, services: ServiceControl.stack)
     for (machine, seen) in states
     where seen.report.cluster?.node != machine.id || !seen.report.runs(live) {
@@ -122,16 +122,14 @@ extension LeaveCluster {
         ids.count > 1
         ? "remove one node after the other"
         : "first give the other nodes enough votes to go on alone"
-      throw StepFailure([
-        Objection(message: "the other nodes would lose quorum when these stop", advice: advice)
-      ])
+      throw StepFailure("the other nodes would lose quorum when these stop", advice: advice)
     }
     return ids
   }
 
   /// Returns the reasons why Pacemaker would not move the resources of a node that stops.
   private static func objections(
-    of status: PacemakerStatus, to leaving: [JobRecord.Participant]
+    of status: PacemakerStatus, to leaving: [Participant]
   ) -> [Objection] {
     let holding = status.nodes.filter { node in
       status.nodesWithUnmanaged.contains(node.name) && leaving.contains { $0.id == node.id }
@@ -197,18 +195,14 @@ private struct StopAndDisableServices: JobStep {
     let outdated = try context.states(of: leaving).filter {
       !$0.state.report.isRunning && $0.state.report.bytes != file
     }
-    let files = FilesForNewcomer(
-      configuration: Data(file), key: nil, command: context.runner.command)
-    try context.perform(.putFile(files), on: outdated.map(\.machine))
+    try context.perform(.putFile(file, by: context.runner.command), on: outdated.map(\.machine))
     for service in ServiceControl.stack.reversed() {
       try context.perform(
         .service(service, .enable), on: former.machines(leaving, where: service, \.isEnabled))
       try context.perform(
         .service(service, .start), on: former.machines(leaving, where: service, \.isRunning))
     }
-    try context.wait { () throws(StepFailure) in
-      try context.missingMembers(on: leaving, of: context.machines)
-    }
+    try context.awaitMembership(of: leaving)
     try context.awaitPacemakers(on: former.machines(leaving, where: .pacemaker, \.isRunning))
   }
 }
@@ -236,7 +230,7 @@ private struct RemoveNodesFromPacemaker: JobStep {
   /// Returns the members whose Pacemaker knows a leaving node, each with its name for that node.
   private func known(
     _ context: JobContext
-  ) throws(StepFailure) -> [(member: JobRecord.Participant, name: String)] {
+  ) throws(StepFailure) -> [(member: Participant, name: String)] {
     let carriers = try context.workloads(of: context.members).filter { $0.value.pacemaker != nil }
     if carriers.isEmpty { throw StepFailure("Pacemaker answers on no member") }
     return carriers.flatMap { member, workloads in

@@ -88,8 +88,7 @@ extension RenewKey {
     let paths = [live.keyPath, key.place].compactMap(\.self)
     let states = try context.states(of: context.members, keys: paths)
     try WriteTemporaryKey.requireUsualKey(of: live, states, context)
-    let keys = Set(
-      states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
+    let keys = Set(states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
     let away = AbsentNode.all(in: live, state, keys: keys, context)
     var forced = Set(Hazard.ID.harmlessTogether.map(\.rawValue))
     if !away.isEmpty, !editor.store.backend.distributes {
@@ -117,15 +116,13 @@ extension RenewKey {
     let forced = editor.options.forced
     // The other nodes may have undone an interrupted renewal, and then this node needs its old key.
     if state.quorum?.isQuorate == false, !forced.contains(Preflight.Check.quorum.rawValue) {
-      throw .edit(
-        .refused(
-          "the cluster is not quorate, and other nodes may use another key",
-          instead: "find out why: \(here: "corosync-edit doctor")"))
+      throw .impossible(
+        "the cluster is not quorate, and other nodes may use another key",
+        instead: "find out why: \(here: "corosync-edit doctor")")
     }
     guard live.totem.transport == .knet else {
-      throw .edit(
-        .refused("only knet encrypts traffic", instead: "change to it first: corosync-edit convert")
-      )
+      throw .impossible(
+        "only knet encrypts traffic", instead: "change to it first: corosync-edit convert")
     }
     try editor.refuseDuringSeries()
   }
@@ -166,11 +163,11 @@ private struct WriteTemporaryKey: JobStep {
       if let path = live.keyPath {
         try Self.requireUsualKey(
           of: live, context.states(of: context.members, keys: [path]), context)
-        try context.copyKey(from: path, of: context.here.map { [$0] } ?? [])
+        try context.copyKey(from: path, on: context.here)
       }
-      let holders = try context.states(of: context.members, keys: [job.path])
-        .filter { !$0.state.keys.isEmpty }.map(\.machine)
-      guard holders.isEmpty else { return try context.copyKey(from: job.path, of: holders) }
+      let holder = try context.states(of: context.members, keys: [job.path])
+        .first { !$0.state.keys.isEmpty }
+      if let holder { return try context.copyKey(from: job.path, on: holder.machine) }
       try context.perform(.putKey(Data(context.newKey), path: job.path), on: context.members)
     } catch {
       throw StepFailure(refused: error.error)
@@ -179,31 +176,25 @@ private struct WriteTemporaryKey: JobStep {
 
   func undo(_ context: JobContext) throws(StepFailure) {
     // A member of Proxmox VE that is cut off does not see that the shared file names the new key.
-    for (machine, state) in context.mayHaveChangedFile
-      ? try context.states(of: context.members) : []
-    where state.report.configuration?.namesNewKeyFile == true {
-      throw StepFailure([Objection(node: machine.name, message: "its file still names the new key")]
-      )
+    let states = context.mayHaveChangedFile ? try context.states(of: context.members) : []
+    for (machine, state) in states where state.report.configuration?.namesNewKeyFile == true {
+      throw StepFailure("its file still names the new key", on: machine.name)
     }
     try RemoveTemporaryKey(job: job).run(context)
   }
 
   /// Throws if this node's key file is not that of most members, which would be replaced by it.
   static func requireUsualKey(
-    of live: Configuration, _ states: [(machine: JobRecord.Participant, state: JobMachineState)],
-    _ context: JobContext
+    of live: Configuration, _ states: [ParticipantState], _ context: JobContext
   ) throws(StepFailure) {
-    guard let path = live.keyPath,
-      let own = states.first(where: { $0.machine == context.here })
+    guard let path = live.keyPath, let own = states.first(where: { $0.machine == context.here })
     else { return }
     let checksums = states.compactMap { $0.state.keys[path] }
     let count = checksums.count { $0 == own.state.keys[path] }
     guard count == 0 || count * 2 < checksums.count else { return }
-    throw StepFailure([
-      Objection(
-        node: own.machine.name, message: "its key file differs from that of the other nodes",
-        advice: "run this on one of them")
-    ])
+    throw StepFailure(
+      "its key file differs from that of the other nodes", on: own.machine.name,
+      advice: "run this on one of them")
   }
 }
 
@@ -223,10 +214,10 @@ private struct ReplaceOldKey: JobStep {
     // A member that may still go back to the old key must keep it.
     for (machine, state) in states
     where state.hasOpenChange || state.report.configuration?.keyPath != job.path {
-      throw StepFailure([Objection(node: machine.name, message: "it does not use the new key")])
+      throw StepFailure("it does not use the new key", on: machine.name)
     }
-    try context.copyKey(
-      from: job.path, of: states.filter { !$0.state.keys.isEmpty }.map(\.machine), to: job.place)
+    let holder = states.first { !$0.state.keys.isEmpty }
+    try context.copyKey(from: job.path, on: holder?.machine, to: job.place)
   }
 }
 
@@ -244,11 +235,11 @@ private struct RemoveTemporaryKey: JobStep {
 }
 
 extension JobContext {
-  /// Copies a key file of the first of `holders` to the members that lack it at `target`.
+  /// Copies a key file of `holder` to the members that lack it at `target`.
   fileprivate func copyKey(
-    from path: String, of holders: [Participant], to target: String? = nil
+    from path: String, on holder: Participant?, to target: String? = nil
   ) throws(StepFailure) {
-    guard let key = try outputs(of: .readKey(path: path), on: Array(holders.prefix(1))).first else {
+    guard let key = try key(at: path, on: holder) else {
       throw StepFailure("no member has the key file \(redacted(path))")
     }
     let (target, checksum) = (target ?? path, Checksum(key).text)

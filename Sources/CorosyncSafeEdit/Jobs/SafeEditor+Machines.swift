@@ -48,6 +48,13 @@ extension SafeEditor {
   }
 }
 
+extension MachineTask {
+  /// Returns the request that gives a machine a file, and leaves its key as it is.
+  static func putFile(_ bytes: some Sequence<UInt8>, by command: String) -> MachineTask {
+    .putFile(FilesForNewcomer(configuration: Data(bytes), key: nil, command: command))
+  }
+}
+
 extension ReachedMachine {
   /// Renames the configuration and key file of a removed node; returns the new paths.
   ///

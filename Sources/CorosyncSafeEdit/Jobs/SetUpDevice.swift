@@ -98,13 +98,13 @@ extension SetUpDevice {
       contents: [live.document.bytes, unversioned?.bytes ?? change.edit.bytes].map { Data($0) },
       former: ServiceStatesBeforeJob(try context.states(of: context.members, services: [.device])))
     try job.checkMachines(port: net?.port.flatMap { UInt16($0.value) } ?? 5403, context)
-    let needsCertificates = try !MakeCertificates(job: job).isDone(context)
-    job.makesCertificates = needsCertificates
+    job.makesCertificates = try !MakeCertificates(job: job).isDone(context)
     let names = list(context.members.map { escaped($0.name) })
     let isOdd =
       settings.algorithm == nil && live.quorum.device == nil && algorithm(for: live) == .lms
     let notes = [
-      needsCertificates ? "certificates: new ones on \(names), signed on \(redacted(host))" : nil,
+      job.makesCertificates
+        ? "certificates: new ones on \(names), signed on \(redacted(host))" : nil,
       "service: corosync-qdevice will be enabled and started on \(names)",
       isOdd
         ? "note: \(live.nodes.count) nodes are an odd number, so algorithm lms is used: the last node "
@@ -166,11 +166,8 @@ extension SetUpDevice {
       }
     }
     let server = try reachHost(context)
-    let outputs = Array(
-      zip(
-        context.members,
-        try context.outputs(of: .device(.checkNode(server: host, port: port)), on: context.members))
-    )
+    let check = MachineTask.device(.checkNode(server: host, port: port))
+    let outputs = zip(context.members, try context.outputs(of: check, on: context.members))
     var found = outputs.flatMap { node, output in
       objections(node.name, output) { context[node]?.line($0) ?? $0 }
     }
@@ -178,12 +175,9 @@ extension SetUpDevice {
     guard found.isEmpty else { throw StepFailure(found) }
     let closed = outputs.filter { lines($1).contains("closed") }.map { escaped($0.0.name) }
     guard closed.isEmpty else {
-      throw StepFailure([
-        Objection(
-          message:
-            "\(list(closed)) can't reach corosync-qnetd at \(redacted(host)), TCP port \(port)",
-          advice: "open that port in the firewalls, or name another one with --port")
-      ])
+      throw StepFailure(
+        "\(list(closed)) can't reach corosync-qnetd at \(redacted(host)), TCP port \(port)",
+        advice: "open that port in the firewalls, or name another one with --port")
     }
   }
 }
@@ -236,7 +230,7 @@ private struct StartDevice: JobStep {
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     // The settings with which the service runs can't be seen.
     guard !job.needsRestart || context.restarted.contains(.device) else { return false }
-    return try problems(context).isEmpty
+    return try context.silentDevices(on: context.members).isEmpty
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
@@ -244,15 +238,11 @@ private struct StartDevice: JobStep {
     if job.needsRestart { try undo(context) }
     try context.perform(.service(.device, .start), on: context.members)
     context.restarted.insert(.device)
-    try context.wait { () throws(StepFailure) in try problems(context) }
+    try context.wait { () throws(StepFailure) in try context.silentDevices(on: context.members) }
   }
 
   func undo(_ context: JobContext) throws(StepFailure) {
     try context.perform(.service(.device, .stop), on: context.members)
-  }
-
-  private func problems(_ context: JobContext) throws(StepFailure) -> [Objection] {
-    try context.silentDevices(on: context.members)
   }
 }
 

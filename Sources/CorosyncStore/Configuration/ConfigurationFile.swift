@@ -125,14 +125,9 @@ extension ConfigurationFile {
     var file = self
     file.fileSystem = Self.retrying(fileSystem)
     return try file.inHeldFolder { (file) throws(StoreError) in
-      let writer = FileWriter(file: file, backend: .directory)
-      let live = try writer.live(ifStill: snapshot)
+      let writer = try FileWriter(file, on: .directory, ifStill: snapshot)
       let name = try Self.unrecordedName(for: realPath)
-      do throws(AbortedWrite) {
-        return try writer.replace(live, with: bytes, by: name)
-      } catch {
-        throw error.error
-      }
+      return try ignoringStage(writer.replace(with: bytes, by: name))
     }
   }
 

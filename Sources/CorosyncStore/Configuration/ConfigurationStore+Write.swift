@@ -27,8 +27,8 @@ extension ConfigurationStore {
     guard lock.isHeld else { throw .lockReleased }
     guard bytes.count <= sizeLimit else { throw .tooLarge(file.realPath, limit: sizeLimit) }
     return try file.inHeldFolder { (file) throws(StoreError) in
-      let writer = FileWriter(file: file, backend: backend)
-      let live = try writer.live(ifStill: snapshot, allowingHardLinks: allowingHardLinks)
+      let writer = try FileWriter(
+        file, on: backend, ifStill: snapshot, allowingHardLinks: allowingHardLinks)
       let held = try journal.begin(
         change, of: file.realPath, from: snapshot.bytes, to: bytes, under: lock)
       var doubts: [StoreError]
@@ -36,9 +36,9 @@ extension ConfigurationStore {
         if !keepingBackup, let backup = backend.pmxcfs?.backup(of: file.realPath),
           let name = try? held.entry.id.temporaryName(for: backup)
         {
-          try writer.copy(live, to: backup, by: name)
+          try writer.copy(to: backup, by: name)
         }
-        doubts = try writer.replace(live, with: bytes, by: held.entry.temporaryName)
+        doubts = try writer.replace(with: bytes, by: held.entry.temporaryName)
       } catch {
         if error.isClean {
           // If this fails too, the entry stays open, and a later check finds that nothing was
@@ -97,9 +97,9 @@ extension ConfigurationStore {
       throw .tooLarge(file.realPath, limit: sizeLimit)
     }
     return try file.inHeldFolder { (file) throws(StoreError) in
-      let writer = FileWriter(file: file, backend: backend)
-      let live = try writer.live(ifStill: snapshot, allowingHardLinks: allowingHardLinks)
-      try writer.rehearse(live, with: bytes, by: id.temporaryName(for: file.realPath))
+      let writer = try FileWriter(
+        file, on: backend, ifStill: snapshot, allowingHardLinks: allowingHardLinks)
+      try writer.rehearse(with: bytes, by: id.temporaryName(for: file.realPath))
       return try journal.begin(
         change, of: file.realPath, from: snapshot.bytes, to: bytes, wayBack: wayBack, as: id,
         under: lock)
@@ -125,16 +125,11 @@ extension ConfigurationStore {
       guard try journal.content(of: entry, equalTo: snapshot.bytes) != nil else {
         throw .changedMeanwhile(now: snapshot)
       }
-      let writer = FileWriter(file: file, backend: backend)
-      let live = try writer.live(ifStill: snapshot, allowingHardLinks: true)
+      let writer = try FileWriter(file, on: backend, ifStill: snapshot, allowingHardLinks: true)
       // A program that was killed here may have left its temporary file.
       let left = entry.file.sibling(entry.temporaryName)
       _ = try calling(file.fileSystem.removeIfPresent(left))
-      do throws(AbortedWrite) {
-        return try writer.replace(live, with: bytes, by: entry.temporaryName)
-      } catch {
-        throw error.error
-      }
+      return try ignoringStage(writer.replace(with: bytes, by: entry.temporaryName))
     }
   }
 }

@@ -62,7 +62,6 @@ public struct ConfigurationStore: Sendable {
     }
     if let backend {
       self.backend = backend
-      objection = nil
     } else {
       self.backend = try ConfigurationBackend(holding: file.realPath, in: fileSystem)
       objection = try Pmxcfs.objection(to: file.realPath, in: fileSystem)
@@ -82,14 +81,12 @@ public struct ConfigurationStore: Sendable {
   package var forNextStart: ConfigurationStore {
     var store = self
     switch objection {
-    case .nodeCopy(_, let shared):
-      store.sharedFile = shared
-      store.objection = nil
+    case .nodeCopy(_, let shared): store.sharedFile = shared
     case .pveClusterStopped(Pmxcfs().nodeCopy):
       store.sharedFile = Pmxcfs().root.appending("corosync.conf")
-      store.objection = nil
-    default: break
+    default: return self
     }
+    store.objection = nil
     return store
   }
 

@@ -3,22 +3,26 @@ import SystemPackage
 /// Replaces the content of an existing file, for changes with and without a journal entry.
 struct FileWriter {
   /// The file, whose folder is held open.
-  let file: ConfigurationFile
+  private let file: ConfigurationFile
 
-  let backend: ConfigurationBackend
+  private let backend: ConfigurationBackend
+
+  /// The file as it was read, with everything that its replacement has to keep.
+  private let live: LiveFile
 
   /// Reads the file, and throws if it no longer has the content of `snapshot`.
-  func live(
-    ifStill snapshot: Snapshot, allowingHardLinks: Bool = false
-  ) throws(StoreError) -> LiveFile {
-    let live = try file.readLive(with: backend.distributes ? [] : ExtendedAttribute.allCases)
+  init(
+    _ file: ConfigurationFile, on backend: ConfigurationBackend, ifStill snapshot: Snapshot,
+    allowingHardLinks: Bool = false
+  ) throws(StoreError) {
+    (self.file, self.backend) = (file, backend)
+    live = try file.readLive(with: backend.distributes ? [] : ExtendedAttribute.allCases)
     guard live.snapshot.bytes == snapshot.bytes else { throw .changedMeanwhile(now: live.snapshot) }
     let linkCount = live.snapshot.status.linkCount
     guard allowingHardLinks || linkCount <= 1 else {
       throw .otherHardLinks(file.realPath, count: linkCount)
     }
     try requireUnprotected()
-    return live
   }
 
   /// Throws if the file is protected, which would otherwise show only at the rename.
@@ -37,25 +41,20 @@ struct FileWriter {
   ///
   /// - Returns: The problems that remain after the new content is in place.
   func replace(
-    _ live: LiveFile, with bytes: [UInt8], by temporary: FilePath.Component
+    with bytes: [UInt8], by temporary: FilePath.Component
   ) throws(AbortedWrite) -> [StoreError] {
     let replacement = replacement(of: file.realPath, by: temporary)
-    let prepared = try prepare(bytes, like: live, replacement)
+    let prepared = try prepare(bytes, replacement)
     defer { file.fileSystem.close(prepared.file) }
-    let now: FileStatus
-    do {
-      // Writing the journal takes time. A program that ignores the lock may have changed the file.
-      now = try file.fileSystem.status(at: file.realPath)
-    } catch {
-      throw aborted(by: error, discarding: replacement)
-    }
+    // Writing the journal takes time. A program that ignores the lock may have changed the file.
+    let now = try aborting(replacement, ifFailing: file.fileSystem.status(at: file.realPath))
     guard now.hasSameContent(as: live.snapshot.status) else {
       throw abortedByOthers(discarding: replacement)
     }
     do {
       try replacement.swap()
     } catch {
-      try judge(error, from: live.snapshot.bytes, to: bytes, by: replacement)
+      try judge(error, writing: bytes, by: replacement)
     }
     let lost = prepared.lost.isEmpty ? [] : [StoreError.notKept(file.realPath, prepared.lost)]
     do {
@@ -70,29 +69,17 @@ struct FileWriter {
   ///
   /// This shows that the folder can be written to and the disk has room, before the change depends
   /// on that.
-  func rehearse(
-    _ live: LiveFile, with bytes: [UInt8], by temporary: FilePath.Component
-  ) throws(StoreError) {
+  func rehearse(with bytes: [UInt8], by temporary: FilePath.Component) throws(StoreError) {
     let replacement = replacement(of: file.realPath, by: temporary)
-    do {
-      file.fileSystem.close(try prepare(bytes, like: live, replacement).file)
-    } catch {
-      throw error.error
-    }
+    file.fileSystem.close(try ignoringStage(prepare(bytes, replacement)).file)
     guard replacement.discard() else { throw .unsettled(file.realPath, tries: 1) }
   }
 
-  func copy(
-    _ live: LiveFile, to target: FilePath, by temporary: FilePath.Component
-  ) throws(AbortedWrite) {
+  func copy(to target: FilePath, by temporary: FilePath.Component) throws(AbortedWrite) {
     let replacement = replacement(of: target, by: temporary)
-    let prepared = try prepare(live.snapshot.bytes, like: live, replacement)
+    let prepared = try prepare(live.snapshot.bytes, replacement)
     defer { file.fileSystem.close(prepared.file) }
-    do {
-      try replacement.swap()
-    } catch {
-      throw aborted(by: error, discarding: replacement)
-    }
+    try aborting(replacement, ifFailing: replacement.swap())
   }
 
   private func replacement(of target: FilePath, by name: FilePath.Component)
@@ -103,13 +90,10 @@ struct FileWriter {
   }
 
   private func prepare(
-    _ bytes: [UInt8], like live: LiveFile, _ replacement: AtomicFileReplacement
+    _ bytes: [UInt8], _ replacement: AtomicFileReplacement
   ) throws(AbortedWrite) -> AtomicFileReplacement.PreparedFile {
-    do {
-      return try replacement.prepare(bytes, like: backend.distributes ? nil : live)
-    } catch {
-      throw aborted(by: error, discarding: replacement)
-    }
+    let model = backend.distributes ? nil : live
+    return try aborting(replacement, ifFailing: replacement.prepare(bytes, like: model))
   }
 
   /// Finds out the result of a failed rename; throws unless the new content is in place and the
@@ -117,17 +101,27 @@ struct FileWriter {
   ///
   /// A network or cluster file system can report a failure although the call succeeded.
   private func judge(
-    _ error: FileSystemError, from old: [UInt8], to new: [UInt8],
-    by replacement: AtomicFileReplacement
+    _ error: FileSystemError, writing new: [UInt8], by replacement: AtomicFileReplacement
   ) throws(AbortedWrite) {
     let now = try? file.read().bytes
     if now == new, replacement.discard() { return }
-    if now == old { throw aborted(by: error, discarding: replacement) }
+    if now == live.snapshot.bytes { throw aborted(by: error, discarding: replacement) }
     let failure = failure(error, liveContent: now == new ? .new : nil)
     throw AbortedWrite(error: .write(failure), isClean: false, stage: .failed)
   }
 
   // MARK: Failures before the file was touched
+
+  private func aborting<Value>(
+    _ replacement: AtomicFileReplacement,
+    ifFailing call: @autoclosure () throws(FileSystemError) -> Value
+  ) throws(AbortedWrite) -> Value {
+    do {
+      return try call()
+    } catch {
+      throw aborted(by: error, discarding: replacement)
+    }
+  }
 
   private func aborted(
     by error: FileSystemError, discarding replacement: AtomicFileReplacement
@@ -168,4 +162,15 @@ struct AbortedWrite: Error {
 
   /// The stage to record in the journal; it is recorded only if ``isClean`` is true.
   var stage: Stage
+}
+
+/// Makes a write whose failure is not recorded in the journal.
+func ignoringStage<Value>(
+  _ write: @autoclosure () throws(AbortedWrite) -> Value
+) throws(StoreError) -> Value {
+  do {
+    return try write()
+  } catch {
+    throw error.error
+  }
 }

@@ -36,8 +36,7 @@ package struct SharedFile: Sendable {
     if pmxcfs.hasLock(process, in: fileSystem) { return }
     try pmxcfs.takeLock(
       for: process, in: store.journal.fileSystem, clock: store.clock, waiting: limit,
-      isPatient: isPatient,
-      whenLocked: store.whenLocked)
+      isPatient: isPatient, whenLocked: store.whenLocked)
   }
 
   /// Gives the lock back if this program still has it; without quorum it stays until it expires.
@@ -61,14 +60,9 @@ package struct SharedFile: Sendable {
       for name in [name, backupName] {
         _ = try calling(file.fileSystem.removeIfPresent(path.sibling(name)))
       }
-      let writer = FileWriter(file: file, backend: store.backend)
-      let live = try writer.live(ifStill: snapshot)
-      do throws(AbortedWrite) {
-        if !keepingBackup { try writer.copy(live, to: backup, by: backupName) }
-        _ = try writer.replace(live, with: bytes, by: name)
-      } catch {
-        throw error.error
-      }
+      let writer = try FileWriter(file, on: store.backend, ifStill: snapshot)
+      if !keepingBackup { try ignoringStage(writer.copy(to: backup, by: backupName)) }
+      _ = try ignoringStage(writer.replace(with: bytes, by: name))
     }
   }
 }

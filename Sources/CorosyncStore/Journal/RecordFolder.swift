@@ -130,14 +130,10 @@ extension RecordFolder {
   private func inFolder<Value>(
     _ make: @autoclosure () throws(FileSystemError) -> Value
   ) throws(FileSystemError) -> Value {
-    do {
-      return try make()
-    } catch {
-      guard error.errno == .noSuchFileOrDirectory else { throw error }
-      try fileSystem.makeDirectory(path, permissions: 0o700)
-      try fileSystem.synchronizeDirectory(path.removingLastComponent())
-      return try make()
-    }
+    if let value = try tolerating(.noSuchFileOrDirectory, make()) { return value }
+    try fileSystem.makeDirectory(path, permissions: 0o700)
+    try fileSystem.synchronizeDirectory(path.removingLastComponent())
+    return try make()
   }
 
   /// Removes a record's directory with its files; if a link is in its place, removes only the link.

@@ -9,26 +9,21 @@ import Synchronization
 package func blocking<Value: Sendable, Failure>(
   _ work: @Sendable @escaping () async throws(Failure) -> Value
 ) throws(Failure) -> Value {
-  let outcome = TaskResultBox<Value, Failure>()
+  let outcome = Mutex<Result<Value, Failure>?>(nil)
   let done = DispatchSemaphore(value: 0)
-  Task.detached {
+  Task.detached { @Sendable in
     let result: Result<Value, Failure>
     do throws(Failure) {
       result = .success(try await work())
     } catch {
       result = .failure(error)
     }
-    outcome.result.withLock { $0 = result }
+    outcome.withLock { $0 = result }
     done.signal()
   }
   done.wait()
-  guard let result = outcome.result.withLock({ $0 }) else {
+  guard let result = outcome.withLock({ $0 }) else {
     preconditionFailure("the task ended without a result")
   }
   return try result.get()
-}
-
-/// A box that carries the result from the task to the waiting thread.
-private final class TaskResultBox<Value: Sendable, Failure: Error>: Sendable {
-  let result = Mutex<Result<Value, Failure>?>(nil)
 }

@@ -32,10 +32,9 @@ struct MovedNetworkRepair: UsesEditContext {
   func run(_ addresses: LinkAddresses) throws(SafeEditError) -> EditOutcome? {
     guard let nodes = try find(addresses), let own = nodes.first else { return nil }
     guard options.confirmWithin == nil else {
-      throw .edit(
-        .refused(
-          "the old addresses are gone, so this change can't be undone",
-          instead: "make it without --confirm-within"))
+      throw .impossible(
+        "the old addresses are gone, so this change can't be undone",
+        instead: "make it without --confirm-within")
     }
     let edit = try prepare(for: nodes, from: own.file)
     guard edit.objections.isEmpty else { throw .refused(edit) }
@@ -173,11 +172,8 @@ struct MovedNetworkRepair: UsesEditContext {
     }
     if let fault = state.report.diskFault { return Objection(message: escaped(fault)) }
     let moved = try? node.file.document.applying([readdress(nodes)])
-    let differences = moved.map {
-      ConfigurationDifference(from: Configuration($0), to: edit.candidate).changes
-    }
     guard node.file.configVersion ?? 0 > nodes.first?.file.configVersion ?? 0,
-      differences?.allSatisfy({ $0.name == ConfigurationPath.configVersion.names }) != true
+      moved.map({ Configuration($0).changes(to: edit.candidate).isEmpty }) != true
     else { return nil }
     return Objection(
       message: "its file is newer than that of this node, and has other changes",
@@ -193,9 +189,7 @@ struct MovedNetworkRepair: UsesEditContext {
     _ nodes: [MovedNode], with edit: PreparedEdit, _ services: [[ServiceControl]]
   ) -> [String] {
     func perform(_ task: MachineTask, on machines: [ReachedMachine]) -> [String] {
-      machines.answers(to: .machine(task)).compactMap { answer in
-        if case .failure(let objection) = answer { objection.description } else { nil }
-      }
+      machines.answers(to: .machine(task)).failures().map(\.description)
     }
     func machines(with service: ServiceControl) -> [ReachedMachine] {
       zip(nodes, services).filter { $1.contains(service) }.map(\.0.machine)
@@ -205,9 +199,7 @@ struct MovedNetworkRepair: UsesEditContext {
       perform(.service($0, .stop), on: machines(with: $0))
     }
     if failures.isEmpty { failures = perform(.service(.corosync, .stop), on: all) }
-    let files = FilesForNewcomer(
-      configuration: Data(edit.bytes), key: nil, command: request.command)
-    if failures.isEmpty { failures = perform(.putFile(files), on: all) }
+    if failures.isEmpty { failures = perform(.putFile(edit.bytes, by: request.command), on: all) }
     // corosync is started even after a failure.
     failures += perform(.service(.corosync, .start), on: all)
     failures += perform(.service(.device, .start), on: machines(with: .device))

@@ -53,8 +53,6 @@ extension PreparedEdit {
 
 /// Checks that the members can be restarted, and plans their restart.
 private struct RestartPlanner {
-  typealias Participant = JobRecord.Participant
-
   /// The hazards of a reload, which don't concern nodes that all start with the new file.
   private static let hazardsOfReload: Set<Hazard.ID> = [
     "transport-changed", "link-address-changed", "link-transport-changed", "link-port-changed",
@@ -80,11 +78,9 @@ private struct RestartPlanner {
     }
     let needsAllStopped = pending.contains(where: \.restart.needsAllStopped)
     guard allAtOnce || onlyIfNeeded || !needsAllStopped else {
-      throw StepFailure([
-        Objection(
-          message: "a node that starts with the file would not work with those that run",
-          advice: "stop all nodes together: \(here: "corosync-edit restart --all")")
-      ])
+      throw StepFailure(
+        "a node that starts with the file would not work with those that run",
+        advice: "stop all nodes together: \(here: "corosync-edit restart --all")")
     }
     // Without ssh, a change on Proxmox VE is only in the journal of the node that has made it.
     let isOfProxmox = try context.editor().store.isOfProxmox

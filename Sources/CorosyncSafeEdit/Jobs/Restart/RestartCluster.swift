@@ -3,8 +3,6 @@ import FoundationEssentials
 
 /// The job that starts corosync anew on members, while the resources of Pacemaker keep running.
 struct RestartCluster: Job {
-  typealias Participant = JobRecord.Participant
-
   static let name = "restart"
 
   /// The names of the nodes in their order; those of one group are stopped together.
@@ -73,9 +71,7 @@ extension RestartCluster {
     for service in ServiceControl.stack {
       try context.perform(.service(service, .stop), on: self.machines(machines, running: service))
     }
-    guard let file else { return }
-    let files = FilesForNewcomer(configuration: file, key: nil, command: context.runner.command)
-    try context.perform(.putFile(files), on: machines)
+    if let file { try context.perform(.putFile(file, by: context.runner.command), on: machines) }
   }
 
   /// Starts the services that ran before on all members, and waits until the cluster is whole.
@@ -207,14 +203,12 @@ private struct RestartNodes: JobStep {
       : "stop all nodes, \(job.replacesFile ? "give them the file, " : "")and start them"
   }
 
-  private func states(
-    _ context: JobContext
-  ) throws(StepFailure) -> [(machine: JobRecord.Participant, state: JobMachineState)] {
+  private func states(_ context: JobContext) throws(StepFailure) -> [ParticipantState] {
     try context.states(
       of: context.members.filter { names.contains($0.name) }, services: ServiceControl.stack)
   }
 
-  private func needsStop(_ machine: JobRecord.Participant, _ state: JobMachineState) -> Bool {
+  private func needsStop(_ machine: Participant, _ state: JobMachineState) -> Bool {
     job.runsFormerDaemon(machine, state) || job.replacesFile && state.report.file != job.file
   }
 

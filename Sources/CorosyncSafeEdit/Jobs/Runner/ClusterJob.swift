@@ -4,7 +4,7 @@ public struct ClusterJob: Sendable {
   let subject: String
 
   /// The machines, if they are known without a running cluster.
-  var machines: [JobRecord.Participant] = []
+  var machines: [Participant] = []
 
   /// Connects to the machines, checks them and returns the plan; changes nothing.
   let plan: @Sendable (JobContext) throws(StepFailure) -> JobPlan

@@ -3,10 +3,13 @@ import CorosyncStore
 import FoundationEssentials
 import SystemPackage
 
+typealias Participant = JobRecord.Participant
+
+/// A machine of a job, with the state in which it was seen.
+typealias ParticipantState = (machine: Participant, state: JobMachineState)
+
 /// The machines of a job, and the editor of their file, as the steps use them.
 final class JobContext {
-  typealias Participant = JobRecord.Participant
-
   let runner: JobRunner
   let folder: JobFolder
 
@@ -84,7 +87,7 @@ final class JobContext {
   }
 
   private static let noCluster = StepFailure(
-    refused: .edit(.refused("no corosync runs here", instead: "start it, or run this on a member")))
+    refused: .impossible("no corosync runs here", instead: "start it, or run this on a member"))
 
   /// Returns this node's file and its cluster; throws if no corosync runs here.
   func cluster() throws(StepFailure) -> (live: Configuration, state: ClusterState) {
@@ -230,6 +233,11 @@ final class JobContext {
     }
   }
 
+  /// Returns the content of a key file on a machine; nil if no machine is given.
+  func key(at path: String, on holder: Participant?) throws(StepFailure) -> [UInt8]? {
+    try outputs(of: .readKey(path: path), on: holder.map { [$0] } ?? []).first
+  }
+
   /// Makes machines carry out a request that returns JSON; returns each with its value.
   func values<Value: Decodable>(
     _ type: Value.Type, of task: MachineTask, on machines: [Participant]
@@ -256,7 +264,7 @@ final class JobContext {
   /// Returns machines with their states; throws if one can't be asked.
   func states(
     of machines: [Participant], services: [ServiceControl] = [], keys: [String] = []
-  ) throws(StepFailure) -> [(machine: Participant, state: JobMachineState)] {
+  ) throws(StepFailure) -> [ParticipantState] {
     Array(zip(machines, try look(at: machines, services: services, keys: keys).all()))
   }
 }
@@ -264,9 +272,9 @@ final class JobContext {
 extension Array {
   /// Returns the values of results; throws all errors.
   func all<Value>() throws(StepFailure) -> [Value] where Element == Result<Value, Objection> {
-    let failures = failures()
+    let (values, failures) = valuesAndErrors()
     guard failures.isEmpty else { throw StepFailure(failures) }
-    return compactMap { try? $0.get() }
+    return values
   }
 }
 

@@ -71,11 +71,11 @@ public struct JobRunner: Sendable {
 
   /// Connects to the machines of a job and checks them, without changing anything.
   package func prepare(_ job: ClusterJob) throws(SafeEditError) -> PreparedJob {
+    let context = JobContext(self)
+    let stored = try storedRecord(context)
     do throws(StepFailure) {
-      let context = JobContext(self)
       let record =
-        try storedRecord(context)
-        ?? context.look(at: job.machines).compactMap { try? $0.get().record }.first
+        stored ?? context.look(at: job.machines).compactMap { try? $0.get().record }.first
       if let record, case let survey = JobsOnMachines(of: record.machines, context),
         !survey.isOver(record)
       {
@@ -99,15 +99,11 @@ public struct JobRunner: Sendable {
   /// - Throws: ``SafeEditError`` if the job is still running, or if it can't go this way.
   public func resume(_ direction: SeriesDirection = .onward) throws(SafeEditError) -> JobOutcome? {
     let context = JobContext(self)
-    let prepared: PreparedJob?
-    do throws(StepFailure) {
-      prepared = try storedRecord(context).map { record throws(StepFailure) in
-        try PreparedJob(resuming: record, direction, context)
-      }
-    } catch {
-      throw error.error
+    if let record = try storedRecord(context) {
+      let prepared = try rethrowing(
+        PreparedJob(resuming: record, direction, context), as: \StepFailure.error)
+      return try prepared.run()
     }
-    if let prepared { return try prepared.run() }
     guard direction == .onward, (try? context.cluster())?.live.namesNewKeyFile == true else {
       return nil
     }
@@ -120,27 +116,23 @@ public struct JobRunner: Sendable {
     let live = try? StoreAndDaemon(path: path, state: state, command: "")
     guard path == nil || live?.cluster != nil, let state = try? StateDirectory(ofThisUserAt: state)
     else { return false }
+    let folder = JobFolder(in: state, clock: SystemClock())
     // Without corosync, only an interrupted change of the file can be dealt with.
     if live?.cluster == nil, direction == .onward,
       (try? live?.store.openEntries().isEmpty) == false,
-      (try? JobFolder(in: state, clock: SystemClock()).replacedFiles()) == nil
+      (try? folder.replacedFiles()) == nil
     {
       return false
     }
     let bytes = live?.cluster != nil && direction == .onward ? try? live?.store.read().bytes : nil
     let job = Result {
-      try JobFolder(in: state, clock: SystemClock())
-        .unfinishedJob(besides: bytes.map { Configuration(Document($0)) })
+      try folder.unfinishedJob(besides: bytes.map { Configuration(Document($0)) })
     }
     return if case .success(nil) = job { false } else { true }
   }
 
-  private func storedRecord(_ context: JobContext) throws(StepFailure) -> JobRecord? {
-    do {
-      return try context.folder.record()
-    } catch {
-      throw StepFailure([Objection(error)])
-    }
+  private func storedRecord(_ context: JobContext) throws(SafeEditError) -> JobRecord? {
+    try rethrowing(context.folder.record()) { .objected([Objection($0)]) }
   }
 
   private func newRecord(

@@ -5,13 +5,13 @@ struct JobsOnMachines {
   private let context: JobContext
 
   /// The machines that have answered.
-  let reached: [(machine: JobRecord.Participant, state: JobMachineState)]
+  let reached: [ParticipantState]
 
   /// The machines that have not answered, with the reasons.
-  let lost: [(machine: JobRecord.Participant, reason: Objection)]
+  let lost: [(machine: Participant, reason: Objection)]
 
   /// Asks the machines, which become those of the context.
-  init(of machines: [JobRecord.Participant], _ context: JobContext) {
+  init(of machines: [Participant], _ context: JobContext) {
     (context.machines, self.context) = (machines, context)
     let answers = Array(zip(machines, context.look(at: machines)))
     reached = answers.compactMap { machine, answer in (try? answer.get()).map { (machine, $0) } }

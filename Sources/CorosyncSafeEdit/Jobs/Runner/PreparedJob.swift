@@ -34,12 +34,10 @@ package struct PreparedJob {
   ) throws(StepFailure) {
     let unfinished = UnfinishedJob(record, isRunning: false)
     guard let job = record.job ?? (direction == .stay ? UnknownJob() : nil) else {
-      throw StepFailure([
-        Objection(
-          message: "\(unfinished), and another version of this program has recorded it",
-          advice:
-            "use that version, or only close the record: \(here: "corosync-edit recover --keep")")
-      ])
+      throw StepFailure(
+        "\(unfinished), and another version of this program has recorded it",
+        advice:
+          "use that version, or only close the record: \(here: "corosync-edit recover --keep")")
     }
     plan = JobPlan(job: job, notes: ["\(unfinished); it is continued"])
     (self.record, self.context, self.direction) = (record, context, direction)
@@ -138,19 +136,15 @@ package struct PreparedJob {
   /// Throws if the job can't go in its direction with the machines that answer.
   private func requireMachines(_ survey: JobsOnMachines) throws(StepFailure) {
     if direction == .back, record.isPastReturn {
-      throw StepFailure([
-        Objection(
-          message: "\"\(escaped(record.command))\" can no longer be undone",
-          advice: "finish it: \(here: "corosync-edit recover")")
-      ])
+      throw StepFailure(
+        "\"\(escaped(record.command))\" can no longer be undone",
+        advice: "finish it: \(here: "corosync-edit recover")")
     }
     if let member = context.members.first, context.here?.isMember != true {
-      throw StepFailure([
-        Objection(
-          message: "only a member can end \"\(escaped(record.command))\"",
-          advice: "run on \(escaped(member.name)): corosync-edit recover"
-            + (direction == .back ? " --back" : ""))
-      ])
+      throw StepFailure(
+        "only a member can end \"\(escaped(record.command))\"",
+        advice: "run on \(escaped(member.name)): corosync-edit recover"
+          + (direction == .back ? " --back" : ""))
     }
     if !context.members.isEmpty, !job.stopsMembers { _ = try context.cluster() }
     // A machine that was installed anew, or another one, has not been checked.
@@ -158,11 +152,9 @@ package struct PreparedJob {
     where context.isResumed && direction == .onward && !record.isPastReturn
       && state.record?.id != record.id
     {
-      throw StepFailure([
-        Objection(
-          node: machine.name, message: "it has no record of the job",
-          advice: "undo the job: \(here: "corosync-edit recover --back")")
-      ])
+      throw StepFailure(
+        "it has no record of the job", on: machine.name,
+        advice: "undo the job: \(here: "corosync-edit recover --back")")
     }
     if context.runner.options.forced.contains(Preflight.Check.members.rawValue), context.isResumed {
       context.machines.removeAll { machine in
@@ -218,11 +210,9 @@ package struct PreparedJob {
   }
 
   private func announce(_ index: Int, isUndone: Bool) {
-    context.runner.observer.report(
-      .step(
-        SeriesStep(number: index + 1, count: titles.count, title: titles[index], isUndone: isUndone)
-      )
-    )
+    let step = SeriesStep(
+      number: index + 1, count: titles.count, title: titles[index], isUndone: isUndone)
+    context.runner.observer.report(.step(step))
   }
 
   // MARK: The end

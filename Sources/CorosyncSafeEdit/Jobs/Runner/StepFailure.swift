@@ -7,7 +7,9 @@ struct StepFailure: Error {
 
   init(_ reasons: [Objection]) { self.reasons = reasons }
 
-  init(_ message: String) { self.init([Objection(message: message)]) }
+  init(_ message: String, on node: String = "", advice: String = "") {
+    self.init([Objection(node: node, message: message, advice: advice)])
+  }
 
   init(refused error: SafeEditError) {
     self.init(error.reasons)

@@ -76,7 +76,7 @@ struct ChangeFile: JobStep {
 
   /// Returns the way to bring a member back.
   private func advice(
-    _ machine: JobRecord.Participant, _ live: Configuration, _ context: JobContext
+    _ machine: Participant, _ live: Configuration, _ context: JobContext
   ) -> String {
     // A node that has missed a change of the key can't hear the others, so its guard can't follow.
     let file = try? context.states(of: [machine]).first?.state.report.configuration
@@ -97,16 +97,21 @@ struct ChangeFile: JobStep {
   ) -> (operation: any EditOperation, isLast: Bool)? {
     let documents = contents.map { Document(Array($0), release: live.document.release) }
     guard let first = documents.first, let last = documents.last else { return nil }
+    /// Returns the change to a content, with the `config_version` that the file has now.
+    func change(to wanted: Document) -> MergeChanges {
+      let numbered = live.configVersion.flatMap { try? SetConfigVersion($0).apply(to: wanted) }
+      return MergeChanges(from: live.document, to: numbered ?? wanted)
+    }
     let own = live.document.unversionedBytes
     if let index = documents.lastIndex(where: { $0.unversionedBytes == own }) {
       guard index + 1 < documents.count else { return nil }
-      return (ReplaceContent(live.document, to: documents[index + 1]), index + 2 == documents.count)
+      return (change(to: documents[index + 1]), index + 2 == documents.count)
     }
     // A change of the encryption that was rolled back leaves its short timers.
     if documents.contains(where: {
       ShortTimers(insteadOf: Configuration($0)).isOnlyDifference(in: live)
     }) {
-      return (ReplaceContent(live.document, to: last), true)
+      return (change(to: last), true)
     }
     // Somebody has edited the file meanwhile, and that is kept.
     let merge = MergeChanges(from: first, to: last)
@@ -159,20 +164,5 @@ struct ConfirmChange: JobStep {
     try context.wait { () throws(StepFailure) in
       try isDone(context) ? [] : [Objection(message: "not all members have closed the change")]
     }
-  }
-}
-
-/// Gives a file another content, with the `config_version` that it has now.
-private struct ReplaceContent: EditOperation {
-  private let merge: MergeChanges
-
-  init(_ live: Document, to wanted: Document) {
-    let version = Configuration(live).configVersion
-    let numbered = version.flatMap { try? SetConfigVersion($0).apply(to: wanted) }
-    merge = MergeChanges(from: live, to: numbered ?? wanted)
-  }
-
-  func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    try merge.edits(in: index)
   }
 }

@@ -2,15 +2,15 @@
 struct ServiceStatesBeforeJob: Codable {
   private let states: [String: [String: ServiceControl.State]]
 
-  init(_ machines: [(machine: JobRecord.Participant, state: JobMachineState)]) {
+  init(_ machines: [ParticipantState]) {
     states = Dictionary(machines.map { ($0.machine.name, $0.state.services) }) { first, _ in first }
   }
 
   /// Returns those of the machines on which a service met a condition.
   func machines(
-    _ machines: [JobRecord.Participant], where service: ServiceControl,
+    _ machines: [Participant], where service: ServiceControl,
     _ condition: (ServiceControl.State) -> Bool
-  ) -> [JobRecord.Participant] {
+  ) -> [Participant] {
     machines.filter { states[$0.name]?[service.name].map(condition) ?? false }
   }
 }
@@ -18,7 +18,7 @@ struct ServiceStatesBeforeJob: Codable {
 /// The step that makes machines start a service when they boot.
 struct EnableService: JobStep {
   let service: ServiceControl
-  let machines: (JobContext) -> [JobRecord.Participant]
+  let machines: (JobContext) -> [Participant]
   let former: ServiceStatesBeforeJob
 
   var title: String { "start \(service) at every boot" }

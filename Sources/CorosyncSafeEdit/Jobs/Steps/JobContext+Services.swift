@@ -26,6 +26,11 @@ extension JobContext {
     }
   }
 
+  /// Waits until machines are in one cluster with all machines of the job, and have quorum.
+  func awaitMembership(of joining: [Participant]) throws(StepFailure) {
+    try wait { () throws(StepFailure) in try missingMembers(on: joining, of: machines) }
+  }
+
   /// Returns the reasons why the quorum device does not vote on machines.
   func silentDevices(on machines: [Participant]) throws(StepFailure) -> [Objection] {
     zip(machines, try outputs(of: .device(.readVote), on: machines)).compactMap { machine, output in
