@@ -58,3 +58,5 @@ struct JobRecord: Codable, Hashable, Sendable {
     machines.contains(where: \.isMember) ? machines.filter(\.isMember) : machines
   }
 }
+
+typealias Participant = JobRecord.Participant

@@ -3,8 +3,6 @@ import CorosyncStore
 import FoundationEssentials
 import SystemPackage
 
-typealias Participant = JobRecord.Participant
-
 /// A machine of a job, with the state in which it was seen.
 typealias ParticipantState = (machine: Participant, state: JobMachineState)
 
