@@ -14,7 +14,7 @@ public import CorosyncConf
 /// allowed to connect. While the daemon is starting or busy, a call is repeated until the limit is
 /// over.
 public final class CorosyncDaemon: Sendable {
-  let thread = DaemonCallThread()
+  let thread = DaemonCallDispatcher()
 
   /// Makes an object without a connection; this can't fail.
   public init() {}
@@ -209,7 +209,7 @@ public final class CorosyncDaemon: Sendable {
 /// value is not a change. Changes in the map of statistics come late, because the daemon looks for
 /// them on a timer.
 public final class CmapWatch: Sendable {
-  private let thread = DaemonCallThread()
+  private let thread = DaemonCallDispatcher()
 
   /// Extra time that a call can take beyond its limit before its thread is abandoned.
   private static let grace = Duration.seconds(1)

@@ -28,7 +28,7 @@ struct CorosyncEditCommand: ParsableCommand {
   static func main() {
     StandardOutput.reserveNumbers()
     OwnExecutable.useThisProcess()
-    Signals.begin()
+    CommonSignalSetup.begin()
     // Swift needs /proc: it reads the arguments there, and its threads end the program if they
     // can't read their state there.
     guard access("/proc/self/cmdline", R_OK) == 0 else {
@@ -50,7 +50,7 @@ struct CorosyncEditCommand: ParsableCommand {
     var console = Console()
     let arguments = Array(CommandLine.arguments.dropFirst())
     do {
-      if CompletionRequest.answer(arguments) { return ExitStatus.done.rawValue }
+      if CompletionResponder.answer(arguments) { return ExitStatus.done.rawValue }
       if let script = CompletionScript.requested(by: arguments) {
         console.output(bytes: Array(script.utf8))
         return ExitStatus.done.rawValue

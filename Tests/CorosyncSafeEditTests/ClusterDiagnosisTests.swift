@@ -55,7 +55,7 @@ struct ClusterDiagnosisTests {
     /// Gives a node other members, and no quorum if it is alone.
     mutating func members(of node: UInt32, _ ids: [UInt32]) {
       guard let old = states[node]?.report else { return }
-      states[node]?.report = MachineReport(
+      states[node]?.report = JoinReadinessReport(
         hostName: old.hostName, addresses: old.addresses, unplugged: [], path: old.path,
         file: old.file, keyFile: old.keyFile, hasCorosync: true, isRunning: true,
         cluster: .init(name: "demo", node: node, version: 7, members: ids), diskFault: nil,
@@ -165,7 +165,7 @@ struct ClusterDiagnosisTests {
     Case("warning: tres: it could not be asked: timed out") { $0.states[3] = nil },
     Case("tres: its corosync is a member, but pmxcfs does not run there") {
       $0.states[3] = nil
-      $0.states[1]?.proxmox = ProxmoxState(
+      $0.states[1]?.proxmox = PmxcfsState(
         isMounted: true, localProcess: nil, offlineNodes: ["tres"])
     },
   ]
@@ -233,8 +233,8 @@ struct ClusterDiagnosisTests {
   @Test func theKeyFileOfANewProxmoxClusterIsOnlyANote() {
     var answers = Answers()
     let old = DoctorTests.state(1).report
-    answers.states[1]?.proxmox = ProxmoxState(isMounted: true, localProcess: nil, file: old.file)
-    answers.states[1]?.report = MachineReport(
+    answers.states[1]?.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: old.file)
+    answers.states[1]?.report = JoinReadinessReport(
       hostName: "uno", addresses: old.addresses, unplugged: [], path: old.path, file: old.file,
       keyFile: KeyFileReport(
         path: "/etc/corosync/authkey", checksum: "a", size: 256, permissions: 0o644, fault: nil),
@@ -250,7 +250,7 @@ struct ClusterDiagnosisTests {
       let text =
         isCorrected && id == 1 ? Bench.old.replacing("10.0.0.", with: "10.7.0.") : Bench.old
       answers.states[id]?.interfaces[0].addresses = [.init(text: "10.7.0.\(id)", prefixLength: 24)]
-      answers.states[id]?.report = MachineReport(
+      answers.states[id]?.report = JoinReadinessReport(
         hostName: old.hostName, addresses: ["10.7.0.\(id)"], unplugged: [], path: old.path,
         file: Data(text.utf8), keyFile: old.keyFile, hasCorosync: true, isRunning: true,
         cluster: .init(name: "demo", node: id, version: 7, members: [id]), diskFault: nil,

@@ -10,29 +10,29 @@ struct DoctorTests {
   static func state(
     _ number: UInt32, key: String = "a", file: Data? = Data(Bench.old.utf8), running: UInt64 = 7,
     cluster: String = "demo"
-  ) -> MachineState {
+  ) -> DoctorMachineState {
     let name = ["uno", "dos", "tres"][Int(number) - 1]
     let address = "10.0.0.\(number)"
-    let machine = MachineReport(
+    let machine = JoinReadinessReport(
       hostName: name, addresses: ["127.0.0.1", address], unplugged: [],
       path: "/etc/corosync/corosync.conf", file: file,
       keyFile: KeyFileReport(
         path: "/etc/corosync/authkey", checksum: key, size: 256, permissions: 0o400, fault: nil),
       hasCorosync: true, isRunning: true,
-      cluster: MachineReport.Cluster(
+      cluster: JoinReadinessReport.Cluster(
         name: cluster, node: number, version: running, members: [1, 2, 3], isQuorate: true),
       diskFault: nil, needsSudo: false)
-    return MachineState(
+    return DoctorMachineState(
       report: machine, time: 1000, release: "3.1.7", manager: .systemd, installer: "apt",
       firewall: nil,
-      services: ["corosync": ServiceState(load: "loaded", active: "active", file: "enabled")],
+      services: ["corosync": SystemdUnitState(load: "loaded", active: "active", file: "enabled")],
       interfaces: [
         NetworkInterface(
           name: "eth0", addresses: [.init(text: address, prefixLength: 24)], isUp: true,
           hasCable: true, mtu: 1500)
       ], names: [name: [address]], refusal: nil, accessFault: nil, process: 4711,
       isStopped: false, folderFaults: [], portHolders: [],
-      daemon: MachineState.DaemonState(
+      daemon: DoctorMachineState.DaemonState(
         quorum: .init(
           isQuorate: true, votes: 3, expected: 3, needed: 2, waitsForAll: false, device: nil)),
       hasDeviceCertificates: false, deviceHost: nil, logged: [:], proxmox: nil,
@@ -40,7 +40,7 @@ struct DoctorTests {
         paths: (1...3).filter { $0 != number }.map { .working(from: number, to: $0) }))
   }
 
-  private static func causes(_ machine: MachineState) -> [Cause] {
+  private static func causes(_ machine: DoctorMachineState) -> [Cause] {
     let others = (1...2).map { (number: UInt32) in
       let state = Self.state(number, file: machine.report.file)
       return MachineCheckInput.OtherMachine(
@@ -55,7 +55,7 @@ struct DoctorTests {
 
   @Test func aNodeThatIsCutOffDoesNotSpeakForTheCluster() {
     var machine = Self.state(3)
-    machine.daemon = MachineState.DaemonState(
+    machine.daemon = DoctorMachineState.DaemonState(
       quorum: .init(
         isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil))
     let cause = Self.causes(machine).first { $0.kind == .notQuorate }
@@ -70,7 +70,7 @@ struct DoctorTests {
   struct Case: CustomTestStringConvertible {
     let kind: Cause.Kind
     var commands: [ShellCommand] = []
-    let change: @Sendable (inout MachineState) -> Void
+    let change: @Sendable (inout DoctorMachineState) -> Void
 
     var testDescription: String { kind.rawValue }
   }
@@ -78,10 +78,10 @@ struct DoctorTests {
   private static let start: ShellCommand = "systemctl start corosync"
 
   /// Changes the facts as if corosync did not run, or as if it ran and gave no answer.
-  static func stop(_ machine: inout MachineState, isSilent: Bool = false) {
+  static func stop(_ machine: inout DoctorMachineState, isSilent: Bool = false) {
     let old = machine.report
     (machine.daemon, machine.watch) = (nil, nil)
-    machine.report = MachineReport(
+    machine.report = JoinReadinessReport(
       hostName: old.hostName, addresses: old.addresses, unplugged: old.unplugged, path: old.path,
       file: old.file, keyFile: old.keyFile, hasCorosync: true, isRunning: isSilent, cluster: nil,
       diskFault: nil, needsSudo: false)
@@ -89,7 +89,7 @@ struct DoctorTests {
 
   static let cases = [
     Case(kind: .pmxcfsDead, commands: ["systemctl restart pve-cluster"]) {
-      $0.proxmox = ProxmoxState(isMounted: true, isDead: true, localProcess: nil)
+      $0.proxmox = PmxcfsState(isMounted: true, isDead: true, localProcess: nil)
     },
     Case(kind: .versionNotLoaded, commands: ["corosync-edit reload"]) {
       $0.report = state(3, running: 6).report
@@ -102,10 +102,11 @@ struct DoctorTests {
       $0.services?["corosync"]?.file = "disabled"
     },
     Case(kind: .pacemakerStopped, commands: ["systemctl start pacemaker"]) {
-      $0.services?["pacemaker"] = ServiceState(load: "loaded", active: "failed", file: "enabled")
+      $0.services?["pacemaker"] = SystemdUnitState(
+        load: "loaded", active: "failed", file: "enabled")
     },
     Case(kind: .pmxcfsStopped, commands: ["systemctl start pve-cluster"]) {
-      $0.proxmox = ProxmoxState(isMounted: false, localProcess: nil, file: nil)
+      $0.proxmox = PmxcfsState(isMounted: false, localProcess: nil, file: nil)
     },
     Case(
       kind: .pmxcfsLocal,
@@ -114,7 +115,7 @@ struct DoctorTests {
         "systemctl start pve-cluster",
       ]
     ) {
-      $0.proxmox = ProxmoxState(isMounted: true, localProcess: 815, file: nil)
+      $0.proxmox = PmxcfsState(isMounted: true, localProcess: 815, file: nil)
     },
     // Without an init system, only the process meant is ended: a name also fits those of containers.
     Case(
@@ -125,19 +126,19 @@ struct DoctorTests {
       stop(&$0, isSilent: true)
     },
     Case(kind: .copyOutdated) {
-      $0.proxmox = ProxmoxState(
+      $0.proxmox = PmxcfsState(
         isMounted: true, localProcess: nil, file: Data("totem {\n}\n".utf8))
     },
     Case(kind: .sharedFileUnreadable, commands: ["corosync-edit edit"]) {
       $0 = state(3, file: Data((Bench.old + "notes {\n  owner: our team\n}\n").utf8))
-      $0.proxmox = ProxmoxState(isMounted: true, localProcess: nil, file: $0.report.file)
+      $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: $0.report.file)
     },
     Case(kind: .waitsForAll) {
-      $0.daemon = MachineState.DaemonState(
+      $0.daemon = DoctorMachineState.DaemonState(
         quorum: .init(
           isQuorate: false, votes: 2, expected: 3, needed: 2, waitsForAll: true, device: nil))
     },
-    Case(kind: .noQuorumProvider) { $0.daemon = MachineState.DaemonState(quorum: nil) },
+    Case(kind: .noQuorumProvider) { $0.daemon = DoctorMachineState.DaemonState(quorum: nil) },
     Case(kind: .outsideService) { $0.services?["corosync"]?.active = "failed" },
     Case(kind: .changeUnfinished, commands: ["corosync-edit recover"]) {
       $0.openSeries = .init(description: "\"move link 0\" stopped after step 1 of 4")
@@ -145,12 +146,12 @@ struct DoctorTests {
     // Another start would only crash again.
     Case(kind: .startFailed) {
       stop(&$0)
-      $0.services?["corosync"] = ServiceState(
+      $0.services?["corosync"] = SystemdUnitState(
         load: "loaded", active: "failed", result: "core-dump", status: 11, hasFailedToStart: true)
     },
     Case(kind: .corosyncCrashed, commands: [start]) {
       stop(&$0)
-      $0.services?["corosync"] = ServiceState(
+      $0.services?["corosync"] = SystemdUnitState(
         load: "loaded", active: "failed", result: "signal", status: 6)
     },
     Case(kind: .corosyncCrashed, commands: [start]) {
@@ -184,12 +185,12 @@ struct DoctorTests {
     Case(kind: .nodeSeparated) {
       $0 = state(3, file: nil)
       stop(&$0)
-      $0.proxmox = ProxmoxState(isMounted: true, localProcess: nil, file: nil)
+      $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: nil)
     },
     Case(kind: .corosyncNotStarted, commands: [start]) { stop(&$0) },
     Case(kind: .startLimit, commands: ["systemctl reset-failed corosync", start]) {
       stop(&$0)
-      $0.services?["corosync"] = ServiceState(
+      $0.services?["corosync"] = SystemdUnitState(
         load: "loaded", active: "failed", file: "enabled", result: "start-limit-hit")
     },
   ]
@@ -218,9 +219,9 @@ struct DoctorTests {
     let file = Bench.old.replacing("quorum {\n", with: "quorum {\n\(device)")
     var machine = Self.state(3, file: Data(file.utf8))
     machine.hasDeviceCertificates = true
-    machine.services?["corosync-qdevice"] = ServiceState(
+    machine.services?["corosync-qdevice"] = SystemdUnitState(
       load: "loaded", active: "active", file: "disabled")
-    machine.daemon = MachineState.DaemonState(
+    machine.daemon = DoctorMachineState.DaemonState(
       quorum: .init(
         isQuorate: true, votes: 5, expected: 5, needed: 3, waitsForAll: false, device: vote))
     let causes = Self.causes(machine)
@@ -242,13 +243,13 @@ struct DoctorTests {
   }
 
   /// Diagnoses tres beside uno, a member with the usual file.
-  private static func causes(besideUno machine: MachineReport) -> [Cause] {
+  private static func causes(besideUno machine: JoinReadinessReport) -> [Cause] {
     let uno = MachineCheckInput.OtherMachine(label: "uno", report: state(1).report)
     return MachineDiagnosis(MachineCheckInput(machine, others: [uno], isHere: true)).causes
   }
 
   @Test func aWorkingMemberIsNeverToldToStop() {
-    func member(_ version: UInt64) -> MachineReport {
+    func member(_ version: UInt64) -> JoinReadinessReport {
       let file = Data(Bench.content(token: 3000, version: version).utf8)
       return Self.state(3, file: file, running: version).report
     }
@@ -306,9 +307,9 @@ struct DoctorTests {
 
       """
     #expect(
-      ServiceState.parse(text) == [
-        "corosync": ServiceState(load: "masked", active: "inactive", file: "masked"),
-        "pacemaker": ServiceState(
+      SystemdUnitState.parse(text) == [
+        "corosync": SystemdUnitState(load: "masked", active: "inactive", file: "masked"),
+        "pacemaker": SystemdUnitState(
           load: "loaded", active: "inactive", file: "enabled", result: "start-limit-hit",
           isSkipped: true, run: "0a1b"),
       ])

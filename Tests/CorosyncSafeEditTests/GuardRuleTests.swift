@@ -52,7 +52,7 @@ struct GuardRuleTests {
     let versions = numbers[4...].map { RecordedContent.allCases[$0] }
     let seen = [true, numbers[2] == 1, numbers[3] == 1]
     return GuardRule(
-      record: GuardRule.Record.allCases[numbers[1] - 1],
+      record: GuardRule.RecordedStage.allCases[numbers[1] - 1],
       file: RecordedContent.allCases[numbers[0]], own: versions[0],
       members: zip(versions, seen).filter(\.1).map(\.0), isWhole: !seen.contains(false),
       needsWord: needsWord)

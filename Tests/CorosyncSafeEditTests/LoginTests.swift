@@ -8,7 +8,7 @@ import Testing
 
 /// The messages of ssh, the order of logins, and the advice if all of them fail.
 struct LoginTests {
-  private static let dos = NodeDestination(
+  private static let dos = MachineToReach(
     label: "dos", id: nil, targets: SSHTarget.all(name: "dos", addresses: ["10.0.0.2", "10.0.1.2"]))
 
   private static let refused = "root@dos: Permission denied (publickey,password)."

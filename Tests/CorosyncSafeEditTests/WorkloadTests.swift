@@ -148,7 +148,7 @@ struct WorkloadTests {
       "/etc/pve/priv/authorized_keys": "ssh-rsa AAAA root@n1\nssh-rsa BBBB root@n3\n",
     ])
     let found = try hazards(removing: 3) {
-      $0.usesInProxmox = ProxmoxNodeReferences.all(in: files, ProxmoxHA(in: files))
+      $0.usesInProxmox = ProxmoxNodeReferences.all(in: files, ProxmoxHAState(in: files))
     }
     #expect(found.map(\.kind) == [.accepted, .notice, .notice, .notice, .notice])
     #expect(found.first?.advice.hasPrefix("first: pvesr delete 100-0;") == true)
@@ -170,5 +170,5 @@ struct WorkloadTests {
 }
 
 private func watchdog(in files: WorkloadFileReader) -> Watchdog? {
-  Watchdog(ProxmoxHA(in: files), SBD(in: files))
+  Watchdog(ProxmoxHAState(in: files), SBDSettings(in: files))
 }

@@ -126,10 +126,10 @@ extension Simulation {
     } catch {
       let words = "\(error)"
       let kind: Answer.Kind =
-        if words.contains(Confirmation.isUndone) {
+        if words.contains(UserDecisionSender.isUndone) {
           .rolledBack
         } else {
-          words.contains(Confirmation.stillWaits) ? .waiting : .uncertain
+          words.contains(UserDecisionSender.stillWaits) ? .waiting : .uncertain
         }
       return Answer(kind: kind, line: line, words: words)
     }

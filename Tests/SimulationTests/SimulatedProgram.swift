@@ -71,14 +71,14 @@ extension SimulatedProgram: StoreClock {
 
 // MARK: Other programs
 
-extension SimulatedProgram: Machine {
+extension SimulatedProgram: MachineEnvironment {
   var clock: any StoreClock { self }
   var addresses: [IPAddress] { [1, 31].compactMap { IPAddress("10.0.0.\(node + $0)") } }
   var loginFolder: FilePath? { nil }
 
   func hostKeys(of node: String) -> [String] { [] }
   func managementAddress(of node: String) -> String? { nil }
-  var clusterLog: ProxmoxLog { ProxmoxLog { _, _ in } }
+  var clusterLog: ProxmoxClusterLogWriter { ProxmoxClusterLogWriter { _, _ in } }
 
   var copyReader: ProxmoxCopyReader {
     ProxmoxCopyReader { _, others, _ in
@@ -111,11 +111,11 @@ extension SimulatedProgram: Machine {
       return pipe
     }
     return PipedProcess(
-      NodeChannel(SimulatedStream(program: self, pipe: pipe, side: .asking), on: self))
+      JSONLineChannel(SimulatedStream(program: self, pipe: pipe, side: .asking), on: self))
   }
 
   private func answer(_ stream: SimulatedStream, as role: AgentRole) {
-    let channel = NodeChannel(stream, on: self)
+    let channel = JSONLineChannel(stream, on: self)
     guard role == .node else {
       try? MachineAgent(on: self, state: nil).serve(channel)
       return
@@ -128,7 +128,7 @@ extension SimulatedProgram: Machine {
     }
   }
 
-  func startGuard(of id: EntryID, state: FilePath) -> any RunningGuard {
+  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessProtocol {
     world.state.withLock { state in
       // Only after another change has had a guard can two changes be open.
       guard state.watchers.contains(where: { $0.id != id }), !state.programs[number].isDead,
@@ -170,7 +170,7 @@ extension SimulatedProgram: Machine {
 }
 
 /// The guard of a change, started again when it is killed, as long as the program that started it lives.
-private struct SimulatedWatcher: RunningGuard {
+private struct SimulatedWatcher: GuardProcessProtocol {
   let program: SimulatedProgram
   let index: Int
 
@@ -259,8 +259,8 @@ struct SimulatedStream: ByteStream {
   let pipe: Int
   let side: Pipe.Side
 
-  func hasInput(within limit: Duration) throws(NodeChannel.ConnectionLost) -> Bool {
-    guard program.world.step(program.number, "poll") else { throw NodeChannel.ConnectionLost() }
+  func hasInput(within limit: Duration) throws(JSONLineChannel.ConnectionLost) -> Bool {
+    guard program.world.step(program.number, "poll") else { throw JSONLineChannel.ConnectionLost() }
     if limit > .zero {
       let until = program.world.now + Time(limit)
       program.world.wait(
@@ -276,10 +276,10 @@ struct SimulatedStream: ByteStream {
     return program.world.state.withLock { $0.read(pipe, side) }
   }
 
-  func write(_ bytes: [UInt8]) throws(NodeChannel.ConnectionLost) {
+  func write(_ bytes: [UInt8]) throws(JSONLineChannel.ConnectionLost) {
     guard program.world.step(program.number, "send"),
       program.world.state.withLock({ $0.write(bytes, to: pipe, from: side) })
-    else { throw NodeChannel.ConnectionLost() }
+    else { throw JSONLineChannel.ConnectionLost() }
   }
 
   func close() {

@@ -49,7 +49,7 @@ extension Catalogue {
     entry("ip_dscp", .string, "Differentiated services code point of the packets sent.")
       .type(.since(3, 1, 10, .uint8))
       .since(3, 1, 10)
-      .accepts(DSCPValue.values, since: Release(3, 1, 10), else: .refusedByParser)
+      .accepts(AllowedDSCPValues.values, since: Release(3, 1, 10), else: .refusedByParser)
       .defaults("0")
       .effect(.none, .since(3, 1, 10, .restartWithNotice))
       .access(.inert, .since(3, 1, 10, .readOnly))

@@ -45,9 +45,9 @@ public indirect enum ValueSet: Sendable, Hashable {
     switch self {
     case .anything: true
     case .number(let min, let max):
-      CIntegerParser(text.utf8).map { $0.isWithin(min, max) } ?? false
+      ParsedCInteger(text.utf8).map { $0.isWithin(min, max) } ?? false
     case .anyBaseNumber(let min, let max):
-      CIntegerParser(anyBase: text.utf8).map { $0.isWithin(min, max) } ?? false
+      ParsedCInteger(anyBase: text.utf8).map { $0.isWithin(min, max) } ?? false
     case .fraction: Double(text) != nil
     case .words(let words, let ignoringCase):
       ignoringCase
@@ -85,7 +85,7 @@ public indirect enum ValueSet: Sendable, Hashable {
   private static func areNodeIDs(_ text: String) -> Bool {
     let parts = text.split(separator: " ")
     return !parts.isEmpty
-      && parts.allSatisfy { CIntegerParser($0.utf8)?.isWithin(1, UInt64(UInt32.max)) ?? false }
+      && parts.allSatisfy { ParsedCInteger($0.utf8)?.isWithin(1, UInt64(UInt32.max)) ?? false }
   }
 
   private static func isHardwareAddress(_ text: String) -> Bool {
@@ -98,7 +98,7 @@ public indirect enum ValueSet: Sendable, Hashable {
 /// The differentiated services code points (DSCP) that `totem.ip_dscp` accepts.
 ///
 /// Source: `get_dscp_value`.
-enum DSCPValue {
+enum AllowedDSCPValues {
   private static let limit: UInt64 = 63
 
   /// The numbers and names that stand for a code point.
@@ -109,7 +109,7 @@ enum DSCPValue {
   /// The code point that a number or name stands for; nil if there is none.
   static func read(_ text: ArraySlice<UInt8>) -> UInt8? {
     if let number = names[text] { return named[number].value }
-    guard let number = CIntegerParser(anyBase: text), number.isWithin(0, limit) else { return nil }
+    guard let number = ParsedCInteger(anyBase: text), number.isWithin(0, limit) else { return nil }
     return UInt8(number.magnitude)
   }
 
@@ -126,7 +126,7 @@ enum DSCPValue {
 ///
 /// The number has to be the whole text. There can be blanks (vertical tab and form feed included)
 /// and one sign before the digits, but nothing behind them.
-struct CIntegerParser: Sendable, Hashable {
+struct ParsedCInteger: Sendable, Hashable {
   let isNegative: Bool
   let magnitude: UInt64
 

@@ -30,10 +30,10 @@ public final class Logging: Sendable {
     functionName = projection["logging.function_name"].text
     blackbox = projection["logging.blackbox"].text
     settings = LogSettings(projection, prefix: "logging.")
-    var names: Set<LoggingSectionName> = []
+    var names: Set<LoggingDaemonAndSubsystem> = []
     var subsystems: [LoggingSubsystem] = []
     var daemons: [LoggingDaemon] = []
-    for name in projection.instances.compactMap({ LoggingSectionName($0.role) })
+    for name in projection.instances.compactMap({ LoggingDaemonAndSubsystem($0.role) })
     where names.insert(name).inserted {
       if let daemon = name.daemon {
         daemons.append(LoggingDaemon(daemon, subsystem: name.subsystem, projection))
@@ -98,7 +98,7 @@ public final class LoggingDaemon: Sendable {
 }
 
 /// The program and subsystem that a logging section is for.
-private struct LoggingSectionName: Hashable {
+private struct LoggingDaemonAndSubsystem: Hashable {
   let daemon: String?
   let subsystem: String?
 

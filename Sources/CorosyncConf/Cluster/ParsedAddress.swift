@@ -52,7 +52,7 @@ enum ParsedAddress: Hashable, Sendable {
     let last = text.utf8.reversed().drop { $0 == dot }.first { !$0.isDigit }
     guard let last, last != dot else { return false }
     return text.utf8.count <= 255 && text.utf8.first != UInt8(ascii: "-")
-      && HostName.hasUsableBytes(text)
+      && HostNameValidator.hasUsableBytes(text)
   }
 
   /// True if the daemon can use the address; nil if that depends on a name that is not looked up.
@@ -85,7 +85,7 @@ extension IPAddress {
 }
 
 /// Checks for the names of hosts.
-package enum HostName {
+package enum HostNameValidator {
   /// True if the text is a well-formed host name.
   ///
   /// Such a name has letters, digits and `_`, dots between its parts, and `-` inside a part. The

@@ -90,7 +90,7 @@ extension Section {
 }
 
 /// Removes lines and whole sections from a file, each section with its separating blank line.
-struct SectionRemoval {
+struct LineAndSectionRemover {
   private let document: Document
   private var ranges: [Range<Int>] = []
 

@@ -34,7 +34,7 @@ extension Projection {
   /// The meaning of a key's name, kept with the entry so that names are parsed only once.
   enum ParsedKeyName: Sendable, Hashable {
     /// `nodelist.node.POSITION.NAME`.
-    case node(Int, NodeKey)
+    case node(Int, NodeKeyKind)
     /// `totem.interface.LINK.NAME`, with the link number as the daemon reads it.
     case link(UInt32)
     /// A key of the catalogue without a variable part in its name, by its ``CatalogueKey/number``.
@@ -42,7 +42,7 @@ extension Projection {
     case other
   }
 
-  enum NodeKey: Sendable, Hashable {
+  enum NodeKeyKind: Sendable, Hashable {
     case name, id, votes, other
     /// An address, with the link number as the daemon reads it.
     ///
@@ -74,7 +74,7 @@ extension Projection.ParsedKeyName {
     guard let position = Int(exactly: name.number(at: &index)), index > start, index < name.count,
       name[index] == UInt8(ascii: ".")
     else { return nil }
-    self = .node(position, Projection.NodeKey(name, from: index + 1))
+    self = .node(position, Projection.NodeKeyKind(name, from: index + 1))
   }
 
   /// The link number in the name of a key, read like atoi(3); nil if the name has no such number.
@@ -90,7 +90,7 @@ extension Projection.ParsedKeyName {
   }
 }
 
-extension Projection.NodeKey {
+extension Projection.NodeKeyKind {
   fileprivate init(_ name: Span<UInt8>, from start: Int) {
     let length = name.count - start
     if length == 4, name.has("name", at: start) {

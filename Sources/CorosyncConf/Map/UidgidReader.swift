@@ -68,7 +68,7 @@ extension KeyValueLine {
       return store.report(problem(.uidgidItem, key: path, isAboutKey: true))
     }
     // A number is used as it is, even if no user or group has it. Anything else is a name.
-    let number = CIntegerParser(value)?.signed.flatMap { UInt32(exactly: $0) }
+    let number = ParsedCInteger(value)?.signed.flatMap { UInt32(exactly: $0) }
     switch number.map({ .id($0) }) ?? (isUser ? users.user : users.group)(Array(value)) {
     case .id(UInt32.max):
       store.report(problem(isUser ? .reservedUserID : .reservedGroupID, key: path))

@@ -41,11 +41,11 @@ struct ValueReader: Sendable {
       }
       return .string(Array(value))
     case (.uint64, _):
-      if let number = CIntegerParser(value) { return .uint64(number.unsigned) }
+      if let number = ParsedCInteger(value) { return .uint64(number.unsigned) }
       throw release.refusesBadUnsigned ? .unsignedInteger : .unsignedAborts
     case (_, .some):
       // The DSCP is the only number for which the parser checks more than the type.
-      guard let codePoint = DSCPValue.read(value) else { throw .dscp }
+      guard let codePoint = AllowedDSCPValues.read(value) else { throw .dscp }
       return .uint8(codePoint)
     case (.uint8, nil): return .uint8(try Self.integer(value))
     case (.uint16, nil): return .uint16(try Self.integer(value))
@@ -57,7 +57,7 @@ struct ValueReader: Sendable {
   private static func integer<Number: FixedWidthInteger>(
     _ value: ArraySlice<UInt8>
   ) throws(ValueProblem.Kind) -> Number {
-    if let number = CIntegerParser(value)?.signed.flatMap({ Number(exactly: $0) }) { return number }
+    if let number = ParsedCInteger(value)?.signed.flatMap({ Number(exactly: $0) }) { return number }
     throw .integerRange(
       min: Int64(truncatingIfNeeded: Number.min), max: Int64(truncatingIfNeeded: Number.max))
   }

@@ -14,6 +14,6 @@ extension [Hazard] {
     guard isAmbiguous || stages.contains(where: \.isDaemonRefusal) else { return self }
     // After a lost brace all keys are in wrong sections.
     if !rules.isDisjoint(with: SyntaxRule.ids) { return [] }
-    return filter { KeyNotReadRule.ids.contains($0.id) }
+    return filter { KeyNotReadHazard.ids.contains($0.id) }
   }
 }

@@ -96,18 +96,19 @@ public struct HazardRuleSet: Sendable {
 
   /// All rules.
   public static let standard = HazardRuleSet([
-    LinkAddressChangedRule.self, LinkTransportChangedRule.self, RefusedWithRunningValueRule.self,
-    KeyFileUnusableRule.self, UidgidFileInvalidRule.self, AddressNotHereRule.self,
-    NodeIDChangedRule.self, NodeListRemovedRule.self, NodeUnrecognisableRule.self,
-    NodeNameRepeatedRule.self, NodeRenamedRule.self, LocalNodeRemovedRule.self,
-    MemberRemovedRule.self,
-    TieBreakerRemovedRule.self, DeviceNodesChangedRule.self, DeviceEndedRule.self,
-    DeviceCertificateOutdatedRule.self, QuorumLostRule.self, NeverQuorateRule.self,
-    SplitBrainRule.self, AllLinksReplacedRule.self, LastLinkRemovedRule.self,
-    LastLinkOfNodeRemovedRule.self, WorkingLinkRemovedRule.self, LinkPortChangedRule.self,
-    TransportChangedRule.self, EncryptionSwitchedRule.self, CryptoChangedRule.self,
-    LoadTestRule.self, KeyNotReadRule.self, VotesJumpRule.self, WatchdogTooShortRule.self,
-    SBDNeedsTieBreakerRule.self, AddressFloatsRule.self, ProxmoxNodeInUseRule.self,
+    LinkAddressChangedHazard.self, LinkTransportChangedHazard.self,
+    RefusedWithRunningValueHazard.self,
+    KeyFileUnusableHazard.self, UidgidFileInvalidHazard.self, AddressNotHereHazard.self,
+    NodeIDChangedHazard.self, NodeListRemovedHazard.self, NodeUnrecognisableHazard.self,
+    NodeNameRepeatedHazard.self, NodeRenamedHazard.self, LocalNodeRemovedHazard.self,
+    MemberRemovedHazard.self,
+    TieBreakerRemovedHazard.self, DeviceNodesChangedHazard.self, DeviceEndedHazard.self,
+    DeviceCertificateOutdatedHazard.self, QuorumLostHazard.self, NeverQuorateHazard.self,
+    SplitBrainHazard.self, AllLinksReplacedHazard.self, LastLinkRemovedHazard.self,
+    LastLinkOfNodeRemovedHazard.self, WorkingLinkRemovedHazard.self, LinkPortChangedHazard.self,
+    TransportChangedHazard.self, EncryptionSwitchedHazard.self, CryptoChangedHazard.self,
+    LoadTestHazard.self, KeyNotReadHazard.self, VotesJumpHazard.self, WatchdogTooShortHazard.self,
+    SBDNeedsTieBreakerHazard.self, AddressFloatsHazard.self, ProxmoxNodeInUseHazard.self,
   ])
 
   /// Returns these rules without those that have any of the ids.

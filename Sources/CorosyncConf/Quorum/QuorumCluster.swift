@@ -162,7 +162,7 @@ extension QuorumCluster {
 
   /// Starts nodes of one group; `areAlone` is true if no other node of the group runs.
   private mutating func start(_ places: [Int], areAlone: Bool) {
-    let listed = Set(VotequorumSettings(settings).listed.compactMap(\.self))
+    let listed = Set(VotequorumSettingsOfNode(settings).listed.compactMap(\.self))
     let alike = Dictionary(grouping: places) { place in
       NodeStartSettings(
         votes: settings.members[place].votes, listed: listed.contains(place) ? place : nil)

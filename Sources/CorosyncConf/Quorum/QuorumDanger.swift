@@ -89,7 +89,7 @@ extension QuorumSettings {
     guard isVoting, !isTwoNodeInEffect, effectiveTieBreaker == .off, device == nil else {
       return false
     }
-    let needed = QuorumCount.majority(of: VotequorumSettings(self).expected)
+    let needed = QuorumCount.majority(of: VotequorumSettingsOfNode(self).expected)
     let most = QuorumCount.majority(of: max(votesOfNodes, expectedVotes ?? 0))
     return most <= UInt32(UInt8.max) && 2 * needed > votesOfNodes
   }

@@ -47,11 +47,13 @@ struct VoteChange {
 
   /// Nodes that have quorum with the new file while others have it with the old one; nil if there
   /// are none.
-  var jump: [NodeID]? { Self.jump(from: Tally(old), to: Tally(new), among: possible) }
+  var jump: [NodeID]? { Self.jump(from: VoterWeights(old), to: VoterWeights(new), among: possible) }
 
   /// True if the present members alone can form two such parts.
   var dividesMembers: Bool {
-    Self.jump(from: Tally(old), to: Tally(new), among: possible.filter(present.contains)) != nil
+    Self.jump(
+      from: VoterWeights(old), to: VoterWeights(new), among: possible.filter(present.contains))
+      != nil
   }
 }
 
@@ -61,7 +63,7 @@ extension VoteChange {
   /// The weight of each voter, and the weight that gives quorum.
   ///
   /// A vote weighs 2, and the node that breaks ties weighs 1 more.
-  private struct Tally {
+  private struct VoterWeights {
     let weights: [Voter: Int]
     let needed: Int
 
@@ -94,7 +96,9 @@ extension VoteChange {
   /// voters have quorum by `old`.
   ///
   /// This is a knapsack problem, which is small because the quorum has only eight bits.
-  private static func jump(from old: Tally, to new: Tally, among voters: [Voter]) -> [NodeID]? {
+  private static func jump(from old: VoterWeights, to new: VoterWeights, among voters: [Voter])
+    -> [NodeID]?
+  {
     let candidates = voters.filter { new[$0] > 0 }
     // For each new weight, the least old weight of a part that reaches it.
     var least: [Int?] = [0] + Array(repeating: nil, count: new.needed)
@@ -128,13 +132,13 @@ extension VoteChange {
   ///
   /// They have the nodes and the device of the old file. The votes of new nodes are only expected.
   var stages: [QuorumSettings]? {
-    guard Tally(old).hasQuorum(present) else { return nil }
+    guard VoterWeights(old).hasQuorum(present) else { return nil }
     var (stages, rest) = ([QuorumSettings](), path[...])
-    let goal = Tally(new)
+    let goal = VoterWeights(new)
     while true {
-      let from = Tally(stages.last ?? old)
+      let from = VoterWeights(stages.last ?? old)
       if Self.jump(from: from, to: goal, among: possible) == nil { return stages }
-      let safe = rest.prefix { Self.jump(from: from, to: Tally($0), among: possible) == nil }
+      let safe = rest.prefix { Self.jump(from: from, to: VoterWeights($0), among: possible) == nil }
       guard let farthest = safe.lastIndex(where: isUsable) else { return nil }
       stages.append(rest[farthest])
       rest = rest[(farthest + 1)...]
@@ -177,7 +181,7 @@ extension VoteChange {
 
   private func isUsable(_ stage: QuorumSettings) -> Bool {
     stage.device?.votes != 0 && stage.deviceFault == old.deviceFault && stage.startFaults.isEmpty
-      && !stage.count.isCut && Tally(stage).hasQuorum(present) && stage.danger == nil
+      && !stage.count.isCut && VoterWeights(stage).hasQuorum(present) && stage.danger == nil
   }
 }
 

@@ -100,7 +100,7 @@ extension Votequorum {
     (new.waitForAll, new.tieBreaker) = (start.waitForAll, start.tieBreaker)
     new.allowDownscale = start.allowDownscale
     new.expectedVotesTracking = start.expectedVotesTracking
-    rules = VotequorumSettings(new, places: start.members, running: self)
+    rules = VotequorumSettingsOfNode(new, places: start.members, running: self)
     let id = start.members[own].id
     if let member = new.members.first(where: { $0.id == id }) {
       update(own) { $0.votes = member.votes }

@@ -35,7 +35,7 @@ struct Votequorum: Sendable, Hashable {
   }
 
   private(set) var own: Int
-  var rules: VotequorumSettings
+  var rules: VotequorumSettingsOfNode
 
   /// The state of each node, by place; change everything but flags only through ``update(_:_:)``.
   private(set) var peers: [Peer]
@@ -55,7 +55,7 @@ struct Votequorum: Sendable, Hashable {
 
   init(own: Int, of settings: QuorumSettings) {
     self.own = own
-    rules = VotequorumSettings(settings)
+    rules = VotequorumSettingsOfNode(settings)
     peers = Array(repeating: Peer(), count: settings.members.count)
     deviceVotes = rules.deviceVotes
     isWaiting = rules.waitsForAll
@@ -142,7 +142,7 @@ struct Votequorum: Sendable, Hashable {
 /// The rules that the votequorum of a node follows after it has read its configuration.
 ///
 /// Source: the daemon's `votequorum_readconfig`.
-struct VotequorumSettings: Sendable, Hashable {
+struct VotequorumSettingsOfNode: Sendable, Hashable {
   let expected: UInt32
   let deviceVotes: UInt32
   let twoNode: Bool

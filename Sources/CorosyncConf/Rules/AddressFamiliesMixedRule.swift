@@ -4,7 +4,7 @@ enum AddressFamiliesMixedRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A link on which some nodes have an IPv4 address and others an IPv6 address.",
     why: "The daemon refuses the file, at start and at a reload.",
-    example: RuleExample.with { $0.nodes[2][2] = "ring0_addr: fd00::3" },
+    example: ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: fd00::3" },
     fix: "Use one family for a link; another link may have the other one.",
     source: "totemconfig.c totem_volatile_config_validate")
 

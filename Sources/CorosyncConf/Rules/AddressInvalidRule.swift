@@ -6,7 +6,7 @@ enum AddressInvalidRule: Rule {
       + "host.",
     why: "The daemon refuses the file, at start and at a reload. The message names bindnetaddr if "
       + "the address belongs to the daemon's own node.",
-    example: RuleExample.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.300" },
+    example: ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.300" },
     fix: "Write the node's IPv4 or IPv6 address.",
     source: "totemconfig.c put_nodelist_members_to_config; totemip.c totemip_parse")
 

@@ -5,7 +5,7 @@ enum AddressNotationRule: Rule {
     finds: "An IPv4 address with a leading zero, in hexadecimal or with fewer than four parts.",
     why: "The system's look-up takes a leading zero for an octal number (010 is 8) and 10.1 for "
       + "10.0.0.1. Other tools take the text for a host name or refuse it.",
-    example: RuleExample.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.03" },
+    example: ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.03" },
     fix: "Write four decimal numbers without leading zeros, for the address that the cluster uses "
       + "now.",
     source: "inet_aton(3), getaddrinfo(3)")

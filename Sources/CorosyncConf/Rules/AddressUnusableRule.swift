@@ -8,7 +8,7 @@ enum AddressUnusableRule: Rule {
       + "IPv6 addresses corosync ignores the network interface that is named, and uses the one "
       + "with index 2. With several links a broadcast address can keep the daemon from ever coming "
       + "up.",
-    example: RuleExample.with { $0.nodes[2][2] = "ring0_addr: 127.0.0.1" },
+    example: ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: 127.0.0.1" },
     fix: "Write the address by which the other nodes reach this one.",
     source: "totemip.c; RFC 1122, RFC 4291")
 

@@ -5,7 +5,7 @@ enum BindnetaddrWithNodeListRule: Rule {
     finds: "A bindnetaddr for a link that the node list has addresses for.",
     why: "The node list wins; the daemon warns at its start. The key is a leftover of the time "
       + "before node lists.",
-    example: RuleExample.with { $0.interfaces = [["bindnetaddr: 10.0.0.0"]] },
+    example: ExampleBuilder.with { $0.interfaces = [["bindnetaddr: 10.0.0.0"]] },
     fix: "Remove the key.",
     source: "totemconfig.c totem_config_read")
 

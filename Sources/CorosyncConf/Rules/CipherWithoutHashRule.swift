@@ -5,7 +5,7 @@ enum CipherWithoutHashRule: Rule {
   static let explanation = RuleExplanation(
     finds: "Up to 3.1.10, a crypto_cipher while crypto_hash is none.",
     why: "The daemon refuses the file, at start and at a reload.",
-    example: RuleExample.with { $0.setTotem("crypto_hash", nil) },
+    example: ExampleBuilder.with { $0.setTotem("crypto_hash", nil) },
     fix: "Write crypto_hash: sha256.",
     source: "totemconfig.c totem_get_crypto")
 

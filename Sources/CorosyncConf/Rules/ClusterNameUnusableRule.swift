@@ -6,7 +6,7 @@ enum ClusterNameUnusableRule: Rule {
     why: "corosync accepts it. But the lock manager DLM and GFS2 file systems use the name and "
       + "refuse such names, and a quorum device needs a name. The name can't be changed while the "
       + "cluster runs.",
-    example: RuleExample.with { $0.setTotem("cluster_name", "my cluster") },
+    example: ExampleBuilder.with { $0.setTotem("cluster_name", "my cluster") },
     fix: "Choose another name before the cluster is in use.",
     source: "mkfs.gfs2(8); dlm lockspace.c DLM_LOCKSPACE_LEN; corosync-qdevice(8)")
 

@@ -6,7 +6,7 @@ enum ConfigVersionMissingRule: Rule {
     why: "Nodes with different contents of the file then join each other unnoticed, and Proxmox VE "
       + "does not distribute such a file at all. You can't see whether a member has loaded a "
       + "change.",
-    example: RuleExample.with { $0.setTotem("config_version", nil) },
+    example: ExampleBuilder.with { $0.setTotem("config_version", nil) },
     fix: "Add a config_version, and raise it with every change.",
     source: "corosync.conf(5); cmap.c cmap_sync_activate")
 

@@ -8,7 +8,7 @@ enum ConfigVersionNotRaisedRule: Rule {
     why: "With a lower config_version Proxmox VE keeps the old file and says nothing; with an "
       + "equal one no node announces that it loaded the change, and nodes with the old content "
       + "join unnoticed.",
-    example: RuleExample().text,
+    example: ExampleBuilder().text,
     fix: "Write a config_version higher than the old one.",
     source: "corosync.conf(5); pmxcfs")
 

@@ -5,7 +5,7 @@ enum ConfigVersionShadowedRule: Rule {
     why: "Proxmox VE's file system takes the first text of the form config_version: NUMBER in the "
       + "file, comments included, to tell which of two files is newer. corosync reads the real "
       + "key.",
-    example: RuleExample.with { $0.head = ["# config_version: 3 was the old one"] },
+    example: ExampleBuilder.with { $0.head = ["# config_version: 3 was the old one"] },
     fix: "Word the comment differently.",
     source: "pmxcfs cfs-utils.c")
 

@@ -6,7 +6,7 @@ enum ConfigVersionSignedRule: Rule {
     why: "The daemon counts a negative number from 2^64 down: -1 is the highest possible "
       + "config_version, so no later change can raise it. Proxmox VE's file system finds no number "
       + "after a sign, and does not distribute the file.",
-    example: RuleExample.with { $0.setTotem("config_version", "+1") },
+    example: ExampleBuilder.with { $0.setTotem("config_version", "+1") },
     fix: "Write a number without a sign.",
     source: "strtoull(3); coroparse.c safe_atoq; pmxcfs cfs-utils.c")
 

@@ -4,7 +4,7 @@ enum ConsensusBelowJoinRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A consensus timeout that is lower than the join timeout.",
     why: "The daemon refuses the file, at start and at a reload.",
-    example: RuleExample.totem("join: 10000"),
+    example: ExampleBuilder.totem("join: 10000"),
     fix: "Lower join, or raise consensus.",
     source: "totemconfig.c totem_volatile_config_validate")
 

@@ -6,7 +6,7 @@ enum ConsensusTooLowRule: Rule {
       + "node above two.",
     why: "corosync.conf(5) wants at least that much; the daemon does not check it. With less, the "
       + "membership of three or more nodes changes more than once for one event.",
-    example: RuleExample.totem("consensus: 4000"),
+    example: ExampleBuilder.totem("consensus: 4000"),
     fix: "Remove the key: the default is 1.2 times the token and grows with it.",
     source: "corosync.conf(5)")
 

@@ -4,7 +4,7 @@ enum CryptoWithoutKnetRule: Rule {
   static let explanation = RuleExplanation(
     finds: "Encryption or authentication with udp or udpu.",
     why: "The daemon does not start. From corosync 3 on only knet protects the traffic.",
-    example: RuleExample.with { $0.setTotem("transport", "udpu") },
+    example: ExampleBuilder.with { $0.setTotem("transport", "udpu") },
     fix: "Use transport knet.",
     source: "totemconfig.c totem_config_validate")
 

@@ -4,7 +4,7 @@ enum DeviceIncompleteRule: Rule {
     finds: "A quorum device without quorum.device.net.host or without totem.cluster_name, and "
       + "nodes that have a name but neither nodeid nor ring0_addr.",
     why: "corosync-qdevice does not start, and the votes of the device are missing.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.device = ["model: net"]
       $0.net = ["algorithm: lms"]
     },

@@ -5,7 +5,7 @@ enum DeviceModelRule: Rule {
     finds: "A section quorum.device without model, or with a model other than net.",
     why: "Without a model the section is ignored and its votes are missing. With another model "
       + "votequorum counts votes that nobody casts, and corosync-qdevice does not start.",
-    example: RuleExample.with { $0.device = ["model: disk", "votes: 2"] },
+    example: ExampleBuilder.with { $0.device = ["model: disk", "votes: 2"] },
     fix: "Write model: net, or remove the section.",
     source: "votequorum.c votequorum_qdevice_is_configured; corosync-qdevice(8)")
 

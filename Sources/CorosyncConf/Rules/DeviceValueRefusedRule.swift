@@ -5,7 +5,7 @@ enum DeviceValueRefusedRule: Rule {
       "A value in quorum.device.net or quorum.device.heuristics that corosync-qdevice refuses.",
     why: "The daemon takes the file, and corosync-qdevice does not start, or ends when it reads "
       + "the value: the votes of the device are missing.",
-    example: RuleExample.device("tls: maybe"),
+    example: ExampleBuilder.device("tls: maybe"),
     fix: "Write one of the key's values; \"explain KEY\" lists them.",
     source: "corosync-qdevice(8)")
 

@@ -6,8 +6,8 @@ enum DeviceVotesAndAlgorithmRule: Rule {
       + "one vote, and 2nodelms without exactly two nodes.",
     why: "corosync-qdevice does not start, or corosync-qnetd refuses it: the votes of the device "
       + "are missing.",
-    example: RuleExample.with {
-      $0.nodes.append(RuleExample.node(4))
+    example: ExampleBuilder.with {
+      $0.nodes.append(ExampleBuilder.node(4))
       $0.addDevice("ffsplit")
     },
     fix: "Write votes: 1 for ffsplit; use lms without votes for other clusters.",

@@ -6,7 +6,7 @@ enum DeviceVotesMissingRule: Rule {
       + "one vote each.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
       + "goes on without the device.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.nodes[0].append("quorum_votes: 2")
       $0.addDevice("lms")
     },

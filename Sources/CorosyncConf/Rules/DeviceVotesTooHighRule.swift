@@ -5,7 +5,7 @@ enum DeviceVotesTooHighRule: Rule {
     finds: "A quorum device whose votes leave fewer than two of expected_votes for the nodes.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
       + "goes on without the device.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.quorum.append("expected_votes: 4")
       $0.addDevice("lms", "votes: 3")
     },

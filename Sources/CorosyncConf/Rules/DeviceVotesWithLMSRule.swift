@@ -6,7 +6,7 @@ enum DeviceVotesWithLMSRule: Rule {
       + "the nodes.",
     why: "With lms the last node and the device together must have quorum. So the device needs as "
       + "many votes as all other nodes together; without the key the daemon computes that number.",
-    example: RuleExample.with { $0.addDevice("lms", "votes: 1") },
+    example: ExampleBuilder.with { $0.addDevice("lms", "votes: 1") },
     fix: "Remove the key.",
     source: "corosync-qdevice(8)")
 

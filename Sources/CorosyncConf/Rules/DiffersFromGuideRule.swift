@@ -6,7 +6,7 @@ enum DiffersFromGuideRule: Rule {
       + "platform: the token, even if it is the default, or another timer in the file.",
     why: "Clouds stop a machine for seconds when they move or maintain it. With a lower token the "
       + "other nodes believe that the machine is dead, and fence it.",
-    example: RuleExample.totem("token: 5000"),
+    example: ExampleBuilder.totem("token: 5000"),
     fix: "Write the value that the message names.",
     source: Profile.allCases.compactMap { $0.guide?.source }.joined(separator: "; "))
 

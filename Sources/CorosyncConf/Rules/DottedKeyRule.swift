@@ -5,7 +5,7 @@ enum DottedKeyRule: Rule {
       + "daemon's map has it, as in totem.interface.0.mcastport: 5410.",
     why: "The daemon stores the value as text, without the checks and the type that the key has in "
       + "its section. So the code that reads the key finds no number.",
-    example: RuleExample.tail("totem.token: 5000"),
+    example: ExampleBuilder.tail("totem.token: 5000"),
     fix: "Write the key in its section.",
     source: "coroparse.c main_config_parser_cb")
 

@@ -5,7 +5,7 @@ enum DuplicateAddressRule: Rule {
     finds: "Addresses that two nodes have, however they are written.",
     why: "Of two nodes with one address only one is reachable at a time, and the other is cut off; "
       + "the daemon does not check this.",
-    example: RuleExample.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.1" },
+    example: ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.1" },
     fix: "Write each node's own address.",
     source: "the daemon has no check of it")
 

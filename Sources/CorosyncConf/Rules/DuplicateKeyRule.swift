@@ -6,7 +6,7 @@ enum DuplicateKeyRule: Rule {
       + "name that the daemon merges.",
     why: "Only one value counts: the last one, but in a section logger_subsys the first one. Other "
       + "tools may use the other value: crmsh uses the first.",
-    example: RuleExample.totem("token: 3000", "token: 5000"),
+    example: ExampleBuilder.totem("token: 3000", "token: 5000"),
     fix: "Remove the line that does not count, or the other line if its value is the wrong one.",
     source: "coroparse.c main_config_parser_cb, logger_subsys_items")
 

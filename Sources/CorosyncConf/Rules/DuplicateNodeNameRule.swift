@@ -5,7 +5,7 @@ enum DuplicateNodeNameRule: Rule {
     why: "A daemon finds its own node by the name: both hosts may believe that they are the first "
       + "of the two nodes. Proxmox VE keeps only one of the two. Pacemaker and DNS ignore the case "
       + "of letters.",
-    example: RuleExample.with { $0.nodes[2][0] = "name: dos" },
+    example: ExampleBuilder.with { $0.nodes[2][0] = "name: dos" },
     fix: "Write each machine's own host name.",
     source: "totemconfig.c find_local_node; PVE::Corosync; pacemaker membership.c")
 

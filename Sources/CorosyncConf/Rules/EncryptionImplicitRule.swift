@@ -4,7 +4,7 @@ enum EncryptionImplicitRule: Rule {
     finds: "For the next release, a file of several nodes without crypto_cipher and secauth.",
     why: "With such a file the next release encrypts, and earlier ones don't: a node that is "
       + "upgraded while others are not stays alone.",
-    example: RuleExample.with { $0.removeCrypto() },
+    example: ExampleBuilder.with { $0.removeCrypto() },
     fix: "Before the upgrade make a key with corosync-keygen, copy it to all nodes, and write "
       + "crypto_cipher: aes256 and crypto_hash: sha256.",
     source: "totemconfig.c totem_get_crypto")

@@ -6,7 +6,7 @@ enum EncryptionOffRule: Rule {
       + "of them.",
     why: "The daemon refuses the file, at start and at a reload, unless it was built with "
       + "--enable-unencrypted.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.setTotem("crypto_cipher", "none")
       $0.setTotem("crypto_hash", "none")
     },

@@ -4,7 +4,7 @@ enum EvenVotesWithoutTieBreakerRule: Rule {
     finds:
       "Four or more nodes with an even number of votes, without tie breaker and quorum device.",
     why: "When the cluster divides into two halves neither has quorum, and all of it stops.",
-    example: RuleExample.with { $0.nodes.append(RuleExample.node(4)) },
+    example: ExampleBuilder.with { $0.nodes.append(ExampleBuilder.node(4)) },
     fix: "Add a quorum device, or auto_tie_breaker: 1.",
     source: "votequorum(5)")
 

@@ -6,7 +6,7 @@ enum ExpectedVotesDifferRule: Rule {
     why: "It overrides the node list. With a lower number a minority is quorate, and the cluster "
       + "can split; with a higher one, left over after nodes were removed, quorum may never be "
       + "reached.",
-    example: RuleExample.quorum("expected_votes: 1"),
+    example: ExampleBuilder.quorum("expected_votes: 1"),
     fix: "Remove the key: the daemon adds the votes up.",
     source: "votequorum(5); votequorum.c votequorum_readconfig")
 

@@ -6,7 +6,7 @@ enum FencedWhileFormingRule: Rule {
     why: "When a node fails, the others are without quorum for that time. Proxmox VE restarts a "
       + "node with highly available guests after 60 s without quorum, so one lost node can restart "
       + "all others. The default timeouts reach 45 s at about 30 nodes.",
-    example: RuleExample.totem("token_coefficient: 18000"),
+    example: ExampleBuilder.totem("token_coefficient: 18000"),
     fix: "Write token_coefficient: 125, as Proxmox VE does from 9.2 on, or write lower timeouts.",
     source: "corosync.conf(5); pvecm(1); watchdog-mux")
 

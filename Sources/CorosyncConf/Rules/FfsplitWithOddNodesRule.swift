@@ -4,7 +4,7 @@ enum FfsplitWithOddNodesRule: Rule {
     finds: "A quorum device with algorithm ffsplit and an odd number of nodes.",
     why: "The number of votes becomes even, and if the device fails, the cluster loses the safety "
       + "that the device was meant to add: corosync-qdevice(8) advises against it.",
-    example: RuleExample.with { $0.addDevice("ffsplit", "votes: 1") },
+    example: ExampleBuilder.with { $0.addDevice("ffsplit", "votes: 1") },
     fix: "Use algorithm lms, or no device.",
     source: "corosync-qdevice(8)")
 

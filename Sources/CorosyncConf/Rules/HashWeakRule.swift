@@ -4,7 +4,7 @@ enum HashWeakRule: Rule {
   static let explanation = RuleExplanation(
     finds: "crypto_hash md5 or sha1.",
     why: "Both are broken as hashes; systems with strict rules for cryptography refuse them.",
-    example: RuleExample.with { $0.setTotem("crypto_hash", "sha1") },
+    example: ExampleBuilder.with { $0.setTotem("crypto_hash", "sha1") },
     fix: "Write sha256.",
     source: "corosync.conf(5)")
 

@@ -6,7 +6,7 @@ enum HeuristicsWithoutCommandRule: Rule {
       + "differently than a shell: it does not support ' or PATH.",
     why: "The device votes without looking at the results of the commands, or always as if they "
       + "had failed.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.addDevice("lms")
       $0.heuristics = ["mode: on"]
     },

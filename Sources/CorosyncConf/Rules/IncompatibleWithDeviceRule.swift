@@ -7,7 +7,7 @@ enum IncompatibleWithDeviceRule: Rule {
       + "quorum device.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
       + "goes on without the device or without the option.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.nodes.removeLast()
       $0.quorum.append("two_node: 1")
       $0.addDevice("ffsplit", "votes: 1")

@@ -5,7 +5,7 @@ enum InterfaceAddressInvalidRule: Rule {
     finds: "A bindnetaddr, mcastaddr or memberaddr that is not an address of the wanted family "
       + "and can't be the name of a host.",
     why: "The daemon does not start, with any transport; a running one does not check these keys.",
-    example: RuleExample.udp("udp") { $0.interfaces = [["mcastaddr: 239.255.1.300"]] },
+    example: ExampleBuilder.udp("udp") { $0.interfaces = [["mcastaddr: 239.255.1.300"]] },
     fix: "Write an address, or remove the key: the node list has the addresses.",
     source: "totemconfig.c get_interface_params")
 

@@ -5,7 +5,7 @@ enum InterfaceNumberTooHighRule: Rule {
     finds: "A section interface with a linknumber above 7.",
     why: "The daemon does not start. At a reload it says nothing and skips the settings of links "
       + "from there on.",
-    example: RuleExample.with { $0.interfaces = [["linknumber: 8", "mcastport: 5409"]] },
+    example: ExampleBuilder.with { $0.interfaces = [["linknumber: 8", "mcastport: 5409"]] },
     fix: "Number the links from 0 to 7.",
     source: "totemconfig.c get_interface_params")
 

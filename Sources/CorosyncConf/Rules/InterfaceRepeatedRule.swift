@@ -4,7 +4,7 @@ enum InterfaceRepeatedRule: Rule {
     finds: "A second section interface for a link, in most cases because linknumber is missing or "
       + "is written ringnumber as in 2.x.",
     why: "Without linknumber a section is about link 0; the daemon merges the sections.",
-    example: RuleExample.with { $0.interfaces = [["linknumber: 0"], ["mcastport: 5410"]] },
+    example: ExampleBuilder.with { $0.interfaces = [["linknumber: 0"], ["mcastport: 5410"]] },
     fix: "Write linknumber in every section.",
     source: "coroparse.c main_config_parser_cb")
 

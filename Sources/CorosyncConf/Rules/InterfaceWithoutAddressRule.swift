@@ -6,7 +6,7 @@ enum InterfaceWithoutAddressRule: Rule {
       + "addresses.",
     why: "The daemon takes the section for a link with no members, and refuses the file because "
       + "not all links have the same number of members.",
-    example: RuleExample.with { $0.interfaces = [["linknumber: 1", "mcastport: 5410"]] },
+    example: ExampleBuilder.with { $0.interfaces = [["linknumber: 1", "mcastport: 5410"]] },
     fix: "Remove the section, or give every node an address for the link.",
     source: "totemconfig.c get_interface_params, totem_volatile_config_validate")
 

@@ -4,7 +4,7 @@ enum KeyFileExposedRule: Rule {
     finds: "A key file that others than its owner can read. Checked only for the corosync.conf "
       + "that this machine's corosync reads.",
     why: "Anybody who has the key can read and forge the traffic of the cluster.",
-    example: RuleExample().text,
+    example: ExampleBuilder().text,
     fix: "Give the key file mode 0400.", source: "corosync-keygen(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

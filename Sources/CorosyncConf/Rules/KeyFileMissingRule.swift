@@ -7,7 +7,7 @@ enum KeyFileMissingRule: Rule {
       + "corosync.conf that this machine's corosync reads.",
     why: "Corosync reads the key file at its start and at every reload. Without it, corosync does "
       + "not start and refuses a reload.",
-    example: RuleExample.totem("keyfile: /etc/corosync/cluster.key"),
+    example: ExampleBuilder.totem("keyfile: /etc/corosync/cluster.key"),
     fix: "Copy the key file of another node, with mode 0400.",
     source: "totemconfig.c totem_config_keyread")
 

@@ -4,7 +4,7 @@ enum KeyInFileRule: Rule {
     finds: "A totem.key.",
     why: "The secret is in every copy of the file, in repositories and backups, and every program "
       + "that may use the daemon's map can read it.",
-    example: RuleExample.totem("key: \(String(repeating: "0123456789", count: 13))"),
+    example: ExampleBuilder.totem("key: \(String(repeating: "0123456789", count: 13))"),
     fix: "Make a key file with corosync-keygen, and remove totem.key.",
     source: "corosync.conf(5)")
 

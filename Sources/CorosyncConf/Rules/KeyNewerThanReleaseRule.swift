@@ -3,7 +3,7 @@ enum KeyNewerThanReleaseRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A key that is newer than the release that the file is checked for.",
     why: "The older daemon stores the key as text and never looks at it.",
-    example: RuleExample.totem("ip_dscp: ef"),
+    example: ExampleBuilder.totem("ip_dscp: ef"),
     fix: "Remove the key, or update corosync.",
     source: "corosync.conf(5) of the releases")
 

@@ -4,7 +4,7 @@ enum KeyOfOtherTransportRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A key that has no effect with the transport that the cluster uses.",
     why: "The daemon reads the key and does nothing with it.",
-    example: RuleExample.with { $0.interfaces = [["mcastaddr: 239.255.1.1"]] },
+    example: ExampleBuilder.with { $0.interfaces = [["mcastaddr: 239.255.1.1"]] },
     fix: "Remove the key.",
     source: "corosync.conf(5)")
 

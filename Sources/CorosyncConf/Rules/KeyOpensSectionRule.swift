@@ -4,7 +4,7 @@ enum KeyOpensSectionRule: Rule {
     finds: "A line of the form \"key: value {\".",
     why: "Wherever a line has a \"{\" it opens a section; the key is lost, and the section has an "
       + "odd name.",
-    example: RuleExample.totem("token: 5000 {", "}"),
+    example: ExampleBuilder.totem("token: 5000 {", "}"),
     fix: "Remove the brace, or the value.",
     source: "coroparse.c parse_section")
 

@@ -4,11 +4,12 @@ enum KeyRenewalUnfinishedRule: Rule {
     finds: "A keyfile that is the temporary key of \"corosync-edit key renew\".",
     why: "The renewal was interrupted, or still runs. Other tools copy the usual key file to a new "
       + "node, and that file may have the old key.",
-    example: RuleExample.totem("keyfile: /etc/corosync/authkey.new-1a2b3c4d"),
+    example: ExampleBuilder.totem("keyfile: /etc/corosync/authkey.new-1a2b3c4d"),
     fix: "Run \"corosync-edit recover\" on a member of the cluster.", source: "corosync-edit(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard let file = subject.totem.crypto.keyFile, TemporaryKeyFile(path: file.value) != nil else {
+    guard let file = subject.totem.crypto.keyFile, TemporaryKeyFilePath(path: file.value) != nil
+    else {
       return []
     }
     return oneFinding(

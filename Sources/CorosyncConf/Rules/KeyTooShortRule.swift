@@ -4,7 +4,7 @@ enum KeyTooShortRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A totem.key of fewer than 127 bytes, or an empty keyfile, if traffic is protected.",
     why: "The daemon refuses the file, at start and at a reload.",
-    example: RuleExample.totem("keyfile:"),
+    example: ExampleBuilder.totem("keyfile:"),
     fix: "Make a key with corosync-keygen, and name its file with keyfile.",
     source: "totemconfig.c totem_config_keyread")
 

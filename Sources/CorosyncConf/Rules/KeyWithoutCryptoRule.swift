@@ -4,7 +4,7 @@ enum KeyWithoutCryptoRule: Rule {
     finds: "A keyfile, key or crypto_model if traffic is neither encrypted nor authenticated.",
     why: "The encryption key is not even read: the traffic is unprotected, though the file makes "
       + "it look protected.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.removeCrypto()
       $0.totem.append("keyfile: /etc/corosync/authkey")
     },

@@ -5,7 +5,7 @@ enum KnetTransportUnknownRule: Rule {
     finds: "A knet_transport other than udp and sctp.",
     why: "The daemon does not start. At a reload it says nothing and skips the settings of links "
       + "from there on.",
-    example: RuleExample.with { $0.interfaces = [["knet_transport: tcp"]] },
+    example: ExampleBuilder.with { $0.interfaces = [["knet_transport: tcp"]] },
     fix: "Write udp, or remove the key.",
     source: "totemconfig.c get_interface_params")
 

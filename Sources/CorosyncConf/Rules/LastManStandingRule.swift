@@ -6,7 +6,7 @@ enum LastManStandingRule: Rule {
     why: "votequorum(5) calls wait_for_all essential: without it a part of the cluster that was "
       + "switched off can start beside the rest. If a node has more than one vote, "
       + "last_man_standing is switched off.",
-    example: RuleExample.quorum("last_man_standing: 1"),
+    example: ExampleBuilder.quorum("last_man_standing: 1"),
     fix: "Add wait_for_all: 1, and give every node one vote.",
     source: "votequorum(5)")
 

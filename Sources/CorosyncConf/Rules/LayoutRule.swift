@@ -6,7 +6,7 @@ enum LayoutRule: Rule {
     finds: "Lines that corosync does not read as they were meant.",
     why: "corosync reads one statement a line, and every character of it counts. If the key "
       + "accepts any text, corosync uses a wrong value; otherwise it refuses the file.",
-    example: RuleExample.tail("logging {", "  to_syslog: yes;", "}"),
+    example: ExampleBuilder.tail("logging {", "  to_syslog: yes;", "}"),
     fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" a line.",
     source: "coroparse.c parse_section, remove_whitespace")
 
@@ -15,7 +15,7 @@ enum LayoutRule: Rule {
 
   /// Returns the findings of the first step of correction that finds a fault.
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    let layouts = CorrectedLayout.Step.allCases.lazy.compactMap {
+    let layouts = CorrectedLayout.CorrectionPass.allCases.lazy.compactMap {
       CorrectedLayout(subject.document, $0)
     }
     return findings(layouts.first?.faults ?? [], .error)
@@ -84,30 +84,30 @@ extension LayoutRule {
     "text-around-file": explanation.about(
       "Lines that were copied with the file: a shell's prompt, or the marks of code in Markdown.",
       fix: "Remove these lines.",
-      example: "```\n" + RuleExample().text + "```\n"),
+      example: "```\n" + ExampleBuilder().text + "```\n"),
     "byte-order-mark": explanation.about(
       "A byte order mark at the start of the file, as some editors write it.",
       fix: "Save the file as UTF-8 without a byte order mark.",
-      example: "\u{FEFF}" + RuleExample().text),
+      example: "\u{FEFF}" + ExampleBuilder().text),
     "invisible-character": explanation.about(
       "A no-break space or another character that can't be seen, as in text from a web page.",
       fix: "Write a blank, or remove the character.",
-      example: RuleExample.totem("\u{A0} token: 5000")),
+      example: ExampleBuilder.totem("\u{A0} token: 5000")),
     "character-look-alike": explanation.about(
       "A character that looks like one of corosync's, such as a full-width colon or a letter of "
         + "another script, or \"=\" between a key and its value.",
       fix: "Write the character of ASCII.",
-      example: RuleExample.totem("token\u{FF1A}5000")),
+      example: ExampleBuilder.totem("token\u{FF1A}5000")),
     "html-code": explanation.about(
       "Code of HTML, as in text from the source of a web page.",
       fix: "Write what it stands for.",
-      example: RuleExample.totem("&nbsp;&nbsp;token: 5000")),
+      example: ExampleBuilder.totem("&nbsp;&nbsp;token: 5000")),
     "brace-on-own-line": explanation.about(
       "A \"{\" on the line below the section's name.", fix: "Write it after the name.",
-      example: RuleExample.tail("logging", "{", "  to_syslog: yes", "}")),
+      example: ExampleBuilder.tail("logging", "{", "  to_syslog: yes", "}")),
     "statements-on-one-line": explanation.about(
       "Several statements on one line, or a comment after a brace.",
-      example: RuleExample.tail("logging { to_syslog: yes debug: off }")),
+      example: ExampleBuilder.tail("logging { to_syslog: yes debug: off }")),
     "semicolon-at-end": explanation.about(
       "A semicolon at the end of a line.", fix: "Remove the semicolon.",
       example: explanation.example),
@@ -115,9 +115,9 @@ extension LayoutRule {
       "A # after a value, or in place of one, with a blank before it. Proxmox VE cuts the value "
         + "off there, and so reads another value than corosync.",
       fix: "Write the comment on a line of its own.",
-      example: RuleExample.totem("token: 5000 # 5 seconds")),
+      example: ExampleBuilder.totem("token: 5000 # 5 seconds")),
     "quoted-value": explanation.about(
       "A value that starts and ends with a quotation mark.", fix: "Remove the quotation marks.",
-      example: RuleExample.totem("token: \"5000\"")),
+      example: ExampleBuilder.totem("token: \"5000\"")),
   ]
 }

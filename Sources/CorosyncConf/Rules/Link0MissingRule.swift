@@ -4,7 +4,9 @@ enum Link0MissingRule: Rule {
     finds: "With knet, a node list whose links start at 1.",
     why: "token_coefficient counts the members of link 0 and never applies; a daemon does not find "
       + "its node by address; corosync-qdevice before 3.0.1 does not see the nodes.",
-    example: RuleExample.with { $0.nodes = (1...3).map { RuleExample.node($0, links: 1...1) } },
+    example: ExampleBuilder.with {
+      $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 1...1) }
+    },
     fix: "Number the links from 0.",
     source: "totemconfig.c totem_volatile_config_read, find_local_node")
 
@@ -17,6 +19,6 @@ enum Link0MissingRule: Rule {
   static func firstAddress(_ subject: RuleSubject) -> NodeAddress? {
     let links = subject.links
     guard subject.usesNodeList, links.addressCount(on: 0) == 0 else { return nil }
-    return DaemonLinks.numbers.lazy.compactMap { links.addresses(on: $0).first }.first
+    return ConfiguredLinks.numbers.lazy.compactMap { links.addresses(on: $0).first }.first
   }
 }

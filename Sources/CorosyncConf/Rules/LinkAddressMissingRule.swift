@@ -5,9 +5,10 @@ enum LinkAddressMissingRule: Rule {
     finds: "A link on which fewer nodes have an address than on another link.",
     why: "The daemon refuses the file, at start and at a reload: every node needs an address for "
       + "every link.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.nodes = [
-        RuleExample.node(1, links: 0...1), RuleExample.node(2), RuleExample.node(3, links: 0...1),
+        ExampleBuilder.node(1, links: 0...1), ExampleBuilder.node(2),
+        ExampleBuilder.node(3, links: 0...1),
       ]
     },
     fix: "Add the address, or remove the link from all nodes.",

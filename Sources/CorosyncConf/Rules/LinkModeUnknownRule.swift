@@ -6,7 +6,7 @@ enum LinkModeUnknownRule: Rule {
     finds: "A link_mode that is none of active, passive and rr.",
     why: "The daemon does not start, with any transport. A running one keeps the wrong value in "
       + "its map and goes on.",
-    example: RuleExample.totem("link_mode: pasive"),
+    example: ExampleBuilder.totem("link_mode: pasive"),
     fix: "Write passive, active or rr.",
     source: "totemconfig.c totem_config_read, totem_config_validate")
 

@@ -4,7 +4,7 @@ enum LinkNumberTooHighRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A ringX_addr with a number above 7.",
     why: "The daemon refuses the file, at start and at a reload.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       for i in 0..<3 { $0.nodes[i].append("ring8_addr: 10.8.0.\(i + 1)") }
     },
     fix: "Number the links from 0 to 7.",

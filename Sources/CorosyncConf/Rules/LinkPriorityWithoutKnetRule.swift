@@ -5,7 +5,7 @@ enum LinkPriorityWithoutKnetRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A knet_link_priority above 1 with udp or udpu.",
     why: "The daemon does not start.",
-    example: RuleExample.udp("udpu") { $0.interfaces = [["knet_link_priority: 5"]] },
+    example: ExampleBuilder.udp("udpu") { $0.interfaces = [["knet_link_priority: 5"]] },
     fix: "Remove the key.",
     source: "totemconfig.c totem_config_validate")
 
@@ -26,7 +26,8 @@ enum LinkPriorityWithoutKnetRule: Rule {
 
   /// Returns true if the daemon replaces 0 by 1, which it does if its node has an address on the
   /// link.
-  private static func countsAsOne(_ value: UInt8, _ link: UInt32, _ links: DaemonLinks) -> Bool {
+  private static func countsAsOne(_ value: UInt8, _ link: UInt32, _ links: ConfiguredLinks) -> Bool
+  {
     guard value == 0, links.hasAddresses else { return false }
     if let local = links.local { return local.address(on: link) != nil }
     return links.addressCount(on: link) > 0

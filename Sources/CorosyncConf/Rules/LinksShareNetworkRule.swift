@@ -5,8 +5,8 @@ enum LinksShareNetworkRule: Rule {
       + "addresses or one IPv6 network of 64 bits.",
     why: "Both links go through the same network and fail together; the host may also send both "
       + "through one interface.",
-    example: RuleExample.with {
-      $0.nodes = (1...3).map { RuleExample.node($0) }
+    example: ExampleBuilder.with {
+      $0.nodes = (1...3).map { ExampleBuilder.node($0) }
       for index in 0..<3 { $0.nodes[index].append("ring1_addr: 10.0.0.\(5 - index)") }
       $0.nodes[2][2] = "ring0_addr: 10.0.0.6"
     },
@@ -15,7 +15,7 @@ enum LinksShareNetworkRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     var findings: [Diagnostic] = []
-    let wide = DaemonLinks.numbers.filter { subject.links.addressCount(on: $0) > 1 }
+    let wide = ConfiguredLinks.numbers.filter { subject.links.addressCount(on: $0) > 1 }
     guard wide.count > 1 else { return [] }
     let links = wide.compactMap { link in
       let addresses = subject.links.addresses(on: link)

@@ -4,7 +4,7 @@ enum LoadTestStartRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A key start in section pload.",
     why: "When the key appears in a reload the daemons start a load test, and end after it.",
-    example: RuleExample.tail(
+    example: ExampleBuilder.tail(
       "pload {",
       "  start: i_totally_understand_pload_will_crash_my_cluster_and_kill_corosync_on_exit", "}"),
     fix: "Remove the section.",

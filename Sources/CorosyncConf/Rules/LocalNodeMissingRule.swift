@@ -7,7 +7,7 @@ enum LocalNodeMissingRule: Rule {
       + "corosync.conf that this machine's corosync reads.",
     why: "The daemon looks for its host name and its addresses in name and ring0_addr of the "
       + "nodes, and does not start if it finds none.",
-    example: RuleExample().text,
+    example: ExampleBuilder().text,
     fix:
       "Write the host name (uname -n) as the node's name, or give the machine its old name back.",
     source: "totemconfig.c find_local_node, totem_config_validate")

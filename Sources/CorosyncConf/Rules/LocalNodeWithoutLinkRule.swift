@@ -6,7 +6,7 @@ enum LocalNodeWithoutLinkRule: Rule {
       + "machine's node has none. Checked only if this machine's node is known.",
     why: "The section gives the link a port, so corosync -t passes. The daemon starts without an "
       + "address to send from, never forms a cluster, and answers no program.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.interfaces = [["linknumber: 0", "mcastport: 5405"]]
       $0.nodes[0].removeLast()
     },

@@ -7,7 +7,7 @@ enum LoggingValueUnknownRule: Rule {
       + "log files.",
     why: "The daemon does not start. A running one that reloads the file stops reading its log "
       + "settings at this place, without a message.",
-    example: RuleExample.tail("logging {", "  fileline: yes", "}"),
+    example: ExampleBuilder.tail("logging {", "  fileline: yes", "}"),
     fix: "Write a value that the key accepts: some keys take only \"on\" and \"off\", others also "
       + "\"yes\" and \"no\".",
     source: "logconfig.c corosync_main_config_set")
@@ -59,7 +59,7 @@ enum LoggingValueUnknownRule: Rule {
 }
 
 /// The name of a log subsystem, as the daemon finds it in its map.
-struct LogSubsystem {
+struct SubsystemNameInCmap {
   let name: String
 
   /// The range of the value of `subsys`.
@@ -69,14 +69,14 @@ struct LogSubsystem {
   let isReachable: Bool
 
   /// Returns the subsystems of a configuration, in the order of the map.
-  static func names(in projection: Projection) -> [LogSubsystem] {
+  static func names(in projection: Projection) -> [SubsystemNameInCmap] {
     let prefix = "logging.logger_subsys."
     return projection.entries(prefix: prefix).compactMap { entry in
       let key = entry.key.description
       guard key.hasSuffix(".subsys") else { return nil }
       let rest = key.utf8.dropFirst(prefix.utf8.count)
       let name = String(decoding: rest.dropLast(".subsys".utf8.count), as: UTF8.self)
-      return LogSubsystem(
+      return SubsystemNameInCmap(
         name: name, range: entry.origin.range, isReachable: !name.isEmpty && !name.contains("."))
     }
   }

@@ -5,7 +5,7 @@ enum ManyNodesRule: Rule {
     why: "The token goes through all nodes one after another, so a round takes longer with more "
       + "nodes and with more latency between them. Distributions support up to 32 nodes. Clusters "
       + "of 50 nodes have been run with low latency (less than 2 ms) and a longer token timeout.",
-    example: RuleExample.with { $0.nodes = (1...33).map { RuleExample.node($0) } },
+    example: ExampleBuilder.with { $0.nodes = (1...33).map { ExampleBuilder.node($0) } },
     fix: "Keep the latency below 2 ms, or divide the cluster.",
     source: "corosync.conf(5) token_coefficient; manuals of distributions")
 

@@ -6,7 +6,7 @@ enum MemberSectionRule: Rule {
     why: "Such sections listed the nodes before nodelist existed. The daemon ignores them if there "
       + "is a node list, with a warning at its start, and from corosync 3 on does not start "
       + "without a node list.",
-    example: RuleExample.with { $0.interfaces = [["member {", "  memberaddr: 10.0.0.1", "}"]] },
+    example: ExampleBuilder.with { $0.interfaces = [["member {", "  memberaddr: 10.0.0.1", "}"]] },
     fix: "Remove the section; write the nodes into nodelist.",
     source: "totemconfig.c get_interface_params")
 

@@ -5,7 +5,7 @@ enum MisplacedKeyRule: Rule {
     finds: "A key in the wrong section: corosync reads it only in another one.",
     why: "The daemon stores the key as text under the wrong name and never looks at it, so the "
       + "setting has no effect.",
-    example: RuleExample.totem("two_node: 0"),
+    example: ExampleBuilder.totem("two_node: 0"),
     fix: "Move the line to the section that the message names.",
     source: "corosync.conf(5); coroparse.c main_config_parser_cb")
 

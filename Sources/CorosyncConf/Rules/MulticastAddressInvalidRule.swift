@@ -5,7 +5,7 @@ enum MulticastAddressInvalidRule: Rule {
     finds: "With transport udp, a mcastaddr outside of 224.0.0.0/4, or of another family than the "
       + "nodes' addresses.",
     why: "The daemon does not start.",
-    example: RuleExample.udp("udp") { $0.interfaces = [["mcastaddr: 192.168.1.1"]] },
+    example: ExampleBuilder.udp("udp") { $0.interfaces = [["mcastaddr: 192.168.1.1"]] },
     fix: "Write an address such as 239.255.1.1, or remove the key: corosync derives an address "
       + "from cluster_name.",
     source: "totemconfig.c totem_config_validate; totemip.c totemip_is_mcast")

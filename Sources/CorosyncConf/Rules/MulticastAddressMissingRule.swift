@@ -5,7 +5,7 @@ enum MulticastAddressMissingRule: Rule {
     finds: "Transport udp without mcastaddr, cluster_name and broadcast.",
     why: "The daemon derives the multicast address from the cluster's name, and does not start if "
       + "it has neither an address nor a name.",
-    example: RuleExample.udp("udp") { $0.setTotem("cluster_name", nil) },
+    example: ExampleBuilder.udp("udp") { $0.setTotem("cluster_name", nil) },
     fix: "Write a cluster_name.",
     source: "totemconfig.c totem_config_validate, get_cluster_mcast_addr")
 

@@ -6,7 +6,7 @@ enum NodeIDMissingRule: Rule {
     why: "With knet the daemon refuses the file: from 3.1.5 on it checks every node, before that "
       + "only its own. With other transports the nodeid is derived from the IPv4 address, and "
       + "changes with the address.",
-    example: RuleExample.with { $0.nodes[2].remove(at: 1) },
+    example: ExampleBuilder.with { $0.nodes[2].remove(at: 1) },
     fix: "Give the node a number from 1 to 65535 that no other node has or had.",
     source: "totemconfig.c put_nodelist_members_to_config")
 
@@ -14,7 +14,7 @@ enum NodeIDMissingRule: Rule {
     if id == "node-id-out-of-range" {
       return explanation.about(
         "A nodeid above 65535 with knet, from 3.1.5 on.",
-        example: RuleExample.with { $0.nodes[2][1] = "nodeid: 70000" })
+        example: ExampleBuilder.with { $0.nodes[2][1] = "nodeid: 70000" })
     }
     return explanation.about("A node without a nodeid.", example: explanation.example)
   }

@@ -6,7 +6,7 @@ enum NodeListMissingRule: Rule {
       + "at all.",
     why: "From corosync 3 on the daemon does not start unless it finds its own node in the list, "
       + "with every transport.",
-    example: RuleExample.with { $0.nodes = [] },
+    example: ExampleBuilder.with { $0.nodes = [] },
     fix: "Write a section nodelist with a section node for every machine.",
     source: "totemconfig.c totem_config_validate, find_local_node")
 

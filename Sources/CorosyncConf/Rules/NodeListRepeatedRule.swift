@@ -4,7 +4,7 @@ enum NodeListRepeatedRule: Rule {
     finds: "A second section nodelist with nodes.",
     why: "The daemon starts to count the nodes anew: the first node of the second list is merged "
       + "into the first node of the first one, and so on.",
-    example: RuleExample.tail("nodelist {", "  node {", "    site: north", "  }", "}"),
+    example: ExampleBuilder.tail("nodelist {", "  node {", "    site: north", "  }", "}"),
     fix: "Put all nodes into one section.",
     source: "coroparse.c main_config_parser_cb")
 

@@ -6,7 +6,7 @@ enum NodeUnfindableRule: Rule {
     why: "A daemon finds its own node by these two keys, so the daemon of this node does not "
       + "start; the others accept the file. corosync-qdevice leaves the node out of the list that "
       + "it sends.",
-    example: RuleExample.with { $0.nodes[2] = ["nodeid: 3"] },
+    example: ExampleBuilder.with { $0.nodes[2] = ["nodeid: 3"] },
     fix: "Write the machine's host name (uname -n) as the node's name.",
     source: "totemconfig.c find_local_node, totem_config_validate")
 

@@ -5,7 +5,7 @@ enum NodeUnnamedRule: Rule {
       + "pcs it is reported even if no node has a name.",
     why: "Tools take the address for the name then, or skip the node. A second link can't be added "
       + "before all nodes have names.",
-    example: RuleExample.with { $0.nodes[2].removeFirst() },
+    example: ExampleBuilder.with { $0.nodes[2].removeFirst() },
     fix: "Add the machine's host name as name.",
     source: "corosync.conf(5)")
 

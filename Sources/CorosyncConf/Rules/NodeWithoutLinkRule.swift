@@ -6,7 +6,7 @@ enum NodeWithoutLinkRule: Rule {
       + "is only one link.",
     why: "The daemon of that node does not start; it says that there is no multicast port. The "
       + "other nodes take the file, and the links between some nodes never connect.",
-    example: RuleExample.with { $0.nodes[2].removeLast() },
+    example: ExampleBuilder.with { $0.nodes[2].removeLast() },
     fix: "Give every node an address for the same links.",
     source: "totemconfig.c totem_config_validate")
 

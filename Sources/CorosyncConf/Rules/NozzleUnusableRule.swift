@@ -4,7 +4,7 @@ enum NozzleUnusableRule: Rule {
     finds: "A section nozzle with a name and without ipaddr or ipprefix, with an ipaddr that is "
       + "not an address, or with an ipprefix above 30 for an IPv4 address.",
     why: "The daemon starts and makes no device; only the log shows it.",
-    example: RuleExample.tail(
+    example: ExampleBuilder.tail(
       "nozzle {", "  name: noz0", "  ipaddr: 10.66.0.0", "  ipprefix: 31", "}"),
     fix: "Write ipaddr, with :: at its end for IPv6, and ipprefix: 8 to 30 for IPv4, 8 to 64 for "
       + "IPv6.",

@@ -7,7 +7,7 @@ enum PacketSizeRule: Rule {
       + "are not sent, so that large messages get lost and hold up all others; as its buffers have "
       + "no room for them, they can also crash the daemon. With too large a window the receive "
       + "buffers overflow, and messages are sent again and again.",
-    example: RuleExample.totem("netmtu: 100"),
+    example: ExampleBuilder.totem("netmtu: 100"),
     fix: "Remove the key.",
     source:
       "corosync.conf(5); totemsrp.c totemsrp_net_mtu_adjust; totemknet.c totemknet_buffer_alloc")
@@ -17,11 +17,11 @@ enum PacketSizeRule: Rule {
     case "netmtu-too-high":
       explanation.about(
         "A netmtu above 65536, or above 65535 with udp and udpu.",
-        example: RuleExample.totem("netmtu: 70000"))
+        example: ExampleBuilder.totem("netmtu: 70000"))
     case "window-too-large":
       explanation.about(
         "A window_size or max_messages above 256000 / netmtu, with udp and udpu.",
-        example: RuleExample.udp("udpu") { $0.totem.append("window_size: 300") })
+        example: ExampleBuilder.udp("udpu") { $0.totem.append("window_size: 300") })
     default: explanation.about("A netmtu below 576 bytes.", example: explanation.example)
     }
   }

@@ -4,7 +4,7 @@ enum PingTimeoutLowRule: Rule {
     finds: "A link whose ping timeout is below 200 ms; by default it is token / knet_pong_count.",
     why: "libknet 1.27 and later refuse it: corosync 3.1.8 and later end right after the start, "
       + "older ones only log it. With older libknet such links are unstable.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.interfaces = [["knet_ping_interval: 50", "knet_ping_timeout: 150"]]
     },
     fix: "Raise knet_ping_timeout or token, or lower knet_pong_count.",

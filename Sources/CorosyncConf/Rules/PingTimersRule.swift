@@ -5,7 +5,7 @@ enum PingTimersRule: Rule {
       + "the two is written.",
     why: "A link whose pings time out before the next one is sent never comes up, or goes up and "
       + "down. A value that is not written is derived from token, and changes with token.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.interfaces = [["knet_ping_interval: 1000", "knet_ping_timeout: 1000"]]
     },
     fix: "Write neither, or write both with a timeout of at least twice the interval.",

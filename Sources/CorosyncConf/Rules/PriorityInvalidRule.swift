@@ -4,7 +4,7 @@ enum PriorityInvalidRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A system.priority that is neither a whole number nor max or min.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 8.",
-    example: RuleExample.tail("system {", "  priority: high", "}"),
+    example: ExampleBuilder.tail("system {", "  priority: high", "}"),
     fix: "Write max, min or a number from -20 to 19.",
     source: "main.c main")
 

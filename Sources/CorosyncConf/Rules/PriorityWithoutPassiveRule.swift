@@ -3,7 +3,7 @@ enum PriorityWithoutPassiveRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A knet_link_priority with link_mode active or rr.",
     why: "Only the mode passive chooses a link by its priority; the others use all links.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.totem.append("link_mode: active")
       $0.interfaces = [["knet_link_priority: 5"]]
     },

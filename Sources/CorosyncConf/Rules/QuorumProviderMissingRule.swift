@@ -5,7 +5,7 @@ enum QuorumProviderMissingRule: Rule {
     finds: "A cluster of several nodes without quorum.provider.",
     why: "Every partition then counts as quorate, so both halves of a divided cluster go on. The "
       + "other keys of section quorum have no effect.",
-    example: RuleExample.with { $0.quorum = [] },
+    example: ExampleBuilder.with { $0.quorum = [] },
     fix: "Write \"provider: corosync_votequorum\" in section quorum.",
     source: "vsf_quorum.c quorum_exec_init_fn")
 

@@ -6,7 +6,7 @@ enum QuorumProviderUnknownRule: Rule {
     finds: "A quorum.provider that corosync does not have.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
       + "ignores the change.",
-    example: RuleExample.with { $0.quorum = ["provider: votequorum"] },
+    example: ExampleBuilder.with { $0.quorum = ["provider: votequorum"] },
     fix: "Write corosync_votequorum.",
     source: "vsf_quorum.c quorum_exec_init_fn")
 

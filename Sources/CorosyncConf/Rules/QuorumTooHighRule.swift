@@ -4,7 +4,7 @@ enum QuorumTooHighRule: Rule {
     finds: "So many expected votes that more than 255 are needed for quorum.",
     why: "The daemon keeps the number in eight bits: 256 becomes 0, so a few votes, or none, are "
       + "enough for quorum.",
-    example: RuleExample.quorum("expected_votes: 512"),
+    example: ExampleBuilder.quorum("expected_votes: 512"),
     fix: "Remove expected_votes, and give the nodes fewer votes.",
     source: "votequorum.c recalculate_quorum")
 

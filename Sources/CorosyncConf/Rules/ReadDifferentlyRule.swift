@@ -7,7 +7,7 @@ enum ReadDifferentlyRule: Rule {
     why: "The tool writes the file anew from what it has read, so that a change made with it "
       + "changes more than was asked for; or it refuses to work. If Proxmox VE can't read the "
       + "file, pvecm fails and the firewall stops updating its rules.",
-    example: RuleExample.totem("token:5000"),
+    example: ExampleBuilder.totem("token:5000"),
     fix: "Write the line as the message says: \"key: value\" with a blank, one word for the value "
       + "(Proxmox VE), and each section once.",
     source: "PVE::Corosync; pcs lib/corosync/config_parser.py; crmsh corosync_config_format.py")

@@ -8,7 +8,7 @@ package enum RefusedValueRule: Rule {
       + "Some values make the daemon abort instead (up to 3.1.9, a config_version that is not a "
       + "number). A running daemon aborts too when it reloads, which takes down every node that "
       + "has the file.",
-    example: RuleExample.totem("token: abc"),
+    example: ExampleBuilder.totem("token: abc"),
     fix: "Write a value that the key takes; \"explain KEY\" lists them.",
     source: "coroparse.c main_config_parser_cb, uidgid_config_parser_cb")
 
@@ -125,44 +125,45 @@ extension RefusedValueRule {
     "value-out-of-range": explanation.about(
       "A value that is not a number of the key's range, for keys that the parser checks.",
       fix: "Write a number that the key takes; \"explain KEY\" has the range.",
-      example: RuleExample.totem("token: abc")),
+      example: ExampleBuilder.totem("token: abc")),
     "value-aborts-daemon": explanation.about(
       "A config_version, or a poll_period within resources, that is not a number, up to 3.1.9.",
       fix: "Write a number from 1 up.",
-      example: RuleExample.with { $0.setTotem("config_version", "one") }),
+      example: ExampleBuilder.with { $0.setTotem("config_version", "one") }),
     "unknown-word": explanation.about(
       "A value that the key does not accept, for keys that the parser checks.",
       fix: "Write one of the words that the message lists.",
-      example: RuleExample.totem("ip_version: ipv5")),
+      example: ExampleBuilder.totem("ip_version: ipv5")),
     "unknown-user": explanation.about(
       "A uid that is empty, longer than 440 bytes, the number 4294967295 or, if users are looked "
         + "up, not a user of the machine.",
       fix: "Write the name of a user that every node has, or a number.",
-      example: RuleExample.tail("uidgid {", "  uid:", "}")),
+      example: ExampleBuilder.tail("uidgid {", "  uid:", "}")),
     "unknown-group": explanation.about(
       "A gid that is empty, the number 4294967295 or, if groups are looked up, not a group of the "
         + "machine.",
       fix: "Write the name of a group that every node has, or a number.",
-      example: RuleExample.tail("uidgid {", "  gid:", "}")),
+      example: ExampleBuilder.tail("uidgid {", "  gid:", "}")),
     "unstorable-name": explanation.about(
       "A name of a key that the daemon can't store: together with the names of the sections around "
         + "it, a name must have 3 to 255 bytes of letters, digits, and \"._-/:\".",
-      fix: "Write another name.", example: RuleExample.with { $0.nodes[2].append("b\u{FC}ro: 2") }),
+      fix: "Write another name.",
+      example: ExampleBuilder.with { $0.nodes[2].append("b\u{FC}ro: 2") }),
     "key-not-allowed": explanation.about(
       "A key other than uid and gid in uidgid, or other than memberaddr in member.",
-      fix: "Remove the key.", example: RuleExample.tail("uidgid {", "  user: 0", "}")),
+      fix: "Remove the key.", example: ExampleBuilder.tail("uidgid {", "  user: 0", "}")),
     "section-not-allowed": explanation.about(
       "A section within uidgid or member, from 3.1.10 on.", fix: "Remove the section.",
-      example: RuleExample.tail("uidgid {", "  more {", "  }", "}")),
+      example: ExampleBuilder.tail("uidgid {", "  more {", "  }", "}")),
     "identifying-key-missing": explanation.about(
       "A section logger_subsys without subsys, or logging_daemon without name.",
       fix: "Add the key.",
-      example: RuleExample.tail("logging {", "  logger_subsys {", "    debug: on", "  }", "}")),
+      example: ExampleBuilder.tail("logging {", "  logger_subsys {", "    debug: on", "  }", "}")),
     "section-crashes-daemon": explanation.about(
       "A section within interface, logger_subsys or logging_daemon, or a member outside of "
         + "interface. Up to 3.1.9 the daemon then uses memory that it has freed.",
       fix: "Remove the section.",
-      example: RuleExample.tail(
+      example: ExampleBuilder.tail(
         "logging {", "  logger_subsys {", "    subsys: QB", "    more {", "    }", "  }", "}")),
   ]
 }

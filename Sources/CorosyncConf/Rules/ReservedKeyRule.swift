@@ -5,7 +5,7 @@ enum ReservedKeyRule: Rule {
     finds: "A key that the daemon writes itself, or that only clients of its map can set.",
     why: "The daemon overwrites the value, or does not read it because a value from the file has "
       + "the wrong type.",
-    example: RuleExample.tail("cfg {", "  shutdown_timeout: 5000", "}"),
+    example: ExampleBuilder.tail("cfg {", "  shutdown_timeout: 5000", "}"),
     fix: "Remove the key; set it with corosync-cmapctl if you need it.",
     source: "cmap_keys(7)")
 

@@ -3,7 +3,7 @@ enum ResourceStopsHostRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A resource of section resources with recovery reboot or shutdown.",
     why: "The daemon restarts or stops the host at once, without asking anybody.",
-    example: RuleExample.tail(
+    example: ExampleBuilder.tail(
       "resources {", "  system {", "    memory_used {", "      max: 90", "      recovery: reboot",
       "    }", "  }", "}"),
     fix: "Use recovery: watchdog or none if you don't want the host to restart or stop.",

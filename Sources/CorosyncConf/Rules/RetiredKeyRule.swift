@@ -6,7 +6,7 @@ enum RetiredKeyRule: Rule {
       + "leftovers of corosync 1.x and 2.x.",
     why: "Most of these keys have no effect any more, or never had one. Some still work, with a "
       + "warning in the log.",
-    example: RuleExample.totem("rrp_mode: passive"),
+    example: ExampleBuilder.totem("rrp_mode: passive"),
     fix: "Use the key that the message names, or remove the key.",
     source: "corosync.conf(5) of the releases")
 

@@ -5,7 +5,7 @@ enum RetiredSectionRule: Rule {
     finds: "A section that only openais or corosync 1.x and 2.x read, such as service and aisexec.",
     why: "The daemon stores its keys as text and never looks at them. Pacemaker is not started by "
       + "corosync any more.",
-    example: RuleExample.tail("service {", "  name: pacemaker", "  ver: 1", "}"),
+    example: ExampleBuilder.tail("service {", "  name: pacemaker", "  ver: 1", "}"),
     fix: "Remove the section.",
     source: "corosync.conf(5) of 1.4")
 

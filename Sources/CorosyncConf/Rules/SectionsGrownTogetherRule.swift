@@ -5,8 +5,8 @@ enum SectionsGrownTogetherRule: Rule {
     finds: "Two nodes in one section node, two links in one section interface or two subsystems in "
       + "one section logger_subsys: the lines between them got lost.",
     why: "Only one value of each key counts, so corosync sees a single node with values from both.",
-    example: RuleExample.with {
-      $0.nodes = [RuleExample.node(1), RuleExample.node(2) + RuleExample.node(3)]
+    example: ExampleBuilder.with {
+      $0.nodes = [ExampleBuilder.node(1), ExampleBuilder.node(2) + ExampleBuilder.node(3)]
     },
     fix: "Write \"}\" and the line that opens a section between them.",
     source: "coroparse.c main_config_parser_cb")

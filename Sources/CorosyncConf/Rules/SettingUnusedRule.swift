@@ -7,7 +7,7 @@ enum SettingUnusedRule: Rule {
       + "and ttl together with broadcast: yes.",
     why: "The daemon takes the setting and does nothing with it: no log file is written, nothing "
       + "is compressed.",
-    example: RuleExample.quorum("last_man_standing_window: 20000"),
+    example: ExampleBuilder.quorum("last_man_standing_window: 20000"),
     fix: "Write the key that the message names, or remove the setting.",
     source: "corosync.conf(5); votequorum(5)")
 

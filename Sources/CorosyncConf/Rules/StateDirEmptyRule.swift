@@ -6,7 +6,7 @@ enum StateDirEmptyRule: Rule {
     finds: "An empty system.state_dir.",
     why: "The daemon can't change to that directory and does not start. Other paths can only be "
       + "checked on the host.",
-    example: RuleExample.tail("system {", "  state_dir:", "}"),
+    example: ExampleBuilder.tail("system {", "  state_dir:", "}"),
     fix: "Remove the key, or write the path of a directory that exists on every node.",
     source: "main.c main; util.c get_state_dir")
 

@@ -5,7 +5,7 @@ enum StateDirRelativeRule: Rule {
     finds: "A system.state_dir that does not begin with a slash.",
     why: "The daemon changes to that directory, and then looks for the same relative path from "
       + "there. This fails, so it does not start.",
-    example: RuleExample.tail("system {", "  state_dir: state", "}"),
+    example: ExampleBuilder.tail("system {", "  state_dir: state", "}"),
     fix: "Write the absolute path of a directory that exists on every node.",
     source: "main.c main; util.c get_state_dir")
 

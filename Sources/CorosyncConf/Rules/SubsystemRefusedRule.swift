@@ -4,7 +4,7 @@ enum SubsystemRefusedRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A subsys of 64 bytes or more, and more subsystems than the daemon has room for.",
     why: "The daemon does not start. It has room for 32 names, 15 of which it takes itself.",
-    example: RuleExample.tail(
+    example: ExampleBuilder.tail(
       "logging {", "  logger_subsys {", "    subsys: \(String(repeating: "LONG", count: 16))",
       "  }", "}"),
     fix: "Write a shorter name, or fewer sections.",

@@ -4,7 +4,7 @@ enum SubsystemUnreachableRule: Rule {
     finds: "A subsys that is empty or has a dot.",
     why: "The daemon does not find the settings in its map: they have no effect, and wrong values "
       + "among them are not noticed.",
-    example: RuleExample.tail(
+    example: ExampleBuilder.tail(
       "logging {", "  logger_subsys {", "    subsys: a.b", "    debug: on", "  }", "}"),
     fix: "Write the name of a subsystem, such as TOTEM or QUORUM.",
     source: "logconfig.c corosync_main_config_read_logging")

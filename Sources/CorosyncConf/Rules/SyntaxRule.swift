@@ -7,7 +7,7 @@ package enum SyntaxRule: Rule {
     finds: "Lines that the daemon's reader refuses.",
     why: "The daemon stops at the first such line: it does not start, and a reload is refused and "
       + "leaves the flag config.totemconfig_reload_in_progress set until a reload succeeds.",
-    example: RuleExample.tail("to be done"),
+    example: ExampleBuilder.tail("to be done"),
     fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" a line.",
     source: "coroparse.c parse_section")
 
@@ -33,7 +33,7 @@ package enum SyntaxRule: Rule {
     if document.isWellFormed { return unreadNames(in: document) }
     if let draft = TemplateOrConflictFile(document) { return [finding(draft)] }
     let secrets = Secrets(in: document)
-    let steps = [CorrectedLayout.Step.surroundings, .characters, .statements]
+    let steps = [CorrectedLayout.CorrectionPass.surroundings, .characters, .statements]
     guard let layout = steps.lazy.compactMap({ CorrectedLayout(document, $0) }).first else {
       return problems(in: document, secrets)
     }
@@ -66,7 +66,7 @@ package enum SyntaxRule: Rule {
   /// Returns the findings about names that corosync misreads: with invisible characters or ones
   /// that look like others, or in lines that were copied with the file.
   private static func unreadNames(in document: Document) -> [Diagnostic] {
-    let steps = [CorrectedLayout.Step.surroundings, .characters]
+    let steps = [CorrectedLayout.CorrectionPass.surroundings, .characters]
     let layout = steps.lazy.compactMap { CorrectedLayout(document, $0) }.first
     let faults = layout?.faults.filter { fault in
       document.lineIndex(at: fault.range.lowerBound).map {
@@ -185,46 +185,46 @@ extension SyntaxRule {
       "A template in place of a cluster's file, a placeholder that was not replaced, or a template "
         + "that lint can't check: a tag or block is not closed, or it has too many branches.",
       fix: "Write the value, correct the tag, or lint the file that the template makes.",
-      example: RuleExample.totem("token: <milliseconds>")),
+      example: ExampleBuilder.totem("token: <milliseconds>")),
     "unfinished-merge": explanation.about(
       "Lines that git and others leave where two versions of a file were not brought together.",
       fix: "Keep one of the two versions, and remove the lines between them.",
-      example: RuleExample.totem(
+      example: ExampleBuilder.totem(
         "<<<<<<< HEAD", "token: 5000", "=======", "token: 10000", ">>>>>>> slow-network")),
     "line-too-long": explanation.about(
       "A line of more than 510 bytes, comments included, or one with a NUL byte.",
       fix: "Make the line shorter, or remove the byte.",
-      example: RuleExample.tail("# " + String(repeating: "-", count: 509))),
+      example: ExampleBuilder.tail("# " + String(repeating: "-", count: 509))),
     "section-name-missing": explanation.about(
       "An opening brace without a name before it.", fix: "Write the section's name before it.",
-      example: RuleExample.tail("{", "}")),
+      example: ExampleBuilder.tail("{", "}")),
     "text-after-opening-brace": explanation.about(
       "Text after an opening brace, also after one in a value.",
       fix: "End the line with the brace, and write no brace in values.",
-      example: RuleExample.tail("logging { to the journal", "  to_syslog: yes", "}")),
+      example: ExampleBuilder.tail("logging { to the journal", "  to_syslog: yes", "}")),
     "section-path-too-long": explanation.about(
       "A section whose path, with the names of the sections around it, is longer than 254 bytes.",
       fix: "Write a shorter name.",
-      example: RuleExample.tail(String(repeating: "x", count: 255) + " {", "}")),
+      example: ExampleBuilder.tail(String(repeating: "x", count: 255) + " {", "}")),
     "key-name-missing": explanation.about(
       "A line that starts with a colon and has no blank after it, from 3.1.10 on.",
       fix: "Write the key before the colon.",
-      example: RuleExample.tail("logging {", "  :yes", "}")),
+      example: ExampleBuilder.tail("logging {", "  :yes", "}")),
     "key-path-too-long": explanation.about(
       "A key whose path, with the names of the sections around it, is longer than 254 bytes.",
       fix: "Write a shorter name.",
-      example: RuleExample.totem(String(repeating: "x", count: 255) + ": 1")),
+      example: ExampleBuilder.totem(String(repeating: "x", count: 255) + ": 1")),
     "text-around-closing-brace": explanation.about(
       "Text beside a closing brace.", fix: "Put the brace alone on its line.",
-      example: RuleExample.tail("logging {", "  to_syslog: yes", "} of logging")),
+      example: ExampleBuilder.tail("logging {", "  to_syslog: yes", "} of logging")),
     "unexpected-closing-brace": explanation.about(
       "A closing brace that closes nothing.", fix: "Remove it, or open its section above.",
-      example: RuleExample.tail("}")),
+      example: ExampleBuilder.tail("}")),
     "section-not-closed": explanation.about(
       "A section that is never closed.", fix: "Add a closing brace where the section ends.",
-      example: RuleExample.tail("logging {", "  to_syslog: yes")),
+      example: ExampleBuilder.tail("logging {", "  to_syslog: yes")),
     "not-a-statement": explanation.about(
       "A line that is not a key with a value, opens and closes no section, and is not a comment.",
-      example: RuleExample.tail("to be done")),
+      example: ExampleBuilder.tail("to be done")),
   ]
 }

@@ -3,7 +3,7 @@ enum TieBreakerOddVotesRule: Rule {
   static let explanation = RuleExplanation(
     finds: "auto_tie_breaker without wait_for_all if the votes of the nodes are an odd number.",
     why: "The daemon switches the tie breaker off, with a critical message in the log.",
-    example: RuleExample.quorum("auto_tie_breaker: 1"),
+    example: ExampleBuilder.quorum("auto_tie_breaker: 1"),
     fix: "Add wait_for_all: 1, or remove auto_tie_breaker: an odd number has no ties.",
     source: "votequorum.c votequorum_readconfig")
 

@@ -6,7 +6,7 @@ enum TieBreakerWithLastManStandingRule: Rule {
     finds: "auto_tie_breaker and last_man_standing without wait_for_all, if the votes of the "
       + "nodes are an odd number.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 20.",
-    example: RuleExample.quorum("auto_tie_breaker: 1", "last_man_standing: 1"),
+    example: ExampleBuilder.quorum("auto_tie_breaker: 1", "last_man_standing: 1"),
     fix: "Add wait_for_all: 1.",
     source: "votequorum.c votequorum_readconfig")
 

@@ -10,7 +10,7 @@ enum TimerTooHighRule: Rule {
       + "and again. Before each join message a node waits for up to send_join and does nothing "
       + "else, not even answer programs: nodes form a cluster after minutes or never. Nodes that "
       + "start or return find each other after merge, or after join if a message was lost.",
-    example: RuleExample.totem("token_retransmit: 5000"),
+    example: ExampleBuilder.totem("token_retransmit: 5000"),
     fix: "Remove the key.",
     source: "totemsrp.c memb_join_message_send, start_merge_detect_timeout, "
       + "reset_token_retransmit_timeout")

@@ -5,7 +5,7 @@ enum TimerTooLowRule: Rule {
     finds: "A timer below the limit of the daemon: 30 ms, for hold 14 ms. Timers that are not in "
       + "the file are derived from token, so a low token or many retransmits can be the cause.",
     why: "The daemon refuses the file, at start and at a reload.",
-    example: RuleExample.totem("join: 20"),
+    example: ExampleBuilder.totem("join: 20"),
     fix: "Write a higher number, or remove the key.",
     source: "totemconfig.c totem_volatile_config_validate")
 

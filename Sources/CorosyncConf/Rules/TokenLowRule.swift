@@ -3,7 +3,7 @@ enum TokenLowRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A token timeout below 1000 ms, the default before 3.1.0.",
     why: "Busy and virtual hosts pause for longer, and then count as lost.",
-    example: RuleExample.totem("token: 600", "token_coefficient: 0"),
+    example: ExampleBuilder.totem("token: 600", "token_coefficient: 0"),
     fix: "Write 1000 or more; the default is 3000.",
     source: "corosync.conf(5)")
 

@@ -7,7 +7,7 @@ enum TokenTooHighRule: Rule {
     why: "The default of consensus, 1.2 times the token, leaves the range of the daemon's numbers "
       + "and becomes 2147483648 for every larger token. The warning time overflows too: the "
       + "warning then comes at an arbitrary time, and without a pause if the result is 0.",
-    example: RuleExample.totem("token: 1800000000"),
+    example: ExampleBuilder.totem("token: 1800000000"),
     fix: "Write a time after which a node should count as lost, in milliseconds.",
     source: "totemconfig.c totem_volatile_config_read; totemsrp.c reset_token_warning")
 

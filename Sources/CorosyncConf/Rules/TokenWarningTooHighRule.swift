@@ -4,7 +4,7 @@ enum TokenWarningTooHighRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A token_warning above 100.",
     why: "The daemon refuses the file, at start and at a reload: the number is a share in percent.",
-    example: RuleExample.totem("token_warning: 101"),
+    example: ExampleBuilder.totem("token_warning: 101"),
     fix: "Write a number from 0 (no warning) to 100.",
     source: "totemconfig.c totem_volatile_config_validate")
 

@@ -4,8 +4,8 @@ enum TooManyLinksRule: Rule {
   static let explanation = RuleExplanation(
     finds: "More than one link with udp or udpu.",
     why: "The daemon does not start: from corosync 3 on only knet has several links.",
-    example: RuleExample.udp("udpu") {
-      $0.nodes = (1...3).map { RuleExample.node($0, links: 0...1) }
+    example: ExampleBuilder.udp("udpu") {
+      $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
     },
     fix: "Use transport knet, or remove all links but 0.",
     source: "totemconfig.c totem_config_validate")

@@ -5,7 +5,7 @@ enum TooManyNodesRule: Rule {
     finds: "More than \(Node.highestCount) addresses on a link.",
     why: "The daemon writes past the end of its list: it dies, or refuses the file with a message "
       + "about something else.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.nodes = (1...(Node.highestCount + 1)).map {
         [
           "name: \($0 == 1 ? "uno" : "n\($0)")", "nodeid: \($0)",
@@ -21,7 +21,8 @@ enum TooManyNodesRule: Rule {
     // Links with too high numbers can have too many addresses as well.
     let strays = Dictionary(grouping: subject.links.strays, by: \.link)
     let links =
-      DaemonLinks.numbers.map { ($0, subject.links.addresses(on: $0)) } + strays.map { ($0, $1) }
+      ConfiguredLinks.numbers.map { ($0, subject.links.addresses(on: $0)) }
+      + strays.map { ($0, $1) }
     return links.filter { $0.1.count > Node.highestCount }.map { link, addresses in
       finding(
         at: addresses.map(\.range).max { $0.lowerBound < $1.lowerBound } ?? 0..<0,

@@ -5,7 +5,7 @@ enum TotemVersionRule: Rule {
     finds: "A totem.version that is missing or other than 2.",
     why: "The daemon does not start. A running one does not check the key at a reload, so the "
       + "fault shows at the next restart.",
-    example: RuleExample.with { $0.setTotem("version", nil) },
+    example: ExampleBuilder.with { $0.setTotem("version", nil) },
     fix: "Write \"version: 2\" in section totem.",
     source: "totemconfig.c totem_config_validate")
 

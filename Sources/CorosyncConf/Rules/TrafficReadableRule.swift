@@ -3,7 +3,7 @@ enum TrafficReadableRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A crypto_hash without a crypto_cipher.",
     why: "Nobody can forge the traffic, but everybody on the network can read it.",
-    example: RuleExample.with { $0.setTotem("crypto_cipher", "none") },
+    example: ExampleBuilder.with { $0.setTotem("crypto_cipher", "none") },
     fix: "Write crypto_cipher: aes256.",
     source: "corosync.conf(5)")
 

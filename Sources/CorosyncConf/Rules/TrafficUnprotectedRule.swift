@@ -6,7 +6,7 @@ enum TrafficUnprotectedRule: Rule {
     why: "Every host that can send packets to the nodes can join the cluster or disturb it. The "
       + "next release does not start if the file says \"none\" or \"off\". If the file says "
       + "nothing, that release encrypts, and an upgraded node can't join the others.",
-    example: RuleExample.with { $0.removeCrypto() },
+    example: ExampleBuilder.with { $0.removeCrypto() },
     fix: "Make a key with corosync-keygen, copy it to all nodes, and write crypto_cipher: aes256 "
       + "and crypto_hash: sha256.",
     source: "corosync.conf(5)")

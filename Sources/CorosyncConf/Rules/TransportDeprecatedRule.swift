@@ -4,7 +4,7 @@ enum TransportDeprecatedRule: Rule {
     finds: "From 3.1.9 on transport udp and udpu, from 3.1.10 on knet_transport sctp.",
     why: "They are documented as deprecated; the builds that follow 3.1.10 leave them out unless "
       + "asked for, and libknet 2 has no SCTP.",
-    example: RuleExample.udp("udpu") { _ in },
+    example: ExampleBuilder.udp("udpu") { _ in },
     fix: "Use transport knet, with knet_transport udp.",
     source: "corosync.conf(5) of 3.1.9; totemconfig.c get_interface_params")
 

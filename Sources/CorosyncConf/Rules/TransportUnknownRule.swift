@@ -6,7 +6,7 @@ enum TransportUnknownRule: Rule {
     finds: "A transport that corosync does not know; for the next release, also udp and udpu.",
     why: "The daemon does not start. A running one ignores the change, so the fault shows at the "
       + "next restart. Before 3.1.0 an unknown value silently meant the default.",
-    example: RuleExample.with { $0.setTotem("transport", "knt") },
+    example: ExampleBuilder.with { $0.setTotem("transport", "knt") },
     fix: "Write knet, or leave the key out.",
     source: "totemconfig.c totem_config_read")
 

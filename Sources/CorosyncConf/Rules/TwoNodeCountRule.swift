@@ -5,7 +5,7 @@ enum TwoNodeCountRule: Rule {
     finds: "two_node in a cluster that has not exactly two nodes with one vote each.",
     why: "One vote is enough for quorum whenever at most two nodes are visible: with three nodes, "
       + "both sides of a 2:1 split are quorate.",
-    example: RuleExample.quorum("two_node: 1"),
+    example: ExampleBuilder.quorum("two_node: 1"),
     fix: "Remove the key.",
     source: "votequorum(5); votequorum.c")
 

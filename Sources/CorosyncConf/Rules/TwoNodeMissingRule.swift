@@ -4,7 +4,7 @@ enum TwoNodeMissingRule: Rule {
     finds: "Two nodes with one vote each, without two_node, tie breaker and quorum device.",
     why: "When one node is lost the other one has half of the votes, which is not enough for "
       + "quorum: the cluster stops.",
-    example: RuleExample.with { $0.nodes.removeLast() },
+    example: ExampleBuilder.with { $0.nodes.removeLast() },
     fix: "Add a quorum device; or write two_node: 1, if fencing stops one of the two nodes.",
     source: "votequorum(5)")
 

@@ -4,7 +4,7 @@ enum TwoNodeOnProxmoxRule: Rule {
     finds: "With --for proxmox, two_node in a cluster of two nodes.",
     why: "If the nodes lose sight of each other, both keep quorum. Proxmox VE fences only a node "
       + "without quorum, so both write to /etc/pve, and both may start the same guest.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.nodes.removeLast()
       $0.quorum.append("two_node: 1")
     },

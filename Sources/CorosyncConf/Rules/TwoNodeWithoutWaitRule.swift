@@ -4,7 +4,7 @@ enum TwoNodeWithoutWaitRule: Rule {
   static let explanation = RuleExplanation(
     finds: "two_node together with wait_for_all: 0.",
     why: "After a power cut with a broken connection both nodes start alone, each with quorum.",
-    example: RuleExample.with {
+    example: ExampleBuilder.with {
       $0.nodes.removeLast()
       $0.quorum += ["two_node: 1", "wait_for_all: 0"]
     },

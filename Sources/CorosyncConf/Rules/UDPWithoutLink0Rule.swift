@@ -5,8 +5,8 @@ enum UDPWithoutLink0Rule: Rule {
     finds: "With udp or udpu, a node list with another link than 0.",
     why: "Both transports use the addresses of link 0 and no others: the daemon ends at its start, "
       + "though corosync -t takes the file.",
-    example: RuleExample.udp("udpu") {
-      $0.nodes = (1...3).map { RuleExample.node($0, links: 1...1) }
+    example: ExampleBuilder.udp("udpu") {
+      $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 1...1) }
     },
     fix: "Write ring0_addr.",
     source: "totemudp.c, totemudpu.c")

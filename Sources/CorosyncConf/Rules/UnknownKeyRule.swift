@@ -6,7 +6,7 @@ enum UnknownKeyRule: Rule {
       + "may have their own keys; there only misspelt names are found.",
     why: "The daemon stores the key as text and never looks at it, so the setting has no effect. "
       + "Names differ by case: Token is not token.",
-    example: RuleExample.totem("tokne: 5000"),
+    example: ExampleBuilder.totem("tokne: 5000"),
     fix: "Write the name as corosync.conf(5) has it, or remove the key.",
     source: "corosync.conf(5); coroparse.c main_config_parser_cb")
 

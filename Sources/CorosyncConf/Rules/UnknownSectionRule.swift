@@ -5,7 +5,7 @@ enum UnknownSectionRule: Rule {
     finds: "A section that no part of corosync reads.",
     why: "The daemon stores its keys as text and never looks at them. Names differ by case: Totem "
       + "is not totem.",
-    example: RuleExample.tail("qourum {", "  two_node: 1", "}"),
+    example: ExampleBuilder.tail("qourum {", "  two_node: 1", "}"),
     fix:
       "Write the name as corosync.conf(5) has it, put the section where it belongs, or remove it.",
     source: "corosync.conf(5); coroparse.c main_config_parser_cb")

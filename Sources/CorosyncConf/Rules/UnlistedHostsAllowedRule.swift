@@ -4,7 +4,7 @@ enum UnlistedHostsAllowedRule: Rule {
   static let explanation = RuleExplanation(
     finds: "block_unlisted_ips: no.",
     why: "A node that was removed from the list and still runs can join again.",
-    example: RuleExample.totem("block_unlisted_ips: no"),
+    example: ExampleBuilder.totem("block_unlisted_ips: no"),
     fix: "Remove the key.",
     source: "corosync.conf(5)")
 

@@ -8,7 +8,7 @@ enum UnreadableTextRule: Rule {
     finds: "A file that was saved or copied in another form than corosync reads.",
     why: "corosync reads plain text with line feeds, and every character of it counts. It refuses "
       + "the file, or finds no section in it.",
-    example: RuleExample().text.replacing("\n", with: "\r"),
+    example: ExampleBuilder().text.replacing("\n", with: "\r"),
     fix: "Save the file as plain text in UTF-8, with nothing but its own lines.",
     source: "coroparse.c parse_section")
 
@@ -23,18 +23,18 @@ enum UnreadableTextRule: Rule {
       "A file that is not plain text, such as a Word document, an archive, the source of a mail or "
         + "a patch.",
       fix: "Save the text that it shows as plain text.",
-      example: RuleExample().text.replacing("\n", with: "=20\n")),
+      example: ExampleBuilder().text.replacing("\n", with: "=20\n")),
     "text-encoding": explanation.about(
       "A file in UTF-16 or UTF-32, as Notepad and PowerShell save it.",
       fix: "Save the file as UTF-8.",
-      example: RuleExample().text.reduce(into: "") { $0 += "\($1)\0" }),
+      example: ExampleBuilder().text.reduce(into: "") { $0 += "\($1)\0" }),
     "line-ends": explanation.about(
       "Lines that end in another way than with a line feed, as in files of old Macs.",
       fix: "Save the file with line feeds.",
-      example: RuleExample().text.replacing("\n", with: "\r")),
+      example: ExampleBuilder().text.replacing("\n", with: "\r")),
     "text-before-lines": explanation.about(
       "The same text before each line, as added by a mail, a list or \"cat -n\".",
       fix: "Remove it from all lines.",
-      example: RuleExample().text.split(separator: "\n").map { "> \($0)\n" }.joined()),
+      example: ExampleBuilder().text.split(separator: "\n").map { "> \($0)\n" }.joined()),
   ]
 }

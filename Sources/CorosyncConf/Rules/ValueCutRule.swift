@@ -5,7 +5,7 @@ enum ValueCutRule: Rule {
       + "no-break space.",
     why: "Releases from 3.1.8 on take that byte for a blank and remove it, which leaves half a "
       + "character; older ones keep it.",
-    example: RuleExample.with { $0.setTotem("cluster_name", "voil\u{E0}") },
+    example: ExampleBuilder.with { $0.setTotem("cluster_name", "voil\u{E0}") },
     fix: "End the value with another character.",
     source: "coroparse.c remove_whitespace")
 

@@ -7,7 +7,7 @@ enum ValueEndsDaemonRule: Rule {
       + "above 16384, or a send_join that is a multiple of 536870912.",
     why: "corosync -t passes. The daemon then divides by zero, or computes an impossible size for "
       + "its queues, and dies at its start by SIGABRT or SIGFPE, or with exit status 15.",
-    example: RuleExample.totem("window_size: 20000"),
+    example: ExampleBuilder.totem("window_size: 20000"),
     fix: "Remove the key.",
     source: "totemsrp.c totemsrp_initialize, fcc_rtr_limit, memb_join_message_send")
 

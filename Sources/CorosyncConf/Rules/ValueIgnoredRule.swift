@@ -5,7 +5,7 @@ enum ValueIgnoredRule: Rule {
     finds: "A value that the key does not take, and that the daemon or libknet ignores, replaces "
       + "by the default or takes for another one: secauth: yes means off.",
     why: "The daemon starts and does something else than the file says. At most the log shows it.",
-    example: RuleExample.totem("block_unlisted_ips: off"),
+    example: ExampleBuilder.totem("block_unlisted_ips: off"),
     fix: "Write one of the key's values; \"explain KEY\" lists them.",
     source: "totemconfig.c totem_volatile_config_set_boolean_value; libknet")
 

@@ -7,7 +7,7 @@ enum VoteTrackingRule: Rule {
       "allow_downscale is documented as incomplete and unsupported, and switches the tracking on. "
       + "The tracking closes its file right after opening it and then writes to a file descriptor "
       + "that may belong to something else; if the file can't be made, the daemon does not start.",
-    example: RuleExample.quorum("expected_votes_tracking: 1"),
+    example: ExampleBuilder.quorum("expected_votes_tracking: 1"),
     fix: "Remove the key.",
     source: "votequorum(5); votequorum.c load_ev_tracking_barrier")
 

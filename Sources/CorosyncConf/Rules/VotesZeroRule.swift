@@ -3,7 +3,7 @@ enum VotesZeroRule: Rule {
   static let explanation = RuleExplanation(
     finds: "quorum_votes: 0 at half of the nodes or more.",
     why: "Quorum is then counted among few nodes or none: the loss of one can stop the cluster.",
-    example: RuleExample.with { for i in 0..<2 { $0.nodes[i].append("quorum_votes: 0") } },
+    example: ExampleBuilder.with { for i in 0..<2 { $0.nodes[i].append("quorum_votes: 0") } },
     fix: "Remove quorum_votes: every node has one vote.",
     source: "votequorum(5)")
 

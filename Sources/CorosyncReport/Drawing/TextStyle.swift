@@ -1,5 +1,3 @@
-import CorosyncConf
-
 /// The set of characters for pictures on a terminal.
 public enum TextStyle: Sendable, Hashable {
   /// Lines and circles of Unicode.

@@ -38,7 +38,7 @@ final class EditorFile {
   // MARK: Findings
 
   var notice: JSONObject {
-    LSPServerMessage.findings(findings.map(shown), of: uri, version: version)
+    LSPServerMessageBuilder.findings(findings.map(shown), of: uri, version: version)
   }
 
   private func shown(_ finding: Diagnostic) -> JSONObject {

@@ -47,7 +47,7 @@ package struct LanguageServer {
         answers += answer(try read(message.get()))
       } catch {
         if error.isChangeLost { answers += forget() }
-        answers += Self.framed(LSPServerMessage.response(to: nil, error: error))
+        answers += Self.framed(LSPServerMessageBuilder.response(to: nil, error: error))
       }
     }
     return answers
@@ -82,12 +82,13 @@ package struct LanguageServer {
     do throws(LanguageServerError) {
       let call = try message.call.get()
       guard let id = message.id else { return take(call) }
-      return Self.framed(LSPServerMessage.response(to: id, result: try result(of: call)))
+      return Self.framed(LSPServerMessageBuilder.response(to: id, result: try result(of: call)))
     } catch {
       let lost = error.isChangeLost ? forget() : []
       // A notification gets no answer.
       return lost
-        + (message.id.map { Self.framed(LSPServerMessage.response(to: $0, error: error)) } ?? [])
+        + (message.id.map { Self.framed(LSPServerMessageBuilder.response(to: $0, error: error)) }
+          ?? [])
     }
   }
 
@@ -105,7 +106,7 @@ package struct LanguageServer {
       set(old.changed(by: change.contentChanges, version: file.version))
     case .close(let file):
       guard files.removeValue(forKey: file.textDocument.uri) != nil else { break }
-      return Self.framed(LSPServerMessage.findings([], of: file.textDocument.uri))
+      return Self.framed(LSPServerMessageBuilder.findings([], of: file.textDocument.uri))
     default: break
     }
     return []
@@ -119,7 +120,9 @@ package struct LanguageServer {
   /// Closes all texts after a change of one of them was lost, since findings would be in wrong
   /// places.
   private mutating func forget() -> [UInt8] {
-    let notices = files.keys.sorted().flatMap { Self.framed(LSPServerMessage.findings([], of: $0)) }
+    let notices = files.keys.sorted().flatMap {
+      Self.framed(LSPServerMessageBuilder.findings([], of: $0))
+    }
     files = [:]
     return notices
   }
@@ -129,7 +132,7 @@ package struct LanguageServer {
   ) throws(LanguageServerError) -> (any Encodable)? {
     if case .initialize(let abilities) = call, self.abilities == nil {
       self.abilities = abilities
-      return LSPServerMessage.abilities(abilities.encoding)
+      return LSPServerMessageBuilder.abilities(abilities.encoding)
     }
     guard let abilities else {
       throw LanguageServerError(.notInitialized, "\"initialize\" comes first")

@@ -38,7 +38,7 @@ public struct FileReport: Sendable {
   public var hasPassed: Bool { failure == nil && !findings.contains { $0.severity <= failsOn } }
 
   init(
-    _ source: LintSource, _ checked: CheckedFile, findings: [LintFinding],
+    _ source: LintSource, _ checked: ConfigurationWithFindings, findings: [LintFinding],
     failsOn: Diagnostic.Severity
   ) {
     file = source.name

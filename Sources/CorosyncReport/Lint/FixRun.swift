@@ -100,7 +100,7 @@ public struct FixRun: Sendable {
     var fingerprints: [Fingerprint] = []
 
     init(
-      _ file: CheckedFile, without futile: Set<RuleID>, _ harmful: Set<Fingerprint>,
+      _ file: ConfigurationWithFindings, without futile: Set<RuleID>, _ harmful: Set<Fingerprint>,
       atMost most: Int, allowingUnsafe isUnsafeAllowed: Bool
     ) {
       for found in file.findings where !harmful.contains(found.fingerprint) {
@@ -133,7 +133,7 @@ public struct FixRun: Sendable {
   }
 }
 
-extension CheckedFile {
+extension ConfigurationWithFindings {
   fileprivate func count(of rule: RuleID) -> Int {
     findings.count { $0.diagnostic.rule == rule }
   }

@@ -46,9 +46,9 @@ struct LintRequirement: Sendable, Hashable {
   }
 
   /// The parts of a template that must be known to judge it.
-  var inputs: [UnknownKeysOfTemplate.RuleInput] {
+  var inputs: [KeysDependingOnVariables.RuleInput] {
     guard case .key(let key, let name) = subject else { return RuleReach.nodeCount }
-    let own = [UnknownKeysOfTemplate.RuleInput.values("\(key.section).\(name)")]
+    let own = [KeysDependingOnVariables.RuleInput.values("\(key.section).\(name)")]
     if name.hasPrefix("crypto_") { return RuleReach.crypto }
     if key.section == "quorum", name != "provider" { return RuleReach.votes }
     if key.section == "totem.interface" {

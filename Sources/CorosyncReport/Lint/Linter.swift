@@ -10,7 +10,7 @@ public struct Linter: Sendable {
 
   /// The standard rules, followed by the program's own.
   private let rules: RuleSet
-  let ruleNames: RuleNames
+  let ruleNames: AllowedRuleNames
 
   /// Creates a linter.
   ///
@@ -26,7 +26,7 @@ public struct Linter: Sendable {
     self.options = options
     self.baseline = baseline
     rules = RuleSet(RuleSet.standard.rules + ownRules)
-    ruleNames = RuleNames(own: RuleSet(ownRules).ids)
+    ruleNames = AllowedRuleNames(own: RuleSet(ownRules).ids)
   }
 
   /// Lints files, and the configuration files in folders, as `corosync-edit lint` does.
@@ -66,12 +66,12 @@ public struct Linter: Sendable {
     return Dictionary(findings.map { ($0.rule, 1 + $0.unmadeCount) }, uniquingKeysWith: +)
   }
 
-  func check(_ source: LintSource) -> CheckedFile {
+  func check(_ source: LintSource) -> ConfigurationWithFindings {
     check(Configuration(Document(source.bytes, release: options.release)), source)
   }
 
   /// Checks a file that was already read as a configuration.
-  func check(_ configuration: Configuration, _ source: LintSource) -> CheckedFile {
+  func check(_ configuration: Configuration, _ source: LintSource) -> ConfigurationWithFindings {
     let change = ChangeFromLintBase(source, as: configuration, options.rules)
     let base = change?.versionBase
     let rules = options.daemonOnly ? RuleSet.daemonOnly : rules
@@ -85,9 +85,9 @@ public struct Linter: Sendable {
     var suppressions = SuppressionList(document)
     var kept = all.filter { !suppressions.suppress($0, in: document) }
     if !options.daemonOnly, !isDraft {
-      if options.shows(OldReleaseFinding.id) {
-        kept = OldReleaseFinding.joined(kept, in: configuration).filter {
-          $0.rule != OldReleaseFinding.id || !suppressions.suppress($0, in: document)
+      if options.shows(OldReleaseFileCheck.id) {
+        kept = OldReleaseFileCheck.joined(kept, in: configuration).filter {
+          $0.rule != OldReleaseFileCheck.id || !suppressions.suppress($0, in: document)
         }
       }
       kept += change?.findings(besides: asPlainFile) ?? []
@@ -97,14 +97,14 @@ public struct Linter: Sendable {
     }
     var fingerprints = FingerprintMaker(document, identity: source.identity)
     let findings = kept.filter(options.shows).map {
-      CheckedFile.Finding(diagnostic: $0, fingerprint: fingerprints.next(for: $0))
+      ConfigurationWithFindings.Finding(diagnostic: $0, fingerprint: fingerprints.next(for: $0))
     }
-    let isKnown = { (finding: CheckedFile.Finding) in
+    let isKnown = { (finding: ConfigurationWithFindings.Finding) in
       // A baseline would accept every later change at the same line too.
       baseline?.contains(finding.fingerprint) == true
         && HazardRuleForLint[finding.diagnostic.rule] == nil
     }
-    return CheckedFile(
+    return ConfigurationWithFindings(
       configuration: configuration, suppressions: suppressions,
       findings: findings.filter { !isKnown($0) },
       knownCount: findings.reduce(0) { $0 + (isKnown($1) ? 1 + $1.diagnostic.unmadeCount : 0) },
@@ -117,7 +117,7 @@ public struct Linter: Sendable {
   {
     let document = configuration.document
     if !found.isEmpty, !found.contains(where: SyntaxRule.hidesSections),
-      let other = NonConfigurationText.finding(in: document)
+      let other = OtherProgramFileDetector.finding(in: document)
     {
       return [other]
     }
@@ -171,7 +171,7 @@ public struct LintSource: Sendable {
 }
 
 /// A file with its findings and its content.
-struct CheckedFile {
+struct ConfigurationWithFindings {
   struct Finding {
     let diagnostic: Diagnostic
     let fingerprint: Fingerprint
@@ -240,7 +240,7 @@ public enum LintRules {
   /// All names: those of the rules for one file, between files and for changes, and of linting itself.
   public static let ids: [RuleID] =
     RuleSet.standard.ids + CrossFileRules.ids + HazardRuleForLint.all.map(\.id)
-    + [OldReleaseFinding.id, LintRequirement.id, unusedSuppression]
+    + [OldReleaseFileCheck.id, LintRequirement.id, unusedSuppression]
 
   /// Returns true if a finding can have this name.
   public static func isKnown(_ id: RuleID) -> Bool { known.contains(id) }

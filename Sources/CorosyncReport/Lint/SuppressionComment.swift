@@ -2,7 +2,7 @@ import CorosyncConf
 
 /// A comment that suppresses findings about the next line: `# corosync-edit: ignore RULE reason`.
 struct SuppressionComment: Sendable, Hashable {
-  struct Target: Sendable, Hashable {
+  struct SuppressedRule: Sendable, Hashable {
     let rule: RuleID
     let range: Range<Int>
     var isUsed = false
@@ -18,7 +18,7 @@ struct SuppressionComment: Sendable, Hashable {
   let lineRange: Range<Int>
 
   /// The rules in the order of the comment; empty if the comment can't be understood.
-  var targets: [Target] = []
+  var targets: [SuppressedRule] = []
 
   /// True if a text follows the rules.
   private(set) var hasReason = false
@@ -41,7 +41,8 @@ struct SuppressionComment: Sendable, Hashable {
     // The text behind the last rule is the reason.
     for word in words.dropFirst() {
       targets += word.split(separator: UInt8(ascii: ",")).prefix(Self.targetLimit).map {
-        Target(rule: RuleID(rawValue: String(decoding: $0, as: UTF8.self)), range: $0.indices)
+        SuppressedRule(
+          rule: RuleID(rawValue: String(decoding: $0, as: UTF8.self)), range: $0.indices)
       }
       if word.last != UInt8(ascii: ",") || targets.count >= Self.targetLimit { break }
     }
@@ -104,14 +105,14 @@ struct SuppressionList: Sendable {
   /// nothing.
   ///
   /// Rules that did not run are left out: those between files, and those in `idle`.
-  func complaints(idle: @autoclosure () -> Set<RuleID>, _ names: RuleNames) -> [Diagnostic] {
+  func complaints(idle: @autoclosure () -> Set<RuleID>, _ names: AllowedRuleNames) -> [Diagnostic] {
     if suppressions.isEmpty { return [] }
     let idle = idle().union(CrossFileRules.ids)
     return suppressions.flatMap { complaints(about: $0, idle: idle, names) }
   }
 
   private func complaints(
-    about suppression: SuppressionComment, idle: Set<RuleID>, _ names: RuleNames
+    about suppression: SuppressionComment, idle: Set<RuleID>, _ names: AllowedRuleNames
   ) -> [Diagnostic] {
     if suppression.targets.isEmpty {
       return [

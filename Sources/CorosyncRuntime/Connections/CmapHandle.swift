@@ -5,7 +5,7 @@ import CorosyncStore
 
 /// A connection to one of the daemon's maps.
 struct CmapHandle: DaemonHandle, ~Copyable {
-  private let service: DaemonServiceHandle
+  private let service: CfgOrVotequorumHandle
   /// The changes that the daemon has reported; alive until the handle is closed.
   private let log = ChangeLog()
   private var buffer = [UInt8](repeating: 0, count: 512)
@@ -14,7 +14,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
   var descriptor: PolledDescriptor { service.descriptor }
 
   init(_ map: CmapMap, _ policy: DaemonCallPolicy) throws(RuntimeError) {
-    service = try DaemonServiceHandle(
+    service = try CfgOrVotequorumHandle(
       .cmapInitialize, policy,
       open: { handle in
         // Choosing the default map would cost a round trip and change nothing.
@@ -115,7 +115,7 @@ struct CmapHandle: DaemonHandle, ~Copyable {
     // closing.
     let receiver = Unmanaged.passUnretained(log).toOpaque()
     try policy.run(CallSite(.cmapTrack, .prefix(prefix))) {
-      ConnectionLock.pass {
+      LibqbHandleTableLock.pass {
         cmap_track_add(handle, prefix, kinds, Self.note, receiver, &tracker)
       }
     }

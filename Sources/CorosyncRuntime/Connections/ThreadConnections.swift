@@ -10,8 +10,8 @@ import Synchronization
 struct ThreadConnections: ~Copyable {
   private var configuration: CmapHandle?
   private var statistics: CmapHandle?
-  private var cfg: DaemonServiceHandle?
-  private var votequorum: DaemonServiceHandle?
+  private var cfg: CfgOrVotequorumHandle?
+  private var votequorum: CfgOrVotequorumHandle?
   /// The connection with the trackers of a watch; it is never replaced.
   private var watching: CmapHandle?
 
@@ -93,7 +93,7 @@ protocol DaemonHandle: ~Copyable {
 /// If two threads ask at the same moment, libqb's tables of handles (`qb_hdb_handle_create`) give
 /// both threads the same slot, and one of two trackers never reports anything. And `cmap_finalize`
 /// goes through the table with a cursor that all threads share.
-enum ConnectionLock {
+enum LibqbHandleTableLock {
   private static let gate = Mutex(())
 
   static func pass<Value>(_ body: () -> Value) -> Value { gate.withLock { _ in body() } }

@@ -11,12 +11,12 @@ package struct MachineAgent {
   /// traffic.
   private static let keyPermissions: UInt32 = 0o400
 
-  private let machine: any JobMachine
+  private let machine: any JobMachineEnvironment
   private let state: StateDirectory
   private var files: any FileSystem { state.fileSystem }
   private var folder: JobFolder { JobFolder(in: state, clock: machine.clock) }
 
-  init(on machine: any JobMachine, state: FilePath?) throws(StoreError) {
+  init(on machine: any JobMachineEnvironment, state: FilePath?) throws(StoreError) {
     (self.machine, self.state) = (machine, try machine.stateDirectory(at: state))
   }
 
@@ -25,21 +25,21 @@ package struct MachineAgent {
   /// - Parameter state: The folder of the lock and the journal; nil for the default one.
   package static func run(state: FilePath?) {
     defer { ProgramCopy.remove() }
-    try? MachineAgent(on: ThisMachine(), state: state)
-      .serve(NodeChannel(reading: .standardInput, writing: .standardOutput))
+    try? MachineAgent(on: RealMachineEnvironment(), state: state)
+      .serve(JSONLineChannel(reading: .standardInput, writing: .standardOutput))
   }
 
   /// Sends the report of the machine, and answers the requests of a channel until it ends.
-  func serve(_ channel: NodeChannel) throws {
+  func serve(_ channel: JSONLineChannel) throws {
     try channel.send(machine.report())
-    while let request = try channel.message(NodeRequest.self, within: .seconds(3600)) {
+    while let request = try channel.message(NodeTaskEnvelope.self, within: .seconds(3600)) {
       let answer: NodeAnswer
       do {
         answer = try self.answer(to: request.task) ?? .done(doubts: [])
       } catch {
         answer = .refused("\(error)")
       }
-      try channel.send(NodeReply(number: request.number, answer: answer))
+      try channel.send(NodeAnswerEnvelope(number: request.number, answer: answer))
     }
   }
 
@@ -96,7 +96,7 @@ package struct MachineAgent {
     case .putKey(let key, let path):
       try files.putWhole(Array(key), at: FilePath(path), permissions: Self.keyPermissions)
     case .dropNewKeys(let place): try dropNewKeys(of: place)
-    case .putPacemakerKey(let key): try Pacemaker.putKey(Array(key))
+    case .putPacemakerKey(let key): try PacemakerFacts.putKey(Array(key))
     case .putFile(let new): return .done(doubts: try take(new))
     case .replaceFiles(let new): return .done(doubts: try replaceFiles(with: new))
     case .restoreFiles: try restoreFiles()
@@ -148,7 +148,7 @@ package struct MachineAgent {
     let directory = FilePath(place).removingLastComponent()
     let paths = try files.names(in: directory).map { name in
       directory.appending(name.extension == "part" ? name.stem : name.string).string
-    }.filter { TemporaryKeyFile(path: $0)?.place == place }
+    }.filter { TemporaryKeyFilePath(path: $0)?.place == place }
     if paths.isEmpty { return }
     guard !hasOpenChange, machine.report().configuration?.namesNewKeyFile != true else {
       throw NodeRefusal("it may still need the new key file")
@@ -184,7 +184,7 @@ extension MachineAgent {
   }
 
   private func replaceFiles(with new: FilesForNewcomer) throws -> [String] {
-    let path = FilePath(Daemon.defaultFile)
+    let path = FilePath(DetectedDaemon.defaultFile)
     var replaced = try folder.replacedFiles() ?? formerFiles(at: path, besides: new)
     try folder.write(replaced)
     if let aside = try machine.putPacemakerAside(), replaced.pacemakerFolder == nil {
@@ -208,7 +208,9 @@ extension MachineAgent {
   private func restoreFiles() throws {
     guard let replaced = try folder.replacedFiles() else { return }
     if machine.report().isRunning { try machine.perform(.stop, .corosync) }
-    let path = (try? files.resolve(FilePath(Daemon.defaultFile))) ?? FilePath(Daemon.defaultFile)
+    let path =
+      (try? files.resolve(FilePath(DetectedDaemon.defaultFile)))
+      ?? FilePath(DetectedDaemon.defaultFile)
     if let bytes = replaced.configuration.map({ Array($0) }) {
       // A change that was cut short would otherwise be finished later.
       _ = try? live(path.string).editor().recover(isKeeping: true)
@@ -230,9 +232,9 @@ extension MachineAgent {
     let configuration = Configuration(Document(bytes))
     let hasKey = configuration.totem.crypto.key != nil
     if let key = new.key { try Self.put(key: Array(key), for: configuration, in: files) }
-    guard let path = try? files.resolve(FilePath(Daemon.defaultFile)) else {
+    guard let path = try? files.resolve(FilePath(DetectedDaemon.defaultFile)) else {
       try files.putWhole(
-        bytes, at: FilePath(Daemon.defaultFile), permissions: hasKey ? 0o600 : 0o644)
+        bytes, at: FilePath(DetectedDaemon.defaultFile), permissions: hasKey ? 0o600 : 0o644)
       return []
     }
     if hasKey {
@@ -241,7 +243,7 @@ extension MachineAgent {
       defer { files.close(file) }
       try files.setPermissions(of: file, to: 0o600)
     }
-    let editor = try live(Daemon.defaultFile).editor()
+    let editor = try live(DetectedDaemon.defaultFile).editor()
     try editor.leaveToOthers()
     do {
       return try editor.run(EditRequest(.copy(bytes), command: new.command, user: state.user))

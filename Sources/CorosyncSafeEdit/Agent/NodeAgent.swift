@@ -19,7 +19,7 @@ package final class NodeAgent {
   struct RecordedChange {
     let held: HeldEntry
     let loader: ContentLoader
-    let watcher: any RunningGuard
+    let watcher: any GuardProcessProtocol
     let old: Configuration
     let new: Configuration
     let wayBack: Configuration
@@ -43,7 +43,7 @@ package final class NodeAgent {
   /// The file that this node's daemon reads; on Proxmox VE its own copy.
   let store: ConfigurationStore
   let cluster: any ClusterRuntime
-  let channel: NodeChannel
+  let channel: JSONLineChannel
   var clock: any StoreClock { live.store.clock }
   let advice: MessageAdvice
   var snapshot: Snapshot?
@@ -58,7 +58,7 @@ package final class NodeAgent {
   ///   - state: The folder of the lock and the journal; nil for the default one.
   ///   - advice: Returns the solution for a message of corosync.
   package static func run(state: FilePath?, advice: @escaping MessageAdvice = { _ in nil }) {
-    let channel = NodeChannel(reading: .standardInput, writing: .standardOutput)
+    let channel = JSONLineChannel(reading: .standardInput, writing: .standardOutput)
     defer { ProgramCopy.remove() }
     do {
       try run(
@@ -71,19 +71,19 @@ package final class NodeAgent {
   /// Answers the requests of a channel until it ends; throws if no corosync runs or answers on this
   /// node.
   static func run(
-    for live: StoreAndDaemon, _ channel: NodeChannel, _ advice: @escaping MessageAdvice
+    for live: StoreAndDaemon, _ channel: JSONLineChannel, _ advice: @escaping MessageAdvice
   ) throws {
     guard let cluster = live.cluster else {
       throw NodeRefusal(live.reasonForNoCluster ?? "no cluster")
     }
-    let node = try cluster.state(within: Daemon.askLimit).localNode
+    let node = try cluster.state(within: DetectedDaemon.askLimit).localNode
     let agent = try NodeAgent(live, cluster, channel, advice)
     try channel.send(NodeGreeting(version: NodeProtocol.version, node: node.rawValue, problem: nil))
     agent.serve()
   }
 
   private init(
-    _ live: StoreAndDaemon, _ cluster: any ClusterRuntime, _ channel: NodeChannel,
+    _ live: StoreAndDaemon, _ cluster: any ClusterRuntime, _ channel: JSONLineChannel,
     _ advice: @escaping MessageAdvice
   ) throws {
     store = try live.store.ownCopy()
@@ -101,7 +101,8 @@ package final class NodeAgent {
       } catch {
         answer = .refused("\(error)")
       }
-      guard (try? channel.send(NodeReply(number: request.number, answer: answer))) != nil else {
+      guard (try? channel.send(NodeAnswerEnvelope(number: request.number, answer: answer))) != nil
+      else {
         break
       }
     }
@@ -124,14 +125,14 @@ package final class NodeAgent {
 
   /// Returns the next request; nil if the program that makes the change is gone or has been silent
   /// for longer than any step takes.
-  private func next() -> NodeRequest? {
+  private func next() -> NodeTaskEnvelope? {
     let limit = (staged?.loader.options.proofLimit ?? .seconds(3600)) + .seconds(15)
     let deadline = clock.uptime() + limit
     var lastQuorum = clock.uptime()
     while clock.uptime() < deadline {
       do {
         if try channel.hasInput(within: .seconds(staged == nil ? 60 : 1)) {
-          return try channel.message(NodeRequest.self, within: .seconds(10))
+          return try channel.message(NodeTaskEnvelope.self, within: .seconds(10))
         }
       } catch {
         return nil
@@ -157,7 +158,7 @@ package final class NodeAgent {
       guard let path = Configuration(Document(try store.read().bytes)).keyPath else {
         throw NodeRefusal("its configuration uses no key file")
       }
-      return .key(Data(try FileContent.read(path)))
+      return .key(Data(try FileReader.read(path)))
     case .verify:
       guard let proof = try editor().runningProof() else {
         throw NodeRefusal("no corosync runs there")
@@ -200,7 +201,9 @@ package final class NodeAgent {
     return staged
   }
 
-  func editor(forcing forced: [String] = [], proof: Duration = Daemon.askLimit) -> SafeEditor {
+  func editor(forcing forced: [String] = [], proof: Duration = DetectedDaemon.askLimit)
+    -> SafeEditor
+  {
     var options = EditOptions()
     options.forced = Set(forced)
     options.proofLimit = proof
@@ -249,7 +252,7 @@ extension NodeAgent {
 
   private func describe(_ entry: JournalEntry) throws -> NodeOpenChange {
     let content = try live.store.liveContent(of: entry).content
-    let state = try cluster.state(within: Daemon.askLimit)
+    let state = try cluster.state(within: DetectedDaemon.askLimit)
     let action = content.map { GuardRule(entry, file: $0, state).action }
     // A node that has recorded the change as final waits for no decision.
     let seconds = entry.stage == .stands ? nil : entry.secondsForWord(at: clock.now())
@@ -276,7 +279,7 @@ extension NodeAgent {
     }
     var objections =
       edit.objections.hazards.map(Objection.init) + edit.objections.preflight.map(Objection.init)
-    if !candidate.forced.contains(DaemonFileCheck.name),
+    if !candidate.forced.contains(CorosyncTestModeRun.name),
       let objection = live.machine.objection(
         to: bytes, in: live.store.journal.directory.path, advice: advice)
     {

@@ -7,7 +7,7 @@ struct ChangeRecovery: UsesEditContext {
   let context: EditContext
   let mode: PerChangeOptions
 
-  private var rollback: Rollback { Rollback(context: context, mode: mode) }
+  private var rollback: OneFileRollback { OneFileRollback(context: context, mode: mode) }
 
   /// Completes or undoes all unfinished changes, newest first.
   func run(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
@@ -191,7 +191,7 @@ extension ChangeRecovery {
     }
     guard let cluster else { return waitForStart(unverified, &warnings) }
     let before = try expectedState(held.entry)
-    let contents = Rollback.Contents(
+    let contents = OneFileRollback.Contents(
       old: unverified.former, new: unverified.live,
       // Links that are down now may be down because of the change. For a rollback that is no reason
       // to fail.
@@ -205,7 +205,7 @@ extension ChangeRecovery {
       held.record(.verified, &warnings)
       return .verified
     }
-    let back: Rollback.Outcome
+    let back: OneFileRollback.Outcome
     if !unverified.isRollback {
       observer.report(.rollingBack(load.reasons))
       back = rollback.restore(contents, held, on: cluster, above: load.keptVersions, &warnings)
@@ -217,7 +217,8 @@ extension ChangeRecovery {
     } else {
       back = rollback.replaceWithExact(
         held,
-        Rollback.Contents(old: unverified.original, new: contents.new, before: contents.before),
+        OneFileRollback.Contents(
+          old: unverified.original, new: contents.new, before: contents.before),
         undoing: unverified.root, .now(cluster), &warnings)
     }
     return back.reasons.isEmpty
@@ -229,7 +230,7 @@ extension ChangeRecovery {
   /// The other nodes load the old content for the first time, and keep the previous timers. This
   /// node may have started with the old content, so its timers can be right while theirs are wrong.
   private func setPings(
-    _ contents: Rollback.Contents, by loader: ContentLoader, _ warnings: inout [String]
+    _ contents: OneFileRollback.Contents, by loader: ContentLoader, _ warnings: inout [String]
   ) {
     let (old, new) = (contents.old.timers.pings, contents.new.timers.pings)
     let isSame = new.allSatisfy { link, ping in
@@ -284,7 +285,8 @@ extension ChangeRecovery {
     let unseenVersion = isRollback && !isFollowed ? root.unseenVersion : nil
     let waiting = Recovery.Result.waiting(.old, unseenVersion: unseenVersion)
     if unverified.isExact || isRollback && isFollowed { return waiting }
-    let contents = Rollback.Contents(old: unverified.original, new: unverified.live, before: nil)
+    let contents = OneFileRollback.Contents(
+      old: unverified.original, new: unverified.live, before: nil)
     let back =
       isRollback
       ? rollback.replaceWithExact(held, contents, undoing: root, .atStart, &warnings)

@@ -62,7 +62,7 @@ public struct EditOptions: Sendable {
   package var changesOwnCopies = true
 
   /// The log for changes of a shared file.
-  package var clusterLog = ProxmoxLog.perl
+  package var clusterLog = ProxmoxClusterLogWriter.perl
 
   /// True if the other nodes have their own files, which stay as they are.
   public var leavesOthers = false
@@ -90,7 +90,7 @@ public struct EditOptions: Sendable {
   public init() {}
 
   /// Creates the default options, with the other nodes reached from a machine.
-  init(reachingFrom machine: any Machine) {
+  init(reachingFrom machine: any MachineEnvironment) {
     reach = NodeReach()
     reach?.machine = machine
     (copyReader, clusterLog) = (machine.copyReader, machine.clusterLog)
@@ -109,6 +109,6 @@ public struct EditOptions: Sendable {
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
       .union(Workloads.Check.allCases.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue)).union(
-        ["base", "hard-links", DaemonFileCheck.name, NewLinkTrial.checkName])
+        ["base", "hard-links", CorosyncTestModeRun.name, NewLinkTrial.checkName])
   }
 }

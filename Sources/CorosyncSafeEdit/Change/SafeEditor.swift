@@ -68,7 +68,7 @@ extension SafeEditor {
       try refuseDuringJob()
       try refuseDuringSeries()
     }
-    return try EncryptionChange(context: context, mode: mode).run(request)
+    return try EncryptionChangeRunner(context: context, mode: mode).run(request)
   }
 
   /// Makes the new content from the current file, and checks it without writing anything.
@@ -105,7 +105,7 @@ extension SafeEditor {
   ///   of the cluster fails and is not overridden. ``SafeEditError/differentFiles(_:)`` if nodes
   ///   would load other files, because those nodes could be cut off from the others.
   public func reload() throws(SafeEditError) -> ReloadOutcome? {
-    try Reload(context: context, mode: mode).run()
+    try ReloadWithoutChange(context: context, mode: mode).run()
   }
 }
 
@@ -193,7 +193,7 @@ extension SafeEditor {
 
   /// Returns the change of this file that waits for the user's confirmation; nil if there is none.
   public func unconfirmedEntry() throws(SafeEditError) -> JournalEntry? {
-    try Confirmation(context: context).waitingEntry()
+    try UserDecisionSender(context: context).waitingEntry()
   }
 
   /// Passes the user's decision about the waiting change to all nodes.
@@ -204,7 +204,7 @@ extension SafeEditor {
   ///   reason says what becomes of the change.
   public func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
     try refuseDuringJob()
-    return try Confirmation(context: context).decide(decision)
+    return try UserDecisionSender(context: context).decide(decision)
   }
 
   /// The former name of ``unconfirmedEntry()``.
@@ -314,9 +314,11 @@ extension SafeEditor {
   func interruptedEncryptionChange(leaving live: Configuration) -> (
     command: String, before: Configuration
   )? {
-    EncryptionChange(context: context, mode: mode).interrupted(leaving: live)
+    EncryptionChangeRunner(context: context, mode: mode).interrupted(leaving: live)
   }
 
   /// Returns a function that gives the identity of a node of the live file.
-  func identities() -> (Node) -> NodeIdentity { OtherMemberReader(context: context).identities() }
+  func identities() -> (Node) -> ExpectedNodeIdentity {
+    OtherMemberReader(context: context).identities()
+  }
 }

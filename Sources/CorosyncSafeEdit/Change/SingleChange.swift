@@ -18,7 +18,7 @@ struct SingleChange: UsesEditContext {
     let (context, caveats) = try ProxmoxFileChoice(context: context, mode: mode).choose()
     let needsCopies = !context.options.changesOwnCopies || options.isDryRun
     let (newer, warnings) =
-      needsCopies ? try OtherMachineCheck(context: context).newerCopies() : ([], [])
+      needsCopies ? try OtherNodesPreflight(context: context).newerCopies() : ([], [])
     var mode = mode
     mode.highestCopyVersion = newer.map(\.version).max() ?? 0
     let outcome = try SingleChange(context: context, mode: mode)
@@ -33,7 +33,7 @@ struct SingleChange: UsesEditContext {
   private func runSteps(
     _ request: EditRequest, isConfirmed: Bool, caveats: [String] = []
   ) throws(SafeEditError) -> EditOutcome {
-    let votes = VoteChangeSeries(context: context, mode: mode)
+    let votes = VoteChangeSeriesRunner(context: context, mode: mode)
     var confirmedNodes: [String]?
     var warnings: [String] = []
     for attempt in 1...Self.tries {
@@ -41,7 +41,7 @@ struct SingleChange: UsesEditContext {
       let draft = try ChangePreparation(context: context, mode: mode).prepareAfterOpenChanges(
         request)
       if draft.isUnchanged, !options.unifiesFiles || store.backend.distributes {
-        return try UnloadedChange(context: context, mode: mode)
+        return try UnloadedChangeLoader(context: context, mode: mode)
           .finish(draft, request, isConfirmed: isConfirmed)
       }
       guard draft.objections.isEmpty else { throw .refused(draft) }

@@ -18,7 +18,7 @@ package struct StoreAndDaemon: Sendable {
   private var hasUnaskedDaemon = false
 
   /// The machine that runs the programs of a change.
-  let machine: any Machine
+  let machine: any MachineEnvironment
 
   /// The path from which the running daemon reads its file; the folder `uidgid.d` is beside it.
   private let daemonFile: String?
@@ -34,13 +34,13 @@ package struct StoreAndDaemon: Sendable {
   ///   - command: The name of the program that makes the changes, for the journal.
   /// - Throws: `StoreError` if the file or the folder can't be used.
   package init(path: String?, state: FilePath? = nil, command: String) throws(StoreError) {
-    let daemon = Daemon.find()
+    let daemon = DetectedDaemon.find()
     let store = try ConfigurationStore(
-      path: FilePath(path ?? Daemon.file(of: daemon)),
+      path: FilePath(path ?? DetectedDaemon.file(of: daemon)),
       state: StateDirectory(ofThisUserAt: state),
       process: ProcessFacts(id: getpid(), command: command, node: hostName()))
-    self.store = Daemon.isStopped(daemon) ? store.forNextStart : store
-    machine = ThisMachine()
+    self.store = DetectedDaemon.isStopped(daemon) ? store.forNextStart : store
+    machine = RealMachineEnvironment()
     daemonFile = daemon?.configurationFile
     release = { .ofThisMachine(running: daemon) }
     reasonForNoCluster = Self.reasonForNoCluster(daemon, for: store)
@@ -49,12 +49,15 @@ package struct StoreAndDaemon: Sendable {
     #else
     cluster = nil
     #endif
-    hasUnaskedDaemon = cluster == nil && Daemon.mayUse(store, daemon)
+    hasUnaskedDaemon = cluster == nil && DetectedDaemon.mayUse(store, daemon)
   }
 
   /// Creates the configuration of a file that the corosync of `machine` uses; `cluster` is nil if
   /// it does not run.
-  init(_ store: ConfigurationStore, _ cluster: (any ClusterRuntime)?, on machine: any Machine) {
+  init(
+    _ store: ConfigurationStore, _ cluster: (any ClusterRuntime)?,
+    on machine: any MachineEnvironment
+  ) {
     (self.store, self.cluster, self.machine) = (store, cluster, machine)
     reasonForNoCluster = cluster == nil ? "no running corosync was found on this machine" : nil
     daemonFile = nil
@@ -62,7 +65,7 @@ package struct StoreAndDaemon: Sendable {
   }
 
   private static func reasonForNoCluster(
-    _ daemon: Daemon?, for store: ConfigurationStore
+    _ daemon: DetectedDaemon?, for store: ConfigurationStore
   ) -> String? {
     #if Runtime
     guard let daemon else {
@@ -86,7 +89,7 @@ package struct StoreAndDaemon: Sendable {
     options.release = options.chosenRelease ?? release()
     options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
     options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
-      (try? cluster?.state(within: Daemon.askLimit))?.localNode
+      (try? cluster?.state(within: DetectedDaemon.askLimit))?.localNode
     }
     return SafeEditor(store: store, cluster: cluster, options: options, observer: observer)
   }

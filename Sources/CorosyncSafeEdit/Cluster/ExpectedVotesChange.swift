@@ -14,12 +14,12 @@ package struct ExpectedVotesChange {
     case uncertain(QuorumStatus?)
   }
 
-  private static let limit = Daemon.askLimit
+  private static let limit = DetectedDaemon.askLimit
 
   /// The number to set: the one that the user gave, or more if the daemon would raise it anyway.
   package let votes: UInt32
   package let before: QuorumStatus
-  package let check: ExpectedVotesCheck
+  package let check: ExpectedVotesPreflight
   private let runtime: any QuorumRuntime
 
   /// Checks a number; nil if corosync runs without a quorum provider.
@@ -30,7 +30,7 @@ package struct ExpectedVotesChange {
     (self.runtime, before) = (runtime, status)
     self.votes = votes < status.totalVotes ? votes : max(votes, status.rescue.leastExpected)
     let members = try runtime.state(within: Self.limit).joinedIDs
-    check = ExpectedVotesCheck(
+    check = ExpectedVotesPreflight(
       self.votes, status: status, members: members, settings: QuorumSettings(configuration),
       manager: Workloads.manager(in: WorkloadFileReader()))
   }

@@ -28,7 +28,9 @@ extension ClusterRuntime {
   /// Returns the counters of the links to the other nodes of a file; empty without knet.
   package func linkCounters(of configuration: Configuration) -> [LinkCounters] {
     #if Runtime
-    return (try? (self as? LocalCluster)?.linkCounters(of: configuration, within: Daemon.askLimit))
+    return
+      (try? (self as? LocalCluster)?.linkCounters(
+        of: configuration, within: DetectedDaemon.askLimit))
       ?? []
     #else
     return []

@@ -25,7 +25,7 @@ final class LinkWatcher {
   /// The name and the listener of the interface with each of this node's addresses.
   private var interfaces: [String: (name: String, listener: ARPListener?)] = [:]
 
-  private let process = Daemon.find()?.processID
+  private let process = DetectedDaemon.find()?.processID
 
   /// The time for which corosync has not been able to run, and the longest such time.
   private var stall = Duration.zero
@@ -215,7 +215,7 @@ final class LinkWatcher {
   /// token.
   private func isAlive() -> Bool {
     func wakeUps() -> [UInt8]? {
-      process.flatMap { try? FileContent.read("/proc/\($0)/status", limit: 1 << 16) }?
+      process.flatMap { try? FileReader.read("/proc/\($0)/status", limit: 1 << 16) }?
         .split(separator: 0x0A).last { $0.starts(with: "voluntary_ctxt".utf8) }.map { Array($0) }
     }
     let first = wakeUps()

@@ -156,7 +156,7 @@ extension Verification.Failure {
 /// the previous token timeout. Lost links are then noticed late; if the token timeout became
 /// shorter, too late for another link to take over. A second reload corrects the timers. Source:
 /// the daemon's `calc_knet_ping_timers`.
-enum RunningPingTimers {
+enum PingTimerVerifier {
   /// Returns the links whose pings use other timers than the configuration gives, in ascending
   /// order.
   ///

@@ -16,7 +16,7 @@ struct ClusterDiagnosis {
   private let diagnoses: [MachineDiagnosis?]
   private let network: NetworkDiagnosis
   private let renumbering: Cause?
-  private let history: HistoryReport
+  private let history: PastIncidentsReport
   private let showsHistory: Bool
 
   /// Diagnoses a cluster; `since` is the time from which on the user wants to know its history.
@@ -33,7 +33,7 @@ struct ClusterDiagnosis {
     network = NetworkDiagnosis(picture.network(of: able, incidents: incidents))
     let start =
       since ?? LocalTime(seconds: (picture.machines[0].state?.time ?? 0) - Self.recentPast)
-    history = HistoryReport(
+    history = PastIncidentsReport(
       since: start, incidents: incidents.filter { $0.end >= start.seconds },
       gaps: picture.historyGaps)
     showsHistory = since != nil

@@ -13,7 +13,7 @@ package struct ClusterStatus {
   package private(set) var nodes: [ReportedNode]?
 
   /// The reason why no corosync runs here; nil if one does, or if that was not checked.
-  package private(set) var joinCheck: JoinCheck?
+  package private(set) var joinCheck: JoinProblems?
 
   /// The members that were asked, and whose corosync needs a restart to use the file.
   package private(set) var restartNeeded: [String] = []
@@ -198,7 +198,7 @@ extension SafeEditor {
       }
     }
     if missing.isEmpty { return names }
-    if let map = try? cluster?.configuration(within: Daemon.askLimit) {
+    if let map = try? cluster?.configuration(within: DetectedDaemon.askLimit) {
       search(Configuration(cmap: map, release: options.release))
     }
     for entry in (try? store.entries()) ?? [] where !missing.isEmpty {

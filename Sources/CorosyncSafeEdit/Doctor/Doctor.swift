@@ -46,8 +46,8 @@ public struct Doctor: Sendable {
   /// Looks for the problems like ``examine(_:)``, and for the incidents since a time.
   package func examine(_ name: String?, since: LocalTime?) throws(Failure) -> DoctorReport {
     guard geteuid() == 0 else { throw .notRoot }
-    let path = Daemon.file()
-    if let bytes = try? FileContent.readInTime(path), FileSizeLimit.isExceeded(by: bytes) {
+    let path = DetectedDaemon.file()
+    if let bytes = try? FileReader.readInTime(path), FileSizeLimit.isExceeded(by: bytes) {
       throw .fileTooLarge(path)
     }
     if let name, SSHTarget(name) == nil { throw .invalidNode(name) }
@@ -57,7 +57,8 @@ public struct Doctor: Sendable {
 
   /// Asks all machines; also returns the position of the one with this name in the picture.
   private func picture(with name: String?, since: LocalTime?) -> (StatesOfAllMachines, Int?) {
-    let file = (try? FileContent.read(Daemon.find()?.configurationFile ?? Daemon.defaultFile))
+    let file =
+      (try? FileReader.read(DetectedDaemon.find()?.configurationFile ?? DetectedDaemon.defaultFile))
       .map { Configuration(Document($0)) }
     let own = file.flatMap { RuleOptions.Machine.here.node(in: $0) }
     let named = name.flatMap { file?.node(nameOrID: $0) }
@@ -68,8 +69,8 @@ public struct Doctor: Sendable {
     if let name, !isHere, named == nil { others.append(StatesOfAllMachines.Machine(label: name)) }
 
     let age = since.map { LocalTime.now.seconds - $0.seconds } ?? 0
-    let request = MachineState.Request(logAge: max(age, ClusterDiagnosis.recentPast))
-    let state = BackgroundResult(onThread: true) { MachineState.here(request) }
+    let request = DoctorMachineState.Request(logAge: max(age, ClusterDiagnosis.recentPast))
+    let state = BackgroundResult(onThread: true) { DoctorMachineState.here(request) }
     if let reach = reach ?? name.map({ _ in NodeReach() }) {
       others = MachineStateFetcher(request: request, reach: reach).ask(others)
     }

@@ -67,11 +67,11 @@ public struct DoctorReport: Sendable, Encodable {
   package let machineCount: Int
 
   /// The incidents in the past; nil if they were not asked for.
-  package let history: HistoryReport?
+  package let history: PastIncidentsReport?
 
   init(
     _ findings: [Finding], notAsked: [UnreachableNode], soundSubjects: [String], machineCount: Int,
-    history: HistoryReport?
+    history: PastIncidentsReport?
   ) {
     causes = findings.filter { !$0.cause.isNote }.sorted { $0.cause.kind < $1.cause.kind }
     notes = findings.filter(\.cause.isNote)

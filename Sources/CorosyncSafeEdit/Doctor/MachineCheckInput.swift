@@ -6,16 +6,16 @@ struct MachineCheckInput {
   /// Another machine of the cluster.
   struct OtherMachine {
     let label: String
-    let report: MachineReport
+    let report: JoinReadinessReport
 
     /// The state of the machine; nil if it sent only the report.
-    var state: MachineState?
+    var state: DoctorMachineState?
   }
 
-  let report: MachineReport
+  let report: JoinReadinessReport
 
   /// The state of the machine; nil if it sent only the report.
-  let state: MachineState?
+  let state: DoctorMachineState?
 
   let others: [OtherMachine]
 
@@ -37,13 +37,16 @@ struct MachineCheckInput {
   /// The machine's node in this file; nil if it has none.
   let node: Node?
 
-  init(_ machine: MachineReport, state: MachineState? = nil, others: [OtherMachine], isHere: Bool) {
+  init(
+    _ machine: JoinReadinessReport, state: DoctorMachineState? = nil, others: [OtherMachine],
+    isHere: Bool
+  ) {
     (self.report, self.state, self.others, self.isHere) = (machine, state, others, isHere)
     let running = others.filter { $0.report.cluster != nil && $0.report.file != nil }
     // If one member has another file or key file than the rest, the files of the rest count as
     // correct; in a tie, the later content does.
     let reports = running.map(\.report) + (machine.cluster == nil ? [] : [machine])
-    func weight(_ report: MachineReport) -> (Int, Int, UInt64) {
+    func weight(_ report: JoinReadinessReport) -> (Int, Int, UInt64) {
       let alike = reports.count {
         $0.file == report.file && $0.keyFile?.checksum == report.keyFile?.checksum
       }
@@ -97,7 +100,7 @@ struct MachineCheckInput {
   }
 }
 
-extension MachineReport {
+extension JoinReadinessReport {
   /// The nodeid in the running cluster; nil if no corosync answers.
   var nodeID: NodeID? { cluster.map { NodeID(rawValue: $0.node) } }
 

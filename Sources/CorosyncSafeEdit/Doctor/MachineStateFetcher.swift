@@ -6,7 +6,7 @@ import CorosyncConf
 struct MachineStateFetcher {
   typealias Machine = StatesOfAllMachines.Machine
 
-  let request: MachineState.Request
+  let request: DoctorMachineState.Request
   let reach: NodeReach
 
   /// Returns the machines in their order, each with its state or its failure.
@@ -23,14 +23,14 @@ struct MachineStateFetcher {
     }
   }
 
-  private func ask(_ machine: Machine, at destination: NodeDestination) -> Machine {
+  private func ask(_ machine: Machine, at destination: MachineToReach) -> Machine {
     var machine = machine
     do throws(NodeConnection.Failure) {
       let connection = try NodeReach().answers(of: [destination])[0].get()
       defer { connection.channel.close() }
       let start = LocalTime.now.seconds
       try? connection.channel.send(request)
-      machine.state = try? connection.channel.message(MachineState.self, within: .seconds(90))
+      machine.state = try? connection.channel.message(DoctorMachineState.self, within: .seconds(90))
       if machine.state == nil { throw NodeConnection.Failure(reason: "it stopped answering") }
       machine.state?.asked = start...max(start, LocalTime.now.seconds)
     } catch {

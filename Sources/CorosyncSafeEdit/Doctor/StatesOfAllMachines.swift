@@ -9,7 +9,7 @@ struct StatesOfAllMachines {
     var node: Node?
 
     /// The answer; nil if the machine was not asked, or could not be.
-    var state: MachineState?
+    var state: DoctorMachineState?
 
     /// The reason why it could not be asked; nil if it answered, or was not asked.
     var failure: UnreachableNode?
@@ -80,7 +80,7 @@ struct StatesOfAllMachines {
   }
 
   /// The events of all machines, on the clock of this one.
-  var history: ClusterHistory {
+  var history: ClusterEventTimeline {
     var logs: [UInt32: [LogEvent]] = [:]
     var names: [UInt32: String] = [:]
     for machine in machines {
@@ -96,7 +96,7 @@ struct StatesOfAllMachines {
       }
     }
     let idle = machines.filter { $0.state != nil && $0.state?.watch == nil }.compactMap(\.id)
-    return ClusterHistory(logs: logs, names: names, idle: Set(idle))
+    return ClusterEventTimeline(logs: logs, names: names, idle: Set(idle))
   }
 
   /// The logs that ``history`` lacks, one clause each.

@@ -30,7 +30,7 @@ public struct VerifyReport: Sendable, Encodable {
     public let description: String
 
     /// The reasons why the node is away; nil for other problems, and if its machine was not asked.
-    package var joinCheck: JoinCheck?
+    package var joinCheck: JoinProblems?
   }
 
   /// All problems; empty if the cluster runs the file.
@@ -125,7 +125,9 @@ extension SafeEditor {
   }
 
   /// Returns the problems of a machine's interfaces with the addresses of its node.
-  private func addressProblems(of node: Node, on machine: MachineReport) -> [VerifyReport.Problem] {
+  private func addressProblems(of node: Node, on machine: JoinReadinessReport) -> [VerifyReport
+    .Problem]
+  {
     node.addresses.compactMap { link, text in
       IPAddress(text.value).flatMap { AddressCheck.fault(of: $0, on: link, machine) }
     }.map { VerifyReport.Problem(kind: .address, description: $0.message) }
@@ -135,8 +137,10 @@ extension SafeEditor {
   private func absences(in running: RunningProof) -> [VerifyReport.Problem] {
     let nodes = running.configuration.nodes(awayFrom: running.state)
     let answers = reports(of: nodes)
-    lazy var here = MachineReport.here()
-    let checks = answers.map { $0.map { JoinCheck($0, besides: here, in: running.configuration) } }
+    lazy var here = JoinReadinessReport.here()
+    let checks = answers.map {
+      $0.map { JoinProblems($0, besides: here, in: running.configuration) }
+    }
     return nodes.indices.map { index in
       let (label, check) = (nodes[index].label, checks.isEmpty ? nil : checks[index])
       let reason =

@@ -5,7 +5,7 @@ import SystemPackage
 
 /// A separate program that takes over a change if this program dies; it is restarted if it is
 /// killed.
-final class GuardProcess: RunningGuard {
+final class GuardProcess: GuardProcessProtocol {
   static let command = "guard"
 
   /// The number of failures in a row after which the program is not restarted.
@@ -27,7 +27,7 @@ final class GuardProcess: RunningGuard {
   /// Starts the program; `executable` is `corosync-edit`, except in tests.
   init(
     for id: EntryID, state folder: FilePath, executable: FilePath = OwnExecutable.path,
-    release: @escaping @Sendable (Int32) async -> Void = LoginSession.release
+    release: @escaping @Sendable (Int32) async -> Void = LoginSessionDetacher.release
   ) {
     self.release = release
     let arguments = Arguments([Self.command, id.description, "--state-dir", folder.string])
@@ -74,7 +74,7 @@ final class GuardProcess: RunningGuard {
 }
 
 /// A separate program that takes over a change if this program dies.
-protocol RunningGuard: Sendable {
+protocol GuardProcessProtocol: Sendable {
   /// Returns true if the program runs now or starts within the limit.
   func isRunning(within limit: Duration) -> Bool
 

@@ -44,7 +44,7 @@ extension HostReader {
   ///
   /// The checksum covers the whole file, though the daemon reads only the beginning.
   func keyDigest(of configuration: Configuration) -> String? {
-    configuration.keyPath.flatMap { try? FileContent.read($0) }.map { Checksum($0).text }
+    configuration.keyPath.flatMap { try? FileReader.read($0) }.map { Checksum($0).text }
   }
 
   private func uidgidFaults(_ configuration: Configuration) -> [String] {
@@ -75,14 +75,15 @@ extension HostReader {
       machine: {
         guard let node = node() else { return nil }
         var machine = HostFacts.Machine(node: node, addresses: NetworkInterface.addresses())
-        let (pacemaker, files) = (Pacemaker.here(), WorkloadFileReader())
-        let ha = ProxmoxHA(in: files)
+        let (pacemaker, files) = (PacemakerFacts.here(), WorkloadFileReader())
+        let ha = ProxmoxHAState(in: files)
         machine.namesInPacemaker = pacemaker?.runningNames
         machine.floatingAddresses = pacemaker?.floatingAddresses ?? []
-        machine.watchdog = Watchdog(ha, SBD(in: files))
+        machine.watchdog = Watchdog(ha, SBDSettings(in: files))
         machine.usesInProxmox = ProxmoxNodeReferences.all(in: files, ha)
         return machine
-      }, daemonStart: { Daemon.find().flatMap { ProcessStatus(of: $0.processID) }?.startTime })
+      },
+      daemonStart: { DetectedDaemon.find().flatMap { ProcessStatus(of: $0.processID) }?.startTime })
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {
@@ -105,7 +106,8 @@ extension RuleOptions.Machine {
   package static func here(startingWith path: String) -> RuleOptions.Machine? {
     let files = BoundedFileSystem()
     guard path != "-", isInstalled("corosync"), let file = try? files.resolve(FilePath(path)),
-      file == "/etc/pve/corosync.conf" || file == (try? files.resolve(FilePath(Daemon.defaultFile)))
+      file == "/etc/pve/corosync.conf"
+        || file == (try? files.resolve(FilePath(DetectedDaemon.defaultFile)))
     else { return nil }
     return here
   }

@@ -22,7 +22,7 @@ struct ProcessStatus {
   /// Nil if the process has ended.
   init?(of process: Int32) {
     // The name of the program, in parentheses, can contain any character.
-    guard let bytes = try? FileContent.read("/proc/\(process)/stat", limit: 4096),
+    guard let bytes = try? FileReader.read("/proc/\(process)/stat", limit: 4096),
       let rest = bytes.split(separator: UInt8(ascii: ")")).last
     else { return nil }
     let fields = String(decoding: rest, as: UTF8.self).split(separator: " ")

@@ -11,13 +11,13 @@ extension Release {
   /// Returns the release of a running daemon, else the installed one, else the newest.
   ///
   /// The daemon's program may be outside `PATH`, as in a job of cron, or replaced by an upgrade.
-  package static func ofThisMachine(running daemon: Daemon? = nil) -> Release {
+  package static func ofThisMachine(running daemon: DetectedDaemon? = nil) -> Release {
     daemon.flatMap { of(program: "/proc/\($0.processID)/exe") } ?? installed() ?? .newest
   }
 
   private static func of(program: String) -> Release? {
     // Starting the program takes more time than checking a file.
-    let content = try? FileContent.read(program)
+    let content = try? FileReader.read(program)
     return content.flatMap { Release(compiledInto: $0) } ?? printed(by: program)
   }
 

@@ -46,14 +46,14 @@ package struct ServiceControl: Codable, Sendable, Hashable, CustomStringConverti
   /// The time limit for a machine to report that a call has ended.
   static let answerLimit = Duration.seconds(limit + 20)
 
-  private static var hasSystemd: Bool { ServiceManager.here == .systemd }
+  private static var hasSystemd: Bool { InitSystem.here == .systemd }
 
   /// Returns the current state; throws ``NodeRefusal`` if it can't be read.
   package func state() throws -> State {
     guard Self.hasSystemd else { return try stateOfScript() }
     let properties = "--property=Id,LoadState,ActiveState,UnitFileState"
     let result = try Self.run("systemctl", "show", properties, "\(name).service")
-    guard result.isSuccess, let shown = ServiceState.parse(result.text)[name] else {
+    guard result.isSuccess, let shown = SystemdUnitState.parse(result.text)[name] else {
       throw refusal("can't be queried", result)
     }
     return State(

@@ -22,7 +22,7 @@ package struct UidgidFolder {
     return names.map(\.string).sorted().compactMap { name in
       var status = stat()
       guard stat("\(path)/\(name)", &status) == 0, status.st_mode & S_IFMT == S_IFREG,
-        let bytes = try? FileContent.readConfiguration("\(path)/\(name)")
+        let bytes = try? FileReader.readConfiguration("\(path)/\(name)")
       else { return nil }
       return UidgidFile(name: name, document: Document(bytes, release: release))
     }

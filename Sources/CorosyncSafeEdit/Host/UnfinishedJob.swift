@@ -61,5 +61,5 @@ extension UnfinishedJob {
 
 extension Configuration {
   /// True if the file names the temporary key file of a renewal, which is removed at its end.
-  var namesNewKeyFile: Bool { keyPath.flatMap { TemporaryKeyFile(path: $0) } != nil }
+  var namesNewKeyFile: Bool { keyPath.flatMap { TemporaryKeyFilePath(path: $0) } != nil }
 }

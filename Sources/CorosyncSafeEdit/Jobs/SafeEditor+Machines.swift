@@ -7,7 +7,7 @@ import SystemPackage
 extension SafeEditor {
   /// Connects to the machines of nodes at the same time, members or not; `local` is this node.
   ///
-  /// A machine counts only if it is recognized as its node: see ``NodeIdentity``.
+  /// A machine counts only if it is recognized as its node: see ``ExpectedNodeIdentity``.
   package func machines(
     of nodes: [Node], from local: NodeID?, by reach: NodeReach
   ) -> (machines: [ReachedMachine], missing: [UnreachableNode]) {
@@ -31,7 +31,7 @@ extension SafeEditor {
   /// true.
   package func give(_ newcomer: ReachedMachine, withKey: Bool, command: String) throws {
     let live = try liveConfiguration()
-    let key = try (withKey ? live.keyPath : nil).map { Data(try FileContent.read($0)) }
+    let key = try (withKey ? live.keyPath : nil).map { Data(try FileReader.read($0)) }
     let files = FilesForNewcomer(
       configuration: Data(live.document.bytes), key: key, command: command)
     _ = try newcomer.answer(to: .join(files))
@@ -40,8 +40,8 @@ extension SafeEditor {
   /// True if a content would take this machine to another cluster, with a configuration of
   /// Pacemaker that is not from there.
   package func joinsWithPacemaker(by bytes: [UInt8]) throws(SafeEditError) -> Bool {
-    let startFile = try? ConfigurationFile(path: FilePath(Daemon.defaultFile)).realPath
-    guard cluster == nil, store.file.realPath == startFile, Pacemaker.here() != nil else {
+    let startFile = try? ConfigurationFile(path: FilePath(DetectedDaemon.defaultFile)).realPath
+    guard cluster == nil, store.file.realPath == startFile, PacemakerFacts.here() != nil else {
       return false
     }
     return try !liveConfiguration().isOfSameCluster(as: configuration(bytes))

@@ -1,6 +1,6 @@
 /// The state of a machine, from which the steps of a job see if they are done.
 struct JobMachineState: Codable, Hashable, Sendable {
-  let report: MachineReport
+  let report: JoinReadinessReport
 
   /// The record of an unfinished job; nil if there is none.
   let record: JobRecord?

@@ -16,17 +16,17 @@ final class NodeConnection: Sendable {
   private let expected: NodeID?
 
   /// The node that the report of the machine must fit; nil if any machine may answer.
-  private let identity: NodeIdentity?
+  private let identity: ExpectedNodeIdentity?
   private let process: PipedProcess
 
   /// The ssh target that was used; nil for this machine.
   let target: SSHTarget?
 
   /// The first message of the program; nil if none arrived in time.
-  private let greeting: BackgroundResult<Result<Greeting?, NodeChannel.ConnectionLost>>
+  private let greeting: BackgroundResult<Result<AnyGreeting?, JSONLineChannel.ConnectionLost>>
 
   /// The report that the machine sent; nil if it was asked as a node.
-  var machine: MachineReport? {
+  var machine: JoinReadinessReport? {
     if case .success(.machine(let report)) = greeting.value { report } else { nil }
   }
 
@@ -52,13 +52,13 @@ final class NodeConnection: Sendable {
 
   var clock: any StoreClock { channel.clock }
 
-  var channel: NodeChannel { process.channel }
+  var channel: JSONLineChannel { process.channel }
 
   /// The nodeid; 0 for a machine that may not be a node.
   var node: NodeID { expected ?? NodeID(rawValue: 0) }
 
   private init(
-    _ destination: NodeDestination, _ target: SSHTarget?, by reach: NodeReach,
+    _ destination: MachineToReach, _ target: SSHTarget?, by reach: NodeReach,
     command: () -> AgentCommand
   ) throws(Failure) {
     (label, expected, self.target) = (destination.label, destination.id, target)
@@ -71,8 +71,8 @@ final class NodeConnection: Sendable {
     }
     self.process = process
     greeting = BackgroundResult(onThread: process.isReal) { [channel = process.channel] in
-      Result { () throws(NodeChannel.ConnectionLost) in
-        try SSHCommand.greeting(of: channel) { Greeting.decode($0, as: destination.role) }
+      Result { () throws(JSONLineChannel.ConnectionLost) in
+        try SSHCommand.greeting(of: channel) { AnyGreeting.decode($0, as: destination.role) }
       }
     }
   }
@@ -100,7 +100,7 @@ final class NodeConnection: Sendable {
     }
     guard let number else { return }
     do {
-      try process.channel.send(NodeRequest(number: number, task: task))
+      try process.channel.send(NodeTaskEnvelope(number: number, task: task))
     } catch {
       state.withLock { $0.isLost = true }
     }
@@ -112,8 +112,8 @@ final class NodeConnection: Sendable {
   func answer(within limit: Duration, isStopped: () -> Bool = { false }) -> NodeAnswer {
     let deadline = clock.uptime() + limit
     while !state.withLock({ $0.isLost }) {
-      do throws(NodeChannel.ConnectionLost) {
-        let reply = try process.channel.message(NodeReply.self, within: .milliseconds(100))
+      do throws(JSONLineChannel.ConnectionLost) {
+        let reply = try process.channel.message(NodeAnswerEnvelope.self, within: .milliseconds(100))
         if let reply, reply.number == state.withLock({ $0.number }) { return reply.answer }
       } catch {
         state.withLock { $0.isLost = true }
@@ -138,24 +138,25 @@ extension NodeConnection {
   struct MachineStateGreeting: Codable { var isThere = true }
 
   /// The first message of the program on a machine.
-  enum Greeting: Sendable {
+  enum AnyGreeting: Sendable {
     case node(NodeGreeting)
-    case machine(MachineReport)
+    case machine(JoinReadinessReport)
     case state
 
     /// Returns the greeting in a line; nil if the line has none for this role.
-    fileprivate static func decode(_ line: [UInt8], as role: AgentRole) -> Greeting? {
+    fileprivate static func decode(_ line: [UInt8], as role: AgentRole) -> AnyGreeting? {
       switch role {
-      case .node: NodeChannel.decode(NodeGreeting.self, from: line).map { .node($0) }
-      case .machine: NodeChannel.decode(MachineReport.self, from: line).map { .machine($0) }
-      case .state: NodeChannel.decode(MachineStateGreeting.self, from: line).map { _ in .state }
+      case .node: JSONLineChannel.decode(NodeGreeting.self, from: line).map { .node($0) }
+      case .machine:
+        JSONLineChannel.decode(JoinReadinessReport.self, from: line).map { .machine($0) }
+      case .state: JSONLineChannel.decode(MachineStateGreeting.self, from: line).map { _ in .state }
       }
     }
   }
 
   /// Starts the program on this machine.
   static func local(
-    _ destination: NodeDestination, state: FilePath, by reach: NodeReach
+    _ destination: MachineToReach, state: FilePath, by reach: NodeReach
   ) throws(Failure) -> NodeConnection {
     try NodeConnection(destination, nil, by: reach) {
       let role = destination.role.rawValue.split(separator: " ").map(String.init)
@@ -166,7 +167,7 @@ extension NodeConnection {
 
   /// Starts the program on another machine with ssh.
   static func remote(
-    _ destination: NodeDestination, _ route: SSHLoginMethod, by reach: NodeReach
+    _ destination: MachineToReach, _ route: SSHTargetWithOptions, by reach: NodeReach
   ) throws(Failure) -> NodeConnection {
     try NodeConnection(destination, route.target, by: reach) {
       let start = "\(command) \(NodeProtocol.version)\(destination.role.rawValue)"
@@ -193,7 +194,7 @@ extension NodeConnection {
   }
 
   private func expectGreeting() throws(Failure) {
-    let greeting: Greeting?
+    let greeting: AnyGreeting?
     do {
       greeting = try self.greeting.value.get()
     } catch {

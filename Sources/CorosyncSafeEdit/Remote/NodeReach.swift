@@ -18,7 +18,7 @@ public struct NodeReach: Sendable {
   public var isInteractive = false
 
   /// The machine from which the others are reached.
-  var machine: any Machine = ThisMachine()
+  var machine: any MachineEnvironment = RealMachineEnvironment()
 
   /// The connections that earlier changes left open.
   private let kept = ConnectionPool()
@@ -36,7 +36,7 @@ public struct NodeReach: Sendable {
     let kept = self.kept.take()
     let ordered = nodes.filter { $0.id?.value == local } + nodes.filter { $0.id?.value != local }
     let destinations = ordered.map { destination(of: $0) }
-    func open(_ destination: NodeDestination) -> NodeConnection? {
+    func open(_ destination: MachineToReach) -> NodeConnection? {
       kept.first { $0.node == destination.id && $0.label == destination.label }
     }
     let missing = destinations.filter { open($0) == nil }
@@ -51,7 +51,8 @@ public struct NodeReach: Sendable {
   func keep(_ group: [NodeConnection]) { kept.put(group) }
 
   /// Returns the destination of a node; with an `identity`, only that machine may answer there.
-  func destination(of node: Node, expecting identity: NodeIdentity? = nil) -> NodeDestination {
+  func destination(of node: Node, expecting identity: ExpectedNodeIdentity? = nil) -> MachineToReach
+  {
     var destination = destination(
       label: node.label, id: node.id?.value, name: node.name?.value,
       addresses: node.addresses.values.map(\.value))
@@ -66,13 +67,13 @@ public struct NodeReach: Sendable {
   /// first if the node's host key is known for any address.
   func destination(
     label: String, id: NodeID?, name: String?, addresses: [String]
-  ) -> NodeDestination {
+  ) -> MachineToReach {
     let given = [name, id.map { "\($0)" }].compactMap { $0 }.compactMap { targets[$0] }
     let options = name.map { machine.hostKeys(of: $0) } ?? []
     let management = name.flatMap(machine.managementAddress).map { [$0] } ?? []
     let first = SSHTarget.all(name: nil, addresses: options.isEmpty ? [] : management)
     let rest = SSHTarget.all(name: name, addresses: management + addresses)
-    return NodeDestination(
+    return MachineToReach(
       label: label, id: id,
       targets: given.isEmpty ? first + rest.filter { !first.contains($0) } : given, options: options
     )
@@ -85,12 +86,12 @@ extension NodeReach {
   typealias Connecting = Result<NodeConnection, NodeConnection.Failure>
 
   /// The started connections to the addresses of one machine; the first that answers is used.
-  fileprivate struct Attempts {
+  fileprivate struct ConnectionAttempts {
     var plan: SSHLoginOrder
     var running: [Connecting] = []
     var result: Connecting?
 
-    var destination: NodeDestination { plan.destination }
+    var destination: MachineToReach { plan.destination }
   }
 
   /// The time after which the other addresses of a machine are tried while the first is silent.
@@ -104,7 +105,7 @@ extension NodeReach {
   ///
   /// - Returns: The connections or failures, in the order of the machines.
   func connect(
-    to destinations: [NodeDestination], from local: NodeID?, state: FilePath
+    to destinations: [MachineToReach], from local: NodeID?, state: FilePath
   ) -> [Connecting] {
     inParts(destinations) { destination in
       local != nil && destination.id == local
@@ -114,38 +115,39 @@ extension NodeReach {
   }
 
   /// Starts the program on machines without which the command can go on.
-  func answers(of destinations: [NodeDestination]) -> [Connecting] {
+  func answers(of destinations: [MachineToReach]) -> [Connecting] {
     inParts(destinations) { attempts(by: plan(for: $0, .optionalAtOnce)) }
   }
 
   private func inParts(
-    _ destinations: [NodeDestination], _ begin: (NodeDestination) -> Attempts
+    _ destinations: [MachineToReach], _ begin: (MachineToReach) -> ConnectionAttempts
   ) -> [Connecting] {
     stride(from: 0, to: destinations.count, by: Self.atOnce).flatMap { start in
       firstAnswers(of: destinations.dropFirst(start).prefix(Self.atOnce).map(begin))
     }
   }
 
-  private func attempt(here destination: NodeDestination, state: FilePath) -> Attempts {
+  private func attempt(here destination: MachineToReach, state: FilePath) -> ConnectionAttempts {
     let connection = Result { () throws(NodeConnection.Failure) in
       try NodeConnection.local(destination, state: state, by: self)
     }
-    return Attempts(plan: SSHLoginOrder(withoutLoginOn: destination), running: [connection])
+    return ConnectionAttempts(
+      plan: SSHLoginOrder(withoutLoginOn: destination), running: [connection])
   }
 
-  func plan(for destination: NodeDestination, _ need: SSHLoginOrder.MachineImportance)
+  func plan(for destination: MachineToReach, _ need: SSHLoginOrder.MachineImportance)
     -> SSHLoginOrder
   {
     SSHLoginOrder(destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
   }
 
-  private func attempts(by plan: SSHLoginOrder) -> Attempts {
-    var attempts = Attempts(plan: plan)
+  private func attempts(by plan: SSHLoginOrder) -> ConnectionAttempts {
+    var attempts = ConnectionAttempts(plan: plan)
     start(attempts.plan.next(), &attempts)
     return attempts
   }
 
-  private func start(_ routes: [SSHLoginMethod], _ attempts: inout Attempts) {
+  private func start(_ routes: [SSHTargetWithOptions], _ attempts: inout ConnectionAttempts) {
     let destination = attempts.destination
     attempts.running += routes.map { route in
       Result { () throws(NodeConnection.Failure) in
@@ -156,7 +158,7 @@ extension NodeReach {
   }
 
   /// Waits until each machine has answered at one of its addresses, or has failed at all of them.
-  private func firstAnswers(of machines: [Attempts]) -> [Connecting] {
+  private func firstAnswers(of machines: [ConnectionAttempts]) -> [Connecting] {
     let clock = machine.clock
     let begin = clock.uptime()
     var notice = LongWaitNotice(from: begin)
@@ -182,7 +184,7 @@ extension NodeReach {
   }
 }
 
-extension NodeReach.Attempts {
+extension NodeReach.ConnectionAttempts {
   /// Takes the first connection that has answered, and notes those that have failed.
   fileprivate mutating func collect() {
     while let index = running.firstIndex(where: \.isDecided) {

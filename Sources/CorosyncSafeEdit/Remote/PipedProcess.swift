@@ -7,7 +7,7 @@ import SystemPackage
 ///
 /// The program has its own session, so Ctrl-C and the end of the terminal don't stop it.
 final class PipedProcess: Sendable {
-  let channel: NodeChannel
+  let channel: JSONLineChannel
 
   /// The way in which the program ended; nil while it runs.
   private let end = Mutex<ExternalProgram.Result?>(nil)
@@ -16,12 +16,12 @@ final class PipedProcess: Sendable {
   let isReal: Bool
 
   /// Wraps the channel of a simulated program, whose end is not reported.
-  init(_ channel: NodeChannel) { (self.channel, isReal) = (channel, false) }
+  init(_ channel: JSONLineChannel) { (self.channel, isReal) = (channel, false) }
 
   /// Starts the program; throws `Errno` if no pipe can be created.
   init(_ executable: Executable, _ arguments: [String]) throws {
     let (input, output) = (try FileDescriptor.pipe(), try FileDescriptor.pipe())
-    channel = NodeChannel(reading: output.readEnd, writing: input.writeEnd)
+    channel = JSONLineChannel(reading: output.readEnd, writing: input.writeEnd)
     isReal = true
     Task.detached { [self] in
       let end: ExternalProgram.Result

@@ -18,7 +18,7 @@ struct ProgramCopy: Sendable {
 
   /// The program without compression.
   static let plain = ProgramCopy(
-    bytes: (try? FileContent.read(OwnExecutable.path.string, limit: 1 << 30)) ?? [], filter: "cat")
+    bytes: (try? FileReader.read(OwnExecutable.path.string, limit: 1 << 30)) ?? [], filter: "cat")
 
   /// The program compressed to a third of its size; ``plain`` if zstd is missing or fails here.
   static let compressed: ProgramCopy = {
@@ -72,8 +72,8 @@ struct ProgramCopy: Sendable {
   /// A node that has only lost its corosync.conf keeps the copy, with which it can fetch the file.
   /// The process keeps running.
   static func remove() {
-    guard let path = OwnExecutable.runningCopy, access(Daemon.defaultFile, F_OK) != 0,
-      access(Daemon.defaultFile + ".removed", F_OK) == 0 || !isInstalled("corosync")
+    guard let path = OwnExecutable.runningCopy, access(DetectedDaemon.defaultFile, F_OK) != 0,
+      access(DetectedDaemon.defaultFile + ".removed", F_OK) == 0 || !isInstalled("corosync")
     else { return }
     for path in [path, path.removingLastComponent().appending(OwnExecutable.linkName)] {
       try? LocalFileSystem().removeFile(path)

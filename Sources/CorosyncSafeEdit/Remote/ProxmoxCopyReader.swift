@@ -8,7 +8,7 @@ struct ProxmoxCopyReader: Sendable {
   var copies: @Sendable (FilePath, [Node], NodeReach) -> [Result<[UInt8]?, UnreachableNode>]
 
   /// Returns the reports of the nodes' machines, in their order; nil to ask for no reports.
-  var reports: (@Sendable ([Node], NodeReach) -> [Result<MachineReport, UnreachableNode>])?
+  var reports: (@Sendable ([Node], NodeReach) -> [Result<JoinReadinessReport, UnreachableNode>])?
 
   /// Reads over ssh, which root can use between all nodes of Proxmox VE.
   static let ssh = ProxmoxCopyReader(copies: copiesOverSSH) { nodes, reach in
@@ -19,7 +19,7 @@ struct ProxmoxCopyReader: Sendable {
     at path: FilePath, of nodes: [Node], by reach: NodeReach
   ) -> [Result<[UInt8]?, UnreachableNode>] {
     let read: ShellCommand = "timeout 10 cat \(path) 2>/dev/null || [ ! -e \(path) ]"
-    let script = RemoteScript(text: read.description, limit: 10, tellsOfWait: false)
+    let script = AgentlessScript(text: read.description, limit: 10, tellsOfWait: false)
     let destinations = nodes.map { reach.destination(of: $0) }
     return stride(from: 0, to: destinations.count, by: NodeReach.atOnce).flatMap { start in
       let part = Array(destinations.dropFirst(start).prefix(NodeReach.atOnce))

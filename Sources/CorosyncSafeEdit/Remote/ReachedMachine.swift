@@ -5,7 +5,7 @@ import SystemPackage
 /// reached.
 package struct ReachedMachine: Sendable {
   /// The report that the machine sent when the connection began.
-  package let report: MachineReport
+  package let report: JoinReadinessReport
 
   fileprivate let connection: NodeConnection
 
@@ -59,7 +59,7 @@ extension NodeReach {
   ///   - state: The folder of the lock and the journal on this machine.
   /// - Returns: The machines in their order, and those that can't be reached.
   func machines(
-    at destinations: [NodeDestination], from local: NodeID?, state: FilePath
+    at destinations: [MachineToReach], from local: NodeID?, state: FilePath
   ) -> (machines: [ReachedMachine], missing: [UnreachableNode]) {
     let connections = connect(
       to: destinations.map { $0.asked(as: .machine) }, from: local, state: state)
@@ -69,13 +69,14 @@ extension NodeReach {
   /// Returns the reports of machines, whatever cluster they are in.
   ///
   /// The user is not asked for passwords.
-  func reports(of destinations: [NodeDestination]) -> [Result<MachineReport, UnreachableNode>] {
+  func reports(of destinations: [MachineToReach]) -> [Result<JoinReadinessReport, UnreachableNode>]
+  {
     let connections = answers(of: destinations.map { $0.asked(as: .machine) })
     return zip(destinations, connections).map(reachedMachine).map { $0.map(\.report) }
   }
 
   private func reachedMachine(
-    at destination: NodeDestination, by connection: Connecting
+    at destination: MachineToReach, by connection: Connecting
   ) -> Result<ReachedMachine, UnreachableNode> {
     connection.flatMap { connection in
       connection.machine.map { .success(ReachedMachine(report: $0, connection: connection)) }

@@ -128,8 +128,8 @@ package enum SSHCommand {
   ///
   /// Sends this program to the machine if the machine asks for it.
   static func greeting<Greeting>(
-    of channel: NodeChannel, decode: (_ line: [UInt8]) -> Greeting?
-  ) throws(NodeChannel.ConnectionLost) -> Greeting? {
+    of channel: JSONLineChannel, decode: (_ line: [UInt8]) -> Greeting?
+  ) throws(JSONLineChannel.ConnectionLost) -> Greeting? {
     let limit = Duration.seconds(loginSeconds)
     var deadline = channel.clock.uptime() + limit
     var isStarted = false
@@ -151,8 +151,8 @@ package enum SSHCommand {
 
   /// Answers a line of ``script(_:version:in:)``; returns false if the line is not from the script.
   private static func answer(
-    _ line: String, on channel: NodeChannel
-  ) throws(NodeChannel.ConnectionLost) -> Bool {
+    _ line: String, on channel: JSONLineChannel
+  ) throws(JSONLineChannel.ConnectionLost) -> Bool {
     let words = line.split(separator: " ")
     switch words.first {
     case "program": try channel.send(Array("\(ProgramCopy.checksum)\n".utf8))

@@ -20,7 +20,7 @@ struct SSHLoginOrder: Sendable {
     case optionalAtOnce
   }
 
-  let destination: NodeDestination
+  let destination: MachineToReach
   private var need = MachineImportance.optional
 
   /// The folder of the logins on the terminal; nil if none can be kept.
@@ -36,7 +36,7 @@ struct SSHLoginOrder: Sendable {
   private var asked: SSHTarget?
 
   init(
-    _ destination: NodeDestination, _ need: MachineImportance, folder: FilePath?,
+    _ destination: MachineToReach, _ need: MachineImportance, folder: FilePath?,
     isInteractive: Bool
   ) {
     (self.destination, self.need, self.folder) = (destination, need, folder)
@@ -44,7 +44,7 @@ struct SSHLoginOrder: Sendable {
   }
 
   /// Creates the plan for this machine, which has no steps.
-  init(withoutLoginOn destination: NodeDestination) { self.destination = destination }
+  init(withoutLoginOn destination: MachineToReach) { self.destination = destination }
 
   /// The failure that says most about the machine.
   var failure: NodeConnection.Failure {
@@ -69,7 +69,7 @@ struct SSHLoginOrder: Sendable {
 
   /// Returns the routes to try at the same time after all earlier ones have failed; empty if none
   /// is left.
-  mutating func next() -> [SSHLoginMethod] {
+  mutating func next() -> [SSHTargetWithOptions] {
     guard hasBegun else {
       hasBegun = true
       return first()
@@ -86,11 +86,11 @@ struct SSHLoginOrder: Sendable {
   }
 
   /// Returns the routes to the addresses that were not tried, while the first one is silent.
-  mutating func otherAddresses() -> [SSHLoginMethod] {
+  mutating func otherAddresses() -> [SSHTargetWithOptions] {
     asked == nil ? take(untried, seconds: 4) : []
   }
 
-  private mutating func first() -> [SSHLoginMethod] {
+  private mutating func first() -> [SSHTargetWithOptions] {
     let logins = untried.compactMap(login)
     if let open = logins.first(where: \.isOpen) { return share(open) }
     let refused = logins.first(where: \.wasRefused)
@@ -110,27 +110,27 @@ struct SSHLoginOrder: Sendable {
   }
 
   /// Lets the user log in on the terminal; returns the route over this login if it succeeds.
-  private mutating func ask(at target: SSHTarget) -> [SSHLoginMethod] {
+  private mutating func ask(at target: SSHTarget) -> [SSHTargetWithOptions] {
     guard mayAsk, let login = login(at: target) else { return [] }
     asked = target
     return login.open() ? share(login) : []
   }
 
-  private mutating func share(_ login: SSHPasswordLogin) -> [SSHLoginMethod] {
+  private mutating func share(_ login: SSHPasswordLogin) -> [SSHTargetWithOptions] {
     asked = login.target
     return take([login.target], seconds: 9, login.sharing)
   }
 
   private mutating func take(
     _ targets: [SSHTarget], seconds: Int, _ options: [String] = []
-  ) -> [SSHLoginMethod] {
+  ) -> [SSHTargetWithOptions] {
     untried.removeAll(where: targets.contains)
     let limits = SSHCommand.timeLimits(connecting: seconds, silent: 8)
     return targets.map { route($0, options + limits) }
   }
 
-  private func route(_ target: SSHTarget, _ options: [String]) -> SSHLoginMethod {
-    SSHLoginMethod(target: target, options: options + destination.options)
+  private func route(_ target: SSHTarget, _ options: [String]) -> SSHTargetWithOptions {
+    SSHTargetWithOptions(target: target, options: options + destination.options)
   }
 
   private func login(at target: SSHTarget) -> SSHPasswordLogin? {

@@ -32,7 +32,7 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
 }
 
 extension UnreachableNode {
-  init(_ destination: NodeDestination, _ failure: NodeConnection.Failure) {
+  init(_ destination: MachineToReach, _ failure: NodeConnection.Failure) {
     let (label, target) = (destination.label, failure.target)
     var (reason, advice) = (failure.reason, ShellCommand?.none)
     switch (failure.kind, target) {

@@ -54,7 +54,7 @@ public struct ConfigurationFile: Sendable {
   }
 
   /// Reads the file and those of its extended attributes that are listed in `attributes`.
-  func readLive(with attributes: [ExtendedAttribute]) throws(StoreError) -> LiveFile {
+  func readLive(with attributes: [ExtendedAttribute]) throws(StoreError) -> SnapshotWithAttributes {
     let tries = 5
     for attempt in 1...tries {
       if let live = try readOnce(attributes) { return live }
@@ -64,7 +64,9 @@ public struct ConfigurationFile: Sendable {
   }
 
   /// Reads the file once; returns nil if it changed meanwhile.
-  private func readOnce(_ attributes: [ExtendedAttribute]) throws(StoreError) -> LiveFile? {
+  private func readOnce(_ attributes: [ExtendedAttribute]) throws(StoreError)
+    -> SnapshotWithAttributes?
+  {
     let file = try calling(fileSystem.open(realPath, for: .reading))
     defer { fileSystem.close(file) }
     let before = try calling(fileSystem.status(of: file))
@@ -77,7 +79,8 @@ public struct ConfigurationFile: Sendable {
     guard after.hasSameContent(as: before), after.size == bytes.count, after.linkCount > 0 else {
       return nil
     }
-    var live = LiveFile(snapshot: Snapshot(path: realPath, bytes: bytes, status: after))
+    var live = SnapshotWithAttributes(
+      snapshot: Snapshot(path: realPath, bytes: bytes, status: after))
     for attribute in attributes {
       live.attributes[attribute] = try calling(fileSystem.value(of: attribute, in: file))
     }
@@ -98,7 +101,7 @@ public struct Snapshot: Hashable, Sendable {
 }
 
 /// A live file with everything that its replacement has to keep.
-struct LiveFile {
+struct SnapshotWithAttributes {
   var snapshot: Snapshot
   var attributes: [ExtendedAttribute: [UInt8]] = [:]
 }
@@ -125,7 +128,7 @@ extension ConfigurationFile {
     var file = self
     file.fileSystem = Self.retrying(fileSystem)
     return try file.inHeldFolder { (file) throws(StoreError) in
-      let writer = try FileWriter(file, on: .directory, ifStill: snapshot)
+      let writer = try ExistingFileWriter(file, on: .directory, ifStill: snapshot)
       let name = try Self.unrecordedName(for: realPath)
       return try ignoringStage(writer.replace(with: bytes, by: name))
     }

@@ -27,12 +27,12 @@ extension ConfigurationStore {
     guard lock.isHeld else { throw .lockReleased }
     guard bytes.count <= sizeLimit else { throw .tooLarge(file.realPath, limit: sizeLimit) }
     return try file.inHeldFolder { (file) throws(StoreError) in
-      let writer = try FileWriter(
+      let writer = try ExistingFileWriter(
         file, on: backend, ifStill: snapshot, allowingHardLinks: allowingHardLinks)
       let held = try journal.begin(
         change, of: file.realPath, from: snapshot.bytes, to: bytes, under: lock)
       var doubts: [StoreError]
-      do throws(AbortedWrite) {
+      do throws(WriteErrorWithStage) {
         if !keepingBackup, let backup = backend.pmxcfs?.backup(of: file.realPath),
           let name = try? held.entry.id.temporaryName(for: backup)
         {
@@ -97,7 +97,7 @@ extension ConfigurationStore {
       throw .tooLarge(file.realPath, limit: sizeLimit)
     }
     return try file.inHeldFolder { (file) throws(StoreError) in
-      let writer = try FileWriter(
+      let writer = try ExistingFileWriter(
         file, on: backend, ifStill: snapshot, allowingHardLinks: allowingHardLinks)
       try writer.rehearse(with: bytes, by: id.temporaryName(for: file.realPath))
       return try journal.begin(
@@ -125,7 +125,8 @@ extension ConfigurationStore {
       guard try journal.content(of: entry, equalTo: snapshot.bytes) != nil else {
         throw .changedMeanwhile(now: snapshot)
       }
-      let writer = try FileWriter(file, on: backend, ifStill: snapshot, allowingHardLinks: true)
+      let writer = try ExistingFileWriter(
+        file, on: backend, ifStill: snapshot, allowingHardLinks: true)
       // A program that was killed here may have left its temporary file.
       let left = entry.file.sibling(entry.temporaryName)
       _ = try calling(file.fileSystem.removeIfPresent(left))

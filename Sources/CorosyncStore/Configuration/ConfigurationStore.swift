@@ -188,7 +188,7 @@ public struct ConfigurationStore: Sendable {
     let entry = entry.entry
     var candidates = [
       entry.file.sibling(entry.temporaryName),
-      journal.path(of: entry.id).appending(JournalEntryFileName.next),
+      journal.path(of: entry.id).appending(JournalEntryFileNames.next),
     ]
     if let backup = backend.pmxcfs?.backup(of: entry.file) {
       candidates.append(backup.sibling(try entry.id.temporaryName(for: backup)))

@@ -23,7 +23,7 @@ package struct ProxmoxMembers: Decodable {
   /// Returns the file of this machine; nil if it has no pmxcfs that answers.
   package static func here() -> ProxmoxMembers? {
     guard (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil else { return nil }
-    return (try? FileContent.readInTime(Pmxcfs().members.string)).flatMap { ProxmoxMembers($0) }
+    return (try? FileReader.readInTime(Pmxcfs().members.string)).flatMap { ProxmoxMembers($0) }
   }
 
   /// True if the cluster has quorum; nil if the file does not say.

@@ -60,7 +60,7 @@ package struct SharedFile: Sendable {
       for name in [name, backupName] {
         _ = try calling(file.fileSystem.removeIfPresent(path.sibling(name)))
       }
-      let writer = try FileWriter(file, on: store.backend, ifStill: snapshot)
+      let writer = try ExistingFileWriter(file, on: store.backend, ifStill: snapshot)
       if !keepingBackup { try ignoringStage(writer.copy(to: backup, by: backupName)) }
       _ = try ignoringStage(writer.replace(with: bytes, by: name))
     }

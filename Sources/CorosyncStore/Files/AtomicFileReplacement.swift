@@ -28,7 +28,7 @@ struct AtomicFileReplacement {
   /// gets the owner, mode, ACL and label of `live`, and the caller closes it. If this throws, a
   /// part of the file can be left.
   func prepare(
-    _ bytes: [UInt8], like live: LiveFile?, for purpose: OpenPurpose = .creating
+    _ bytes: [UInt8], like live: SnapshotWithAttributes?, for purpose: OpenPurpose = .creating
   ) throws(FileSystemError) -> PreparedFile {
     removeAbandoned()
     let file = try fileSystem.open(temporary, for: purpose)
@@ -82,7 +82,7 @@ struct AtomicFileReplacement {
 ///
 /// Attributes that the user is not allowed to set are left out.
 struct FileAttributeCopier {
-  let live: LiveFile
+  let live: SnapshotWithAttributes
 
   let file: OpenFile
 

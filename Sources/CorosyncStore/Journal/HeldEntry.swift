@@ -64,11 +64,11 @@ public final class HeldEntry: Sendable {
 extension Journal {
   fileprivate func rewrite(_ entry: JournalEntry, hold: OpenFile) throws(FileSystemError) {
     let directory = path(of: entry.id)
-    let next = directory.appending(JournalEntryFileName.next)
+    let next = directory.appending(JournalEntryFileNames.next)
     do {
       // A file that a program left there when it died is overwritten.
       try fileSystem.writeFile(next, entry.text, for: .rewriting)
-      try fileSystem.rename(next, to: directory.appending(JournalEntryFileName.entry))
+      try fileSystem.rename(next, to: directory.appending(JournalEntryFileNames.entry))
     } catch {
       try? fileSystem.removeFile(next)
       throw error
@@ -106,15 +106,15 @@ extension Journal {
       case .back: "back"
       case .wait(let seconds): clock.now().adding(seconds: seconds).description
       }
-    let target = path(of: id).appending(JournalEntryFileName.word)
-    let temporary = path(of: id).appending("\(JournalEntryFileName.word).new")
+    let target = path(of: id).appending(JournalEntryFileNames.word)
+    let temporary = path(of: id).appending("\(JournalEntryFileNames.word).new")
     try calling(fileSystem.writeFile(temporary, Array("\(text)\n".utf8), for: .rewriting))
     try calling(fileSystem.rename(temporary, to: target))
   }
 
   /// The last decision about an entry; nil if there is none.
   public func decision(for id: EntryID) -> UserDecision? {
-    let path = path(of: id).appending(JournalEntryFileName.word)
+    let path = path(of: id).appending(JournalEntryFileNames.word)
     guard let bytes = try? fileSystem.content(of: path, limit: 100) else { return nil }
     let text = String(decoding: bytes.dropLast(), as: UTF8.self)
     switch text {
@@ -128,7 +128,7 @@ extension Journal {
 
   /// Removes the decision about an entry, after it was carried out.
   public func forgetDecision(for id: EntryID) {
-    try? fileSystem.removeFile(path(of: id).appending(JournalEntryFileName.word))
+    try? fileSystem.removeFile(path(of: id).appending(JournalEntryFileNames.word))
   }
 
   /// The former name of ``decision(for:)``.

@@ -27,7 +27,7 @@ public struct Journal: Sendable {
   ///
   /// - Throws: ``StoreError/entryDamaged(_:_:)``, or ``StoreError/call(_:)``.
   public func entry(_ id: EntryID) throws(StoreError) -> JournalEntry {
-    let bytes = try folder.content(JournalEntryFileName.entry, of: id, limit: 1 << 20)
+    let bytes = try folder.content(JournalEntryFileNames.entry, of: id, limit: 1 << 20)
     do throws(EntryDamage) {
       let entry = try JournalEntry(text: bytes)
       guard entry.id == id else { throw .wrongID(entry.id) }
@@ -124,7 +124,7 @@ public struct DamagedEntry: Sendable {
 }
 
 /// The names of the files in an entry's directory, except those of ``RecordedContent``.
-enum JournalEntryFileName {
+enum JournalEntryFileNames {
   static let entry = "entry"
 
   /// The file with the user's decision about a change that waits for confirmation.
@@ -170,7 +170,7 @@ extension Journal {
       entry.checksums[content] = Checksum(bytes).text
       files.append((content.rawValue, bytes))
     }
-    files.append((JournalEntryFileName.entry, entry.text))
+    files.append((JournalEntryFileNames.entry, entry.text))
     return HeldEntry(entry, hold: try calling(folder.make(id, files)), journal: self)
   }
 

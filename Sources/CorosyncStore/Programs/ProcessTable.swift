@@ -34,7 +34,7 @@ package struct ProcessTable {
 
   /// The arguments of a process, starting with the name of its program; nil if there are none.
   package func arguments(of id: Int32) -> [String]? {
-    guard let bytes = try? FileContent.read("\(directory)/\(id)/cmdline"), !bytes.isEmpty else {
+    guard let bytes = try? FileReader.read("\(directory)/\(id)/cmdline"), !bytes.isEmpty else {
       return nil
     }
     let ended = bytes.last == 0 ? bytes.dropLast() : bytes[...]
@@ -67,7 +67,7 @@ package struct ProcessTable {
   }
 
   private static func firstLine(of path: String) -> String? {
-    (try? FileContent.read(path, limit: 4096)).map {
+    (try? FileReader.read(path, limit: 4096)).map {
       String(decoding: $0.prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
     }
   }

@@ -67,7 +67,7 @@ struct ChangeRunner {
   func run(
     _ content: EditRequest.Content, from source: String? = nil, inSteps: Bool = false
   ) throws {
-    Signals.outliveTerminal()
+    CommonSignalSetup.outliveTerminal()
     if options.output == "-", console.format == .json {
       throw ValidationError(
         "--output - prints the file, --format json does not; choose one of them")

@@ -14,13 +14,13 @@ struct JobReporter {
 
   /// Sets up the runner; `signals` are those of an earlier change, if this program has made one.
   init(
-    _ options: EditOptions, _ files: FileOptions?, _ console: Console, isConfirmed: Bool,
+    _ options: EditOptions, _ files: TargetFileOptions?, _ console: Console, isConfirmed: Bool,
     signals: StopSignals? = nil
   ) throws {
-    Signals.outliveTerminal()
+    CommonSignalSetup.outliveTerminal()
     var options = options
     if let release = files?.target.corosync { options.release = release }
-    (path, self.console) = (files?.file ?? Daemon.file(), console)
+    (path, self.console) = (files?.file ?? DetectedDaemon.file(), console)
     asks = !isConfirmed && !options.isDryRun
     let signals = signals ?? StopSignals(ofJob: console)
     runner = try JobRunner(
@@ -33,7 +33,7 @@ struct JobReporter {
 
   /// Sets up the runner of a job that changes the running cluster of a workspace.
   init(
-    _ job: some JobSettings, _ workspace: TargetFile, isHere: Bool = false,
+    _ job: some JobOptionsProtocol, _ workspace: TargetFile, isHere: Bool = false,
     signals: StopSignals? = nil
   ) throws {
     if let reason = workspace.reasonForNoCluster {
@@ -157,7 +157,7 @@ struct JobReporter {
 }
 
 extension EditOptions {
-  init(_ job: some JobSettings, _ console: Console) {
+  init(_ job: some JobOptionsProtocol, _ console: Console) {
     self.init(
       reach: job.ssh.reach(for: console), forced: job.overridden.force, limit: job.proof.limit,
       isDryRun: job.dryRun)

@@ -9,7 +9,7 @@ enum LiveClusterState {
   /// Nil if no running corosync uses the file; throws if corosync can't be asked.
   static func state(ofFile path: String) throws -> ClusterState? {
     do {
-      return try cluster(using: path)?.state(within: Daemon.askLimit)
+      return try cluster(using: path)?.state(within: DetectedDaemon.askLimit)
     } catch {
       throw CommandError(.daemon, "\(error); \"--offline\" draws the file alone")
     }
@@ -20,7 +20,8 @@ enum LiveClusterState {
     #if Runtime
     guard cluster(using: path) != nil else { return false }
     do {
-      let transport = try LocalCluster().value(of: "totem.transport", within: Daemon.askLimit)
+      let transport = try LocalCluster().value(
+        of: "totem.transport", within: DetectedDaemon.askLimit)
       return transport == nil || transport == .text("knet")
     } catch {
       throw CommandError(.daemon, "\(error); copy the file, and convert the copy")
@@ -32,7 +33,7 @@ enum LiveClusterState {
 
   private static func cluster(using path: String) -> (any ClusterRuntime)? {
     #if Runtime
-    guard path != "-", let daemon = Daemon.find(),
+    guard path != "-", let daemon = DetectedDaemon.find(),
       let file = try? ConfigurationFile(path: FilePath(path))
     else { return nil }
     let isShared = file.realPath.starts(with: "/etc/pve")

@@ -11,7 +11,7 @@ struct LoadedConfiguration {
   let uidgidFiles: [UidgidFile]
 
   /// Reads the file that the options name, or else the usual one.
-  init(_ files: FileOptions) throws {
+  init(_ files: TargetFileOptions) throws {
     try self.init(files.path, for: files.target.release)
   }
 

@@ -84,7 +84,7 @@ final class StopSignals: Sendable {
       var number: Int32 = 0
       while sigwait(&signals, &number) == 0 {
         // While the user's editor runs, Ctrl-C is meant for the editor.
-        if !Signals.isIgnored(number) { take(number == SIGTERM ? "SIGTERM" : "SIGINT") }
+        if !CommonSignalSetup.isIgnored(number) { take(number == SIGTERM ? "SIGTERM" : "SIGINT") }
       }
     }
   }
@@ -109,7 +109,9 @@ final class StopSignals: Sendable {
   private static func signals() -> sigset_t {
     var signals = sigset_t()
     sigemptyset(&signals)
-    for number in [SIGINT, SIGTERM] where !Signals.isIgnored(number) { sigaddset(&signals, number) }
+    for number in [SIGINT, SIGTERM] where !CommonSignalSetup.isIgnored(number) {
+      sigaddset(&signals, number)
+    }
     return signals
   }
 

@@ -11,7 +11,7 @@ final class TargetFile {
   let release: Release
 
   /// The options by which the file was found.
-  let files: FileOptions
+  let files: TargetFileOptions
 
   /// The console of the command, for all questions and messages about the file.
   let console: Console
@@ -27,7 +27,7 @@ final class TargetFile {
   var path: String { store.file.path.string }
 
   /// Finds the file and its daemon; throws if the file can't be used.
-  init(_ files: FileOptions, _ console: Console) throws {
+  init(_ files: TargetFileOptions, _ console: Console) throws {
     (self.files, self.console) = (files, console)
     live = try StoreAndDaemon(
       path: files.file, state: files.stateDir.map { FilePath($0) }, command: CurrentUser.command)
@@ -40,7 +40,9 @@ final class TargetFile {
   }
 
   /// The current state of the cluster; nil if no running daemon uses the file.
-  func clusterState() throws -> ClusterState? { try cluster?.state(within: Daemon.askLimit) }
+  func clusterState() throws -> ClusterState? {
+    try cluster?.state(within: DetectedDaemon.askLimit)
+  }
 
   /// The recorded change with this id; throws if there is none.
   func entry(_ id: EntryID) throws -> JournalEntry {
@@ -74,7 +76,7 @@ extension TargetFile {
   ///
   /// Without the warning a user could restart corosync with a file that the cluster was never seen
   /// to run.
-  convenience init(reading input: InputOptions, _ console: Console) throws {
+  convenience init(reading input: InputFileOptions, _ console: Console) throws {
     try self.init(input.filesForReading, console)
     if let job = try dryRunEditor().unfinishedJob() {
       console.complain(["warning: \(job)", "  \(job.objection.advice)"])
@@ -87,7 +89,7 @@ extension TargetFile {
 
   /// Returns an editor for dry runs; it connects to other nodes only if `nodes` is given and allows
   /// that.
-  func dryRunEditor(reaching nodes: NodeReachOptions? = nil) -> SafeEditor {
+  func dryRunEditor(reaching nodes: HereOrSSHOptions? = nil) -> SafeEditor {
     editor(EditOptions(reach: nodes?.reach(for: console), limit: .seconds(10), isDryRun: true))
   }
 

@@ -48,9 +48,9 @@ struct AgentCommand: ParsableCommand {
   }
 
   func run() {
-    Signals.outliveTerminal()
+    CommonSignalSetup.outliveTerminal()
     let state = stateDir.map { FilePath($0) }
-    if machine, health { return MachineState.tell() }
+    if machine, health { return DoctorMachineState.tell() }
     if machine { return MachineAgent.run(state: state) }
     NodeAgent.run(state: state) { DaemonMessage.advice(for: $0) }
   }
@@ -71,7 +71,7 @@ struct GuardCommand: ParsableCommand {
   var stateDir: String?
 
   func run() throws {
-    Signals.outliveTerminal()
+    CommonSignalSetup.outliveTerminal()
     let state = stateDir.map { FilePath($0) }
     guard let id = try id ?? ChangeGuard.openChange(state: state) else { return }
     try ChangeGuard.watch(over: id, state: state)

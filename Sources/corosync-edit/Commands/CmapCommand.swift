@@ -1,7 +1,7 @@
 import ArgumentParser
 import CorosyncConf
 
-struct CmapCommand: CommandWithOutput {
+struct CmapCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "cmap", abstract: "Print the keys that corosync would load from a file.",
     discussion: """
@@ -9,7 +9,7 @@ struct CmapCommand: CommandWithOutput {
       read too. Keys that corosync adds when it starts are left out.
       """)
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
   @OptionGroup var secrets: SecretOptions
   @OptionGroup var output: OutputOptions
 

@@ -19,8 +19,8 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
     transform: seconds(of:))
   var more: Int?
 
-  @OptionGroup var nodes: NodeReachOptions
-  @OptionGroup var files: FileOptions
+  @OptionGroup var nodes: HereOrSSHOptions
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {
@@ -38,8 +38,8 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
     commandName: "rollback",
     abstract: "Undo a change that was made with --confirm-within, at once.")
 
-  @OptionGroup var nodes: NodeReachOptions
-  @OptionGroup var files: FileOptions
+  @OptionGroup var nodes: HereOrSSHOptions
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {
@@ -53,9 +53,9 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
 }
 
 /// A command that decides about a change which waits for a confirmation.
-protocol ConfirmOrRollbackCommand: CommandWithOutput {
-  var nodes: NodeReachOptions { get }
-  var files: FileOptions { get }
+protocol ConfirmOrRollbackCommand: CommandWithOutputOptions {
+  var nodes: HereOrSSHOptions { get }
+  var files: TargetFileOptions { get }
 }
 
 extension ConfirmOrRollbackCommand {

@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
 
-struct ConvertCommand: CommandWithOutput {
+struct ConvertCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "convert",
     abstract: "Convert a file for corosync 1.x, 2.x, udp or udpu to knet.",
@@ -16,7 +16,7 @@ struct ConvertCommand: CommandWithOutput {
           --name 10.0.0.2=dos -o new.conf
       """)
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
 
   @Option(
     name: .customLong("name"),

@@ -123,7 +123,7 @@ struct CreateCommand: CommandWithConsole {
   }
 
   private func start(_ new: NewConfiguration) throws {
-    if profile == .proxmox || Daemon.file().hasPrefix("/etc/pve/") {
+    if profile == .proxmox || DetectedDaemon.file().hasPrefix("/etc/pve/") {
       throw CommandError(
         .refused,
         "on Proxmox VE a cluster is made by its own command; on the first machine: "
@@ -144,7 +144,7 @@ struct CreateCommand: CommandWithConsole {
     if console.format == .json, output == "-" {
       throw ValidationError("--format json prints the file's text; give --output a path, not -")
     }
-    let checks = start ? NewcomerCheck.forcible : []
+    let checks = start ? NewcomerPreflight.forcible : []
     for rule in force where !checks.contains(rule) && RuleSet.rule(RuleID(rawValue: rule)) == nil {
       throw ValidationError(
         "--force \(rule): there is no rule of this name; \"corosync-edit explain\" lists all")
@@ -207,7 +207,7 @@ struct CreateCommand: CommandWithConsole {
       key == nil
       ? ["make a key with \"corosync-keygen\" on one node, or with --key"] : []
     return key + [
-      "copy the file to \(Daemon.defaultFile) and the key to \(Configuration.usualKeyPath) on every node, "
+      "copy the file to \(DetectedDaemon.defaultFile) and the key to \(Configuration.usualKeyPath) on every node, "
         + "then start corosync on all of them"
     ]
   }

@@ -6,7 +6,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 import SystemPackage
 
-struct DiffCommand: CommandWithOutput, ReadOnlyCommand {
+struct DiffCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "diff", abstract: "Compare the meaning of two files, and predict the effect.",
     discussion: """
@@ -82,7 +82,7 @@ struct DiffReport {
     guard let cluster = old.cluster ?? new.cluster else {
       return HazardSubject(from: old.configuration, to: new.configuration)
     }
-    let file = Daemon.find()?.configurationFile ?? Daemon.defaultFile
+    let file = DetectedDaemon.find()?.configurationFile ?? DetectedDaemon.defaultFile
     let host = HostReader.system(beside: file) { cluster.localNode }
     return HazardSubject(
       from: old.configuration, to: new.configuration, cluster: cluster,
@@ -219,9 +219,9 @@ struct DiffSide {
     #if Runtime
     let cluster = LocalCluster()
     do {
-      let map = try cluster.configuration(within: Daemon.askLimit)
+      let map = try cluster.configuration(within: DetectedDaemon.askLimit)
       let running = Configuration(cmap: map, release: release, besides: other)
-      return (running, try cluster.state(within: Daemon.askLimit))
+      return (running, try cluster.state(within: DetectedDaemon.askLimit))
     } catch {
       throw CommandError(.daemon, "cannot read what the running corosync has loaded: \(error)")
     }

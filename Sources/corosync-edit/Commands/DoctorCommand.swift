@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 
-struct DoctorCommand: CommandWithOutput, ReadOnlyCommand {
+struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor",
     abstract: "Find out why corosync fails, a node is lost or a link is bad.",
@@ -32,7 +32,7 @@ struct DoctorCommand: CommandWithOutput, ReadOnlyCommand {
     })
   var since: LocalTime?
 
-  @OptionGroup var nodes: NodeReachOptions
+  @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var output: OutputOptions
 
   func validate() throws {

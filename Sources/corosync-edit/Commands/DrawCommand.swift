@@ -22,7 +22,7 @@ struct DrawCommand: ReadOnlyCommand {
     case json
   }
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
 
   @Option(help: "Draw as text or as a picture, or print the facts as JSON.")
   var format = Format.text

@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncReport
 
-struct ExplainCommand: CommandWithOutput {
+struct ExplainCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "explain",
     abstract: "Explain a key, a log message of corosync, or a rule of lint.",

@@ -13,7 +13,7 @@ struct FmtCommand: CommandWithConsole {
       use "fmt - <FILE >NEW" and "apply NEW".
       """)
 
-  @OptionGroup var input: InputListOptions
+  @OptionGroup var input: InputFileListOptions
 
   @Flag(help: "Write nothing; list the files that would change, and fail if there is one.")
   var check = false
@@ -93,7 +93,7 @@ struct FmtCommand: CommandWithConsole {
     if try ConfigurationBackend(holding: file.realPath, in: LocalFileSystem()).distributes {
       return "\"\(path)\" is distributed to every node, which needs a new config_version; \(advice)"
     }
-    guard Daemon.find()?.uses(file) == true else { return nil }
+    guard DetectedDaemon.find()?.uses(file) == true else { return nil }
     return "\"\(path)\" is the file of the running corosync; \(advice)"
   }
 }

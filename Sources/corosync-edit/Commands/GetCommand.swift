@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncReport
 
-struct GetCommand: CommandWithOutput {
+struct GetCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "get", abstract: "Print the value of a key of the file, or all keys of a section.",
     discussion: """
@@ -17,7 +17,7 @@ struct GetCommand: CommandWithOutput {
   var path: ConfigurationPath
 
   @OptionGroup var secretOptions: SecretOptions
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {

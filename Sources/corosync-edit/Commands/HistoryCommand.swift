@@ -5,14 +5,14 @@ import CorosyncSafeEdit
 public import CorosyncStore
 import SystemPackage
 
-struct HistoryCommand: CommandWithOutput {
+struct HistoryCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "history", abstract: "List the changes of the file, or show one of them.")
 
   @Argument(help: "The change to show line by line.", transform: { try EntryID(named: $0) })
   var id: EntryID?
 
-  @OptionGroup var files: FileOptions
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {

@@ -4,7 +4,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 import SystemPackage
 
-struct RecoverCommand: CommandWithOutput {
+struct RecoverCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "recover", abstract: "Finish or undo a change or a job that was interrupted.",
     discussion: """
@@ -24,8 +24,8 @@ struct RecoverCommand: CommandWithOutput {
 
   @OptionGroup var overridden: ForceOptions
   @OptionGroup var proof: TimeoutOptions
-  @OptionGroup var nodes: NodeReachOptions
-  @OptionGroup var files: FileOptions
+  @OptionGroup var nodes: HereOrSSHOptions
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
   func validate() throws {
@@ -34,7 +34,7 @@ struct RecoverCommand: CommandWithOutput {
   }
 
   func run() throws {
-    Signals.outliveTerminal()
+    CommonSignalSetup.outliveTerminal()
     let options = EditOptions(
       reach: nodes.reach(for: console), forced: overridden.force, limit: proof.limit)
     if JobRunner.hasWork(path: files.file, state: files.stateDir.map { FilePath($0) }, direction) {

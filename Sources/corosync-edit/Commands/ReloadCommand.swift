@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
 
-struct ReloadCommand: CommandWithOutput {
+struct ReloadCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "reload",
     abstract: "Make the running cluster load the file as it is, and verify it.",
@@ -18,14 +18,14 @@ struct ReloadCommand: CommandWithOutput {
 
   @OptionGroup var overridden: ForceOptions
   @OptionGroup var proof: TimeoutOptions
-  @OptionGroup var nodes: NodeReachOptions
-  @OptionGroup var files: FileOptions
+  @OptionGroup var nodes: HereOrSSHOptions
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
   func validate() throws { try overridden.check() }
 
   func run() throws {
-    Signals.outliveTerminal()
+    CommonSignalSetup.outliveTerminal()
     let workspace = try TargetFile(files, console)
     let signals = StopSignals(
       workspace,

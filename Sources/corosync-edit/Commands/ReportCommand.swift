@@ -16,7 +16,7 @@ struct ReportCommand: ReadOnlyCommand {
         corosync-edit report --candidate new.conf --html change.html
       """)
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
 
   @Option(
     help: ArgumentHelp(

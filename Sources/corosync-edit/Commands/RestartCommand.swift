@@ -1,7 +1,7 @@
 import ArgumentParser
 import CorosyncSafeEdit
 
-struct RestartCommand: CommandWithOutput {
+struct RestartCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "restart",
     abstract: "Restart corosync on all nodes, while resources keep running.",
@@ -20,7 +20,7 @@ struct RestartCommand: CommandWithOutput {
   var ifNeeded = false
 
   @OptionGroup var job: JobOptions
-  @OptionGroup var files: FileOptions
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {

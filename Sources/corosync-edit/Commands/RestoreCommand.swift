@@ -25,7 +25,7 @@ struct RestoreCommand: ChangingCommand {
   @Flag(help: "Undo only this change, and keep later ones.")
   var onlyThis = false
 
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func run() throws {
     let workspace = try TargetFile(files, console)

@@ -24,7 +24,7 @@ struct SetCommand: ChangingCommand {
   @Flag(help: "Write the values true and false in the key's own words, such as on, yes or 1.")
   var booleans = false
 
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func run() throws {
     var operations = try assignments()
@@ -133,7 +133,7 @@ struct UnsetCommand: ChangingCommand {
     transform: { try ConfigurationPath(parsing: $0) })
   var paths: [ConfigurationPath]
 
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func run() throws {
     let workspace = try TargetFile(files, console)
@@ -144,7 +144,7 @@ struct UnsetCommand: ChangingCommand {
       console.note("note: there is no \"\(path.label)\", so it is not removed\(path.didYouMean)")
     }
     let removals = paths.map { path in
-      DeferredEdit("remove \(path.label)") { index throws(EditError) in
+      LazyEditOperation("remove \(path.label)") { index throws(EditError) in
         index.has(path) ? try UnsetKey(path).edits(in: index) : []
       }
     }

@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncReport
 
-struct ShowCommand: CommandWithOutput {
+struct ShowCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Print the settings of a file, and the defaults in effect.",
     discussion: """
@@ -11,7 +11,7 @@ struct ShowCommand: CommandWithOutput {
       """)
 
   @OptionGroup var secrets: SecretOptions
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {

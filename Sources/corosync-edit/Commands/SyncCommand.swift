@@ -26,7 +26,7 @@ struct SyncCommand: ChangingCommand {
   )
   var withKey = false
 
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func run() throws {
     let workspace = try TargetFile(files, console)
@@ -52,16 +52,16 @@ struct SyncCommand: ChangingCommand {
     var runner = ChangeRunner(workspace, change)
     runner.unifiesFiles = true
     let isJoining = try change.output == nil && editor.joinsWithPacemaker(by: bytes)
-    if isJoining { runner.beforehand = [Pacemaker.announcement(for: "this machine")] }
+    if isJoining { runner.beforehand = [PacemakerFacts.announcement(for: "this machine")] }
     try runner.run(
       workspace.cluster == nil
         ? .copy(bytes) : .candidate(bytes, base: try workspace.store.read().bytes))
     guard isJoining, isForStart else { return }
     do {
-      try Pacemaker.putConfigurationAside()
+      try PacemakerFacts.putConfigurationAside()
     } catch {
       throw CommandError(
-        .files, "\(Pacemaker.folder) is still there; move it before corosync starts: \(error)")
+        .files, "\(PacemakerFacts.folder) is still there; move it before corosync starts: \(error)")
     }
   }
 }

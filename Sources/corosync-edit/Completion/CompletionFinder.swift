@@ -5,7 +5,7 @@ import CorosyncConf
 ///
 /// An error would appear in the middle of the command line. So if something can't be read, there
 /// are just no completions.
-enum CompletionRequest {
+enum CompletionResponder {
   /// The first argument of such a question: `---complete LINE [PART]`.
   ///
   /// LINE ends at the cursor. PART is the part of the last word that the shell replaces; a shell

@@ -23,7 +23,7 @@ enum CompletionScript {
     # Completes corosync-edit in bash.
     _corosync_edit() {
         mapfile -t COMPREPLY < <(
-            "$1" \#(CompletionRequest.word) "${COMP_LINE:0:COMP_POINT}" "$2" 2>/dev/null)
+            "$1" \#(CompletionResponder.word) "${COMP_LINE:0:COMP_POINT}" "$2" 2>/dev/null)
         case "${COMPREPLY[*]}" in
         $'\tfiles') COMPREPLY=() && compopt -o default ;;
         $'\tfolders') COMPREPLY=() && compopt -o dirnames ;;
@@ -42,7 +42,7 @@ enum CompletionScript {
     _corosync-edit() {
         local line="${(j: :)words[1,CURRENT-1]} $QIPREFIX$PREFIX"
         local -a found open
-        found=("${(@f)$("${(Q)words[1]}" \#(CompletionRequest.word) "$line" 2>/dev/null)}")
+        found=("${(@f)$("${(Q)words[1]}" \#(CompletionResponder.word) "$line" 2>/dev/null)}")
         case $found[1] in
         '') return 1 ;;
         $'\tfiles') compset -P '--*='; _files ;;
@@ -71,7 +71,7 @@ enum CompletionScript {
     # Completes corosync-edit in fish.
     function __corosync_edit
         set -l program (commandline -opc)[1]
-        set -l found ($program \#(CompletionRequest.word) (commandline -cp | string collect) 2>/dev/null)
+        set -l found ($program \#(CompletionResponder.word) (commandline -cp | string collect) 2>/dev/null)
         switch "$found[1]"
             case \tfiles
                 __fish_complete_path (commandline -ct)

@@ -17,7 +17,7 @@ enum StandardOutput {
       do {
         try FileDescriptor.standardOutput.writeAll(bytes)
       } catch Errno.brokenPipe {
-        Signals.endWithoutReader()
+        CommonSignalSetup.endWithoutReader()
       } catch Errno.ioError where !isFile {
         // The terminal is gone. The exit status tells the result of the change, which continues.
       } catch {

@@ -20,7 +20,7 @@ struct WrappedLine {
     let indentation = String(
       repeating: " ",
       count: column.map { Self.width(of: String(line[..<$0.range.upperBound])) } ?? start.count + 2)
-    var wrap = WordWrap(width: width, start: String(start), measure: Self.width(of:))
+    var wrap = WrappedLinesBuilder(width: width, start: String(start), measure: Self.width(of:))
     for part in Self.parts(of: line.dropFirst(start.count)) {
       // A command that does not fit below the text gets the whole width of the terminal.
       let hasRoom = indentation.count + Self.width(of: part) <= width
@@ -94,7 +94,7 @@ struct TextTable {
       head += (rightAligned.contains(column) ? blanks + text : text + blanks) + "  "
     }
     let indentation = String(repeating: " ", count: head.count)
-    var wrap = WordWrap(width: Self.width, start: head) { $0.count }
+    var wrap = WrappedLinesBuilder(width: Self.width, start: head) { $0.count }
     for word in (row.last ?? "").split(separator: " ") {
       wrap.add(String(word), indentation: indentation)
     }

@@ -30,13 +30,13 @@ struct CommandArgument: Decodable {
   var name: String { names?.max { $0.name.count < $1.name.count }?.name ?? "" }
 
   static func all(of command: any ParsableCommand.Type) -> [CommandArgument] {
-    struct Tool: Decodable {
+    struct HelpDump: Decodable {
       struct Command: Decodable {
         let arguments: [CommandArgument]?
       }
       let command: Command
     }
-    let tool = try? JSONDecoder().decode(Tool.self, from: Data(command._dumpHelp().utf8))
+    let tool = try? JSONDecoder().decode(HelpDump.self, from: Data(command._dumpHelp().utf8))
     return tool?.command.arguments ?? []
   }
 }

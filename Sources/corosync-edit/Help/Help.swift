@@ -80,7 +80,7 @@ enum Help {
     guard let start = text.firstRange(of: "\nOPTIONS:\n"), !text.contains("\nSUBCOMMANDS:\n")
     else { return text }
     var (usual, rare, isRare) = ("", "", false)
-    var names = WordWrap(width: 79, start: "  ") { $0.count }
+    var names = WrappedLinesBuilder(width: 79, start: "  ") { $0.count }
     for line in text[start.upperBound...].split(separator: "\n") {
       if line.hasPrefix("  -"), let name = line.firstMatch(of: /--[a-z-]+/)?.output {
         isRare = rareOptions.contains(name)

@@ -4,18 +4,18 @@ import CorosyncSafeEdit
 import CorosyncStore
 
 /// The options of all commands that change the file.
-struct CommonChangeOptions: ParsableArguments {
-  @OptionGroup var files: FileOptions
+struct ChangeOptionGroups: ParsableArguments {
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var change: ChangeOptions
   @OptionGroup var output: OutputOptions
 }
 
-protocol ChangingCommand: CommandWithOutput {
-  var options: CommonChangeOptions { get }
+protocol ChangingCommand: CommandWithOutputOptions {
+  var options: ChangeOptionGroups { get }
 }
 
 extension ChangingCommand {
-  var files: FileOptions { options.files }
+  var files: TargetFileOptions { options.files }
   var change: ChangeOptions { options.change }
   var output: OutputOptions { options.output }
 }
@@ -56,7 +56,7 @@ struct ChangeOptions: ParsableArguments {
     transform: seconds(of:))
   var confirmWithin: Int?
 
-  @OptionGroup var nodes: NodeReachOptions
+  @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var overridden: ForceOptions
   @OptionGroup var proof: TimeoutOptions
 
@@ -72,7 +72,7 @@ struct ChangeOptions: ParsableArguments {
 extension ChangeOptions {
   /// Refuses the options that would keep a job from changing all machines.
   func refuseForJob(_ job: String = "this command") throws {
-    try HiddenChangeOptions.refuse(
+    try LegacyJobOptions.refuse(
       noReload: noReload, output: output != nil, confirmWithin: confirmWithin != nil,
       here: nodes.here, by: job)
   }
@@ -119,7 +119,7 @@ struct ForceOptions: ParsableArguments {
   }
 
   static var ofChanges: Set<String> {
-    EditOptions.forcibleNames.union(DevicePreflight.Name.allCases.map(\.rawValue))
+    EditOptions.forcibleNames.union(DevicePreflight.Check.allCases.map(\.rawValue))
   }
 }
 
@@ -139,7 +139,7 @@ struct TimeoutOptions: ParsableArguments {
 }
 
 /// The options for reaching the other nodes if each has its own file.
-struct NodeReachOptions: ParsableArguments {
+struct HereOrSSHOptions: ParsableArguments {
   @Flag(help: "Don't use ssh to other nodes; change or ask only this node.")
   var here = false
 

@@ -25,7 +25,7 @@ enum FileArgumentCheck {
   private static func isConfiguration(_ path: String) -> Bool {
     // Devices and the files in /proc have no size; opening /dev/watchdog would arm it.
     guard let size = size(ofFile: path), (1...1 << 20).contains(size),
-      let bytes = try? FileContent.readInTime(path)
+      let bytes = try? FileReader.readInTime(path)
     else { return false }
     let index = DocumentIndex(Document(bytes))
     return ["totem", "nodelist"].contains { (name: String) in !index.sections(name).isEmpty }

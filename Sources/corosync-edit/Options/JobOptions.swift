@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncSafeEdit
 
 /// The options of all commands that run a job.
-struct JobOptions: ParsableArguments, JobSettings {
+struct JobOptions: ParsableArguments, JobOptionsProtocol {
   @Flag(help: "Reach and check all machines, and show the steps; change nothing.")
   var dryRun = false
 
@@ -17,7 +17,7 @@ struct JobOptions: ParsableArguments, JobSettings {
 }
 
 /// The options of single changes, which commands that run a job once listed and still parse.
-struct HiddenChangeOptions: ParsableArguments {
+struct LegacyJobOptions: ParsableArguments {
   @Flag var noReload = false
   @Flag var inSteps = false
   @Flag var oneStepAtATime = false
@@ -45,7 +45,7 @@ struct HiddenChangeOptions: ParsableArguments {
 }
 
 /// The options with which a job is run.
-protocol JobSettings {
+protocol JobOptionsProtocol {
   var dryRun: Bool { get }
   var yes: Bool { get }
   var ssh: SSHOptions { get }
@@ -54,6 +54,6 @@ protocol JobSettings {
 }
 
 /// `node add` is a job only with `--start`.
-extension ChangeOptions: JobSettings {
+extension ChangeOptions: JobOptionsProtocol {
   var ssh: SSHOptions { nodes.ssh }
 }

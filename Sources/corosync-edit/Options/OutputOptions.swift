@@ -54,11 +54,11 @@ protocol CommandWithConsole: ParsableCommand {
 protocol ReadOnlyCommand: CommandWithConsole {}
 
 /// A command with the usual options for its output.
-protocol CommandWithOutput: CommandWithConsole {
+protocol CommandWithOutputOptions: CommandWithConsole {
   var output: OutputOptions { get }
 }
 
-extension CommandWithOutput {
+extension CommandWithOutputOptions {
   var console: Console { output.console }
 }
 

@@ -83,7 +83,7 @@ struct CorpusFile {
 /// Files far larger than any real one; with quadratic rules these tests would take too long.
 struct ScaleTests {
   @Test func tenThousandNodesAreJudged() {
-    let text = RuleExample.with {
+    let text = ExampleBuilder.with {
       $0.nodes = (1...10_000).map {
         [
           "name: n\($0)", "nodeid: \($0 / 2 + 1)", "ring0_addr: 10.0.\($0 / 250).\($0 % 250 + 1)",
@@ -100,7 +100,7 @@ struct ScaleTests {
   }
 
   @Test func manyKeysInOneSectionAreJudged() {
-    let text = RuleExample.with {
+    let text = ExampleBuilder.with {
       $0.tail =
         ["logging {"] + (0..<20_000).map { "to_file: \($0 % 2 == 0 ? "yes" : "no")" } + ["}"]
     }
@@ -110,7 +110,7 @@ struct ScaleTests {
   }
 
   @Test func manyMisspeltSectionsAreJudged() {
-    let text = RuleExample.with {
+    let text = ExampleBuilder.with {
       $0.tail = (0..<20_000).flatMap { _ in ["Totem {", "token: 5000", "}"] }
     }
     let findings = RuleSet.standard.check(configuration(text))
@@ -118,7 +118,7 @@ struct ScaleTests {
   }
 
   @Test func manySectionsThatCrashTheDaemonAreJudged() {
-    let text = RuleExample.with {
+    let text = ExampleBuilder.with {
       $0.tail =
         ["logging {"]
         + (0..<20_000).flatMap { _ in ["logger_subsys {", "subsys: QB", "x {", "}", "}"] } + ["}"]
@@ -129,7 +129,7 @@ struct ScaleTests {
 
   @Test func manySectionsInEachOtherAreJudged() {
     let depth = 20_000
-    let text = RuleExample.with {
+    let text = ExampleBuilder.with {
       $0.tail = [String](repeating: "s {", count: depth) + [String](repeating: "}", count: depth)
     }
     #expect(!RuleSet.standard.check(configuration(text)).isEmpty)

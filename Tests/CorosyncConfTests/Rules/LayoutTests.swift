@@ -141,7 +141,7 @@ struct LayoutTests {
   @Test(arguments: [
     "example # first", "\"example\"", "example;", "example token: 5000", "ex\u{200B}ample",
   ]) func aValueThatCorosyncTakesIsAWarning(_ value: String) {
-    let text = RuleExample.with { $0.setTotem("cluster_name", value) }
+    let text = ExampleBuilder.with { $0.setTotem("cluster_name", value) }
     let found = RuleSet.standard.check(configuration(text))
     #expect(found.count == 1, "\(found.map(\.message))")
     #expect(found.allSatisfy { $0.severity == .warning && $0.fixIts.count == 1 })
@@ -153,7 +153,7 @@ struct LayoutTests {
   @Test(arguments: [
     "key: \(String(repeating: "k", count: 130)) token: 1; }", "cluster_uuid: a:b c:d",
   ]) func valuesThatMayHaveItAllAreLeftAlone(_ line: String) {
-    let found = RuleSet.standard.check(configuration(RuleExample.totem(line)))
+    let found = RuleSet.standard.check(configuration(ExampleBuilder.totem(line)))
     #expect(found.allSatisfy { $0.rule == "key-in-file" }, "\(found.map(\.message))")
   }
 
@@ -166,7 +166,7 @@ struct LayoutTests {
     ("key = ab&amp;cd", "key : ab&amp;cd"), ("x = a = b", "x : a = b"),
   ])
   func aValueBehindAnEqualsSignStays(_ line: String, _ repaired: String) {
-    let source = LintSource(name: "-", bytes: Array(RuleExample.totem(line).utf8))
+    let source = LintSource(name: "-", bytes: Array(ExampleBuilder.totem(line).utf8))
     let run = FixRun(source, with: Linter(LintOptions()), allowingUnsafe: false)
     let text = String(decoding: run.bytes, as: UTF8.self)
     #expect(text.contains("  \(repaired)\n"), "\(text)")
@@ -201,7 +201,7 @@ struct DraftTests {
 
   /// The good file with these lines of templates or merges, and with a repeated key.
   private func text(_ lines: [String]) -> String {
-    RuleExample.totem("token: 3000", "token: 5000").replacing(
+    ExampleBuilder.totem("token: 3000", "token: 5000").replacing(
       "nodelist {", with: lines.joined(separator: "\n") + "\nnodelist {")
   }
 
@@ -219,7 +219,7 @@ struct DraftTests {
 
   /// corosync can read every line of this file, but refuses a value.
   @Test func aTemplateOfValuesIsToldToo() {
-    let text = RuleExample.with { $0.nodes[2][2] = "ring0_addr: <%= @address %>" }
+    let text = ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: <%= @address %>" }
     #expect(findings(text).map(\.rule) == ["template"])
     #expect(RuleSet.daemonOnly.check(configuration(text)).map(\.rule) == ["template"])
   }
@@ -227,7 +227,7 @@ struct DraftTests {
   /// Placeholders that guides and scripts write instead of a value.
   @Test(arguments: ["{ip_node3}", "<IP of node 3>", "<<ip-node3>>", "@NODE3@", "%NODE3%", "$NODE3"])
   func aPlaceholderMakesATemplate(_ address: String) {
-    let found = findings(RuleExample.with { $0.nodes[2][2] = "ring0_addr: \(address)" })
+    let found = findings(ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: \(address)" })
     #expect(found.map(\.rule) == ["template"], "\(found.map(\.message))")
   }
 
@@ -253,7 +253,7 @@ struct DraftTests {
   /// If a line can't be read, nobody knows which lines belong together.
   @Test(arguments: ["foo", "}", "logging {", "x {y"])
   func nothingIsRepairedInAFileWithSuchLines(line: String) {
-    let text = RuleExample.with {
+    let text = ExampleBuilder.with {
       $0.totem += ["token: 3000", "token: 5000", "tokne: 5"]
       $0.nodes[2][2] = "ring0_addr: 10.0.0.03"
     }

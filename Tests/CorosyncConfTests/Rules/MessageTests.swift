@@ -29,7 +29,7 @@ struct MessageTests {
     (["knet_transport: udp", "deep {", "y: 1", "}", "mcastport: 5405"], "totem.interface.deep"),
   ]) func theSectionThatIsTooManyIsNamed(_ lines: [String], _ path: String) throws {
     let (message, marked) = try only(
-      "section-crashes-daemon", RuleExample.with { $0.interfaces = [lines] })
+      "section-crashes-daemon", ExampleBuilder.with { $0.interfaces = [lines] })
     #expect(message.contains("\"\(path)\" makes"))
     #expect(marked == path.split(separator: ".").last.map(String.init))
   }
@@ -37,13 +37,13 @@ struct MessageTests {
   @Test func theSectionWithinALoggerIsNamed() throws {
     let (message, marked) = try only(
       "section-crashes-daemon",
-      RuleExample.tail("logging {", "logger_subsys {", "subsys: QB", "more {", "}", "}", "}"))
+      ExampleBuilder.tail("logging {", "logger_subsys {", "subsys: QB", "more {", "}", "}", "}"))
     #expect(message.contains("\"logging.logger_subsys.more\" makes"))
     #expect(marked == "more")
   }
 
   @Test(arguments: ["x", "more"]) func aSectionIsNotMeantToBeTheOneAroundIt(_ name: String) throws {
-    let text = RuleExample.tail("uidgid {", "\(name) {", "}", "}")
+    let text = ExampleBuilder.tail("uidgid {", "\(name) {", "}", "}")
     #expect(try only("unknown-section", text).message.hasSuffix("is unknown; remove it"))
     let (message, marked) = try only("section-not-allowed", text, Release(3, 1, 10))
     #expect(message == "a section is not allowed in \"uidgid\"")
@@ -51,13 +51,13 @@ struct MessageTests {
   }
 
   @Test func oneNodeIsOne() throws {
-    let text = RuleExample.with {
-      $0.nodes = [RuleExample.node(1)]
+    let text = ExampleBuilder.with {
+      $0.nodes = [ExampleBuilder.node(1)]
       $0.quorum.append("two_node: 1")
     }
     #expect(try only("two-node-count", text).message.contains("there is 1 node with 1 vote;"))
-    let two = RuleExample.with {
-      $0.nodes = [RuleExample.node(1) + ["quorum_votes: 2"]]
+    let two = ExampleBuilder.with {
+      $0.nodes = [ExampleBuilder.node(1) + ["quorum_votes: 2"]]
       $0.quorum.append("two_node: 1")
     }
     #expect(try only("two-node-count", two).message.contains("there is 1 node with 2 votes;"))
@@ -66,12 +66,12 @@ struct MessageTests {
   @Test(arguments: [
     ("257", "counts as \"1\""), ("1000", "counts as \"232\""), ("512", "is refused by libknet"),
   ]) func eightBitsOfThePongCountCount(_ count: String, _ what: String) throws {
-    let text = RuleExample.with { $0.interfaces = [["knet_pong_count: \(count)"]] }
+    let text = ExampleBuilder.with { $0.interfaces = [["knet_pong_count: \(count)"]] }
     #expect(try only("value-ignored", text).message.contains(what))
   }
 
   @Test(arguments: ["uid", "gid"]) func anEmptyNameIsMissing(_ key: String) {
-    let found = findings(RuleExample.tail("uidgid {", "\(key):", "}"))
+    let found = findings(ExampleBuilder.tail("uidgid {", "\(key):", "}"))
     #expect(found.map(\.message).allSatisfy { $0.contains("is missing; write it") })
     #expect(found.count == 1)
   }
@@ -82,7 +82,7 @@ struct MessageTests {
     (["name: noz0", "ipaddr: 10.66.0.0", "ipprefix: 31"], "is too long for an IPv4", "31"),
     (["name: noz0", "ipaddr: foo", "ipprefix: 24"], "\"foo\" is neither", "foo"),
   ]) func whatANozzleLacksIsTold(_ lines: [String], _ what: String, _ place: String) throws {
-    let text = RuleExample.with { $0.tail = ["nozzle {"] + lines + ["}"] }
+    let text = ExampleBuilder.with { $0.tail = ["nozzle {"] + lines + ["}"] }
     let (message, marked) = try only("nozzle-unusable", text)
     #expect(message.contains(what))
     #expect(marked == place)
@@ -90,7 +90,7 @@ struct MessageTests {
   }
 
   @Test func aLostVersionIsToldAtItsSection() throws {
-    let text = RuleExample.with { $0.setTotem("config_version", nil) }
+    let text = ExampleBuilder.with { $0.setTotem("config_version", nil) }
     let found = RuleSet.standard.check(configuration(text), replacing: configuration(goodFile))
       .filter { $0.rule == "config-version-not-raised" }
     let finding = try #require(found.first)
@@ -164,7 +164,7 @@ struct CrossFileTests {
 
   @Test func multicastClustersOnNeighbouringPortsAreFound() {
     func cluster(_ name: String, _ network: Int, _ port: Int) -> String {
-      RuleExample.udp("udp") {
+      ExampleBuilder.udp("udp") {
         $0.setTotem("cluster_name", name)
         $0.interfaces = [["mcastaddr: 239.1.1.1", "mcastport: \(port)"]]
         $0.nodes = [["name: n", "nodeid: 1", "ring0_addr: 10.\(network).0.1"]]

@@ -19,8 +19,8 @@ struct RepairTests {
     ("ringnumber: 1", "rename the key to \"linknumber\""), ("ringnumber: 5", nil),
     ("ringnumber: 1\nlinknumber: 1", "remove the key"), ("ringnumber: one", nil),
   ]) func theOldNumberOfALinkIsKeptWhereThereIsOne(_ lines: String, _ title: String?) throws {
-    let text = RuleExample.with {
-      $0.nodes = (1...3).map { RuleExample.node($0, links: 0...1) }
+    let text = ExampleBuilder.with {
+      $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
       $0.interfaces = [[lines, "knet_link_priority: 5"]]
     }
     let findings = RuleSet.standard.check(configuration(text)).filter { $0.rule == "retired-key" }
@@ -114,7 +114,7 @@ struct RenameTests {
     // Only one of the two lines would count.
     (["tokne: 5000", "Token: 4000"], nil), (["tokne: 5000", "}", "totem {", "Token: 4000"], nil),
   ]) func aKeyGetsANameThatIsFreeAndTakesItsValue(_ lines: [String], _ name: String?) {
-    let text = RuleExample.with { $0.totem += lines }
+    let text = ExampleBuilder.with { $0.totem += lines }
     #expect(titles("unknown-key", text) == (name.map { ["rename the key to \"\($0)\""] } ?? []))
   }
 
@@ -125,7 +125,7 @@ struct RenameTests {
     (["token: 3000", "}", "totem {", "tokne: 5000"], "totem.token: 5000"),
     (["two_node: 0"], "quorum.two_node: 0"),
   ]) func aValueMovesToTheKeyThatWasMeant(_ lines: [String], _ value: String) throws {
-    let text = RuleExample.with { $0.totem += lines }
+    let text = ExampleBuilder.with { $0.totem += lines }
     let findings = RuleSet.standard.check(configuration(text))
     let fix = try #require(findings.flatMap(\.fixIts).first)
     #expect(!fix.isSafe)
@@ -139,15 +139,15 @@ struct RenameTests {
   }
 
   @Test func aMissingKeyIsNotAddedBesideAMisspeltOne() {
-    let text = RuleExample.with { $0.quorum = ["Provider: corosync_votequorum"] }
+    let text = ExampleBuilder.with { $0.quorum = ["Provider: corosync_votequorum"] }
     let titles = RuleSet.standard.check(configuration(text)).flatMap(\.fixIts).map(\.title)
     #expect(titles == ["rename the key to \"provider\""])
   }
 
   @Test func aLinkHasTheKeyOfAnyOfItsSections() {
     let text = { (number: String) in
-      RuleExample.with {
-        $0.nodes = (1...3).map { RuleExample.node($0, links: 0...1) }
+      ExampleBuilder.with {
+        $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
         $0.interfaces = [
           ["linknumber: 0", "mcastprot: 5410"], ["linknumber: \(number)", "mcastport: 5420"],
         ]
@@ -207,17 +207,19 @@ struct RenameTests {
 
   @Test func aSuccessorTakesTheValue() {
     let title = "rename the key to \"token_retransmits_before_loss_const\""
-    #expect(titles("retired-key", RuleExample.totem("retransmits_before_loss: 4")) == [title])
+    #expect(titles("retired-key", ExampleBuilder.totem("retransmits_before_loss: 4")) == [title])
     // `to_file` has no effect, but with the name of its successor the daemon would begin to write a
     // file.
-    let toFile = RuleExample.tail("logging {", "to_file: yes", "}")
+    let toFile = ExampleBuilder.tail("logging {", "to_file: yes", "}")
     #expect(titles("retired-key", toFile) == ["remove the key"])
     #expect(
-      titles("retired-key", RuleExample.totem("retransmits_before_loss: x")) == ["remove the key"])
+      titles("retired-key", ExampleBuilder.totem("retransmits_before_loss: x")) == [
+        "remove the key"
+      ])
   }
 
   @Test func aSectionGetsANameUnderWhichItsKeysAreFree() {
-    let sections = { (key: String) in RuleExample.tail("Quorum {", key, "}") }
+    let sections = { (key: String) in ExampleBuilder.tail("Quorum {", key, "}") }
     #expect(
       titles("unknown-section", sections("wait_for_all: 1"))
         == ["rename the section to \"quorum\""])
@@ -230,7 +232,7 @@ struct RenameTests {
     (["token: 3000", "token: abc"], 0), (["token_coefficient: 0", "token: 3000", "token: 20"], 0),
     (["window_size: 60", "window_size: 20000"], 0),
   ]) func aLineGoesWhereTheOtherIsRight(_ lines: [String], _ count: Int) {
-    let text = RuleExample.with { $0.totem += lines }
+    let text = ExampleBuilder.with { $0.totem += lines }
     #expect(titles("duplicate-key", text).count == count)
   }
 
@@ -238,7 +240,7 @@ struct RenameTests {
   @Test(arguments: ["bindnetaddr: 10.0.0.0", "ttl: 2"])
   func aKeyOfALinkGoesFromAllOfItsSections(_ line: String) throws {
     let text = { (line: [String]) in
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.interfaces = [["linknumber: 0"] + line, ["linknumber: 0"] + line + ["mcastport: 5410"]]
       }
     }

@@ -64,7 +64,7 @@ struct SectionsGrownTogetherTests {
   @Test(arguments: parts, ["\n", "\r\n"])
   private func nodesAreToldOnceAndDivided(_ part: Part, lineEnd: String) throws {
     let text = { (list: String) in
-      RuleExample.with { $0.nodes = [] }.replacing("nodelist {\n", with: "nodelist {\n\(list)")
+      ExampleBuilder.with { $0.nodes = [] }.replacing("nodelist {\n", with: "nodelist {\n\(list)")
         .replacing("\n", with: lineEnd)
     }
     let found = findings(text(part.list))
@@ -76,13 +76,13 @@ struct SectionsGrownTogetherTests {
   }
 
   @Test func linksAndSubsystemsAreToldToo() throws {
-    let links = RuleExample.with {
-      $0.nodes = (1...3).map { RuleExample.node($0, links: 0...1) }
+    let links = ExampleBuilder.with {
+      $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
       $0.interfaces = [
         ["linknumber: 0", "knet_link_priority: 1", "linknumber: 1", "knet_link_priority: 2"]
       ]
     }
-    let subsystems = RuleExample.tail(
+    let subsystems = ExampleBuilder.tail(
       "logging {", "logger_subsys {", "subsys: QUORUM", "debug: on", "subsys: TOTEM", "debug: off",
       "}", "}")
     for text in [links, subsystems] {
@@ -98,15 +98,15 @@ struct SectionsGrownTogetherTests {
   /// A single repeated key is more likely a replaced value than a part of another node.
   @Test(arguments: ["nodeid: 4", "ring0_addr: 10.0.9.1", "name: tres"])
   func aSingleRepeatedKeyIsNoOtherNode(line: String) {
-    let found = findings(RuleExample.with { $0.nodes[2] += [line] })
+    let found = findings(ExampleBuilder.with { $0.nodes[2] += [line] })
     #expect(found.allSatisfy { $0.rule != "sections-grown-together" })
     #expect(found.flatMap(\.fixIts).allSatisfy { !$0.isSafe })
   }
 
   /// Other repairs depend on the number of nodes, which is wrong until the section is divided.
   @Test func otherRepairsWait() {
-    let text = RuleExample.with {
-      $0.nodes = [RuleExample.node(1) + RuleExample.node(2)]
+    let text = ExampleBuilder.with {
+      $0.nodes = [ExampleBuilder.node(1) + ExampleBuilder.node(2)]
       $0.quorum += ["two_node: 1", "expected_votes: 2"]
       $0.totem += ["token: 3000", "token: 5000"]
     }

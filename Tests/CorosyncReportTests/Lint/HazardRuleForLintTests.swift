@@ -26,19 +26,19 @@ struct HazardRuleForLintTests {
   private static let inSteps = "corosync-edit apply corosync.conf --in-steps"
   private static let stopped = "stop corosync on all nodes, then on each: corosync-edit apply"
   private static let moved = goodFile.replacing("10.0.0.", with: "10.9.0.")
-  private static let plain = RuleExample.with { $0.removeCrypto() }
-  private static let withDevice = RuleExample.with {
+  private static let plain = ExampleBuilder.with { $0.removeCrypto() }
+  private static let withDevice = ExampleBuilder.with {
     $0.nodes.removeLast()
     $0.addDevice("ffsplit", "votes: 1")
   }
-  private static let withTieBreaker = RuleExample.with {
-    $0.nodes = (1...4).map { RuleExample.node($0) }
+  private static let withTieBreaker = ExampleBuilder.with {
+    $0.nodes = (1...4).map { ExampleBuilder.node($0) }
     $0.quorum += ["auto_tie_breaker: 1", "auto_tie_breaker_node: 4"]
   }
   private static let onLink1 = goodFile.replacing("ring0_addr", with: "ring1_addr")
 
   private static func link(_ line: String) -> String {
-    RuleExample.with { $0.interfaces = [["linknumber: 0", line]] }
+    ExampleBuilder.with { $0.interfaces = [["linknumber: 0", line]] }
   }
 
   private static let changes = [
@@ -47,10 +47,11 @@ struct HazardRuleForLintTests {
     Change("link-port-changed", to: link("mcastport: 6000"), at: "6000", inSteps),
     Change("all-links-replaced", to: onLink1, at: "nodelist", inSteps),
     Change(
-      "transport-changed", from: plain, to: RuleExample.udp("udpu") { _ in }, at: "udpu", stopped),
+      "transport-changed", from: plain, to: ExampleBuilder.udp("udpu") { _ in }, at: "udpu", stopped
+    ),
     Change(
       "refused-with-running-value", from: plain,
-      to: RuleExample.udp("udpu") {
+      to: ExampleBuilder.udp("udpu") {
         $0.nodes = $0.nodes.map { $0.filter { !$0.hasPrefix("nodeid") } }
       },
       at: "totem", stopped),
@@ -61,25 +62,27 @@ struct HazardRuleForLintTests {
       "node-unrecognisable", from: onLink1, to: onLink1.replacing("tres", with: "three"),
       at: "three", "keep its name"),
     Change(
-      "quorum-lost", to: RuleExample.with { $0.nodes = (1...7).map { RuleExample.node($0) } },
+      "quorum-lost", to: ExampleBuilder.with { $0.nodes = (1...7).map { ExampleBuilder.node($0) } },
       at: "nodeid: 4", "corosync-edit node add cuatro --nodeid 4 --addr 0=10.0.0.4 --start"),
-    Change("never-quorate", to: RuleExample.quorum("expected_votes: 9"), at: "votes: 9", "leave"),
     Change(
-      "split-brain", from: RuleExample.with { $0.nodes.removeLast() },
-      to: RuleExample.with {
+      "never-quorate", to: ExampleBuilder.quorum("expected_votes: 9"), at: "votes: 9", "leave"),
+    Change(
+      "split-brain", from: ExampleBuilder.with { $0.nodes.removeLast() },
+      to: ExampleBuilder.with {
         $0.nodes.removeLast()
         $0.quorum += ["two_node: 1", "wait_for_all: 0"]
       }, at: "wait_for_all", "leave"),
     Change(
-      "votes-jump", to: RuleExample.with { $0.nodes[0].append("quorum_votes: 5") }, at: "nodelist",
+      "votes-jump", to: ExampleBuilder.with { $0.nodes[0].append("quorum_votes: 5") },
+      at: "nodelist",
       "corosync-edit apply corosync.conf"),
     Change(
       "tie-breaker-removed", from: withTieBreaker,
-      to: RuleExample.with { $0.quorum += ["auto_tie_breaker: 1", "auto_tie_breaker_node: 1"] },
+      to: ExampleBuilder.with { $0.quorum += ["auto_tie_breaker: 1", "auto_tie_breaker_node: 1"] },
       at: "quorum", "name another node"),
     Change(
       "device-ended", from: withDevice,
-      to: RuleExample.with {
+      to: ExampleBuilder.with {
         $0.addDevice("lms")
       }, at: "lms", "corosync-edit qdevice remove"),
     Change(
@@ -115,9 +118,10 @@ struct HazardRuleForLintTests {
   }
 
   @Test(arguments: [
-    RuleExample.totem("token: 5000"), RuleExample.with { $0.nodes.append(RuleExample.node(4)) },
-    RuleExample.with { $0.nodes = (1...3).map { RuleExample.node($0, links: 0...1) } },
-    RuleExample.with { $0.nodes.reverse() }, link("knet_link_priority: 5"),
+    ExampleBuilder.totem("token: 5000"),
+    ExampleBuilder.with { $0.nodes.append(ExampleBuilder.node(4)) },
+    ExampleBuilder.with { $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) } },
+    ExampleBuilder.with { $0.nodes.reverse() }, link("knet_link_priority: 5"),
     // The file has a finding of its own.
     goodFile.replacing("nodeid: 2", with: "nodeid: 1"), goodFile.replacing("knet", with: "knot"),
   ]) func `other changes are not reported`(_ new: String) {
@@ -127,7 +131,7 @@ struct HazardRuleForLintTests {
   @Test func `new names hide neither another nodeid nor the loss of all nodes`() {
     let one = goodFile.replacing("dos", with: "zwei").replacing("nodeid: 2", with: "nodeid: 7")
     #expect(findings(from: goodFile, to: one).map(\.rule).contains("node-id-changed"))
-    let all = RuleExample.with { $0.nodes = (4...6).map { RuleExample.node($0) } }
+    let all = ExampleBuilder.with { $0.nodes = (4...6).map { ExampleBuilder.node($0) } }
     #expect(findings(from: goodFile, to: all).map(\.rule).contains("quorum-lost"))
   }
 

@@ -21,7 +21,7 @@ struct ReleaseTests {
 
   @Test(arguments: ["aes256-ctr", "aes-128-ctr", "aes-192-cbc"])
   func theNextReleaseTakesTheCiphersOfLibknet(cipher: String) {
-    let text = RuleExample.with { $0.setTotem("crypto_cipher", cipher) }
+    let text = ExampleBuilder.with { $0.setTotem("crypto_cipher", cipher) }
     #expect(rules(text) { $0.release = .next } == [])
     #expect(rules(text) { $0.release = .newest } == ["unknown-word"])
   }

@@ -77,8 +77,8 @@ final class TwinPmxcfs: Sendable {
   }
 
   /// The cluster's log, with users before their texts.
-  var log: ProxmoxLog {
-    ProxmoxLog { text, login in self.change { $0.log.append("\(login): \(text)") } }
+  var log: ProxmoxClusterLogWriter {
+    ProxmoxClusterLogWriter { text, login in self.change { $0.log.append("\(login): \(text)") } }
   }
 
   /// A reader that returns the copies of other nodes as if by ssh.

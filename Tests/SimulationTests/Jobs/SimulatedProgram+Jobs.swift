@@ -33,7 +33,7 @@ extension World.State {
   }
 }
 
-extension SimulatedProgram: JobMachine {
+extension SimulatedProgram: JobMachineEnvironment {
   var identity: (host: String, process: Int32) { ("node\(node + 1)", process) }
 
   func stateDirectory(at path: FilePath?) -> StateDirectory {
@@ -46,18 +46,18 @@ extension SimulatedProgram: JobMachine {
     try live(command: command, needsCluster: true)
   }
 
-  func report() -> MachineReport {
+  func report() -> JoinReadinessReport {
     let state = try? self.state(within: .seconds(10))
     return world.state.withLock { world in
       let own = world.nodes[node]
       let path = world.load(own.content)?.keyPath ?? Node.key
       let cluster = state.map { state in
-        MachineReport.Cluster(
+        JoinReadinessReport.Cluster(
           name: own.corosync.loaded?.name, node: state.localNode.rawValue,
           version: state.loadedVersion, members: state.joined.map(\.id.rawValue),
           isQuorate: state.quorum?.isQuorate)
       }
-      return MachineReport(
+      return JoinReadinessReport(
         hostName: identity.host, addresses: addresses.map(\.description), unplugged: [],
         path: Node.file.string, file: own.files.bytes(at: Node.file).map { Data($0) },
         keyFile: own.files.bytes(at: path).map { KeyFileReport(path.string, bytes: $0) },

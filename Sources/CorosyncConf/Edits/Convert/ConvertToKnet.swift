@@ -38,10 +38,10 @@ public struct ConvertToKnet: EditOperation {
     try index.document.requireWellFormed()
     let sign = KnetEvidence(index, runsKnet: runsKnet)
     if sign == .transport { return try conversion(of: index, sign) }
-    let spelling = Misspellings(in: index)
+    let spelling = SpellingCorrections(in: index)
     let corrected = DocumentIndex(spelling.corrected)
     if let sign = sign ?? KnetEvidence(corrected, runsKnet: runsKnet) { return try nothing(sign) }
-    if !OldReleaseEvidence.isIn(corrected) { return try nothing(.nothingOlder) }
+    if !OldReleaseDetector.isIn(corrected) { return try nothing(.nothingOlder) }
     let rest = try conversion(of: corrected, nil)
     if spelling.changes.isEmpty { return rest }
     guard let bytes = try? rest.edits.apply(to: corrected.document.bytes) else {
@@ -55,7 +55,7 @@ public struct ConvertToKnet: EditOperation {
   /// Returns true if a file is for corosync 1 or 2: something in it is only for older releases, and
   /// nothing is only for corosync 3.
   package static func isForOldRelease(_ index: DocumentIndex) -> Bool {
-    KnetEvidence(index, runsKnet: false) == nil && OldReleaseEvidence.isIn(index)
+    KnetEvidence(index, runsKnet: false) == nil && OldReleaseDetector.isIn(index)
   }
 
   /// Returns an empty conversion, for a file that already uses knet by default.
@@ -192,7 +192,7 @@ enum KnetEvidence: Equatable {
 /// Looks for signs that a file is for corosync 1 or 2.
 ///
 /// They count only if nothing in the file needs knet.
-private enum OldReleaseEvidence {
+private enum OldReleaseDetector {
   /// Returns true if the file names a transport or the cipher 3des, has no node list, or has a key
   /// or section without effect in knet.
   ///
@@ -221,7 +221,7 @@ private enum OldReleaseEvidence {
 ///
 /// A conversion follows what was meant: if `two-node: 1` stayed as it is, the new cluster would
 /// have no `two_node`.
-struct Misspellings {
+struct SpellingCorrections {
   /// The file with the corrected names; line numbers stay the same.
   var corrected: Document { edits.isEmpty ? document : (try? document.edited(edits)) ?? document }
 
@@ -233,7 +233,7 @@ struct Misspellings {
   private var paths: [String?] = [""]
 
   /// A corrected key; sections that the daemon keeps apart count separately.
-  private struct KeyLocation: Hashable {
+  private struct CorrectedKeyIdentity: Hashable {
     let path: String
     let section: Int?
     let name: String
@@ -271,16 +271,16 @@ struct Misspellings {
   /// Returns the corrected name of a key; nil if the key is unknown.
   private func key(
     onLine line: Int, in section: Int
-  ) -> (place: KeyLocation, line: Int, isMisspelt: Bool)? {
+  ) -> (place: CorrectedKeyIdentity, line: Int, isMisspelt: Bool)? {
     guard let path = paths[section], let known = Catalogue.section(path) else { return nil }
     let name = document.text(document.lines[line].name)
     let own = known.repetition == .merged ? nil : section
     let key = Catalogue.key(name, inSection: path)
     if key?.isWildcard == false {
-      return (KeyLocation(path: path, section: own, name: name), line, false)
+      return (CorrectedKeyIdentity(path: path, section: own, name: name), line, false)
     }
     guard !name.contains("."), let near = Self.meant(by: name, inSection: path) else { return nil }
-    return (KeyLocation(path: path, section: own, name: near), line, true)
+    return (CorrectedKeyIdentity(path: path, section: own, name: near), line, true)
   }
 
   private static func meant(by name: String, inSection path: String) -> String? {

@@ -62,7 +62,7 @@ extension KnetConversionBuilder {
         miss("\(node.label) has no address on link \(link)")
       }
       for (link, address) in node.addresses.sorted(by: { $0.key < $1.key })
-      where IPAddress(address) == nil && !HostName.isPlausible(address) {
+      where IPAddress(address) == nil && !HostNameValidator.isPlausible(address) {
         miss(
           "\(quoted(address)) of \(node.label) on link \(link) is neither an address nor the name of a "
             + "host")
@@ -98,7 +98,7 @@ extension KnetConversionBuilder {
         miss("node \(quoted(name)) was given another name, \"\(given)\"")
       }
       node.name = node.name ?? given
-      if let given, !HostName.isPlausible(given) {
+      if let given, !HostNameValidator.isPlausible(given) {
         miss("\"\(given)\" can't be the name of a host")
       }
       if node.name == nil, links.count > 1 {

@@ -57,7 +57,7 @@ public struct NewConfiguration: Sendable, Hashable {
   private static func check(names: [String]) throws(EditError) {
     var seen: Set<String> = []
     for name in names {
-      guard HostName.isPlausible(name), IPAddress(name) == nil else {
+      guard HostNameValidator.isPlausible(name), IPAddress(name) == nil else {
         throw .refused(
           "\"\(name)\" can't be a node's name: it has to be that of the host as \"uname -n\" prints "
             + "it, with letters, digits, \"-\" and \".\" only")
@@ -86,7 +86,7 @@ public struct NewConfiguration: Sendable, Hashable {
       }
       for (link, text) in zip(LinkNumber.all, node.addresses) {
         let address = IPAddress(text)
-        guard address != nil || allowsHostNames && HostName.isPlausible(text) else {
+        guard address != nil || allowsHostNames && HostNameValidator.isPlausible(text) else {
           throw .refused(
             "\"\(text)\" of node \"\(node.name)\" is neither an IPv4 nor an IPv6 address")
         }

@@ -32,7 +32,7 @@ public struct AddDevice: EditOperation {
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     let configuration = Configuration(index.document)
     try Self.refusePresent(in: configuration)
-    let requirements = DeviceRequirements(configuration: configuration)
+    let requirements = DeviceRequirementsCheck(configuration: configuration)
     try requirements.checkFile()
     try requirements.check(settings)
     let votes = try requirements.votes(for: algorithm, asked: settings.votes)
@@ -107,7 +107,7 @@ public struct SetDevice: EditOperation {
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     let configuration = Configuration(index.document)
     try Self.requireDevice(in: configuration)
-    try DeviceRequirements(configuration: configuration).check(settings)
+    try DeviceRequirementsCheck(configuration: configuration).check(settings)
     return try votes(configuration)
       + index.setting(settings.devicePairs, in: .device)
       + index.setting(settings.netPairs, in: .device.appending("net"))
@@ -148,7 +148,7 @@ public struct SetDevice: EditOperation {
     let algorithm = settings.algorithm ?? DeviceAlgorithm(rawValue: former)
     var votes = settings.votes
     if let algorithm {
-      votes = try DeviceRequirements(configuration: configuration)
+      votes = try DeviceRequirementsCheck(configuration: configuration)
         .votes(for: algorithm, asked: votes)
     }
     let index = configuration.index
@@ -161,7 +161,7 @@ public struct SetDevice: EditOperation {
 }
 
 /// Checks that the file and the device's settings meet the requirements of a quorum device.
-private struct DeviceRequirements {
+private struct DeviceRequirementsCheck {
   let configuration: Configuration
 
   func checkFile() throws(EditError) {
@@ -233,7 +233,7 @@ private struct DeviceRequirements {
     }
     // An IPv6 address may name its interface, and a host name may end with the dot of the DNS root.
     let name = host.hasSuffix(".") ? String(host.dropLast()) : host
-    guard IPAddress(host) != nil || HostName.isPlausible(name) else {
+    guard IPAddress(host) != nil || HostNameValidator.isPlausible(name) else {
       throw .refused(
         "host \"\(redacted(host))\" is neither an address nor a host name",
         instead: "names have letters, digits, \"-\", \"_\" and dots")

@@ -38,7 +38,7 @@ public struct AddLink: EditOperation {
     try nodes.requireIDs()
     try nodes.requirePlainAddressKeys()
     try checkPlace(in: nodes)
-    let links = LinkTable(nodes.configuration)
+    let links = InterfaceSectionIndex(nodes.configuration)
     try settings.check(with: nodes.configuration.totem.transport)
     try checkAddresses(in: nodes, links)
     var edits: [SourceEdit] = []
@@ -76,7 +76,8 @@ public struct AddLink: EditOperation {
         : "corosync refuses a second link without one")
   }
 
-  private func checkAddresses(in nodes: NodeTable, _ links: LinkTable) throws(EditError) {
+  private func checkAddresses(in nodes: NodeTable, _ links: InterfaceSectionIndex) throws(EditError)
+  {
     var table = AddressTable(
       nodes.configuration, allowsSharedAddresses: allowsSharedAddresses,
       allowsHostNames: allowsHostNames)

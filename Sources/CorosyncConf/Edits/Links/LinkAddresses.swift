@@ -235,7 +235,7 @@ struct AddressTable {
         "\(subject(cell)) has a zone, which corosync drops",
         instead: "give an address that is the same on all interfaces")
     }
-    guard HostName.isPlausible(name) else {
+    guard HostNameValidator.isPlausible(name) else {
       throw .refused(
         "\(subject(cell)) is no IP address",
         instead: "give one such as 10.20.20.1 or fd00::1")

@@ -19,7 +19,7 @@ public struct SetLink: EditOperation {
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     try index.document.requireWellFormed()
     let configuration = Configuration(index.document)
-    let links = LinkTable(configuration)
+    let links = InterfaceSectionIndex(configuration)
     let present = Set(configuration.links + configuration.interfaces.keys).sorted()
     guard present.contains(link) else {
       throw .refused(

@@ -217,7 +217,7 @@ struct MergeWriter {
 
   /// Returns the edits that remove lines and give keys their new values.
   func reductions(of theirs: DocumentIndexForMerge) -> [SourceEdit] {
-    var removal = SectionRemoval(from: theirs.document)
+    var removal = LineAndSectionRemover(from: theirs.document)
     for path in plan.removed {
       for section in theirs.sections[path] ?? [] { removal.add(section: section) }
     }

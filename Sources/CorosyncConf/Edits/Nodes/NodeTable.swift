@@ -121,7 +121,7 @@ struct NodeTable {
   /// Throws if `name` is no host name, or if another node has it as its name or its address on link
   /// 0.
   func check(newName name: String, for node: Node? = nil) throws(EditError) {
-    guard HostName.isPlausible(name) else {
+    guard HostNameValidator.isPlausible(name) else {
       throw .refused(
         "\"\(name)\" can't be the name of a machine",
         instead: "give the node's host name as uname -n prints it there")

@@ -25,7 +25,7 @@ public struct RemoveNode: EditOperation {
     let node = try nodes.node(id)
     try checkRest(of: nodes, without: node)
     let adjustment = QuorumSectionUpdater(nodes.configuration)
-    var removal = SectionRemoval(from: nodes.document)
+    var removal = LineAndSectionRemover(from: nodes.document)
     for section in nodes.sections(of: node) { removal.add(section: section, withComments: true) }
     let edits =
       removal.edits + (try adjustment.tieBreakerEdits(removing: id))

@@ -27,7 +27,7 @@ public enum CrossFileRules {
   /// Takes time in proportion to all files, except for sorting.
   public static func check(_ clusters: [ClusterTraits]) -> [CrossFileFinding] {
     guard clusters.count > 1 else { return [] }
-    let files = clusters.indices.map { Cluster(file: $0, traits: clusters[$0]) }
+    let files = clusters.indices.map { FileWithTraits(file: $0, traits: clusters[$0]) }
     let findings = names(files) + addresses(files) + multicast(files)
     return findings.sorted {
       ($0.file, $0.diagnostic.range.lowerBound, $0.diagnostic.rule.rawValue)
@@ -35,7 +35,7 @@ public enum CrossFileRules {
     }
   }
 
-  private struct Cluster {
+  private struct FileWithTraits {
     let file: Int
     let traits: ClusterTraits
 
@@ -43,7 +43,7 @@ public enum CrossFileRules {
       traits.name.isEmpty ? "a cluster without a name" : "cluster \"\(redacted(traits.name))\""
     }
 
-    func isCopy(of other: Cluster) -> Bool {
+    func isCopy(of other: FileWithTraits) -> Bool {
       traits.name == other.traits.name
         && !traits.identities.isDisjoint(with: other.traits.identities)
     }
@@ -51,14 +51,15 @@ public enum CrossFileRules {
     /// Returns true if each cluster has an address that the other one lacks.
     ///
     /// Otherwise both may use the same addressing scheme in separate networks.
-    func isApart(from other: Cluster) -> Bool {
+    func isApart(from other: FileWithTraits) -> Bool {
       !traits.identities.isSubset(of: other.traits.identities)
         && !other.traits.identities.isSubset(of: traits.identities)
     }
   }
 
   private static func finding(
-    _ id: RuleID, _ cluster: Cluster, at range: Range<Int>, _ message: String, _ other: Cluster,
+    _ id: RuleID, _ cluster: FileWithTraits, at range: Range<Int>, _ message: String,
+    _ other: FileWithTraits,
     at otherRange: Range<Int>
   ) -> CrossFileFinding {
     CrossFileFinding(
@@ -67,8 +68,8 @@ public enum CrossFileRules {
   }
 
   /// Returns findings about clusters with the name of an earlier one, and about copies that differ.
-  private static func names(_ clusters: [Cluster]) -> [CrossFileFinding] {
-    var first: [String: [Cluster]] = [:]
+  private static func names(_ clusters: [FileWithTraits]) -> [CrossFileFinding] {
+    var first: [String: [FileWithTraits]] = [:]
     return clusters.compactMap { cluster in
       guard !cluster.traits.name.isEmpty else { return nil }
       // A few clusters with each name are enough; more would only repeat their findings.
@@ -85,7 +86,9 @@ public enum CrossFileRules {
     }
   }
 
-  private static func difference(_ copy: Cluster, _ original: Cluster) -> CrossFileFinding? {
+  private static func difference(_ copy: FileWithTraits, _ original: FileWithTraits)
+    -> CrossFileFinding?
+  {
     guard let version = copy.traits.version, let known = original.traits.version,
       version.value == known.value, version.value > 0,
       copy.traits.contents != original.traits.contents
@@ -97,7 +100,7 @@ public enum CrossFileRules {
   }
 
   /// Returns findings about clusters with an address of an earlier cluster, one for each pair.
-  private static func addresses(_ clusters: [Cluster]) -> [CrossFileFinding] {
+  private static func addresses(_ clusters: [FileWithTraits]) -> [CrossFileFinding] {
     let owners = owners(clusters)
     if owners.isEmpty { return [] }
     var findings: [CrossFileFinding] = []
@@ -126,9 +129,9 @@ public enum CrossFileRules {
   ///
   /// A private address that more than two clusters have is reused in separate networks.
   private static func owners(
-    _ clusters: [Cluster]
-  ) -> [ParsedAddress: [(cluster: Cluster, address: NodeAddress)]] {
-    var owners: [ParsedAddress: [(cluster: Cluster, address: NodeAddress)]] = [:]
+    _ clusters: [FileWithTraits]
+  ) -> [ParsedAddress: [(cluster: FileWithTraits, address: NodeAddress)]] {
+    var owners: [ParsedAddress: [(cluster: FileWithTraits, address: NodeAddress)]] = [:]
     let codes = clusters.flatMap { $0.traits.addresses.map { $0.code ?? 0 } }.sorted()
     let repeated = Set(zip(codes, codes.dropFirst()).filter(==).map(\.0))
     for cluster in clusters where !repeated.isEmpty {
@@ -146,8 +149,8 @@ public enum CrossFileRules {
   }
 
   /// Returns findings about multicast clusters that receive each other's packets.
-  private static func multicast(_ clusters: [Cluster]) -> [CrossFileFinding] {
-    var first: [ClusterTraits.MulticastGroup: Cluster] = [:]
+  private static func multicast(_ clusters: [FileWithTraits]) -> [CrossFileFinding] {
+    var first: [ClusterTraits.MulticastGroup: FileWithTraits] = [:]
     return clusters.compactMap { cluster in
       guard let own = cluster.traits.group else { return nil }
       let near = [own, own.moved(by: 1), own.moved(by: -1)]

@@ -121,7 +121,7 @@ public struct RuleExplanation: Sendable, Hashable {
 }
 
 /// Builds the complete configurations of explanations: a valid one with a single fault added.
-package struct RuleExample {
+package struct ExampleBuilder {
   package init() {}
 
   package var head: [String] = []
@@ -130,7 +130,7 @@ package struct RuleExample {
     "crypto_cipher: aes256", "crypto_hash: sha256",
   ]
   package var interfaces: [[String]] = []
-  package var nodes = (1...3).map { RuleExample.node($0) }
+  package var nodes = (1...3).map { ExampleBuilder.node($0) }
   package var quorum = ["provider: corosync_votequorum"]
   package var device: [String] = []
   package var net: [String] = []
@@ -138,15 +138,15 @@ package struct RuleExample {
   package var tail: [String] = []
 
   /// Returns the valid configuration after a change.
-  package static func with(_ change: (inout RuleExample) -> Void) -> String {
-    var example = RuleExample()
+  package static func with(_ change: (inout ExampleBuilder) -> Void) -> String {
+    var example = ExampleBuilder()
     change(&example)
     return example.text
   }
 
   /// Returns the valid configuration with transport udp or udpu, and so without encryption, after a
   /// change.
-  package static func udp(_ transport: String, _ change: (inout RuleExample) -> Void) -> String {
+  package static func udp(_ transport: String, _ change: (inout ExampleBuilder) -> Void) -> String {
     with {
       $0.setTotem("transport", transport)
       $0.removeCrypto()

@@ -50,7 +50,8 @@ public struct RuleSet: Sendable {
   public func check(_ subject: RuleSubject) -> [Diagnostic] {
     let findings =
       rules.contains { $0 is LayoutRule.Type }
-      ? findings(about: subject, CorrectedLayout.Step.allCases[...]) : findings(about: subject)
+      ? findings(about: subject, CorrectedLayout.CorrectionPass.allCases[...])
+      : findings(about: subject)
     return findings.withAllowedRepairs(in: subject.document)
   }
 
@@ -79,7 +80,7 @@ extension RuleSet {
   ///
   /// If the corrections remove no refusal of corosync, the uncorrected file is checked instead.
   private func findings(
-    about subject: RuleSubject, _ steps: ArraySlice<CorrectedLayout.Step>
+    about subject: RuleSubject, _ steps: ArraySlice<CorrectedLayout.CorrectionPass>
   ) -> [Diagnostic] {
     guard let step = steps.first else { return findings(about: subject) }
     let asRead = findings(about: subject, steps.dropFirst())

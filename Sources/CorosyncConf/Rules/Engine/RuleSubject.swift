@@ -32,8 +32,8 @@ public struct RuleSubject: Sendable {
   let hasRepeatedKeys: Bool
 
   /// The nodes' addresses and the sections `interface` as the daemon reads them.
-  let links: DaemonLinks
-  let logSubsystems: [LogSubsystem]
+  let links: ConfiguredLinks
+  let logSubsystems: [SubsystemNameInCmap]
 
   let repeatedAddresses: RepeatedAddresses
   let repeatedNodeIDs: RepeatedNodeIDs
@@ -65,8 +65,8 @@ public struct RuleSubject: Sendable {
     let release = configuration.document.release
     transport = configuration.totem.transport ?? (release < Release(3, 1, 0) ? .knet : nil)
     (marks, unknownKeys, hasRepeatedKeys) = Self.surveyKeys(of: configuration)
-    links = DaemonLinks(configuration, options: options, isReload: isReload)
-    logSubsystems = LogSubsystem.names(in: configuration.projection)
+    links = ConfiguredLinks(configuration, options: options, isReload: isReload)
+    logSubsystems = SubsystemNameInCmap.names(in: configuration.projection)
     repeatedAddresses = RepeatedAddresses(configuration)
     repeatedNodeIDs = RepeatedNodeIDs(configuration, transport, options.resolver)
     votequorum = QuorumSettings(configuration)

@@ -3,7 +3,7 @@
 /// Other findings about the original file often only follow from these lines.
 struct CorrectedLayout {
   /// The steps of the correction, each of which starts from the result of the one before.
-  enum Step: CaseIterable {
+  enum CorrectionPass: CaseIterable {
     /// Lines that were copied with the file.
     case surroundings
     /// Characters that are invisible or look like others, as web pages and some editors write them.
@@ -57,10 +57,10 @@ struct CorrectedLayout {
   /// Finds the places that one step corrects; nil if there are none.
   ///
   /// Takes time in proportion to the file.
-  init?(_ document: Document, _ step: Step) {
+  init?(_ document: Document, _ step: CorrectionPass) {
     faults =
       switch step {
-      case .surroundings: StrayLineFinder.faults(in: document)
+      case .surroundings: TextAroundFileFinder.faults(in: document)
       case .characters: LookalikeCharacterFinder.faults(in: document)
       case .statements: CrowdedLineFinder.faults(in: document)
       case .values: document.lines.compactMap { Fault(valueOf: $0, document) }
@@ -81,7 +81,7 @@ struct CorrectedLayout {
   }
 }
 
-extension CorrectedLayout.Step {
+extension CorrectedLayout.CorrectionPass {
   func mayBeNeeded(_ subject: RuleSubject) -> Bool {
     self != .values || !subject.marks.isDisjoint(with: [.numberSign, .quoted])
   }

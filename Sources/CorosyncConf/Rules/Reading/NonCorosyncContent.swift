@@ -37,11 +37,11 @@ struct NonCorosyncContent {
       return
     }
     var meant = decoded.text
-    let marks = StrayLineFinder.faults(in: meant)
+    let marks = TextAroundFileFinder.faults(in: meant)
     let mark = marks.first.map { meant.position(of: $0.range.lowerBound).line }
     let isReadable = meant.isWellFormed
     let isScript = meant.bytes.starts(with: "#!".utf8)
-    for step in [CorrectedLayout.Step.surroundings, .characters, .statements] {
+    for step in [CorrectedLayout.CorrectionPass.surroundings, .characters, .statements] {
       meant = CorrectedLayout(meant, step)?.document ?? meant
     }
     let others = Self.otherLines(in: meant, isReadable: isReadable)
@@ -140,7 +140,7 @@ struct NonCorosyncContent {
 
 extension Document {
   /// The ways in which commands write a file.
-  package enum WriteMode {
+  package enum FileWriteKind {
     /// The text takes the place of a live file, as with `apply`; the rules judge its lines.
     case install
     /// Keys and sections are changed, as by `set`; all other lines stay.
@@ -150,7 +150,7 @@ extension Document {
   }
 
   /// The reason why this text must not be written in some way; nil if it may be.
-  package func objection(to writing: WriteMode) -> EditError? {
+  package func objection(to writing: FileWriteKind) -> EditError? {
     // A cluster may be running with any file that corosync can read, and has to stay changeable.
     let isStrict = writing == .rewrite || writing == .edit && !isWellFormed
     if let content = NonCorosyncContent(self) {

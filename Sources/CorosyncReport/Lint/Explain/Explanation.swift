@@ -96,7 +96,7 @@ public struct RuleDescription: Sendable, Encodable {
       (why, example, fix) = (explanation.why, explanation.example, explanation.fix)
       source = explanation.source
       repair = (RuleSet.repair(of: id) ?? .byHand).rawValue
-    } else if id == OldReleaseFinding.id {
+    } else if id == OldReleaseFileCheck.id {
       let explanation = RuleExplanation.oldReleaseFile
       severity = "error"
       finds = explanation.finds
@@ -139,7 +139,7 @@ public struct RuleDescription: Sendable, Encodable {
   /// True if `--fix` repairs the fault of the example without `--unsafe`.
   private var hasSafeRepair: Bool {
     guard let example, let rule = RuleSet.rule(RuleID(rawValue: rule)) else {
-      return rule != OldReleaseFinding.id.rawValue
+      return rule != OldReleaseFileCheck.id.rawValue
     }
     let configuration = Configuration(Document(Array(example.utf8)))
     return rule.check(RuleSubject(configuration)).contains { $0.fixIts.contains(where: \.isSafe) }

@@ -17,7 +17,7 @@ package enum ExplanationLayout {
     // Paragraphs go on at the margin, and headings are indented.
     let indentation = String(
       repeating: " ", count: start.isEmpty && !line.hasSuffix(".") ? 2 : start.count)
-    var wrap = WordWrap(width: width, start: start, measure: displayWidth)
+    var wrap = WrappedLinesBuilder(width: width, start: start, measure: displayWidth)
     let room = width - indentation.count
     for word in words(of: line.dropFirst(start.count), within: room) {
       for piece in LineWrapping.pieces(word, width: room) {

@@ -8,7 +8,7 @@ public enum GitHubCommands {
   public static func line(_ finding: LintFinding) -> String {
     let span = finding.span
     var properties = [
-      ("file", PathInLintReport.relative(finding.file)), ("line", String(span.start.line)),
+      ("file", LintReportPathFormatter.relative(finding.file)), ("line", String(span.start.line)),
       ("endLine", String(span.end.line)),
     ]
     // GitHub only accepts columns if the finding is within one line.
@@ -25,7 +25,7 @@ public enum GitHubCommands {
 
   /// Returns the command for a file that could not be read.
   public static func line(file: String, failure: String) -> String {
-    command("error", [("file", PathInLintReport.relative(file))], failure)
+    command("error", [("file", LintReportPathFormatter.relative(file))], failure)
   }
 
   private static func command(
@@ -67,7 +67,9 @@ public struct GitLabIssue: Encodable, Sendable {
       case .warning: "minor"
       }
     let lines = ["begin": finding.span.start.line, "end": finding.span.end.line]
-    let location: JSONObject = ["path": PathInLintReport.relative(finding.file), "lines": lines]
+    let location: JSONObject = [
+      "path": LintReportPathFormatter.relative(finding.file), "lines": lines,
+    ]
     let issue: JSONObject = [
       "description": finding.message, "check_name": finding.rule.rawValue,
       "fingerprint": finding.fingerprint.description, "severity": severity, "location": location,

@@ -73,7 +73,7 @@ public struct SarifLog: Encodable, Sendable {
       ["deletedRegion": region(edit.span), "insertedContent": ["text": edit.text]]
     }
     let change: JSONObject = [
-      "artifactLocation": ["uri": PathInLintReport.uri(file)], "replacements": replacements,
+      "artifactLocation": ["uri": LintReportPathFormatter.uri(file)], "replacements": replacements,
     ]
     return [
       "description": message(fix.title), "artifactChanges": [change],
@@ -88,7 +88,7 @@ public struct SarifLog: Encodable, Sendable {
 
   private func location(_ file: String, _ span: SourceSpan? = nil) -> JSONObject {
     let physical: JSONObject = [
-      "artifactLocation": ["uri": PathInLintReport.uri(file)], "region": span.map(region),
+      "artifactLocation": ["uri": LintReportPathFormatter.uri(file)], "region": span.map(region),
     ]
     return ["physicalLocation": physical]
   }
@@ -102,7 +102,7 @@ public struct SarifLog: Encodable, Sendable {
   }
 }
 
-enum PathInLintReport {
+enum LintReportPathFormatter {
   /// Returns a path without `./` at its start.
   static func relative(_ path: String) -> String {
     var rest = path[...]

@@ -7,7 +7,7 @@ package enum InputReader {
   /// The content of a configuration file, or of the standard input for `-`.
   package static func content(of path: String) throws -> [UInt8] {
     let bytes = try explainingErrors(path) {
-      path == "-" ? try FileContent.read(.standardInput) : try FileContent.readInTime(path)
+      path == "-" ? try FileReader.read(.standardInput) : try FileReader.readInTime(path)
     }
     return try withinLimit(bytes, of: path)
   }
@@ -24,7 +24,7 @@ package enum InputReader {
   package static func readIfPresent(_ path: String) throws -> [UInt8]? {
     try explainingErrors(path) {
       do {
-        return try FileContent.readInTime(path)
+        return try FileReader.readInTime(path)
       } catch Errno.noSuchFileOrDirectory {
         return nil
       }

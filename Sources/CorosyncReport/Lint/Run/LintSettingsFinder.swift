@@ -28,9 +28,9 @@ final class LintSettingsFinder: Sendable {
   private let known = Mutex<[String: FolderSettings]>([:])
 
   private let workingDirectory = (try? BoundedFileSystem().resolve(".")) ?? "/"
-  private let ruleNames: RuleNames
+  private let ruleNames: AllowedRuleNames
 
-  init(_ ruleNames: RuleNames) { self.ruleNames = ruleNames }
+  init(_ ruleNames: AllowedRuleNames) { self.ruleNames = ruleNames }
 
   func entry(for folder: String) -> FolderSettings {
     if let entry = known.withLock({ $0[folder] }) { return entry }

@@ -48,7 +48,7 @@ package struct TemplateCheck {
     } catch {
       guard isNamed || isRecognized else { return nil }
       return [
-        NonConfigurationText.finding(in: file.document)
+        OtherProgramFileDetector.finding(in: file.document)
           ?? Diagnostic(Self.id, .error, at: error.range, error.message)
       ]
     }
@@ -57,7 +57,7 @@ package struct TemplateCheck {
   /// A finding in the template, which is certain if its inputs are known.
   private struct PossibleFinding {
     let finding: Diagnostic
-    let inputs: [UnknownKeysOfTemplate.RuleInput]
+    let inputs: [KeysDependingOnVariables.RuleInput]
   }
 
   private struct FindingKey: Hashable {
@@ -68,7 +68,7 @@ package struct TemplateCheck {
   }
 
   private func findings(in template: Template, _ file: Configuration) -> [Diagnostic] {
-    var unknowns = UnknownKeysOfTemplate()
+    var unknowns = KeysDependingOnVariables()
     var candidates: [FindingKey: PossibleFinding] = [:]
     for variant in (0..<template.root.variantCount).lazy.flatMap(template.variants) {
       let configuration = Configuration(Document(variant.bytes, release: options.release))

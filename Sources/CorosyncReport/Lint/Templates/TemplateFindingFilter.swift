@@ -23,7 +23,7 @@ struct TemplateFindingFilter {
 
   /// Returns the finding that makes all others useless, at its place in the template.
   func findingAboutWholeText(among found: [Diagnostic]) -> Diagnostic? {
-    if !found.isEmpty, let other = NonConfigurationText.finding(in: document) {
+    if !found.isEmpty, let other = OtherProgramFileDetector.finding(in: document) {
       return inTemplate(other)
     }
     guard let whole = found.first(where: \.rule.isAboutWholeText), whole.rule != "file-empty" else {
@@ -31,11 +31,11 @@ struct TemplateFindingFilter {
     }
     // Variables may stand for the sections that show whose file this is.
     let hasUnknownSections = variant.lines.contains { $0.unknown == .sectionName }
-    return whole.rule == NonConfigurationText.id && hasUnknownSections ? nil : inTemplate(whole)
+    return whole.rule == OtherProgramFileDetector.id && hasUnknownSections ? nil : inTemplate(whole)
   }
 
   /// Returns the inputs that must be known for a finding to hold; nil if it is uncertain anyway.
-  func inputs(of finding: Diagnostic, _ reach: RuleReach) -> [UnknownKeysOfTemplate.RuleInput]? {
+  func inputs(of finding: Diagnostic, _ reach: RuleReach) -> [KeysDependingOnVariables.RuleInput]? {
     guard let line = line(at: finding.range) else { return nil }
     let facts = variant.facts(of: line)
     if case .layout = reach { return [] }

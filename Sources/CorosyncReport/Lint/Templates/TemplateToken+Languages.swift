@@ -1,5 +1,3 @@
-import CorosyncConf
-
 /// The meaning of tags in the template languages; `code` is the text between the marks of a tag.
 extension TemplateToken.Kind {
   /// The meaning of a statement of Jinja, Terraform or Mako; nil for one that is not known.

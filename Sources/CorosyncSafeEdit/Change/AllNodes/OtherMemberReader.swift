@@ -63,14 +63,15 @@ struct OtherMemberReader: UsesEditContext {
   }
 
   /// Returns a function that gives the identity of a node of the live file.
-  func identities() -> (Node) -> NodeIdentity {
+  func identities() -> (Node) -> ExpectedNodeIdentity {
     let live = configuration((try? store.read().bytes) ?? [])
     let state = (try? clusterState()) ?? nil
     let key = options.host?.keyDigest(of: live)
-    let running = try? cluster?.value(of: "totem.cluster_name", within: Daemon.askLimit)
+    let running = try? cluster?.value(of: "totem.cluster_name", within: DetectedDaemon.askLimit)
     var names: Set<String?> = [live.totem.clusterName?.value]
     if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
-    return { [names] in NodeIdentity(of: $0, in: live, state, key: key, clusterNames: names) }
+    return { [names] in ExpectedNodeIdentity(of: $0, in: live, state, key: key, clusterNames: names)
+    }
   }
 
   /// Connects to members that are in the file; nil if there are no others, or if only this node's
@@ -120,12 +121,12 @@ struct OtherMemberReader: UsesEditContext {
   private func connect(
     to name: String, _ node: Node?, _ reach: NodeReach
   ) throws(SafeEditError) -> NodeConnection {
-    let destination: NodeDestination
+    let destination: MachineToReach
     if let node {
       destination = reach.destination(of: node)
     } else if let target = reach.targets[name] ?? SSHTarget(name) {
       // The file of a new machine does not know the cluster yet, so no nodeid is expected.
-      destination = NodeDestination(label: name, id: nil, targets: [target])
+      destination = MachineToReach(label: name, id: nil, targets: [target])
     } else {
       throw .nodeRefused(name, reason: "this node's file has no node of this name")
     }

@@ -197,7 +197,7 @@ package struct ChangeGuard: UsesEditContext {
   /// True if corosync now runs with another file, and so will never load this one.
   private var isOfNoDaemon: Bool {
     #if Runtime
-    guard cluster is LocalCluster, let path = Daemon.find()?.realPath else { return false }
+    guard cluster is LocalCluster, let path = DetectedDaemon.find()?.realPath else { return false }
     return path != entry.file
     #else
     return false
@@ -229,7 +229,7 @@ package struct ChangeGuard: UsesEditContext {
   /// token timeout.
   private func setPings(_ content: RecordedContent) {
     guard content != .old, let bytes = try? store.ownCopy().read().bytes else { return }
-    let failures = try? RunningPingTimers.failures(
+    let failures = try? PingTimerVerifier.failures(
       of: configuration(bytes), on: cluster, within: .seconds(5))
     if failures?.isEmpty == false { _ = try? cluster.reload(within: .seconds(10)) }
   }
@@ -318,7 +318,7 @@ extension StoreAndDaemon {
     var facts = stat()
     guard entry.process.command == ChangeGuard.agentCommand, stat(entry.file.string, &facts) == 0,
       time(nil) - facts.st_mtim.tv_sec >= usualTime,
-      let bytes = try? FileContent.read(entry.file.string),
+      let bytes = try? FileReader.read(entry.file.string),
       bytes == (try? journal.newBytes(of: entry.id)),
       let state = try? LocalCluster().state(within: .seconds(2))
     else { return false }

@@ -8,7 +8,7 @@ package import CorosyncStore
 /// in `Tests/Protocol` checks this.
 package struct GuardRule: Sendable, Hashable {
   /// The last step of the change that the node has recorded.
-  package enum Record: Sendable, Hashable, CaseIterable {
+  package enum RecordedStage: Sendable, Hashable, CaseIterable {
     /// The contents are recorded, and the file is unchanged.
     case staged
     /// The node was told to write the new content, so every node has recorded all contents.
@@ -36,7 +36,7 @@ package struct GuardRule: Sendable, Hashable {
     case wait
   }
 
-  package let record: Record
+  package let record: RecordedStage
   package let file: RecordedContent
 
   /// The content that this node's daemon runs; nil if it is none of the change's contents.
@@ -98,13 +98,13 @@ extension GuardRule {
     let joined = state.joined
     let expected = Set((change.members ?? []).map { NodeID(rawValue: $0) })
     self.init(
-      record: Record(entry.stage), file: file, own: content(state.loadedVersion),
+      record: RecordedStage(entry.stage), file: file, own: content(state.loadedVersion),
       members: joined.map { content($0.configVersion) },
       isWhole: expected.isSubset(of: joined.map(\.id)), needsWord: entry.deadline != nil)
   }
 }
 
-extension GuardRule.Record {
+extension GuardRule.RecordedStage {
   fileprivate init(_ stage: Stage) {
     switch stage {
     case .staged: self = .staged

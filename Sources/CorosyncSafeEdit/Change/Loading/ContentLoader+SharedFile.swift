@@ -3,7 +3,7 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// A shared file that someone else changed while the cluster was loading an earlier change.
-private struct FileChangedMeanwhile {
+private struct LaterSharedFileContent {
   /// The current configuration of the file.
   let configuration: Configuration
 
@@ -20,11 +20,11 @@ extension ContentLoader {
   func verifyShared(
     _ configuration: Configuration, over former: Configuration, before: ClusterState?,
     whenSeen: (ClusterState) -> String?
-  ) throws(RuntimeError) -> LoadResult {
+  ) throws(RuntimeError) -> ContentLoadResult {
     guard store.backend.distributes else {
       return try verify(configuration, over: former, before: before, whenSeen: whenSeen)
     }
-    var later: FileChangedMeanwhile?
+    var later: LaterSharedFileContent?
     var lastReload = clock.uptime()
     let result = try verify(configuration, over: former, before: before) { state in
       if let reason = whenSeen(state) { return reason }
@@ -51,7 +51,7 @@ extension ContentLoader {
   /// Returns the file if someone else changed it after the change from `former` to `configuration`;
   /// nil otherwise.
   private func laterFile(than configuration: Configuration, over former: Configuration)
-    -> FileChangedMeanwhile?
+    -> LaterSharedFileContent?
   {
     guard let bytes = try? store.read().bytes, bytes != configuration.document.bytes else {
       return nil
@@ -60,6 +60,6 @@ extension ContentLoader {
     guard (now.configVersion ?? 0) > (configuration.configVersion ?? 0) else { return nil }
     let ours = Set(former.changes(to: configuration).map(\.name))
     let theirs = configuration.changes(to: now).map(\.name)
-    return FileChangedMeanwhile(configuration: now, hasChange: ours.isDisjoint(with: theirs))
+    return LaterSharedFileContent(configuration: now, hasChange: ours.isDisjoint(with: theirs))
   }
 }

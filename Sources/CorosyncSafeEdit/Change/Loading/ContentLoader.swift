@@ -26,7 +26,7 @@ struct ContentLoader: UsesEditContext {
     _ configuration: Configuration, over former: Configuration, before: ClusterState?,
     isJustWritten: Bool = false, recordingIn held: HeldEntry,
     _ warnings: inout [String]
-  ) -> LoadResult {
+  ) -> ContentLoadResult {
     let isRollback = held.entry.change.undoes != nil
     let stage = held.entry.stage
     // This is recorded before the request, because the daemons may have the new content from then
@@ -55,7 +55,7 @@ struct ContentLoader: UsesEditContext {
   /// Makes the cluster load a content and waits until it runs it, without recording the stages.
   func loadAndVerify(
     _ configuration: Configuration, over former: Configuration, before: ClusterState?
-  ) -> LoadResult {
+  ) -> ContentLoadResult {
     acceptingBadLinks.verify(
       after: load(configuration, isJustWritten: false), of: configuration,
       over: former, before: before, whenSeen: { _ in nil })
@@ -69,9 +69,9 @@ struct ContentLoader: UsesEditContext {
     after failure: LoadFailure?, of configuration: Configuration, over former: Configuration,
     before: ClusterState?,
     whenSeen: (ClusterState) -> String?
-  ) -> LoadResult {
+  ) -> ContentLoadResult {
     if let failure {
-      return LoadResult(
+      return ContentLoadResult(
         reasons: [failure.reason],
         state: failure.isSent ? try? cluster.state(within: .seconds(2)) : nil)
     }
@@ -85,7 +85,8 @@ struct ContentLoader: UsesEditContext {
       // wrong.
       let failure = reload(as: .reloadingForPings)
       if let failure, failure.isSent {
-        return LoadResult(reasons: [failure.reason], state: try? cluster.state(within: .seconds(2)))
+        return ContentLoadResult(
+          reasons: [failure.reason], state: try? cluster.state(within: .seconds(2)))
       }
       let later = result.later
       result = try verifyShared(verified, over: former, before: before, whenSeen: whenSeen)
@@ -94,7 +95,7 @@ struct ContentLoader: UsesEditContext {
       result.warnings += try oldPings(verified)
       return result
     } catch {
-      return LoadResult(reasons: [error.description], state: nil)
+      return ContentLoadResult(reasons: [error.description], state: nil)
     }
   }
 
@@ -126,7 +127,7 @@ struct ContentLoader: UsesEditContext {
   func oldPings(
     _ configuration: Configuration
   ) throws(RuntimeError) -> [String] {
-    try RunningPingTimers.failures(of: configuration, on: cluster, within: options.proofLimit).map {
+    try PingTimerVerifier.failures(of: configuration, on: cluster, within: options.proofLimit).map {
       $0.message(in: configuration, version: configuration.configVersion ?? 0)
     }
   }
@@ -149,7 +150,7 @@ struct ContentLoader: UsesEditContext {
   func verify(
     _ configuration: Configuration, over former: Configuration, before: ClusterState?,
     whenSeen: (ClusterState) -> String?
-  ) throws(RuntimeError) -> LoadResult {
+  ) throws(RuntimeError) -> ContentLoadResult {
     let version = configuration.configVersion ?? 0
     observer.report(.proving(version: version))
     let expected = ExpectedCmap(reloading: configuration, over: former)
@@ -189,7 +190,7 @@ struct ContentLoader: UsesEditContext {
       failures.map {
         $0.message(in: configuration, version: version) + (trial?.explanation(of: $0) ?? "")
       } + (acceptsFaults ? [] : trial?.faults.map { "\($0); \(NewLinkTrial.override)" } ?? [])
-    return LoadResult(
+    return ContentLoadResult(
       reasons: (end.map { [$0] } ?? reasons) + faults.map(\.reason),
       keptVersions: faults.map(\.version),
       warnings: deadLinks.map { $0.message(in: configuration, version: version) }

@@ -60,7 +60,7 @@ struct FileToClusterComparison: UsesEditContext {
     failures += expected.surplus(in: map).map { .keyNotInFile($0) }
     failures += try rethrowing(
       cluster.notApplied(within: limit)
-        + RunningPingTimers.failures(of: configuration, on: cluster, within: limit),
+        + PingTimerVerifier.failures(of: configuration, on: cluster, within: limit),
       as: SafeEditError.cluster)
     let fault = try copies.ownFault(besides: configuration)
     return RunningProof(

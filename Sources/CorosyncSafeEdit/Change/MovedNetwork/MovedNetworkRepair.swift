@@ -67,7 +67,7 @@ struct MovedNetworkRepair: UsesEditContext {
 
   /// Returns all nodes, this one first; nil unless the network of the link has moved.
   private func find(_ addresses: LinkAddresses) throws(SafeEditError) -> [MovedNode]? {
-    let isStartFile = store.isOfProxmox || store.file.path.string == Daemon.defaultFile
+    let isStartFile = store.isOfProxmox || store.file.path.string == DetectedDaemon.defaultFile
     guard let reach = options.reach, options.isLoaded, cluster != nil || isStartFile,
       options.unaskedDaemon == nil
     else { return nil }

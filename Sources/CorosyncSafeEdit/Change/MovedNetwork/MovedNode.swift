@@ -107,6 +107,6 @@ struct MovedNodeSearch: UsesEditContext {
   }
 }
 
-extension MachineReport {
+extension JoinReadinessReport {
   fileprivate var interfaces: [IPAddress] { addresses.compactMap { IPAddress($0) } }
 }

@@ -8,7 +8,7 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
   let edit: PreparedEdit
   let held: HeldEntry
   var warnings: [String]
-  var load = LoadResult(reasons: [])
+  var load = ContentLoadResult(reasons: [])
 
   var id: EntryID { held.entry.id }
   var writeFailures: [String] { [] }
@@ -16,7 +16,7 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
   mutating func loadAndVerify() -> [String] {
     guard let cluster else { return [] }
     load =
-      observer.interruption.map { LoadResult(reasons: [$0]) }
+      observer.interruption.map { ContentLoadResult(reasons: [$0]) }
       ?? ContentLoader(context: context, mode: mode, cluster: cluster).loadAndVerify(
         edit.candidate, over: edit.live, before: edit.state, isJustWritten: true, recordingIn: held,
         &warnings)
@@ -53,7 +53,7 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
     defer { held.release() }
     var load = load
     load.reasons = reasons
-    return Rollback(context: context, mode: mode)
+    return OneFileRollback(context: context, mode: mode)
       .run(held, edit, on: cluster, after: load, warnings)
   }
 }

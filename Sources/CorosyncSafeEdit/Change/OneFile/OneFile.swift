@@ -24,7 +24,7 @@ struct OneFile: FilesToChange, UsesEditContext {
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
     // The check takes seconds, in which other programs would be faster again.
-    isRepeated ? [] : try OtherMachineCheck(context: context).check(edit)
+    isRepeated ? [] : try OtherNodesPreflight(context: context).check(edit)
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {

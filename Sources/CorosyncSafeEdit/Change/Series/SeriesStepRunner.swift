@@ -97,7 +97,7 @@ struct SeriesStepRunner: UsesEditContext {
       guard entry.isOpen, (try? store.liveContent(of: entry))?.content == .new else { return false }
       if observer.interruption != nil, !isUndoRequested {
         isUndoRequested = true
-        _ = try? Confirmation(context: context).decide(.back)
+        _ = try? UserDecisionSender(context: context).decide(.back)
       }
       // The guards act within seconds after the time is over.
       let end = (entry.deadline ?? UTCTime(secondsSince1970: 0)).adding(seconds: 90)

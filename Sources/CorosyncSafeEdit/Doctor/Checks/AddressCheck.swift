@@ -37,7 +37,8 @@ enum AddressCheck: MachineCheck {
   }
 
   /// Returns the cause, without a solution, if no working interface has the address of a link.
-  static func fault(of address: IPAddress, on link: LinkNumber, _ machine: MachineReport) -> Cause?
+  static func fault(of address: IPAddress, on link: LinkNumber, _ machine: JoinReadinessReport)
+    -> Cause?
   {
     let name = "\(address), the address of link \(link)"
     guard machine.ipAddresses.contains(address) else {

@@ -23,7 +23,7 @@ enum ClockCheck: MachineCheck {
   }
 }
 
-extension MachineState {
+extension DoctorMachineState {
   /// The seconds by which the clock is at least ahead of this machine's; negative if behind.
   fileprivate var clockLead: Double {
     guard let asked else { return 0 }

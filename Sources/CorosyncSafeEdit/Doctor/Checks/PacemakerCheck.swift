@@ -43,6 +43,6 @@ enum PacemakerCheck: MachineCheck {
       kind: .pacemakerOfOtherCluster,
       message: "\(machine.own) Pacemaker has the configuration of cluster \"\(escaped(name))\", "
         + "which could replace that of the members",
-      commands: [Pacemaker.commandToPutAside])
+      commands: [PacemakerFacts.commandToPutAside])
   }
 }

@@ -25,7 +25,7 @@ enum ProxmoxCheck: MachineCheck {
     if let process = proxmox.localProcess {
       return .problem(
         .pmxcfsLocal, "pmxcfs runs for this node alone, as \"pmxcfs -l\" starts it for a repair",
-        commands: [ServiceManager.ending(process), start])
+        commands: [InitSystem.ending(process), start])
     }
     // Without quorum the files in /etc/pve are old, and can't be changed.
     if state.daemon?.quorum?.isQuorate == false { return .skipped }

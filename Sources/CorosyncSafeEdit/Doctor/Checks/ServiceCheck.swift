@@ -33,7 +33,7 @@ enum ServiceCheck: MachineCheck {
         "corosync runs outside of systemd, as process \(process), so its service and "
           + "those that need it can't start",
         advice: "when the node may leave the cluster for a moment: "
-          + "\(ServiceManager.ending(process)) && systemctl start corosync")
+          + "\(InitSystem.ending(process)) && systemctl start corosync")
     }
     guard service.file == "disabled", machine.others.contains(where: \.startsAtBoot) else {
       return .sound
@@ -44,7 +44,7 @@ enum ServiceCheck: MachineCheck {
   }
 
   /// Returns the way in which the last run failed; nil if it did not.
-  private static func failure(of service: ServiceState) -> Cause? {
+  private static func failure(of service: SystemdUnitState) -> Cause? {
     let signals = [4: "SIGILL", 6: "SIGABRT", 7: "SIGBUS", 8: "SIGFPE", 11: "SIGSEGV"]
     let ending: String
     switch service.result {

@@ -64,7 +64,7 @@ enum UnfinishedChangeCheck: MachineCheck {
 }
 
 /// An unfinished change on one machine.
-private struct OpenChange {
+private struct DiagnosedOpenChange {
   /// The name of the machine; nil for the one that is examined.
   let node: String?
   let id: String
@@ -76,7 +76,7 @@ private struct OpenChange {
 
 extension MachineCheckInput {
   /// The known states, each with the name of its machine; the name is nil for the examined one.
-  fileprivate var states: [(node: String?, state: MachineState)] {
+  fileprivate var states: [(node: String?, state: DoctorMachineState)] {
     ([(nil, state)] + others.map { ($0.label, $0.state) }).compactMap { node, state in
       state.map { (node, $0) }
     }
@@ -85,10 +85,10 @@ extension MachineCheckInput {
   /// The unfinished changes of the machines whose corosync runs.
   ///
   /// A stopped machine does not count, because it takes the file of the members in any case.
-  fileprivate var openChanges: [OpenChange] {
+  fileprivate var openChanges: [DiagnosedOpenChange] {
     states.compactMap { node, state in
       guard state.report.cluster != nil, let change = state.openChange else { return nil }
-      return OpenChange(
+      return DiagnosedOpenChange(
         node: node, id: escaped(change.id), isWorkedOn: change.isWorkedOn,
         diskFault: state.report.diskFault)
     }

@@ -18,7 +18,7 @@ struct Incident: Sendable {
     let text: String
   }
 
-  typealias Entry = ClusterHistory.Entry
+  typealias Entry = ClusterEventTimeline.Entry
 
   let origin: Origin
 
@@ -66,12 +66,12 @@ struct Incident: Sendable {
   }
 }
 
-extension ClusterHistory.Entry {
+extension ClusterEventTimeline.Entry {
   /// The node that logged the event, and those that it is about.
   var pair: Set<UInt32> { Set([node] + event.nodes) }
 }
 
-extension [ClusterHistory.Entry] {
+extension [ClusterEventTimeline.Entry] {
   var retransmits: Int {
     Int(Swift.min(filter { $0.kind == .retransmits }.map(\.event.amount).reduce(0, +), 1e12))
   }

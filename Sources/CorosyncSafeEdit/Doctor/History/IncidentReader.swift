@@ -2,7 +2,7 @@ import CorosyncConf
 
 /// Finds the origin and the results of an incident in the events of all nodes.
 struct IncidentReader {
-  typealias Entry = ClusterHistory.Entry
+  typealias Entry = ClusterEventTimeline.Entry
   typealias Beginning = (origin: Incident.Origin, node: UInt32?, time: Double, message: String)
 
   /// The seconds by which a cause can come before the first sign; the token timeout of a large

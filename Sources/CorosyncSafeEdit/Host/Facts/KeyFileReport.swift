@@ -24,7 +24,7 @@ extension KeyFileReport {
     let isThere = stat(path, &status) == 0
     permissions = isThere ? status.st_mode & 0o777 : 0
     do {
-      let bytes = try FileContent.read(path)
+      let bytes = try FileReader.read(path)
       (checksum, size, fault) = (Checksum(bytes).text, bytes.count, nil)
     } catch {
       (checksum, size, fault) = (nil, 0, "\(error)")

@@ -82,7 +82,7 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
 
   /// Returns the bytes that each interface has received and sent, by its name.
   static func traffic() -> [String: (received: Double, sent: Double)] {
-    let table = (try? FileContent.read("/proc/net/dev", limit: 1 << 22)) ?? []
+    let table = (try? FileReader.read("/proc/net/dev", limit: 1 << 22)) ?? []
     var traffic: [String: (received: Double, sent: Double)] = [:]
     for line in String(decoding: table, as: UTF8.self).split(separator: "\n") {
       let fields = line.split { $0 == " " || $0 == ":" }

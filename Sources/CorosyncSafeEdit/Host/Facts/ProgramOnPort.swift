@@ -15,7 +15,7 @@ package struct ProgramOnPort: Codable, Sendable, Hashable {
   /// Returns the programs other than corosync that use one of the ports on one of the addresses.
   static func others(at ports: [Int], on addresses: [IPAddress]) -> [ProgramOnPort] {
     let sockets = ["udp", "udp6"].flatMap { name in
-      let bytes = (try? FileContent.read("/proc/net/\(name)", limit: 1 << 24)) ?? []
+      let bytes = (try? FileReader.read("/proc/net/\(name)", limit: 1 << 24)) ?? []
       return Self.sockets(in: String(decoding: bytes, as: UTF8.self), at: ports, on: addresses)
     }
     // The sockets of corosync are quick to find; a search of all processes takes long.

@@ -33,7 +33,7 @@ extension MachineEventLog {
     let system =
       hasJournal
       ? lines(of: ["journalctl"] + filter + programs.flatMap { ["-t", $0] }) : lines(in: syslog)
-    let path = settings.flatMap(DaemonLog.file)?.string
+    let path = settings.flatMap(DaemonLogReader.file)?.string
     let file = lines(in: files([path].compactMap(\.self), since: since))
     var log = MachineEventLog(system: system, file: file, since: since, now: .now)
     let usesSyslog = !["no", "off"].contains(settings?.toSyslog?.value)

@@ -32,7 +32,7 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
 
   /// Asks the Pacemaker of this machine; returns nil if none answers.
   static func here() -> PacemakerStatus? {
-    guard Pacemaker.isRunning else { return nil }
+    guard PacemakerFacts.isRunning else { return nil }
     // Releases before 2.0.3 know only the second option, and those from 3.0 on only the first.
     var status = ["--output-as=xml", "--as-xml"].lazy.compactMap { option in
       var program = ExternalProgram("crm_mon", [option], limit: 20)

@@ -2,7 +2,8 @@ import CorosyncConf
 
 extension ProxmoxNodeReferences {
   /// Returns the uses that Proxmox VE has for nodes, by their names; empty on other machines.
-  static func all(in files: WorkloadFileReader, _ ha: ProxmoxHA) -> [String: ProxmoxNodeReferences]
+  static func all(in files: WorkloadFileReader, _ ha: ProxmoxHAState) -> [String:
+    ProxmoxNodeReferences]
   {
     guard files.exists("/etc/pve/corosync.conf") else { return [:] }
     var uses: [String: ProxmoxNodeReferences] = [:]

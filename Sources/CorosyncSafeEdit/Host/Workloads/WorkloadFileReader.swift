@@ -6,7 +6,7 @@ struct WorkloadFileReader {
   /// The folder that stands for `/`.
   var root = ""
 
-  func bytes(of path: String) -> [UInt8]? { try? FileContent.readInTime(root + path) }
+  func bytes(of path: String) -> [UInt8]? { try? FileReader.readInTime(root + path) }
 
   func lines(of path: String) -> [Substring] {
     String(decoding: bytes(of: path) ?? [], as: UTF8.self).split(whereSeparator: \.isNewline)

@@ -20,17 +20,17 @@ package struct Workloads: Codable, Sendable, Hashable {
   /// Returns the workloads of this machine.
   package static func here() -> Workloads {
     let files = WorkloadFileReader()
-    let sbd = SBD(in: files)
+    let sbd = SBDSettings(in: files)
     return Workloads(
-      pacemaker: .here(), watchdog: Watchdog(ProxmoxHA(in: files), sbd),
+      pacemaker: .here(), watchdog: Watchdog(ProxmoxHAState(in: files), sbd),
       hasSBDDisk: sbd?.hasDisk == true,
       lockspaces: files.names(in: "/sys/kernel/dlm"))
   }
 
   /// Returns the program that starts the workloads of lost nodes here; nil if there is none.
   static func manager(in files: WorkloadFileReader) -> String? {
-    if Pacemaker.isRunning { return "Pacemaker" }
-    return ProxmoxHA(in: files).nodesOfResources.isEmpty ? nil : "the HA of Proxmox VE"
+    if PacemakerFacts.isRunning { return "Pacemaker" }
+    return ProxmoxHAState(in: files).nodesOfResources.isEmpty ? nil : "the HA of Proxmox VE"
   }
 
   /// The workloads in a few words each; empty if there are none.
@@ -64,7 +64,7 @@ extension Workloads {
     case .proxmoxHA:
       object(
         .watchdogArmed, "HA is armed, and resets a node whose corosync is not back within a minute",
-        advice: ProxmoxHA.wayToDisarm)
+        advice: ProxmoxHAState.wayToDisarm)
     case .sbd where costsQuorum:
       object(
         .watchdogArmed, "the other nodes lose quorum meanwhile, and SBD without a disk resets them",
@@ -84,7 +84,7 @@ extension Workloads {
 
 extension Watchdog {
   /// Returns the watchdog that resets a machine if it has no quorum; nil if there is none.
-  init?(_ ha: ProxmoxHA, _ sbd: SBD?) {
+  init?(_ ha: ProxmoxHAState, _ sbd: SBDSettings?) {
     if ha.isArmed {
       self = .proxmoxHA
     } else if let sbd, !sbd.hasDisk {

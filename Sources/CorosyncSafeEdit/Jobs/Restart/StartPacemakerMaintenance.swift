@@ -1,6 +1,6 @@
 /// The step that puts Pacemaker into maintenance mode, in which it stops without its resources.
 struct StartPacemakerMaintenance: JobStep {
-  let job: RestartCluster
+  let job: RestartClusterJob
   let title = "put Pacemaker into maintenance mode, so that its resources keep running"
 
   /// The mode is stored in Pacemaker's configuration, so it lasts while no Pacemaker runs.
@@ -16,7 +16,7 @@ struct StartPacemakerMaintenance: JobStep {
 
 /// The step that ends the maintenance mode of Pacemaker.
 struct EndPacemakerMaintenance: JobStep {
-  let job: RestartCluster
+  let job: RestartClusterJob
   let title = "let Pacemaker manage its resources again"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
@@ -32,13 +32,13 @@ struct EndPacemakerMaintenance: JobStep {
       // Pacemaker would fence a node that is missing, or start its resources a second time.
       try context.awaitPacemakers(on: job.machines(context.members, running: .pacemaker))
     } catch {
-      throw StepFailure(error.reasons + [RestartCluster.maintenanceLeft])
+      throw StepFailure(error.reasons + [RestartClusterJob.maintenanceLeft])
     }
     try job.setMaintenance(false, context)
   }
 }
 
-extension RestartCluster {
+extension RestartClusterJob {
   fileprivate static let maintenanceLeft = Objection(
     message: "Pacemaker stays in maintenance mode, and does not watch its resources",
     advice:

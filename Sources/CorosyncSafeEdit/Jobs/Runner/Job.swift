@@ -68,7 +68,10 @@ extension JobStep {
 extension JobRecord {
   /// All kinds of jobs.
   private static var kinds: [any Job.Type] {
-    [JoinCluster.self, LeaveCluster.self, RenewKey.self, RestartCluster.self, SetUpDevice.self]
+    [
+      JoinClusterJob.self, LeaveClusterJob.self, RenewKeyJob.self, RestartClusterJob.self,
+      SetUpDeviceJob.self,
+    ]
   }
 
   /// The job of the record; nil if another version of this program has written it.

@@ -33,7 +33,7 @@ final class JobContext {
   var restarted: Set<ServiceControl> = []
 
   /// The key that this program gives to machines if the job has given none yet; never recorded.
-  lazy var newKey = runner.machine.randomBytes(RenewKey.size)
+  lazy var newKey = runner.machine.randomBytes(RenewKeyJob.size)
 
   private var connections: [String: ReachedMachine] = [:]
 
@@ -78,7 +78,7 @@ final class JobContext {
     (options.job, options.isDryRun, options.confirmWithin) = (run?.job, false, nil)
     options.forced.formUnion(forced)
     adjust(&options)
-    let observer = JobStepObserver(base: runner.observer, isInterruptible: isInterruptible)
+    let observer = JobStepChangeObserver(base: runner.observer, isInterruptible: isInterruptible)
     let live = try refusing(rethrowing(runner.live()))
     guard live.cluster != nil else { throw Self.noCluster }
     return live.editor(options, observer: observer)
@@ -277,7 +277,7 @@ extension Array {
 }
 
 /// The observer of a change that is a step of a job, which the user has confirmed as a whole.
-private struct JobStepObserver: EditObserver {
+private struct JobStepChangeObserver: EditObserver {
   let base: any EditObserver
   let isInterruptible: Bool
 

@@ -9,7 +9,7 @@ package import SystemPackage
 /// A job ends with all of its steps done, or with all of them undone. If neither is possible, or if
 /// the program dies, the job stays on record on all of its machines, and ``resume(_:)`` ends it.
 public struct JobRunner: Sendable {
-  let machine: any JobMachine
+  let machine: any JobMachineEnvironment
   let state: StateDirectory
   let options: EditOptions
   let observer: any EditObserver
@@ -41,11 +41,12 @@ public struct JobRunner: Sendable {
     for origin: EditRequest, path: String?, state: FilePath?, options: EditOptions,
     observer: any EditObserver
   ) throws(StoreError) {
-    try self.init(on: ThisMachine(), for: origin, path: path, state: state, options, observer)
+    try self.init(
+      on: RealMachineEnvironment(), for: origin, path: path, state: state, options, observer)
   }
 
   init(
-    on machine: any JobMachine, for origin: EditRequest, path: String? = nil,
+    on machine: any JobMachineEnvironment, for origin: EditRequest, path: String? = nil,
     state: FilePath? = nil, _ options: EditOptions, _ observer: any EditObserver
   ) throws(StoreError) {
     (self.machine, self.origin, self.path, self.observer) = (machine, origin, path, observer)

@@ -274,7 +274,7 @@ package struct PreparedJob {
       result: result, summary: summary(of: result, machines), steps: steps, machines: machines,
       reasons: failure?.reasons.filter { seen.insert($0).inserted } ?? [],
       warnings: ofChanges.map { Objection(message: $0) } + warnings,
-      file: (try? context.runner.live())?.store.file.path.string ?? Daemon.defaultFile,
+      file: (try? context.runner.live())?.store.file.path.string ?? DetectedDaemon.defaultFile,
       isPastReturn: record.isPastReturn,
       place: context.here == nil ? machines.first(where: \.isReached)?.name : nil,
       change: context.changes.last ?? plan.change,

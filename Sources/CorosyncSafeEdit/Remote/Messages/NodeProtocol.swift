@@ -11,12 +11,12 @@ enum NodeProtocol {
   static let lineLimit = 4 * ConfigurationFile.sizeLimit
 }
 
-struct NodeRequest: Codable, Hashable, Sendable {
+struct NodeTaskEnvelope: Codable, Hashable, Sendable {
   let number: Int
   let task: NodeTask
 }
 
-struct NodeReply: Codable, Hashable, Sendable {
+struct NodeAnswerEnvelope: Codable, Hashable, Sendable {
   let number: Int
   let answer: NodeAnswer
 }

@@ -45,7 +45,7 @@ struct DeviceAddCommand: ChangingCommand {
   var algorithm: DeviceAlgorithm
 
   @OptionGroup var device: DeviceOptions
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func validate() throws { try FileArgumentCheck.refuseConfiguration(among: [host]) }
 
@@ -83,7 +83,7 @@ struct DeviceSetCommand: ChangingCommand {
   var algorithm: DeviceAlgorithm?
 
   @OptionGroup var device: DeviceOptions
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   private var settings: DeviceSettings {
     var settings = device.settings
@@ -149,7 +149,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   var withService = false
 
   @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func validate() throws {
     guard withService else { return }
@@ -168,11 +168,11 @@ struct DeviceRemoveCommand: ChangingCommand {
     }
     // The host is known only while the device is in the file.
     let steps = DeviceInstructions(workspace)
-    let services = withService && !change.dryRun ? try DeviceServices(workspace, change) : nil
+    let services = withService && !change.dryRun ? try DeviceServiceStopper(workspace, change) : nil
     // An interrupted run may have removed the device from the file, but not stopped the services.
     let isGone = try withService && workspace.configuration().quorum.device == nil
     let removal = isGone ? [] : [operation]
-    let left = try QuorumWithTwoNodesLeft(
+    let left = try TwoNodeEffectOfRemoval(
       after: removal, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
     try ChangeRunner(workspace, change, beforehand: left?.notes ?? []).run(.operations(removal))
     if let services {
@@ -183,7 +183,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   }
 }
 
-struct DeviceShowCommand: CommandWithOutput, ReadOnlyCommand {
+struct DeviceShowCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Show the quorum device: its settings, and whether it votes.",
     discussion: """
@@ -192,7 +192,7 @@ struct DeviceShowCommand: CommandWithOutput, ReadOnlyCommand {
       and voting, the host to which it is connected, and the settings that differ from the file.
       """)
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {

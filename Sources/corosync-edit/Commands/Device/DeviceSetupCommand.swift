@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 
-struct DeviceSetupCommand: CommandWithOutput {
+struct DeviceSetupCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "setup", abstract: "Set up a quorum device on all nodes.",
     discussion: """
@@ -26,9 +26,9 @@ struct DeviceSetupCommand: CommandWithOutput {
 
   @OptionGroup var device: DeviceOptions
   @OptionGroup var job: JobOptions
-  @OptionGroup var files: FileOptions
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
-  @OptionGroup(visibility: .hidden) var former: HiddenChangeOptions
+  @OptionGroup(visibility: .hidden) var former: LegacyJobOptions
 
   func validate() throws { try FileArgumentCheck.refuseConfiguration(among: [host]) }
 

@@ -14,7 +14,7 @@ struct EditCommand: ChangingCommand {
       automatically.
       """)
 
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func run() throws {
     let workspace = try TargetFile(files, console)

@@ -40,7 +40,7 @@ struct UserTextEditor {
     do {
       // A shell runs the command, because the variable may hold options. The trap keeps the shell
       // running. The editor does not inherit a trap, but it would inherit an ignored signal.
-      status = try Signals.ignoring([SIGINT, SIGQUIT]) {
+      status = try CommonSignalSetup.ignoring([SIGINT, SIGQUIT]) {
         try ExternalProgram.runOnTerminal(
           "/bin/sh", ["-c", "trap : INT QUIT; \(command) \"$1\"", "sh", path.string])
       }

@@ -123,7 +123,7 @@ extension UnfinishedEditCopy {
   }
 
   /// Describes the copy at a path; the suggested `apply` command gets the options in `files`.
-  init(_ copy: FilePath, _ files: FileOptions) {
+  init(_ copy: FilePath, _ files: TargetFileOptions) {
     let folder = copy.removingLastComponent()
     let name = copy.lastComponent?.string ?? ""
     let own = [name, "\(name).base", Self.originName]

@@ -12,7 +12,7 @@ struct KeyCommand: ParsableCommand {
     subcommands: [KeyRenewCommand.self])
 }
 
-struct KeyRenewCommand: CommandWithOutput {
+struct KeyRenewCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "renew", abstract: "Give all nodes a new key while the cluster runs.",
     discussion: """
@@ -21,7 +21,7 @@ struct KeyRenewCommand: CommandWithOutput {
       """)
 
   @OptionGroup var job: JobOptions
-  @OptionGroup var files: FileOptions
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
   /// The command once listed this option, and refused it if there are other nodes.

@@ -42,7 +42,7 @@ struct AddressOptions: ParsableArguments {
   /// Host names are looked up here, unless `--keep-names` is given. Nodes that can be reached are
   /// asked for their address in the network.
   func source(
-    _ workspace: TargetFile, _ nodes: NodeReachOptions
+    _ workspace: TargetFile, _ nodes: HereOrSSHOptions
   ) throws -> (addresses: LinkAddresses, notes: [String]) {
     var given: [String: String] = [:]
     for (node, address) in try pairs() {
@@ -79,7 +79,7 @@ struct AddressOptions: ParsableArguments {
       .otherNodes(seesCluster: false).nodes
     let machines =
       others.map { ($0.id, $0.addresses) } + [(state.localNode, NetworkInterface.addresses())]
-    let floating = Pacemaker.here()?.floatingAddresses ?? []
+    let floating = PacemakerFacts.here()?.floatingAddresses ?? []
     let live = try workspace.configuration()
     workspace.console.note(note(ifMissing: network, on: machines, of: live))
     return machines.reduce(into: [:]) { found, machine in

@@ -21,12 +21,12 @@ struct LinkCommand: ParsableCommand {
     ])
 }
 
-struct LinkListCommand: CommandWithOutput, ReadOnlyCommand {
+struct LinkListCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
     abstract: "List the links with their addresses, and which one carries the traffic.")
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {
@@ -56,7 +56,7 @@ struct LinkAddCommand: ChangingCommand {
   @OptionGroup var addresses: AddressOptions
   @OptionGroup var settings: LinkSettingsOptions
   @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func validate() throws {
     if addresses.isEmpty {
@@ -73,7 +73,7 @@ struct LinkAddCommand: ChangingCommand {
     let workspace = try TargetFile(files, console)
     let (source, notes) = try addresses.source(workspace, change.nodes)
     let (link, settings, keepNames) = (link, settings.settings, addresses.keepNames)
-    let addition = DeferredEdit("add link \(link)") { [ifNeeded] index throws(EditError) in
+    let addition = LazyEditOperation("add link \(link)") { [ifNeeded] index throws(EditError) in
       try settings.checkPings()
       let addition = try AddLink(
         link, addresses: source.addresses(in: Configuration(index.document)), settings: settings,
@@ -92,7 +92,7 @@ struct LinkRemoveCommand: ChangingCommand {
   var link: LinkNumber
 
   @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func run() throws {
     try ChangeRunner(TargetFile(files, console), change)
@@ -116,7 +116,7 @@ struct LinkSetCommand: ChangingCommand {
   var link: LinkNumber
 
   @OptionGroup var settings: LinkSettingsOptions
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func validate() throws {
     if settings.settings.isEmpty {
@@ -182,7 +182,7 @@ struct LinkMoveCommand: ChangingCommand {
   var swap: LinkNumber?
 
   @OptionGroup var addresses: AddressOptions
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func validate() throws {
     switch (swap, addresses.isEmpty) {
@@ -199,12 +199,12 @@ struct LinkMoveCommand: ChangingCommand {
     let workspace = try TargetFile(files, console)
     var runner = ChangeRunner(workspace, change)
     let (link, keepNames) = (link, addresses.keepNames)
-    let operation: DeferredEdit
+    let operation: LazyEditOperation
     if let swap {
       operation = Self.exchange(link, swap)
     } else {
       let (source, notes) = try addresses.source(workspace, change.nodes)
-      operation = DeferredEdit("move link \(link)") { index throws(EditError) in
+      operation = LazyEditOperation("move link \(link)") { index throws(EditError) in
         try ReaddressLink(
           link, addresses: source.addresses(in: Configuration(index.document)),
           allowsHostNames: keepNames
@@ -216,8 +216,8 @@ struct LinkMoveCommand: ChangingCommand {
   }
 
   /// Exchanges the addresses of two links; their settings stay with the numbers.
-  private static func exchange(_ first: LinkNumber, _ second: LinkNumber) -> DeferredEdit {
-    DeferredEdit("exchange the addresses of links \(first) and \(second)") {
+  private static func exchange(_ first: LinkNumber, _ second: LinkNumber) -> LazyEditOperation {
+    LazyEditOperation("exchange the addresses of links \(first) and \(second)") {
       index throws(EditError) in
       var edits: [SourceEdit] = []
       for (link, other) in [(first, second), (second, first)] {

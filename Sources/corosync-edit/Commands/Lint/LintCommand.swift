@@ -26,7 +26,7 @@ struct LintCommand: CommandWithConsole {
     case junit
   }
 
-  @OptionGroup var input: InputListOptions
+  @OptionGroup var input: InputFileListOptions
   @OptionGroup var selection: LintSelectionOptions
 
   @Flag(help: "Make the safe repairs.")
@@ -74,8 +74,9 @@ struct LintCommand: CommandWithConsole {
       needsBaseline: Self.isInCI)
     run.overrides = selection.overrides
     if fix || diff {
-      run.repair = FileRepair.Request(
-        isUnsafe: unsafe, isWritten: !diff, daemonFile: diff ? nil : Daemon.find()?.realPath)
+      run.repair = RepairOfFileOnDisk.Request(
+        isUnsafe: unsafe, isWritten: !diff, daemonFile: diff ? nil : DetectedDaemon.find()?.realPath
+      )
     }
     // The user may type the input at the terminal, so the "working" notice must not appear.
     if paths.contains("-") { ProgressLine.end() }

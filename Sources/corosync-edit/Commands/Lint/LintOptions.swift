@@ -38,7 +38,7 @@ struct LintSelectionOptions: ParsableArguments {
 
   func validate() throws {
     if !select.isEmpty, names(select).isEmpty { throw ValidationError("--select names no rule") }
-    if let mistake = RuleNames().mistake(among: names(select + ignore)) {
+    if let mistake = AllowedRuleNames().mistake(among: names(select + ignore)) {
       throw ValidationError(mistake)
     }
   }

@@ -48,7 +48,7 @@ struct NodeAddCommand: ChangingCommand {
   var keepNames = false
 
   @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func validate() throws {
     if addresses.isEmpty { throw ValidationError("give the node's address with --addr") }
@@ -79,7 +79,7 @@ struct NodeAddCommand: ChangingCommand {
     let files = try runner.explainingErrors(
       of: NewcomerFileSender(addition, workspace, change, withKey: withKey), workspace.path)
     if files?.report.pacemaker != nil {
-      runner.beforehand.append(Pacemaker.announcement(for: name))
+      runner.beforehand.append(PacemakerFacts.announcement(for: name))
     }
     try runner.run(.operations([addition]))
     let isGiven = change.dryRun ? nil : files?.give()

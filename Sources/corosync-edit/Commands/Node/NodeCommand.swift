@@ -21,11 +21,11 @@ struct NodeCommand: ParsableCommand {
     ])
 }
 
-struct NodeListCommand: CommandWithOutput, ReadOnlyCommand {
+struct NodeListCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "list", abstract: "List the nodes with their addresses, votes and states.")
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {
@@ -54,7 +54,7 @@ struct NodeRemoveCommand: ChangingCommand {
   var stop = false
 
   @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func validate() throws { if stop { try change.refuseForJob() } }
 
@@ -71,7 +71,7 @@ struct NodeRemoveCommand: ChangingCommand {
     var runner = ChangeRunner(workspace, change)
     runner.adviceWithoutQuorum = try advice(workspace, besides: labels)
     let removals = node.map { name in
-      DeferredEdit("remove node \(name)") { [last = present.last] index throws(EditError) in
+      LazyEditOperation("remove node \(name)") { [last = present.last] index throws(EditError) in
         let file = Configuration(index.document)
         if isOptional, file.lacksNode(name) { return [] }
         return try RemoveNode(file.nodeID(of: name), settingTwoNode: name == last).edits(in: index)
@@ -80,7 +80,7 @@ struct NodeRemoveCommand: ChangingCommand {
     if present.isEmpty { return try runner.run(.operations(removals)) }
     runner.beforehand =
       (ProxmoxNodeAdvice(workspace)?.beforeRemoving(labels) ?? [])
-      + (try QuorumWithTwoNodesLeft(
+      + (try TwoNodeEffectOfRemoval(
         after: removals, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)?
         .notes ?? [])
     let machines = withFiles ? RemovedNodeCleanup(node, workspace, change) : nil
@@ -122,14 +122,14 @@ struct NodeRenameCommand: ChangingCommand {
   @Argument(help: "The new name: the machine's host name.")
   var name: String
 
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func run() throws {
     try FileArgumentCheck.refuseConfiguration(among: [name])
     let workspace = try TargetFile(files, console)
-    let machine = try LocalMachine(workspace)
+    let machine = try LocalNodeFacts(workspace)
     let (node, name) = (node, name)
-    let renaming = DeferredEdit("rename node \(node)") { index throws(EditError) in
+    let renaming = LazyEditOperation("rename node \(node)") { index throws(EditError) in
       let configuration = Configuration(index.document)
       let id = try configuration.nodeID(of: node)
       try machine?.requireFound(id, as: name, configuration.node(id)?.addresses[.lowest]?.value)

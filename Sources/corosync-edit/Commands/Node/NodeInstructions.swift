@@ -46,7 +46,7 @@ struct NodeInstructions {
     guard node.switchesTwoNodeOn(in: configuration) else { return [] }
     return [
       "note: two_node is switched on with the second node, so that the first one keeps its quorum",
-      QuorumWithTwoNodesLeft.meaning,
+      TwoNodeEffectOfRemoval.meaning,
     ]
   }
 
@@ -56,7 +56,7 @@ struct NodeInstructions {
   /// true if the machine has got the configuration file, and `getsKey` if it gets the key file with
   /// the change.
   func printAfterAdding(
-    _ node: AddNode, _ machine: MachineReport?, hasFile: Bool, getsKey: Bool
+    _ node: AddNode, _ machine: JoinReadinessReport?, hasFile: Bool, getsKey: Bool
   ) {
     let configuration = configuration
     let firewall =
@@ -76,19 +76,19 @@ struct NodeInstructions {
             ?? "  or install corosync-edit there, and with ssh: \(sync)")
       }
     }
-    if !hasFile, Pacemaker.here() != nil {
+    if !hasFile, PacemakerFacts.here() != nil {
       steps.append(
         "if Pacemaker ever ran there, its configuration could replace the cluster's; put it aside: "
-          + "systemctl stop pacemaker && \(Pacemaker.commandToPutAside)")
+          + "systemctl stop pacemaker && \(PacemakerFacts.commandToPutAside)")
     }
-    if Pacemaker.isRunning { steps.append("copy /etc/pacemaker/authkey from this node") }
-    let services = Pacemaker.isRunning ? "corosync pacemaker" : "corosync"
+    if PacemakerFacts.isRunning { steps.append("copy /etc/pacemaker/authkey from this node") }
+    let services = PacemakerFacts.isRunning ? "corosync pacemaker" : "corosync"
     print(steps + ["start it: systemctl enable --now \(services)"], at: " on \(escaped(node.name))")
   }
 
   /// The first step on the machine; nil if the machine was asked and already has the right host
   /// name.
-  private func preparation(of node: AddNode, _ machine: MachineReport?) -> String? {
+  private func preparation(of node: AddNode, _ machine: JoinReadinessReport?) -> String? {
     let command: ShellCommand = "hostnamectl set-hostname \(node.name)"
     guard let machine else { return "install corosync, and set the host name: \(command)" }
     return isName(node.name, of: machine.hostName)
@@ -96,7 +96,7 @@ struct NodeInstructions {
   }
 
   /// True if the machine already had the key file of the cluster, or if the cluster needs none.
-  private func hasKey(_ machine: MachineReport?, _ configuration: Configuration) -> Bool {
+  private func hasKey(_ machine: JoinReadinessReport?, _ configuration: Configuration) -> Bool {
     guard let own = configuration.keyPath.map({ KeyFileReport($0) }) else { return true }
     return own.checksum != nil && machine?.keyFile?.path == own.path
       && machine?.keyFile?.checksum == own.checksum
@@ -139,7 +139,7 @@ struct NodeInstructions {
       : [
         "keep corosync from starting there again: systemctl disable corosync"
           // An enabled Pacemaker starts corosync even if that is disabled.
-          + (Pacemaker.isRunning ? " pacemaker" : "")
+          + (PacemakerFacts.isRunning ? " pacemaker" : "")
           + (hasFiles ? ", and remove its \(escaped(workspace.path)) and key" : ""),
         "with Pacemaker: \(Self.removal(of: label)), on a node that stays",
       ]
@@ -154,7 +154,7 @@ struct NodeInstructions {
   // MARK: Renaming
 
   /// The host name of a node's machine; nil if the machine can't be asked.
-  func hostName(of id: NodeID?, by nodes: NodeReachOptions) -> String? {
+  func hostName(of id: NodeID?, by nodes: HereOrSSHOptions) -> String? {
     // A file that no daemon here uses may have the addresses of another network.
     guard workspace.cluster != nil, occasion != nil, let node = configuration.node(id) else {
       return nil
@@ -176,7 +176,7 @@ struct NodeInstructions {
     let others =
       isProxmox
       ? "move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)"
-      : Pacemaker.here() == nil
+      : PacemakerFacts.here() == nil
         ? ""
         : "with Pacemaker: start it on all nodes, and change what names \(old) in its configuration"
     print([hostName, others].filter { !$0.isEmpty }, at: " for \(name)")
@@ -194,7 +194,7 @@ private func isName(_ name: String, of hostName: String) -> Bool {
 }
 
 /// This machine, if it is a node of the running cluster.
-struct LocalMachine: Sendable {
+struct LocalNodeFacts: Sendable {
   let node: NodeID
   let addresses: [IPAddress]
   let hostName: String

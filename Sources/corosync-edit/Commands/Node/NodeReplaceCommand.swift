@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 
-struct NodeReplaceCommand: CommandWithOutput {
+struct NodeReplaceCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "replace", abstract: "Replace a node's machine with a new or reinstalled one.",
     discussion: """
@@ -26,9 +26,9 @@ struct NodeReplaceCommand: CommandWithOutput {
   var addresses: [String] = []
 
   @OptionGroup var job: JobOptions
-  @OptionGroup var files: FileOptions
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
-  @OptionGroup(visibility: .hidden) var former: HiddenChangeOptions
+  @OptionGroup(visibility: .hidden) var former: LegacyJobOptions
 
   func validate() throws { _ = try NodeAddCommand.pairs(addresses) }
 

@@ -5,7 +5,7 @@ import CorosyncSafeEdit
 /// node.
 struct NewcomerFileSender {
   /// The report of the machine before it was given any file.
-  var report: MachineReport { newcomer.report }
+  var report: JoinReadinessReport { newcomer.report }
 
   private let newcomer: ReachedMachine
   private let editor: SafeEditor
@@ -29,13 +29,13 @@ struct NewcomerFileSender {
     do throws(UnreachableNode) {
       newcomer = try editor.newcomer(node.name, at: addresses, by: reach)
     } catch {
-      if withKey { throw .objected([NewcomerCheck.finding(error)]) }
+      if withKey { throw .objected([NewcomerPreflight.finding(error)]) }
       console.note(
         "note: \(escaped(node.name)) \(error.problem), so it gets no file: "
           + escaped(error.reason))
       return nil
     }
-    let check = try NewcomerCheck(
+    let check = try NewcomerPreflight(
       newcomer, name: node.name, addresses: addresses,
       key: withKey ? editor.ownKeyFile() : nil, forced: Set(change.overridden.force))
     if !check.findings.isEmpty { throw .objected(check.findings) }

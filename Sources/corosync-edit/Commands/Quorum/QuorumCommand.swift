@@ -12,7 +12,7 @@ struct QuorumCommand: ParsableCommand {
     ])
 }
 
-struct QuorumShowCommand: CommandWithOutput, ReadOnlyCommand {
+struct QuorumShowCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Show the configured and running votes, options and device.",
     discussion: """
@@ -21,7 +21,7 @@ struct QuorumShowCommand: CommandWithOutput, ReadOnlyCommand {
       file, the state of this node's votequorum is shown too.
       """)
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {

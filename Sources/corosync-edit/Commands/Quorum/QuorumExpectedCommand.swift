@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncRuntime
 import CorosyncSafeEdit
 
-struct QuorumExpectedCommand: CommandWithOutput {
+struct QuorumExpectedCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "expected",
     abstract: "Change the expected votes of the running cluster temporarily.",
@@ -26,18 +26,18 @@ struct QuorumExpectedCommand: CommandWithOutput {
   var yes = false
 
   @OptionGroup var overridden: ForceOptions
-  @OptionGroup var files: FileOptions
+  @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
   func validate() throws {
     if votes == 0 { throw ValidationError("the expected votes must be a number above 0") }
     try overridden.check(against: [
-      ExpectedVotesCheck.otherPartition, ExpectedVotesCheck.workloadsElsewhere,
+      ExpectedVotesPreflight.otherPartition, ExpectedVotesPreflight.workloadsElsewhere,
     ])
   }
 
   func run() throws {
-    Signals.outliveTerminal()
+    CommonSignalSetup.outliveTerminal()
     let workspace = try TargetFile(files, console)
     guard let cluster = workspace.cluster as? any QuorumRuntime & ClusterRuntime else {
       throw CommandError(

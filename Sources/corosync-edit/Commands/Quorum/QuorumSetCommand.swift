@@ -26,7 +26,7 @@ struct QuorumSetCommand: ChangingCommand {
       valueName: "node=votes"))
   var votes: [String] = []
 
-  @OptionGroup var options: CommonChangeOptions
+  @OptionGroup var options: ChangeOptionGroups
 
   func validate() throws {
     if arguments.isEmpty && votes.isEmpty { throw ValidationError("there is nothing to set") }

@@ -2,7 +2,7 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncReport
 
-struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
+struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "simulate",
     abstract: "Show after which failures and splits a cluster has quorum.",
@@ -16,7 +16,7 @@ struct QuorumSimulateCommand: CommandWithOutput, ReadOnlyCommand {
         corosync-edit quorum simulate new.conf --before old.conf
       """)
 
-  @OptionGroup var input: InputOptions
+  @OptionGroup var input: InputFileOptions
 
   @Option(
     help: ArgumentHelp("Show what changes from this file to the other.", valueName: "file"),

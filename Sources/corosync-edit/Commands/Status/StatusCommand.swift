@@ -3,7 +3,7 @@ import CorosyncConf
 import CorosyncSafeEdit
 import Glibc
 
-struct StatusCommand: CommandWithOutput, ReadOnlyCommand {
+struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "status", abstract: "Show members, links and quorum, and the version of the file.")
 
@@ -13,8 +13,8 @@ struct StatusCommand: CommandWithOutput, ReadOnlyCommand {
   @Flag(help: "Keep running, and update the output when something changes; Ctrl-C ends it.")
   var watch = false
 
-  @OptionGroup var nodes: NodeReachOptions
-  @OptionGroup var input: InputOptions
+  @OptionGroup var nodes: HereOrSSHOptions
+  @OptionGroup var input: InputFileOptions
   @OptionGroup var output: OutputOptions
 
   func run() throws {

@@ -20,8 +20,8 @@ struct VerifyCommand: ReadOnlyCommand {
     case prometheus
   }
 
-  @OptionGroup var nodes: NodeReachOptions
-  @OptionGroup var input: InputOptions
+  @OptionGroup var nodes: HereOrSSHOptions
+  @OptionGroup var input: InputFileOptions
 
   @Option(help: "Print the result as text for people or in the format of a program.")
   var format = Format.text
@@ -82,7 +82,7 @@ extension VerifyReport {
   fileprivate var steps: [String] {
     problems.flatMap { $0.joinCheck?.steps(on: $0.node) ?? [] }
       + (isForDoctor
-        ? [JoinCheck.moreChecks(running.configuration.doctorCommand(for: running.state))] : [])
+        ? [JoinProblems.moreChecks(running.configuration.doctorCommand(for: running.state))] : [])
   }
 
   var summary: String {

@@ -2,7 +2,7 @@ import CorosyncConf
 
 extension CoverageTable {
   private static func heuristics(_ lines: String...) -> String {
-    RuleExample.with {
+    ExampleBuilder.with {
       $0.addDevice("lms")
       $0.heuristics = lines
     }
@@ -10,11 +10,11 @@ extension CoverageTable {
 
   static let device: [CoverageRow] = [
     CoverageRow(
-      "qdevice.no-model", of: "device-model", RuleExample.with { $0.device = ["votes: 1"] },
-      RuleExample.with { $0.device = ["model: net"] }),
+      "qdevice.no-model", of: "device-model", ExampleBuilder.with { $0.device = ["votes: 1"] },
+      ExampleBuilder.with { $0.device = ["model: net"] }),
     CoverageRow(
-      "qdevice.model", of: "device-model", RuleExample.with { $0.device = ["model: disk"] },
-      RuleExample.with { $0.device = ["model: net"] }),
+      "qdevice.model", of: "device-model", ExampleBuilder.with { $0.device = ["model: disk"] },
+      ExampleBuilder.with { $0.device = ["model: net"] }),
     CoverageRow(
       "heuristics.timeout", of: "device-value-refused", heuristics("timeout: 999"),
       heuristics("timeout: 1000")),
@@ -41,96 +41,98 @@ extension CoverageTable {
     CoverageRow(
       "heuristics.too-many", of: "heuristics-without-command", commands(33), commands(32)),
     CoverageRow(
-      "qnet.tls", of: "device-value-refused", RuleExample.device("tls: maybe"),
-      RuleExample.device("tls: REQUIRED")),
+      "qnet.tls", of: "device-value-refused", ExampleBuilder.device("tls: maybe"),
+      ExampleBuilder.device("tls: REQUIRED")),
     CoverageRow(
       "qnet.host", of: "device-incomplete",
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.device = ["model: net"]
         $0.net = ["algorithm: lms"]
-      }, RuleExample.device("port: 5403")),
+      }, ExampleBuilder.device("port: 5403")),
     CoverageRow(
-      "qnet.port", of: "device-value-refused", RuleExample.device("port: 65536"),
-      RuleExample.device("port: 65535")),
+      "qnet.port", of: "device-value-refused", ExampleBuilder.device("port: 65536"),
+      ExampleBuilder.device("port: 65535")),
     CoverageRow(
       "qnet.cluster_name", of: "device-incomplete",
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.setTotem("cluster_name", nil)
         $0.device = ["model: net"]
         $0.net = ["host: q.example.org"]
-      }, RuleExample.device("port: 5403")),
+      }, ExampleBuilder.device("port: 5403")),
     CoverageRow(
       "qnet.heartbeat", of: "device-timers",
-      RuleExample.with { $0.device = ["model: net", "timeout: 1249"] },
-      RuleExample.with { $0.device = ["model: net", "timeout: 1250"] }),
+      ExampleBuilder.with { $0.device = ["model: net", "timeout: 1249"] },
+      ExampleBuilder.with { $0.device = ["model: net", "timeout: 1250"] }),
     CoverageRow(
       "qnet.algorithm", of: "device-value-refused",
-      RuleExample.with { $0.addDevice("split", "votes: 1") }, RuleExample.device("port: 5403")),
+      ExampleBuilder.with { $0.addDevice("split", "votes: 1") }, ExampleBuilder.device("port: 5403")
+    ),
     CoverageRow(
       "qnet.algorithm-test", of: "device-value-refused",
-      RuleExample.with { $0.addDevice("test", "votes: 1") }, RuleExample.device("port: 5403")),
+      ExampleBuilder.with { $0.addDevice("test", "votes: 1") }, ExampleBuilder.device("port: 5403")),
     CoverageRow(
-      "qnet.tie_breaker", of: "device-value-refused", RuleExample.device("tie_breaker: first"),
-      RuleExample.device("tie_breaker: 4294967295")),
+      "qnet.tie_breaker", of: "device-value-refused", ExampleBuilder.device("tie_breaker: first"),
+      ExampleBuilder.device("tie_breaker: 4294967295")),
     CoverageRow(
       "qnet.connect_timeout", of: "device-value-refused",
-      RuleExample.device("connect_timeout: 999"),
-      RuleExample.device("connect_timeout: 1000")),
+      ExampleBuilder.device("connect_timeout: 999"),
+      ExampleBuilder.device("connect_timeout: 1000")),
     CoverageRow(
       "qnet.force_ip_version", of: "device-value-refused",
-      RuleExample.device("force_ip_version: 5"),
-      RuleExample.device("force_ip_version: 6")),
+      ExampleBuilder.device("force_ip_version: 5"),
+      ExampleBuilder.device("force_ip_version: 6")),
     CoverageRow(
       "qnet.keep_active", of: "device-value-refused",
-      RuleExample.device("keep_active_partition_tie_breaker: maybe"),
-      RuleExample.device("keep_active_partition_tie_breaker: off")),
+      ExampleBuilder.device("keep_active_partition_tie_breaker: maybe"),
+      ExampleBuilder.device("keep_active_partition_tie_breaker: off")),
     CoverageRow(
       "qnet.ffsplit-votes", of: "device-votes-and-algorithm",
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.device = ["model: net"]
         $0.net = ["host: q"]
       },
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.device = ["model: net", "votes: 1"]
         $0.net = ["host: q"]
       }),
     CoverageRow(
       "qnet.ffsplit-node-votes", of: "device-votes-and-algorithm",
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.nodes[0].append("quorum_votes: 2")
         $0.device = ["model: net", "votes: 1"]
       },
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.nodes[0].append("quorum_votes: 1")
         $0.device = ["model: net", "votes: 1"]
       }),
     CoverageRow(
       "qdevice.node-id", of: "device-incomplete",
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.nodes[2] = ["name: tres", "ring1_addr: 10.1.0.3"]
         $0.device = ["model: net"]
         $0.net = ["host: q.example.org"]
       },
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.nodes[2] = ["name: tres", "nodeid: 3", "ring1_addr: 10.1.0.3"]
         $0.device = ["model: net"]
         $0.net = ["host: q.example.org"]
       }),
     CoverageRow(
       "qdevice.node-invisible", of: "node-unfindable",
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.nodes[2] = ["nodeid: 3"]
         $0.device = ["model: net"]
-      }, RuleExample.with { $0.device = ["model: net"] }),
+      }, ExampleBuilder.with { $0.device = ["model: net"] }),
     CoverageRow(
       "qdevice.no-nodes", of: "node-list-missing",
-      RuleExample.with {
+      ExampleBuilder.with {
         $0.nodes = []
         $0.device = ["model: net"]
-      }, RuleExample.with { $0.device = ["model: net"] }),
+      }, ExampleBuilder.with { $0.device = ["model: net"] }),
     CoverageRow(
-      "qnetd.2nodelms", of: "device-votes-and-algorithm", RuleExample.device("algorithm: 2nodelms"),
-      RuleExample.with {
+      "qnetd.2nodelms", of: "device-votes-and-algorithm",
+      ExampleBuilder.device("algorithm: 2nodelms"),
+      ExampleBuilder.with {
         $0.nodes.removeLast()
         $0.addDevice("2nodelms")
       }),

@@ -36,7 +36,7 @@ enum CoverageTable {
   }
 
   static func nodes(_ count: Int) -> String {
-    RuleExample.with {
+    ExampleBuilder.with {
       $0.nodes = (1...count).map {
         ["name: n\($0)", "nodeid: \($0)", "ring0_addr: 10.0.\($0 / 200).\($0 % 200 + 1)"]
       }
@@ -44,7 +44,7 @@ enum CoverageTable {
   }
 
   static func subsystems(_ count: Int) -> String {
-    RuleExample.with { example in
+    ExampleBuilder.with { example in
       example.tail = ["logging {"]
       for number in 1...count {
         example.tail += ["logger_subsys {", "subsys: S\(number)", "}"]
@@ -54,7 +54,7 @@ enum CoverageTable {
   }
 
   static func commands(_ count: Int) -> String {
-    RuleExample.with {
+    ExampleBuilder.with {
       $0.addDevice("lms")
       $0.heuristics = ["mode: on"] + (1...count).map { "exec_\($0): /bin/true" }
     }
@@ -62,7 +62,7 @@ enum CoverageTable {
 
   /// Three nodes with two links; the second addresses are `shift` above the first ones.
   static func twoLinks(_ first: String, _ second: String, _ shift: Int) -> String {
-    RuleExample.with {
+    ExampleBuilder.with {
       $0.nodes = (1...3).map {
         [
           "name: n\($0)", "nodeid: \($0)", "ring0_addr: \(first)\($0 * 3)",
@@ -73,9 +73,10 @@ enum CoverageTable {
   }
 
   /// Both links have the same number of addresses, but not of the same nodes.
-  static let mixedLinks = RuleExample.with {
+  static let mixedLinks = ExampleBuilder.with {
     $0.nodes = [
-      RuleExample.node(1, links: 0...1), RuleExample.node(2), RuleExample.node(3, links: 1...1),
+      ExampleBuilder.node(1, links: 0...1), ExampleBuilder.node(2),
+      ExampleBuilder.node(3, links: 1...1),
     ]
   }
 }
@@ -84,152 +85,154 @@ extension CoverageTable {
   static let reading: [CoverageRow] = [
     CoverageRow(
       "lex.line-too-long", of: "line-too-long",
-      RuleExample.tail("# " + String(repeating: "c", count: 509)),
-      RuleExample.tail("# " + String(repeating: "c", count: 508))),
+      ExampleBuilder.tail("# " + String(repeating: "c", count: 509)),
+      ExampleBuilder.tail("# " + String(repeating: "c", count: 508))),
     CoverageRow(
-      "lex.section-name-missing", of: "section-name-missing", RuleExample.tail("{", "}"),
-      RuleExample.tail("x {", "}")),
+      "lex.section-name-missing", of: "section-name-missing", ExampleBuilder.tail("{", "}"),
+      ExampleBuilder.tail("x {", "}")),
     CoverageRow(
       "lex.extra-after-open", of: "text-after-opening-brace",
-      RuleExample.tail("logging { a b", "}"),
-      RuleExample.tail("logging {", "}")),
+      ExampleBuilder.tail("logging { a b", "}"),
+      ExampleBuilder.tail("logging {", "}")),
     CoverageRow(
       "lex.section-path-too-long", of: "section-path-too-long",
-      RuleExample.tail(String(repeating: "s", count: 254) + " {", "}"),
-      RuleExample.tail(String(repeating: "s", count: 253) + " {", "}")),
+      ExampleBuilder.tail(String(repeating: "s", count: 254) + " {", "}"),
+      ExampleBuilder.tail(String(repeating: "s", count: 253) + " {", "}")),
     CoverageRow(
-      "lex.key-empty", of: "key-name-missing", RuleExample.tail("logging {", ":v", "}"),
-      RuleExample.tail("logging {", ": v", "}"), release: Release(3, 1, 10)),
+      "lex.key-empty", of: "key-name-missing", ExampleBuilder.tail("logging {", ":v", "}"),
+      ExampleBuilder.tail("logging {", ": v", "}"), release: Release(3, 1, 10)),
     CoverageRow(
       "lex.key-path-too-long", of: "key-path-too-long",
-      RuleExample.tail(String(repeating: "k", count: 254) + ": v"),
-      RuleExample.tail(String(repeating: "k", count: 253) + ": v")),
+      ExampleBuilder.tail(String(repeating: "k", count: 254) + ": v"),
+      ExampleBuilder.tail(String(repeating: "k", count: 253) + ": v")),
     CoverageRow(
       "lex.extra-around-close", of: "text-around-closing-brace",
-      RuleExample.tail("logging {", "} a b"),
-      RuleExample.tail("logging {", "}")),
+      ExampleBuilder.tail("logging {", "} a b"),
+      ExampleBuilder.tail("logging {", "}")),
     CoverageRow(
-      "lex.unexpected-close", of: "unexpected-closing-brace", RuleExample.tail("}"),
-      RuleExample.tail("# }")
+      "lex.unexpected-close", of: "unexpected-closing-brace", ExampleBuilder.tail("}"),
+      ExampleBuilder.tail("# }")
     ),
     CoverageRow(
-      "lex.not-a-statement", of: "not-a-statement", RuleExample.tail("word"),
-      RuleExample.tail("word:")),
+      "lex.not-a-statement", of: "not-a-statement", ExampleBuilder.tail("word"),
+      ExampleBuilder.tail("word:")),
     CoverageRow(
-      "lex.missing-close", of: "section-not-closed", RuleExample.tail("logging {"),
-      RuleExample.tail("logging {", "}")),
+      "lex.missing-close", of: "section-not-closed", ExampleBuilder.tail("logging {"),
+      ExampleBuilder.tail("logging {", "}")),
     CoverageRow(
       "lex.crash-nested-logger", of: "section-crashes-daemon",
-      RuleExample.tail("logging {", "logger_subsys {", "subsys: A", "x {", "}", "}", "}"),
-      RuleExample.tail("logging {", "logger_subsys {", "subsys: A", "}", "}")),
+      ExampleBuilder.tail("logging {", "logger_subsys {", "subsys: A", "x {", "}", "}", "}"),
+      ExampleBuilder.tail("logging {", "logger_subsys {", "subsys: A", "}", "}")),
     CoverageRow(
       "lex.crash-nested-interface", of: "section-crashes-daemon",
-      RuleExample.with { $0.interfaces = [["knet_transport: udp", "x {", "}"]] },
-      RuleExample.with { $0.interfaces = [["x {", "}"]] }),
+      ExampleBuilder.with { $0.interfaces = [["knet_transport: udp", "x {", "}"]] },
+      ExampleBuilder.with { $0.interfaces = [["x {", "}"]] }),
   ]
 }
 
 extension CoverageTable {
   static let values: [CoverageRow] = [
     CoverageRow(
-      "value.int-range", of: "value-out-of-range", RuleExample.totem("send_join: 4294967296"),
-      RuleExample.totem("send_join: 4294967295")),
+      "value.int-range", of: "value-out-of-range", ExampleBuilder.totem("send_join: 4294967296"),
+      ExampleBuilder.totem("send_join: 4294967295")),
     CoverageRow(
       "value.unsigned", of: "value-out-of-range",
-      RuleExample.with { $0.setTotem("config_version", "x") },
-      RuleExample.with { $0.setTotem("config_version", "2") }, release: Release(3, 1, 10)),
+      ExampleBuilder.with { $0.setTotem("config_version", "x") },
+      ExampleBuilder.with { $0.setTotem("config_version", "2") }, release: Release(3, 1, 10)),
     CoverageRow(
       "value.unsigned-abort", of: "value-aborts-daemon",
-      RuleExample.with { $0.setTotem("config_version", "x") },
-      RuleExample.with { $0.setTotem("config_version", "2") }),
+      ExampleBuilder.with { $0.setTotem("config_version", "x") },
+      ExampleBuilder.with { $0.setTotem("config_version", "2") }),
     CoverageRow(
-      "value.dscp", of: "value-out-of-range", RuleExample.totem("ip_dscp: 64"),
-      RuleExample.totem("ip_dscp: 63"), release: Release(3, 1, 10)),
+      "value.dscp", of: "value-out-of-range", ExampleBuilder.totem("ip_dscp: 64"),
+      ExampleBuilder.totem("ip_dscp: 63"), release: Release(3, 1, 10)),
     CoverageRow(
-      "value.store", of: "unstorable-name", RuleExample.tail("ab: c"), RuleExample.tail("abc: c")),
+      "value.store", of: "unstorable-name", ExampleBuilder.tail("ab: c"),
+      ExampleBuilder.tail("abc: c")),
     CoverageRow(
       "value.message-too-long", of: "value-out-of-range",
-      RuleExample.totem("token: " + String(repeating: "9", count: 300)),
-      RuleExample.totem("token: 9999")),
+      ExampleBuilder.totem("token: " + String(repeating: "9", count: 300)),
+      ExampleBuilder.totem("token: 9999")),
     CoverageRow(
-      "totem.ip_version", of: "unknown-word", RuleExample.totem("ip_version: ipv5"),
-      RuleExample.totem("ip_version: ipv4-6")),
+      "totem.ip_version", of: "unknown-word", ExampleBuilder.totem("ip_version: ipv5"),
+      ExampleBuilder.totem("ip_version: ipv4-6")),
     CoverageRow(
-      "totem.crypto_model", of: "unknown-word", RuleExample.totem("crypto_model: gnutls"),
-      RuleExample.totem("crypto_model: nss")),
+      "totem.crypto_model", of: "unknown-word", ExampleBuilder.totem("crypto_model: gnutls"),
+      ExampleBuilder.totem("crypto_model: nss")),
     CoverageRow(
       "totem.crypto_cipher", of: "unknown-word",
-      RuleExample.with { $0.setTotem("crypto_cipher", "aes512") },
-      RuleExample.with { $0.setTotem("crypto_cipher", "aes192") }),
+      ExampleBuilder.with { $0.setTotem("crypto_cipher", "aes512") },
+      ExampleBuilder.with { $0.setTotem("crypto_cipher", "aes192") }),
     CoverageRow(
       "totem.crypto_hash", of: "unknown-word",
-      RuleExample.with { $0.setTotem("crypto_hash", "sha2") },
-      RuleExample.with { $0.setTotem("crypto_hash", "sha384") }),
+      ExampleBuilder.with { $0.setTotem("crypto_hash", "sha2") },
+      ExampleBuilder.with { $0.setTotem("crypto_hash", "sha384") }),
     CoverageRow(
       "totem.knet_compression_model", of: "unknown-word",
-      RuleExample.totem("knet_compression_model: none"),
-      RuleExample.totem("knet_compression_model: zlib")),
+      ExampleBuilder.totem("knet_compression_model: none"),
+      ExampleBuilder.totem("knet_compression_model: zlib")),
     CoverageRow(
       "system.qb_ipc_type", of: "unknown-word",
-      RuleExample.tail("system {", "qb_ipc_type: pipe", "}"),
-      RuleExample.tail("system {", "qb_ipc_type: shm", "}")),
+      ExampleBuilder.tail("system {", "qb_ipc_type: pipe", "}"),
+      ExampleBuilder.tail("system {", "qb_ipc_type: shm", "}")),
     CoverageRow(
-      "system.sched_rr", of: "unknown-word", RuleExample.tail("system {", "sched_rr: on", "}"),
-      RuleExample.tail("system {", "sched_rr: yes", "}")),
+      "system.sched_rr", of: "unknown-word", ExampleBuilder.tail("system {", "sched_rr: on", "}"),
+      ExampleBuilder.tail("system {", "sched_rr: yes", "}")),
     CoverageRow(
       "system.move_to_root_cgroup", of: "unknown-word",
-      RuleExample.tail("system {", "move_to_root_cgroup: auto", "}"),
-      RuleExample.tail("system {", "move_to_root_cgroup: yes", "}"), release: Release(3, 1, 4)),
+      ExampleBuilder.tail("system {", "move_to_root_cgroup: auto", "}"),
+      ExampleBuilder.tail("system {", "move_to_root_cgroup: yes", "}"), release: Release(3, 1, 4)),
     CoverageRow(
       "system.allow_knet_handle_fallback", of: "unknown-word",
-      RuleExample.tail("system {", "allow_knet_handle_fallback: 1", "}"),
-      RuleExample.tail("system {", "allow_knet_handle_fallback: yes", "}")),
+      ExampleBuilder.tail("system {", "allow_knet_handle_fallback: 1", "}"),
+      ExampleBuilder.tail("system {", "allow_knet_handle_fallback: yes", "}")),
     CoverageRow(
-      "uidgid.user", of: "unknown-user", RuleExample.tail("uidgid {", "uid: nosuch", "}"),
-      RuleExample.tail("uidgid {", "uid: root", "}")),
+      "uidgid.user", of: "unknown-user", ExampleBuilder.tail("uidgid {", "uid: nosuch", "}"),
+      ExampleBuilder.tail("uidgid {", "uid: root", "}")),
     CoverageRow(
-      "uidgid.group", of: "unknown-group", RuleExample.tail("uidgid {", "gid: nosuch", "}"),
-      RuleExample.tail("uidgid {", "gid: 4294967294", "}")),
-    CoverageRow(
-      "uidgid.long-name", of: "unknown-user",
-      RuleExample.tail("uidgid {", "uid: " + String(repeating: "u", count: 441), "}"),
-      RuleExample.tail("uidgid {", "uid: root", "}")),
+      "uidgid.group", of: "unknown-group", ExampleBuilder.tail("uidgid {", "gid: nosuch", "}"),
+      ExampleBuilder.tail("uidgid {", "gid: 4294967294", "}")),
     CoverageRow(
       "uidgid.long-name", of: "unknown-user",
-      RuleExample.tail("uidgid {", "uid: " + String(repeating: "u", count: 441), "}"),
-      RuleExample.tail("uidgid {", "uid: " + String(repeating: "u", count: 440), "}"),
+      ExampleBuilder.tail("uidgid {", "uid: " + String(repeating: "u", count: 441), "}"),
+      ExampleBuilder.tail("uidgid {", "uid: root", "}")),
+    CoverageRow(
+      "uidgid.long-name", of: "unknown-user",
+      ExampleBuilder.tail("uidgid {", "uid: " + String(repeating: "u", count: 441), "}"),
+      ExampleBuilder.tail("uidgid {", "uid: " + String(repeating: "u", count: 440), "}"),
       looksUpUsers: false),
     CoverageRow(
-      "uidgid.user", of: "unknown-user", RuleExample.tail("uidgid {", "uid:", "}"),
-      RuleExample.tail("uidgid {", "uid: nosuch", "}"), looksUpUsers: false),
+      "uidgid.user", of: "unknown-user", ExampleBuilder.tail("uidgid {", "uid:", "}"),
+      ExampleBuilder.tail("uidgid {", "uid: nosuch", "}"), looksUpUsers: false),
     CoverageRow(
-      "uidgid.group", of: "unknown-group", RuleExample.tail("uidgid {", "gid:", "}"),
-      RuleExample.tail("uidgid {", "gid: nosuch", "}"), looksUpUsers: false),
+      "uidgid.group", of: "unknown-group", ExampleBuilder.tail("uidgid {", "gid:", "}"),
+      ExampleBuilder.tail("uidgid {", "gid: nosuch", "}"), looksUpUsers: false),
     CoverageRow(
-      "uidgid.item", of: "key-not-allowed", RuleExample.tail("uidgid {", "user: root", "}"),
-      RuleExample.tail("uidgid {", "uid: root", "}")),
+      "uidgid.item", of: "key-not-allowed", ExampleBuilder.tail("uidgid {", "user: root", "}"),
+      ExampleBuilder.tail("uidgid {", "uid: root", "}")),
     CoverageRow(
-      "uidgid.subsection", of: "section-not-allowed", RuleExample.tail("uidgid {", "x {", "}", "}"),
-      RuleExample.tail("uidgid {", "}"), release: Release(3, 1, 10)),
+      "uidgid.subsection", of: "section-not-allowed",
+      ExampleBuilder.tail("uidgid {", "x {", "}", "}"),
+      ExampleBuilder.tail("uidgid {", "}"), release: Release(3, 1, 10)),
     CoverageRow(
       "member.item", of: "key-not-allowed",
-      RuleExample.with { $0.interfaces = [["member {", "other: 1", "}"]] },
-      RuleExample.with { $0.interfaces = [["member {", "memberaddr: 10.0.0.1", "}"]] }),
+      ExampleBuilder.with { $0.interfaces = [["member {", "other: 1", "}"]] },
+      ExampleBuilder.with { $0.interfaces = [["member {", "memberaddr: 10.0.0.1", "}"]] }),
     CoverageRow(
       "member.subsection", of: "section-not-allowed",
-      RuleExample.with { $0.interfaces = [["member {", "x {", "}", "}"]] },
-      RuleExample.with { $0.interfaces = [["member {", "}"]] }, release: Release(3, 1, 10)),
+      ExampleBuilder.with { $0.interfaces = [["member {", "x {", "}", "}"]] },
+      ExampleBuilder.with { $0.interfaces = [["member {", "}"]] }, release: Release(3, 1, 10)),
     CoverageRow(
       "logger.no-subsys", of: "identifying-key-missing",
-      RuleExample.tail("logging {", "logger_subsys {", "debug: on", "}", "}"),
-      RuleExample.tail("logging {", "logger_subsys {", "debug: on", "subsys: A", "}", "}")),
+      ExampleBuilder.tail("logging {", "logger_subsys {", "debug: on", "}", "}"),
+      ExampleBuilder.tail("logging {", "logger_subsys {", "debug: on", "subsys: A", "}", "}")),
     CoverageRow(
       "logger.no-name", of: "identifying-key-missing",
-      RuleExample.tail("logging {", "logging_daemon {", "debug: on", "}", "}"),
-      RuleExample.tail("logging {", "logging_daemon {", "name: q", "}", "}")),
+      ExampleBuilder.tail("logging {", "logging_daemon {", "debug: on", "}", "}"),
+      ExampleBuilder.tail("logging {", "logging_daemon {", "name: q", "}", "}")),
     CoverageRow(
       "interface.timer-over-31-bit", of: "value-ignored",
-      RuleExample.with { $0.interfaces = [["knet_ping_precision: 2147483648"]] },
-      RuleExample.with { $0.interfaces = [["knet_ping_precision: 2147483647"]] }),
+      ExampleBuilder.with { $0.interfaces = [["knet_ping_precision: 2147483648"]] },
+      ExampleBuilder.with { $0.interfaces = [["knet_ping_precision: 2147483647"]] }),
   ]
 }

@@ -1,0 +1,26 @@
+/// A new address of a node that Pacemaker moves between the nodes.
+///
+/// The link works until the address moves. Pacemaker also takes the address away when quorum is
+/// lost, so the link can't bring quorum back.
+enum AddressFloatsHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["address-floats"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard let floating = subject.host?.machine?.floatingAddresses, !floating.isEmpty else {
+      return []
+    }
+    let before = Set(subject.old.nodes.flatMap(\.addresses.values).map(\.value))
+    return subject.new.nodes.flatMap { node in
+      node.addresses.compactMap { link, address in
+        guard !before.contains(address.value),
+          let found = subject.new.address(of: address.value, subject.options.resolver),
+          floating.contains(found)
+        else { return nil }
+        return hazard(
+          "link \(link) of node '\(escaped(node.label))' gets the address \(found), which "
+            + "Pacemaker moves between the nodes",
+          advice: "give an address that always stays on that machine", at: address.range)
+      }
+    }
+  }
+}

@@ -1,0 +1,56 @@
+/// A new address that is given to the wrong machine.
+///
+/// Either this machine's node gets an address that the machine does not have, or another node gets
+/// an address of this machine.
+///
+/// The daemons accept it, but the link is never connected. If it is the only link, the node is
+/// alone. Source: libknet binds a link to the local node's address.
+enum AddressNotHereHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["address-not-here"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard let machine = subject.host?.machine, !machine.addresses.isEmpty else { return [] }
+    let own = Set(machine.addresses)
+    let (before, former) = (subject.old.nodesByID, NodeMatcher(subject.old.nodes))
+    return subject.new.nodes.flatMap { node -> [Hazard] in
+      guard let id = node.id?.value else { return [] }
+      let old = before[id] ?? former.first(like: node)
+      return node.addresses.compactMap { link, address in
+        guard old?.addresses[link]?.value != address.value,
+          let found = subject.new.address(of: address.value, subject.options.resolver)?.unmapped,
+          own.contains(found) != (id == machine.node), !found.isLoopback
+        else { return nil }
+        return id == machine.node
+          ? missing(address, link, of: old ?? node, machine, subject.new)
+          : foreign(address, link, of: node)
+      }
+    }
+  }
+
+  private static func missing(
+    _ address: Sourced<String>, _ link: LinkNumber, of node: Node, _ machine: HostFacts.Machine,
+    _ new: Configuration
+  ) -> Hazard {
+    let usable = machine.addresses.filter { $0.specialKind == nil && !$0.isLinkLocal }
+    let used = Set(new.nodes.flatMap(\.addresses.values).compactMap { IPAddress($0.value) })
+    let free = usable.filter { !used.contains($0) }
+    let have = usable.isEmpty ? "no address" : list(usable.map(\.description))
+    return hazard(
+      "link \(link) of this node, '\(escaped(node.label))', gets the address "
+        + "\"\(redacted(address.value))\", which this machine does not have: its interfaces have \(have)",
+      advice: free.isEmpty
+        ? "give an interface of this machine the address first"
+        : "give \(list(free.map(\.description), "or")), or give an interface of this machine the "
+          + "address first",
+      at: address.range)
+  }
+
+  private static func foreign(
+    _ address: Sourced<String>, _ link: LinkNumber, of node: Node
+  ) -> Hazard {
+    hazard(
+      "link \(link) of node '\(escaped(node.label))' gets the address \"\(redacted(address.value))\", "
+        + "which this machine has",
+      advice: "give the address that the other machine has", at: address.range)
+  }
+}

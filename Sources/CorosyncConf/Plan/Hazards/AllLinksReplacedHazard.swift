@@ -1,0 +1,20 @@
+/// A change that keeps none of the present links.
+///
+/// The daemons accept it, and tear down the working links before it is known that the new ones
+/// work. Source: the daemon's message "A working interface needs to be available to corosync at all
+/// times"; no code enforces it.
+enum AllLinksReplacedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["all-links-replaced"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard !subject.old.links.isEmpty, !subject.new.links.isEmpty, subject.keptLinks.isEmpty else {
+      return []
+    }
+    return [
+      hazard(
+        "all links that work now are removed; if the new ones fail, every node is alone",
+        advice: "add the new link in one change, and remove the old one in the next, when the new "
+          + "one is connected")
+    ]
+  }
+}

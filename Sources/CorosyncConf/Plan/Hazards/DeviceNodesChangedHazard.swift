@@ -1,0 +1,36 @@
+/// The addition or removal of nodes while the cluster has a quorum device.
+///
+/// One reload is enough, and the device can stay in the file: corosync-qdevice reads the new node
+/// list and sends it to corosync-qnetd. The daemon computes the device's votes again if the file
+/// does not have them. A new node needs certificates, and corosync-qdevice must run on it. Source:
+/// corosync-qdevice's qdevice-cmap.c; votequorum.c `votequorum_readconfig`.
+enum DeviceNodesChangedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["device-nodes-changed"]
+  static let kind = Hazard.Kind.notice
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard subject.old.quorum.netDevice != nil, let device = subject.new.quorum.netDevice
+    else { return [] }
+    let former = Set(subject.old.nodes.compactMap(\.id?.value))
+    let added = subject.new.nodes.filter { node in
+      node.id.map { !former.contains($0.value) } ?? false
+    }
+    let removed = subject.removedNodes
+    if added.isEmpty, removed.isEmpty { return [] }
+    let coming =
+      "\(labels(added)) \(added.count == 1 ? "has" : "have") no vote of the device until "
+      + "corosync-qdevice has certificates and runs there"
+    let going = "stop corosync-qdevice for good on \(labels(removed))"
+    let sentences = (added.isEmpty ? [] : [coming]) + (removed.isEmpty ? [] : [going])
+    return [
+      hazard(
+        sentences.joined(separator: "; "),
+        advice: "look at \"corosync-edit qdevice show\" on each node afterwards",
+        at: device.model.range)
+    ]
+  }
+
+  private static func labels(_ nodes: [Node]) -> String {
+    list(nodes.map { "'\(escaped($0.label))'" })
+  }
+}

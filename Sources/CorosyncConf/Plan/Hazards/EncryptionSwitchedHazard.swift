@@ -1,0 +1,31 @@
+/// Encryption and authentication switched on or off.
+///
+/// The daemons apply it at the reload. Until all of them have reloaded, packets are sent
+/// unencrypted or are not understood. Source: the daemon's `totemknet_crypto_set` and its
+/// reconfiguration phases.
+enum EncryptionSwitchedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["encryption-switched-on", "encryption-switched-off"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    let (before, after) = (subject.old.totem.crypto, subject.new.totem.crypto)
+    guard before.isOn != after.isOn else { return [] }
+    let range = (after.cipher ?? after.hash ?? after.secauth)?.range
+    if after.isOn {
+      return [
+        Hazard(
+          "encryption-switched-on", .accepted,
+          "encryption is switched on; a node that is away now or lacks the key is cut off from the "
+            + "others",
+          advice: "make sure that every node is joined and has the same key file, then force it",
+          at: range)
+      ]
+    }
+    return [
+      Hazard(
+        "encryption-switched-off", .accepted,
+        "encryption is switched off; everyone on the network can read and forge what the nodes say, "
+          + "and a node that is away now is cut off from the others",
+        advice: "keep crypto_cipher and crypto_hash", at: range)
+    ]
+  }
+}

@@ -1,0 +1,19 @@
+/// A key file that is missing, unreadable or too short.
+///
+/// The daemon reads it at every reload, and refuses the reload. Source: the daemon's
+/// `totem_config_keyread`.
+enum KeyFileUnusableHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["key-file-unusable"]
+  static let kind = Hazard.Kind.refusedByReload
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard subject.new.totem.crypto.isOn, let file = subject.host?.keyFile, let fault = file.fault
+    else { return [] }
+    return [
+      hazard(
+        "the key file \"\(redacted(file.path))\" \(fault); a reload reads it and is refused",
+        advice: "put the same key file on every node first; corosync-keygen makes one",
+        at: subject.new.totem.crypto.keyFile?.range)
+    ]
+  }
+}

@@ -1,0 +1,23 @@
+/// The removal of the only connected link to a node.
+///
+/// The daemons accept it, and the node is cut off. Only the links of the local node are known.
+enum LastLinkOfNodeRemovedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["last-link-of-node-removed"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard let cluster = subject.cluster else { return [] }
+    let loss = LinkLoss(subject)
+    guard loss.cutOff != loss.peers else { return [] }
+    let connected = cluster.connectedLinks
+    return subject.new.nodes.compactMap { node in
+      guard let id = node.id?.value, loss.cutOff.contains(id) else { return nil }
+      let links = connected[id] ?? []
+      let isOne = links.count == 1
+      return hazard(
+        "\(text(of: links)) \(isOne ? "is the only one" : "are the only ones") connected to node "
+          + "'\(escaped(node.label))', which would be cut off",
+        advice: "mend the links of '\(escaped(node.label))' that stay first (\"corosync-edit "
+          + "status\" shows them), then remove \(text(of: links))")
+    }
+  }
+}

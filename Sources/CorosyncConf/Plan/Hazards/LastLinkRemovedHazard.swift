@@ -1,0 +1,22 @@
+/// The removal of all working links, while only links without a connection stay.
+///
+/// The daemons accept it, and every node is alone. Source: the daemon's text "A working interface
+/// needs to be available to corosync at all times", which no code enforces.
+enum LastLinkRemovedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["last-link-removed"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    // If no link stays at all, another rule reports it.
+    guard !subject.keptLinks.isEmpty else { return [] }
+    let loss = LinkLoss(subject)
+    guard !loss.peers.isEmpty, loss.cutOff == loss.peers else { return [] }
+    let isOne = loss.links.count == 1
+    return [
+      hazard(
+        "\(text(of: loss.links)) \(isOne ? "is the only one" : "are the only ones") connected; "
+          + "without \(isOne ? "it" : "them") every node is alone",
+        advice: "mend the links that stay first (\"corosync-edit status\" shows them), then remove "
+          + "\(text(of: loss.links))")
+    ]
+  }
+}

@@ -1,0 +1,40 @@
+/// A new address for a node on a link that the node has before and after.
+///
+/// The daemons refuse the reload, on every node. They look names up again and compare the result
+/// with the address in use. Source: the daemon's `check_things_have_not_changed`.
+enum LinkAddressChangedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["link-address-changed"]
+  static let kind = Hazard.Kind.refusedByReload
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    let before = subject.old.nodesByID
+    return subject.new.nodes.flatMap { node -> [Hazard] in
+      guard let id = node.id?.value, let former = before[id] else { return [] }
+      return node.addresses.compactMap { link, address in
+        guard let old = former.addresses[link]?.value,
+          subject.isAddress(address.value, otherThan: old, of: id, on: link)
+        else { return nil }
+        let change =
+          old == address.value
+          ? "host name \"\(redacted(old))\" has another address now"
+          : "\"\(redacted(old))\" to \"\(redacted(address.value))\""
+        return hazard(
+          "link \(link) of node '\(escaped(node.label))' gets another address (\(change)), which a "
+            + "reload refuses",
+          advice: advice(link, subject.old.totem.transport), at: address.range)
+      }
+    }
+  }
+
+  /// Returns the advice; only with knet can links be added and removed while corosync runs.
+  private static func advice(_ link: LinkNumber, _ transport: Transport?) -> String {
+    switch transport {
+    case .udp, .udpu:
+      "stop corosync on all nodes for the change, or convert the cluster to knet, where a link can "
+        + "be added and removed while it runs"
+    case .knet, nil:
+      "add a link with the new addresses, wait until it is connected, then remove link \(link); or "
+        + "stop corosync on all nodes for the change"
+    }
+  }
+}

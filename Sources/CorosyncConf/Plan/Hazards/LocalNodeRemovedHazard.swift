@@ -1,0 +1,20 @@
+/// A node list without the node on which the change is made.
+///
+/// The daemons accept it. The daemon of this node goes on with its old values while the others
+/// block it, and does not start again after it is stopped. Source: the daemon's `find_local_node`,
+/// which reports no error at a reload.
+enum LocalNodeRemovedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["local-node-removed"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard let local = subject.cluster?.localNode,
+      let node = subject.removedNodes.first(where: { $0.id?.value == local })
+    else { return [] }
+    return [
+      hazard(
+        "the change removes this node, '\(escaped(node.label))'; its corosync goes on alone, and does "
+          + "not start again",
+        advice: "stop corosync here, and remove the node on one of the nodes that stay")
+    ]
+  }
+}

@@ -1,0 +1,25 @@
+/// The removal of a node that is still a member.
+///
+/// The daemons accept it and drop the node's links. The node goes on by itself, with the resources
+/// that it runs, until something stops it. Source: the daemon's `totemknet_member_remove` and
+/// `block_unlisted_ips`.
+enum MemberRemovedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["member-removed"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard let cluster = subject.cluster else { return [] }
+    let joined = cluster.joinedIDs
+    return subject.removedNodes.compactMap { node in
+      guard let id = node.id?.value, id != cluster.localNode, joined.contains(id) else {
+        return nil
+      }
+      return hazard(
+        "node '\(escaped(node.label))' is removed while corosync runs there, and goes on as a cluster "
+          + "of its own",
+        advice:
+          "stop corosync on '\(escaped(node.label))' first, then remove it"
+          + (subject.options.profile == .proxmox ? "" : "; \"node remove --stop\" does both")
+      )
+    }
+  }
+}

@@ -1,0 +1,24 @@
+/// Settings of quorum with which the cluster never has quorum.
+///
+/// The daemons accept them, and the cluster starts no services any more. Source: votequorum(5);
+/// votequorum.c `recalculate_quorum`.
+enum NeverQuorateHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["never-quorate"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    let change = QuorumSettingsChange(subject)
+    // If the present members lose quorum, another rule reports it.
+    guard case .neverQuorate(let verdict)? = change.newDanger,
+      QuorumLostHazard.hazards(of: subject).isEmpty
+    else { return [] }
+    let need =
+      verdict.votes >= verdict.quorum && verdict.waitsForAll
+      ? "they wait for \(verdict.expectedVotes)" : "\(verdict.quorum) are needed"
+    return [
+      hazard(
+        "there is never a quorum: with all nodes there \(verdict.votes == 1 ? "is" : "are") "
+          + "\(counted(verdict.votes, "vote")), and \(need)",
+        advice: change.advice, at: change.place)
+    ]
+  }
+}

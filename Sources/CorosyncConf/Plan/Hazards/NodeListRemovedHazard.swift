@@ -1,0 +1,17 @@
+/// The removal of the whole node list.
+///
+/// The daemons accept it and remove all members from the network layer. Source: the daemon's
+/// `totemconfig_configure_new_params`.
+enum NodeListRemovedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["node-list-removed"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    let (old, new) = (subject.old, subject.new)
+    guard !old.nodes.isEmpty, new.nodes.isEmpty else { return [] }
+    return [
+      hazard(
+        "the file has no nodes any more; running daemons drop all members",
+        advice: "keep the section \"nodelist\"")
+    ]
+  }
+}

@@ -1,0 +1,32 @@
+/// A second name for a nodeid while Pacemaker runs.
+///
+/// Corosync accepts it. Pacemaker keeps the old name beside the new one, and elects no controller
+/// any more as soon as one of its nodes restarts. It also remembers the name of a removed node.
+/// Source: Pacemaker 2.1.5, "share the same cluster nodeid".
+enum NodeRenamedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["node-renamed"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard let known = subject.host?.machine?.namesInPacemaker else { return [] }
+    let before = subject.old.nodesByID
+    return subject.new.nodes.compactMap { node in
+      guard let id = node.id?.value, node.name?.value != before[id]?.name?.value,
+        let former = known[id] ?? before[id]?.name?.value, let name = node.name,
+        name.value != former
+      else { return nil }
+      return hazard(
+        "Pacemaker knows nodeid \(id) as '\(escaped(former))'; with the second name "
+          + "'\(redacted(name.value))' it stops managing resources on all nodes",
+        advice: before[id] == nil
+          ? "first let it forget that node: \(command: "crm_node --remove \(former) --force")"
+          : order,
+        at: name.range)
+    }
+  }
+
+  /// The order in which a node is renamed while all resources keep running.
+  private static let order =
+    "type here: crm_attribute -n maintenance-mode -v true; on all nodes: systemctl stop pacemaker; "
+    + "repeat this change; on all nodes: systemctl start pacemaker; "
+    + "when no constraint has the old name: crm_attribute -n maintenance-mode -D"
+}

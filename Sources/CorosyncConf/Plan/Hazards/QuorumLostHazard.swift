@@ -1,0 +1,41 @@
+/// A change after which the present members are no longer quorate.
+///
+/// The daemons accept it, and the cluster stops what it runs. Source: votequorum.c
+/// `votequorum_refresh_config`, `recalculate_quorum`.
+enum QuorumLostHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["quorum-lost"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard let state = subject.cluster, state.quorum?.isQuorate == true,
+      subject.new.nodes.contains(where: { $0.id?.value == state.localNode })
+    else { return [] }
+    let cluster = QuorumCluster(loading: subject.new, over: subject.old, seen: state)
+    guard let verdict = cluster.verdicts.first, !verdict.isQuorate else { return [] }
+    let need =
+      verdict.waitsForAll
+      ? "they wait for all \(verdict.expectedVotes)" : "\(verdict.quorum) are needed"
+    return [
+      hazard(
+        "the cluster loses its quorum: the members have \(counted(verdict.votes, "vote")), and "
+          + "\(need) after the change",
+        advice: advice(state, subject),
+        at: subject.new.quorum.expectedVotes?.range)
+    ]
+  }
+
+  private static func advice(_ state: ClusterState, _ subject: HazardSubject) -> String {
+    let change = QuorumSettingsChange(subject)
+    if case .neverQuorate? = change.newDanger { return change.advice }
+    if !state.joinedIDs.isSuperset(of: subject.old.nodes.compactMap(\.id?.value)) {
+      return
+        "start the nodes that are away first, or remove all that are gone for good in the same change"
+    }
+    if subject.old.nodes.count == 1, QuorumSettings(subject.new).needsTwoNode {
+      return
+        "write \"two_node: 1\" in section quorum along with the second node, as \"corosync-edit "
+        + "node add\" does"
+    }
+    return
+      "change fewer votes at once, or override this and start corosync on the new nodes at once"
+  }
+}

@@ -1,0 +1,17 @@
+/// A valid file that running daemons refuse because of values that they keep.
+///
+/// They read it with the transport and the IP version that they were started with. Source: the
+/// daemon's `remove_ro_entries`, which comes before `totemconfig_configure_new_params`.
+enum RefusedWithRunningValueHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["refused-with-running-value"]
+  static let kind = Hazard.Kind.refusedByReload
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    ReloadFindings(of: subject.new, over: subject.old, options: subject.options).additions.map {
+      hazard(
+        "running daemons read the file with the transport and ip_version that they have, and refuse "
+          + "it: " + $0.message,
+        advice: "stop corosync on all nodes for the change")
+    }
+  }
+}

@@ -1,0 +1,36 @@
+/// Votes with which SBD without a disk resets both halves of a cluster, or neither.
+///
+/// Such an SBD resets the nodes that lose quorum, so exactly one half must keep it. The tie breaker
+/// is read only at a start, so it counts only if the daemons have it already. Source: sbd(8); the checks of pcs.
+enum SBDNeedsTieBreakerHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["sbd-needs-tie-breaker"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard subject.host?.machine?.watchdog?.owner == .sbd else { return [] }
+    var (old, new) = (QuorumSettings(subject.old), QuorumSettings(subject.new))
+    let advice =
+      "use a quorum device and no two_node, or first: corosync-edit quorum set auto_tie_breaker=1 "
+      + "wait_for_all=1 --restart"
+    if new.twoNode, !old.twoNode, new.tieBreaker == .off {
+      return [
+        hazard(
+          "with two_node, both nodes keep quorum when they are cut apart, so SBD without a disk "
+            + "resets neither, and both run all resources", advice: advice)
+      ]
+    }
+    if old.tieBreaker == .off || subject.cluster?.quorum?.hasTieBreaker == false {
+      (old.tieBreaker, new.tieBreaker) = (.off, .off)
+    }
+    guard canTie(new), !canTie(old) else { return [] }
+    return [
+      hazard(
+        "if the \(new.members.count) nodes split in halves, both lose quorum, and SBD without a "
+          + "disk resets all of them", advice: advice)
+    ]
+  }
+
+  private static func canTie(_ settings: QuorumSettings) -> Bool {
+    settings.members.count.isMultiple(of: 2) && settings.device == nil
+      && settings.tieBreaker == .off
+  }
+}

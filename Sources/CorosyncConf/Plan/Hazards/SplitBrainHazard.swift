@@ -1,0 +1,25 @@
+/// Settings of quorum with which two parts of the cluster can act at once.
+///
+/// The daemons accept them, and data that both parts write to is destroyed. Source: votequorum(5);
+/// votequorum.c `recalculate_quorum`.
+enum SplitBrainHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["split-brain"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    let change = QuorumSettingsChange(subject)
+    guard case .splitBrain(let split)? = change.newDanger else { return [] }
+    let isAlone = split.part.count == 1
+    let verb =
+      split.history == .coldStart
+      ? "start\(isAlone ? "s" : "") without" : "\(isAlone ? "is" : "are") cut off from"
+    let (part, others) = (change.name(split.part), change.others(than: split.part))
+    let cause =
+      split.isInARow
+      ? "\(others) fail one after another and start without \(part)" : "\(part) \(verb) \(others)"
+    return [
+      hazard(
+        "split brain: if \(cause), both parts are quorate and write to the same data",
+        advice: change.advice, at: change.place)
+    ]
+  }
+}

@@ -1,0 +1,33 @@
+/// The removal of the last node that decides which half of a split cluster goes on.
+///
+/// The daemons accept it. votequorum and corosync-qdevice keep the tie breaker that they read at
+/// their start, so that no half goes on when the cluster is split evenly. In a list of nodes,
+/// votequorum skips those that were absent before the split. Source: votequorum.c
+/// `votequorum_readconfig`, `check_auto_tie_breaker`; corosync-qdevice(8).
+enum TieBreakerRemovedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["tie-breaker-removed"]
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    let settings = QuorumSettings(subject.old)
+    var tieBreakers: [(key: String, program: String, nodes: Set<NodeID>)] = []
+    if case .nodes(let ids) = settings.tieBreaker {
+      tieBreakers.append(("quorum.auto_tie_breaker_node", "corosync", Set(ids)))
+    }
+    if case .node(let id) = settings.device?.tieBreaker {
+      tieBreakers.append(("quorum.device.net.tie_breaker", "corosync-qdevice", [id]))
+    }
+    let staying = subject.new.nodes.compactMap(\.id?.value)
+    let lost = tieBreakers.filter { $0.nodes.isDisjoint(with: staying) }
+    guard !lost.isEmpty else { return [] }
+    return subject.removedNodes.flatMap { node -> [Hazard] in
+      guard let id = node.id?.value else { return [] }
+      return lost.filter { $0.nodes.contains(id) }.map { key, program, _ in
+        hazard(
+          "node '\(escaped(node.label))' is the tie breaker (\(key)); without it no half of a split "
+            + "cluster goes on",
+          advice: "name another node in \(key) and restart \(program) on all nodes, one after the "
+            + "other, then remove the node")
+      }
+    }
+  }
+}

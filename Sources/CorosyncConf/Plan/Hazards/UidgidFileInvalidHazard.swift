@@ -1,0 +1,16 @@
+/// A file in `uidgid.d` that the daemon can't read.
+///
+/// The daemon reads these files at every reload, and refuses the reload. Source: the daemon's
+/// `read_uidgid_files_into_icmap`.
+enum UidgidFileInvalidHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["uidgid-file-invalid"]
+  static let kind = Hazard.Kind.refusedByReload
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    (subject.host?.uidgidFaults ?? []).map {
+      hazard(
+        "\($0); a reload reads it and is refused",
+        advice: "mend the file, or take it out of the folder")
+    }
+  }
+}

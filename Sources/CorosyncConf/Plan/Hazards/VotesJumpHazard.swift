@@ -1,0 +1,38 @@
+/// A change of votes so large that the old and the new file give quorum to different nodes.
+///
+/// If the network splits while one reload makes the change, both parts are quorate: see
+/// ``VoteChange``. Steps avoid that in most cases, and the hazard is then only a notice. It is also
+/// a notice if one of the parts needs nodes that are not members, because no steps can reach those.
+enum VotesJumpHazard: HazardRule {
+  static let ids: [Hazard.ID] = [.votesJump]
+  static let kind = Hazard.Kind.notice
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard let votes = VoteChange(from: subject.old, to: subject.new, cluster: subject.cluster),
+      let part = votes.jump
+    else { return [] }
+    let change = QuorumSettingsChange(subject)
+    // Settings that are dangerous in themselves are refused by other rules, and must be mendable.
+    guard [subject.old, subject.new].allSatisfy({ QuorumSettings($0).danger == nil })
+    else { return [] }
+    let message =
+      "if the network cuts \(change.name(part)) off from \(change.others(than: part)) while one "
+      + "reload makes this change, both parts can be quorate"
+    if votes.stages != nil {
+      return [hazard(message, advice: "let corosync-edit change all nodes, which it does in steps")]
+    }
+    // A device that ends at the reload gives its new votes to no part.
+    guard DeviceEndedHazard.hazards(of: subject).isEmpty else { return [] }
+    return [
+      votes.dividesMembers
+        ? Hazard(
+          .votesJump, .accepted, message,
+          advice: "stop corosync on all nodes for the change, since no steps avoid this")
+        : hazard(message, advice: "make sure that the nodes that are not members are off")
+    ]
+  }
+}
+
+extension Hazard.ID {
+  package static let votesJump: Hazard.ID = "votes-jump"
+}

@@ -1,0 +1,16 @@
+/// The removal of a working link while others stay connected.
+enum WorkingLinkRemovedHazard: HazardRule {
+  static let ids: [Hazard.ID] = ["working-link-removed"]
+  static let kind = Hazard.Kind.notice
+
+  static func hazards(of subject: HazardSubject) -> [Hazard] {
+    let loss = LinkLoss(subject)
+    guard loss.cutOff.isEmpty, !loss.links.isEmpty else { return [] }
+    return [
+      hazard(
+        "\(text(of: loss.links)) \(loss.links.count == 1 ? "works and is" : "work and are") removed; "
+          + "\(text(of: loss.remaining)) \(loss.remaining.count == 1 ? "stays" : "stay") connected",
+        advice: "look at the remaining links with \"corosync-edit status\" before and after")
+    ]
+  }
+}

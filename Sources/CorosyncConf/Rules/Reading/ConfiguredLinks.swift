@@ -1,0 +1,200 @@
+/// The links as the daemon sees them after it has read the file.
+///
+/// Source: totemconfig.c get_interface_params, put_nodelist_members_to_config,
+/// config_convert_nodelist_to_interface.
+struct ConfiguredLinks: Sendable {
+  static let numbers: ClosedRange<UInt32> = 0...7
+
+  /// The addresses of links 0 to 7, by link number, in the order in which the daemon reads them.
+  private var byLink = [[NodeAddress]](repeating: [], count: ConfiguredLinks.numbers.count)
+
+  /// The addresses with link numbers that are too high.
+  private(set) var strays: [NodeAddress] = []
+
+  /// The links with settings that the daemon reads, each with the range of its first setting.
+  ///
+  /// The dictionary's keys are `Int` for the reason that ``ValueSinceRelease`` names.
+  private(set) var settings: [Int: Range<Int>] = [:]
+
+  /// True if a link has a setting that is a text.
+  private(set) var hasTexts = false
+
+  /// The links that the daemon configures, lowest first; it refuses those above 7.
+  ///
+  /// A link is configured if the node list in effect has an address on it, if the file has settings
+  /// for it, or if the daemon's own node has an address on it.
+  private(set) var configured: [UInt32] = []
+
+  let nodes: [Node]
+
+  /// The daemon's own node; nil if it is unknown.
+  let local: Node?
+
+  /// True if the daemon binds to its own node's addresses whatever `bindnetaddr` says.
+  let ignoresBindAddress: Bool
+
+  /// The address families that the daemon accepts, the preferred one first.
+  let families: [IPAddress.Family]
+
+  init(_ configuration: Configuration, options: RuleOptions, isReload: Bool) {
+    let projection = configuration.projection
+    nodes = configuration.nodes
+    families = Self.families(configuration)
+    let inMapOrder = nodes.inMapOrder
+    local = LocalNodeFinder.find(in: inMapOrder, options)
+    ignoresBindAddress =
+      nodes.first.map { $0.position == 0 && $0.linkAddresses.first?.link == 0 } ?? false
+      || projection["totem.interface.0.bindnetaddr"] == nil
+    if isReload || configuration.nodeListCounts {
+      for link in configuration.links { byLink[Int(link.rawValue)].reserveCapacity(nodes.count) }
+      readAddresses(inMapOrder)
+    }
+    readSettings(projection, isUDP: configuration.totem.transport == .udp)
+    configured = Self.numbers.filter {
+      addressCount(on: $0) > 0 || hasSettings($0) || local?.address(on: $0) != nil
+    }
+  }
+
+  private mutating func readAddresses(_ nodes: [Node]) {
+    for node in nodes {
+      for address in node.linkAddresses { byLink[Int(address.link)].append(address) }
+      for address in node.strayAddresses {
+        if Self.numbers.contains(address.link) {
+          byLink[Int(address.link)].append(address)
+        } else {
+          strays.append(address)
+        }
+      }
+    }
+  }
+
+  private mutating func readSettings(_ projection: Projection, isUDP: Bool) {
+    for entry in projection.entries(prefix: "totem.interface.") {
+      guard case .link(let number) = entry.place else { continue }
+      let link = Int(number)
+      if entry.value.type == .string { hasTexts = true }
+      let name = entry.key.description
+      if isUDP, name.split(separator: ".", maxSplits: 3).last != "bindnetaddr" { continue }
+      if settings[link] == nil { settings[link] = entry.origin.range }
+    }
+  }
+
+  static func families(_ configuration: Configuration) -> [IPAddress.Family] {
+    switch configuration.totem.ipVersion?.value {
+    case "ipv4": [.v4]
+    case "ipv6": [.v6]
+    case "ipv4-6": [.v4, .v6]
+    case "ipv6-4": [.v6, .v4]
+    default: configuration.totem.transport == .udp ? [.v4] : [.v6, .v4]
+    }
+  }
+}
+
+extension ConfiguredLinks {
+  /// Returns the addresses of a link from 0 to 7, in the order in which the daemon reads them.
+  func addresses(on link: UInt32) -> [NodeAddress] { byLink[Int(link)] }
+
+  func addressCount(on link: UInt32) -> Int {
+    Self.numbers.contains(link) ? byLink[Int(link)].count : 0
+  }
+
+  /// True if all configured links have the same number of addresses.
+  var haveEqualCounts: Bool {
+    configured.allSatisfy { addressCount(on: $0) == addressCount(on: configured[0]) }
+  }
+
+  var hasAddresses: Bool { !strays.isEmpty || byLink.contains { !$0.isEmpty } }
+
+  func hasSettings(_ link: UInt32) -> Bool { settings[Int(link)] != nil }
+
+  /// Returns true if the daemon reads the settings of a link with transport udp.
+  ///
+  /// The daemon reads them only if it binds to the link.
+  func readsUDP(_ link: UInt32) -> Bool {
+    if hasSettings(link) { return true }
+    return ignoresBindAddress && readers.contains { $0.address(on: link) != nil }
+  }
+
+  /// The nodes whose daemons have to accept the file: the daemon's own node if it is known,
+  /// otherwise all.
+  var readers: [Node] { local.map { [$0] } ?? nodes }
+
+  /// Returns the links that have a section `interface`, or a key such as `totem.interface.0.ttl`.
+  func described(_ subject: RuleSubject) -> Set<UInt32> {
+    Set(subject.interfaces.keys.map { UInt32($0.rawValue) }).union(settings.keys.map { UInt32($0) })
+  }
+}
+
+extension Configuration {
+  /// Returns the address that the daemon makes from the text of a `ringX_addr`.
+  ///
+  /// Nil if the text can't be used, or if it is a name that is unknown or not looked up.
+  package func address(of text: String, _ resolver: Resolver?) -> IPAddress? {
+    ParsedAddress(text).address(ConfiguredLinks.families(self), resolver)
+  }
+}
+
+extension Node {
+  /// Returns the address on a link, even if the link's number is too high; nil if there is none.
+  func address(on link: UInt32) -> NodeAddress? {
+    linkAddresses.first { $0.link == link } ?? strayAddresses.last { $0.link == link }
+  }
+
+  var hasAddress: Bool { !linkAddresses.isEmpty || !strayAddresses.isEmpty }
+}
+
+extension [Node] {
+  /// The nodes in the order of the daemon's map, which sorts their positions as text: 10 comes
+  /// before 2.
+  var inMapOrder: [Node] {
+    guard let last, last.position > 9 else { return self }
+    let orders = map { Self.order($0.position) }
+    return indices.sorted { orders[$0] < orders[$1] }.map { self[$0] }
+  }
+
+  /// Returns a value by which numbers sort as text.
+  ///
+  /// It is the number with zeros appended up to 19 digits, and the count of its original digits.
+  private static func order(_ number: Int) -> (UInt64, Int) {
+    var (scaled, digits) = (UInt64(clamping: number), 19)
+    while scaled > 0, scaled < 1_000_000_000_000_000_000 {
+      scaled *= 10
+      digits -= 1
+    }
+    return (scaled, digits)
+  }
+}
+
+/// Finds the daemon's own node.
+///
+/// Source: totemconfig.c find_local_node. Names are looked up if the options have a resolver.
+enum LocalNodeFinder {
+  /// Returns the daemon's own node from nodes in the order of the map; nil if the host is unknown
+  /// or not in the list.
+  static func find(in nodes: [Node], _ options: RuleOptions) -> Node? {
+    guard let host = options.localNode else { return nil }
+    var name = Substring(host)
+    while true {
+      if let node = nodes.first(where: { names($0).contains(String(name)) }) { return node }
+      guard let dot = name.lastIndex(of: ".") else { break }
+      name = name[..<dot]
+    }
+    if let node = nodes.first(where: { names($0).contains { $0.prefix { $0 != "." } == name } }) {
+      return node
+    }
+    let own = Set(options.localAddresses)
+    func isOwn(_ text: String) -> Bool {
+      switch ParsedAddress(text) {
+      case .address(let address): own.contains(address)
+      case .name(let name):
+        options.resolver?.addresses(of: name).contains(where: own.contains) ?? false
+      case .invalid: false
+      }
+    }
+    return nodes.first { names($0).contains(where: isOwn) }
+  }
+
+  private static func names(_ node: Node) -> [String] {
+    [node.name?.value, node.addresses[.lowest]?.value].compactMap(\.self)
+  }
+}

@@ -1,0 +1,113 @@
+/// Finds lines that were copied with a file and don't belong to it, such as a shell's prompt or the
+/// marks of code in Markdown.
+enum TextAroundFileFinder {
+  /// Returns a fault for each such line outside of all sections.
+  static func faults(in document: Document) -> [CorrectedLayout.Fault] {
+    let lines = document.lines
+    // If corosync can read the file, only its first lines and its last one can be such lines.
+    var ends = [
+      lines.firstIndex { $0.kind != .blank }, lines.lastIndex { $0.kind != .blank },
+    ].compactMap(\.self)
+    ends += lines.prefix { $0.kind == .pair }.indices
+    let outer = document.isWellFormed ? Set(ends).sorted() : Array(lines.indices)
+    var words: Set<[UInt8]> = []
+    return outer.compactMap { index in
+      let line = lines[index]
+      if line.kind == .comment { return nil }
+      let text = document[line.content].drop(while: \.isBlank)
+      if let fault = forumMark(in: text, of: line) { return fault }
+      guard line.section == 0, line.kind == .pair || line.kind == .invalid else { return nil }
+      if let word = endOfHereDocument(text) { words.insert(word) }
+      guard let name = words.contains(Array(text)) ? "the end of a command" : name(ofMark: text)
+      else { return nil }
+      return CorrectedLayout.Fault(
+        kind: .textAroundFile, range: text.indices,
+        message: "this line is \(name) and not part of the file; remove it",
+        edits: [.remove(line.range)])
+    }
+  }
+
+  /// Finds a mark that forums and ticket systems put around code; it may be on one line with text
+  /// of the file.
+  private static func forumMark(in text: ArraySlice<UInt8>, of line: Line) -> CorrectedLayout.Fault?
+  {
+    guard text.count > 5, text.first?.isAlphanumeric == false else { return nil }
+    let mark: ArraySlice<UInt8>
+    if let start = forumMarks.first(where: { text.starts(with: $0.utf8) }) {
+      mark = text.prefix(start.utf8.count)
+    } else if text.first == .closeBrace,
+      forumMarks.contains(where: { text.dropFirst().elementsEqual($0.utf8) })
+    {
+      mark = text.dropFirst()
+    } else {
+      return nil
+    }
+    return CorrectedLayout.Fault(
+      kind: .textAroundFile, range: mark.indices,
+      message: "\"\(escaped(mark))\" marks code in a forum, and is no part of the file; remove it",
+      edits: [.remove(mark.count == text.count ? line.range : mark.indices)])
+  }
+
+  private static let forumMarks = [
+    "[CODE]", "[/CODE]", "[code]", "[/code]", "{code}", "{noformat}",
+  ]
+
+  /// The kinds of lines that can be told by their first characters.
+  private static let kinds: KeyValuePairs = [
+    "a mark of Markdown": ["```", "~~~"],
+    "a tag of a web page": ["<pre>", "</pre>"],
+    "a heading of \"head\" or \"tail\"": ["==> "],
+    "a heading of a forum": ["Code:"],
+    "a heading of PuTTY's log": ["=~=~=~"],
+    "a header of a mail": ["From: ", "To: ", "Cc: ", "Date: ", "Sent: ", "Subject: "],
+    screen: ["GNU nano ", "^G ", "^X ", "(END)", "-- INSERT --"],
+  ]
+
+  private static let screen = "from the screen of an editor or pager"
+
+  /// Returns true for the lines that vi shows below a file: `~` and `"corosync.conf" 40L, 600B`.
+  private static func isOfVi(_ line: ArraySlice<UInt8>) -> Bool {
+    let words = line.split(maxSplits: 2, whereSeparator: \.isBlank)
+    if words.count == 1 { return words[0].elementsEqual("~".utf8) }
+    return words.count == 3 && line.first == UInt8(ascii: "\"")
+      && words[1].suffix(2).elementsEqual("L,".utf8)
+  }
+
+  /// Returns words for the kind of a line around copied text; nil for any other line.
+  private static func name(ofMark line: ArraySlice<UInt8>) -> String? {
+    if endOfHereDocument(line) != nil { return "a command of a shell" }
+    for (name, starts) in kinds where starts.contains(where: { line.starts(with: $0.utf8) }) {
+      return name
+    }
+    if isOfVi(line) { return screen }
+    return isPrompt(line) ? "a shell's prompt" : nil
+  }
+
+  /// Returns true if a line begins with a shell's prompt: `root@ash:~# `, `[root@ash ~]# `, `$ `,
+  /// `PS C:\> `.
+  private static func isPrompt(_ line: ArraySlice<UInt8>) -> Bool {
+    let sign = line.indices.first { index in
+      "#$%>".utf8.contains(line[index])
+        && (index + 1 == line.endIndex || line[index + 1].isBlank)
+    }
+    guard let sign else { return false }
+    let before = line[..<sign]
+    if before.isEmpty { return line[sign] == UInt8(ascii: "$") }
+    if before.starts(with: "PS ".utf8) { return true }
+    // "From: Ash <ash@example.net>" is a line of a mail.
+    if line[sign] == UInt8(ascii: ">"), before.contains(where: \.isBlank) { return false }
+    return before.contains(UInt8(ascii: "@")) || before.last == UInt8(ascii: "]")
+  }
+
+  /// Returns the end marker, `EOF`, of a line such as `cat >corosync.conf <<EOF`; nil for other
+  /// lines.
+  private static func endOfHereDocument(_ line: ArraySlice<UInt8>) -> [UInt8]? {
+    guard let start = line.indices.first(where: { line[$0...].starts(with: "<<".utf8) }) else {
+      return nil
+    }
+    let isCommand =
+      ["cat", "tee", "sudo"].contains { line.starts(with: $0.utf8) } || isPrompt(line)
+    let word = line[(start + 2)...].drop { !$0.isAlphanumeric }.prefix(while: \.isAlphanumeric)
+    return isCommand && !word.isEmpty ? Array(word) : nil
+  }
+}

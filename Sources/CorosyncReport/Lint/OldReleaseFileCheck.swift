@@ -1,0 +1,75 @@
+import CorosyncConf
+
+/// The single finding about a file for corosync 1 or 2.
+///
+/// This finding replaces the separate findings about the lines that corosync 3 does not read.
+enum OldReleaseFileCheck {
+  static let id: RuleID = "old-release-file"
+
+  /// The rules that find lines that only older releases read.
+  private static let leftovers: Set<RuleID> = [
+    "retired-key", "retired-section", "member-section", "key-of-other-transport",
+  ]
+
+  /// All rules whose faults a conversion mends; some of these faults alone don't show that a file
+  /// is old.
+  private static let followers: Set<RuleID> = leftovers.union([
+    "node-list-missing", "node-name-missing", "too-many-links", "interface-repeated",
+    "bindnetaddr-with-node-list", "crypto-without-knet", "ttl-without-multicast",
+    "transport-deprecated", "traffic-unprotected", "quorum-provider-missing",
+  ])
+
+  private static let minor: Set<RuleID> = ["transport-deprecated", "traffic-unprotected"]
+
+  /// Returns the findings about a file.
+  ///
+  /// If the file is for an old release, a single finding replaces all those that `convert` mends.
+  static func joined(_ findings: [Diagnostic], in configuration: Configuration) -> [Diagnostic] {
+    guard findings.contains(where: { leftovers.contains($0.rule) }) else { return findings }
+    let own = findings.filter { followers.contains($0.rule) }
+    guard own.count(where: { !minor.contains($0.rule) }) > 1, let first = own.first,
+      ConvertToKnet.isForOldRelease(configuration.index)
+    else { return findings }
+    let isRefused = own.contains { $0.severity == .error }
+    let joined = Diagnostic(
+      id, isRefused ? .error : .warning, at: first.range,
+      "the file is for corosync 1 or 2, and corosync 3 "
+        + (isRefused ? "does not start with it" : "ignores parts of it")
+        + "; \"corosync-edit convert FILE\" makes a new one",
+      fixIts: repair(own.compactMap(\.fixIts.first)))
+    return (findings.filter { !followers.contains($0.rule) } + [joined]).sortedByPosition()
+  }
+
+  /// Returns the repair that is possible without knowing the nodes.
+  private static func repair(_ fixIts: [Diagnostic.FixIt]) -> [Diagnostic.FixIt] {
+    var selection = CompatibleFixes()
+    for fixIt in fixIts { _ = selection.take(fixIt) }
+    if selection.edits.isEmpty { return [] }
+    return [
+      Diagnostic.FixIt(
+        "remove or rename what only older releases read", isSafe: false, changesMap: true,
+        edits: selection.edits)
+    ]
+  }
+}
+
+extension RuleExplanation {
+  static let oldReleaseFile = RuleExplanation(
+    finds: "A file for corosync 1 or 2, of which corosync 3 does not read several lines.",
+    why: "Older releases found their nodes by the sections interface and member, and started "
+      + "services; corosync 3 has a list of nodes and transport knet.",
+    example: """
+      totem {
+        version: 2
+        rrp_mode: passive
+        interface {
+          ringnumber: 0
+          bindnetaddr: 10.0.0.0
+          mcastaddr: 239.192.1.1
+        }
+      }
+
+      """,
+    fix: "Make a new file with \"corosync-edit convert FILE\", which shows what it lacks.",
+    source: "corosync.conf(5) of the releases")
+}

@@ -1,0 +1,68 @@
+import CorosyncConf
+
+/// The keys and sections that depend on the variables of a template.
+struct KeysDependingOnVariables {
+  /// Something that a rule reads; a path also stands for all paths that begin with it.
+  enum RuleInput: Hashable {
+    /// The values of keys, and whether they are there.
+    case values(String)
+    /// Only whether keys and sections are there.
+    case presence(String)
+  }
+
+  /// The paths of keys with a placeholder in their value.
+  private var withPlaceholder: Set<String> = []
+
+  /// The paths of keys and nodes that only some branches write.
+  private var optional: Set<String> = []
+
+  /// The paths, with a dot at their end, of sections in which any key may be there or not.
+  private var open: Set<String> = []
+
+  /// Adds what one variant of the template shows.
+  mutating func add(_ variant: TemplateVariant, _ document: Document) {
+    let prefixes = Self.prefixes(in: document)
+    let branch = { (section: Int) in
+      document.sections[section].openLine.map { variant.facts(of: document.lines[$0]).branch } ?? 0
+    }
+    for line in document.lines where line.kind != .comment {
+      let facts = variant.facts(of: line)
+      let prefix = prefixes[line.section]
+      if facts.unknown == .everything { open.insert(prefix) }
+      if line.kind == .open, let parent = document.sections[line.section].parent {
+        if facts.unknown == .sectionName { open.insert(prefixes[parent]) }
+        guard facts.branch != branch(parent) else { continue }
+        // A node in a loop always has the same keys.
+        if prefix == "nodelist.node." { optional.insert(prefix) } else { open.insert(prefix) }
+      } else if line.kind == .pair {
+        let path = prefix + document.text(line.name)
+        if facts.unknown != .nothing { withPlaceholder.insert(path) }
+        if facts.branch != branch(line.section) || facts.unknown == .linkNumber {
+          optional.insert(path)
+        }
+      }
+    }
+  }
+
+  /// Returns true if no variable can change any of the inputs.
+  func areKnown(_ inputs: [RuleInput]) -> Bool {
+    inputs.allSatisfy { input in
+      switch input {
+      case .presence(let path):
+        !optional.contains { $0.hasPrefix(path) }
+          && !open.contains { $0.hasPrefix(path) || path.hasPrefix($0) }
+      case .values(let path):
+        areKnown([.presence(path)]) && !withPlaceholder.contains { $0.hasPrefix(path) }
+      }
+    }
+  }
+
+  /// The path of each section with a dot at its end, cut off where corosync has no deeper sections.
+  private static func prefixes(in document: Document) -> [String] {
+    document.sections.reduce(into: []) { prefixes, section in
+      let outer = section.parent.map { prefixes[$0] } ?? ""
+      let isNamed = (1...4).contains(section.depth)
+      prefixes.append(isNamed ? "\(outer)\(document.text(section.name.prefix(40)))." : outer)
+    }
+  }
+}

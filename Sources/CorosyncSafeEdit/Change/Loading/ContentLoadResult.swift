@@ -1,0 +1,20 @@
+import CorosyncConf
+
+/// The result of making the cluster load a content.
+struct ContentLoadResult {
+  /// The reasons why the cluster does not run the content; empty if it does.
+  var reasons: [String]
+
+  /// The `config_version` of each of the copies that members keep in place of the shared file.
+  var keptVersions: [UInt64] = []
+
+  /// The differences from the file that are no reason for a rollback.
+  var warnings: [String] = []
+
+  var state: ClusterState?
+
+  /// A later content of the shared file, which the cluster runs instead; nil if there is none.
+  ///
+  /// Someone else wrote it after this change, and it includes the change.
+  var later: Configuration?
+}

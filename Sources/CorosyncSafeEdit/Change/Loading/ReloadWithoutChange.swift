@@ -1,0 +1,48 @@
+public import CorosyncConf
+import CorosyncStore
+
+/// The result of making a cluster load its files.
+public struct ReloadOutcome: Sendable {
+  /// The configuration in the file.
+  public let configuration: Configuration
+
+  /// The reasons why the cluster does not run the file; empty if it does.
+  public let reasons: [String]
+
+  /// The state of the cluster after the reload; nil if the daemon did not answer.
+  public let state: ClusterState?
+}
+
+/// Makes all members load files that no change of this program has written.
+struct ReloadWithoutChange: UsesEditContext {
+  let context: EditContext
+  let mode: PerChangeOptions
+
+  /// Reloads and verifies; returns nil if no running daemon uses the file.
+  func run() throws(SafeEditError) -> ReloadOutcome? {
+    guard let cluster, let before = try clusterState() else { return nil }
+    if let (group, _) = try OtherMemberReader(context: context).connect(in: before) {
+      _ = try OpenChangeWait(context: context).states(of: group)
+    }
+    let snapshot = try rethrowing(store.read())
+    let configuration = configuration(snapshot.bytes)
+    if let fault = try ProxmoxCopies(context: context).ownFault(besides: configuration) {
+      throw .impossible(fault.reason, instead: fault.advice)
+    }
+    if store.backend.distributes, let reach = options.reach {
+      _ = try KeyFileComparison(context: context).requireSameKeys(
+        for: configuration, in: before, by: reach)
+    }
+    let running = try running(besides: configuration)
+    // The daemon may run another `config_version` than the file has, because the reload corrects
+    // that.
+    let edit = ContentCheck(context: context, mode: mode).check(
+      configuration, over: running, snapshot, before, addedLine: nil, accepting: [.version],
+      isWritten: false)
+    guard edit.objections.isEmpty else { throw .refused(edit) }
+    let result = ContentLoader(context: context, mode: mode, cluster: cluster)
+      .loadAndVerify(configuration, over: running, before: before)
+    return ReloadOutcome(
+      configuration: configuration, reasons: result.reasons + result.warnings, state: result.state)
+  }
+}

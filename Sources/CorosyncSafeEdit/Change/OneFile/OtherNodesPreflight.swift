@@ -1,0 +1,70 @@
+import CorosyncConf
+import CorosyncStore
+
+/// The checks of other nodes before a change that only this node makes.
+///
+/// These nodes don't check the change themselves: they share the file on Proxmox VE, or keep their
+/// own files unchanged. Without these checks a problem there would only show after the reload.
+struct OtherNodesPreflight: UsesEditContext {
+  let context: EditContext
+
+  private var keys: KeyFileComparison { KeyFileComparison(context: context) }
+
+  /// Returns the newer copies that other nodes would keep in place of the shared file.
+  ///
+  /// - Returns: The copies, and a warning for each node that could not be asked.
+  func newerCopies() throws(SafeEditError) -> (copies: [ProxmoxCopyFault], warnings: [String]) {
+    guard store.backend.distributes, options.reach != nil, let state = try clusterState() else {
+      return ([], [])
+    }
+    let live = try liveConfiguration()
+    let (faults, missing) = ProxmoxCopies(context: context).faultsOfOthers(
+      besides: live, of: state.joinedIDs.subtracting([state.localNode]))
+    return (
+      faults.filter(\.isNewer), missing.map { warning($0, about: "its own copy of the file") }
+    )
+  }
+
+  /// Throws if another node has a problem with a change, or would be disconnected by the reload.
+  ///
+  /// - Returns: A warning for each node that could not be asked.
+  func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
+    if options.leavesOthers {
+      return try keys.requireSameKeys(by: NodeReach()).map { warning($0, about: "its key file") }
+    }
+    guard store.backend.distributes, let reach = options.reach, let state = edit.state,
+      let reports = options.copyReader.reports
+    else { return [] }
+    let others = state.joinedIDs.subtracting([state.localNode])
+    let moved = edit.candidate.nodes(in: others).filter { node in
+      let former = edit.live.node(node.id?.value)
+      return node.addresses.contains { $1.value != former?.addresses[$0]?.value }
+    }
+    let withoutKey = try keys.requireSameKeys(for: edit.candidate, in: state, by: reach)
+    let (found, withoutAddresses) = zip(moved, reports(moved, reach)).map { node, report in
+      report.map { objections(in: $0, of: node, edit) }
+    }.valuesAndErrors()
+    guard found.allSatisfy(\.isEmpty) else { throw .objected(found.flatMap(\.self)) }
+    return withoutKey.map { warning($0, about: "its key file") }
+      + withoutAddresses.map { warning($0, about: "its addresses") }
+  }
+
+  private func objections(
+    in report: JoinReadinessReport, of node: Node, _ edit: PreparedEdit
+  ) -> [Objection] {
+    guard let id = node.id?.value else { return [] }
+    let machine = HostFacts.Machine(
+      node: id, addresses: report.addresses.compactMap { IPAddress($0) })
+    let rules = options.hazardRules.rules.filter { $0.ids.contains(Self.missingAddress) }
+    let subject = HazardSubject(
+      from: edit.live, to: edit.candidate, host: HostFacts(machine: machine))
+    return Plan(subject, rules: HazardRuleSet(rules)).hazards
+      .filter { !options.forced.contains($0.id.rawValue) }.map { Objection($0).on(node.label) }
+  }
+
+  private static let missingAddress: Hazard.ID = "address-not-here"
+
+  private func warning(_ node: UnreachableNode, about subject: String) -> String {
+    "\(escaped(node.label)) was not asked for \(subject): \(escaped(node.reason))"
+  }
+}

@@ -1,0 +1,115 @@
+import CorosyncConf
+import CorosyncReport
+import CorosyncRuntime
+
+/// The check of a new number of expected votes against the running cluster.
+package struct ExpectedVotesPreflight {
+  package static let otherPartition = "other-partition"
+  package static let workloadsElsewhere = "workloads-elsewhere"
+
+  package let objections: [Objection]
+
+  /// The steps that have to come first, one line each; empty if none help.
+  package let advice: [String]
+
+  /// The number of needed votes afterwards, as votequorum stores it in 8 bits.
+  let shownQuorum: UInt32
+
+  /// The consequences that the change has even if there are no objections, one clause each.
+  package let risks: [String]
+
+  /// `manager` names the program that starts the workloads of absent nodes; nil if there is none.
+  init(
+    _ votes: UInt32, status: QuorumStatus, members: Set<NodeID>, settings: QuorumSettings,
+    manager: String?
+  ) {
+    let names = NodeAndGroupNames(settings)
+    let away = settings.ids.subtracting(members).sorted()
+    let isTwoNode = status.flags.contains(.twoNode) && members.count <= 2
+    let needed = isTwoNode ? 1 : QuorumCount.majority(of: max(votes, status.totalVotes))
+    shownQuorum = UInt32(UInt8(truncatingIfNeeded: needed))
+    let isWaiting = !status.isQuorate && status.flags.contains(.waitForAll)
+    let isBlocked = !status.isQuorate && status.rescue.isBlockedByDevice(isWaiting: isWaiting)
+    advice = isBlocked ? Self.adviceOnDevice(status.rescue, names.list(members.sorted())) : []
+    let total = status.totalVotes
+    let refusal: String? =
+      if isBlocked {
+        "corosync always expects the \(counted(status.deviceVotes, "vote")) of the quorum "
+          + "device, which does not vote, so no number gives quorum"
+      } else if isWaiting, votes > total {
+        "wait_for_all withholds quorum until all expected votes are present, and the "
+          + "running members have \(total)"
+      } else if votes < total {
+        "the running members have \(counted(total, "vote")); expect at least as many"
+      } else if needed > total {
+        "\(counted(needed, "vote")) would be needed, and the running members have \(total): "
+          + (status.isQuorate ? "quorum would be lost" : "that changes nothing")
+      } else { nil }
+    var objections = refusal.map { [Objection(message: $0)] } ?? []
+    if let other = Self.competingPartition(of: members, away: away, settings) {
+      objections.append(
+        Objection(
+          id: Self.otherPartition,
+          message: "\(names.list(away)) can be quorate without this part: they have "
+            + "\(counted(other.votes, "vote")) and need \(other.quorum); if they still run, both parts act",
+          isForcible: true))
+    }
+    if let manager, !away.isEmpty, !status.isQuorate {
+      objections.append(
+        Objection(
+          id: Self.workloadsElsewhere,
+          message: "with quorum, \(manager) starts here what \(names.list(away)) may still run",
+          isForcible: true))
+    }
+    self.objections = objections
+    risks = Self.risks(votes, needed: needed, away: away.map { names.name($0) }, status)
+  }
+
+  private static func adviceOnDevice(_ rescue: WayToRegainQuorum, _ members: String) -> [String] {
+    [
+      "first take the device's votes away, on \(members): \(WayToRegainQuorum.silencingDevice)",
+      "then, on one node: \(rescue.command)",
+      "when the others and the device are back, on one node: corosync-cfgtool -R",
+      "and then on every node: systemctl restart corosync-qdevice",
+    ]
+  }
+
+  /// The verdict for a partition of only the absent nodes; nil if that partition can't be quorate.
+  private static func competingPartition(
+    of members: Set<NodeID>, away: [NodeID], _ settings: QuorumSettings
+  ) -> QuorumVerdict? {
+    guard !away.isEmpty, settings.isVoting else { return nil }
+    let rest = Set(away)
+    let here = settings.ids.intersection(members)
+    let split = settings.verdicts(of: [rest, here], device: rest)
+    let alone = settings.verdicts(of: [rest], after: .coldStart)
+    return (split.prefix(1) + alone.prefix(1)).first { !$0.quorate.isEmpty }
+  }
+
+  private static func risks(
+    _ votes: UInt32, needed: UInt32, away: [String], _ status: QuorumStatus
+  ) -> [String] {
+    var risks = [
+      "expected votes: \(status.highestExpectedVotes) -> \(votes); needed: \(status.quorum) -> \(needed)"
+    ]
+    if !status.isQuorate && needed <= status.totalVotes {
+      risks.append("this part becomes quorate, and services that wait for quorum start at once")
+    }
+    if !away.isEmpty {
+      risks.append(
+        "\(away.joined(separator: ", ")) must be switched off: if they still run, both parts write to "
+          + "the same data and destroy it")
+    }
+    risks.append(
+      "this holds until the next reload or restart of corosync; the file stays as it is"
+    )
+    return risks
+  }
+}
+
+extension QuorumStatus {
+  var rescue: WayToRegainQuorum {
+    WayToRegainQuorum(
+      votes: totalVotes, uncastVotes: flags.contains(.deviceCastsVote) ? 0 : deviceVotes)
+  }
+}

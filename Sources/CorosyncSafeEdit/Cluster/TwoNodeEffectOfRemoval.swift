@@ -1,0 +1,36 @@
+package import CorosyncConf
+
+/// The effect on quorum if only two votes are left after nodes or the device are removed.
+package enum TwoNodeEffectOfRemoval: Equatable {
+  /// The removal switches `two_node` on.
+  case getTwoNode
+  /// Neither node has quorum alone.
+  case needThirdVote(isOfProxmox: Bool)
+
+  package static let meaning =
+    "note: either of the two nodes can go on alone, which needs fencing; after a start each waits until "
+    + "it has seen the other (wait_for_all)"
+
+  /// Predicts the effect; nil if more or fewer votes are left, or if the removals fail.
+  package init?(after removals: [any EditOperation], from old: Configuration, isOfProxmox: Bool) {
+    var document = old.document
+    document.isOfProxmox = isOfProxmox
+    guard let new = try? QuorumSettings(Configuration(document.applying(removals))) else {
+      return nil
+    }
+    let getsTwoNode = new.twoNode && !QuorumSettings(old).twoNode
+    guard getsTwoNode || new.needsTwoNode else { return nil }
+    self = getsTwoNode ? .getTwoNode : .needThirdVote(isOfProxmox: isOfProxmox)
+  }
+
+  /// The notes for the user before the change.
+  package var notes: [String] {
+    guard case .needThirdVote(let isOfProxmox) = self else {
+      return ["note: two_node is switched on, since two nodes are left", Self.meaning]
+    }
+    return [
+      "note: neither of the two nodes that are left has quorum alone; a third vote helps: "
+        + "\(isOfProxmox ? "pvecm" : "corosync-edit") qdevice setup ADDRESS"
+    ]
+  }
+}

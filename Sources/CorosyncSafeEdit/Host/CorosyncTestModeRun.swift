@@ -1,0 +1,73 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// A test of a content with the corosync of this machine: `corosync -t`.
+///
+/// The nodes of a cluster can have releases that the rules don't know.
+enum CorosyncTestModeRun {
+  /// The name with which `--force` overrides the test.
+  static let name = "daemon-refuses"
+
+  /// The settings that make the test print its errors, and keep them out of the daemon's log.
+  ///
+  /// If a section appears twice, the later values count.
+  private static let logging = """
+
+    logging {
+      to_stderr: yes
+      to_syslog: no
+      to_logfile: no
+      timestamp: off
+    }
+
+    """
+
+  /// Returns the daemon's objection to a content; nil if it accepts the content or is not
+  /// installed.
+  ///
+  /// Other users must not have access to `folder`.
+  static func objection(
+    to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
+  ) -> Objection? {
+    guard let reason = refusal(of: bytes, in: folder) else { return nil }
+    return Objection(
+      id: name,
+      message: "its own corosync refuses the file" + (reason.isEmpty ? "" : ": \(escaped(reason))"),
+      advice: advice(reason)
+        ?? "remove the setting that it names, or install a newer corosync there",
+      isForcible: true)
+  }
+
+  /// Returns the daemon's reason for refusing a content, empty if it gives none; nil if it accepts
+  /// the content, or no corosync is installed.
+  ///
+  /// Nobody else may write in `folder`.
+  static func refusal(of bytes: [UInt8], in folder: FilePath) -> String? {
+    guard let file = try? file(of: bytes + Array(logging.utf8), in: folder) else { return nil }
+    defer { try? file.close() }
+    let test = ExternalProgram(
+      "corosync", ["-t", "-c", "/dev/stdin"], input: .file(file), limit: 60)
+    guard let result = try? test.run(), !result.isSuccess else { return nil }
+    return Secrets(in: bytes).hidden(in: reason(in: result.errors) ?? "")
+  }
+
+  /// Returns the reason why the daemon ended, from its output; nil if there is none.
+  static func reason(in output: String) -> String? {
+    output.split(whereSeparator: \.isNewline).map { DaemonLogLine($0) }
+      .last { !$0.isExit && !$0.text.isEmpty }
+      .map { String($0.text).replacing("/dev/stdin:", with: "line ") }
+  }
+
+  /// Returns the content as an open file without a name.
+  ///
+  /// A pipe would break if the program ended without reading it.
+  private static func file(of bytes: [UInt8], in folder: FilePath) throws -> FileDescriptor {
+    let path = folder.appending("trial.conf")
+    let files = LocalFileSystem()
+    try? files.removeFile(path)
+    try ConfigurationFile.make(path, with: bytes, permissions: 0o600)
+    defer { try? files.removeFile(path) }
+    return try FileDescriptor.open(path, .readOnly, options: .closeOnExec)
+  }
+}

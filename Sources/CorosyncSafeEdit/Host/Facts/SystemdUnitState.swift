@@ -1,0 +1,69 @@
+import CorosyncStore
+
+/// The state of a service in systemd.
+package struct SystemdUnitState: Codable, Sendable, Hashable {
+  /// The names of the services that a cluster node can have.
+  static let names = ["corosync", "corosync-qdevice", "pacemaker", "pve-cluster"]
+
+  /// The load state: `loaded`, `masked` or `not-found`.
+  var load = "not-found"
+
+  /// The active state, such as `active`, `inactive` or `failed`.
+  var active = "inactive"
+
+  /// The state of the unit file, such as `enabled` or `disabled`; empty if there is none.
+  var file = ""
+
+  /// The reason why the service last ended, such as `success`, `exit-code` or `start-limit-hit`.
+  var result = "success"
+
+  /// True if a condition of the unit prevented the last start.
+  var isSkipped = false
+
+  /// The id of the last run in the journal; empty if there was none.
+  var run = ""
+
+  /// The exit status of the last run, or the number of the signal that ended it.
+  var status = 0
+
+  /// True if the last run ended before the service was ready.
+  var hasFailedToStart = false
+
+  /// Returns the states by the names of the services; nil if systemd does not run or answer.
+  static func all() -> [String: SystemdUnitState]? {
+    guard InitSystem.here == .systemd else { return nil }
+    let properties =
+      "Id,LoadState,ActiveState,UnitFileState,Result,ConditionResult,ConditionTimestamp,InvocationID,"
+      + "ExecMainStatus,ExecMainStartTimestampMonotonic,ActiveEnterTimestampMonotonic"
+    let show = ExternalProgram("systemctl", ["show", "--property=\(properties)"] + names)
+    return show.successfulRun().map { parse($0.text) }
+  }
+
+  /// Returns the errors of the last run from the journal.
+  func loggedErrors() -> [DaemonLogLine] {
+    guard !run.isEmpty, run.allSatisfy(\.isHexDigit) else { return [] }
+    return DaemonLogReader.journalErrors(["_SYSTEMD_INVOCATION_ID=\(run)"])
+  }
+
+  /// Parses the output of `systemctl show`, a block of lines `Name=value` for each service.
+  static func parse(_ text: String) -> [String: SystemdUnitState] {
+    var states: [String: SystemdUnitState] = [:]
+    for block in text.split(separator: "\n\n") {
+      let pairs = block.split(separator: "\n").map { line in
+        (line.prefix { $0 != "=" }, String(line.drop { $0 != "=" }.dropFirst()))
+      }
+      let values = Dictionary(pairs, uniquingKeysWith: { first, _ in first })
+      guard let id = values["Id"] else { continue }
+      func number(_ name: Substring) -> Int { values[name].flatMap { Int($0) } ?? 0 }
+      // Before the first start, no condition has been checked.
+      let isSkipped = values["ConditionResult"] == "no" && values["ConditionTimestamp"] ?? "" != ""
+      states[id.hasSuffix(".service") ? String(id.dropLast(8)) : id] = SystemdUnitState(
+        load: values["LoadState"] ?? "", active: values["ActiveState"] ?? "",
+        file: values["UnitFileState"] ?? "", result: values["Result"] ?? "", isSkipped: isSkipped,
+        run: values["InvocationID"] ?? "", status: number("ExecMainStatus"),
+        hasFailedToStart: number("ActiveEnterTimestampMonotonic")
+          < number("ExecMainStartTimestampMonotonic"))
+    }
+    return states
+  }
+}

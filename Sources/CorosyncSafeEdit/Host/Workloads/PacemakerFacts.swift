@@ -1,0 +1,138 @@
+package import CorosyncConf
+import CorosyncStore
+import Glibc
+import SystemPackage
+
+/// The state of Pacemaker on a machine, as far as a change of corosync can harm it.
+package struct PacemakerFacts: Codable, Sendable, Hashable {
+  /// The folder of Pacemaker's configuration, the CIB, with the earlier versions of it.
+  ///
+  /// When nodes meet, the configuration with the highest version wins, whatever cluster it is from.
+  package static let folder = "/var/lib/pacemaker/cib"
+
+  let isRunning: Bool
+
+  /// The name of the cluster in which Pacemaker ran last; nil if its configuration has none.
+  var clusterName: String?
+
+  /// The names under which Pacemaker knows nodes, by their nodeids.
+  var nodeNames: [UInt32: String] = [:]
+
+  /// The addresses that Pacemaker moves between the nodes.
+  private var addresses: [String]?
+
+  /// True if the part of Pacemaker that has the configuration listens on its socket.
+  package static var isRunning: Bool {
+    (try? FileReader.read("/proc/net/unix", limit: 1 << 24))?.contains("cib_rw".utf8) == true
+  }
+
+  /// Returns the state on this machine; nil if Pacemaker neither runs nor has a configuration.
+  package static func here() -> PacemakerFacts? {
+    guard let files = try? LocalFileSystem().names(in: FilePath(folder)) else { return nil }
+    let isRunning = isRunning
+    guard isRunning || !files.isEmpty else { return nil }
+    let configuration = (try? FileReader.read("\(folder)/cib.xml", limit: 1 << 26)) ?? []
+    return PacemakerFacts(isRunning: isRunning, configuration: configuration)
+  }
+
+  /// Moves the configuration away, so that Pacemaker takes that of the cluster that it joins.
+  ///
+  /// - Returns: The folder that has it now; nil if there was no configuration.
+  @discardableResult
+  package static func putConfigurationAside() throws -> String? {
+    guard let pacemaker = here() else { return nil }
+    guard !pacemaker.isRunning else {
+      throw NodeRefusal("Pacemaker runs there; stop it first: systemctl stop pacemaker")
+    }
+    let aside = try putAside(folder) { name throws(FileSystemError) in
+      try LocalFileSystem().makeDirectory(name, permissions: 0o700)
+    }
+    guard let aside else { return nil }
+    do {
+      try moveFiles(from: folder, to: aside)
+    } catch {
+      try? moveFiles(from: aside, to: folder)
+      rmdir(aside)
+      throw error
+    }
+    return aside
+  }
+
+  /// Undoes ``putConfigurationAside()``; a configuration that Pacemaker got meanwhile is put aside.
+  static func restoreConfiguration(from aside: String) throws {
+    try putConfigurationAside()
+    try moveFiles(from: aside, to: folder)
+    rmdir(aside)
+  }
+
+  /// Moves all files of a folder; the folder itself can't be renamed in an overlay file system.
+  private static func moveFiles(from source: String, to target: String) throws(FileSystemError) {
+    let files = LocalFileSystem()
+    for name in try files.names(in: FilePath(source)) {
+      try files.place(FilePath(source).appending(name), at: FilePath(target).appending(name))
+    }
+  }
+
+  /// The key file by which Pacemaker reaches its remote nodes.
+  static let keyPath: FilePath = "/etc/pacemaker/authkey"
+
+  /// Writes the key file, and puts another one aside.
+  ///
+  /// The file is given to the user `hacluster`, because Pacemaker reads it as that user.
+  static func putKey(_ key: [UInt8]) throws {
+    _ = try putAside(keyPath.string) { name throws(FileSystemError) in
+      try LocalFileSystem().place(keyPath, at: name)
+    }
+    mkdir(keyPath.removingLastComponent().string, 0o755)
+    try BoundedFileSystem().putWhole(key, at: keyPath, permissions: 0o400)
+    if let user = getpwnam("hacluster"), let group = getgrnam("haclient"),
+      chown(keyPath.string, user.pointee.pw_uid, group.pointee.gr_gid) != 0
+    {
+      throw Errno(rawValue: errno)
+    }
+  }
+
+  /// The command that puts the configuration aside; Pacemaker makes a new folder when it starts.
+  package static let commandToPutAside: ShellCommand =
+    "mv -T --backup=numbered \(folder) \(folder + ".removed")"
+
+  /// Returns the line that tells the user of ``putConfigurationAside()`` on a machine.
+  package static func announcement(for label: String) -> String {
+    "\(escaped(label)) has a configuration of Pacemaker, which could replace the cluster's: "
+      + "\(folder) is put aside there"
+  }
+}
+
+extension PacemakerFacts {
+  /// Reads the content of `cib.xml`.
+  init(isRunning: Bool, configuration: [UInt8]) {
+    self.isRunning = isRunning
+    var (isHead, isAddress, addresses) = (true, false, [String]())
+    for element in PacemakerXMLElement.all(in: configuration) {
+      switch element.name {
+      case "/nodes": isHead = false
+      case "node" where isHead:
+        if let id = element["id"].flatMap({ UInt32($0) }) { nodeNames[id] = element["uname"] }
+      case "nvpair" where isHead && element["name"] == "cluster-name":
+        clusterName = element["value"]
+      // The agents IPaddr, IPaddr2 and IPv6addr.
+      case "primitive": isAddress = element["type"]?.hasPrefix("IP") == true
+      case "nvpair" where isAddress && ["ip", "ipv6addr"].contains(element["name"]):
+        addresses.append(element["value"] ?? "")
+      default: break
+      }
+    }
+    self.addresses = addresses
+  }
+
+  /// The addresses that Pacemaker moves between the nodes.
+  package var floatingAddresses: Set<IPAddress> {
+    Set((addresses ?? []).compactMap { IPAddress($0) })
+  }
+
+  /// The names of nodes for the rules; nil if Pacemaker does not run.
+  var runningNames: [NodeID: String]? {
+    guard isRunning else { return nil }
+    return Dictionary(uniqueKeysWithValues: nodeNames.map { (NodeID(rawValue: $0), $1) })
+  }
+}

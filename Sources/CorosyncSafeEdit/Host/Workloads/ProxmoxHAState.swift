@@ -1,0 +1,53 @@
+import FoundationEssentials
+
+/// The state of the HA manager of Proxmox VE.
+///
+/// Source: pve-ha-manager.
+struct ProxmoxHAState {
+  /// The content of `manager_status`.
+  private struct ManagerStatus: Decodable {
+    struct DisarmState: Decodable { let state: String? }
+    struct Resource: Decodable { let node: String? }
+
+    let disarm: DisarmState?
+    let serviceStatus: [String: Resource]?
+  }
+
+  /// The content of a node's `lrm_status`.
+  private struct LRMStatus: Decodable {
+    let state: String?
+    let mode: String?
+
+    /// An agent that was stopped leaves its last state behind.
+    var hasWatchdog: Bool {
+      ["active", "maintenance", "lost_agent_lock"].contains(state)
+        && !["restart", "shutdown", "reboot"].contains(mode)
+    }
+  }
+
+  static let wayToDisarm =
+    "first: ha-manager crm-command disarm-ha freeze; afterwards: ha-manager crm-command arm-ha; "
+    + "if that is unknown, stop pve-ha-lrm on all nodes, and then pve-ha-crm"
+
+  /// True if a node resets itself after a minute without quorum.
+  let isArmed: Bool
+
+  /// The nodes of the HA resources, by the ids of the resources.
+  let nodesOfResources: [String: String]
+
+  init(in files: WorkloadFileReader) {
+    func read<Value: Decodable>(_ path: String, as type: Value.Type) -> Value? {
+      let decoder = JSONDecoder()
+      decoder.keyDecodingStrategy = .convertFromSnakeCase
+      return files.bytes(of: path).flatMap { try? decoder.decode(type, from: Data($0)) }
+    }
+    let manager = read("/etc/pve/ha/manager_status", as: ManagerStatus.self)
+    nodesOfResources = manager?.serviceStatus?.compactMapValues(\.node) ?? [:]
+    isArmed =
+      files.exists("/run/watchdog-mux.active")
+      || manager != nil && manager?.disarm?.state != "disarmed"
+        && files.names(in: "/etc/pve/nodes").contains {
+          read("/etc/pve/nodes/\($0)/lrm_status", as: LRMStatus.self)?.hasWatchdog == true
+        }
+  }
+}

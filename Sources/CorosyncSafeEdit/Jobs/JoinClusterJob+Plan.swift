@@ -1,0 +1,214 @@
+public import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+extension ClusterJob {
+  /// Adds a node to the file, gives its machine the file and the key, and starts corosync there, now
+  /// and at every boot; also Pacemaker, if the members run it.
+  ///
+  /// If the machine runs a cluster without other nodes, that is stopped first. If the node has no
+  /// id, it gets one that the running cluster has never seen.
+  public static func addNode(_ node: AddNode) -> ClusterJob {
+    ClusterJob(subject: "add \(node.name) \(sorted(node.addresses))") {
+      context throws(StepFailure) in try JoinClusterJob.plan(adding: node, context)
+    }
+  }
+
+  /// Makes a new or reinstalled machine the node with this name or nodeid, which must be away.
+  ///
+  /// `addresses` has those of its addresses that are new.
+  public static func replaceNode(_ node: String, addresses: [LinkNumber: String] = [:])
+    -> ClusterJob
+  {
+    ClusterJob(subject: "replace \(node) \(sorted(addresses))") {
+      context throws(StepFailure) in try JoinClusterJob.plan(replacing: node, addresses, context)
+    }
+  }
+
+  /// Starts a new cluster with a new key on the machines of a file, now and at every boot.
+  ///
+  /// This program can run on one of these machines or on any other.
+  public static func createCluster(_ configuration: NewConfiguration) -> ClusterJob {
+    let file = Configuration(Document(configuration.bytes))
+    let machines = file.nodes.map { Participant($0, isMember: false) }
+    return ClusterJob(subject: "create \(Checksum(configuration.bytes).text)", machines: machines) {
+      context throws(StepFailure) in
+      try context.reach(machines)
+      return try JoinClusterJob.plan([file.document], newcomer: nil, cluster: file, context)
+    }
+  }
+
+  private static func sorted(_ addresses: [LinkNumber: String]) -> String {
+    addresses.map { "\($0)=\($1)" }.sorted().joined(separator: " ")
+  }
+}
+
+extension JoinClusterJob {
+  fileprivate static func plan(
+    adding node: AddNode, _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    let (live, state) = try settledCluster(context)
+    if let known = live.nodes.first(where: { $0.name?.value == node.name }) {
+      // The file has the node if its machine was not started when it was added.
+      guard live.hasNode(node.name, at: node.addresses), known.isAway(from: state) else {
+        throw StepFailure(refused: .edit(node.refusalAsKnown))
+      }
+      return try plan(joining: node.name, to: live, state, by: [], context)
+    }
+    let addition = AddNode(
+      name: node.name, id: node.id, addresses: node.addresses, votes: node.votes,
+      formerIDs: node.formerIDs.union(state.members.map(\.id)),
+      allowsHostNames: node.allowsHostNames)
+    return try plan(joining: node.name, to: live, state, by: [addition], context)
+  }
+
+  fileprivate static func plan(
+    replacing label: String, _ addresses: [LinkNumber: String], _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    let (live, state) = try settledCluster(context)
+    let old = try formerNode(label, in: live, context)
+    guard let name = old.name?.value, let id = old.id?.value else {
+      throw StepFailure("\(escaped(old.label)) has no name or no nodeid in the file")
+    }
+    guard old.isAway(from: state) else {
+      throw StepFailure("\(escaped(name)) is a member; first stop corosync on the old machine")
+    }
+    let places = old.addresses.mapValues(\.value).merging(addresses) { $1 }
+    let addition = AddNode(
+      name: name, id: id, addresses: places, votes: old.votes?.value, allowsHostNames: true)
+    // Corosync can't change the address of a node that it has loaded, so the old node is removed
+    // first.
+    let removal = live.nodes(in: [id]).map { _ in RemoveNode(id, settingTwoNode: false) }
+    let operations: [any EditOperation] = live.hasNode(name, at: places) ? [] : removal + [addition]
+    var plan = try plan(joining: name, to: live, state, by: operations, context)
+    let moved = operations.count > 1 ? "; its node is removed and added again" : ""
+    plan.notes.insert("\(escaped(name)) is a reinstalled or new machine\(moved)", at: 0)
+    return plan
+  }
+
+  /// Returns the cluster that the machine joins.
+  private static func settledCluster(
+    _ context: JobContext
+  ) throws(StepFailure) -> (live: Configuration, state: ClusterState) {
+    guard try !context.editor().store.isOfProxmox else {
+      throw StepFailure("on Proxmox VE a machine joins by itself, with \"pvecm add\"")
+    }
+    return try context.settledCluster()
+  }
+
+  /// Returns a node from the file, or from the journal if the same command has removed the node and
+  /// left no record.
+  private static func formerNode(
+    _ label: String, in live: Configuration, _ context: JobContext
+  ) throws(StepFailure) -> Node {
+    let store = try context.editor().store
+    let entries = ((try? store.entries()) ?? [])
+      .prefix { $0.change.command == context.runner.command }
+    let former = entries.compactMap { try? store.journal.oldBytes(of: $0.id) }
+    for file in [live] + former.map({ Configuration(Document($0)) }) {
+      if let id = try? file.nodeID(of: label), let node = file.nodes(in: [id]).first { return node }
+    }
+    let names = live.nodes.map { escaped($0.label) }
+    throw StepFailure(
+      "the file has no node \(redacted(label))\(names.isEmpty ? "" : ", only \(list(names))"); "
+        + "\"corosync-edit node add\" adds a new one")
+  }
+
+  /// Plans that a machine joins the running cluster, after one change of the file for each operation.
+  private static func plan(
+    joining name: String, to live: Configuration, _ state: ClusterState,
+    by operations: [any EditOperation], _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    var documents = [live.document]
+    for operation in operations {
+      let last = documents[documents.count - 1]
+      documents.append(try refusing(rethrowing(last.applying([operation]), as: SafeEditError.edit)))
+    }
+    let wanted = Configuration(documents[documents.count - 1])
+    let change = operations.isEmpty ? nil : try context.dryRun(Array(operations.prefix(1)))
+    let newcomer = wanted.nodes.filter { $0.name?.value == name }
+      .map { Participant($0, isMember: false) }
+    let members = live.nodes(in: state.joinedIDs).map { Participant($0, isMember: true) }
+    try context.reach(newcomer)
+    if let edit = change?.edit, case let missing = context.connect(members), !missing.isEmpty {
+      throw StepFailure(refused: .unreachable(missing, edit))
+    }
+    try context.reach(members + newcomer)
+    var plan = try plan(documents, newcomer: name, cluster: live, context)
+    if operations.count == 1 { plan.change = change }
+    return plan
+  }
+
+  /// Checks the new machines, and says what happens to them.
+  fileprivate static func plan(
+    _ documents: [Document], newcomer: String?, cluster: Configuration, _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    let states = try context.states(of: context.outsiders, services: ServiceControl.stack)
+    var job = JoinClusterJob(
+      contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
+      former: ServiceStatesBeforeJob(states))
+    let key = try job.files(context).key
+    var (objections, notes) = ([Objection](), [String]())
+    for (participant, state) in states {
+      guard let machine = context[participant] else { continue }
+      let (name, report) = (participant.name, state.report)
+      objections +=
+        NewcomerPreflight(
+          machine, name: name, addresses: participant.addresses,
+          key: cluster.keyPath.map { KeyFileReport($0, bytes: key ?? []) },
+          forced: context.runner.options.forced, service: state[.corosync], cluster: cluster
+        ).findings
+      if report.runs(cluster) { continue }
+      if report.isRunning {
+        notes.append("\(escaped(name)) runs \(report.clusterText), which will be stopped first")
+      }
+      if report.pacemaker != nil { notes.append(PacemakerFacts.announcement(for: name)) }
+    }
+    guard objections.isEmpty else { throw StepFailure(objections) }
+    let names = context.outsiders.map { escaped($0.name) }
+    notes.append(
+      "\(list(names)) will get the file and the key, and corosync will be "
+        + "started there, now and at boot")
+    let isCarried = try context.states(of: context.members, services: [.pacemaker])
+      .contains { $0.state[.pacemaker].isRunning }
+    // In a new cluster, the job only starts again what it has stopped.
+    let wanted = states.filter { newcomer == nil ? $0.state[.pacemaker].isRunning : isCarried }
+    for (machine, state) in wanted {
+      let name = escaped(machine.name)
+      if state[.pacemaker].isInstalled {
+        job.pacemakers = (job.pacemakers ?? []) + [machine.name]
+        notes.append("Pacemaker will be started on \(name), with the cluster's key")
+      } else {
+        notes.append("warning: the members run Pacemaker, and it is not installed on \(name)")
+      }
+    }
+    return JobPlan(job: job, notes: notes)
+  }
+}
+
+extension AddNode {
+  /// The refusal if the cluster has a node of this name.
+  package var refusalAsKnown: EditError {
+    .refused(
+      "\(escaped(name)) is already a node of this cluster",
+      instead: "for a reinstalled or new machine: \(command: "corosync-edit node replace \(name)")")
+  }
+}
+
+extension Node {
+  fileprivate func isAway(from state: ClusterState) -> Bool {
+    id.map { !state.joinedIDs.contains($0.value) } ?? true
+  }
+}
+
+extension Configuration {
+  /// True if the file has a node with this name and exactly these addresses.
+  fileprivate func hasNode(_ name: String, at addresses: [LinkNumber: String]) -> Bool {
+    nodes.contains { $0.name?.value == name && $0.addresses.mapValues(\.value) == addresses }
+  }
+}
+
+extension PreparedJob {
+  /// The key that this job gives to a new cluster; nil if it can't be read.
+  package var clusterKey: [UInt8]? { try? (job as? JoinClusterJob)?.files(context).key }
+}

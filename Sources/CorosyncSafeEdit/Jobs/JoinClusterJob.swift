@@ -1,0 +1,212 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+import SystemPackage
+
+/// The job that makes machines members of a cluster: a running one, or a new one of them alone.
+struct JoinClusterJob: Job {
+  static let name = "join"
+
+  /// The members' file before the job and after each of its changes, or the file of a new cluster.
+  let contents: [Data]
+
+  /// The name of the machine that joins a running cluster; nil for a new cluster.
+  let newcomer: String?
+  let former: ServiceStatesBeforeJob
+
+  /// The names of the new machines on which Pacemaker is started in the end; nil for none.
+  var pacemakers: [String]?
+
+  var steps: [any JobStep] {
+    let joining: [any JobStep] = [
+      StopServicesOnNewcomers(job: self), SendFilesToNewcomers(job: self), StartCorosync(),
+    ]
+    let enabling = EnableService(service: .corosync, machines: \.outsiders, former: former)
+    guard let name = newcomer.map({ escaped($0) }), contents.count > 1 else {
+      return joining + [enabling]
+    }
+    // If this program dies, the members don't keep the vote of a machine that has not joined.
+    let adding = ChangeFile(title: "add \(name) to the file", contents: contents, isGuarded: true)
+    return [adding] + joining + [ConfirmChange(title: "keep \(name) in the file"), enabling]
+  }
+
+  // Once Pacemaker runs on a machine, it may have resources there.
+  var finalSteps: [any JobStep] {
+    guard let names = pacemakers, !names.isEmpty else { return [] }
+    let machines = { (context: JobContext) in context.outsiders.filter { names.contains($0.name) } }
+    let enabling = EnableService(service: .pacemaker, machines: machines, former: former)
+    return [StartPacemaker(machines: machines)] + (newcomer == nil ? [] : [enabling])
+  }
+
+  func summary(on names: [String]) -> String {
+    if let newcomer {
+      return "\(escaped(newcomer)) is a member, and all \(names.count) run the file"
+    }
+    let name = configuration.totem.clusterName.map { " \"\(redacted($0.value))\"" } ?? ""
+    return "cluster\(name) runs on \(list(names)), and has quorum"
+  }
+
+  private var configuration: Configuration {
+    Configuration(Document(Array(contents.last ?? Data())))
+  }
+
+  /// Returns the file and the key that the machines get; the key is nil if the file uses none.
+  func files(_ context: JobContext) throws(StepFailure) -> (file: Configuration, key: [UInt8]?) {
+    let file = newcomer == nil ? configuration : try context.cluster().live
+    guard let path = file.keyPath else { return (file, nil) }
+    var holder = context.here
+    if newcomer == nil {
+      let states = try context.states(of: context.machines, keys: [path])
+      let served = states.first { $0.state.hasReplacedFiles && !$0.state.keys.isEmpty }
+      holder = served?.machine ?? Self.holders(ofUnrecorded: file, states).first
+    }
+    return (file, try context.key(at: path, on: holder) ?? context.newKey)
+  }
+
+  /// Returns the machines that have this file with a key from a job that has no record.
+  static func holders(
+    ofUnrecorded file: Configuration, _ states: [ParticipantState]
+  ) -> [Participant] {
+    // If a machine has the same key with another file, the key belongs to a cluster that was
+    // changed since.
+    func same(_ state: JobMachineState) -> Bool { state.report.bytes == file.document.bytes }
+    let used = states.map(\.state).filter { !same($0) }.map(\.report.keyFile?.checksum)
+    return states.filter { _, state in
+      guard same(state), let key = state.report.keyFile, key.checksum != nil else { return false }
+      return key.permissions & 0o077 == 0 && !used.contains(key.checksum)
+    }.map(\.machine)
+  }
+
+  /// Returns the states of the new machines.
+  fileprivate func newcomers(
+    _ context: JobContext, services: [ServiceControl] = []
+  ) throws(StepFailure) -> [Newcomer] {
+    let (file, key) = try files(context)
+    let checksum = key.map { Checksum($0).text }
+    return try context.states(of: context.outsiders, services: services).map { machine, state in
+      let report = state.report
+      let hasKey = checksum == nil || checksum == report.keyFile?.checksum
+      let hasFiles = hasKey && report.bytes == file.document.bytes
+      return Newcomer(
+        machine: machine, state: state, hasFiles: hasFiles, runsFiles: hasFiles && report.runs(file)
+      )
+    }
+  }
+}
+
+/// A machine that joins a cluster.
+private struct Newcomer {
+  let machine: Participant
+  let state: JobMachineState
+
+  /// True if it has the cluster's file and key, and if its corosync also runs them.
+  let hasFiles: Bool
+  let runsFiles: Bool
+}
+
+/// The step that stops a cluster in which a new machine is alone, and the services that need it.
+private struct StopServicesOnNewcomers: JobStep {
+  let job: JoinClusterJob
+  let title = "stop what runs there alone"
+
+  private func running(_ context: JobContext) throws(StepFailure) -> [Newcomer] {
+    try job.newcomers(context, services: ServiceControl.stack).filter { newcomer in
+      !newcomer.runsFiles
+        && (newcomer.state.report.isRunning
+          || newcomer.state.services.values.contains(where: \.isRunning))
+    }
+  }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try running(context).isEmpty }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let running = try running(context)
+    for newcomer in running where !newcomer.state.hasReplacedFiles {
+      let (report, name) = (newcomer.state.report, newcomer.machine.name)
+      guard report.cluster?.members.count ?? 0 > 1 else { continue }
+      throw StepFailure("it runs \(report.clusterText)", on: name)
+    }
+    for service in ServiceControl.stack {
+      let machines = running.filter { $0.state[service].isRunning || service == .corosync }
+      try context.perform(.service(service, .stop), on: machines.map(\.machine))
+    }
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    // A machine that still has the cluster's files must not start with them.
+    let answers = context.look(at: context.outsiders)
+    let restored = zip(context.outsiders, answers)
+      .filter { (try? $1.get())?.hasReplacedFiles == false }.map(\.0)
+    let starts = ServiceControl.stack.reversed().flatMap { service in
+      context.answers(
+        of: job.former.machines(restored, where: service, \.isRunning),
+        to: .service(service, .start))
+    }
+    let failures = answers.failures() + starts.failures()
+    if !failures.isEmpty { throw StepFailure(failures) }
+  }
+}
+
+private struct SendFilesToNewcomers: JobStep {
+  let job: JoinClusterJob
+  let title = "copy the file and the key"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try job.newcomers(context).allSatisfy {
+      $0.runsFiles || $0.hasFiles && $0.state.hasReplacedFiles
+    }
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let (file, key) = try job.files(context)
+    let files = FilesForNewcomer(
+      configuration: Data(file.document.bytes), key: key.map { Data($0) },
+      command: context.runner.command)
+    let machines = try job.newcomers(context).filter { !$0.runsFiles }.map(\.machine)
+    try context.perform(.replaceFiles(files), on: machines)
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.restoreFiles, on: context.outsiders)
+  }
+}
+
+/// The step that starts corosync on the new machines, and waits until they see all members.
+///
+/// It is undone with ``SendFilesToNewcomers``.
+private struct StartCorosync: JobStep {
+  let title = "start corosync, and wait until all are members"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.missingMembers(on: context.outsiders, of: context.machines).isEmpty
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.service(.corosync, .start), on: context.outsiders)
+    try context.awaitMembership(of: context.outsiders)
+  }
+}
+
+/// The step that gives new machines one key for Pacemaker, starts it, and waits until it is online.
+private struct StartPacemaker: JobStep {
+  let machines: (JobContext) -> [Participant]
+  let title = "start Pacemaker with the cluster's key, and wait until it is online"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.offlinePacemakers(on: machines(context)).isEmpty
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    // Debian's package makes a key of its own on every machine. The members come first.
+    let (machines, path) = (machines(context), PacemakerFacts.keyPath.string)
+    let states = try context.states(of: context.members + machines, keys: [path])
+    if let source = states.first(where: { !$0.state.keys.isEmpty }),
+      let key = try context.key(at: path, on: source.machine)
+    {
+      let others = states.filter { !$0.machine.isMember && $0.state.keys != source.state.keys }
+      try context.perform(.putPacemakerKey(Data(key)), on: others.map(\.machine))
+    }
+    try context.perform(.service(.pacemaker, .start), on: machines)
+    try context.awaitPacemakers(on: machines)
+  }
+}

@@ -1,0 +1,240 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+extension ClusterJob {
+  /// Stops members for good, and removes them from the file and from Pacemaker.
+  ///
+  /// Pacemaker moves their resources to the other nodes first.
+  ///
+  /// - Parameters:
+  ///   - nodes: The names or nodeids of the members; this machine can't be one of them.
+  ///   - puttingFilesAside: True to rename the file and the key on these machines.
+  /// - Returns: The job, which can be undone until the nodes are out of the file.
+  public static func removeNodes(_ nodes: [String], puttingFilesAside: Bool = false) -> ClusterJob {
+    ClusterJob(subject: "remove \(nodes.sorted())") { context throws(StepFailure) in
+      try LeaveClusterJob.plan(nodes, puttingFilesAside: puttingFilesAside, context)
+    }
+  }
+}
+
+/// The job that takes members out of the cluster; they are its ``JobContext/outsiders``.
+struct LeaveClusterJob: Job {
+  static let name = "leave"
+
+  let names: [String]
+
+  /// The file before and after the job.
+  let contents: [Data]
+  let former: ServiceStatesBeforeJob
+  let putsFilesAside: Bool
+
+  let hasPacemaker: Bool
+
+  private var nodes: String { list(names.map { escaped($0) }) }
+
+  var steps: [any JobStep] {
+    [
+      StopAndDisableServices(title: "stop \(nodes), now and at boot", former: former),
+      ChangeFile(title: "remove \(nodes) from the file", contents: contents),
+    ]
+  }
+
+  var finalSteps: [any JobStep] { hasPacemaker ? [RemoveNodesFromPacemaker()] : [] }
+
+  func finish(_ context: JobContext) -> [Objection] {
+    guard putsFilesAside else { return [] }
+    return context.outsiders.compactMap { context[$0] }.answers(to: .leave).failures().map {
+      Objection(node: $0.node, message: "it keeps its files: \($0.message)")
+    }
+  }
+
+  func summary(on _: [String]) -> String {
+    "\(nodes) \(names.count == 1 ? "is" : "are") stopped and removed"
+  }
+}
+
+// MARK: The plan
+
+extension LeaveClusterJob {
+  fileprivate static func plan(
+    _ labels: [String], puttingFilesAside: Bool, _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    let (live, state) = try context.settledCluster()
+    let ids = try members(labels, of: live, state, context)
+    let removals = ids.map { RemoveNode($0, settingTwoNode: $0 == ids.last) }
+    let change = try context.dryRun(removals) {
+      $0.hazardRules = $0.hazardRules.without(["member-removed"])
+    }
+    let wanted = try refusing(rethrowing(live.document.applying(removals), as: SafeEditError.edit))
+    let leaving = live.nodes(in: Set(ids)).map { Participant($0, isMember: false) }
+    let staying = live.nodes(in: state.joinedIDs.subtracting(ids))
+    try context.reach(staying.map { Participant($0, isMember: true) } + leaving)
+    let states = try context.states(of: leaving, services: ServiceControl.stack)
+    for (machine, seen) in states
+    where seen.report.cluster?.node != machine.id || !seen.report.runs(live) {
+      throw StepFailure("the machine that answers as \(escaped(machine.name)) is not that member")
+    }
+    let carriers = try context.workloads(of: context.machines).filter { $0.value.pacemaker != nil }
+    let pacemaker = carriers.first?.value.pacemaker
+    guard pacemaker == nil || carriers.contains(where: \.machine.isMember) else {
+      throw StepFailure("Pacemaker runs on no node that stays, so all resources would stop")
+    }
+    try context.refuse(pacemaker.map { objections(of: $0, to: leaving) } ?? [])
+    let job = LeaveClusterJob(
+      names: leaving.map(\.name), contents: [live.document, wanted].map { Data($0.bytes) },
+      former: ServiceStatesBeforeJob(states), putsFilesAside: puttingFilesAside,
+      hasPacemaker: pacemaker != nil)
+    let notes = [
+      pacemaker == nil
+        ? "corosync will be stopped on \(job.nodes), and won't start at boot any more"
+        : "Pacemaker will move the resources of \(job.nodes) away; then it and corosync will be "
+          + "stopped there, and won't start at boot any more",
+      puttingFilesAside ? "the file and the key will be renamed there, to *.removed" : nil,
+    ]
+    return JobPlan(job: job, notes: notes.compactMap(\.self), change: change)
+  }
+
+  /// Returns the ids of the nodes; throws unless this node can stop them and keep quorum.
+  private static func members(
+    _ labels: [String], of live: Configuration, _ state: ClusterState, _ context: JobContext
+  ) throws(StepFailure) -> [NodeID] {
+    guard try !context.editor().store.isOfProxmox else {
+      throw StepFailure(
+        "on Proxmox VE, move the guests away and switch the machine off; then leave out --stop")
+    }
+    var ids: [NodeID] = []
+    for label in labels {
+      let id = try refusing(rethrowing(live.nodeID(of: label), as: SafeEditError.edit))
+      guard id != state.localNode else {
+        throw StepFailure("\(escaped(label)) is this node; run this on a node that stays")
+      }
+      guard state.joinedIDs.contains(id) else {
+        throw StepFailure(
+          "\(escaped(label)) is no member, and need not be stopped; leave out --stop")
+      }
+      if !ids.contains(id) { ids.append(id) }
+    }
+    var rest = QuorumCluster(loading: live, over: live, seen: state)
+    rest.leave(Set(ids))
+    guard rest.hasQuorum else {
+      let advice =
+        ids.count > 1
+        ? "remove one node after the other"
+        : "first give the other nodes enough votes to go on alone"
+      throw StepFailure("the other nodes would lose quorum when these stop", advice: advice)
+    }
+    return ids
+  }
+
+  /// Returns the reasons why Pacemaker would not move the resources of a node that stops.
+  private static func objections(
+    of status: PacemakerStatus, to leaving: [Participant]
+  ) -> [Objection] {
+    let holding = status.nodes.filter { node in
+      status.nodesWithUnmanaged.contains(node.name) && leaving.contains { $0.id == node.id }
+    }
+    return status.objections
+      + holding.map {
+        Objection(
+          node: $0.name,
+          message: "it has resources that Pacemaker does not manage now, and would leave running",
+          advice: "first end the maintenance mode, or stop them; to see them: crm_mon -1")
+      }
+  }
+}
+
+// MARK: The steps
+
+/// The step that stops and disables corosync and the services that need it on the leaving machines.
+private struct StopAndDisableServices: JobStep {
+  let title: String
+  let former: ServiceStatesBeforeJob
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.states(of: context.outsiders, services: ServiceControl.stack).allSatisfy {
+      !$0.state.report.isRunning
+        && !$0.state.services.values.contains { $0.isRunning || $0.isEnabled }
+    }
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let leaving = context.outsiders
+    try stopPacemaker(context)
+    for service in ServiceControl.stack {
+      let machines = former.machines(leaving, where: service, \.isInstalled)
+      try context.perform(.service(service, .stop), on: machines)
+      try context.perform(.service(service, .disable), on: machines)
+    }
+    try context.wait { () throws(StepFailure) in
+      let members = try context.cluster().state.joinedIDs
+      return leaving.filter { members.contains(NodeID(rawValue: $0.id)) }
+        .map { Objection(node: $0.name, message: "it is still a member") }
+    }
+  }
+
+  /// Stops Pacemaker, which has as much time to move its resources as its service gives it.
+  private func stopPacemaker(_ context: JobContext) throws(StepFailure) {
+    let machines = former.machines(context.outsiders, where: .pacemaker, \.isRunning)
+    let failures = context.answers(of: machines, to: .service(.pacemaker, .stop)).failures()
+    try context.wait(extra: .seconds(30 * 60)) { () throws(StepFailure) in
+      let states = try context.states(of: machines, services: [.pacemaker])
+      // A service that is being stopped does not count as running.
+      if !failures.isEmpty, states.contains(where: { $0.state[.pacemaker].isRunning }) {
+        throw StepFailure(failures)
+      }
+      return states.filter { $0.state.report.pacemaker?.isRunning == true }
+        .map { Objection(node: $0.machine.name, message: "its Pacemaker has not ended") }
+    }
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    let leaving = context.outsiders
+    // If the node was removed and added again, its file has an older config_version.
+    let file = try context.cluster().live.document.bytes
+    let outdated = try context.states(of: leaving).filter {
+      !$0.state.report.isRunning && $0.state.report.bytes != file
+    }
+    try context.perform(.putFile(file, by: context.runner.command), on: outdated.map(\.machine))
+    for service in ServiceControl.stack.reversed() {
+      try context.perform(
+        .service(service, .enable), on: former.machines(leaving, where: service, \.isEnabled))
+      try context.perform(
+        .service(service, .start), on: former.machines(leaving, where: service, \.isRunning))
+    }
+    try context.awaitMembership(of: leaving)
+    try context.awaitPacemakers(on: former.machines(leaving, where: .pacemaker, \.isRunning))
+  }
+}
+
+/// The step that makes the Pacemakers of all members forget the machines that have left.
+private struct RemoveNodesFromPacemaker: JobStep {
+  let title = "make Pacemaker forget the node"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try known(context).isEmpty }
+
+  /// Repeats the request until it has had its effect.
+  func run(_ context: JobContext) throws(StepFailure) {
+    try context.wait { () throws(StepFailure) in
+      guard let (member, name) = try known(context).first else { return [] }
+      let request = PacemakerTask.forget(name)
+      try context.perform(.pacemaker(request), on: [member])
+      return [
+        Objection(
+          node: member.name, message: "its Pacemaker still knows \(escaped(name))",
+          advice: "run there: \(request.command)")
+      ]
+    }
+  }
+
+  /// Returns the members whose Pacemaker knows a leaving node, each with its name for that node.
+  private func known(
+    _ context: JobContext
+  ) throws(StepFailure) -> [(member: Participant, name: String)] {
+    let carriers = try context.workloads(of: context.members).filter { $0.value.pacemaker != nil }
+    if carriers.isEmpty { throw StepFailure("Pacemaker answers on no member") }
+    return carriers.flatMap { member, workloads in
+      context.outsiders.compactMap { workloads.pacemaker?.name(of: $0.id) }.map { (member, $0) }
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package import CorosyncConf
+import CorosyncStore
+
+/// The problems of a machine that will become a node, found before its vote counts.
+package struct NewcomerPreflight {
+  /// The check that the user can override.
+  package static let forcible: Set<String> = [addressNotHere]
+
+  private static let addressNotHere = Hazard.ID("address-not-here").rawValue
+
+  private let machine: ReachedMachine
+  private let name: String
+  private let forced: Set<String>
+
+  /// The problems; those that only follow from the first one are left out.
+  package private(set) var findings: [Objection] = []
+
+  /// Checks a machine.
+  ///
+  /// - Parameters:
+  ///   - machine: The machine, which has answered.
+  ///   - name: The name of the new node.
+  ///   - addresses: The addresses of the node in the file.
+  ///   - key: The cluster's key file, if it will be copied to the machine; nil otherwise.
+  ///   - forced: The checks that the user overrides.
+  ///   - service: The state of corosync there, if a job will start it and stop a cluster in which
+  ///     the machine is alone; nil otherwise.
+  ///   - cluster: The cluster's file, which the machine may already run after an interrupted
+  ///     command.
+  package init(
+    _ machine: ReachedMachine, name: String, addresses: [String], key: KeyFileReport?,
+    forced: Set<String>, service: ServiceControl.State? = nil, cluster: Configuration? = nil
+  ) {
+    (self.machine, self.name, self.forced) = (machine, name, forced)
+    let (report, isStarted) = (machine.report, service != nil)
+    if !report.hasCorosync || service?.isInstalled == false {
+      add(
+        "corosync-missing", "corosync is not installed there",
+        isStarted
+          ? "install its package first"
+          : "install its package; if that starts corosync: \(machine.line("systemctl stop corosync"))"
+      )
+      return
+    }
+    if report.cannotAsk == true, isStarted || report.isRunning {
+      add(
+        "corosync-not-asked", "the program there was built without the parts that talk to corosync",
+        "use the program of the package or of \"make install\"")
+      return
+    }
+    let isMember = cluster.map { report.runs($0) && report.isNode(name) } ?? false
+    let isLeftOver = report.isAlone(withKey: key?.checksum) && report.isNode(name)
+    let canStop = isStarted && (report.isAloneInCluster || isLeftOver)
+    if report.isRunning, !isMember, !canStop { addCluster() }
+    if service?.isMasked == true {
+      add(
+        "service-masked", "its service corosync is masked",
+        "\(machine.line("systemctl unmask corosync"))")
+    }
+    if let fault = report.diskFault {
+      add("disk-unusable", "it can't store the file: \(escaped(fault))", "solve that first")
+    }
+    // A file can name a key file that is not there.
+    if let key, let other = report.keyFile, other.path == key.path, let checksum = other.checksum,
+      checksum != key.checksum
+    {
+      let move: ShellCommand = "mv \(key.path) \(key.path + ".old")"
+      add(
+        "other-key", "it has another key file",
+        "move that away: \(machine.line(move))")
+    }
+    addAddresses(addresses)
+  }
+
+  /// Returns a finding for a machine that should receive files but can't be reached.
+  package static func finding(_ machine: UnreachableNode) -> Objection {
+    Objection(
+      node: machine.label, id: "unreachable",
+      message: "it \(machine.problem), and would get no file: \(escaped(machine.reason))",
+      advice: (machine.advice.map { "\($0); " } ?? "")
+        + "or leave --with-key out, and copy the files",
+      isForcible: false)
+  }
+
+  private mutating func add(
+    _ id: String, _ message: String, _ advice: String, isForcible: Bool = false
+  ) {
+    findings.append(
+      Objection(node: name, id: id, message: message, advice: advice, isForcible: isForcible))
+  }
+
+  private mutating func addCluster() {
+    let report = machine.report
+    let stop = machine.line("systemctl stop corosync")
+    if report.runsExample {
+      add(
+        "other-cluster", "its package has started corosync: \(report.clusterText), its example",
+        "stop it, nothing needs it: \(stop)")
+      return
+    }
+    let nodes = report.configuration?.nodes ?? []
+    let members = report.cluster?.members ?? []
+    let own = nodes.first { $0.id?.value.rawValue == report.cluster?.node }
+    let other = nodes.first { node in
+      node.id.map { members.contains($0.value.rawValue) } ?? false && node.id != own?.id
+    }
+    let removal = other.map { other in
+      let name = own?.name?.value ?? "\(report.cluster?.node ?? 0)"
+      return "; then on \(escaped(other.label)): "
+        + "\(command: "corosync-edit node remove \(name) --with-files")"
+    }
+    add(
+      "other-cluster", "it runs \(report.clusterText)",
+      "remove it from that cluster first: \(stop)\(removal ?? "")")
+  }
+
+  private mutating func addAddresses(_ addresses: [String]) {
+    let own = machine.report.addresses.compactMap { IPAddress($0) }
+    if own.isEmpty || forced.contains(Self.addressNotHere) { return }
+    let missing = addresses.filter { text in
+      IPAddress(text).map { !own.contains($0) } ?? false
+    }
+    if missing.isEmpty { return }
+    let usable = own.filter { !$0.isLoopback && !$0.isLinkLocal }
+    add(
+      Self.addressNotHere,
+      "no interface there has \(list(missing.map { escaped($0) }, "or"))",
+      "add the address to an interface first, or use an existing one: "
+        + list(usable.map(\.description), "or"),
+      isForcible: true)
+  }
+}
+
+extension JoinReadinessReport {
+  /// True if corosync runs a cluster that no other machine can join.
+  fileprivate var isAloneInCluster: Bool {
+    cluster?.members.count == 1 && (runsExample || configuration?.nodes.count == 1)
+  }
+
+  /// True if corosync runs alone and without quorum, and its key file has this checksum.
+  ///
+  /// This happens if the machine failed while it was joining. A machine with quorum does not count,
+  /// because it may be the last node that runs the cluster's services.
+  fileprivate func isAlone(withKey checksum: String?) -> Bool {
+    cluster?.members.count == 1 && cluster?.isQuorate == false && checksum != nil
+      && keyFile?.checksum == checksum
+  }
+
+  /// True if the machine has this file, and its corosync has loaded it.
+  func runs(_ wanted: Configuration) -> Bool {
+    guard let cluster, bytes == wanted.document.bytes else { return false }
+    return cluster.name == wanted.totem.clusterName?.value
+      && cluster.version == wanted.configVersion
+  }
+
+  /// True if corosync runs as the node that has this name in the machine's file.
+  fileprivate func isNode(_ name: String) -> Bool {
+    guard let cluster else { return false }
+    return configuration?.nodes.first { $0.id?.value.rawValue == cluster.node }?.label == name
+  }
+}
+
+extension KeyFileReport {
+  /// Creates the report of a key file that a machine will receive.
+  package init(_ path: String, bytes: [UInt8]) {
+    self.init(
+      path: path, checksum: Checksum(bytes).text, size: bytes.count, permissions: 0o400, fault: nil)
+  }
+}
+
+extension SafeEditor {
+  /// Returns the key file that this node's configuration uses; nil if it uses none.
+  package func ownKeyFile() throws(SafeEditError) -> KeyFileReport? {
+    configuration(try rethrowing(store.read()).bytes).keyPath.map { KeyFileReport($0) }
+  }
+}

@@ -1,0 +1,76 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+import SystemPackage
+
+/// A node that is not a member while the key is renewed.
+struct NodeAbsentAtKeyRenewal {
+  let node: Node
+
+  /// The reason why the node does not get the new key, as one clause; nil if it gets the key.
+  let obstacle: String?
+
+  /// The machine that was recognized as the node; nil if none was.
+  private let machine: ReachedMachine?
+
+  /// Connects to the nodes that are not members, and decides which of them get a new key.
+  ///
+  /// `keys` are the checksums of the cluster's key files; no other key is replaced.
+  static func all(
+    in live: Configuration, _ state: ClusterState, keys: Set<String>, _ context: JobContext
+  ) -> [NodeAbsentAtKeyRenewal] {
+    let nodes = live.nodes(awayFrom: state)
+    guard !nodes.isEmpty, let editor = try? context.editor() else { return [] }
+    let (machines, missing) = editor.machines(of: nodes, from: nil, by: context.runner.reach)
+    return nodes.map { node in
+      guard let machine = machines.first(where: { $0.label == node.label }) else {
+        let reason = missing.first { $0.label == node.label }?.reason
+        return NodeAbsentAtKeyRenewal(
+          node: node, obstacle: reason ?? NodeAnswer.makesNoSense, machine: nil)
+      }
+      let report = machine.report
+      let inFile = report.configuration?.totem.crypto.key?.value
+      let hasOtherKey =
+        report.keyFile?.checksum.map { !keys.contains($0) } ?? false
+        || inFile != nil && inFile != live.totem.crypto.key?.value
+      let obstacle =
+        report.isRunning ? "corosync runs there" : hasOtherKey ? "it has another key" : nil
+      return NodeAbsentAtKeyRenewal(node: node, obstacle: obstacle, machine: machine)
+    }
+  }
+
+  /// The line that tells the user what the node gets.
+  var note: String {
+    let label = escaped(node.label)
+    guard let obstacle else {
+      return "\(label) is away; it gets the new key and the file for its next start"
+    }
+    return "\(label) is away, and does not get the key that it needs to join again: "
+      + escaped(obstacle)
+  }
+
+  /// Copies the key and the file to the node, if the user was told so; returns what keeps it away.
+  func give(
+    keyAt path: String, with live: Configuration, if isAnnounced: Bool, _ context: JobContext
+  ) -> Objection? {
+    let runner = context.runner
+    if isAnnounced, obstacle == nil, let machine,
+      let key = try? runner.state.fileSystem.contentIfPresent(of: FilePath(path))
+    {
+      let putFile = MachineTask.putFile(live.document.bytes, by: runner.command)
+      for task in [.putKey(Data(key), path: path), putFile] {
+        guard (try? machine.answer(to: .machine(task))) != nil else { break }
+      }
+    }
+    guard case .machine(let state)? = try? machine?.answer(to: .machine(.look())) else {
+      return Objection(
+        node: node.label, message: "it can't join without the new key",
+        advice: "when ssh reaches that node, this says what to type: "
+          + "\(here: "corosync-edit doctor \(node.label)")")
+    }
+    let check = JoinProblems(state.report, besides: runner.machine.report(), in: live)
+    return Objection(
+      node: node.label, message: "it is away: \(check.problems.joined(separator: "; "))",
+      advice: check.commands.isEmpty ? "" : "run there: \(ShellCommand(inOrder: check.commands))")
+  }
+}

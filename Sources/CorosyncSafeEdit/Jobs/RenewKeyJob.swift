@@ -1,0 +1,256 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+extension ClusterJob {
+  /// Gives all nodes a new key while the cluster runs, and switches encryption on if it is off.
+  ///
+  /// No member leaves the cluster. A node that is away gets the key if ssh reaches it.
+  public static var renewKey: ClusterJob {
+    ClusterJob(subject: RenewKeyJob.name, plan: RenewKeyJob.plan)
+  }
+
+  /// Returns a new key of random bytes from the system.
+  package static func makeKey() -> [UInt8] {
+    RealMachineEnvironment().randomBytes(RenewKeyJob.size)
+  }
+}
+
+/// The renewal of the encryption key of a running cluster, without the loss of a node.
+///
+/// At a reload each daemon reads its key file again, and accepts both keys until all nodes send
+/// with the new one. The new key first gets its own file on every node, and the configuration names
+/// this file until the key has replaced the old one. So all nodes have the same key at any reload.
+struct RenewKeyJob: Job {
+  static let name = "key renew"
+
+  /// The length of a key in bytes, as corosync-keygen(8) makes it.
+  static let size = 256
+
+  /// The temporary path of the new key, and its final one.
+  let path: String
+  let place: String
+
+  /// The file before the job, with the temporary key file, and after the job.
+  let contents: [Data]
+  let forced: Set<String>
+
+  /// The checksums of the former key files; only a node that has one of them gets the new key.
+  let formerKeys: Set<String>
+
+  /// The names of the nodes that are away and get the new key.
+  let recipients: Set<String>
+
+  var steps: [any JobStep] {
+    [
+      WriteTemporaryKey(job: self),
+      ChangeFile(title: "use the new key", contents: Array(contents.prefix(2)), forced: forced),
+    ]
+  }
+
+  var finalSteps: [any JobStep] {
+    [
+      ReplaceOldKey(job: self),
+      ChangeFile(
+        title: "read the key from its usual file", contents: contents.suffix(2), forced: forced),
+      RemoveTemporaryKey(job: self),
+    ]
+  }
+
+  var lastingSteps: [any JobStep] { [] }
+
+  func summary(on names: [String]) -> String {
+    "\(list(names)) \(names.count == 1 ? "uses" : "use") the new key"
+  }
+
+  func finish(_ context: JobContext) -> [Objection] {
+    guard let (live, state) = try? context.cluster() else { return [] }
+    return NodeAbsentAtKeyRenewal.all(in: live, state, keys: formerKeys, context).compactMap {
+      absent in
+      absent.give(keyAt: place, with: live, if: recipients.contains(absent.node.label), context)
+    }
+  }
+}
+
+// MARK: The plan
+
+extension RenewKeyJob {
+  fileprivate static func plan(_ context: JobContext) throws(StepFailure) -> JobPlan {
+    let editor = try context.editor()
+    try refusing(editor.awaitOpenChange())
+    let (live, state) = try context.cluster()
+    try refusing(check(live, state, editor))
+    try context.reachMembers()
+
+    let crypto = live.totem.crypto
+    let begun = crypto.isOn ? crypto.keyFile.flatMap { TemporaryKeyFilePath(path: $0.value) } : nil
+    let number = context.runner.machine.randomBytes(4).reduce(0) { $0 << 8 | UInt32($1) }
+    let key =
+      begun
+      ?? TemporaryKeyFilePath(
+        for: live.namedKeyPath() ?? Configuration.usualKeyPath, number: number | 1 << 28)
+    // During a renewal, nodes that are away still have the key at its final path.
+    let paths = [live.keyPath, key.place].compactMap(\.self)
+    let states = try context.states(of: context.members, keys: paths)
+    try WriteTemporaryKey.requireUsualKey(of: live, states, context)
+    let keys = Set(states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
+    let away = NodeAbsentAtKeyRenewal.all(in: live, state, keys: keys, context)
+    var forced = Set(Hazard.ID.harmlessTogether.map(\.rawValue))
+    if !away.isEmpty, !editor.store.backend.distributes {
+      forced.insert(Preflight.Check.members.rawValue)
+    }
+    let job = RenewKeyJob(
+      path: key.path, place: key.place,
+      contents: try refusing(rethrowing(contents(of: live, key, editor), as: SafeEditError.edit)),
+      forced: forced, formerKeys: keys,
+      recipients: Set(away.filter { $0.obstacle == nil }.map(\.node.label)))
+    let names = context.members.map { escaped($0.name) }
+    let notes = [
+      begun != nil
+        ? "\(job.summary(on: names)) already; the key file will be put in place"
+        : "\(list(names)) will get a new key, and no member will leave",
+      crypto.isOn ? nil : "traffic is not encrypted now: aes256 and sha256 will be switched on",
+    ]
+    return JobPlan(
+      job: job, notes: notes.compactMap(\.self) + away.map(\.note), isPastReturn: begun != nil)
+  }
+
+  private static func check(
+    _ live: Configuration, _ state: ClusterState, _ editor: SafeEditor
+  ) throws(SafeEditError) {
+    let forced = editor.options.forced
+    // The other nodes may have undone an interrupted renewal, and then this node needs its old key.
+    if state.quorum?.isQuorate == false, !forced.contains(Preflight.Check.quorum.rawValue) {
+      throw .impossible(
+        "the cluster is not quorate, and other nodes may use another key",
+        instead: "find out why: \(here: "corosync-edit doctor")")
+    }
+    guard live.totem.transport == .knet else {
+      throw .impossible(
+        "only knet encrypts traffic", instead: "change to it first: corosync-edit convert")
+    }
+    try editor.refuseDuringSeries()
+  }
+
+  private static func contents(
+    of live: Configuration, _ key: TemporaryKeyFilePath, _ editor: SafeEditor
+  ) throws(EditError) -> [Data] {
+    let before = editor.interruptedEncryptionChange(leaving: live)?.before
+    let protection = ShortTimers(insteadOf: before ?? live)
+    let former = live.totem.crypto.keyFile?.value
+    let during =
+      former == key.path
+      ? live.document
+      : try live.document.applying([UseKeyFile(key.path, insteadOf: former)] + protection.beginning)
+    let place = key.place == Configuration.usualKeyPath ? nil : key.place
+    let after = try during.applying(
+      [UseKeyFile(place, insteadOf: key.path)] + protection.ending(in: Configuration(during)))
+    return [live.document, during, after].map { Data($0.bytes) }
+  }
+}
+
+// MARK: The steps
+
+/// The step that gives all members the new key in a file of its own, which no daemon reads yet.
+private struct WriteTemporaryKey: JobStep {
+  let job: RenewKeyJob
+  let title = "give all members a new key"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    let keys = Set(try context.states(of: context.members, keys: [job.path]).map(\.state.keys))
+    return keys.count == 1 && keys.first?.isEmpty == false
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    do throws(StepFailure) {
+      // The next reload would disconnect a member that has lost its key file, or has another one.
+      let (live, _) = try context.cluster()
+      if let path = live.keyPath {
+        try Self.requireUsualKey(
+          of: live, context.states(of: context.members, keys: [path]), context)
+        try context.copyKey(from: path, on: context.here)
+      }
+      let holder = try context.states(of: context.members, keys: [job.path])
+        .first { !$0.state.keys.isEmpty }
+      if let holder { return try context.copyKey(from: job.path, on: holder.machine) }
+      try context.perform(.putKey(Data(context.newKey), path: job.path), on: context.members)
+    } catch {
+      throw StepFailure(refused: error.error)
+    }
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    // A member of Proxmox VE that is cut off does not see that the shared file names the new key.
+    let states = context.mayHaveChangedFile ? try context.states(of: context.members) : []
+    for (machine, state) in states where state.report.configuration?.namesNewKeyFile == true {
+      throw StepFailure("its file still names the new key", on: machine.name)
+    }
+    try RemoveTemporaryKey(job: job).run(context)
+  }
+
+  /// Throws if this node's key file is not that of most members, which would be replaced by it.
+  static func requireUsualKey(
+    of live: Configuration, _ states: [ParticipantState], _ context: JobContext
+  ) throws(StepFailure) {
+    guard let path = live.keyPath, let own = states.first(where: { $0.machine == context.here })
+    else { return }
+    let checksums = states.compactMap { $0.state.keys[path] }
+    let count = checksums.count { $0 == own.state.keys[path] }
+    guard count == 0 || count * 2 < checksums.count else { return }
+    throw StepFailure(
+      "its key file differs from that of the other nodes", on: own.machine.name,
+      advice: "run this on one of them")
+  }
+}
+
+/// The step that replaces the old key, which no daemon uses any more, with the new one.
+private struct ReplaceOldKey: JobStep {
+  let job: RenewKeyJob
+  let title = "replace the old key"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.states(of: context.members, keys: [job.path, job.place]).allSatisfy { _, state in
+      state.keys[job.path].map { $0 == state.keys[job.place] } ?? true
+    }
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let states = try context.states(of: context.members, keys: [job.path])
+    // A member that may still go back to the old key must keep it.
+    for (machine, state) in states
+    where state.hasOpenChange || state.report.configuration?.keyPath != job.path {
+      throw StepFailure("it does not use the new key", on: machine.name)
+    }
+    let holder = states.first { !$0.state.keys.isEmpty }
+    try context.copyKey(from: job.path, on: holder?.machine, to: job.place)
+  }
+}
+
+private struct RemoveTemporaryKey: JobStep {
+  let job: RenewKeyJob
+  let title = "remove the temporary key file"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.states(of: context.members, keys: [job.path]).allSatisfy(\.state.keys.isEmpty)
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.dropNewKeys(of: job.place), on: context.members)
+  }
+}
+
+extension JobContext {
+  /// Copies a key file of `holder` to the members that lack it at `target`.
+  fileprivate func copyKey(
+    from path: String, on holder: Participant?, to target: String? = nil
+  ) throws(StepFailure) {
+    guard let key = try key(at: path, on: holder) else {
+      throw StepFailure("no member has the key file \(redacted(path))")
+    }
+    let (target, checksum) = (target ?? path, Checksum(key).text)
+    let others = try states(of: members, keys: [target]).filter {
+      $0.state.keys[target] != checksum
+    }
+    try perform(.putKey(Data(key), path: target), on: others.map(\.machine))
+  }
+}

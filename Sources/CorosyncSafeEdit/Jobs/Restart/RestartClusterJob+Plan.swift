@@ -1,0 +1,263 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+extension ClusterJob {
+  /// Restarts corosync on the members, one after the other, and this node last.
+  ///
+  /// Each node is back with its links before the next one stops. Pacemaker is in maintenance mode
+  /// meanwhile, so that its resources keep running. If a node does not start with the file, all nodes
+  /// get back the values with which they ran.
+  ///
+  /// - Parameters:
+  ///   - allAtOnce: True to stop all nodes before the first one starts.
+  ///   - onlyIfNeeded: True to restart only the nodes that will use a value of the file after a
+  ///     restart, and all of them at once if that value needs it.
+  /// - Returns: The job; its result is `unchanged` if no node needs it.
+  public static func restart(allAtOnce: Bool = false, onlyIfNeeded: Bool = false) -> ClusterJob {
+    ClusterJob(subject: "restart") { context throws(StepFailure) in
+      try RestartPlanner(context).plan(allAtOnce: allAtOnce, onlyIfNeeded: onlyIfNeeded)
+    }
+  }
+
+  /// Stops all nodes, changes their file, and starts them: see ``PreparedEdit/needsAllStopped``.
+  package static func restart(with content: EditRequest.Content) -> ClusterJob {
+    let checksum = Checksum(Array("\(content)".utf8)).text
+    return ClusterJob(subject: "restart with \(checksum)") { context throws(StepFailure) in
+      try RestartPlanner(context).plan(with: content)
+    }
+  }
+
+  /// Returns a job that has the checks and notes of the restart that will follow a change.
+  ///
+  /// It is not meant to be run.
+  package static func restart(after edit: PreparedEdit) -> ClusterJob {
+    guard let restart = edit.plan.restart else { return .restart(onlyIfNeeded: true) }
+    return ClusterJob(subject: "restart") { context throws(StepFailure) in
+      try RestartPlanner(context).plan(after: edit, restart)
+    }
+  }
+}
+
+extension PreparedEdit {
+  /// True if no reloads can make the change, but a stop of all nodes can.
+  package var needsAllStopped: Bool {
+    let ids = Set(plan.hazards.map(\.id))
+    if ids.contains("transport-changed") { return true }
+    if case .success? = plan.migration { return false }
+    return !ids.isDisjoint(with: [
+      "link-address-changed", "link-transport-changed", "link-port-changed",
+    ])
+  }
+}
+
+/// Checks that the members can be restarted, and plans their restart.
+private struct RestartPlanner {
+  /// The hazards of a reload, which don't concern nodes that all start with the new file.
+  private static let hazardsOfReload: Set<Hazard.ID> = [
+    "transport-changed", "link-address-changed", "link-transport-changed", "link-port-changed",
+    "refused-with-running-value", "all-links-replaced", "last-link-removed",
+    "last-link-of-node-removed", "working-link-removed", "crypto-changed", "votes-jump",
+  ]
+
+  private let context: JobContext
+  private let live: Configuration
+  private let state: ClusterState
+
+  init(_ context: JobContext) throws(StepFailure) {
+    self.context = context
+    (live, state) = try context.settledCluster()
+    try context.reachMembers()
+  }
+
+  func plan(allAtOnce: Bool, onlyIfNeeded: Bool) throws(StepFailure) -> JobPlan {
+    let pending = try context.pendingRestarts()
+    if onlyIfNeeded, pending.isEmpty {
+      let job = try job(groups: [], file: live, formerFile: nil, holdsResources: false)
+      return JobPlan(job: job, whyUnchanged: "no member needs a restart")
+    }
+    let needsAllStopped = pending.contains(where: \.restart.needsAllStopped)
+    guard allAtOnce || onlyIfNeeded || !needsAllStopped else {
+      throw StepFailure(
+        "a node that starts with the file would not work with those that run",
+        advice: "stop all nodes together: \(here: "corosync-edit restart --all")")
+    }
+    // Without ssh, a change on Proxmox VE is only in the journal of the node that has made it.
+    let isOfProxmox = try context.editor().store.isOfProxmox
+    let chosen = onlyIfNeeded && !isOfProxmox ? pending.map(\.machine) : context.members
+    let former = pending.first?.restart.formerFile.flatMap { bytes in
+      // A node with a lower config_version than the others would stop at once.
+      try? SetConfigVersion(live.configVersion ?? 0).apply(to: Document(Array(bytes)))
+    }
+    var plan = try checkedPlan(
+      allAtOnce || needsAllStopped ? [context.members] : oneByOne(chosen), file: live,
+      formerFile: former, votesChange: (former.map { Configuration($0) } ?? live, live))
+    let keys = Set(pending.flatMap(\.restart.keys)).sorted().map { live.secrets.redacted($0) }
+    if !keys.isEmpty { plan.notes.insert("the restart brings \(list(keys)) into effect", at: 0) }
+    return plan
+  }
+
+  func plan(with content: EditRequest.Content) throws(StepFailure) -> JobPlan {
+    let editor = try context.editor { options in
+      options.hazardRules = options.hazardRules.without(Self.hazardsOfReload)
+      options.forced.formUnion(Hazard.ID.harmlessTogether.map(\.rawValue))
+    }
+    guard !editor.store.isOfProxmox else {
+      throw StepFailure(
+        "no reload can make this change, and /etc/pve can't be written while all nodes are stopped")
+    }
+    let edit = try refusing(editor.prepare(context.runner.request(content)))
+    guard edit.objections.isEmpty else { throw StepFailure(refused: .refused(edit)) }
+    var plan = try checkedPlan(
+      [context.members], file: edit.candidate, formerFile: live.document,
+      votesChange: (live, edit.candidate))
+    plan.change = EditOutcome(.dryRun, edit, state: state)
+    return plan
+  }
+
+  func plan(after edit: PreparedEdit, _ restart: Restart) throws(StepFailure) -> JobPlan {
+    try checkedPlan(
+      restart.manner == .allStopped ? [context.members] : oneByOne(context.members), file: live,
+      formerFile: nil, votesChange: (live, edit.candidate))
+  }
+
+  /// Returns a group for each of the machines, with this one last.
+  private func oneByOne(_ machines: [Participant]) -> [[Participant]] {
+    (machines.filter { $0 != context.here } + machines.filter { $0 == context.here }).map { [$0] }
+  }
+
+  /// `votesChange` has the files with which the daemons have started, and which they have loaded.
+  private func checkedPlan(
+    _ groups: [[Participant]], file: Configuration, formerFile: Document?,
+    votesChange: (old: Configuration, new: Configuration)
+  ) throws(StepFailure) -> JobPlan {
+    let isAll = groups.count == 1 && groups[0] == context.members
+    let losers =
+      isAll
+      ? []
+      : Restart.losers(
+        among: live.nodes(in: state.joinedIDs), from: votesChange.old, to: votesChange.new,
+        cluster: state
+      )
+      .filter { node in groups.joined().contains { $0.name == node.label } }
+    let workloads = try context.workloads(of: context.members)
+    let pacemaker = workloads.lazy.compactMap(\.value.pacemaker).first
+    var seen: Set<Objection> = []
+    let ofWorkloads = workloads.flatMap { $0.value.objectionsToStop(costsQuorum: !losers.isEmpty) }
+    try context.refuse(
+      objectionsOfCluster(isAll: isAll, startingWith: votesChange.new)
+        + objectionsOfMachines(to: file)
+        + ofWorkloads.filter { seen.insert($0).inserted } + (pacemaker?.objections ?? [])
+        + objectionsOfPacemaker(workloads, isAll: isAll))
+    let holdsResources = pacemaker?.isInMaintenance == false
+    let names = groups.joined().map { escaped($0.name) }
+    let notes = [
+      isAll && names.count > 1
+        ? "corosync will be stopped on \(list(names)), and then started on all of them"
+        : "corosync will be restarted on \(list(names))\(names.count > 1 ? ", one after the other" : "")",
+      losers.isEmpty
+        ? nil
+        : "warning: the others have no quorum while \(list(losers.map { escaped($0.label) }, "or")) restarts",
+      holdsResources
+        ? "Pacemaker will be in maintenance mode meanwhile, and its resources keep running" : nil,
+    ]
+    return JobPlan(
+      job: try job(
+        groups: groups, file: file, formerFile: formerFile, holdsResources: holdsResources),
+      notes: notes.compactMap(\.self))
+  }
+
+  private func job(
+    groups: [[Participant]], file: Configuration, formerFile: Document?, holdsResources: Bool
+  ) throws(StepFailure) -> RestartClusterJob {
+    let states = try context.states(of: context.members, services: ServiceControl.stack)
+    let starts = states.map { ($0.machine.name, $0.state.report.daemonStart ?? "") }
+    let devices = states.filter { $0.state[.device].isRunning }.map(\.machine)
+    let silent = try context.silentDevices(on: devices).map(\.node)
+    return RestartClusterJob(
+      groups: groups.map { $0.map(\.name) }, file: Data(file.document.bytes),
+      replacesFile: file.document.bytes != live.document.bytes,
+      formerFile: formerFile.map { Data($0.bytes) },
+      starts: Dictionary(starts) { first, _ in first }, former: ServiceStatesBeforeJob(states),
+      wasQuorate: state.quorum?.isQuorate ?? true,
+      nodesWithDeviceVote: devices.map(\.name).filter { !silent.contains($0) },
+      holdsResources: holdsResources)
+  }
+}
+
+// MARK: The checks
+
+extension RestartPlanner {
+  /// Returns the checks of the running cluster that fail.
+  private func objectionsOfCluster(isAll: Bool, startingWith file: Configuration) -> [Objection] {
+    // Nodes that all start anew need not have loaded the file.
+    let checks = Preflight.findings(live: live, candidate: live, in: state, needsQuorum: false)
+      .filter { !isAll || $0.check != .version }.map(Objection.init)
+    let away = file.nodes(awayFrom: state).map { escaped($0.label) }
+    guard isAll, !away.isEmpty, state.quorum?.isQuorate == true else { return checks }
+    let verdicts = QuorumSettings(file).verdicts(
+      of: [state.joinedIDs], device: state.quorum?.device == .cast ? nil : [], after: .coldStart)
+    let waiting = Objection(
+      message: "after their start, the members would get no quorum without \(list(away))",
+      advice: "first bring all nodes back")
+    return checks + (verdicts.contains(where: \.isQuorate) ? [] : [waiting])
+  }
+
+  /// Returns the reasons why a member would not stop, or would not start with a file and join.
+  private func objectionsOfMachines(to file: Configuration) throws(StepFailure) -> [Objection] {
+    let states = try context.states(
+      of: context.members, services: [.corosync], keys: [file.keyPath].compactMap(\.self))
+    let ownKey = states.first { $0.machine == context.here }?.state.keys
+    var objections: [Objection] = []
+    for (machine, state) in states {
+      func object(_ message: String, _ advice: String) {
+        objections.append(Objection(node: machine.name, message: message, advice: advice))
+      }
+      let doctor = "to see what helps: \(here: "corosync-edit doctor \(machine.name)")"
+      if state.report.bytes != live.document.bytes {
+        object("it has another file than this node", doctor)
+      } else if state.keys != ownKey || file.keyPath != nil && state.keys.isEmpty {
+        object("its key file is missing, or is not that of this node", doctor)
+      }
+      if !state[.corosync].isRunning {
+        object("its corosync was not started as a service", "stop it there, and start the service")
+      }
+      let own = state.report.addresses.compactMap { IPAddress($0) }
+      let addresses = file.node(NodeID(rawValue: machine.id))?.addresses.sorted { $0.key < $1.key }
+      for address in addresses?.compactMap({ IPAddress($0.value.value) }) ?? []
+      where !own.contains(address) {
+        object("it does not have the address \(address)", "give it to one of its interfaces first")
+      }
+    }
+    let refusals = context.answers(of: context.members, to: .checkFile(Data(file.document.bytes)))
+    return objections
+      + refusals.failures().map {
+        Objection(
+          node: $0.node, id: CorosyncTestModeRun.name, message: $0.message, isForcible: true)
+      }
+  }
+
+  /// Returns the reasons why Pacemaker could stop resources or fence a node.
+  private func objectionsOfPacemaker(
+    _ workloads: [(machine: Participant, value: Workloads)], isAll: Bool
+  ) throws(StepFailure) -> [Objection] {
+    let states = try context.states(of: context.members, services: [.pacemaker])
+    let silent = zip(states, workloads).filter {
+      $0.state[.pacemaker].isRunning != ($1.value.pacemaker != nil)
+    }
+    let nodes = workloads.lazy.compactMap(\.value.pacemaker).first?.nodes ?? []
+    // After a stop of all nodes, Pacemaker does not know that a node has left in good order.
+    let offline = isAll ? nodes.filter { !$0.isOnline && !$0.isUnclean } : []
+    return silent.map {
+      Objection(
+        node: $0.0.machine.name, message: "its Pacemaker does not answer, or is no service",
+        advice: "to see its state there: crm_mon -1")
+    }
+      + offline.map {
+        Objection(
+          id: Workloads.Check.pacemakerUnsettled.rawValue,
+          message: "\(escaped($0.name)) is offline, and Pacemaker would fence it after the restart",
+          advice: "first start Pacemaker there", isForcible: true)
+      }
+  }
+}

@@ -1,0 +1,254 @@
+import CorosyncConf
+import FoundationEssentials
+
+/// The job that starts corosync anew on members, while the resources of Pacemaker keep running.
+struct RestartClusterJob: Job {
+  static let name = "restart"
+
+  /// The names of the nodes in their order; those of one group are stopped together.
+  let groups: [[String]]
+
+  /// The file with which the nodes start.
+  let file: Data
+
+  /// True if the nodes get ``file`` while they are stopped, because a reload can't bring it.
+  let replacesFile: Bool
+
+  /// The file with which the nodes ran; nil if that is ``file``, or if it is not known.
+  let formerFile: Data?
+
+  /// The starts of the daemons before the job, by the names of their nodes.
+  let starts: [String: String]
+  let former: ServiceStatesBeforeJob
+
+  /// True if the cluster had quorum before the job.
+  let wasQuorate: Bool
+
+  /// The names of the nodes for which the quorum device voted before the job.
+  let nodesWithDeviceVote: [String]
+
+  /// True if the job puts Pacemaker into maintenance mode, and takes it out again.
+  let holdsResources: Bool
+
+  var stopsMembers: Bool { true }
+
+  var steps: [any JobStep] {
+    (holdsResources ? [StartPacemakerMaintenance(job: self)] : []) + lastingSteps
+  }
+
+  var lastingSteps: [any JobStep] {
+    guard !groups.isEmpty else { return [] }
+    return groups.map { RestartNodes(job: self, names: $0) } + [WaitForAllNodes(job: self)]
+  }
+
+  var finalSteps: [any JobStep] { holdsResources ? [EndPacemakerMaintenance(job: self)] : [] }
+
+  func summary(on names: [String]) -> String {
+    let restarted = groups.joined().map { escaped($0) }.filter(names.contains)
+    return "corosync was restarted on \(list(restarted))"
+  }
+
+  func summaryOfUndoing(_ context: JobContext) -> String? {
+    if replacesFile { return nil }
+    return (try? hasFormerFile(context)) == true
+      ? "all nodes run again, and the file has the values from before"
+      : "all nodes run again, but not all were restarted"
+  }
+
+  /// Returns those of the machines on which a service ran before the job.
+  func machines(_ machines: [Participant], running service: ServiceControl) -> [Participant] {
+    former.machines(machines, where: service, \.isRunning)
+  }
+}
+
+// MARK: Stopping and starting
+
+extension RestartClusterJob {
+  /// Stops corosync, after the services that need it; gives the machines a file if one is named.
+  fileprivate func stop(
+    _ machines: [Participant], giving file: Data? = nil, _ context: JobContext
+  ) throws(StepFailure) {
+    for service in ServiceControl.stack {
+      try context.perform(.service(service, .stop), on: self.machines(machines, running: service))
+    }
+    if let file { try context.perform(.putFile(file, by: context.runner.command), on: machines) }
+  }
+
+  /// Starts the services that ran before on all members, and waits until the cluster is whole.
+  fileprivate func start(_ context: JobContext) throws(StepFailure) {
+    let members = context.members
+    for service in [ServiceControl.corosync, .device] {
+      try context.perform(.service(service, .start), on: machines(members, running: service))
+    }
+    // A Pacemaker that starts while nodes are missing would fence them.
+    try context.wait { () throws(StepFailure) in try problemsOfCorosync(context) }
+    let pacemakers = machines(members, running: .pacemaker)
+    try context.perform(.service(.pacemaker, .start), on: pacemakers)
+    try context.awaitPacemakers(on: pacemakers)
+    try context.perform(.pacemaker(.settle), on: Array(pacemakers.prefix(1)))
+  }
+
+  private func problemsOfCorosync(_ context: JobContext) throws(StepFailure) -> [Objection] {
+    let members = context.members
+    let missing = try context.missingMembers(
+      on: members, of: members, needsQuorum: wasQuorate,
+      needsLinks: !context.isForced(Preflight.Check.links))
+    return missing.isEmpty
+      ? try context.silentDevices(on: members.filter { nodesWithDeviceVote.contains($0.name) })
+      : missing
+  }
+
+  /// Returns the reasons why the cluster is not as whole as before the job.
+  fileprivate func problems(_ context: JobContext) throws(StepFailure) -> [Objection] {
+    try problemsOfCorosync(context)
+      + context.offlinePacemakers(on: machines(context.members, running: .pacemaker))
+  }
+
+  /// True if the daemon from before the job still runs on a machine.
+  fileprivate func runsFormerDaemon(_ machine: Participant, _ state: JobMachineState) -> Bool {
+    state.report.daemonStart == starts[machine.name]
+  }
+
+  /// Returns the members whose file is none that the job has seen or written on its way forward.
+  fileprivate func otherFiles(_ context: JobContext) throws(StepFailure) -> [Objection] {
+    let known = replacesFile ? [file, formerFile] : [file]
+    return try context.states(of: context.members).filter { !known.contains($0.state.report.file) }
+      .map { Objection(node: $0.machine.name, message: "its file was changed meanwhile") }
+  }
+
+  /// Throws if a stop has become dangerous since the job was planned, which may be long ago.
+  fileprivate func checkBeforeStop(_ context: JobContext) throws(StepFailure) {
+    var objections = try otherFiles(context)
+    for (machine, workloads) in try context.workloads(of: context.members) {
+      objections += workloads.objectionsToStop(costsQuorum: false)
+      if workloads.pacemaker?.isInMaintenance == false {
+        objections.append(
+          Objection(node: machine.name, message: "its Pacemaker is not in maintenance mode"))
+      }
+    }
+    try context.refuse(objections)
+  }
+}
+
+// MARK: The way back
+
+extension RestartClusterJob {
+  /// Makes all nodes run again; if one does not start with the file, all get the former values.
+  fileprivate func undo(_ context: JobContext) throws(StepFailure) {
+    if replacesFile {
+      let states = try context.states(of: context.members)
+      if states.contains(where: { $0.state.report.file == file }) {
+        try stop(context.members, giving: formerFile, context)
+      }
+      return try start(context)
+    }
+    do {
+      try start(context)
+    } catch {
+      guard let formerFile, let failed = try failedGroup(context) else { throw error }
+      try stop(failed, giving: formerFile, context)
+      try start(context)
+      return try bringAll(to: formerFile, context)
+    }
+    if let formerFile, try hasFormerFile(context) { try bringAll(to: formerFile, context) }
+  }
+
+  /// Gives all members the file that one of them has got, and restarts those that need it then.
+  private func bringAll(to file: Data, _ context: JobContext) throws(StepFailure) {
+    let editor = try context.editor { options in
+      // On Proxmox VE, copies that differ are brought in line through the shared file.
+      (options.unifiesFiles, options.changesOwnCopies) = (true, false)
+      options.forced.insert("base")
+    }
+    let request = context.runner.request(.candidate(Array(file), base: nil))
+    try context.note(try refusing(editor.run(request)))
+    for (machine, _) in try context.pendingRestarts() {
+      try stop([machine], context)
+      try start(context)
+    }
+  }
+
+  /// Returns the group that was stopped last; nil unless its start is why corosync has a problem.
+  private func failedGroup(_ context: JobContext) throws(StepFailure) -> [Participant]? {
+    let states = try context.states(of: context.members)
+    let stopped = states.filter { !runsFormerDaemon($0.machine, $0.state) }.map(\.machine.name)
+    guard let names = groups.last(where: { $0.contains(where: stopped.contains) }),
+      states.allSatisfy({ names.contains($0.machine.name) || $0.state.report.cluster != nil }),
+      try !problemsOfCorosync(context).isEmpty
+    else { return nil }
+    return context.members.filter { names.contains($0.name) }
+  }
+
+  /// True if a member has the former values in its file.
+  private func hasFormerFile(_ context: JobContext) throws(StepFailure) -> Bool {
+    guard let wanted = formerFile.map({ Document(Array($0)).unversionedBytes }) else {
+      return false
+    }
+    return try context.states(of: context.members).contains {
+      Document($0.state.report.bytes).unversionedBytes == wanted
+    }
+  }
+}
+
+// MARK: The steps
+
+/// The step that stops nodes together, and starts them again.
+private struct RestartNodes: JobStep {
+  let job: RestartClusterJob
+  let names: [String]
+
+  var title: String {
+    names.count == 1
+      ? "restart \(escaped(names[0]))"
+      : "stop all nodes, \(job.replacesFile ? "give them the file, " : "")and start them"
+  }
+
+  private func states(_ context: JobContext) throws(StepFailure) -> [ParticipantState] {
+    try context.states(
+      of: context.members.filter { names.contains($0.name) }, services: ServiceControl.stack)
+  }
+
+  private func needsStop(_ machine: Participant, _ state: JobMachineState) -> Bool {
+    job.runsFormerDaemon(machine, state) || job.replacesFile && state.report.file != job.file
+  }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try states(context).allSatisfy { machine, state in
+      !needsStop(machine, state)
+        && ServiceControl.stack.allSatisfy {
+          state[$0].isRunning || job.machines([machine], running: $0).isEmpty
+        }
+    }
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let states = try states(context)
+    if states.contains(where: { needsStop($0.machine, $0.state) }) {
+      // An earlier program may have died while it waited for the node before.
+      if names.count < context.members.count, context.isResumed { try job.start(context) }
+      try job.checkBeforeStop(context)
+      try job.stop(states.map(\.machine), giving: job.replacesFile ? job.file : nil, context)
+    }
+    try job.start(context)
+  }
+
+  /// The first of these steps undoes all of them.
+  func undo(_ context: JobContext) throws(StepFailure) {
+    if names == job.groups.first { try job.undo(context) }
+  }
+}
+
+private struct WaitForAllNodes: JobStep {
+  let job: RestartClusterJob
+  let title = "wait until all nodes are back"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try (job.otherFiles(context) + job.problems(context)).isEmpty
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    // An earlier program may have died on its way back, and then this one goes back too.
+    try context.refuse(job.otherFiles(context))
+    try job.start(context)
+  }
+}

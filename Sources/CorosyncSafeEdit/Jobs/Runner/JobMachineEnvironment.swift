@@ -1,0 +1,77 @@
+import CorosyncConf
+import CorosyncStore
+import Glibc
+import SystemPackage
+
+/// The parts of a machine that jobs use besides those of a change.
+///
+/// ``RealMachineEnvironment`` is the real one; tests simulate others.
+protocol JobMachineEnvironment: MachineEnvironment {
+  /// The name of the machine, and the id of this process on it.
+  var identity: (host: String, process: Int32) { get }
+
+  /// Returns the state folder at a path; nil is the default one.
+  func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory
+
+  /// Finds a file, by default that of the running corosync, with the daemon that uses it.
+  func live(path: String?, state: FilePath?, command: String) throws(StoreError)
+    -> StoreAndDaemon
+
+  func report() -> JoinReadinessReport
+  func randomBytes(_ count: Int) -> [UInt8]
+
+  func state(of service: ServiceControl) throws -> ServiceControl.State
+  func perform(_ action: ServiceControl.Action, _ service: ServiceControl) throws
+
+  /// Carries out a request about the quorum device; returns its output.
+  func perform(_ task: DeviceTask) throws -> [UInt8]
+
+  func workloads() -> Workloads
+  func perform(_ task: PacemakerTask) throws
+
+  /// Reaches the host of corosync-qnetd.
+  func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost
+
+  /// Moves Pacemaker's configuration away; returns the folder that has it, nil if there was none.
+  func putPacemakerAside() throws -> String?
+  func restorePacemaker(from folder: String) throws
+}
+
+extension RealMachineEnvironment: JobMachineEnvironment {
+  var identity: (host: String, process: Int32) { (hostName(), getpid()) }
+
+  func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory {
+    try StateDirectory(ofThisUserAt: path)
+  }
+
+  func live(
+    path: String?, state: FilePath?, command: String
+  ) throws(StoreError) -> StoreAndDaemon {
+    try StoreAndDaemon(path: path, state: state, command: command)
+  }
+
+  func report() -> JoinReadinessReport { .here() }
+
+  func randomBytes(_ count: Int) -> [UInt8] { (0..<count).map { _ in .random(in: 0...255) } }
+
+  func state(of service: ServiceControl) throws -> ServiceControl.State { try service.state() }
+
+  func perform(_ action: ServiceControl.Action, _ service: ServiceControl) throws {
+    try service.perform(action)
+  }
+
+  func perform(_ task: DeviceTask) throws -> [UInt8] { try task.script.run() }
+
+  func workloads() -> Workloads { .here() }
+  func perform(_ task: PacemakerTask) throws { try task.perform() }
+
+  func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
+    try ShellOnlyDeviceHost(name, by: reach)
+  }
+
+  func putPacemakerAside() throws -> String? { try PacemakerFacts.putConfigurationAside() }
+
+  func restorePacemaker(from folder: String) throws {
+    try PacemakerFacts.restoreConfiguration(from: folder)
+  }
+}

@@ -1,0 +1,282 @@
+public import CorosyncConf
+import CorosyncRuntime
+import FoundationEssentials
+
+extension ClusterJob {
+  /// Sets up a quorum device on all nodes: certificates, the file and the service.
+  ///
+  /// `host` must run corosync-qnetd, and every node must have corosync-qdevice. If the cluster has
+  /// this device already, only the given settings change. The default algorithm is ffsplit for an
+  /// even number of nodes, and lms for an odd one.
+  public static func setUpDevice(
+    host: String, _ settings: DeviceSettings = DeviceSettings()
+  ) -> ClusterJob {
+    ClusterJob(subject: "device \(host) \(settings)") { context throws(StepFailure) in
+      try SetUpDeviceJob.plan(host: host, settings, context)
+    }
+  }
+}
+
+/// The setup of a quorum device.
+struct SetUpDeviceJob: Job {
+  static let name = "qdevice setup"
+
+  let host: String
+
+  /// The name of the cluster in the certificates; nil if the connection is not encrypted.
+  let cluster: String?
+
+  /// The file before and after the job.
+  let contents: [Data]
+  let former: ServiceStatesBeforeJob
+
+  /// True if the nodes had no valid certificates when the job began.
+  var makesCertificates = true
+
+  /// True if a running corosync-qdevice must start again, for new settings or certificates.
+  fileprivate var needsRestart: Bool { makesCertificates || contents.first != contents.last }
+
+  var steps: [any JobStep] {
+    [
+      MakeCertificates(job: self),
+      ChangeFile(title: "add the device to the file", contents: contents),
+      StartDevice(job: self),
+      EnableService(service: .device, machines: \.members, former: former),
+    ]
+  }
+
+  var finalSteps: [any JobStep] { [RemoveOldCertificates()] }
+
+  func summary(on names: [String]) -> String {
+    "the device at \(redacted(host)) votes on \(list(names))"
+  }
+
+  fileprivate func reachHost(_ context: JobContext) throws(StepFailure) -> any DeviceHost {
+    do {
+      return try context.runner.machine.deviceHost(host, by: context.runner.reach)
+    } catch {
+      throw StepFailure([Objection(unreachable: error)])
+    }
+  }
+}
+
+// MARK: The plan
+
+extension SetUpDeviceJob {
+  fileprivate static func plan(
+    host: String, _ settings: DeviceSettings, _ context: JobContext
+  ) throws(StepFailure) -> JobPlan {
+    var settings = settings
+    settings.host = host
+    if Resolver.canLookUp(host) {
+      settings.hostAddresses = Resolver.system?.addresses(of: host) ?? []
+    }
+    let editor = try context.editor()
+    try refusing(editor.awaitOpenChange())
+    let (live, state) = try context.cluster()
+    if let node = live.nodes(awayFrom: state).first {
+      throw StepFailure(
+        "\(escaped(node.label)) is away, and the device needs all nodes; to find out why: "
+          + "\([node].doctorCommand)")
+    }
+    let cluster = live.quorum.device == nil ? editor.cluster : nil
+    let objections = try refusing(
+      rethrowing(
+        DevicePreflight.objections(to: settings, addedTo: cluster, getsCertificates: true),
+        as: SafeEditError.cluster))
+    try context.refuse(objections)
+    // Objections to the new file are shown before any other machine is contacted.
+    let change = try context.dryRun(try operations(host: host, settings, for: live))
+    try context.reachMembers()
+    let net = change.edit.candidate.quorum.device?.net
+    let isPlain = ["off", "no", "0"].contains(net?.tls?.value.lowercased())
+    let unversioned = live.configVersion.flatMap {
+      try? SetConfigVersion($0).apply(to: change.edit.candidate.document)
+    }
+    var job = SetUpDeviceJob(
+      host: host, cluster: isPlain ? nil : live.totem.clusterName?.value ?? "",
+      contents: [live.document.bytes, unversioned?.bytes ?? change.edit.bytes].map { Data($0) },
+      former: ServiceStatesBeforeJob(try context.states(of: context.members, services: [.device])))
+    try job.checkMachines(port: net?.port.flatMap { UInt16($0.value) } ?? 5403, context)
+    job.makesCertificates = try !MakeCertificates(job: job).isDone(context)
+    let names = list(context.members.map { escaped($0.name) })
+    let isOdd =
+      settings.algorithm == nil && live.quorum.device == nil && algorithm(for: live) == .lms
+    let notes = [
+      job.makesCertificates
+        ? "certificates: new ones on \(names), signed on \(redacted(host))" : nil,
+      "service: corosync-qdevice will be enabled and started on \(names)",
+      isOdd
+        ? "note: \(live.nodes.count) nodes are an odd number, so algorithm lms is used: the last node "
+          + "goes on with the device, but without the device no node may fail" : nil,
+    ]
+    return JobPlan(job: job, notes: notes.compactMap(\.self), change: change)
+  }
+
+  /// Returns the default algorithm; an odd number of nodes gains nothing from ffsplit.
+  private static func algorithm(for live: Configuration) -> DeviceAlgorithm {
+    live.nodes.count.isMultiple(of: 2) ? .ffsplit : .lms
+  }
+
+  /// Returns the operations that add the device; if it exists, they change only the given settings.
+  private static func operations(
+    host: String, _ settings: DeviceSettings, for live: Configuration
+  ) throws(StepFailure) -> [any EditOperation] {
+    guard let device = live.quorum.device else {
+      return [
+        AddDevice(host: host, algorithm: settings.algorithm ?? algorithm(for: live), settings)
+      ]
+    }
+    guard device.net.host?.value == host else {
+      let other = device.net.host.map { "\"\(redacted($0.value))\"" } ?? "no host"
+      throw StepFailure(
+        "the cluster has a quorum device already, with \(other); remove it first: "
+          + "\(here: "corosync-edit qdevice remove --with-service")")
+    }
+    var asked = settings
+    (asked.host, asked.hostAddresses) = (nil, [])
+    return asked.isEmpty ? [] : [SetDevice(asked)]
+  }
+
+  /// Throws an objection for each thing that a machine lacks, or that can't be reached.
+  private func checkMachines(port: UInt16, _ context: JobContext) throws(StepFailure) {
+    func lines(_ output: [UInt8]) -> [Substring] {
+      String(decoding: output, as: UTF8.self).split(separator: "\n")
+    }
+    /// `line` turns a command for the machine into the command to type on this one.
+    func objections(
+      _ label: String, _ output: [UInt8], _ line: (ShellCommand) -> ShellCommand
+    ) -> [Objection] {
+      lines(output).compactMap { text in
+        let words = text.split(separator: " ").map(String.init)
+        let (message, command): (String, ShellCommand)
+        switch words.first {
+        case "missing":
+          message = "it lacks the package \(escaped(words.last ?? ""))"
+          command = ShellCommand(words: Array(words.dropFirst()))
+        case "uncertified":
+          (message, command) = ("corosync-qnetd has no certificates", "corosync-qnetd-certutil -i")
+        case "stopped":
+          (message, command) = (
+            "corosync-qnetd does not run", "systemctl enable --now corosync-qnetd"
+          )
+        default: return nil
+        }
+        return Objection(node: label, message: message, advice: line(command).description)
+      }
+    }
+    let server = try reachHost(context)
+    let check = MachineTask.device(.checkNode(server: host, port: port))
+    let outputs = zip(context.members, try context.outputs(of: check, on: context.members))
+    var found = outputs.flatMap { node, output in
+      objections(node.name, output) { context[node]?.line($0) ?? $0 }
+    }
+    found += objections(host, try server.output(of: .checkHost), server.line)
+    guard found.isEmpty else { throw StepFailure(found) }
+    let closed = outputs.filter { lines($1).contains("closed") }.map { escaped($0.0.name) }
+    guard closed.isEmpty else {
+      throw StepFailure(
+        "\(list(closed)) can't reach corosync-qnetd at \(redacted(host)), TCP port \(port)",
+        advice: "open that port in the firewalls, or name another one with --port")
+    }
+  }
+}
+
+// MARK: The steps
+
+/// The step that gives all nodes the same certificate, signed by the host; the old ones are kept.
+private struct MakeCertificates: JobStep {
+  let job: SetUpDeviceJob
+  let title = "make the certificates"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    guard let cluster = job.cluster else { return true }
+    func visible(_ bytes: [UInt8]) -> [UInt8] { bytes.filter { $0 > UInt8(ascii: " ") } }
+    let all = Set(
+      try context.outputs(of: .device(.readCertificates(cluster: cluster)), on: context.members))
+    guard all.count == 1, let own = all.first, !own.isEmpty else { return false }
+    let authority = visible(try job.reachHost(context).output(of: .readAuthority))
+    return !authority.isEmpty && visible(own).starts(with: authority)
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    let (host, cluster) = (try job.reachHost(context), job.cluster ?? "")
+    func onFirst(_ task: DeviceTask) throws(StepFailure) -> Data {
+      Data(try context.outputs(of: .device(task), on: Array(context.members.prefix(1))).joined())
+    }
+    let authority = Data(try host.output(of: .readAuthority))
+    try context.perform(.device(.begin(authority: authority)), on: context.members)
+    let request = try onFirst(.request(cluster: cluster))
+    let certificate = Data(try host.output(of: .sign(cluster: cluster, request: request)))
+    let pair = try onFirst(.takeCertificate(certificate))
+    try context.perform(.device(.takePair(pair)), on: Array(context.members.dropFirst()))
+  }
+
+  /// Also starts the services that ran before, which need their old certificates and settings.
+  func undo(_ context: JobContext) throws(StepFailure) {
+    let former = job.former.machines(context.members, where: .device, \.isRunning)
+    let answers =
+      context.answers(of: context.members, to: .device(.restore))
+      + context.answers(of: former, to: .service(.device, .start))
+    _ = try answers.all()
+  }
+}
+
+/// The step that starts corosync-qdevice, and waits until votequorum counts its votes on every node.
+private struct StartDevice: JobStep {
+  let job: SetUpDeviceJob
+  let title = "start corosync-qdevice, and wait until it votes"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    // The settings with which the service runs can't be seen.
+    guard !job.needsRestart || context.restarted.contains(.device) else { return false }
+    return try context.silentDevices(on: context.members).isEmpty
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    // corosync-qnetd refuses a node whose settings differ from those of another node.
+    if job.needsRestart { try undo(context) }
+    try context.perform(.service(.device, .start), on: context.members)
+    context.restarted.insert(.device)
+    try context.wait { () throws(StepFailure) in try context.silentDevices(on: context.members) }
+  }
+
+  func undo(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.service(.device, .stop), on: context.members)
+  }
+}
+
+private struct RemoveOldCertificates: JobStep {
+  let title = "remove the old certificates"
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    try context.outputs(of: .device(.readUnverified), on: context.members).allSatisfy(\.isEmpty)
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    try context.perform(.device(.keep), on: context.members)
+  }
+}
+
+extension DeviceHost {
+  fileprivate func output(of task: DeviceTask) throws(StepFailure) -> [UInt8] {
+    do {
+      return try perform(task)
+    } catch {
+      throw StepFailure([error])
+    }
+  }
+}
+
+extension [ReachedMachine] {
+  /// Stops and disables corosync-qdevice, and removes its certificates; returns the failures.
+  package func removeDevice() -> [Objection] {
+    [MachineTask.service(.device, .stop), .service(.device, .disable), .device(.remove)]
+      .flatMap { answers(to: .machine($0)).failures() }
+  }
+}
+
+extension PreparedJob {
+  /// True if this is the setup of a quorum device that gets new certificates.
+  package var makesCertificates: Bool { (job as? SetUpDeviceJob)?.makesCertificates == true }
+}

@@ -1,0 +1,86 @@
+import CorosyncConf
+import CorosyncRuntime
+
+/// The facts by which a machine is recognized as a certain node of this cluster.
+///
+/// A name or an address can lead to a machine of another cluster, which must get no secret and keep
+/// its files. No single fact is enough: many clusters have the same name, nodeids or private
+/// addresses.
+struct ExpectedNodeIdentity: Sendable {
+  private let id: NodeID?
+  private let isMember: Bool
+
+  /// The name of the cluster in this machine's file, which may be damaged, and in its corosync.
+  private let clusterNames: Set<String?>
+
+  /// The addresses of the node in the file and in the running cluster.
+  private let addresses: Set<IPAddress>
+
+  /// This machine's node.
+  private let own: Node?
+
+  /// The checksum of this machine's key file; nil if it uses none.
+  private let key: String?
+
+  init(
+    of node: Node, in live: Configuration, _ state: ClusterState?, key: String?,
+    clusterNames: Set<String?>
+  ) {
+    let id = node.id?.value
+    (self.id, self.key, self.clusterNames) = (id, key, clusterNames)
+    own = live.node(state?.localNode)
+    isMember = id.map { state?.joinedIDs.contains($0) ?? false } ?? false
+    let running = (state?.links ?? []).filter { $0.peer == id }.compactMap(\.remoteAddress)
+    addresses = Set(node.addresses.values.flatMap { Self.addresses(of: $0.value) } + running)
+  }
+
+  private static func addresses(of text: String) -> [IPAddress] {
+    if let address = IPAddress(text.prefix { $0 != "%" }) { return [address] }
+    return Resolver.system?.addresses(of: text) ?? []
+  }
+
+  /// Returns the reason why a machine is not the node, as one clause; nil if it is the node.
+  func mismatch(with report: JoinReadinessReport) -> String? {
+    if isMember, report.cluster == nil {
+      return "the machine that answers runs no corosync, so it is not this member"
+    }
+    if let other = report.cluster?.node, let id, other != id.rawValue {
+      return "the machine that answers is nodeid \(other), not \(id)"
+    }
+    guard let file = report.configuration else {
+      return "the machine that answers has no corosync.conf"
+    }
+    return mismatch(file, key: report.keyFile?.checksum, report.addresses)
+  }
+
+  /// Returns the reason why a machine that runs corosync with the node's id is not the node; nil if
+  /// it is the node.
+  func mismatch(with view: NodeFileState) -> String? {
+    mismatch(Configuration(Document(Array(view.file))), key: view.keyFile, view.addresses)
+  }
+
+  private func mismatch(_ file: Configuration, key: String?, _ interfaces: [String]) -> String? {
+    let hasKey = key != nil && key == self.key
+    let name = file.totem.clusterName?.value
+    // A member's file may be damaged; it can be repaired if it has no other cluster's name.
+    if !clusterNames.contains(name), !(isMember && (hasKey || name == nil)) {
+      return "the machine that answers has the file of another cluster"
+        + (name.map { ", \"\($0)\"" } ?? "")
+    }
+    if !addresses.isEmpty, !interfaces.isEmpty,
+      addresses.isDisjoint(with: interfaces.compactMap { IPAddress($0) })
+    {
+      return "the machine that answers has none of this node's addresses"
+    }
+    let hasNode = file.nodes.contains { $0.id?.value == id }
+    if isMember || hasNode && (hasKey || knowsThisNode(file)) { return nil }
+    return "the machine that answers has a file with other nodes"
+  }
+
+  /// True if a file has this machine's node, with one of its addresses.
+  private func knowsThisNode(_ file: Configuration) -> Bool {
+    guard let own, let other = file.node(own.id?.value) else { return false }
+    return !Set(own.addresses.values.map(\.value))
+      .isDisjoint(with: other.addresses.values.map(\.value))
+  }
+}

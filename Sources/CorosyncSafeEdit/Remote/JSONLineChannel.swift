@@ -1,0 +1,194 @@
+import CorosyncStore
+import FoundationEssentials
+import Glibc
+import Synchronization
+import SystemPackage
+
+/// A connection that transfers bytes between two programs.
+protocol ByteStream: Sendable {
+  /// Waits for input; returns true if there is some or if the connection has ended, false after the
+  /// limit.
+  func hasInput(within limit: Duration) throws(JSONLineChannel.ConnectionLost) -> Bool
+
+  /// Returns the available bytes; empty at the end.
+  func read() -> [UInt8]
+  func write(_ bytes: [UInt8]) throws(JSONLineChannel.ConnectionLost)
+
+  /// Closes the connection; must be called only once.
+  func close()
+}
+
+/// A connection that transfers messages, each as one line of JSON.
+///
+/// One thread can close the channel while another waits for input. The file descriptors then stay
+/// open until that wait is over.
+final class JSONLineChannel: Sendable {
+  /// The error if the other side is gone or does not use the protocol.
+  struct ConnectionLost: Error {}
+
+  private struct State {
+    var bytes: [UInt8] = []
+
+    /// The number of bytes at the start that contain no line end.
+    var seen = 0
+
+    /// The number of calls that use the stream now.
+    var uses = 0
+    var isClosed = false
+    var hasReceived = false
+  }
+
+  let clock: any StoreClock
+  private let stream: any ByteStream
+  private let state = Mutex(State())
+
+  init(_ stream: any ByteStream, on machine: any MachineEnvironment = RealMachineEnvironment()) {
+    (self.stream, clock) = (stream, machine.clock)
+  }
+
+  convenience init(reading input: FileDescriptor, writing output: FileDescriptor) {
+    self.init(FileDescriptorStream(input: input, output: output))
+  }
+
+  /// True once the other side has sent anything.
+  var hasReceived: Bool { state.withLock { $0.hasReceived } }
+
+  /// Closes the connection; further calls do nothing.
+  func close() {
+    let isLast = state.withLock { state in
+      defer { state.isClosed = true }
+      return !state.isClosed && state.uses == 0
+    }
+    if isLast { stream.close() }
+  }
+
+  /// Uses the stream, and closes it afterwards if ``close()`` was called meanwhile.
+  private func withStream<Value>(
+    _ body: (any ByteStream) throws(ConnectionLost) -> Value
+  ) throws(ConnectionLost) -> Value {
+    try state.withLock { state throws(ConnectionLost) in
+      guard !state.isClosed else { throw ConnectionLost() }
+      state.uses += 1
+    }
+    defer {
+      let isLast = state.withLock { state in
+        state.uses -= 1
+        return state.isClosed && state.uses == 0
+      }
+      if isLast { stream.close() }
+    }
+    return try body(stream)
+  }
+
+  func send(_ message: some Encodable) throws {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = .withoutEscapingSlashes
+    let line: [UInt8] = Array(try encoder.encode(message)) + [UInt8(ascii: "\n")]
+    try send(line)
+  }
+
+  func send(_ bytes: [UInt8]) throws(ConnectionLost) {
+    try withStream { stream throws(ConnectionLost) in try stream.write(bytes) }
+  }
+
+  /// Returns the next line without its end; nil if none arrives within the limit.
+  func line(within limit: Duration) throws(ConnectionLost) -> [UInt8]? {
+    let deadline = clock.uptime() + limit
+    while true {
+      if let line = takeLine() { return line }
+      guard try hasInput(within: clock.remaining(until: deadline)) else { return nil }
+      try fill()
+    }
+  }
+
+  /// Returns the next message; nil if none arrives within the limit.
+  ///
+  /// Other lines, such as the greeting of a login shell, are skipped.
+  func message<Message: Decodable & Sendable>(
+    _ type: Message.Type, within limit: Duration
+  ) throws(ConnectionLost) -> Message? {
+    let deadline = clock.uptime() + limit
+    for _ in 0..<100 {
+      guard let line = try line(within: clock.remaining(until: deadline)) else { return nil }
+      if let message = Self.decode(type, from: line) { return message }
+    }
+    throw ConnectionLost()
+  }
+
+  /// Returns the message in a line; nil if the line has no message of this type.
+  static func decode<Message: Decodable>(_ type: Message.Type, from line: [UInt8]) -> Message? {
+    try? JSONDecoder().decode(type, from: Data(line))
+  }
+
+  /// Waits for input; returns true if there is some or if the connection has ended, false after the
+  /// limit.
+  func hasInput(within limit: Duration = .zero) throws(ConnectionLost) -> Bool {
+    if state.withLock({ $0.bytes.count > $0.seen }) { return true }
+    return try withStream { stream throws(ConnectionLost) in try stream.hasInput(within: limit) }
+  }
+
+  private func takeLine() -> [UInt8]? {
+    state.withLock { state in
+      guard let end = state.bytes[state.seen...].firstIndex(of: UInt8(ascii: "\n")) else {
+        state.seen = state.bytes.count
+        return nil
+      }
+      let line = Array(state.bytes[..<end])
+      state.bytes.removeFirst(end + 1)
+      state.seen = 0
+      return line
+    }
+  }
+
+  private func fill() throws(ConnectionLost) {
+    let part = try withStream { stream throws(ConnectionLost) in stream.read() }
+    guard !part.isEmpty else { throw ConnectionLost() }
+    try state.withLock { state throws(ConnectionLost) in
+      guard state.bytes.count + part.count <= NodeProtocol.lineLimit else { throw ConnectionLost() }
+      state.bytes += part
+      state.hasReceived = true
+    }
+  }
+}
+
+/// A stream over pipes or a socket.
+private struct FileDescriptorStream: ByteStream {
+  let input: FileDescriptor
+  let output: FileDescriptor
+
+  func hasInput(within limit: Duration) throws(JSONLineChannel.ConnectionLost) -> Bool {
+    var wanted = pollfd(fd: input.rawValue, events: Int16(POLLIN), revents: 0)
+    let deadline = ContinuousClock.now + limit
+    while true {
+      let left = deadline.remaining.components
+      let milliseconds = left.seconds * 1000 + left.attoseconds / 1_000_000_000_000_000
+      let count = poll(&wanted, 1, Int32(clamping: milliseconds))
+      if count >= 0 { return count > 0 }
+      guard errno == EINTR else { throw JSONLineChannel.ConnectionLost() }
+    }
+  }
+
+  func read() -> [UInt8] {
+    [UInt8](unsafeUninitializedCapacity: 1 << 16) { buffer, count in
+      count = (try? input.read(into: UnsafeMutableRawBufferPointer(buffer))) ?? 0
+    }
+  }
+
+  func write(_ bytes: [UInt8]) throws(JSONLineChannel.ConnectionLost) {
+    do {
+      try output.writeAll(bytes)
+    } catch {
+      throw JSONLineChannel.ConnectionLost()
+    }
+  }
+
+  func close() {
+    try? input.close()
+    if output != input { try? output.close() }
+  }
+}
+
+extension ContinuousClock.Instant {
+  /// The time until this instant; zero if it has passed.
+  var remaining: Duration { max(.zero, ContinuousClock.now.duration(to: self)) }
+}

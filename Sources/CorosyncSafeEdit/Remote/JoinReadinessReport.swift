@@ -1,0 +1,190 @@
+package import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+package import FoundationEssentials
+import Glibc
+import SystemPackage
+
+/// A report of a machine with everything that decides if its corosync starts and joins the others.
+package struct JoinReadinessReport: Codable, Sendable, Hashable {
+  /// The cluster of a running corosync.
+  package struct Cluster: Codable, Sendable, Hashable {
+    package let name: String?
+    package let node: UInt32
+
+    /// The `config_version` that the daemon has loaded; nil if its configuration has none.
+    package let version: UInt64?
+
+    /// The nodeids of the members, including this machine.
+    package let members: [UInt32]
+
+    /// True if the members have quorum; nil if that is not known.
+    var isQuorate: Bool?
+
+    /// The members to which a link is not connected; nil means none.
+    var halfConnected: [UInt32]?
+  }
+
+  /// The host name, as `uname -n` prints it.
+  package let hostName: String
+
+  /// The addresses of all interfaces.
+  package let addresses: [String]
+
+  /// The addresses of interfaces that are down or have no cable.
+  package let unplugged: [String]
+
+  /// The path of the file that corosync reads, or would read if it started.
+  package let path: String
+
+  /// The content of the file; nil if there is none.
+  package let file: Data?
+
+  /// The key file that the configuration names, or else the default one if it exists; nil if there
+  /// is none.
+  package let keyFile: KeyFileReport?
+
+  package let hasCorosync: Bool
+
+  /// True if corosync runs, even if it does not answer.
+  package let isRunning: Bool
+
+  /// The cluster of the running corosync; nil if none answers.
+  package let cluster: Cluster?
+
+  /// The reason why no file can be written beside ``path``; nil if none was found.
+  package let diskFault: String?
+
+  /// True if the program was started with sudo, and so commands for this machine need it too.
+  package let needsSudo: Bool
+
+  /// The job that has begun on the machine and has not ended; nil if there is none.
+  var job: UnfinishedJob?
+
+  /// The state of Pacemaker; nil if it neither runs nor has a configuration.
+  package var pacemaker: PacemakerFacts?
+
+  /// True if the program there was built without the parts that ask corosync; nil means false.
+  var cannotAsk: Bool?
+
+  /// The path of the copy of this program that made the report; nil if the program is installed.
+  var program: String?
+
+  /// A text that is another one after every start of corosync; nil if none runs.
+  var daemonStart: String?
+
+  /// Returns the current report of this machine.
+  ///
+  /// Pass false for `askingDaemon` if corosync is known to give no answer.
+  package static func here(askingDaemon asksDaemon: Bool = true) -> JoinReadinessReport {
+    let daemon = DetectedDaemon.find()
+    let path = daemon?.configurationFile ?? DetectedDaemon.defaultFile
+    let bytes = try? FileReader.read(path)
+    let configuration = bytes.flatMap { Self.configuration(in: $0, .newest) }
+    let keyPath = configuration?.keyPath
+    let jobs = try? JobFolder(in: StateDirectory(ofThisUserAt: nil), clock: SystemClock())
+    return JoinReadinessReport(
+      hostName: CorosyncStore.hostName(),
+      addresses: NetworkInterface.addresses().map(\.description),
+      unplugged: NetworkInterface.addresses(onlyUnplugged: true).map(\.description), path: path,
+      file: bytes.map { Data($0) },
+      keyFile: keyPath.map { KeyFileReport($0) }
+        ?? KeyFileReport(ifThere: Configuration.usualKeyPath),
+      // The PATH of cron and of users other than root has no sbin.
+      hasCorosync: daemon != nil || isInstalled("corosync")
+        || access("/usr/sbin/corosync", X_OK) == 0, isRunning: daemon != nil,
+      cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
+      diskFault: diskFault(beside: path),
+      needsSudo: SudoAndProgramPath.here.needsSudo,
+      job: try? jobs?.unfinishedJob(besides: configuration),
+      pacemaker: .here(), cannotAsk: !DetectedDaemon.canBeAsked,
+      program: SudoAndProgramPath.here.program,
+      daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID)
+  }
+
+  private static func runningCluster() -> Cluster? {
+    #if Runtime
+    let cluster = LocalCluster()
+    guard let state = try? cluster.state(within: DetectedDaemon.askLimit) else { return nil }
+    let name = try? cluster.value(of: "totem.cluster_name", within: DetectedDaemon.askLimit)
+    return Cluster(
+      name: name?.text,
+      node: state.localNode.rawValue, version: state.loadedVersion,
+      members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate,
+      halfConnected: Set(state.links.filter { !$0.isConnected }.map(\.peer))
+        .intersection(state.joinedIDs).map(\.rawValue).sorted())
+    #else
+    return nil
+    #endif
+  }
+
+  /// Returns the reason why no file can be written beside `path`, without writing one.
+  private static func diskFault(beside path: String) -> String? {
+    let folder = FilePath(path).removingLastComponent()
+    var disk = statvfs()
+    guard statvfs(folder.string, &disk) == 0 else {
+      return "\(folder): \(Errno(rawValue: errno))"
+    }
+    if disk.f_flag & UInt(ST_RDONLY) != 0 { return "\(folder) is read-only" }
+    return disk.f_bavail == 0 ? "the disk of \(folder) is full" : nil
+  }
+}
+
+extension JoinReadinessReport {
+  /// The bytes of ``file``; empty if there is none.
+  package var bytes: [UInt8] { file.map { Array($0) } ?? [] }
+
+  /// The configuration in ``file``; nil if there is none, or if it is too large.
+  package var configuration: Configuration? { configuration(for: .newest) }
+
+  func configuration(for release: Release) -> Configuration? {
+    file.flatMap { Self.configuration(in: Array($0), release) }
+  }
+
+  private static func configuration(in bytes: [UInt8], _ release: Release) -> Configuration? {
+    FileSizeLimit.isExceeded(by: bytes) ? nil : Configuration(Document(bytes, release: release))
+  }
+
+  /// The machine's cluster for messages, such as `cluster "heath" with 3 members`.
+  package var clusterText: String {
+    guard let cluster else { return "a corosync that gives no answer" }
+    let name = cluster.name.map { "cluster \"\(redacted($0))\"" } ?? "a cluster without a name"
+    return
+      "\(name) with \(cluster.members.count) \(cluster.members.count == 1 ? "member" : "members")"
+  }
+
+  /// True if corosync runs with the example file of its package, which no other machine can join.
+  var runsExample: Bool { cluster?.members.count == 1 && configuration?.isExample == true }
+
+  /// True if corosync runs, and the program there can't ask it.
+  var isUnasked: Bool { isRunning && cannotAsk == true }
+}
+
+extension Configuration {
+  /// True if the file has at most one node, on the loopback interface, as that of a package has.
+  var isExample: Bool {
+    nodes.count < 2
+      && nodes.allSatisfy { node in
+        node.addresses.values.allSatisfy { IPAddress($0.value)?.isLoopback ?? false }
+      }
+  }
+}
+
+extension JoinReadinessReport {
+  /// Returns what to type on the machine to run a command as root: see
+  /// ``SudoAndProgramPath/line(_:)``.
+  package func line(_ command: ShellCommand) -> ShellCommand { shell.line(command) }
+
+  /// Returns the command that starts or stops corosync there, and Pacemaker if the machine uses it.
+  ///
+  /// Stopping corosync stops Pacemaker too, but starting corosync does not start it again.
+  package func systemctl(_ action: ServiceControl.Action) -> ShellCommand {
+    let name = configuration?.totem.clusterName?.value
+    let usesPacemaker = pacemaker.map { $0.isRunning || $0.clusterName == name } ?? false
+    let services = usesPacemaker ? ["corosync", "pacemaker"] : ["corosync"]
+    return ShellCommand(
+      words: ["systemctl", action.rawValue] + (action == .stop ? services.reversed() : services))
+  }
+
+  var shell: SudoAndProgramPath { SudoAndProgramPath(needsSudo: needsSudo, program: program) }
+}

@@ -1,0 +1,106 @@
+import CorosyncConf
+import CorosyncStore
+import Glibc
+import Subprocess
+import SystemPackage
+
+/// The parts of a machine that a change of all nodes uses besides its files and its corosync.
+///
+/// ``RealMachineEnvironment`` is the real one; tests simulate others.
+protocol MachineEnvironment: Sendable {
+  var clock: any StoreClock { get }
+
+  /// The addresses of the machine's network interfaces.
+  var addresses: [IPAddress] { get }
+
+  /// Returns the ssh options with which this machine knows the host key of a node.
+  func hostKeys(of node: String) -> [String]
+
+  /// Returns the address at which Proxmox VE manages a node; nil if it knows none.
+  func managementAddress(of node: String) -> String?
+
+  /// The reader of the copies that other nodes of Proxmox VE have.
+  var copyReader: ProxmoxCopyReader { get }
+  var clusterLog: ProxmoxClusterLogWriter { get }
+
+  /// The folder of the ssh logins that the user has made on the terminal; nil if there is none.
+  var loginFolder: FilePath? { get }
+
+  /// Starts the agent of a node by running a command on this machine.
+  ///
+  /// For another node, the command is ssh.
+  func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
+    -> PipedProcess
+
+  /// Starts a program that completes a change if this program dies.
+  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessProtocol
+
+  /// Returns the process that holds a change but is stopped or hangs; nil if there is no such
+  /// process.
+  func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
+    -> Int32?
+
+  /// Kills a stopped process, which frees its locks.
+  func end(_ process: Int32)
+
+  /// Returns a reader of what a daemon reads along with its file; nil to check none of that.
+  func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader?
+
+  /// Returns the objection of this machine's corosync to a content; nil if it accepts it.
+  func objection(
+    to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
+  ) -> Objection?
+
+  /// Returns a closure that lists the errors that the daemon has logged since the closure was made.
+  func faultLog(_ settings: LogSettings) -> @Sendable () -> [String]
+}
+
+typealias AgentCommand = (executable: Executable, arguments: [String])
+
+/// The machine on which this program runs.
+struct RealMachineEnvironment: MachineEnvironment {
+  var clock: any StoreClock { SystemClock() }
+  var addresses: [IPAddress] { NetworkInterface.addresses() }
+  var loginFolder: FilePath? { SSHPasswordLogin.folder }
+
+  func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
+
+  func managementAddress(of node: String) -> String? { ProxmoxMembers.here()?.address(of: node) }
+
+  var copyReader: ProxmoxCopyReader { .ssh }
+  var clusterLog: ProxmoxClusterLogWriter { .perl }
+
+  func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
+    -> PipedProcess
+  {
+    let (executable, arguments) = command()
+    return try PipedProcess(executable, arguments)
+  }
+
+  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessProtocol {
+    GuardProcess(for: id, state: state)
+  }
+
+  func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
+    -> Int32?
+  {
+    SuspendedLockHolder(of: id, in: journal, isLeftBehind: isLeftBehind)?.process
+  }
+
+  func end(_ process: Int32) { kill(process, SIGKILL) }
+
+  func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? {
+    .system(beside: file, node: node)
+  }
+
+  func objection(
+    to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
+  ) -> Objection? {
+    CorosyncTestModeRun.objection(to: bytes, in: folder, advice: advice)
+  }
+
+  func faultLog(_ settings: LogSettings) -> @Sendable () -> [String] {
+    let log = DaemonLogReader(settings)
+    return { log.faults() }
+  }
+}

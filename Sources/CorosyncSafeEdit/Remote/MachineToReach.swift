@@ -1,0 +1,24 @@
+import CorosyncConf
+
+/// A machine to connect to, with the ssh targets to try.
+struct MachineToReach: Sendable {
+  let label: String
+
+  /// The nodeid; nil for a machine that may not be a node yet.
+  let id: NodeID?
+  let targets: [SSHTarget]
+
+  /// The ssh options for this machine.
+  var options: [String] = []
+
+  var role = AgentRole.node
+
+  /// The node that the machine must be if it is asked as a machine; nil if any may answer.
+  var identity: ExpectedNodeIdentity?
+
+  func asked(as role: AgentRole) -> MachineToReach {
+    var destination = self
+    destination.role = role
+    return destination
+  }
+}
