@@ -37,6 +37,11 @@ public enum Catalogue {
     return SectionPathFacts.named(path)?.key(name.span)
   }
 
+  /// Returns the entry for the key that a path leads to; nil if there is none.
+  package static func key(at path: ConfigurationPath) -> CatalogueKey? {
+    key(path.last.name, inSection: path.parent?.names ?? "")
+  }
+
   /// The entry for a name in the daemon's map; nil if no key of a file is stored under this name.
   public static func key(for cmapKey: CmapKey) -> CatalogueKey? {
     let (section, name) = place(of: cmapKey.description)
@@ -160,10 +165,7 @@ enum EditDistance {
 
   private static func substitution(_ left: UInt8, _ right: UInt8) -> Int {
     if left == right { return 0 }
-    return lowercased(left) == lowercased(right) ? unit / 2 : unit
+    return left.lowercased == right.lowercased ? unit / 2 : unit
   }
 
-  static func lowercased(_ byte: UInt8) -> UInt8 {
-    (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte | 0x20 : byte
-  }
 }

@@ -350,13 +350,11 @@ extension Secrets {
     guard canHaveSecret(word.span) else { return false }
     return names.contains { secret in
       let secret = secret.utf8
-      if word.suffix(secret.count).elementsEqual(secret, by: { EditDistance.lowercased($0) == $1 })
-      {
+      if word.suffix(secret.count).elementsEqual(secret, by: { $0.lowercased == $1 }) {
         return true
       }
       return abs(word.count - secret.count) <= 1
-        && EditDistance.between(
-          word.map(EditDistance.lowercased), Array(secret), limit: EditDistance.unit)
+        && EditDistance.between(word.map(\.lowercased), Array(secret), limit: EditDistance.unit)
           != nil
     }
   }

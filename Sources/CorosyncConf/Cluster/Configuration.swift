@@ -94,6 +94,24 @@ extension Configuration {
 }
 
 extension Configuration {
+  /// The ids of the nodes that have one.
+  package var nodeIDs: Set<NodeID> { Set(nodes.compactMap(\.id?.value)) }
+
+  /// The node with this id; nil if there is none, or if `id` is nil.
+  package func node(_ id: NodeID?) -> Node? {
+    id.flatMap { id in nodes.first { $0.id?.value == id } }
+  }
+
+  /// Returns the nodes with one of these ids, in the order of the file.
+  package func nodes(in ids: Set<NodeID>) -> [Node] {
+    nodes.filter { $0.id.map { ids.contains($0.value) } ?? false }
+  }
+
+  /// Returns the nodes that have another id than these, in the order of the file.
+  package func nodes(notIn ids: Set<NodeID>) -> [Node] { nodes(in: nodeIDs.subtracting(ids)) }
+}
+
+extension Configuration {
   /// The settings of logging, from the section `logging`.
   public var logging: Logging { Logging(projection) }
 
@@ -103,6 +121,11 @@ extension Configuration {
     if let port = interface?.port?.value, port != 0 { return Int(port) }
     let step = interface?.broadcast?.value == "yes" ? 2 : 1
     return 5405 + step * Int(link.rawValue)
+  }
+
+  /// The priority of a link in effect: 1 if `knet_link_priority` is missing or 0.
+  package func priority(of link: LinkNumber) -> Int {
+    max(1, Int(interfaces[link]?.priority?.value ?? 1))
   }
 
   /// True if a link runs over SCTP, which only knet can do: `knet_transport`.
@@ -116,10 +139,8 @@ extension Configuration {
 extension Configuration {
   /// The paths of the keys in the file, in the order of the file.
   package var presentPaths: [String] {
-    var seen: Set<String> = []
     let sections = index.children[0].map { document.text(document.sections[$0].name) }
-    return sections.filter { seen.insert($0).inserted }
-      .flatMap { index.values(at: ConfigurationPath($0)) }
+    return sections.uniqued().flatMap { index.values(at: ConfigurationPath($0)) }
       .filter { !Secrets.hides($0.path.last.name) }.map(\.path.description)
   }
 

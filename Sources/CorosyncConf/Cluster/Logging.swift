@@ -30,11 +30,9 @@ public final class Logging: Sendable {
     functionName = projection["logging.function_name"].text
     blackbox = projection["logging.blackbox"].text
     settings = LogSettings(projection, prefix: "logging.")
-    var names: Set<LoggingDaemonAndSubsystem> = []
     var subsystems: [LoggingSubsystem] = []
     var daemons: [LoggingDaemon] = []
-    for name in projection.instances.compactMap({ LoggingDaemonAndSubsystem($0.role) })
-    where names.insert(name).inserted {
+    for name in projection.instances.compactMap({ LoggingDaemonAndSubsystem($0.role) }).uniqued() {
       if let daemon = name.daemon {
         daemons.append(LoggingDaemon(daemon, subsystem: name.subsystem, projection))
       } else if let subsystem = name.subsystem {

@@ -146,6 +146,9 @@ public struct NodeAddresses: Sendable, Sequence {
   /// The addresses as written in the file, the lowest link first.
   public var values: [Sourced<String>] { all.map(\.text) }
 
+  /// The same as ``values``, without their places in the file.
+  package var texts: [String] { all.map(\.value) }
+
   public func makeIterator() -> [(key: LinkNumber, value: Sourced<String>)].Iterator {
     all.map { ($0.linkNumber, $0.text) }.makeIterator()
   }

@@ -43,7 +43,7 @@ public final class Quorum: Sendable {
   public let device: QuorumDevice?
 
   /// The device if its model is `net`, the only one that corosync-qdevice has.
-  var netDevice: QuorumDevice? { device?.model.value == "net" ? device : nil }
+  package var netDevice: QuorumDevice? { device?.model.value == "net" ? device : nil }
 
   init(_ projection: Projection) {
     provider = projection["quorum.provider"].text
@@ -84,6 +84,9 @@ public final class QuorumDevice: Sendable {
   /// The section `heuristics`: commands that check the health of a node.
   public let heuristics: Heuristics
 
+  /// ``syncTimeout`` in milliseconds, or its default.
+  package var effectiveSyncTimeout: UInt32 { syncTimeout?.value.rawValue ?? 30_000 }
+
   init?(_ projection: Projection) {
     guard let model = projection["quorum.device.model"].text, !model.value.isEmpty else {
       return nil
@@ -119,6 +122,15 @@ public final class QuorumDeviceNet: Sendable {
 
   /// `keep_active_partition_tie_breaker`: `on` or `off`.
   public let keepsActivePartition: Sourced<String>?
+
+  /// The port of corosync-qnetd if the file names none.
+  package static let defaultPort: UInt16 = 5403
+
+  /// ``port`` as written, or its default.
+  package var effectivePort: String { port?.value ?? "\(Self.defaultPort)" }
+
+  /// ``algorithm`` as written, or its default.
+  package var effectiveAlgorithm: String { algorithm?.value ?? "ffsplit" }
 
   init(_ projection: Projection) {
     host = projection["quorum.device.net.host"].text
@@ -206,7 +218,7 @@ package struct HeuristicsCommand: Sendable, Hashable {
     for byte in line {
       switch place {
       case .between, .word:
-        if Self.isBlank(byte) {
+        if byte.isWhitespace {
           if place == .word, !end(&word) { return }
           place = .between
         } else {
@@ -262,7 +274,4 @@ package struct HeuristicsCommand: Sendable, Hashable {
 
   private mutating func note(_ flaw: Flaw) { self.flaw = self.flaw ?? flaw }
 
-  private static func isBlank(_ byte: UInt8) -> Bool {
-    byte == UInt8(ascii: " ") || (0x09...0x0D).contains(byte)
-  }
 }

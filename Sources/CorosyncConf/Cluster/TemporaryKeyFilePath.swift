@@ -7,7 +7,7 @@ package struct TemporaryKeyFilePath: Sendable {
   /// Creates the name for a renewal; `number` must differ from that of other renewals.
   package init(for place: String, number: UInt32) {
     self.place = place
-    path = place + Self.mark + String(UInt64(number) + 1 << 32, radix: 16).dropFirst()
+    path = place + Self.mark + hexadecimal(number, digits: 8)
   }
 
   /// Parses the path of such a file; nil for any other path.

@@ -12,8 +12,7 @@ extension SetKey {
   package func translatingBoolean() throws(EditError) -> SetKey {
     guard let isOn = Bool(value) else { return self }
     if Self.numericSwitches.contains(path.names) { return SetKey(path, to: isOn ? "1" : "0") }
-    let key = Catalogue.key(path.last.name, inSection: path.parent?.names ?? "")
-    let words = key?.constraints.flatMap(\.values.words) ?? []
+    let words = Catalogue.key(at: path)?.constraints.flatMap(\.values.words) ?? []
     guard let word = words.first(where: (isOn ? ["on", "yes"] : ["off", "no"]).contains) else {
       throw .refused(
         "\"\(path.label)\" has no word for \(value)",

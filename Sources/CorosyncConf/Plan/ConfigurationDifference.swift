@@ -126,8 +126,7 @@ struct DifferenceGrouper {
 
   private mutating func findNodes(former: NodeMatcher) {
     let removed = before.nodes.filter { after.nodes[$0.key] == nil }
-    let places = Dictionary(
-      removed.map { ($0.value.position, $0.key) }, uniquingKeysWith: { first, _ in first })
+    let places = Dictionary(keepingFirst: removed.map { ($0.value.position, $0.key) })
     for (selector, node) in removed { add(.nodeRemoved(node), selector) }
     for (selector, node) in after.nodes where before.nodes[selector] == nil {
       if node.id != nil, let match = former.first(like: node), match.id != nil,

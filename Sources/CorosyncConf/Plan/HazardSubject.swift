@@ -32,12 +32,9 @@ public struct HazardSubject: Sendable {
   /// removed: other rules find these changes.
   var removedNodes: [Node] {
     guard !new.nodes.isEmpty else { return [] }
-    let remaining = Set(new.nodes.compactMap(\.id?.value))
     let formerNodes = NodeMatcher(old.nodes)
-    let renumbered = Set(new.nodes.compactMap { formerNodes.first(like: $0)?.id?.value })
-    return old.nodes.filter { node in
-      node.id.map { !remaining.contains($0.value) && !renumbered.contains($0.value) } ?? false
-    }
+    let renumbered = new.nodes.compactMap { formerNodes.first(like: $0)?.id?.value }
+    return old.nodes(notIn: new.nodeIDs.union(renumbered))
   }
 }
 

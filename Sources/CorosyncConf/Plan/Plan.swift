@@ -177,7 +177,7 @@ public struct Restart: Sendable {
     guard !waiting.isEmpty else { return nil }
     manner =
       waiting.contains { Self.dividesNodes($0, from: old, to: new) } ? .allStopped : .oneAtATime
-    let formerIDs = Set(old.nodes.compactMap(\.id?.value))
+    let formerIDs = old.nodeIDs
     let joined = cluster?.joinedIDs
     let staying = new.nodes.filter { node in
       guard let id = node.id?.value else { return true }

@@ -45,9 +45,7 @@ public struct PlanText: Sendable {
 
   /// The advice for changes that a reload refuses, without repetitions.
   public var advice: [String] {
-    var known: Set<String> = []
-    let hazards = plan.hazards.filter { $0.kind == .refusedByReload }
-    return hazards.compactMap { known.insert($0.advice).inserted ? $0.advice : nil }
+    plan.hazards.filter { $0.kind == .refusedByReload }.map(\.advice).uniqued()
       .prefix(Self.hazardLimit).flatMap { "instead: \($0)".wrapped(width) }
   }
 

@@ -12,7 +12,7 @@ enum DeviceHostInClusterRule: Rule {
     source: "corosync-qnetd(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard let host = subject.netDevice?.net.host, !host.value.isEmpty else { return [] }
+    guard let host = subject.quorum.netDevice?.net.host, !host.value.isEmpty else { return [] }
     let identity = ParsedAddress(host.value).identity
     guard identity != .invalid else { return [] }
     for node in subject.nodes {

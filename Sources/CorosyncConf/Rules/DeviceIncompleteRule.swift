@@ -12,7 +12,7 @@ enum DeviceIncompleteRule: Rule {
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard let device = subject.netDevice else { return [] }
+    guard let device = subject.quorum.netDevice else { return [] }
     var findings: [Diagnostic] = []
     if device.net.host?.value.isEmpty ?? true {
       findings += oneFinding(

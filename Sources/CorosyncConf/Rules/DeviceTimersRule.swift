@@ -16,7 +16,7 @@ enum DeviceTimersRule: Rule {
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.netDevice != nil else { return [] }
+    guard subject.quorum.netDevice != nil else { return [] }
     let device = subject.number("quorum.device.timeout")
     let timeout = device?.value ?? 10000
     let sync = subject.number("quorum.device.sync_timeout")?.value ?? 30000

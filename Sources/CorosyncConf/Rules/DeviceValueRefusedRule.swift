@@ -10,7 +10,7 @@ enum DeviceValueRefusedRule: Rule {
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.netDevice != nil else { return [] }
+    guard subject.quorum.netDevice != nil else { return [] }
     return subject.keys(in: { $0.path.hasPrefix("quorum.device.") }).compactMap { key in
       guard key.name != "host", let known = key.ownEntry else { return nil }
       let value = subject.document.text(key.valueRange)

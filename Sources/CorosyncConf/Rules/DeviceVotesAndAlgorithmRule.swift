@@ -15,7 +15,7 @@ enum DeviceVotesAndAlgorithmRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let quorum = subject.votequorum
-    guard let device = subject.netDevice, !quorum.startFaults.contains(.deviceVotesMissing)
+    guard let device = subject.quorum.netDevice, !quorum.startFaults.contains(.deviceVotesMissing)
     else { return [] }
     let place = device.net.algorithm?.range ?? device.model.range
     switch quorum.deviceFault {

@@ -17,7 +17,7 @@ enum HeuristicsWithoutCommandRule: Rule {
   private static let limit = 32
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.netDevice != nil,
+    guard subject.quorum.netDevice != nil,
       let mode = subject.text("quorum.device.heuristics.mode"),
       ["on", "sync", "yes", "1"].contains(mode.value.lowercased())
     else { return [] }

@@ -23,8 +23,9 @@ package enum RefusedValueRule: Rule {
     if problems.isEmpty { return [] }
     let sections = subject.document.sections
     let inner = Dictionary(
-      sections.indices.compactMap { index in sections[index].parent.map { ($0, index) } },
-      uniquingKeysWith: { first, _ in first })
+      keepingFirst: sections.indices.compactMap { index in
+        sections[index].parent.map { ($0, index) }
+      })
     return problems.map { problem in
       guard let section = intruder(problem, inner, subject) else {
         return finding(problem, subject.secrets)
@@ -58,7 +59,7 @@ package enum RefusedValueRule: Rule {
   }
 
   /// Returns the finding for a refusal; its place is in the file that the refusal is about.
-  package static func finding(_ problem: ValueProblem, _ secrets: Secrets) -> Diagnostic {
+  fileprivate static func finding(_ problem: ValueProblem, _ secrets: Secrets) -> Diagnostic {
     Diagnostic(id(of: problem.kind), .error, at: problem.range, message(for: problem, secrets))
   }
 
@@ -166,4 +167,16 @@ extension RefusedValueRule {
       example: ExampleBuilder.tail(
         "logging {", "  logger_subsys {", "    subsys: QB", "    more {", "    }", "  }", "}")),
   ]
+}
+
+extension UidgidFile {
+  /// Returns the reasons why the daemon refuses this file, by position.
+  ///
+  /// `index` is the place of the file among those that the projection was made with.
+  package func refusals(in projection: Projection, at index: Int) -> [Diagnostic] {
+    let secrets = Secrets(in: document)
+    let values = projection.problems.filter { $0.source == .uidgidFile(index) }
+      .map { RefusedValueRule.finding($0, secrets) }
+    return (SyntaxRule.findings(in: document) + values).sortedByPosition()
+  }
 }

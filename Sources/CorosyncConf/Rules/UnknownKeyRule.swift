@@ -58,8 +58,7 @@ extension RuleSubject {
   func moving(_ key: KeyInSection, to path: String) -> [Diagnostic.FixIt] {
     let value = document.text(key.valueRange)
     guard let path = try? ConfigurationPath(parsing: path),
-      Catalogue.key(path.last.name, inSection: path.parent?.names ?? "")?
-        .isRefused(value, by: self) == false,
+      Catalogue.key(at: path)?.isRefused(value, by: self) == false,
       let edits = try? SetKey(path, to: value).edits(in: index)
     else { return [] }
     return [

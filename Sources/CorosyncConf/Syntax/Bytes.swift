@@ -18,8 +18,13 @@ extension UInt8 {
 
   package var isDigit: Bool { self &- UInt8(ascii: "0") < 10 }
 
-  /// True for an ASCII letter or digit.
-  package var isAlphanumeric: Bool { isDigit || (self | 0x20) &- UInt8(ascii: "a") < 26 }
+  /// True for an ASCII letter.
+  package var isLetter: Bool { (self | 0x20) &- UInt8(ascii: "a") < 26 }
+
+  package var isAlphanumeric: Bool { isDigit || isLetter }
+
+  /// The small letter for a capital ASCII letter; any other byte stays.
+  package var lowercased: UInt8 { isLetter ? self | 0x20 : self }
 }
 
 extension [UInt8] {

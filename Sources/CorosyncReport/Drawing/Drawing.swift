@@ -200,11 +200,10 @@ public struct DrawnDevice: Sendable, Hashable {
 
   init?(_ configuration: Configuration, _ settings: QuorumSettings) {
     guard let device = configuration.quorum.device else { return nil }
-    let isNet = device.model.value == "net"
     model = device.model.value
     host = device.net.host?.value
-    port = isNet ? device.net.port?.value ?? "5403" : nil
-    algorithm = isNet ? device.net.algorithm?.value ?? "ffsplit" : nil
+    port = configuration.quorum.netDevice?.net.effectivePort
+    algorithm = configuration.quorum.netDevice?.net.effectiveAlgorithm
     votes = settings.votesOfDevice
   }
 }

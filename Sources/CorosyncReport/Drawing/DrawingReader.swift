@@ -74,7 +74,7 @@ struct DrawnLinksAndMode {
     links = numbers.map { number in
       DrawnLink(
         number: number, port: configuration.port(of: number),
-        priority: isKnet ? Self.priority(of: number, configuration) : nil,
+        priority: isKnet ? configuration.priority(of: number) : nil,
         isSCTP: configuration.usesSCTP(on: number),
         rank: ranks[number] ?? 1)
     }
@@ -98,13 +98,9 @@ struct DrawnLinksAndMode {
     of numbers: [LinkNumber], _ configuration: Configuration
   ) -> [LinkNumber: Int] {
     let order = numbers.sorted {
-      (priority(of: $1, configuration), $0) < (priority(of: $0, configuration), $1)
+      (configuration.priority(of: $1), $0) < (configuration.priority(of: $0), $1)
     }
     return Dictionary(uniqueKeysWithValues: zip(order, 1...))
   }
 
-  /// Returns the priority of a link: 1 if it is not written, or written as 0.
-  private static func priority(of link: LinkNumber, _ configuration: Configuration) -> Int {
-    max(1, configuration.interfaces[link]?.priority.map { Int($0.value) } ?? 1)
-  }
 }

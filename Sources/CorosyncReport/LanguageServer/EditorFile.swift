@@ -188,12 +188,11 @@ extension EditorFile {
 
   /// The labels of repeatable sections such as nodes and links, by the section's index.
   private var names: [Int: String] {
-    let nodes = Dictionary(
-      configuration.nodes.map { ($0.position, $0.label) }, uniquingKeysWith: { first, _ in first })
+    let nodes = configuration.nodes.keyed(by: \.position)
     return configuration.projection.instances.reduce(into: [:]) { names, instance in
       switch instance.role {
       case .node(let position):
-        names[instance.section] = "node \(escaped(nodes[position] ?? "without a key"))"
+        names[instance.section] = "node \(escaped(nodes[position]?.label ?? "without a key"))"
       case .interface(let link): names[instance.section] = "link \(link)"
       case .loggerSubsystem(let name): names[instance.section] = "logger_subsys \(redacted(name))"
       default: break

@@ -67,7 +67,7 @@ public struct Fingerprint: Sendable, Hashable, Comparable, CustomStringConvertib
   private let low: UInt64
 
   /// The fingerprint as 32 hexadecimal digits.
-  public var description: String { Self.digits(high) + Self.digits(low) }
+  public var description: String { hexadecimal(high, digits: 16) + hexadecimal(low, digits: 16) }
 
   /// Creates a fingerprint from its ``description``; nil for any other text.
   public init?(_ text: some StringProtocol) {
@@ -99,10 +99,6 @@ public struct Fingerprint: Sendable, Hashable, Comparable, CustomStringConvertib
     (left.high, left.low) < (right.high, right.low)
   }
 
-  private static func digits(_ number: UInt64) -> String {
-    let text = String(number, radix: 16)
-    return String(repeating: "0", count: 16 - text.count) + text
-  }
 }
 
 /// Makes the fingerprints of a file's findings, which have to be passed in their order.

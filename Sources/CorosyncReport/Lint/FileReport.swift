@@ -114,15 +114,8 @@ public struct CrossFileCheck: Sendable {
   /// Compares the files of the reports; of several files with the same content, only the first
   /// counts.
   public init(_ reports: [FileReport]) {
-    var seen: Set<UInt64> = []
-    let compared = reports.indices.compactMap { index -> (index: Int, traits: ClusterTraits)? in
-      guard let traits = reports[index].traits, seen.insert(reports[index].content).inserted else {
-        return nil
-      }
-      return (index, traits)
-    }
-    files = compared.map(\.index)
-    findings = CrossFileRules.check(compared.map(\.traits))
+    files = reports.indices.filter { reports[$0].traits != nil }.uniqued { reports[$0].content }
+    findings = CrossFileRules.check(files.compactMap { reports[$0].traits })
   }
 
   /// Adds the findings to their reports.

@@ -258,6 +258,5 @@ public enum LintRules {
   private static let known = Set(ids)
 
   private static let stages: [RuleID: RuleStage] = Dictionary(
-    RuleSet.standard.rules.flatMap { rule in rule.ids.map { ($0, rule.stage) } },
-    uniquingKeysWith: { first, _ in first })
+    keepingFirst: RuleSet.standard.rules.flatMap { rule in rule.ids.map { ($0, rule.stage) } })
 }

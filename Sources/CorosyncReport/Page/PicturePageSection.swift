@@ -116,8 +116,7 @@ struct TimerPageSection {
   private var pings: [Row] {
     guard configuration.totem.transport == .knet else { return [] }
     let pings = configuration.timers.pings.sorted { $0.key < $1.key }
-    var seen: Set<Timers.Ping> = []
-    return pings.map(\.value).filter { seen.insert($0).inserted }.flatMap { ping in
+    return pings.map(\.value).uniqued().flatMap { ping in
       let links = pings.filter { $0.value == ping }.map(\.key).phrase
       return [
         Row(what: "\(links): the next ping", value: "\(ping.interval)", key: "knet_ping_interval"),

@@ -72,8 +72,7 @@ package struct NodeAndGroupNames {
   private let roles: [QuorumRole]
 
   package init(_ settings: QuorumSettings) {
-    labels = Dictionary(
-      settings.members.map { ($0.id, escaped($0.label)) }, uniquingKeysWith: { first, _ in first })
+    labels = Dictionary(keepingFirst: settings.members.map { ($0.id, escaped($0.label)) })
     roles = settings.roles
   }
 

@@ -4,7 +4,7 @@ extension BidirectionalCollection {
     drop(while: isRemoved).trimmingEnd(isRemoved)
   }
 
-  func trimmingEnd(_ isRemoved: (Element) -> Bool) -> SubSequence {
+  package func trimmingEnd(_ isRemoved: (Element) -> Bool) -> SubSequence {
     lastIndex { !isRemoved($0) }.map { self[...$0] } ?? self[endIndex...]
   }
 }

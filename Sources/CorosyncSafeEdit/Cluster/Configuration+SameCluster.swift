@@ -10,7 +10,7 @@ extension Configuration {
     let isSameName = totem.clusterName?.value == other.totem.clusterName?.value
     if nodes.isEmpty || other.nodes.isEmpty { return isSameName }
     let names = Set(isSameName ? other.nodes.map(\.label) : [])
-    let addresses = Set(other.nodes.flatMap { $0.addresses.values.map(\.value) })
+    let addresses = Set(other.nodes.flatMap(\.addresses.texts))
     let common = nodes.count { node in
       names.contains(node.label) || node.addresses.values.contains { addresses.contains($0.value) }
     }

@@ -22,13 +22,13 @@ package struct EffectiveDeviceSettings: Encodable {
     let net = device.net
     model = device.model.value
     host = net.host?.value
-    port = net.port?.value ?? "5403"
-    algorithm = net.algorithm?.value ?? "ffsplit"
+    port = net.effectivePort
+    algorithm = net.effectiveAlgorithm
     tieBreaker = net.tieBreaker?.value ?? "lowest"
     tls = net.tls?.value ?? "on"
     votes = QuorumSettings(configuration).votesOfDevice
     timeout = device.timeout?.value.rawValue ?? 10_000
-    syncTimeout = device.syncTimeout?.value.rawValue ?? 30_000
+    syncTimeout = device.effectiveSyncTimeout
     heuristics = device.heuristics.mode?.value ?? "off"
     commands = device.heuristics.commands.mapValues(\.value)
   }

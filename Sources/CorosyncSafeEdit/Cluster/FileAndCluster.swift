@@ -31,10 +31,3 @@ package struct FileAndCluster {
     }.map(\.key).sorted()
   }
 }
-
-extension Configuration {
-  /// The node with this id; nil if there is none, or if `id` is nil.
-  package func node(_ id: NodeID?) -> Node? {
-    id.flatMap { id in nodes.first { $0.id?.value == id } }
-  }
-}

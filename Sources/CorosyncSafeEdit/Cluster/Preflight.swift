@@ -47,8 +47,7 @@ public enum Preflight {
     needsQuorum: Bool = false
   ) -> [Finding] {
     let staying = Dictionary(
-      candidate.nodes.compactMap { node in node.id.map { ($0.value, node) } },
-      uniquingKeysWith: { first, _ in first })
+      keepingFirst: candidate.nodes.compactMap { node in node.id.map { ($0.value, node) } })
     return [
       quorum(state, isNeeded: needsQuorum), members(configuration, state, staying),
       version(configuration, state),
@@ -135,17 +134,9 @@ extension Configuration {
     nodes.first { $0.name?.value == text || $0.id.map { "\($0.value)" } == text }
   }
 
-  /// Returns the nodes with one of these ids, in the order of the file.
-  func nodes(in ids: Set<NodeID>) -> [Node] {
-    nodes.filter { $0.id.map { ids.contains($0.value) } ?? false }
-  }
-
   /// Returns the nodes that are not members, in the order of the file, without nodes that have no
   /// nodeid.
-  package func nodes(awayFrom state: ClusterState) -> [Node] {
-    let joined = state.joinedIDs
-    return nodes.filter { node in node.id.map { !joined.contains($0.value) } ?? false }
-  }
+  package func nodes(awayFrom state: ClusterState) -> [Node] { nodes(notIn: state.joinedIDs) }
 
   /// Returns the command that tells why nodes are away, or links of the file are down; nil if
   /// neither is the case.

@@ -81,8 +81,8 @@ public struct Verification: Sendable, Hashable {
     _ configuration: Configuration, _ state: ClusterState, before: ClusterState?
   ) -> [Failure] {
     guard let before else { return [] }
-    let kept = Set(configuration.nodes.compactMap(\.id?.value))
-    let now = Dictionary(state.members.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    let kept = configuration.nodeIDs
+    let now = state.members.keyed(by: \.id)
     return before.joined.filter { kept.contains($0.id) }.compactMap { member in
       guard let current = now[member.id], current.isJoined else { return .memberLost(member.id) }
       let hasStayed = member.joinCount == nil || current.joinCount == member.joinCount

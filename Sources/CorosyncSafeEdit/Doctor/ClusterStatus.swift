@@ -189,7 +189,7 @@ extension SafeEditor {
   fileprivate func removedNames(in current: FileAndCluster) -> [NodeID: String] {
     var names: [NodeID: String] = [:]
     var missing = Set(current.state?.members.map(\.id) ?? [])
-      .subtracting(current.configuration.nodes.compactMap(\.id?.value))
+      .subtracting(current.configuration.nodeIDs)
     func search(_ configuration: Configuration) {
       for node in configuration.nodes {
         guard let id = node.id?.value, let name = node.name?.value, missing.remove(id) != nil

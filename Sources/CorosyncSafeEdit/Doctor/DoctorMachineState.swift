@@ -239,7 +239,7 @@ extension DoctorMachineState {
     daemon = try? DaemonState.here()
     guard daemon?.quorum?.device == "withheld", let device = file?.quorum.device else { return }
     let address = device.net.host.flatMap { (names ?? [:]).address(of: $0.value) }
-    let port = device.net.port.flatMap { UInt16($0.value) } ?? 5403
+    let port = device.net.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
     deviceHost =
       address.map { ReachabilityProbe.answers(of: [($0, port)], within: .seconds(1))[0] }
       ?? ReachabilityProbe.Answer.none
@@ -296,7 +296,7 @@ extension DoctorMachineState {
 
   private static func names(in file: Configuration?, besides own: String) -> [String: [String]]? {
     guard let resolver = Resolver.system else { return nil }
-    let written = file?.nodes.flatMap { $0.addresses.values.map(\.value) } ?? []
+    let written = file?.nodes.flatMap(\.addresses.texts) ?? []
     let host = file?.quorum.device?.net.host?.value
     let names = Set(written + [own] + [host].compactMap(\.self)).filter { IPAddress($0) == nil }
     return Dictionary(
@@ -360,6 +360,6 @@ extension [String: [String]] {
 extension Configuration {
   /// The ports of the links and the addresses of the nodes, as the rules of a firewall have them.
   fileprivate var portsAndAddresses: Set<String> {
-    Set(links.map { "\(port(of: $0))" } + nodes.flatMap { $0.addresses.values.map(\.value) })
+    Set(links.map { "\(port(of: $0))" } + nodes.flatMap(\.addresses.texts))
   }
 }

@@ -53,7 +53,7 @@ struct StatesOfAllMachines {
     let names = machines[0].state?.names ?? [:]
     let absent = machines.indices.filter { machines[$0].state == nil && !isMember(machines[$0]) }
     for index in absent {
-      let texts = machines[index].node?.addresses.values.map(\.value) ?? []
+      let texts = machines[index].node?.addresses.texts ?? []
       machines[index].addresses = texts.compactMap(names.address)
     }
     let answering = answering(absent.flatMap { machines[$0].addresses })

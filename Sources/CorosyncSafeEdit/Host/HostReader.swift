@@ -49,13 +49,9 @@ extension HostReader {
 
   private func uidgidFaults(_ configuration: Configuration) -> [String] {
     let files = uidgidFiles(configuration.document.release)
-    let problems = Projection(configuration.document, uidgidFiles: files, users: users).problems
+    let projection = Projection(configuration.document, uidgidFiles: files, users: users)
     return files.enumerated().flatMap { index, file in
-      let secrets = Secrets(in: file.document)
-      let values = problems.filter { $0.source == .uidgidFile(index) }.map {
-        RefusedValueRule.finding($0, secrets)
-      }
-      return (SyntaxRule.findings(in: file.document) + values).sortedByPosition().map { finding in
+      file.refusals(in: projection, at: index).map { finding in
         let line = file.document.position(of: finding.range.lowerBound).line
         return "line \(line) of uidgid.d/\(escaped(file.name)): \(finding.message)"
       }

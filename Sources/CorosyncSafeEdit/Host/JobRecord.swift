@@ -18,7 +18,7 @@ struct JobRecord: Codable, Hashable, Sendable {
 
     init(_ node: Node, isMember: Bool) {
       (name, id, self.isMember) = (node.label, node.id?.value.rawValue ?? 0, isMember)
-      addresses = node.addresses.values.map(\.value)
+      addresses = node.addresses.texts
     }
   }
 

@@ -30,9 +30,8 @@ extension Resolver {
     var first: UnsafeMutablePointer<addrinfo>?
     guard getaddrinfo(name, nil, &hints, &first) == 0, let first else { return [] }
     defer { freeaddrinfo(first) }
-    var seen: Set<IPAddress> = []
     return sequence(first: first, next: \.pointee.ai_next)
-      .compactMap { IPAddress(socket: $0.pointee.ai_addr) }.filter { seen.insert($0).inserted }
+      .compactMap { IPAddress(socket: $0.pointee.ai_addr) }.uniqued()
   }
   #endif
 }

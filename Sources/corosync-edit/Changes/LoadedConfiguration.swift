@@ -46,11 +46,7 @@ struct LoadedConfiguration {
   private func refusals(ofFile index: Int) -> [String] {
     let file = uidgidFiles[index]
     let text = FindingText(path: "\(folder?.path ?? "")/\(file.name)", document: file.document)
-    let values = configuration.projection.problems.filter { $0.source == .uidgidFile(index) }
-    let secrets = Secrets(in: file.document)
-    let findings =
-      SyntaxRule.findings(in: file.document) + values.map { RefusedValueRule.finding($0, secrets) }
-    return findings.sortedByPosition().flatMap { text.lines($0) }
+    return file.refusals(in: configuration.projection, at: index).flatMap(text.lines)
   }
 
   /// Reports the checks that could not be made, and ends the command with status 1 if the daemon

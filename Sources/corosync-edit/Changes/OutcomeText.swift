@@ -42,10 +42,7 @@ struct OutcomeText {
   var awayNodes: [Node] {
     guard let state = outcome.state, outcome.result == .verified else { return [] }
     // The steps for new nodes are printed elsewhere.
-    let known = Set(outcome.edit.live.nodes.compactMap(\.id?.value))
-    return outcome.edit.candidate.nodes(awayFrom: state).filter { node in
-      node.id.map { known.contains($0.value) } ?? true
-    }
+    return outcome.edit.candidate.nodes(in: outcome.edit.live.nodeIDs.subtracting(state.joinedIDs))
   }
 
   /// Advice for nodes that were away and don't get the new file in another way.

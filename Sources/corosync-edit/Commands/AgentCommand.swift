@@ -153,10 +153,6 @@ struct RelayCommand: ParsableCommand {
     }.joined(separator: " ")
   }
 
-  private static func hexadecimal(_ byte: UInt8) -> String {
-    (byte < 16 ? "0" : "") + String(byte, radix: 16)
-  }
-
   private static func decoded(_ digits: String) -> String? {
     if digits == "_" { return "" }
     let digits = Array(digits.utf8)

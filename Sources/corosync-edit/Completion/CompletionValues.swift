@@ -112,24 +112,20 @@ extension CompletionValues {
 
   /// The words that a key accepts.
   private func values(of path: String, _ start: String = "") -> [CompletionChoice] {
-    guard let path = try? ConfigurationPath(parsing: path), let key = key(path) else { return [] }
-    return key.meantValues(in: .newest).words.map { CompletionChoice(text: start + $0) }
-  }
-
-  private func key(_ path: ConfigurationPath) -> CatalogueKey? {
-    Catalogue.key(path.last.name, inSection: path.parent?.names ?? "")
+    let key = (try? ConfigurationPath(parsing: path)).flatMap(Catalogue.key(at:))
+    return key?.meantValues(in: .newest).words.map { CompletionChoice(text: start + $0) } ?? []
   }
 
   /// The paths that continue the typed text, up to the next section.
   private func steps(_ paths: [String], _ typed: String) -> [CompletionChoice] {
-    var seen: Set<Substring> = []
-    return paths.filter { $0.hasPrefix(typed) }.map { Self.step(of: $0, behind: typed.count) }
-      .filter { seen.insert($0).inserted }.map { step in
+    paths.filter { $0.hasPrefix(typed) }.map { Self.step(of: $0, behind: typed.count) }
+      .uniqued().map { step in
         let isSection = step.last == "."
         let path = try? ConfigurationPath(parsing: String(isSection ? step.dropLast() : step))
         let summary =
           isSection
-          ? path.flatMap { Catalogue.section($0.names)?.summary } : path.flatMap(key)?.summary
+          ? path.flatMap { Catalogue.section($0.names)?.summary }
+          : path.flatMap(Catalogue.key(at:))?.summary
         return CompletionChoice(text: String(step), summary: summary ?? "")
       }
   }

@@ -22,14 +22,10 @@ enum JSON {
       if scalar == "\n" || TerminalText.isPrintable(scalar) {
         text.unicodeScalars.append(scalar)
       } else {
-        text += String(scalar).utf16.map(escape).joined()
+        text += String(scalar).utf16.map { "\\u" + hexadecimal($0, digits: 4) }.joined()
       }
     }
     return Array(text.utf8)
   }
 
-  private static func escape(_ unit: UInt16) -> String {
-    let digits = String(unit, radix: 16)
-    return "\\u\(String(repeating: "0", count: 4 - digits.count))\(digits)"
-  }
 }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 
 /// A line that is broken to the width of a terminal.
 ///
@@ -98,8 +99,6 @@ struct TextTable {
     for word in (row.last ?? "").split(separator: " ") {
       wrap.add(String(word), indentation: indentation)
     }
-    return wrap.lines.map { line in
-      String(line.reversed().drop { $0 == " " }.reversed())
-    }
+    return wrap.lines.map { line in String(line.trimmingEnd { $0 == " " }) }
   }
 }

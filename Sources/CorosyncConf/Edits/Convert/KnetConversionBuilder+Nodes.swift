@@ -6,8 +6,7 @@ extension KnetConversionBuilder {
     -> Int
   {
     var names = Dictionary(
-      operation.names.map { (ComparableAddress($0.key), $0.value) },
-      uniquingKeysWith: { first, _ in first })
+      keepingFirst: operation.names.map { (ComparableAddress($0.key), $0.value) })
     let nodes: [NodeBeingConverted]
     if configuration.nodes.isEmpty {
       nodes = listedNodes(interfaces, operation.nodes)

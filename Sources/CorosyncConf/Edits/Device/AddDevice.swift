@@ -240,7 +240,7 @@ private struct DeviceRequirementsCheck {
     }
     let identities = ([ParsedAddress(name)] + known.map(ParsedAddress.address)).map(\.identity)
     for node in configuration.nodes {
-      let texts = node.addresses.values.map(\.value) + [node.name?.value].compactMap(\.self)
+      let texts = node.addresses.texts + [node.name?.value].compactMap(\.self)
       if texts.contains(where: { identities.contains(ParsedAddress($0).identity) }) {
         throw .refused(
           "host \"\(redacted(host))\" is node '\(escaped(node.label))' of this cluster",

@@ -86,7 +86,7 @@ public struct AddNode: EditOperation {
     guard (1...limit).contains(id.rawValue) else {
       throw .refused("\(id) is no nodeid", instead: "give a number from 1 to \(limit)")
     }
-    if let other = nodes.nodes.first(where: { $0.id?.value == id }) {
+    if let other = nodes.configuration.node(id) {
       let next = try nextID(in: nodes.configuration)
       throw .refused(
         "node \(other.label) has the nodeid \(id)", instead: "give another one, such as \(next)")

@@ -9,7 +9,7 @@ enum AddressFloatsHazard: HazardRule {
     guard let floating = subject.host?.machine?.floatingAddresses, !floating.isEmpty else {
       return []
     }
-    let before = Set(subject.old.nodes.flatMap(\.addresses.values).map(\.value))
+    let before = Set(subject.old.nodes.flatMap(\.addresses.texts))
     return subject.new.nodes.flatMap { node in
       node.addresses.compactMap { link, address in
         guard !before.contains(address.value),

@@ -11,10 +11,7 @@ enum DeviceNodesChangedHazard: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard subject.old.quorum.netDevice != nil, let device = subject.new.quorum.netDevice
     else { return [] }
-    let former = Set(subject.old.nodes.compactMap(\.id?.value))
-    let added = subject.new.nodes.filter { node in
-      node.id.map { !former.contains($0.value) } ?? false
-    }
+    let added = subject.new.nodes(notIn: subject.old.nodeIDs)
     let removed = subject.removedNodes
     if added.isEmpty, removed.isEmpty { return [] }
     let coming =

@@ -7,7 +7,7 @@ enum NodeIDChangedHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let (old, new) = (subject.old, subject.new)
-    let remaining = Set(new.nodes.compactMap(\.id?.value))
+    let remaining = new.nodeIDs
     let formerNodes = NodeMatcher(old.nodes)
     let unique = new.nodesByID
     return new.nodes.compactMap { node in

@@ -7,7 +7,7 @@ enum QuorumLostHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let state = subject.cluster, state.quorum?.isQuorate == true,
-      subject.new.nodes.contains(where: { $0.id?.value == state.localNode })
+      subject.new.node(state.localNode) != nil
     else { return [] }
     let cluster = QuorumCluster(loading: subject.new, over: subject.old, seen: state)
     guard let verdict = cluster.verdicts.first, !verdict.isQuorate else { return [] }
@@ -26,7 +26,7 @@ enum QuorumLostHazard: HazardRule {
   private static func advice(_ state: ClusterState, _ subject: HazardSubject) -> String {
     let change = QuorumSettingsChange(subject)
     if case .neverQuorate? = change.newDanger { return change.advice }
-    if !state.joinedIDs.isSuperset(of: subject.old.nodes.compactMap(\.id?.value)) {
+    if !state.joinedIDs.isSuperset(of: subject.old.nodeIDs) {
       return
         "start the nodes that are away first, or remove all that are gone for good in the same change"
     }

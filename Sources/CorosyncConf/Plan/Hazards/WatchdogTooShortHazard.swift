@@ -44,6 +44,6 @@ enum WatchdogTooShortHazard: HazardRule {
 
   /// Returns the milliseconds for which the device can keep votequorum waiting; 0 without a device.
   private static func syncTimeout(of configuration: Configuration) -> UInt64 {
-    configuration.quorum.device.map { UInt64($0.syncTimeout?.value.rawValue ?? 30_000) } ?? 0
+    UInt64(configuration.quorum.device?.effectiveSyncTimeout ?? 0)
   }
 }

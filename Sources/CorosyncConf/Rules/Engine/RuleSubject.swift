@@ -146,9 +146,6 @@ extension RuleSubject {
   var quorum: Quorum { configuration.quorum }
   var timers: Timers { configuration.timers }
 
-  /// The quorum device if its model is `net`, the only one that corosync-qdevice has.
-  var netDevice: QuorumDevice? { quorum.device?.model.value == "net" ? quorum.device : nil }
-
   var usesBroadcast: Bool { interfaces.values.contains { $0.broadcast?.value == "yes" } }
 
   /// Returns the text of a key in the daemon's map; nil if the key is missing or has another type.

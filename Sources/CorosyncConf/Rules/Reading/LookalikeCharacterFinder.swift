@@ -58,8 +58,7 @@ struct LookalikeCharacterFinder {
 
   /// The faults of the line: one for each kind, with its replacements in the whole line.
   private var faults: [CorrectedLayout.Fault] {
-    var kinds: Set<CorrectedLayout.Fault.Kind> = []
-    return found.filter { kinds.insert($0.kind).inserted }.map { first in
+    found.uniqued(on: \.kind).map { first in
       let places = found.filter { $0.kind == first.kind }
       return CorrectedLayout.Fault(
         kind: first.kind, range: first.range, message: first.message,

@@ -106,9 +106,7 @@ struct ChangeFromLintBase {
 
   /// The link of each address in the new file, by the range of the address.
   private var linksByAddress: [Range<Int>: LinkNumber] {
-    Dictionary(
-      new.nodes.flatMap { $0.addresses.map { ($0.value.range, $0.key) } },
-      uniquingKeysWith: { first, _ in first })
+    Dictionary(keepingFirst: new.nodes.flatMap { $0.addresses.map { ($0.value.range, $0.key) } })
   }
 
   /// Returns the hazards of nodes that get both another name and another nodeid at their address.

@@ -35,7 +35,7 @@ struct FilesRemovedSinceCommit: Sendable {
       if let name = configuration.totem.clusterName {
         filesByName[name.value, default: []].append(file)
       }
-      for address in Self.addresses(in: configuration) {
+      for address in configuration.nodes.flatMap(\.addresses.texts) {
         filesByAddress[address, default: []].append(file)
       }
     }
@@ -48,7 +48,8 @@ struct FilesRemovedSinceCommit: Sendable {
     let configuration = Configuration(Document(bytes))
     let named = configuration.totem.clusterName.flatMap { filesByName[$0.value] } ?? []
     let neighbours =
-      Self.addresses(in: configuration).lazy.compactMap { filesByAddress[$0] }.first ?? []
+      configuration.nodes.flatMap(\.addresses.texts).lazy.compactMap { filesByAddress[$0] }.first
+      ?? []
     let lines = Self.lines(of: bytes)
     let candidates = named.prefix(Self.comparisonLimit) + neighbours.prefix(Self.comparisonLimit)
     return candidates.map { (path: $0.path, common: $0.lines.intersection(lines).count) }
@@ -64,7 +65,4 @@ struct FilesRemovedSinceCommit: Sendable {
     Set(bytes.split(separator: .lineFeed))
   }
 
-  private static func addresses(in configuration: Configuration) -> [String] {
-    configuration.nodes.flatMap { $0.addresses.values.map(\.value) }
-  }
 }

@@ -16,11 +16,9 @@ struct SafeChangeCommands {
     areStepsPossible =
       hazards.contains(where: \.isRemovedBySteps) && (try? Migration(subject)) != nil
     nodes = Dictionary(
-      subject.new.nodes.compactMap { node in node.id.map { ($0.range, node) } },
-      uniquingKeysWith: { first, _ in first })
+      keepingFirst: subject.new.nodes.compactMap { node in node.id.map { ($0.range, node) } })
     formerIDs = Dictionary(
-      subject.old.nodes.compactMap { node in node.id.map { (node.label, $0.value) } },
-      uniquingKeysWith: { first, _ in first })
+      keepingFirst: subject.old.nodes.compactMap { node in node.id.map { (node.label, $0.value) } })
   }
 
   /// Returns the advice for a hazard, as the end of a message.
@@ -50,11 +48,10 @@ struct SafeChangeCommands {
   /// Returns the command that adds a node and starts it; nil for a node without a name.
   private static func addition(of node: Node) -> ShellCommand? {
     guard let name = node.name, let id = node.id?.value else { return nil }
-    let addresses = node.addresses.sorted { $0.key < $1.key }
     var options = ["--nodeid", "\(id)"]
-    options += addresses.flatMap { ["--addr", "\($0.key)=\($0.value.withoutSecret)"] }
+    options += node.addresses.flatMap { ["--addr", "\($0.key)=\($0.value.withoutSecret)"] }
     if node.voteCount != 1 { options += ["--votes", "\(node.voteCount)"] }
-    if addresses.contains(where: { IPAddress($0.value.value) == nil }) {
+    if node.addresses.texts.contains(where: { IPAddress($0) == nil }) {
       options += ["--keep-names"]
     }
     return "corosync-edit node add \(name.withoutSecret) \(options) --start"

@@ -36,9 +36,8 @@ public enum Explanation: Sendable {
   /// Returns names that a text was probably meant to be, the best one first; may be empty.
   public static func nearest(to text: String) -> [String] {
     let names = Catalogue.keys.lazy.flatMap { [$0.name, $0.fullName] }
-    var seen: Set<String> = []
     return (LintRules.nearest(to: text) + Catalogue.nearest(to: text, in: names))
-      .filter { !$0.hasSuffix("*") && seen.insert($0).inserted }
+      .filter { !$0.hasSuffix("*") }.uniqued()
   }
 
   /// Returns the keys that a text names.
@@ -47,8 +46,7 @@ public enum Explanation: Sendable {
   /// (for the keys of that name in any section). The last part of a section's path is enough.
   private static func keys(_ text: String) -> [CatalogueKey] {
     guard let path = try? ConfigurationPath(parsing: text) else { return [] }
-    let section = path.parent?.names ?? ""
-    if let key = Catalogue.key(path.last.name, inSection: section), !key.isWildcard { return [key] }
+    if let key = Catalogue.key(at: path), !key.isWildcard { return [key] }
     if let section = Catalogue.section(path.names), !section.keys.isEmpty { return section.keys }
     guard path.parent == nil else { return [] }
     let alike = Catalogue.sections.compactMap { section in

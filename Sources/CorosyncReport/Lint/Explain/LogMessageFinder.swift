@@ -35,11 +35,8 @@ struct LogMessageFinder: Sendable {
   /// A message can contain another one. Of several that begin at the same position, only the best
   /// match counts.
   func messages(in line: LogLine) -> [DaemonMessage] {
-    var causes: Set<Int> = []
-    var places: Set<Int> = []
-    return matches(in: line).sorted { ($1.weight, $0.index) < ($0.weight, $1.index) }
-      .filter { places.insert($0.place).inserted }
-      .map { known[$0.index] }.filter { causes.insert($0.cause).inserted }
+    matches(in: line).sorted { ($1.weight, $0.index) < ($0.weight, $1.index) }
+      .uniqued(on: \.place).map { known[$0.index] }.uniqued(on: \.cause)
   }
 
   /// Returns the best match in a line of a log that may mix many programs; nil if there is none.
@@ -129,7 +126,7 @@ private struct LogMessagePattern {
       if byte.isBlank {
         if result.last != .space { result.append(.space) }
       } else {
-        result.append((UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte | 0x20 : byte)
+        result.append(byte.lowercased)
       }
     }
     if result.last == .space { result.removeLast() }

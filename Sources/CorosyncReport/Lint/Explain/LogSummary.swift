@@ -242,7 +242,3 @@ struct LogLine {
     return rest.has("] crit:") || rest.has("] notice:") ? ("pmxcfs", opening) : nil
   }
 }
-
-extension UInt8 {
-  var isLetter: Bool { (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(self | 0x20) }
-}

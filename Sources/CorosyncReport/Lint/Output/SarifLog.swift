@@ -115,7 +115,7 @@ enum LintReportPathFormatter {
     let relative = relative(path)
     let pieces = relative.utf8.map { byte in
       if byte.isAlphanumeric || "-._~/".utf8.contains(byte) { return String(Unicode.Scalar(byte)) }
-      return (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
+      return "%" + hexadecimal(byte).uppercased()
     }
     return (relative.hasPrefix("/") ? "file://" : "") + pieces.joined()
   }

@@ -32,10 +32,9 @@ enum RuleReach {
     .map { .values("totem.\($0)") }
 
   private static let known: [String: RuleReach] = Dictionary(
-    table.flatMap { reach, names in
+    keepingFirst: table.flatMap { reach, names in
       names.split(whereSeparator: \.isWhitespace).map { (String($0), reach) }
-    },
-    uniquingKeysWith: { first, _ in first })
+    })
 
   private static let table: [(reach: RuleReach, names: String)] = [
     (

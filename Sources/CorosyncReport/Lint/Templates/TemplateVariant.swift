@@ -175,14 +175,14 @@ struct TemplateVariant {
 
   /// A value that corosync accepts, by the name of its key.
   private static let validValues: [String: String] = Dictionary(
-    Catalogue.keys.compactMap { key in
+    keepingFirst: Catalogue.keys.compactMap { key in
       if case .literal(let value) = key.defaultValue(in: .newest), !value.isEmpty {
         return (key.name, value)
       }
       let values = key.meantValues(in: .newest)
       if case .number(let least, _) = values { return (key.name, "\(max(least, 1))") }
       return values.words.first.map { (key.name, $0) }
-    }, uniquingKeysWith: { first, _ in first })
+    })
 }
 
 extension Template {

@@ -49,7 +49,7 @@ enum DeviceCheck: MachineCheck {
       return .problem(
         .deviceHostAway, "\(redacted(host)), the host of the quorum device, does not answer",
         advice: "check that it runs, and that TCP port "
-          + "\(redacted(device.net.port?.value ?? "5403")) is open from this node")
+          + "\(redacted(device.net.effectivePort)) is open from this node")
     }
   }
 }

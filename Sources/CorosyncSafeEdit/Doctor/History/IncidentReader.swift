@@ -241,8 +241,7 @@ struct IncidentReader {
       results.append(.init(time: left.time, text: "\(names(left.event.nodes)) left the cluster"))
       results += left.event.nodes.flatMap { comeback(of: $0, after: left) }
     }
-    var seen: Set<String> = []
-    return results.sorted { $0.time < $1.time }.filter { seen.insert($0.text).inserted }
+    return results.sorted { $0.time < $1.time }.uniqued(on: \.text)
   }
 
   /// The departure of members as the largest part of the cluster saw it.

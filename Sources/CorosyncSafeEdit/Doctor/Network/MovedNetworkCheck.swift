@@ -7,11 +7,8 @@ enum MovedNetworkCheck {
   /// `machines` are those that could be asked. The file of another one may have been corrected.
   static func cause(_ machines: [(label: String, input: MachineCheckInput)]) -> Cause? {
     guard machines.count > 1, let here = machines.first?.input else { return nil }
-    var seen: Set<[UInt8]> = []
-    for (_, holder) in machines where !holder.hasOtherVersion {
-      guard let file = holder.configuration, seen.insert(file.document.bytes).inserted else {
-        continue
-      }
+    let files = machines.filter { !$0.input.hasOtherVersion }.compactMap(\.input.configuration)
+    for file in files.uniqued(on: \.document.bytes) {
       for link in file.links {
         let isDead = machines.allSatisfy { label, machine in
           let text = file.nodes.first { $0.label == label }?.addresses[link]?.value

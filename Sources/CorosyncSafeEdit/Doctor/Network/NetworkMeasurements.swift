@@ -71,11 +71,7 @@ struct NetworkMeasurements {
 
   /// Returns the pairs of which at least one node has seen the other on a link.
   func pairs(on link: UInt8) -> [NodePair] {
-    let views = nodes.map { node in
-      Dictionary(
-        (node.watch?.paths ?? []).filter { $0.link == link }.map { ($0.peer, $0) },
-        uniquingKeysWith: { first, _ in first })
-    }
+    let views = nodes.map { ($0.watch?.paths ?? []).filter { $0.link == link }.keyed(by: \.peer) }
     return nodes.indices.flatMap { first in
       nodes.indices.dropFirst(first + 1).map { second in
         NodePair(

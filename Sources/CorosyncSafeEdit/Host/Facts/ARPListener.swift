@@ -76,5 +76,5 @@ final class ARPListener {
 
 /// Returns a hardware address as `ip link` prints it.
 func hardwareAddressText(_ bytes: some Sequence<UInt8>) -> String {
-  bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined(separator: ":")
+  bytes.map { hexadecimal($0) }.joined(separator: ":")
 }

@@ -50,7 +50,7 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   static func names(inList text: String) -> [UInt32: String] {
     let lines = text.split(separator: "\n").map { $0.split(separator: " ") }.filter { $0.count > 2 }
     let names = lines.compactMap { words in UInt32(words[0]).map { ($0, String(words[1])) } }
-    return Dictionary(names) { first, _ in first }
+    return Dictionary(keepingFirst: names)
   }
 
   init(xml: [UInt8]) {

@@ -157,10 +157,3 @@ struct LinkListReport {
       + (peer.isLocal != true || hasAddress ? "" : "; no interface has the address")
   }
 }
-
-extension Configuration {
-  /// The priority of a link in effect: 0 counts as 1.
-  fileprivate func priority(of link: LinkNumber) -> UInt8 {
-    max(1, interfaces[link]?.priority?.value ?? 1)
-  }
-}

@@ -113,7 +113,7 @@ struct NodeAddCommand: ChangingCommand {
       throw CommandError(.refused, "\(new.refusalAsKnown)")
     }
     for node in live.nodes {
-      let taken = node.addresses.values.map(\.value)
+      let taken = node.addresses.texts
       guard let address = new.addresses.values.sorted().first(where: taken.contains) else {
         continue
       }

@@ -156,14 +156,13 @@ private struct NodeListReport {
 
   init(_ view: FileAndCluster) {
     self.view = view
-    members = Dictionary(
-      (view.state?.members ?? []).map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+    members = view.state?.members.keyed(by: \.id) ?? [:]
   }
 
   var json: JSONObject {
     let nodes = view.configuration.nodes.map { node -> JSONObject in
       let member = node.id.flatMap { members[$0.value] }
-      let addresses = node.addresses.sorted { $0.key < $1.key }.map { link, address -> JSONObject in
+      let addresses = node.addresses.map { link, address -> JSONObject in
         ["link": link.rawValue, "address": address.value]
       }
       return [
@@ -195,9 +194,7 @@ private struct NodeListReport {
   }
 
   private func row(of node: Node) -> [String] {
-    let addresses = node.addresses.sorted { $0.key < $1.key }.map {
-      "\($0.key)=\(redacted($0.value.value))"
-    }
+    let addresses = node.addresses.map { "\($0.key)=\(redacted($0.value.value))" }
     var row = [node.id?.value.description ?? "-", node.name.map { redacted($0.value) } ?? "-"]
     row.append("\(node.voteCount)")
     if view.reason == nil { row.append(state(of: node)) }

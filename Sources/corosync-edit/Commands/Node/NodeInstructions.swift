@@ -190,7 +190,7 @@ extension Node {
 
 /// True if a host name is the name of a node, or if both are equal without their domains.
 private func isName(_ name: String, of hostName: String) -> Bool {
-  name == hostName || name.prefix { $0 != "." } == hostName.prefix { $0 != "." }
+  name.prefix { $0 != "." } == hostName.prefix { $0 != "." }
 }
 
 /// This machine, if it is a node of the running cluster.

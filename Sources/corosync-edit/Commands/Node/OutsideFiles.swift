@@ -70,7 +70,7 @@ struct RemovedNodeCleanup {
       let configuration = try? workspace.configuration()
     else { return nil }
     let ids = nodes.compactMap { try? configuration.nodeID(of: $0) }
-    let removed = configuration.nodes.filter { $0.id.map { ids.contains($0.value) } ?? false }
+    let removed = configuration.nodes(in: Set(ids))
     let found = workspace.editor().machines(of: removed, from: nil, by: reach)
     (machines, console) = (found.machines, workspace.console)
     console.note(
