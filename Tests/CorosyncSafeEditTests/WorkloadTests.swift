@@ -71,11 +71,6 @@ struct WorkloadTests {
     #expect(PacemakerStatus(xml: [0xFF, 0x3C]).problems == ["Pacemaker has no DC"])
   }
 
-  @Test func theCacheOfPacemakerHasANameForEachNodeID() {
-    let list = "2 dos member\n4 tres lost\n5  lost\nerror: no connection\n"
-    #expect(PacemakerStatus.names(inList: list) == [2: "dos", 4: "tres"])
-  }
-
   // MARK: Changes
 
   private func hazards(

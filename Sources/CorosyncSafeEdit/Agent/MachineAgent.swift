@@ -83,7 +83,7 @@ package struct MachineAgent {
     case .closeRecord: try folder.clear()
     case .service(let service, let action): try perform(action, service)
     case .device(let task): return .output(Data(try machine.perform(task)))
-    case .pacemaker(let task): try machine.perform(task)
+    case .pacemaker(let task): return .output(Data(try machine.perform(task)))
     case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
     case .readPendingRestart:
       return .output(try JSONEncoder().encode(live().editor().pendingRestart()))

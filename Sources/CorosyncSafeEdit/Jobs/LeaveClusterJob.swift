@@ -233,8 +233,16 @@ private struct RemoveNodesFromPacemaker: JobStep {
   ) throws(StepFailure) -> [(member: Participant, name: String)] {
     let carriers = try context.workloads(of: context.members).filter { $0.value.pacemaker != nil }
     if carriers.isEmpty { throw StepFailure("Pacemaker answers on no member") }
-    return carriers.flatMap { member, workloads in
-      context.outsiders.compactMap { workloads.pacemaker?.name(of: $0.id) }.map { (member, $0) }
+    // The cache can have a node that the configuration has lost.
+    let caches = try context.outputs(of: .pacemaker(.listNodes), on: carriers.map(\.machine))
+    return zip(carriers, caches).flatMap { carrier, cache in
+      let cached = String(decoding: cache, as: UTF8.self).matches(of: /(?m)^(\d+) (\S+)/)
+      return context.outsiders.compactMap { node in
+        let name =
+          carrier.value.pacemaker?.nodes.first { $0.id == node.id }?.name
+          ?? cached.first { UInt32($0.1) == node.id }.map { String($0.2) }
+        return name.map { (carrier.machine, $0) }
+      }
     }
   }
 }

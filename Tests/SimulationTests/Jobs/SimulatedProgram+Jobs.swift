@@ -135,7 +135,9 @@ extension SimulatedProgram: JobMachineEnvironment {
   }
 
   func workloads() -> Workloads { Workloads() }
-  func perform(_ task: PacemakerTask) throws { throw NodeRefusal("there is no Pacemaker") }
+  func perform(_ task: PacemakerTask) throws -> [UInt8] {
+    throw NodeRefusal("there is no Pacemaker")
+  }
   func putPacemakerAside() -> String? { nil }
   func restorePacemaker(from folder: String) {}
 }

@@ -25,32 +25,15 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   /// The names of the nodes that run a resource which Pacemaker would not stop or move.
   private(set) var nodesWithUnmanaged: Set<String> = []
 
-  /// The names in the cache of this node's controller, by nodeids; nil if it was not asked.
-  ///
-  /// The cache can have nodes that the configuration has lost.
-  private(set) var cachedNames: [UInt32: String]?
-
   /// Asks the Pacemaker of this machine; returns nil if none answers.
   static func here() -> PacemakerStatus? {
     guard PacemakerFacts.isRunning else { return nil }
     // Releases before 2.0.3 know only the second option, and those from 3.0 on only the first.
-    var status = ["--output-as=xml", "--as-xml"].lazy.compactMap { option in
+    return ["--output-as=xml", "--as-xml"].lazy.compactMap { option in
       var program = ExternalProgram("crm_mon", [option], limit: 20)
       program.outputLimit = 1 << 26
       return program.successfulRun().map { PacemakerStatus(xml: $0.output) }
     }.first { _ in true }
-    if status?.controller != nil, let list = ExternalProgram("crm_node", ["--list"]).successfulRun()
-    {
-      status?.cachedNames = names(inList: list.text)
-    }
-    return status
-  }
-
-  /// Reads the output of `crm_node --list`, whose lines are such as `3 tres lost`.
-  static func names(inList text: String) -> [UInt32: String] {
-    let lines = text.split(separator: "\n").map { $0.split(separator: " ") }.filter { $0.count > 2 }
-    let names = lines.compactMap { words in UInt32(words[0]).map { ($0, String(words[1])) } }
-    return Dictionary(keepingFirst: names)
   }
 
   init(xml: [UInt8]) {
@@ -88,9 +71,6 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
         advice: "wait until Pacemaker has settled; to see it: crm_mon -1")
     }
   }
-
-  /// Returns the name under which the configuration or the cache has a node; nil if neither has it.
-  func name(of id: UInt32) -> String? { nodes.first { $0.id == id }?.name ?? cachedNames?[id] }
 
   func isOnline(_ id: UInt32) -> Bool { nodes.contains { $0.id == id && $0.isOnline } }
 

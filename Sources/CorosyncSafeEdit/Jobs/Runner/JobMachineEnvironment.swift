@@ -27,7 +27,7 @@ protocol JobMachineEnvironment: MachineEnvironment {
   func perform(_ task: DeviceTask) throws -> [UInt8]
 
   func workloads() -> Workloads
-  func perform(_ task: PacemakerTask) throws
+  func perform(_ task: PacemakerTask) throws -> [UInt8]
 
   /// Reaches the host of corosync-qnetd.
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost
@@ -63,7 +63,7 @@ extension RealMachineEnvironment: JobMachineEnvironment {
   func perform(_ task: DeviceTask) throws -> [UInt8] { try task.script.run() }
 
   func workloads() -> Workloads { .here() }
-  func perform(_ task: PacemakerTask) throws { try task.perform() }
+  func perform(_ task: PacemakerTask) throws -> [UInt8] { try task.perform() }
 
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
     try ShellOnlyDeviceHost(name, by: reach)
