@@ -65,11 +65,12 @@ public final class LabCluster: Sendable {
 
   /// Ends the lab, which can't be used any more.
   public func takeDown() {
-    cleaner.withLock {
+    let status = cleaner.withLock {
       try? $0.send("")
       $0.endInput()
-      _ = try? $0.wait()
+      return try? $0.wait().status
     }
+    if status != 0 { _ = try? lab(["down", "--all"]) }
   }
 
   /// Runs a command of the lab script; throws if it fails.

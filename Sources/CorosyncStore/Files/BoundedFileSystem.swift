@@ -28,8 +28,8 @@ public struct BoundedFileSystem: FileSystem {
     (self.base, policy) = (base, .giveUp(root: root, looking: looking, changing: changing))
   }
 
-  /// Makes a file system that repeats the calls for which `base` is too busy, in place of the time
-  /// limit.
+  /// Makes a file system that repeats the calls for which `base` is too busy; each try keeps the
+  /// time limit of `base`.
   ///
   /// That is safe for a write too: a call that reports "busy" has written nothing, and a call that
   /// has written a part does not report "busy".

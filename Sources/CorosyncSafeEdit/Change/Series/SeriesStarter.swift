@@ -34,7 +34,7 @@ struct SeriesStarter: UsesEditContext {
     draft.caveats = try ProxmoxFileChoice(context: context, mode: mode).choose().caveats
     guard let prepared = try migration(of: draft) else { return nil }
     let edit = prepared.edit
-    let plan = try ChangeSeries.Plan(prepared.migration.steps, of: edit, request)
+    let plan = try ChangeSeries.Plan(prepared.migration.steps, of: edit, request, options)
     guard
       mode.confirmWithin == nil
         || !OtherMemberReader(context: context).nodes(changedBy: edit).isEmpty
@@ -73,7 +73,9 @@ struct SeriesStarter: UsesEditContext {
 }
 
 extension ChangeSeries.Plan {
-  init(_ steps: [Migration.Step], of edit: PreparedEdit, _ request: EditRequest)
+  init(
+    _ steps: [Migration.Step], of edit: PreparedEdit, _ request: EditRequest, _ options: EditOptions
+  )
     throws(SafeEditError)
   {
     guard steps.count <= ChangeSeries.limit else {
@@ -83,6 +85,6 @@ extension ChangeSeries.Plan {
       purpose: request.command, titles: steps.map(\.title),
       contents: [edit.snapshot.bytes] + steps.map(\.bytes), user: request.user,
       login: request.login)
-    needsOwnCopies = edit.caveats.isEmpty
+    needsOwnCopies = edit.caveats.isEmpty && !options.leavesOthers
   }
 }

@@ -30,7 +30,7 @@ struct VoteChangeSeriesRunner: UsesEditContext {
     _ edit: PreparedEdit, _ request: EditRequest
   ) throws(SafeEditError) -> EditOutcome {
     let held = try records.begin(
-      ChangeSeries.Plan(edit.steps, of: edit, request), from: edit.snapshot)
+      ChangeSeries.Plan(edit.steps, of: edit, request, options), from: edit.snapshot)
     defer { held.release() }
     var mode = mode
     mode.needsOwnCopies = true
