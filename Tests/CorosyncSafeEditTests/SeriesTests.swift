@@ -44,6 +44,15 @@ struct SeriesTests {
     return try move()
   }
 
+  /// With `--here`, the user does without the way back of Proxmox VE.
+  @Test(arguments: [false, true]) func theRecordSaysIfTheOwnCopiesAreNeeded(isHere: Bool) throws {
+    var bench = bench
+    bench.options.leavesOthers = isHere
+    bench.witness.whenAtStep { $0.number == 1 }
+    _ = try move(bench)
+    #expect(try series()?.plan.needsOwnCopies == !isHere)
+  }
+
   /// The damaged record is renamed, and the next change goes on.
   @Test func aDamagedRecordHoldsNothingUp() throws {
     let record = "20261121T041530Z-000001"
