@@ -204,9 +204,7 @@ extension DocumentIndex {
   /// them, sorted and without duplicates.
   private func sections(_ path: ConfigurationPath, around sections: [Int]) -> [Int] {
     let named = Set(self.sections(path.names))
-    let found = sections.compactMap { section in
-      sequence(first: section) { document.sections[$0].parent }.first(where: named.contains)
-    }
+    let found = sections.compactMap { document.ancestors(of: $0).first(where: named.contains) }
     return Set(found).sorted()
   }
 }

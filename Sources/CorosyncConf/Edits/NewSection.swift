@@ -60,8 +60,8 @@ struct InsertionPoint {
   /// Creates the place behind a line, or at the start of the file if `line` is nil.
   init(behind line: Int?, in document: Document) {
     offset = line.map { document.lines[$0].range.upperBound } ?? 0
-    let isOpenEnded = line.map { document.lines[$0].contentEnd } == offset
-    missingLineEnd = isOpenEnded ? document.lineEnd : []
+    let lacksLineEnd = line.map { document.lines[$0].contentEnd == offset } ?? false
+    missingLineEnd = lacksLineEnd ? document.lineEnd : []
   }
 
   /// Creates the place before the line that closes a section.

@@ -39,7 +39,7 @@ extension [UInt8] {
   }
 
   /// True if `byte` occurs; many times faster than `contains`.
-  func has(_ byte: UInt8) -> Bool { firstIndex(of: byte, in: indices) != nil }
+  func containsByte(_ byte: UInt8) -> Bool { firstIndex(of: byte, in: indices) != nil }
 }
 
 extension Span<UInt8> {

@@ -19,7 +19,7 @@ struct Parser {
     self.bytes = bytes
     self.release = release
     blankA0 = release.treatsA0AsBlank
-    hasNUL = bytes.has(0)
+    hasNUL = bytes.containsByte(0)
     // Estimates: the arrays grow if the lines are shorter.
     lines.reserveCapacity(bytes.count / 16 + 1)
     sections = [

@@ -97,7 +97,8 @@ extension SetUpDeviceJob {
       host: host, cluster: isPlain ? nil : live.totem.clusterName?.value ?? "",
       contents: [live.document.bytes, unversioned?.bytes ?? change.edit.bytes].map { Data($0) },
       former: ServiceStatesBeforeJob(try context.states(of: context.members, services: [.device])))
-    try job.checkMachines(port: net?.port.flatMap { UInt16($0.value) } ?? 5403, context)
+    try job.checkMachines(
+      port: net?.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort, context)
     job.makesCertificates = try !MakeCertificates(job: job).isDone(context)
     let names = list(context.members.map { escaped($0.name) })
     let isOdd =

@@ -77,7 +77,8 @@ struct LoadedConfiguration {
   /// A note says if corosync runs another `config_version` than the file has, because the link
   /// states then don't belong to the file that is drawn.
   func runningState(_ console: Console) throws -> ClusterState? {
-    guard let state = try LiveClusterState.state(ofFile: path) else { return nil }
+    // Only the standard input has no folder.
+    guard folder != nil, let state = try LiveClusterState.state(ofFile: path) else { return nil }
     let version = configuration.totem.configVersion?.value
     if version != state.loadedVersion {
       func name(_ version: UInt64?) -> String { version.map { "config_version \($0)" } ?? "none" }

@@ -74,8 +74,9 @@ extension KnetConversionBuilder {
         "\(place(line)): no node has an address on ring \(link); give every node \"ring\(link)_addr\" "
           + "or remove the section")
     }
+    if configuration.nodes.isEmpty { return }
     // Corosync uses the node list instead of the members, so these members would be lost.
-    for member in interfaces.members(outside: nodes) where !configuration.nodes.isEmpty {
+    for member in interfaces.members(outside: nodes) {
       miss("the member \(quoted(member)) is in no node of the node list")
     }
   }

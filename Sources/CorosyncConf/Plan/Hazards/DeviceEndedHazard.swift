@@ -38,7 +38,7 @@ enum DeviceEndedHazard: HazardRule {
 
   private static func ofVotes(_ subject: HazardSubject, to new: QuorumDevice) -> [Hazard] {
     let before = QuorumSettings(subject.old)
-    guard before.device?.algorithm == .ffsplit, before.votesOfDevice ?? 1 == 1,
+    guard before.device?.algorithm == .ffsplit, (before.votesOfDevice ?? 1) == 1,
       before.members.allSatisfy({ $0.votes == 1 })
     else { return [] }
     let otherAlgorithm = new.net.algorithm.flatMap { $0.value == "ffsplit" ? nil : $0 }

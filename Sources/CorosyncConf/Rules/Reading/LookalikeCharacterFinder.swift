@@ -30,7 +30,7 @@ struct LookalikeCharacterFinder {
   /// Returns the replacements for each line that is no comment, and for the byte order mark of the
   /// file; none if there are too many.
   static func faults(in document: Document) -> [CorrectedLayout.Fault] {
-    let hasEqualsSign = document.bytes.has(equalsSign)
+    let hasEqualsSign = document.bytes.containsByte(equalsSign)
     guard hasEqualsSign || !harmless.containsAll(document.bytes.span) else { return [] }
     var faults: [CorrectedLayout.Fault] = []
     var count = 0

@@ -22,7 +22,7 @@ struct WideTextEncoding {
       markLength = found.mark.count
       return
     }
-    guard bytes.has(0) else { return nil }
+    guard bytes.containsByte(0) else { return nil }
     // Without a mark, UTF-32 has three zeros beside each of the first letters.
     for place in [0, 3] where bytes.count >= 16 {
       guard (0..<16).allSatisfy({ (bytes[$0] != 0) == ($0 % 4 == place) }) else { continue }

@@ -142,12 +142,11 @@ private struct RestartPlanner {
       .filter { node in groups.joined().contains { $0.name == node.label } }
     let workloads = try context.workloads(of: context.members)
     let pacemaker = workloads.lazy.compactMap(\.value.pacemaker).first
-    var seen: Set<Objection> = []
     let ofWorkloads = workloads.flatMap { $0.value.objectionsToStop(costsQuorum: !losers.isEmpty) }
     try context.refuse(
       objectionsOfCluster(isAll: isAll, startingWith: votesChange.new)
         + objectionsOfMachines(to: file)
-        + ofWorkloads.filter { seen.insert($0).inserted } + (pacemaker?.objections ?? [])
+        + ofWorkloads.uniqued() + (pacemaker?.objections ?? [])
         + objectionsOfPacemaker(workloads, isAll: isAll))
     let holdsResources = pacemaker?.isInMaintenance == false
     let names = groups.joined().map { escaped($0.name) }
@@ -223,9 +222,8 @@ extension RestartPlanner {
         object("its corosync was not started as a service", "stop it there, and start the service")
       }
       let own = state.report.addresses.compactMap { IPAddress($0) }
-      let addresses = file.node(NodeID(rawValue: machine.id))?.addresses.sorted { $0.key < $1.key }
-      for address in addresses?.compactMap({ IPAddress($0.value.value) }) ?? []
-      where !own.contains(address) {
+      let addresses = file.node(NodeID(rawValue: machine.id))?.addresses.texts ?? []
+      for address in addresses.compactMap({ IPAddress($0) }) where !own.contains(address) {
         object("it does not have the address \(address)", "give it to one of its interfaces first")
       }
     }

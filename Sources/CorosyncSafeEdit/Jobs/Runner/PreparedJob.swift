@@ -268,11 +268,10 @@ package struct PreparedJob {
       return JobOutcome.Machine(
         name: machine.name, isReached: report != nil, configVersion: report?.cluster?.version)
     }
-    var seen: Set<Objection> = []
     let ofChanges = result == .done ? context.changes.last?.warnings ?? [] : []
     return JobOutcome(
       result: result, summary: summary(of: result, machines), steps: steps, machines: machines,
-      reasons: failure?.reasons.filter { seen.insert($0).inserted } ?? [],
+      reasons: failure?.reasons.uniqued() ?? [],
       warnings: ofChanges.map { Objection(message: $0) } + warnings,
       file: (try? context.runner.live())?.store.file.path.string ?? DetectedDaemon.defaultFile,
       isPastReturn: record.isPastReturn,
