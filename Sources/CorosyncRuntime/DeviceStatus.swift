@@ -63,7 +63,7 @@ public struct DeviceStatus: Hashable, Sendable {
 
   /// Parses the output of the tool; nil if the text has no `Model` line.
   public init?(output: String) {
-    let lines = DeviceStatusLines(output)
+    let lines = QdeviceToolOutput(output)
     guard let model = lines["Model"] else { return nil }
     self.model = model.lowercased()
     connection = lines["State"].flatMap { Self.connections[$0] }
@@ -118,7 +118,7 @@ public struct DeviceStatus: Hashable, Sendable {
 }
 
 /// The `Name: value` lines in the output of the tool.
-private struct DeviceStatusLines {
+private struct QdeviceToolOutput {
   private var values: [String: String] = [:]
 
   init(_ output: String) {

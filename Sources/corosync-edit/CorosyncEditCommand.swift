@@ -55,7 +55,7 @@ struct CorosyncEditCommand: ParsableCommand {
         console.output(bytes: Array(script.utf8))
         return ExitStatus.done.rawValue
       }
-      try RunOnMember.relay(arguments)
+      try CommandRelayToMember.relay(arguments)
       var command = try parsed(arguments)
       if let command = command as? any CommandWithConsole {
         console = command.console

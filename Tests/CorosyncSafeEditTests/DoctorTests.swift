@@ -19,7 +19,7 @@ struct DoctorTests {
       keyFile: KeyFileReport(
         path: "/etc/corosync/authkey", checksum: key, size: 256, permissions: 0o400, fault: nil),
       hasCorosync: true, isRunning: true,
-      cluster: JoinReadinessReport.Cluster(
+      cluster: JoinReadinessReport.CurrentCluster(
         name: cluster, node: number, version: running, members: [1, 2, 3], isQuorate: true),
       diskFault: nil, needsSudo: false)
     return DoctorMachineState(
@@ -32,7 +32,7 @@ struct DoctorTests {
           hasCable: true, mtu: 1500)
       ], names: [name: [address]], refusal: nil, accessFault: nil, process: 4711,
       isStopped: false, folderFaults: [], portHolders: [],
-      daemon: DoctorMachineState.DaemonState(
+      daemon: DoctorMachineState.QuorumOfDaemon(
         quorum: .init(
           isQuorate: true, votes: 3, expected: 3, needed: 2, waitsForAll: false, device: nil)),
       hasDeviceCertificates: false, deviceHost: nil, logged: [:], proxmox: nil,
@@ -48,14 +48,14 @@ struct DoctorTests {
     }
     var machine = machine
     machine.asked = 999...1001
-    return MachineDiagnosis(
+    return MachineCheckResults(
       MachineCheckInput(machine.report, state: machine, others: others, isHere: true)
     ).causes
   }
 
   @Test func aNodeThatIsCutOffDoesNotSpeakForTheCluster() {
     var machine = Self.state(3)
-    machine.daemon = DoctorMachineState.DaemonState(
+    machine.daemon = DoctorMachineState.QuorumOfDaemon(
       quorum: .init(
         isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil))
     let cause = Self.causes(machine).first { $0.kind == .notQuorate }
@@ -134,11 +134,11 @@ struct DoctorTests {
       $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: $0.report.file)
     },
     Case(kind: .waitsForAll) {
-      $0.daemon = DoctorMachineState.DaemonState(
+      $0.daemon = DoctorMachineState.QuorumOfDaemon(
         quorum: .init(
           isQuorate: false, votes: 2, expected: 3, needed: 2, waitsForAll: true, device: nil))
     },
-    Case(kind: .noQuorumProvider) { $0.daemon = DoctorMachineState.DaemonState(quorum: nil) },
+    Case(kind: .noQuorumProvider) { $0.daemon = DoctorMachineState.QuorumOfDaemon(quorum: nil) },
     Case(kind: .outsideService) { $0.services?["corosync"]?.active = "failed" },
     Case(kind: .changeUnfinished, commands: ["corosync-edit recover"]) {
       $0.openSeries = .init(description: "\"move link 0\" stopped after step 1 of 4")
@@ -221,7 +221,7 @@ struct DoctorTests {
     machine.hasDeviceCertificates = true
     machine.services?["corosync-qdevice"] = SystemdUnitState(
       load: "loaded", active: "active", file: "disabled")
-    machine.daemon = DoctorMachineState.DaemonState(
+    machine.daemon = DoctorMachineState.QuorumOfDaemon(
       quorum: .init(
         isQuorate: true, votes: 5, expected: 5, needed: 3, waitsForAll: false, device: vote))
     let causes = Self.causes(machine)
@@ -237,7 +237,8 @@ struct DoctorTests {
       return MachineCheckInput.OtherMachine(label: report.hostName, report: report)
     }
     let machine = members.remove(at: index).report
-    let causes = MachineDiagnosis(MachineCheckInput(machine, others: members, isHere: true)).causes
+    let causes = MachineCheckResults(MachineCheckInput(machine, others: members, isHere: true))
+      .causes
     #expect(causes.map(\.kind) == (index == 1 ? [.keyDiffers] : []), "\(causes)")
     #expect(causes.flatMap(\.commands) == (index == 1 ? ["corosync-edit key renew"] : []))
   }
@@ -245,7 +246,7 @@ struct DoctorTests {
   /// Diagnoses tres beside uno, a member with the usual file.
   private static func causes(besideUno machine: JoinReadinessReport) -> [Cause] {
     let uno = MachineCheckInput.OtherMachine(label: "uno", report: state(1).report)
-    return MachineDiagnosis(MachineCheckInput(machine, others: [uno], isHere: true)).causes
+    return MachineCheckResults(MachineCheckInput(machine, others: [uno], isHere: true)).causes
   }
 
   @Test func aWorkingMemberIsNeverToldToStop() {

@@ -16,7 +16,9 @@ struct LoginTests {
   private static let slow = "Connection to 10.0.0.2 port 22 timed out"
 
   /// Lets all routes fail with the message for their host; returns the hosts of each round.
-  private func fail(_ plan: inout SSHLoginOrder, with message: (String) -> String) -> [[String]] {
+  private func fail(_ plan: inout SSHLoginAttemptOrder, with message: (String) -> String)
+    -> [[String]]
+  {
     var rounds: [[String]] = []
     while case let routes = plan.next(), !routes.isEmpty {
       rounds.append(routes.map(\.target.host))
@@ -30,10 +32,12 @@ struct LoginTests {
     return rounds
   }
 
-  private func plan(_ need: SSHLoginOrder.MachineImportance = .needed, in folder: String? = nil)
-    -> SSHLoginOrder
+  private func plan(
+    _ need: SSHLoginAttemptOrder.MachineImportance = .needed, in folder: String? = nil
+  )
+    -> SSHLoginAttemptOrder
   {
-    SSHLoginOrder(Self.dos, need, folder: folder.map { FilePath($0) }, isInteractive: false)
+    SSHLoginAttemptOrder(Self.dos, need, folder: folder.map { FilePath($0) }, isInteractive: false)
   }
 
   @Test func aForbiddenRouteIsNoMissingPassword() {
@@ -77,8 +81,8 @@ struct LoginTests {
 }
 
 /// The commands that the user is told to type on another machine.
-struct SudoAndProgramPathTests {
-  private static let bare = SudoAndProgramPath(needsSudo: true, program: "/copy/corosync-edit")
+struct ShellCommandPrefixTests {
+  private static let bare = ShellCommandPrefix(needsSudo: true, program: "/copy/corosync-edit")
 
   @Test func eachPartGetsSudoAndTheCopyOfTheProgram() throws {
     let targets = ["dos": try #require(SSHTarget("ann@dos"))]
@@ -103,7 +107,7 @@ struct SudoAndProgramPathTests {
     #expect(result.output == "-p 2222 ann@dos\n<\(word)>", "\(line)")
   }
 
-  @Test(arguments: SudoAndProgramPath.commandsWithSSH)
+  @Test(arguments: ShellCommandPrefix.commandsWithSSH)
   func theseCommandsTakeTheOption(_ command: String) throws {
     let words = command.split(separator: " ").map(String.init)
     let help = try CommandProcess.run(try LabCluster.program + ["help"] + words)

@@ -25,7 +25,7 @@ struct NewLinkTrialTests {
     return NewLinkTrial([old, new], of: file, before: before, isProxmox: true)
   }
 
-  private let lossy = ICMPPingResult(sent: 200, answered: 180, gaps: 15, latency: 0.2)
+  private let lossy = ICMPPingStatistics(sent: 200, answered: 180, gaps: 15, latency: 0.2)
 
   @Test func lossLatencyAndMTUAreFaults() {
     #expect(trial { _ in }.faults == [])

@@ -310,10 +310,10 @@ import Testing
       }
     }
     giveTres(key.uppercased())
-    #expect(try verify(bench) == ["tres: \(KeyFileComparison.otherKey)"])
+    #expect(try verify(bench) == ["tres: \(KeyFileComparer.otherKey)"])
     let before = try bench.identity()
-    #expect { try bench.setToken() } throws: { "\($0)".contains(KeyFileComparison.otherKey) }
-    #expect { try bench.editor().reload() } throws: { "\($0)".contains(KeyFileComparison.otherKey) }
+    #expect { try bench.setToken() } throws: { "\($0)".contains(KeyFileComparer.otherKey) }
+    #expect { try bench.editor().reload() } throws: { "\($0)".contains(KeyFileComparer.otherKey) }
     #expect(try bench.identity() == before)
     #expect(bench.cluster.reloads.isEmpty)
     giveTres(key)

@@ -114,7 +114,8 @@ struct SSHCommandTests {
     let result = try run("/bin/sh", in: [folder["program"]], bin: folder.path)
     #expect(result.lines == [SSHCommand.startMark], "\(result)")
     #expect(
-      result.errors == "its processor is s390x, and this program is for \(ProgramCopy.processor); "
+      result.errors
+        == "its processor is s390x, and this program is for \(ProgramToUpload.processor); "
         + "install corosync-edit 1.2 (commit ab) there\n")
   }
 

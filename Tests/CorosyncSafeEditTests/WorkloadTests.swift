@@ -102,14 +102,14 @@ struct WorkloadTests {
   }
 
   private static func sbd(_ machine: inout HostFacts.Machine) {
-    machine.watchdog = Watchdog(.sbd, seconds: 10)
+    machine.watchdog = HAWatchdog(.sbd, seconds: 10)
   }
 
   @Test func timersMustStayWithinTheWatchdog() throws {
-    func ids(_ before: [String], _ after: String, _ watchdog: Watchdog) throws -> [Hazard.ID] {
+    func ids(_ before: [String], _ after: String, _ watchdog: HAWatchdog) throws -> [Hazard.ID] {
       try hazards(before: before, [after]) { $0.watchdog = watchdog }.map(\.id)
     }
-    let sbd = Watchdog(.sbd, seconds: 10)
+    let sbd = HAWatchdog(.sbd, seconds: 10)
     #expect(try ids([], "totem.token=10000", .proxmoxHA) == [])
     #expect(try ids([], "totem.token=25000", .proxmoxHA) == ["watchdog-too-short"])
     #expect(try ids(["totem.token=40000"], "totem.token=25000", .proxmoxHA) == [])
@@ -143,7 +143,7 @@ struct WorkloadTests {
       "/etc/pve/priv/authorized_keys": "ssh-rsa AAAA root@n1\nssh-rsa BBBB root@n3\n",
     ])
     let found = try hazards(removing: 3) {
-      $0.usesInProxmox = ProxmoxNodeReferences.all(in: files, ProxmoxHAState(in: files))
+      $0.usesInProxmox = NodeUsesInProxmox.all(in: files, ProxmoxHAState(in: files))
     }
     #expect(found.map(\.kind) == [.accepted, .notice, .notice, .notice, .notice])
     #expect(found.first?.advice.hasPrefix("first: pvesr delete 100-0;") == true)
@@ -156,7 +156,7 @@ struct WorkloadTests {
     func ids(_ workloads: Workloads, costsQuorum: Bool = false) -> [String] {
       workloads.objectionsToStop(costsQuorum: costsQuorum).map(\.id)
     }
-    let sbd = Workloads(watchdog: Watchdog(.sbd, seconds: 5))
+    let sbd = Workloads(watchdog: HAWatchdog(.sbd, seconds: 5))
     #expect(ids(sbd) == [] && ids(sbd, costsQuorum: true) == ["watchdog-armed"])
     #expect(ids(Workloads(watchdog: .proxmoxHA)) == ["watchdog-armed"])
     #expect(ids(Workloads(lockspaces: ["lvm_global"])) == ["dlm-running"])
@@ -164,6 +164,6 @@ struct WorkloadTests {
   }
 }
 
-private func watchdog(in files: WorkloadFileReader) -> Watchdog? {
-  Watchdog(ProxmoxHAState(in: files), SBDSettings(in: files))
+private func watchdog(in files: WorkloadFileReader) -> HAWatchdog? {
+  HAWatchdog(ProxmoxHAState(in: files), SBDSettings(in: files))
 }

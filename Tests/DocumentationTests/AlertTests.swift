@@ -4,7 +4,8 @@ import Testing
 /// The alert rules for Prometheus ask for metrics that the program writes.
 struct AlertTests {
   @Test func `every metric of the rules exists`() throws {
-    let report = try Repository.text("Sources/corosync-edit/Commands/Status/PrometheusReport.swift")
+    let report = try Repository.text(
+      "Sources/corosync-edit/Commands/Status/VerifyPrometheusMetrics.swift")
     let known = Set(report.matches(of: /add\(\s*"(\w+)"/).map { "corosync_\($0.1)" })
     let rules = try Repository.text("Examples/monitoring/alerts.yml")
     let expressions = rules.split(separator: "\n").filter { $0.contains(" expr: ") }

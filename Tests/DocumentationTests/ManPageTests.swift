@@ -26,7 +26,7 @@ struct ManPageTests {
     let others = ["base", "hard-links", "link-quality", "daemon-refuses", "apply"] + devices
     let known =
       hazards + Preflight.Check.allCases.map(\.rawValue) + others
-      + Workloads.Check.allCases.map(\.rawValue)
+      + Workloads.CheckID.allCases.map(\.rawValue)
     let checks = Set(ManPage.all.flatMap(\.checks))
     #expect(checks.subtracting(known) == [])
     #expect(Set(known).subtracting(checks) == [])

@@ -126,10 +126,10 @@ extension Simulation {
     } catch {
       let words = "\(error)"
       let kind: Answer.Kind =
-        if words.contains(UserDecisionSender.isUndone) {
+        if words.contains(ConfirmOrRejectSender.isUndone) {
           .rolledBack
         } else {
-          words.contains(UserDecisionSender.stillWaits) ? .waiting : .uncertain
+          words.contains(ConfirmOrRejectSender.stillWaits) ? .waiting : .uncertain
         }
       return Answer(kind: kind, line: line, words: words)
     }

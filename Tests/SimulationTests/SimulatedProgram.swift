@@ -128,7 +128,7 @@ extension SimulatedProgram: MachineEnvironment {
     }
   }
 
-  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessProtocol {
+  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle {
     world.state.withLock { state in
       // Only after another change has had a guard can two changes be open.
       guard state.watchers.contains(where: { $0.id != id }), !state.programs[number].isDead,
@@ -170,7 +170,7 @@ extension SimulatedProgram: MachineEnvironment {
 }
 
 /// The guard of a change, started again when it is killed, as long as the program that started it lives.
-private struct SimulatedWatcher: GuardProcessProtocol {
+private struct SimulatedWatcher: GuardProcessHandle {
   let program: SimulatedProgram
   let index: Int
 

@@ -148,7 +148,7 @@ extension Catalogue {
 
   private static let addedLimit = "if there was none, it counts from the next start on"
 
-  private static func pollPeriod() -> CatalogueKeyDefinition {
+  private static func pollPeriod() -> CatalogueKeyTableRow {
     entry("poll_period", .uint64, "Interval of the check.")
       .since(1, 99, 0)
       .wanted(.string)
@@ -159,7 +159,7 @@ extension Catalogue {
       .source("mon.c mon_config_changed; wd.c wd_resource_create")
   }
 
-  private static func recovery() -> CatalogueKeyDefinition {
+  private static func recovery() -> CatalogueKeyTableRow {
     entry("recovery", .string, "What to do when the resource has failed.")
       .accepts(.words("watchdog", "quit", "reboot", "shutdown", "none"), else: .unchecked)
       .live()

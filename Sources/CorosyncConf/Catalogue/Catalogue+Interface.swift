@@ -207,7 +207,7 @@ extension Catalogue {
   /// Makes the entry of a setting that knet has for each link.
   private static func knetSetting(
     _ name: String, _ type: CmapType, _ summary: String
-  ) -> CatalogueKeyDefinition {
+  ) -> CatalogueKeyTableRow {
     entry(name, type, summary).since(2, 99, 0).only(.knet).takesEffect(.live, map: .inert)
   }
 

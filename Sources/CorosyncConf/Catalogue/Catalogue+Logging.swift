@@ -65,7 +65,7 @@ extension Catalogue {
     }
 
   /// The keys that `logging` and its subsections share.
-  private static func destinations(_ section: String, prefix: String) -> [CatalogueKeyDefinition] {
+  private static func destinations(_ section: String, prefix: String) -> [CatalogueKeyTableRow] {
     /// The default of a key: `own` in `logging` itself, whose values its subsections inherit.
     func absent(_ own: String?) -> CatalogueKey.DefaultValue {
       guard section == "logging" else { return .computed("the value in logging") }
@@ -127,8 +127,8 @@ extension Catalogue {
   /// In `logging` itself the old name has no effect since 2.3.6, because the daemon overrides it
   /// with the value or the default of the new key.
   private static func former(
-    _ entry: CatalogueKeyDefinition, of name: String, in section: String
-  ) -> CatalogueKeyDefinition {
+    _ entry: CatalogueKeyTableRow, of name: String, in section: String
+  ) -> CatalogueKeyTableRow {
     let replacement = "\(section).\(name)"
     guard section == "logging" else {
       return entry.deprecated(nil, use: replacement, "works, with a warning")
@@ -139,14 +139,14 @@ extension Catalogue {
     .effect(.live, .since(2, 3, 6, .none))
   }
 
-  private static func destination(_ name: String, _ summary: String) -> CatalogueKeyDefinition {
+  private static func destination(_ name: String, _ summary: String) -> CatalogueKeyTableRow {
     entry(name, .string, summary)
       .accepts(.words("yes", "no", "on", "off"), else: .refusedAtStart)
       .live()
       .source("logconfig.c corosync_main_config_log_destination_set")
   }
 
-  private static func threshold(_ name: String, _ summary: String) -> CatalogueKeyDefinition {
+  private static func threshold(_ name: String, _ summary: String) -> CatalogueKeyTableRow {
     entry(name, .string, summary)
       .accepts(.words(priorities, ignoringCase: true), else: .refusedAtStart)
       .live()
@@ -287,7 +287,7 @@ extension Catalogue {
     }
 }
 
-extension CatalogueKeyDefinition {
+extension CatalogueKeyTableRow {
   /// Marks a key that no release of corosync has read.
   fileprivate consuming func ofOpenAIS() -> Self {
     sinceUnnumbered("openais 0.80")

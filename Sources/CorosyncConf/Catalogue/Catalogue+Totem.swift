@@ -304,14 +304,14 @@ extension Catalogue {
   /// Makes the entry for a wrong name of the key `actual`, which only manual pages used.
   private static func misnamed(
     _ name: String, _ actual: String, until page: String
-  ) -> CatalogueKeyDefinition {
+  ) -> CatalogueKeyTableRow {
     entry(name, .string, "What the manual pages up to \(page) called \(actual).")
       .sinceUnnumbered("never")
       .removed(nil, use: "totem.\(actual)", "no release reads this name")
       .source("corosync.conf(5) up to \(page)")
   }
 
-  private static func redundantRing(_ name: String) -> CatalogueKeyDefinition {
+  private static func redundantRing(_ name: String) -> CatalogueKeyTableRow {
     entry(name, .uint32, "Tuning of the redundant rings of 1.x and 2.x.")
       .type(.since(3, 1, 10, .string))
       .removed(

@@ -110,7 +110,7 @@ extension Catalogue {
   /// Makes the entry of a timer with a lower limit, by default `MINIMUM_TIMEOUT` of totemconfig.c.
   private static func timer(
     _ name: String, _ summary: String, min: UInt64 = 30
-  ) -> CatalogueKeyDefinition {
+  ) -> CatalogueKeyTableRow {
     entry(name, .uint32, summary)
       .accepts(.range(min...UInt64(UInt32.max)), else: .refusedAtStartAndReload)
       .zeroIsDefault()

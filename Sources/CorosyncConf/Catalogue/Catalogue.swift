@@ -7,7 +7,7 @@ public enum Catalogue {
   public static let keys: [CatalogueKey] = tables.joined().enumerated()
     .map { CatalogueKey($1, number: $0) }
 
-  private static var tables: [[CatalogueKeyDefinition]] {
+  private static var tables: [[CatalogueKeyTableRow]] {
     [
       totem, totemCrypto, totemTimers, totemKnet, totemLegacy, interface, member, nodelist, node,
       quorum, device, deviceNet, heuristics, deviceDisk, logging, subsystem, loggingDaemon, uidgid,
@@ -19,7 +19,7 @@ public enum Catalogue {
   /// The numbers of the keys, by their names in the daemon's map.
   ///
   /// The keys of links are missing, because their names include the number of the link.
-  static let mapNames = NameHashTable(
+  static let mapNames = NameToIndexTable(
     keys.map { $0.cmapKey.hasPrefix("totem.interface.N.") ? "" : $0.cmapKey })
 
   /// The entry for the name of a key in a section.
@@ -34,7 +34,7 @@ public enum Catalogue {
   /// - Returns: nil if the section does not accept the name.
   public static func key(_ name: String, inSection path: String) -> CatalogueKey? {
     let name = name.utf8
-    return SectionPathFacts.named(path)?.key(name.span)
+    return SectionPathWithFacts.named(path)?.key(name.span)
   }
 
   /// Returns the entry for the key that a path leads to; nil if there is none.

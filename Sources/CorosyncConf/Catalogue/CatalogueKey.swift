@@ -4,16 +4,16 @@
 /// see ``origin`` and ``retirement``. Source: the daemon's parser and the functions named in
 /// ``source``, corosync.conf(5), votequorum(5), corosync-qdevice(8), cmap_keys(7).
 public final class CatalogueKey: Sendable {
-  private let entry: CatalogueKeyDefinition
+  private let entry: CatalogueKeyTableRow
   let number: Int
 
   /// The marks that every line with this key gets; a rule skips a file that lacks its mark.
-  let marks: KeyFlagsForRules
+  let marks: RulePrefilterFlags
 
-  init(_ entry: CatalogueKeyDefinition, number: Int) {
+  init(_ entry: CatalogueKeyTableRow, number: Int) {
     self.entry = entry
     self.number = number
-    marks = KeyFlagsForRules(entry)
+    marks = RulePrefilterFlags(entry)
   }
 
   /// The path of the section that the key belongs to, such as `totem.interface`; empty for the top

@@ -89,7 +89,7 @@ extension Catalogue {
 
   /// The section with a path; nil if the catalogue does not have it.
   public static func section(_ path: String) -> CatalogueSection? {
-    SectionPathFacts.named(path)?.known
+    SectionPathWithFacts.named(path)?.known
   }
 }
 
@@ -137,13 +137,13 @@ enum ParserSectionKind: Int, Sendable, CaseIterable {
   }
 
   /// The rules for the keys whose values the parser checks or converts.
-  var valueRules: ValueReadersByKey { Self.valueRules[rawValue] }
+  var valueRules: ValueParsersByKey { Self.valueRules[rawValue] }
 
-  private static let valueRules: [ValueReadersByKey] = {
+  private static let valueRules: [ValueParsersByKey] = {
     var keys: [[CatalogueKey]] = allCases.map { _ in [] }
     for key in Catalogue.keys {
       if let handler = byPath[key.section] { keys[handler.rawValue].append(key) }
     }
-    return keys.map { ValueReadersByKey($0) }
+    return keys.map { ValueParsersByKey($0) }
   }()
 }

@@ -119,7 +119,7 @@ enum AllowedDSCPValues {
     "af32": 28, "af33": 30, "af41": 34, "af42": 36, "af43": 38, "ef": 46,
   ]
 
-  private static let names = NameHashTable(named.map(\.key))
+  private static let names = NameToIndexTable(named.map(\.key))
 }
 
 /// An integer as C's `strtoll`, `strtoull` and `strtol` read it in the C locale.

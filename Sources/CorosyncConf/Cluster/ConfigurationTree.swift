@@ -36,7 +36,7 @@ public enum ConfigurationTree: Sendable, Hashable {
   ///
   /// Secrets such as `totem.key` are hidden unless `showsSecrets` is true.
   public init(_ projection: Projection, showsSecrets: Bool = false) {
-    var builder = ConfigurationTreeBuilder(projection)
+    var builder = CmapKeyTreeBuilder(projection)
     for entry in projection.entries {
       let isHidden =
         !showsSecrets
@@ -89,7 +89,7 @@ extension ConfigurationTree: Encodable {
   }
 }
 
-struct ConfigurationTreeBuilder {
+struct CmapKeyTreeBuilder {
   private enum PathComponent {
     case name(Substring)
     /// An element of the list from the step before, by its number or name.

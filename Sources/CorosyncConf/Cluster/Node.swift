@@ -108,9 +108,9 @@ final class NodeAddress: Sendable {
   let link: UInt32
 
   let text: Sourced<String>
-  let meaning: ParsedAddress
+  let meaning: IPOrHostName
 
-  /// True if the address is easily misread: see ``ParsedAddress/read(_:)``.
+  /// True if the address is easily misread: see ``IPOrHostName/read(_:)``.
   let isOdd: Bool
 
   var range: Range<Int> { text.range }
@@ -127,7 +127,7 @@ final class NodeAddress: Sendable {
   init(_ link: UInt32, _ text: Sourced<String>) {
     self.link = link
     self.text = text
-    (meaning, isOdd) = ParsedAddress.read(text.value)
+    (meaning, isOdd) = IPOrHostName.read(text.value)
   }
 }
 

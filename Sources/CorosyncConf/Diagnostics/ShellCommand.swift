@@ -48,7 +48,7 @@ package struct ShellCommand: Hashable, Sendable, CustomStringConvertible {
   /// Returns the text that stands for a character between single quotes.
   private static func withinQuotes(_ scalar: Unicode.Scalar) -> String {
     if scalar == "'" { return #"'\''"# }
-    if TerminalText.isPrintable(scalar) { return String(scalar) }
+    if TerminalEscaper.isPrintable(scalar) { return String(scalar) }
     // A shell removes a line end from the output of printf.
     if scalar == "\n" { return #"'$'\n''"# }
     let bytes = scalar.utf8.map { "\\" + String($0, radix: 8) }

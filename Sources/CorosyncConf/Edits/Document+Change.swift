@@ -53,7 +53,7 @@ extension Configuration {
     let errors = rules.check(self).separated(known: rules.check(old)).new
       .filter { $0.severity == .error }
     if !errors.isEmpty { throw .refused(errors.map(\.message).joined(separator: "; ")) }
-    if let key = UnreadKey.added(to: self, since: old).first {
+    if let key = MisnamedKey.added(to: self, since: old).first {
       throw .refused(key.message, instead: key.advice)
     }
   }

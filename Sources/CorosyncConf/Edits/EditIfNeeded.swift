@@ -1,5 +1,5 @@
 /// An addition or removal that is refused if the file has its result already.
-package protocol AddOrRemoveOperation: EditOperation {
+package protocol NonRepeatableOperation: EditOperation {
   /// Returns true if the file has the result of this change.
   ///
   /// A link or node with other addresses or settings is not that result.
@@ -8,9 +8,9 @@ package protocol AddOrRemoveOperation: EditOperation {
 
 /// Makes an addition or removal, unless the file has its result already.
 package struct EditIfNeeded: EditOperation {
-  private let operation: any AddOrRemoveOperation
+  private let operation: any NonRepeatableOperation
 
-  package init(_ operation: any AddOrRemoveOperation) { self.operation = operation }
+  package init(_ operation: any NonRepeatableOperation) { self.operation = operation }
 
   package func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     // Nothing can be said about the nodes and links of a file that corosync can't read.
@@ -19,7 +19,7 @@ package struct EditIfNeeded: EditOperation {
   }
 }
 
-extension AddLink: AddOrRemoveOperation {
+extension AddLink: NonRepeatableOperation {
   package func isMade(in index: DocumentIndex) -> Bool {
     let nodes = Configuration(index.document).nodes
     let hasAddresses = nodes.allSatisfy { node in
@@ -30,14 +30,14 @@ extension AddLink: AddOrRemoveOperation {
   }
 }
 
-extension RemoveLink: AddOrRemoveOperation {
+extension RemoveLink: NonRepeatableOperation {
   package func isMade(in index: DocumentIndex) -> Bool {
     let configuration = Configuration(index.document)
     return !configuration.links.contains(link) && configuration.interfaces[link] == nil
   }
 }
 
-extension AddNode: AddOrRemoveOperation {
+extension AddNode: NonRepeatableOperation {
   package func isMade(in index: DocumentIndex) -> Bool {
     Configuration(index.document).nodes.contains { node in
       node.name?.value == name && (id == nil || node.id?.value == id)
@@ -47,7 +47,7 @@ extension AddNode: AddOrRemoveOperation {
   }
 }
 
-extension RemoveDevice: AddOrRemoveOperation {
+extension RemoveDevice: NonRepeatableOperation {
   package func isMade(in index: DocumentIndex) -> Bool {
     index.sections("quorum.device").isEmpty
       && Projection(index.document).entries(prefix: "quorum.device.").isEmpty

@@ -120,7 +120,7 @@ struct LineFormatter {
   // MARK: The parts of a line
 
   /// A stretch of a line; the parts of a line follow each other without gaps.
-  private enum Part {
+  private enum KeptOrReplacedRange {
     case kept(Range<Int>)
     case replaced(Range<Int>, [UInt8])
 
@@ -133,7 +133,7 @@ struct LineFormatter {
   }
 
   /// Returns the parts of a line in its new layout; nil for a line that stays as it is.
-  private func parts(of line: Line) -> [Part]? {
+  private func parts(of line: Line) -> [KeptOrReplacedRange]? {
     let depth = document.sections[line.section].depth
     switch line.kind {
     case .comment: return comment(line, depth)
@@ -145,7 +145,9 @@ struct LineFormatter {
   }
 
   /// Returns the parts of a line that keeps only `kept`, with new bytes around it.
-  private func parts(_ line: Line, _ kept: Range<Int>, _ depth: Int, end: [UInt8]) -> [Part] {
+  private func parts(_ line: Line, _ kept: Range<Int>, _ depth: Int, end: [UInt8])
+    -> [KeptOrReplacedRange]
+  {
     [
       .replaced(line.range.lowerBound..<kept.lowerBound, indentation(depth)),
       .kept(kept),
@@ -153,7 +155,7 @@ struct LineFormatter {
     ]
   }
 
-  private func comment(_ line: Line, _ depth: Int) -> [Part]? {
+  private func comment(_ line: Line, _ depth: Int) -> [KeptOrReplacedRange]? {
     let content = document[line.content]
     guard let start = content.firstIndex(of: .numberSign),
       let last = content.lastIndex(where: { $0 != .space && $0 != .tab })
@@ -165,7 +167,7 @@ struct LineFormatter {
     document[line.content].firstIndex(of: .closeBrace).map { $0..<$0 + 1 }
   }
 
-  private func pair(_ line: Line, _ depth: Int) -> [Part]? {
+  private func pair(_ line: Line, _ depth: Int) -> [KeptOrReplacedRange]? {
     // If the name is empty or has a colon, the daemon splits the line in another way.
     guard !line.name.isEmpty, !document[line.name].contains(.colon) else { return nil }
     if line.value.isEmpty { return parts(line, line.name, depth, end: [.colon]) }
@@ -190,7 +192,7 @@ struct LineFormatter {
   ///
   /// A NUL or a carriage return would mean something else in another place, and replacing a byte
   /// outside ASCII would damage a character.
-  private func isOdd(_ line: Line, _ parts: [Part]) -> Bool {
+  private func isOdd(_ line: Line, _ parts: [KeptOrReplacedRange]) -> Bool {
     let hasControl = document[line.content].contains { $0 == 0 || $0 == .carriageReturn }
     return hasControl
       || parts.contains { part in

@@ -162,11 +162,11 @@ extension DocumentIndex {
     let siblings = children[own.parent ?? 0].filter {
       document[document.sections[$0].name] == document[own.name]
     }
-    let template = SectionLayout(like: section, among: siblings, in: self)
+    let template = SectionLayoutToCopy(like: section, among: siblings, in: self)
     return keys.flatMap { edits(before: $0, template) }
   }
 
-  private func edits(before key: Int, _ template: SectionLayout) -> [SourceEdit] {
+  private func edits(before key: Int, _ template: SectionLayoutToCopy) -> [SourceEdit] {
     var end = key
     while document.lines[end - 1].kind == .comment || document.lines[end - 1].kind == .blank {
       end -= 1

@@ -30,7 +30,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
   private func writing(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     guard path.last.selector == nil else { throw .notAKey(path) }
     let sections = index.sections(path.parent)
-    if let collected = MultiValueKey(names: path.names) {
+    if let collected = RepeatableKey(names: path.names) {
       let lines = index.pairs(path)
       if lines.contains(where: { index.document[$0.value].elementsEqual(value.utf8) }) { return [] }
       if lines.count > 1 {
@@ -56,7 +56,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
   /// Throws if corosync ignores the new value because it uses another line of the same key: a line
   /// in a second node list, or a line with dots in the key's name.
   package func requireEffect(in candidate: Configuration) throws(EditError) {
-    guard MultiValueKey(names: path.names) == nil, let line = candidate.index.pair(path) else {
+    guard RepeatableKey(names: path.names) == nil, let line = candidate.index.pair(path) else {
       return
     }
     let projection = candidate.projection
@@ -97,7 +97,7 @@ public struct SetKey: EditOperation, CustomStringConvertible {
       pairs = []
     }
     var lines = around == 0 && !document.bytes.isEmpty ? document.lineEnd : []
-    let indentation = around == 0 ? [] : SectionKeyLayout.indentation(inside: around, of: document)
+    let indentation = around == 0 ? [] : KeyLineStyle.indentation(inside: around, of: document)
     for section in inner {
       lines += try section.lines(indentation, step: document.indentationStep, document.lineEnd)
     }
@@ -193,7 +193,7 @@ public struct SetConfigVersion: EditOperation {
       return try set.edits(in: index)
     }
     // People look for `config_version` next to the key `version`.
-    let style = SectionKeyLayout(section: version.section, in: index)
+    let style = KeyLineStyle(section: version.section, in: index)
     let line = style.line("config_version", String(self.version).utf8)
     let lineIndex = index.document.lineIndex(at: version.range.lowerBound)
     return [InsertionPoint(behind: lineIndex, in: index.document).insert(line)]
@@ -237,7 +237,7 @@ extension DocumentIndex {
   func inserting(
     _ key: String, _ value: String, inSection section: Int
   ) throws(EditError) -> SourceEdit {
-    let line = try SectionKeyLayout(section: section, in: self).checkedLine(key, value)
+    let line = try KeyLineStyle(section: section, in: self).checkedLine(key, value)
     return InsertionPoint(inSection: section, of: self).insert(line)
   }
 }

@@ -196,7 +196,7 @@ extension CmapValue: CustomStringConvertible {
     case .uint64(let value): String(value)
     case .float(let value): CmapValue.decimal(Double(value))
     case .double(let value): CmapValue.decimal(value)
-    case .string(let bytes): TerminalText.of(bytes, .bytes)
+    case .string(let bytes): TerminalEscaper.of(bytes, .bytes)
     case .binary(let bytes): CmapValue.escaped(binary: bytes)
     }
   }
@@ -215,7 +215,7 @@ extension CmapValue: CustomStringConvertible {
       switch byte {
       case UInt8(ascii: "\\"): text += "\\\\"
       case 0x20..<0x7F: text.unicodeScalars.append(Unicode.Scalar(byte))
-      default: text += TerminalText.hexadecimal(CollectionOfOne(byte))
+      default: text += TerminalEscaper.hexadecimal(CollectionOfOne(byte))
       }
     }
     return text

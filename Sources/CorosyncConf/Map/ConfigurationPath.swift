@@ -278,7 +278,7 @@ extension ConfigurationPath {
 }
 
 /// A key that can have several values, one in each line, such as `uidgid.uid`.
-package struct MultiValueKey {
+package struct RepeatableKey {
   private let name: String
 
   /// Finds a key by its path without selectors; nil if the key has only one value.

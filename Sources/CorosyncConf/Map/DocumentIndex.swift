@@ -24,7 +24,7 @@ public struct DocumentIndex: Sendable {
   public init(_ document: Document) { self.init(document, document.fileSections) }
 
   /// Indexes a document whose sections were already looked up in the catalogue.
-  init(_ document: Document, _ sections: [SectionPathFacts]) {
+  init(_ document: Document, _ sections: [SectionPathWithFacts]) {
     self.document = document
     var pairs = [[Int]](repeating: [], count: document.sections.count)
     for (index, line) in document.lines.enumerated() where line.kind == .pair {
@@ -117,7 +117,7 @@ public struct DocumentIndex: Sendable {
   /// If the daemon merges several sections, the last one with the key counts.
   public func pair(_ path: ConfigurationPath) -> Line? {
     guard path.last.selector == nil else { return nil }
-    if MultiValueKey(names: path.names) != nil { return pairs(path).last }
+    if RepeatableKey(names: path.names) != nil { return pairs(path).last }
     for section in sections(path.parent).reversed() {
       if let line = pair(path.last.name, inSection: section) { return line }
     }
@@ -128,7 +128,7 @@ public struct DocumentIndex: Sendable {
   public func pairs(_ path: ConfigurationPath) -> [Line] {
     guard path.last.selector == nil else { return [] }
     let lines = sections(path.parent).flatMap { pairs(path.last.name, inSection: $0) }
-    guard let chosen = MultiValueKey(names: path.names)?.value(chosenBy: path) else { return lines }
+    guard let chosen = RepeatableKey(names: path.names)?.value(chosenBy: path) else { return lines }
     return lines.filter { document[$0.value].elementsEqual(chosen.utf8) }
   }
 
@@ -144,7 +144,7 @@ public struct DocumentIndex: Sendable {
     switch selector {
     case .position(let position):
       sections.indices.contains(position) ? [sections[position]] : []
-    case .value(let key, let value) where MultiValueKey(names: "\(names).\(key)") != nil:
+    case .value(let key, let value) where RepeatableKey(names: "\(names).\(key)") != nil:
       sections.filter { section in
         pairs(key, inSection: section).contains { document[$0.value].elementsEqual(value.utf8) }
       }
@@ -193,7 +193,7 @@ public struct DocumentIndex: Sendable {
     while let (section, path) = open.popLast() {
       let names = path.names
       let lines = countingPairs(inSection: section) {
-        MultiValueKey(names: "\(names).\(document.text($0))") != nil
+        RepeatableKey(names: "\(names).\(document.text($0))") != nil
       }
       for line in lines {
         let key = document.text(line.name)
@@ -212,7 +212,7 @@ public struct DocumentIndex: Sendable {
   fileprivate func values(ofKey path: ConfigurationPath) -> [FoundValue] {
     guard path.last.selector == nil else { return [] }
     let key = path.last.name
-    if let collected = MultiValueKey(names: path.names) {
+    if let collected = RepeatableKey(names: path.names) {
       let lines = pairs(path)
       return lines.map { line in
         let chosen = lines.count == 1 ? path : collected.path(of: document.text(line.value), path)

@@ -120,7 +120,7 @@ extension Projection.Entry: CustomStringConvertible {
 }
 
 /// The keys and problems that a reader has found so far.
-struct PartialProjection {
+struct ProjectionInProgress {
   /// The most bytes in a name that the daemon builds itself; it cuts off the rest.
   static let builtNameLimit = 254
 
@@ -146,7 +146,8 @@ struct PartialProjection {
 
   /// The last entry of each key, sorted by key.
   func sortedEntries() -> [Projection.Entry] {
-    let starts = entries.indices.map { KeyStart(of: entries[$0].key, index: $0) }.sorted {
+    let starts = entries.indices.map { KeyPrefixForSorting(of: entries[$0].key, index: $0) }.sorted
+    {
       let order = order($0, $1)
       return order == 0 ? $0.index < $1.index : order < 0
     }
@@ -160,7 +161,7 @@ struct PartialProjection {
   }
 
   /// The first 24 bytes of an entry's key as numbers; nearly all keys differ in them.
-  private struct KeyStart {
+  private struct KeyPrefixForSorting {
     let numbers: (UInt64, UInt64, UInt64)
     let index: Int
 
@@ -174,7 +175,7 @@ struct PartialProjection {
 
   /// Compares two keys: negative if `left` sorts first, 0 if they are equal.
   @inline(__always)
-  private func order(_ left: KeyStart, _ right: KeyStart) -> Int {
+  private func order(_ left: KeyPrefixForSorting, _ right: KeyPrefixForSorting) -> Int {
     if left.numbers != right.numbers { return left.numbers < right.numbers ? -1 : 1 }
     let name = entries[right.index].key.description.utf8
     return entries[left.index].key.order(to: name.span)

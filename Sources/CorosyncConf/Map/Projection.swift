@@ -25,7 +25,7 @@ public struct Projection: Sendable {
   let release: Release
 
   /// The path and catalogue entry of each section, by its index in ``Document/sections``.
-  let sections: [SectionPathFacts]
+  let sections: [SectionPathWithFacts]
 
   /// The index in ``entries`` of each key of the catalogue.
   ///
@@ -51,7 +51,8 @@ public struct Projection: Sendable {
     for (index, file) in uidgidFiles.enumerated() {
       let known = store.problems.count
       let source = Source.uidgidFile(index)
-      var reader = UidgidReader(document: file.document, source: source, users: users, store: store)
+      var reader = UidgidFileReader(
+        document: file.document, source: source, users: users, store: store)
       reader.run()
       store = reader.store
       refusal =

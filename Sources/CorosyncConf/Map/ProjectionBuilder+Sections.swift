@@ -124,7 +124,7 @@ extension ProjectionBuilder {
   ) {
     defer { logger.free() }
     for item in logger.items.reversed() + names {
-      let name = Array((prefix + item.key).prefix(PartialProjection.builtNameLimit))
+      let name = Array((prefix + item.key).prefix(ProjectionInProgress.builtNameLimit))
       if store.set([], name[...], .string(item.value), item.origin) { continue }
       report(.unstorableName, key: name, value: item.value, line: brace, range: item.origin.range)
       return
@@ -145,7 +145,7 @@ struct InterfaceSectionBeingParsed {
     case transport = "knet_transport"
 
     private static let all = allCases
-    private static let names = NameHashTable(all.map(\.rawValue))
+    private static let names = NameToIndexTable(all.map(\.rawValue))
 
     init?(name: ArraySlice<UInt8>) {
       guard let number = Self.names[name] else { return nil }

@@ -5,11 +5,11 @@ struct ProjectionBuilder {
   struct OpenSection {
     let section: Int
     /// The section's path and catalogue entry; nil if the path is too long for the daemon.
-    let home: SectionPathFacts?
+    let home: SectionPathWithFacts?
     /// The handler for the section's keys; nil if the section was refused and its keys are ignored.
     var handler: ParserSectionKind?
     /// The rules for keys that are not plain strings; nil if there are none.
-    let rules: ValueReadersByKey?
+    let rules: ValueParsersByKey?
     /// True if the handler belongs to this section, false if it is inherited.
     var isOwn: Bool
     /// The section that the handler belongs to: this one or an enclosing one.
@@ -21,10 +21,10 @@ struct ProjectionBuilder {
   }
 
   let document: Document
-  let sections: [SectionPathFacts]
+  let sections: [SectionPathWithFacts]
   let users: UserLookup
   let knet: KnetLibrary
-  var store: PartialProjection
+  var store: ProjectionInProgress
   var instances: [Projection.SectionInstance] = []
 
   /// The innermost open section, and those around it.
@@ -51,7 +51,7 @@ struct ProjectionBuilder {
 
   init(_ document: Document, users: UserLookup, knet: KnetLibrary) {
     self.document = document
-    store = PartialProjection(lines: document.lines.count)
+    store = ProjectionInProgress(lines: document.lines.count)
     sections = document.fileSections
     instances.reserveCapacity(document.sections.count)
     self.users = users
@@ -94,7 +94,7 @@ struct ProjectionBuilder {
   }
 
   /// The value rules for a section that inherits `handler`.
-  private func inheritedRules(_ handler: ParserSectionKind?) -> ValueReadersByKey? {
+  private func inheritedRules(_ handler: ParserSectionKind?) -> ValueParsersByKey? {
     guard let handler, handler.reachesSubsections(in: release) else { return nil }
     return handler.valueRules
   }
@@ -106,7 +106,7 @@ struct ProjectionBuilder {
   }
 
   /// True if the path of a section or key is short enough; a longer one is a syntax problem.
-  private func fits(_ name: Range<Int>, in home: SectionPathFacts) -> Bool {
+  private func fits(_ name: Range<Int>, in home: SectionPathWithFacts) -> Bool {
     max(home.prefix.count, 1) + name.count < Section.pathLimit
   }
 
@@ -263,7 +263,7 @@ extension ProjectionBuilder {
     let separates = release.separatesSubsections
     let key = separates ? item.path(behind: "nodelist.node.".utf8.count) : item.key
     let prefix = nodePrefix
-    let name = key.prefix(PartialProjection.builtNameLimit - prefix.count)
+    let name = key.prefix(ProjectionInProgress.builtNameLimit - prefix.count)
     if let value = value(item, key: prefix + name) { set(prefix, name, value, item) }
   }
 

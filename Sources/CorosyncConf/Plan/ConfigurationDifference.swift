@@ -48,7 +48,7 @@ public struct ConfigurationDifference: Sendable {
 
   /// Compares two configurations; with `sections`, only in these top-level sections.
   public init(from old: Configuration, to new: Configuration, in sections: Set<String>? = nil) {
-    let (oldNames, newNames) = (NodeKeyPathBuilder(old), NodeKeyPathBuilder(new))
+    let (oldNames, newNames) = (KeyPathByNodeIDBuilder(old), KeyPathByNodeIDBuilder(new))
     let before = oldNames.entries(of: old, in: sections)
     let after = newNames.entries(of: new, in: sections)
     lazy var secrets = new.secrets.including(old.secrets)
@@ -102,22 +102,22 @@ struct DifferenceGrouper {
   typealias Item = ConfigurationDifference.Item
   private typealias Kind = ConfigurationDifference.Kind
 
-  private enum Group: Hashable {
+  private enum NodeOrLink: Hashable {
     case node(String)
     case link(LinkNumber)
   }
 
-  private let before: NodeKeyPathBuilder
-  private let after: NodeKeyPathBuilder
+  private let before: KeyPathByNodeIDBuilder
+  private let after: KeyPathByNodeIDBuilder
 
   /// The group of each node that is added, removed or renumbered, by its selector, such as
   /// `nodeid=2`.
-  private var nodes: [String: Group] = [:]
-  private var kinds: [Group: Kind] = [:]
+  private var nodes: [String: NodeOrLink] = [:]
+  private var kinds: [NodeOrLink: Kind] = [:]
 
   init(
-    from old: Configuration, _ before: NodeKeyPathBuilder, to new: Configuration,
-    _ after: NodeKeyPathBuilder
+    from old: Configuration, _ before: KeyPathByNodeIDBuilder, to new: Configuration,
+    _ after: KeyPathByNodeIDBuilder
   ) {
     (self.before, self.after) = (before, after)
     findNodes(former: NodeMatcher(old.nodes))
@@ -164,7 +164,7 @@ struct DifferenceGrouper {
 
   /// Returns the differences: nodes first, then links, then single keys by name.
   func items(of changes: [Change]) -> [Item] {
-    var grouped: [Group: [Change]] = [:]
+    var grouped: [NodeOrLink: [Change]] = [:]
     var keys: [Item] = []
     for change in changes {
       if let group = group(of: change) {
@@ -179,9 +179,9 @@ struct DifferenceGrouper {
     return items.sorted { Self.order($0.kind) < Self.order($1.kind) } + keys
   }
 
-  private func group(of change: Change) -> Group? {
+  private func group(of change: Change) -> NodeOrLink? {
     let parts = change.name.split(separator: ".")
-    if let selector = NodeKeyPathBuilder.selector(in: change.name) {
+    if let selector = KeyPathByNodeIDBuilder.selector(in: change.name) {
       if let group = nodes[selector] { return group }
       guard let key = parts.last, key.hasPrefix("ring"), key.hasSuffix("_addr") else { return nil }
       return group(ofLink: key.dropFirst(4).dropLast(5))
@@ -190,9 +190,9 @@ struct DifferenceGrouper {
     return group(ofLink: parts[2])
   }
 
-  private func group(ofLink number: Substring) -> Group? {
+  private func group(ofLink number: Substring) -> NodeOrLink? {
     guard let number = UInt8(number) else { return nil }
-    let group = Group.link(LinkNumber(rawValue: number))
+    let group = NodeOrLink.link(LinkNumber(rawValue: number))
     return kinds[group] == nil ? nil : group
   }
 
@@ -209,7 +209,7 @@ struct DifferenceGrouper {
 }
 
 /// Names keys of nodes by the node's id instead of its position in the file.
-struct NodeKeyPathBuilder {
+struct KeyPathByNodeIDBuilder {
   private static let prefix = "nodelist.node."
   private var selectors: [String: String] = [:]
 

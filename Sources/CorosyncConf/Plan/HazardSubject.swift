@@ -154,10 +154,10 @@ public struct HostFacts: Sendable, Hashable {
     package var floatingAddresses: Set<IPAddress> = []
 
     /// The watchdog that resets the machine if it has no quorum; nil if there is none.
-    package var watchdog: Watchdog?
+    package var watchdog: HAWatchdog?
 
     /// The uses that Proxmox VE has for nodes, by their names.
-    package var usesInProxmox: [String: ProxmoxNodeReferences] = [:]
+    package var usesInProxmox: [String: NodeUsesInProxmox] = [:]
 
     /// Creates a machine from its node id and the addresses of its interfaces.
     public init(node: NodeID, addresses: [IPAddress]) {
@@ -175,7 +175,7 @@ public struct HostFacts: Sendable, Hashable {
 }
 
 /// The connections that a change removes between the local node and the members that stay.
-struct LinkLoss {
+struct ConnectionsLostByChange {
   /// The members that stay and are connected now.
   private(set) var peers: Set<NodeID> = []
 

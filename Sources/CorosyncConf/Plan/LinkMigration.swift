@@ -68,7 +68,7 @@ struct LinkMigration {
 extension LinkMigration {
   /// Returns the steps; the last one leads to the new content.
   func steps() throws(MigrationError) -> [Migration.Step] {
-    var list = MigrationStepList(old.document)
+    var list = MigrationStepsBuilder(old.document)
     for node in old.nodes {
       guard let id = node.id?.value, !nodes.contains(id) else { continue }
       try list.add("remove node \(escaped(node.label))", [RemoveNode(id, settingTwoNode: false)])
@@ -82,7 +82,7 @@ extension LinkMigration {
   /// Adds the steps that create the temporary links and the new links, if there are any.
   ///
   /// These links carry the traffic while others are replaced or removed.
-  private func add(_ list: inout MigrationStepList) throws(MigrationError) {
+  private func add(_ list: inout MigrationStepsBuilder) throws(MigrationError) {
     if !temporary.isEmpty {
       try list.add("add \(text(of: temporary)) for the time of the change", temporaryAdditions)
     }
@@ -91,7 +91,7 @@ extension LinkMigration {
     }
   }
 
-  private func replace(_ list: inout MigrationStepList) throws(MigrationError) {
+  private func replace(_ list: inout MigrationStepsBuilder) throws(MigrationError) {
     guard !replaced.isEmpty else { return }
     let links = text(of: replaced)
     try list.add("remove \(links)", replaced.map { RemoveLink($0) })
@@ -103,7 +103,7 @@ extension LinkMigration {
     try list.add("add \(links) with \(replaced.count == 1 ? "its" : "their") new settings", later)
   }
 
-  private func finish(_ list: inout MigrationStepList) throws(MigrationError) {
+  private func finish(_ list: inout MigrationStepsBuilder) throws(MigrationError) {
     let rest = temporary + leaving
     let added = new.nodes.filter { node in node.id.map { !nodes.contains($0.value) } ?? true }
     var titles = rest.isEmpty ? [] : ["remove \(text(of: rest))"]
@@ -125,7 +125,7 @@ extension LinkMigration {
   /// writes a step.
   private func unversioned(_ document: Document) throws(MigrationError) -> Document {
     guard let version = old.totem.configVersion?.value else { return document }
-    return try MigrationStepList.apply([SetConfigVersion(version)], to: document)
+    return try MigrationStepsBuilder.apply([SetConfigVersion(version)], to: document)
   }
 
   /// Returns the new content without the new nodes.
@@ -134,7 +134,7 @@ extension LinkMigration {
   private func withoutNewNodes() throws(MigrationError) -> Document {
     let coming = new.nodesByID.keys.sorted().filter { !nodes.contains($0) }
     let removals = coming.map { RemoveNode($0, settingTwoNode: false) }
-    return try MigrationStepList.apply(removals, to: unversioned(new.document))
+    return try MigrationStepsBuilder.apply(removals, to: unversioned(new.document))
   }
 
   private func addition(of link: LinkNumber, from configuration: Configuration) -> AddLink {
@@ -169,7 +169,7 @@ extension LinkMigration {
 }
 
 /// A list of steps, each made from the one before.
-struct MigrationStepList {
+struct MigrationStepsBuilder {
   private(set) var steps: [Migration.Step] = []
 
   /// The document from which the next step is made.

@@ -94,7 +94,7 @@ public final class Plan: Sendable {
     steps = items.flatMap(\.steps).sorted { $0.change.name < $1.change.name }
     oldVersion = old.totem.configVersion?.value
     newVersion = new.totem.configVersion?.value
-    let view = ReloadFindings(of: new, over: old, options: subject.options)
+    let view = FaultsAtReloadAndStart(of: new, over: old, options: subject.options)
     refusals = view.refusals
     startFaults = view.startFaults
     hazards = rules.hazards(of: subject)

@@ -8,13 +8,13 @@ struct VoteMigration {
 
   init(from old: Configuration, to new: Configuration, cluster: ClusterState?) {
     self.old = old
-    let change = VoteChange(from: old, to: new, cluster: cluster)
+    let change = QuorumOverlapCheck(from: old, to: new, cluster: cluster)
     stages = change?.jump == nil ? [] : change?.stages ?? []
   }
 
   /// Returns the steps; empty if none are needed, or if none help.
   func steps() throws(MigrationError) -> [Migration.Step] {
-    var list = MigrationStepList(old.document)
+    var list = MigrationStepsBuilder(old.document)
     for (before, after) in zip([QuorumSettings(old)] + stages, stages) {
       let changes = changes(from: before, to: after)
       try list.add(CorosyncConf.list(changes.compactMap(\.title)), changes.map(\.operation))

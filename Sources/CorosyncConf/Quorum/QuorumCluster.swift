@@ -201,7 +201,7 @@ extension QuorumCluster {
     for info in group.compactMap({ nodes.info(of: $0) }) { tell(info, kinds) }
   }
 
-  private mutating func tell(_ info: Votequorum.NodeInfo, _ kinds: [Int]) {
+  private mutating func tell(_ info: Votequorum.NodeInfoMessage, _ kinds: [Int]) {
     nodes.change(kinds) { node in
       node.receive(info)
       node.receiveDevice(info)

@@ -38,7 +38,7 @@ extension QuorumSettings {
   /// address as a number.
   private static func madeUpID(of node: Node) -> NodeID {
     guard let address = node.addresses[.lowest],
-      case .address(.v4(let number)) = ParsedAddress(address.value)
+      case .address(.v4(let number)) = IPOrHostName(address.value)
     else { return NodeID(rawValue: UInt32.max - UInt32(clamping: node.position)) }
     return NodeID(rawValue: number)
   }

@@ -20,7 +20,7 @@ extension Votequorum {
   mutating func finishMembership() { recalculate(allowDecrease: false, byCurrentNodes: false) }
 
   /// Receives the message that a node sends about itself; the sender can be this node.
-  mutating func receive(_ info: NodeInfo) {
+  mutating func receive(_ info: NodeInfoMessage) {
     let index = info.node
     let before = peers[index]
     let isLeaving = info.flags.contains(.leaving)
@@ -50,7 +50,7 @@ extension Votequorum {
   }
 
   /// Receives the votes of the device in the message of a node.
-  mutating func receiveDevice(_ info: NodeInfo) {
+  mutating func receiveDevice(_ info: NodeInfoMessage) {
     let before = deviceVotes
     let isFollowed = !isQuorate && peers[info.node].flags.contains(.quorate)
     deviceVotes = isFollowed ? info.deviceVotes : max(deviceVotes, info.deviceVotes)

@@ -6,13 +6,13 @@
 struct Votequorum: Sendable, Hashable {
   /// The state of a node, as this node knows it.
   struct Peer: Sendable, Hashable {
-    var state = State.unknown
+    var state = PeerState.unknown
     var votes: UInt32 = 0
     var expected: UInt32 = 0
     var flags: Flags = []
   }
 
-  enum State: Sendable, Hashable { case unknown, member, dead, leaving }
+  enum PeerState: Sendable, Hashable { case unknown, member, dead, leaving }
 
   struct Flags: OptionSet, Sendable, Hashable {
     let rawValue: UInt8
@@ -25,7 +25,7 @@ struct Votequorum: Sendable, Hashable {
   }
 
   /// The message that a node sends about itself.
-  struct NodeInfo: Sendable, Hashable {
+  struct NodeInfoMessage: Sendable, Hashable {
     let node: Int
     let votes: UInt32
     let expected: UInt32
@@ -73,11 +73,11 @@ struct Votequorum: Sendable, Hashable {
     set { update(own) { $0.expected = newValue } }
   }
 
-  var nodeInfo: NodeInfo { nodeInfo(at: own) }
+  var nodeInfo: NodeInfoMessage { nodeInfo(at: own) }
 
   /// The message that the node at `place` sends about itself, if its state is equal to this one.
-  func nodeInfo(at place: Int) -> NodeInfo {
-    NodeInfo(
+  func nodeInfo(at place: Int) -> NodeInfoMessage {
+    NodeInfoMessage(
       node: place, votes: peers[own].votes, expected: expected, flags: peers[own].flags,
       deviceVotes: deviceVotes)
   }

@@ -20,7 +20,7 @@ struct VotequorumOfAllNodes: Sendable {
   subscript(place: Int) -> Votequorum? { kinds[place].map { examples[$0] } }
 
   /// The message that a node sends about itself.
-  func info(of place: Int) -> Votequorum.NodeInfo? { self[place]?.nodeInfo(at: place) }
+  func info(of place: Int) -> Votequorum.NodeInfoMessage? { self[place]?.nodeInfo(at: place) }
 
   /// The kinds of some nodes, each once.
   func kinds(of places: [Int]) -> [Int] {

@@ -27,7 +27,7 @@ enum AddressInvalidRule: Rule {
   }
 
   /// Returns advice to append to the message if the address only contradicts `ip_version`.
-  private static func otherWay(_ text: ParsedAddress, _ subject: RuleSubject) -> String {
+  private static func otherWay(_ text: IPOrHostName, _ subject: RuleSubject) -> String {
     guard case .address = text, subject.transport != .udp,
       let version = subject.totem.ipVersion?.value
     else { return "" }
@@ -35,7 +35,7 @@ enum AddressInvalidRule: Rule {
   }
 
   static func message(
-    _ value: String, _ text: ParsedAddress, _ families: [IPAddress.Family]
+    _ value: String, _ text: IPOrHostName, _ families: [IPAddress.Family]
   ) -> String {
     let value = "\"\(redacted(value))\""
     let wanted = families.map(\.rawValue).joined(separator: " or ")

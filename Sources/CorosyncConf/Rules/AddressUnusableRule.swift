@@ -30,7 +30,7 @@ enum AddressUnusableRule: Rule {
   }
 }
 
-extension ParsedAddress {
+extension IPOrHostName {
   /// The loopback address, if the text is a name such as `localhost`; nil for other texts.
   fileprivate var localAddress: IPAddress? {
     guard case .name(let name) = self, "lL".utf8.contains(name.utf8.first ?? 0) else { return nil }

@@ -13,11 +13,11 @@ enum DeviceHostInClusterRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard let host = subject.quorum.netDevice?.net.host, !host.value.isEmpty else { return [] }
-    let identity = ParsedAddress(host.value).identity
+    let identity = IPOrHostName(host.value).identity
     guard identity != .invalid else { return [] }
     for node in subject.nodes {
       var places = node.linkAddresses.filter { $0.meaning.identity == identity }.map(\.range)
-      if let name = node.name, ParsedAddress(name.value).identity == identity {
+      if let name = node.name, IPOrHostName(name.value).identity == identity {
         places.append(name.range)
       }
       guard let place = places.min(by: { $0.lowerBound < $1.lowerBound }) else { continue }

@@ -13,7 +13,7 @@ enum DuplicateKeyRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard subject.hasRepeatedKeys else { return [] }
     let document = subject.document
-    let grownTogether = Set(SectionsGrownTogether.all(in: subject).map(\.section))
+    let grownTogether = Set(SectionsSharingBraces.all(in: subject).map(\.section))
     let keys = subject.keys.filter { $0.path != "uidgid" && !grownTogether.contains($0.section) }
     let names = keys.filter { $0.path == "logging.logger_subsys" && $0.name == "subsys" }
     let subsystems = Dictionary(names.map { ($0.section, document[$0.valueRange]) }) { $1 }

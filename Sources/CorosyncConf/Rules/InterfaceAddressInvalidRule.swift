@@ -25,7 +25,7 @@ enum InterfaceAddressInvalidRule: Rule {
         + members
     }.compactMap { key in
       guard let written = key.flatMap({ subject.text($0) }) else { return nil }
-      let address = ParsedAddress(written.value)
+      let address = IPOrHostName(written.value)
       guard address.isUsable(links.families, subject.options.resolver) == false else { return nil }
       return finding(
         at: written.range, AddressInvalidRule.message(written.value, address, links.families))

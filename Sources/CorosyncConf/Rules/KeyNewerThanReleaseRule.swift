@@ -8,7 +8,7 @@ enum KeyNewerThanReleaseRule: Rule {
     source: "corosync.conf(5) of the releases")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.marks.contains(.recent) || subject.release < KeyFlagsForRules.oldRelease else {
+    guard subject.marks.contains(.recent) || subject.release < RulePrefilterFlags.oldRelease else {
       return []
     }
     return subject.keys.compactMap { key in

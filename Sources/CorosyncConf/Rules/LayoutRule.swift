@@ -1,5 +1,5 @@
 enum LayoutRule: Rule {
-  static let ids = CorrectedLayout.Fault.Kind.allCases.map { RuleID(rawValue: $0.rawValue) }
+  static let ids = CorrectedLayout.Fault.RuleName.allCases.map { RuleID(rawValue: $0.rawValue) }
   static let stage = RuleStage.parse
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
@@ -11,11 +11,12 @@ enum LayoutRule: Rule {
     source: "coroparse.c parse_section, remove_whitespace")
 
   /// The name of the findings without a repair: the text around a file may be what its owner wants.
-  static let withoutRepair = RuleID(rawValue: CorrectedLayout.Fault.Kind.textAroundFile.rawValue)
+  static let withoutRepair = RuleID(
+    rawValue: CorrectedLayout.Fault.RuleName.textAroundFile.rawValue)
 
   /// Returns the findings of the first step of correction that finds a fault.
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    let layouts = CorrectedLayout.CorrectionPass.allCases.lazy.compactMap {
+    let layouts = CorrectedLayout.PassKind.allCases.lazy.compactMap {
       CorrectedLayout(subject.document, $0)
     }
     return findings(layouts.first?.faults ?? [], .error)
@@ -40,7 +41,8 @@ enum LayoutRule: Rule {
   }
 
   /// Returns the kinds of faults that have one finding for all of their places.
-  static func joinedKinds(of faults: [CorrectedLayout.Fault]) -> Set<CorrectedLayout.Fault.Kind> {
+  static func joinedKinds(of faults: [CorrectedLayout.Fault]) -> Set<CorrectedLayout.Fault.RuleName>
+  {
     let counts = Dictionary(faults.map { ($0.kind, 1) }, uniquingKeysWith: +)
     return Set(counts.filter { $0.key.isOfCopying || $0.value > 10 }.keys)
   }
@@ -61,7 +63,7 @@ enum LayoutRule: Rule {
       } ?? [])
   }
 
-  private static func title(_ kind: CorrectedLayout.Fault.Kind) -> String? {
+  private static func title(_ kind: CorrectedLayout.Fault.RuleName) -> String? {
     switch kind {
     case .textAroundFile: nil
     case .byteOrderMark: "remove the byte order mark"

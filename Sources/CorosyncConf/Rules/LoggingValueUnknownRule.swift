@@ -23,7 +23,7 @@ enum LoggingValueUnknownRule: Rule {
   private static func findings(
     in section: String, prefix: String, _ subject: RuleSubject
   ) -> [Diagnostic] {
-    let home = SectionPathFacts.named(section)
+    let home = SectionPathWithFacts.named(section)
     return subject.projection.entries(prefix: prefix).compactMap { entry in
       let name = entry.key.description.utf8
       let key = home?.key(name.span.extracting(droppingFirst: prefix.utf8.count))

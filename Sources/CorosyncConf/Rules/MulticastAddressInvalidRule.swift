@@ -16,7 +16,7 @@ enum MulticastAddressInvalidRule: Rule {
     return subject.interfaces.values.compactMap { interface in
       let link = UInt32(interface.link.rawValue)
       guard links.readsUDP(link), let written = interface.multicastAddress,
-        let address = ParsedAddress(written.value).address(links.families, subject.options.resolver)
+        let address = IPOrHostName(written.value).address(links.families, subject.options.resolver)
       else { return nil }
       if case .v4(let number) = address, number >> 28 != 0xE {
         return finding(at: written.range, "\"\(redacted(written.value))\" is no multicast address")
@@ -36,7 +36,7 @@ enum MulticastAddressInvalidRule: Rule {
     let interface = subject.interfaces[LinkNumber(rawValue: UInt8(link))]
     let text = links.ignoresBindAddress ? node ?? interface?.bindAddress : interface?.bindAddress
     return text.flatMap {
-      ParsedAddress($0.value).address(links.families, subject.options.resolver)
+      IPOrHostName($0.value).address(links.families, subject.options.resolver)
     }
   }
 }

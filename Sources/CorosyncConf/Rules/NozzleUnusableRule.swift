@@ -33,7 +33,7 @@ enum NozzleUnusableRule: Rule {
   /// Nil for an empty text, which another rule reports.
   private static func usable(_ address: Sourced<String>, _ subject: RuleSubject) -> Diagnostic? {
     guard !address.value.isEmpty,
-      ParsedAddress(address.value).isUsable([.v4], subject.options.resolver) != true
+      IPOrHostName(address.value).isUsable([.v4], subject.options.resolver) != true
     else { return nil }
     return finding(
       at: address.range,

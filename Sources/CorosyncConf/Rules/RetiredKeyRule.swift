@@ -12,7 +12,7 @@ enum RetiredKeyRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard subject.marks.contains(.retired) else { return [] }
-    lazy var places = KeysBySection(subject)
+    lazy var places = KeyNameClashIndex(subject)
     return subject.keys.compactMap { key in
       guard let known = key.ownEntry,
         let retirement = known.retirement, retirement.since.map({ $0 <= subject.release }) ?? true,
@@ -49,7 +49,7 @@ enum RetiredKeyRule: Rule {
   /// A `ringnumber` that can't be renamed gets no repair unless the section has a `linknumber`.
   private static func fixIts(
     _ retirement: CatalogueKey.Retirement, _ known: CatalogueKey, _ key: KeyInSection,
-    _ places: KeysBySection, _ subject: RuleSubject
+    _ places: KeyNameClashIndex, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
     let name = retirement.replacement?.split(separator: ".").last.map(String.init)
     if retirement.kind == .deprecated, known.section.hasPrefix("logging"), let name,

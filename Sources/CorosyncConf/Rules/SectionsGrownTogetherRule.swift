@@ -13,7 +13,7 @@ enum SectionsGrownTogetherRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let document = subject.document
-    return SectionsGrownTogether.all(in: subject).map { found in
+    return SectionsSharingBraces.all(in: subject).map { found in
       let count = found.parts.count == 2 ? "two" : "\(found.parts.count)"
       let second = found.parts[1][0]
       return finding(
@@ -26,7 +26,7 @@ enum SectionsGrownTogetherRule: Rule {
   }
 
   private static func fixIts(
-    _ found: SectionsGrownTogether, _ index: DocumentIndex
+    _ found: SectionsSharingBraces, _ index: DocumentIndex
   ) -> [Diagnostic.FixIt] {
     guard index.children[found.section].isEmpty,
       index.document.sections[found.section].closeLine != nil
@@ -41,19 +41,19 @@ enum SectionsGrownTogetherRule: Rule {
 }
 
 /// Several sections in one pair of braces, since the lines between them got lost.
-struct SectionsGrownTogether {
+struct SectionsSharingBraces {
   /// A kind of section, with the keys that tell two sections of it apart.
-  private struct Kind {
+  private struct IdentifyingKeys {
     let noun: String
     let marks: Set<String>
   }
 
   private static let kinds = [
-    "nodelist.node": Kind(
+    "nodelist.node": IdentifyingKeys(
       noun: "node",
       marks: Set(["nodeid", "name"] + (0...LinkNumber.highest.rawValue).map { "ring\($0)_addr" })),
-    "totem.interface": Kind(noun: "link", marks: ["linknumber", "ringnumber"]),
-    "logging.logger_subsys": Kind(noun: "subsystem", marks: ["subsys"]),
+    "totem.interface": IdentifyingKeys(noun: "link", marks: ["linknumber", "ringnumber"]),
+    "logging.logger_subsys": IdentifyingKeys(noun: "subsystem", marks: ["subsys"]),
   ]
 
   /// The section's index in the document.
@@ -71,11 +71,11 @@ struct SectionsGrownTogether {
   /// Returns the sections of a file that have grown together, in order.
   ///
   /// Takes time in proportion to the file's keys.
-  static func all(in subject: RuleSubject) -> [SectionsGrownTogether] {
+  static func all(in subject: RuleSubject) -> [SectionsSharingBraces] {
     guard subject.hasRepeatedKeys else { return [] }
     let keys = subject.keys.filter { kinds[$0.path] != nil }
     return Dictionary(grouping: keys, by: \.section).sorted { $0.key < $1.key }.compactMap {
-      SectionsGrownTogether($0.key, $0.value, subject)
+      SectionsSharingBraces($0.key, $0.value, subject)
     }
   }
 

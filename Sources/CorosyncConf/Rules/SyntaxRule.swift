@@ -1,7 +1,7 @@
 /// Finds lines that the daemon's parser refuses, and files that are no configuration yet.
 package enum SyntaxRule: Rule {
   package static let ids =
-    SyntaxProblem.Kind.allCases.map { id(of: $0) } + TemplateOrConflictFile.Kind.allCases.map(\.id)
+    SyntaxProblem.Kind.allCases.map { id(of: $0) } + TemplateOrMergeMarker.Kind.allCases.map(\.id)
   package static let stage = RuleStage.parse
   package static let explanation = RuleExplanation(
     finds: "Lines that the daemon's reader refuses.",
@@ -14,12 +14,12 @@ package enum SyntaxRule: Rule {
   package static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let document = subject.document
     guard document.isWellFormed else {
-      return TemplateOrConflictFile(document).map { [finding($0)] }
+      return TemplateOrMergeMarker(document).map { [finding($0)] }
         ?? problems(in: document, subject.secrets)
     }
     // A template can consist of lines that corosync reads, with values that it refuses.
     guard signs.contains(where: document.bytes.has),
-      let draft = TemplateOrConflictFile(document), !others.check(subject).isEmpty
+      let draft = TemplateOrMergeMarker(document), !others.check(subject).isEmpty
     else { return [] }
     return [finding(draft)]
   }
@@ -29,11 +29,11 @@ package enum SyntaxRule: Rule {
   /// There is only one finding if the file is a template or an unfinished merge, or is in a form
   /// that the daemon can't read.
   package static func findings(in document: Document) -> [Diagnostic] {
-    if let unreadable = UnreadableText.finding(in: document) { return [unreadable] }
+    if let unreadable = TextFormatFaultFinder.finding(in: document) { return [unreadable] }
     if document.isWellFormed { return unreadNames(in: document) }
-    if let draft = TemplateOrConflictFile(document) { return [finding(draft)] }
+    if let draft = TemplateOrMergeMarker(document) { return [finding(draft)] }
     let secrets = Secrets(in: document)
-    let steps = [CorrectedLayout.CorrectionPass.surroundings, .characters, .statements]
+    let steps = [CorrectedLayout.PassKind.surroundings, .characters, .statements]
     guard let layout = steps.lazy.compactMap({ CorrectedLayout(document, $0) }).first else {
       return problems(in: document, secrets)
     }
@@ -66,7 +66,7 @@ package enum SyntaxRule: Rule {
   /// Returns the findings about names that corosync misreads: with invisible characters or ones
   /// that look like others, or in lines that were copied with the file.
   private static func unreadNames(in document: Document) -> [Diagnostic] {
-    let steps = [CorrectedLayout.CorrectionPass.surroundings, .characters]
+    let steps = [CorrectedLayout.PassKind.surroundings, .characters]
     let layout = steps.lazy.compactMap { CorrectedLayout(document, $0) }.first
     let faults = layout?.faults.filter { fault in
       document.lineIndex(at: fault.range.lowerBound).map {
@@ -85,14 +85,14 @@ package enum SyntaxRule: Rule {
 
   /// Returns true if findings with this name are about the whole text.
   package static func isAboutWholeText(_ rule: RuleID) -> Bool {
-    TemplateOrConflictFile.Kind(rawValue: rule.rawValue) != nil
-      || UnreadableText.Kind(rawValue: rule.rawValue) != nil
+    TemplateOrMergeMarker.Kind(rawValue: rule.rawValue) != nil
+      || TextFormatFaultFinder.RuleName(rawValue: rule.rawValue) != nil
   }
 
   /// Returns true if a finding says that corosync sees other sections than a person does, or none.
   package static func hidesSections(_ finding: Diagnostic) -> Bool {
-    UnreadableText.Kind(rawValue: finding.rule.rawValue) != nil
-      || finding.rule.rawValue == CorrectedLayout.Fault.Kind.byteOrderMark.rawValue
+    TextFormatFaultFinder.RuleName(rawValue: finding.rule.rawValue) != nil
+      || finding.rule.rawValue == CorrectedLayout.Fault.RuleName.byteOrderMark.rawValue
   }
 
   /// Characters for a quick test: a draft that corosync can read has at least one of them.
@@ -100,7 +100,7 @@ package enum SyntaxRule: Rule {
 
   private static let others = RuleSet(RuleSet.daemonOnly.rules.filter { !($0 is SyntaxRule.Type) })
 
-  private static func finding(_ draft: TemplateOrConflictFile) -> Diagnostic {
+  private static func finding(_ draft: TemplateOrMergeMarker) -> Diagnostic {
     let message =
       switch draft.kind {
       case .template: "this is a template; lint what it makes"

@@ -13,7 +13,7 @@ enum UnknownKeyRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let unknown = subject.unknownKeys.map { ($0, $0.nearestNames) }
     if unknown.isEmpty { return [] }
-    let places = KeysBySection(subject)
+    let places = KeyNameClashIndex(subject)
     let meant = Dictionary(
       unknown.map { key, near in
         (SuggestedKey(name: near.first, section: places.section(of: key)), 1)
@@ -44,7 +44,7 @@ enum UnknownKeyRule: Rule {
   ///
   /// Empty if the daemon refuses the value there.
   private static func fixIts(
-    _ name: String, _ key: KeyInSection, _ places: KeysBySection, _ subject: RuleSubject
+    _ name: String, _ key: KeyInSection, _ places: KeyNameClashIndex, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
     if places.has(name, besides: key) { return subject.moving(key, to: "\(key.path).\(name)") }
     return subject.renaming(key, to: name) ?? []

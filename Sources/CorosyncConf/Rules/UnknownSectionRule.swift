@@ -43,7 +43,7 @@ enum UnknownSectionRule: Rule {
       let outer = section.parent.flatMap { unknown[$0] }
       unknown.append(outer ?? (home.isKnown ? nil : home.path))
     }
-    let places = KeysBySection(subject)
+    let places = KeyNameClashIndex(subject)
     let keys = Dictionary(grouping: subject.keys) { unknown[$0.section] }
     return Set(
       keys.compactMap { path, keys in

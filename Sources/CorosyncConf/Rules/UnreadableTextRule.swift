@@ -1,7 +1,7 @@
 /// Finds text in a form that corosync can't read: saved in another encoding, or copied with
 /// something before each line.
 enum UnreadableTextRule: Rule {
-  static let ids = UnreadableText.Kind.allCases.map(\.id)
+  static let ids = TextFormatFaultFinder.RuleName.allCases.map(\.id)
   static let stage = RuleStage.parse
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
@@ -13,7 +13,7 @@ enum UnreadableTextRule: Rule {
     source: "coroparse.c parse_section")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    UnreadableText.finding(in: subject.document).map { [$0] } ?? []
+    TextFormatFaultFinder.finding(in: subject.document).map { [$0] } ?? []
   }
 
   static func explanation(of id: RuleID) -> RuleExplanation { explanations[id] ?? explanation }

@@ -18,8 +18,8 @@ enum UnrelatedFileRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let document = subject.document
     // The tags of a template can stand for all of its sections.
-    if let content = NonCorosyncContent(document), content.kind == .otherProgram,
-      document.isWellFormed || TemplateOrConflictFile(document) == nil
+    if let content = NonCorosyncFilePart(document), content.kind == .otherProgram,
+      document.isWellFormed || TemplateOrMergeMarker(document) == nil
     {
       // The finding is at the line where corosync stops reading, if there is one.
       let line =

@@ -92,10 +92,10 @@ struct SVGLayout {
   static let lead = 15.0
 
   /// The texts at the top of the picture, with the height of each.
-  let head: [(text: SVGText, height: Double)]
+  let head: [(text: SVGLabel, height: Double)]
 
   /// The lines of text above each link.
-  let linkHeads: [[SVGText]]
+  let linkHeads: [[SVGLabel]]
 
   let cardX: Double
   let cardWidth: Double
@@ -116,8 +116,8 @@ struct SVGLayout {
   init(_ drawing: Drawing, hasHead: Bool = true) {
     head = hasHead ? Self.head(drawing) : []
     linkHeads = drawing.links.map { link in
-      [SVGText("Link \(link.number)", .head)]
-        + drawing.facts(about: link).map { SVGText($0, .small) }
+      [SVGLabel("Link \(link.number)", .head)]
+        + drawing.facts(about: link).map { SVGLabel($0, .small) }
     }
     cardX = Self.margin + (drawing.device == nil ? 0 : 22)
     cardWidth = Self.cardWidth(drawing.nodes.flatMap { SVGNodeBox(node: $0).texts })
@@ -138,16 +138,16 @@ struct SVGLayout {
       x - 30 + Self.margin, texts + 2 * Self.margin, cardX + deviceWidth + Self.margin, 480)
   }
 
-  private static func head(_ drawing: Drawing) -> [(text: SVGText, height: Double)] {
-    [(SVGText(drawing.title, .title, limit: 48), 18)]
-      + drawing.details.enumerated().map { (SVGText($1, .small, limit: 110), $0 == 0 ? 24 : 18) }
+  private static func head(_ drawing: Drawing) -> [(text: SVGLabel, height: Double)] {
+    [(SVGLabel(drawing.title, .title, limit: 48), 18)]
+      + drawing.details.enumerated().map { (SVGLabel($1, .small, limit: 110), $0 == 0 ? 24 : 18) }
   }
 
-  private static func cardWidth(_ texts: [SVGText]) -> Double {
+  private static func cardWidth(_ texts: [SVGLabel]) -> Double {
     max(140, (texts.map(\.width).max() ?? 0) + 28)
   }
 
-  private static func columnWidth(_ link: Int, _ drawing: Drawing, _ head: [SVGText]) -> Double {
+  private static func columnWidth(_ link: Int, _ drawing: Drawing, _ head: [SVGLabel]) -> Double {
     let stations = drawing.nodes.flatMap { SVGLinkEndpoint($0.stations[link]).texts }
     return (stations + head).map(\.width).max() ?? 0
   }
@@ -185,23 +185,23 @@ struct SVGLegend {
 
   private typealias Sign = (_ x: Double, _ y: Double) -> [String]
 
-  private static func entries(_ drawing: Drawing) -> [(Sign, SVGText)] {
+  private static func entries(_ drawing: Drawing) -> [(Sign, SVGLabel)] {
     guard let first = drawing.links.first(where: \.isFirstChoice) else { return [] }
     let next = drawing.links.first { !$0.isFirstChoice }
-    var entries: [(Sign, SVGText)] = drawing.legendEntries.map { state, meaning in
+    var entries: [(Sign, SVGLabel)] = drawing.legendEntries.map { state, meaning in
       let link = state == .next || state == .standby ? next ?? first : first
       let sign: Sign = { x, y in
         [SVGStyle.rail(link, x, y, to: "h34")] + SVGLinkEndpoint.sign(state, x: x + 17, y: y, link)
       }
-      return (sign, SVGText(meaning, .small))
+      return (sign, SVGLabel(meaning, .small))
     }
     if let later = drawing.links.first(where: { $0.rank > 2 }) {
       entries.append(
-        ({ [SVGStyle.rail(later, $0, $1, to: "h34")] }, SVGText("3rd choice and later", .small)))
+        ({ [SVGStyle.rail(later, $0, $1, to: "h34")] }, SVGLabel("3rd choice and later", .small)))
     }
     if drawing.device != nil {
       let sign: Sign = { x, y in ["<path class=\"votes\" d=\"M\(number(x)) \(number(y))h34\"/>"] }
-      entries.append((sign, SVGText("asks the quorum device", .small)))
+      entries.append((sign, SVGLabel("asks the quorum device", .small)))
     }
     return entries
   }

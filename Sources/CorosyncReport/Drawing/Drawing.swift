@@ -39,7 +39,7 @@ public struct Drawing: Sendable {
   public init(_ configuration: Configuration, state: ClusterState? = nil) {
     let configuration = configuration.withoutSecrets
     let totem = configuration.totem
-    let plan = DrawnLinksAndMode(configuration)
+    let plan = DrawnLinkList(configuration)
     let settings = QuorumSettings(configuration)
     clusterName = totem.clusterName?.value
     transport = totem.transportName?.value ?? Transport.knet.rawValue

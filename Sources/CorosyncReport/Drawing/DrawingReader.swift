@@ -1,7 +1,7 @@
 import CorosyncConf
 
 struct DrawnNodeBuilder {
-  let plan: DrawnLinksAndMode
+  let plan: DrawnLinkList
   let state: ClusterState?
 
   func nodes(_ configuration: Configuration) -> [DrawnNode] {
@@ -60,7 +60,7 @@ struct DrawnNodeBuilder {
 }
 
 /// The links of a configuration, and how they work together.
-struct DrawnLinksAndMode {
+struct DrawnLinkList {
   let links: [DrawnLink]
   let mode: LinkMode?
 

@@ -78,7 +78,7 @@ enum SVGStyle {
 }
 
 /// Text in a picture whose width is known well enough to leave room for it.
-struct SVGText {
+struct SVGLabel {
   enum TextClass: String { case title, name, head, small, alarm, mono }
 
   let text: String
@@ -127,22 +127,22 @@ func number(_ value: Double) -> String {
 /// A node's place on a link: its sign and its address.
 struct SVGLinkEndpoint {
   /// The address, and below it the state of the link; empty if the node is not on the link.
-  let texts: [SVGText]
+  let texts: [SVGLabel]
 
   private let state: LinkState
 
   init(_ station: DrawnNode.Station) {
     state = station.state
-    let address = station.address.map { SVGText(escaped($0), .mono, limit: 46) }
+    let address = station.address.map { SVGLabel(escaped($0), .mono, limit: 46) }
     texts = [address, Self.remark(state)].compactMap(\.self)
   }
 
-  private static func remark(_ state: LinkState) -> SVGText? {
+  private static func remark(_ state: LinkState) -> SVGLabel? {
     switch state {
-    case .carrying: SVGText("carries traffic", .small)
-    case .standby: SVGText("stands by", .small)
-    case .down: SVGText("NOT connected", .alarm)
-    case .unknown: SVGText("not known", .small)
+    case .carrying: SVGLabel("carries traffic", .small)
+    case .standby: SVGLabel("stands by", .small)
+    case .down: SVGLabel("NOT connected", .alarm)
+    case .unknown: SVGLabel("not known", .small)
     case .absent, .first, .next, .own: nil
     }
   }
@@ -175,7 +175,7 @@ struct SVGLinkEndpoint {
       ]
     case .unknown:
       return [circle("sign hollow \(line)", x, y, radius: 8)]
-        + [SVGText("?", .small).element(x: x - 3, y: y + 4)]
+        + [SVGLabel("?", .small).element(x: x - 3, y: y + 4)]
     }
   }
 
@@ -189,15 +189,15 @@ struct SVGLinkEndpoint {
 /// The card of a node or of the quorum device.
 struct SVGNodeBox {
   /// The text of the card, line by line.
-  let texts: [SVGText]
+  let texts: [SVGLabel]
 
   private let look: String
 
   init(node: DrawnNode) {
     let facts = node.facts(withVotes: true)
     texts = [
-      SVGText(escaped(node.label), .name, limit: 28),
-      SVGText(facts.joined(separator: " · "), node.presence == .away ? .alarm : .small),
+      SVGLabel(escaped(node.label), .name, limit: 28),
+      SVGLabel(facts.joined(separator: " · "), node.presence == .away ? .alarm : .small),
     ]
     look = node.presence == .away ? "card away" : node.isLocal ? "card own" : "card"
   }
@@ -205,7 +205,7 @@ struct SVGNodeBox {
   init(deviceOf drawing: Drawing) {
     let lines = drawing.deviceLines ?? []
     texts = [
-      SVGText("Quorum device", .name), SVGText(lines.joined(separator: ": "), .small, limit: 64),
+      SVGLabel("Quorum device", .name), SVGLabel(lines.joined(separator: ": "), .small, limit: 64),
     ]
     look = "card"
   }

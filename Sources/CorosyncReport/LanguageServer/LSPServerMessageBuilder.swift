@@ -51,7 +51,7 @@ enum LSPServerMessageBuilder {
     let sync: JSONObject = ["openClose": true, "change": 2]
     let capabilities: JSONObject = [
       "positionEncoding": encoding.rawValue, "textDocumentSync": sync,
-      "codeActionProvider": ["codeActionKinds": [EditorFile.fixKind]],
+      "codeActionProvider": ["codeActionKinds": [FileOpenInEditor.fixKind]],
       "completionProvider": ["triggerCharacters": [":"]], "hoverProvider": true,
       "definitionProvider": true, "documentFormattingProvider": true,
       "documentSymbolProvider": true,

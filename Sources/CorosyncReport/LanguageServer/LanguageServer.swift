@@ -10,12 +10,12 @@ package struct LanguageServer {
   private let layout: Layout
 
   /// Returns the checks for a file; the path is nil for a text that is in no file.
-  private let standard: (_ path: String?) -> EditorChecks
+  private let standard: (_ path: String?) -> EditorCheckMode
 
   private var messages = LSPMessageBuffer()
 
   /// The texts that are open in the editor, by their URI.
-  private var files: [String: EditorFile] = [:]
+  private var files: [String: FileOpenInEditor] = [:]
 
   /// The URIs of texts that still have to be checked, in the order of their changes.
   private var unjudged: [String] = []
@@ -32,7 +32,7 @@ package struct LanguageServer {
   /// True if a text has to be checked, and no incomplete message is waiting that may change it.
   package var hasWork: Bool { !unjudged.isEmpty && messages.isEmpty }
 
-  package init(layout: Layout, standard: @escaping (_ path: String?) -> EditorChecks) {
+  package init(layout: Layout, standard: @escaping (_ path: String?) -> EditorCheckMode) {
     self.layout = layout
     self.standard = standard
   }
@@ -99,7 +99,8 @@ package struct LanguageServer {
     case .open(let open) where abilities != nil:
       let file = open.textDocument
       let text = EditorText(file.text, abilities?.encoding ?? .utf16)
-      set(EditorFile(file.uri, version: file.version, text, standard(Self.path(of: file.uri))))
+      set(
+        FileOpenInEditor(file.uri, version: file.version, text, standard(Self.path(of: file.uri))))
     case .change(let change):
       let file = change.textDocument
       guard let old = files[file.uri] else { break }
@@ -112,7 +113,7 @@ package struct LanguageServer {
     return []
   }
 
-  private mutating func set(_ file: EditorFile) {
+  private mutating func set(_ file: FileOpenInEditor) {
     files[file.uri] = file
     if !unjudged.contains(file.uri) { unjudged.append(file.uri) }
   }
@@ -144,7 +145,8 @@ package struct LanguageServer {
       return nil
     case .fixes(let wanted):
       let file = try file(wanted.textDocument)
-      let isWanted = wanted.context.only?.contains { EditorFile.fixKind.hasPrefix($0) } ?? true
+      let isWanted =
+        wanted.context.only?.contains { FileOpenInEditor.fixKind.hasPrefix($0) } ?? true
       return isWanted ? file.fixes(in: wanted.range, versioned: abilities.takesVersions) : []
     case .hover(let place): return try file(place.textDocument).hover(at: place.position)
     case .complete(let place):
@@ -160,7 +162,8 @@ package struct LanguageServer {
     }
   }
 
-  private func file(_ file: LSPFileParameters.File) throws(LanguageServerError) -> EditorFile {
+  private func file(_ file: LSPFileParameters.File) throws(LanguageServerError) -> FileOpenInEditor
+  {
     guard let open = files[file.uri] else {
       throw LanguageServerError(.invalidParameters, "\"\(file.uri)\" is not open")
     }
@@ -168,7 +171,7 @@ package struct LanguageServer {
   }
 
   /// Returns the edits that `fmt` would make.
-  private func formatted(_ file: EditorFile) throws(LanguageServerError) -> [LSPTextEdit] {
+  private func formatted(_ file: FileOpenInEditor) throws(LanguageServerError) -> [LSPTextEdit] {
     do throws(EditError) {
       if let objection = file.document.objection(to: .rewrite) { throw objection }
       return file.shown(try FormatDocument(layout).edits(in: file.configuration.index))
@@ -185,7 +188,7 @@ package struct LanguageServer {
 }
 
 /// The checks for the text of a file while it is edited.
-package enum EditorChecks: Sendable {
+package enum EditorCheckMode: Sendable {
   /// The checks of `lint`.
   case lint(Linter)
 

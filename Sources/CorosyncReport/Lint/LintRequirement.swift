@@ -4,7 +4,7 @@ import CorosyncConf
 struct LintRequirement: Sendable, Hashable {
   static let id: RuleID = "requirement-not-met"
 
-  enum Subject: Sendable, Hashable {
+  enum KeyOrCount: Sendable, Hashable {
     /// The value in effect of a key, in each of the sections that can have it.
     case key(CatalogueKey, name: String)
     case nodeCount
@@ -23,7 +23,7 @@ struct LintRequirement: Sendable, Hashable {
     var needsNumbers: Bool { ![.equal, .unequal, .among].contains(self) }
   }
 
-  let subject: Subject
+  let subject: KeyOrCount
 
   /// Nil if the key only has to have a value.
   let comparison: Comparison?
@@ -46,9 +46,9 @@ struct LintRequirement: Sendable, Hashable {
   }
 
   /// The parts of a template that must be known to judge it.
-  var inputs: [KeysDependingOnVariables.RuleInput] {
+  var inputs: [KeysDependingOnVariables.PathReadByRule] {
     guard case .key(let key, let name) = subject else { return RuleReach.nodeCount }
-    let own = [KeysDependingOnVariables.RuleInput.values("\(key.section).\(name)")]
+    let own = [KeysDependingOnVariables.PathReadByRule.values("\(key.section).\(name)")]
     if name.hasPrefix("crypto_") { return RuleReach.crypto }
     if key.section == "quorum", name != "provider" { return RuleReach.votes }
     if key.section == "totem.interface" {
@@ -113,7 +113,7 @@ extension LintRequirement {
     for value in values { try check(value) }
   }
 
-  private static func subject(_ path: String) throws(InputError) -> Subject {
+  private static func subject(_ path: String) throws(InputError) -> KeyOrCount {
     if path == "nodes" { return .nodeCount }
     if path == "links" { return .linkCount }
     let names = path.split(separator: ".").map(String.init)

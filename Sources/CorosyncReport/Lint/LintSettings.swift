@@ -73,10 +73,10 @@ extension LintSettings {
   /// The items of a list are separated by blanks or commas. A list may have several lines, whose
   /// items are joined; any other key may only have one line.
   public init(parsing bytes: [UInt8]) throws(LintSettingsError) {
-    try self.init(parsing: bytes, AllowedRuleNames())
+    try self.init(parsing: bytes, KnownRuleNames())
   }
 
-  init(parsing bytes: [UInt8], _ names: AllowedRuleNames) throws(LintSettingsError) {
+  init(parsing bytes: [UInt8], _ names: KnownRuleNames) throws(LintSettingsError) {
     self.init()
     let mark = "\u{FEFF}".utf8
     let lines = bytes.dropFirst(bytes.starts(with: mark) ? mark.count : 0).split(
@@ -92,7 +92,7 @@ extension LintSettings {
   }
 
   private mutating func read(
-    _ line: ArraySlice<UInt8>, _ seen: inout Set<String>, _ names: AllowedRuleNames
+    _ line: ArraySlice<UInt8>, _ seen: inout Set<String>, _ names: KnownRuleNames
   ) throws(InputError) {
     let content = line.trimmed
     guard let first = content.first, first != .numberSign else { return }
@@ -109,7 +109,7 @@ extension LintSettings {
     try set(key, value, names)
   }
 
-  private mutating func set(_ key: String, _ value: String, _ names: AllowedRuleNames)
+  private mutating func set(_ key: String, _ value: String, _ names: KnownRuleNames)
     throws(InputError)
   {
     switch key {
@@ -131,7 +131,7 @@ extension LintSettings {
     }
   }
 
-  private static func rules(_ value: String, _ names: AllowedRuleNames) throws(InputError)
+  private static func rules(_ value: String, _ names: KnownRuleNames) throws(InputError)
     -> [RuleID]
   {
     if let mistake = names.mistake(among: items(value)) { throw InputError(mistake) }

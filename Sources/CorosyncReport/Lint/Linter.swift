@@ -10,7 +10,7 @@ public struct Linter: Sendable {
 
   /// The standard rules, followed by the program's own.
   private let rules: RuleSet
-  let ruleNames: AllowedRuleNames
+  let ruleNames: KnownRuleNames
 
   /// Creates a linter.
   ///
@@ -26,7 +26,7 @@ public struct Linter: Sendable {
     self.options = options
     self.baseline = baseline
     rules = RuleSet(RuleSet.standard.rules + ownRules)
-    ruleNames = AllowedRuleNames(own: RuleSet(ownRules).ids)
+    ruleNames = KnownRuleNames(own: RuleSet(ownRules).ids)
   }
 
   /// Lints files, and the configuration files in folders, as `corosync-edit lint` does.
@@ -102,7 +102,7 @@ public struct Linter: Sendable {
     let isKnown = { (finding: ConfigurationWithFindings.Finding) in
       // A baseline would accept every later change at the same line too.
       baseline?.contains(finding.fingerprint) == true
-        && HazardRuleForLint[finding.diagnostic.rule] == nil
+        && LintHazardDescription[finding.diagnostic.rule] == nil
     }
     return ConfigurationWithFindings(
       configuration: configuration, suppressions: suppressions,
@@ -131,7 +131,7 @@ public struct Linter: Sendable {
   private func idleRules(hasBase: Bool) -> Set<RuleID> {
     let profile = options.rules.profile
     // A comment that accepts a change stays in the file after the change is merged.
-    var idle = Set(HazardRuleForLint.all.map(\.id))
+    var idle = Set(LintHazardDescription.all.map(\.id))
     if !hasBase { idle.insert("config-version-not-raised") }
     if options.requirements.isEmpty { idle.insert(LintRequirement.id) }
     if profile?.guide == nil { idle.insert("differs-from-guide") }
@@ -239,7 +239,7 @@ public enum LintRules {
 
   /// All names: those of the rules for one file, between files and for changes, and of linting itself.
   public static let ids: [RuleID] =
-    RuleSet.standard.ids + CrossFileRules.ids + HazardRuleForLint.all.map(\.id)
+    RuleSet.standard.ids + CrossFileRules.ids + LintHazardDescription.all.map(\.id)
     + [OldReleaseFileCheck.id, LintRequirement.id, unusedSuppression]
 
   /// Returns true if a finding can have this name.

@@ -105,14 +105,14 @@ struct SuppressionList: Sendable {
   /// nothing.
   ///
   /// Rules that did not run are left out: those between files, and those in `idle`.
-  func complaints(idle: @autoclosure () -> Set<RuleID>, _ names: AllowedRuleNames) -> [Diagnostic] {
+  func complaints(idle: @autoclosure () -> Set<RuleID>, _ names: KnownRuleNames) -> [Diagnostic] {
     if suppressions.isEmpty { return [] }
     let idle = idle().union(CrossFileRules.ids)
     return suppressions.flatMap { complaints(about: $0, idle: idle, names) }
   }
 
   private func complaints(
-    about suppression: SuppressionComment, idle: Set<RuleID>, _ names: AllowedRuleNames
+    about suppression: SuppressionComment, idle: Set<RuleID>, _ names: KnownRuleNames
   ) -> [Diagnostic] {
     if suppression.targets.isEmpty {
       return [

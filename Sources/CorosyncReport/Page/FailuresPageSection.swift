@@ -75,7 +75,7 @@ struct FailuresPageSection {
       switch acting.count {
       case 0: .notQuorate
       case 1 where groups.count == 1: .quorate
-      case 1: .part(NodeAndGroupNames(settings).list(acting[0].quorate))
+      case 1: .part(NodeAndRoleLabels(settings).list(acting[0].quorate))
       default: .other("\(counted(acting.count, "part")) act: split brain")
       }
     return SurvivedFailuresTable.Row(

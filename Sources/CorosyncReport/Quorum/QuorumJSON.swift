@@ -2,7 +2,7 @@ package import CorosyncConf
 
 // The JSON of `quorum simulate`.
 extension JSONObject {
-  package init(_ verdict: QuorumVerdict, _ names: NodeAndGroupNames) {
+  package init(_ verdict: QuorumVerdict, _ names: NodeAndRoleLabels) {
     self = [
       "nodes": verdict.nodes.map { names.name($0) }, "quorate": verdict.isQuorate,
       // All nodes or none, unless a device votes only for some of them.
@@ -13,7 +13,7 @@ extension JSONObject {
   }
 
   package init(_ survey: QuorumSurvey, _ warnings: [String], file: String) {
-    let names = NodeAndGroupNames(survey.settings)
+    let names = NodeAndRoleLabels(survey.settings)
     let roles = survey.roles.map { role -> JSONObject in
       [
         "nodes": role.nodes.map { names.name($0.id) }, "votes": role.votes,
@@ -39,7 +39,7 @@ extension JSONObject {
 
   /// Describes a failure of several nodes at once; the listed nodes are one example of all
   /// equivalent failures.
-  private init(_ failure: QuorumSurvey.Failure, _ names: NodeAndGroupNames) {
+  private init(_ failure: QuorumSurvey.Failure, _ names: NodeAndRoleLabels) {
     self = [
       "nodes": failure.nodes.map { names.name($0) }, "count": failure.nodes.count,
       "device": failure.isDeviceLost, "survived": failure.isSurvived,

@@ -3,11 +3,11 @@ package import CorosyncConf
 /// The nodes, votes and options of quorum in words.
 package struct QuorumOptionsText {
   private let settings: QuorumSettings
-  private let names: NodeAndGroupNames
+  private let names: NodeAndRoleLabels
 
   package init(_ settings: QuorumSettings) {
     self.settings = settings
-    names = NodeAndGroupNames(settings)
+    names = NodeAndRoleLabels(settings)
   }
 
   /// Returns the lines `nodes:`, `votes:` and `device:`.

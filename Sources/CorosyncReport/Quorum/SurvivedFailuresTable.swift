@@ -55,11 +55,11 @@ struct SurvivedFailuresTable {
   private static let linesOfOneKind = 6
 
   private let survey: QuorumSurvey
-  private let names: NodeAndGroupNames
+  private let names: NodeAndRoleLabels
 
   init(_ survey: QuorumSurvey) {
     self.survey = survey
-    names = NodeAndGroupNames(survey.settings)
+    names = NodeAndRoleLabels(survey.settings)
   }
 
   // MARK: Failures

@@ -135,14 +135,14 @@ final class DaemonCallWorker: Sendable {
 /// under way.
 final class DaemonCallProgress: Sendable {
   /// The progress of an operation.
-  struct State {
+  struct CallSiteAndFlags {
     var site: CallSite?
     /// True if this call is under way or was answered with anything but "try again".
     var wasSent = false
     fileprivate var isAbandoned = false
   }
 
-  private let progress = Mutex(State())
+  private let progress = Mutex(CallSiteAndFlags())
 
   var isAbandoned: Bool { progress.withLock { $0.isAbandoned } }
 
@@ -162,7 +162,7 @@ final class DaemonCallProgress: Sendable {
   }
 
   /// Gives up: no call is started from now on.
-  func abandon() -> State {
+  func abandon() -> CallSiteAndFlags {
     progress.withLock {
       $0.isAbandoned = true
       return $0

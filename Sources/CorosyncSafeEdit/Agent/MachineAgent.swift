@@ -24,7 +24,7 @@ package struct MachineAgent {
   ///
   /// - Parameter state: The folder of the lock and the journal; nil for the default one.
   package static func run(state: FilePath?) {
-    defer { ProgramCopy.remove() }
+    defer { ProgramToUpload.remove() }
     try? MachineAgent(on: RealMachineEnvironment(), state: state)
       .serve(JSONLineChannel(reading: .standardInput, writing: .standardOutput))
   }
@@ -112,8 +112,8 @@ package struct MachineAgent {
     (try? live().store.journal.list().openEntries.isEmpty) == false
   }
 
-  private func look(_ services: [ServiceControl], _ keys: [String]) throws -> JobMachineState {
-    var (states, checksums) = ([String: ServiceControl.State](), [String: String]())
+  private func look(_ services: [SystemService], _ keys: [String]) throws -> JobMachineState {
+    var (states, checksums) = ([String: SystemService.State](), [String: String]())
     for service in services { states[service.name] = try machine.state(of: service) }
     for path in keys {
       checksums[path] = try files.contentIfPresent(of: FilePath(path)).map { Checksum($0).text }
@@ -127,7 +127,7 @@ package struct MachineAgent {
   }
 
   /// Carries out an action; if corosync does not start, throws the reason that it gives.
-  private func perform(_ action: ServiceControl.Action, _ service: ServiceControl) throws {
+  private func perform(_ action: SystemService.Action, _ service: SystemService) throws {
     do {
       try machine.perform(action, service)
     } catch  where service == .corosync && action == .start {
@@ -184,7 +184,7 @@ extension MachineAgent {
   }
 
   private func replaceFiles(with new: FilesForNewcomer) throws -> [String] {
-    let path = FilePath(DetectedDaemon.defaultFile)
+    let path = FilePath(LocalDaemonProcess.defaultFile)
     var replaced = try folder.replacedFiles() ?? formerFiles(at: path, besides: new)
     try folder.write(replaced)
     if let aside = try machine.putPacemakerAside(), replaced.pacemakerFolder == nil {
@@ -209,8 +209,8 @@ extension MachineAgent {
     guard let replaced = try folder.replacedFiles() else { return }
     if machine.report().isRunning { try machine.perform(.stop, .corosync) }
     let path =
-      (try? files.resolve(FilePath(DetectedDaemon.defaultFile)))
-      ?? FilePath(DetectedDaemon.defaultFile)
+      (try? files.resolve(FilePath(LocalDaemonProcess.defaultFile)))
+      ?? FilePath(LocalDaemonProcess.defaultFile)
     if let bytes = replaced.configuration.map({ Array($0) }) {
       // A change that was cut short would otherwise be finished later.
       _ = try? live(path.string).editor().recover(isKeeping: true)
@@ -232,9 +232,9 @@ extension MachineAgent {
     let configuration = Configuration(Document(bytes))
     let hasKey = configuration.totem.crypto.key != nil
     if let key = new.key { try Self.put(key: Array(key), for: configuration, in: files) }
-    guard let path = try? files.resolve(FilePath(DetectedDaemon.defaultFile)) else {
+    guard let path = try? files.resolve(FilePath(LocalDaemonProcess.defaultFile)) else {
       try files.putWhole(
-        bytes, at: FilePath(DetectedDaemon.defaultFile), permissions: hasKey ? 0o600 : 0o644)
+        bytes, at: FilePath(LocalDaemonProcess.defaultFile), permissions: hasKey ? 0o600 : 0o644)
       return []
     }
     if hasKey {
@@ -243,7 +243,7 @@ extension MachineAgent {
       defer { files.close(file) }
       try files.setPermissions(of: file, to: 0o600)
     }
-    let editor = try live(DetectedDaemon.defaultFile).editor()
+    let editor = try live(LocalDaemonProcess.defaultFile).editor()
     try editor.leaveToOthers()
     do {
       return try editor.run(EditRequest(.copy(bytes), command: new.command, user: state.user))

@@ -5,7 +5,7 @@ import FoundationEssentials
 
 /// The steps of a change on this node.
 extension NodeAgent {
-  func stage(_ staging: StagedChange) throws {
+  func stage(_ staging: ChangeSentToNodes) throws {
     guard staged == nil else { throw NodeRefusal("a change is already in progress") }
     guard let snapshot, let id = EntryID(staging.entry) else {
       throw NodeRefusal("it got an unexpected request")
@@ -15,7 +15,7 @@ extension NodeAgent {
     let new = editor.configuration(Array(staging.bytes))
     let wayBack = Configuration(
       try Self.wayBack(from: new, to: old, version: staging.wayBackVersion))
-    let before = try cluster.state(within: DetectedDaemon.askLimit)
+    let before = try cluster.state(within: LocalDaemonProcess.askLimit)
     let change = Change(
       command: staging.command, oldVersion: old.versionText, newVersion: new.versionText,
       wayBackVersion: wayBack.versionText, user: staging.user, login: staging.login,
@@ -70,7 +70,7 @@ extension NodeAgent {
     guard staged.held.entry.stage != .staged else { return [] }
     let warnings = try place(.old)
     // Anybody can reload at any time, and the other nodes don't see it if this one is cut off.
-    let running = try cluster.state(within: DetectedDaemon.askLimit).loadedVersion
+    let running = try cluster.state(within: LocalDaemonProcess.askLimit).loadedVersion
     guard running != staged.new.configVersion else {
       throw NodeRefusal("it has loaded the new content")
     }
@@ -78,13 +78,13 @@ extension NodeAgent {
     return warnings
   }
 
-  func verify(_ staged: RecordedChange) throws -> NodeLoadResult {
+  func verify(_ staged: RecordedChange) throws -> ClusterLoadAnswer {
     let isBack = try store.liveContent(of: staged.held.entry).content == .wayBack
     let (content, former) = isBack ? (staged.wayBack, staged.new) : (staged.new, staged.old)
     let start = clock.uptime()
     // The log is first read after 5 s, when the daemon has logged its errors, and then every 3 s.
     var nextLook = start + .seconds(5)
-    let now = try cluster.state(within: DetectedDaemon.askLimit)
+    let now = try cluster.state(within: LocalDaemonProcess.askLimit)
     let before = isBack ? staged.before.keepingMembers(of: now).withoutJoinCounts : staged.before
     let load = try staged.loader.verify(content, over: former, before: before) { state in
       if (try? self.channel.hasInput()) != false { return "given up" }
@@ -96,7 +96,7 @@ extension NodeAgent {
       return self.loss(in: state, staged, since: start)
     }
     let pings = load.reasons.isEmpty ? try staged.loader.oldPings(content) : []
-    return NodeLoadResult(
+    return ClusterLoadAnswer(
       reasons: load.reasons, needsReload: !pings.isEmpty, doubts: load.warnings + pings)
   }
 
@@ -131,7 +131,7 @@ extension NodeAgent {
   func stand(_ staged: RecordedChange) throws {
     let version = staged.new.configVersion
     guard try store.liveContent(of: staged.held.entry).content == .new,
-      try cluster.state(within: DetectedDaemon.askLimit).loadedVersion == version
+      try cluster.state(within: LocalDaemonProcess.askLimit).loadedVersion == version
     else {
       throw NodeRefusal("it does not run the new content")
     }
@@ -192,7 +192,7 @@ extension NodeAgent {
     // got it from an edit by hand.
     guard entry.stage != .verified || entry.note == ChangeGuard.closedAlone else { return false }
     let journal = store.journal
-    let state = try cluster.state(within: DetectedDaemon.askLimit)
+    let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     guard let content = try store.liveContent(of: entry).content else { return false }
     let rule = GuardRule(entry, file: content, state)
     // pmxcfs can bring the rollback content to a node without a reload.

@@ -3,15 +3,15 @@ import CorosyncStore
 import FoundationEssentials
 
 extension NodeAgent {
-  func openSeries() throws -> NodeOpenSeries? {
+  func openSeries() throws -> ReportedOpenSeries? {
     guard let series = try editor().openSeries().first else { return nil }
-    return NodeOpenSeries(
+    return ReportedOpenSeries(
       id: "\(series.id)", purpose: series.plan.purpose,
       isHeld: try live.store.journal.isHeldByLivingProcess(series))
   }
 
   /// Records the series to which a change belongs.
-  func keep(_ series: SeriesMessage?, under lock: WriteLock) throws {
+  func keep(_ series: SeriesRecordMessage?, under lock: WriteLock) throws {
     guard let series, let id = EntryID(series.id) else { return }
     try live.store.journal.keep(
       Array(series.record), as: id, of: live.store.file.realPath, under: lock)

@@ -19,7 +19,7 @@ package final class NodeAgent {
   struct RecordedChange {
     let held: HeldEntry
     let loader: ContentLoader
-    let watcher: any GuardProcessProtocol
+    let watcher: any GuardProcessHandle
     let old: Configuration
     let new: Configuration
     let wayBack: Configuration
@@ -59,7 +59,7 @@ package final class NodeAgent {
   ///   - advice: Returns the solution for a message of corosync.
   package static func run(state: FilePath?, advice: @escaping MessageAdvice = { _ in nil }) {
     let channel = JSONLineChannel(reading: .standardInput, writing: .standardOutput)
-    defer { ProgramCopy.remove() }
+    defer { ProgramToUpload.remove() }
     do {
       try run(
         for: try StoreAndDaemon(path: nil, state: state, command: Self.command), channel, advice)
@@ -76,7 +76,7 @@ package final class NodeAgent {
     guard let cluster = live.cluster else {
       throw NodeRefusal(live.reasonForNoCluster ?? "no cluster")
     }
-    let node = try cluster.state(within: DetectedDaemon.askLimit).localNode
+    let node = try cluster.state(within: LocalDaemonProcess.askLimit).localNode
     let agent = try NodeAgent(live, cluster, channel, advice)
     try channel.send(NodeGreeting(version: NodeProtocol.version, node: node.rawValue, problem: nil))
     agent.serve()
@@ -201,7 +201,7 @@ package final class NodeAgent {
     return staged
   }
 
-  func editor(forcing forced: [String] = [], proof: Duration = DetectedDaemon.askLimit)
+  func editor(forcing forced: [String] = [], proof: Duration = LocalDaemonProcess.askLimit)
     -> SafeEditor
   {
     var options = EditOptions()
@@ -214,7 +214,7 @@ package final class NodeAgent {
 // MARK: Before anything is written
 
 extension NodeAgent {
-  private func look() throws -> NodeFileState {
+  private func look() throws -> NodeFileAndOpenChanges {
     let editor = editor(proof: .seconds(30))
     let open = try editor.openEntries().first(where: \.isOfAllNodes)
     if let open {
@@ -230,7 +230,7 @@ extension NodeAgent {
     // free.
     let versions = entries.filter { live.store.isAbout($0) && $0.stage != .verified }
       .compactMap { $0.change.wayBackVersion.flatMap { UInt64($0) } }
-    return NodeFileState(
+    return NodeFileAndOpenChanges(
       file: Data(snapshot.bytes), addresses: live.machine.addresses.map { "\($0)" },
       keyFile: editor.options.host?.keyDigest(of: editor.configuration(snapshot.bytes)),
       nextNumber: (entries.first?.id.number ?? 0) + 1, highestVersion: versions.max() ?? 0,
@@ -252,7 +252,7 @@ extension NodeAgent {
 
   private func describe(_ entry: JournalEntry) throws -> NodeOpenChange {
     let content = try live.store.liveContent(of: entry).content
-    let state = try cluster.state(within: DetectedDaemon.askLimit)
+    let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     let action = content.map { GuardRule(entry, file: $0, state).action }
     // A node that has recorded the change as final waits for no decision.
     let seconds = entry.stage == .stands ? nil : entry.secondsForWord(at: clock.now())

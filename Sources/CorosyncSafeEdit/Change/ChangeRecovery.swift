@@ -182,9 +182,9 @@ extension ChangeRecovery {
       held.record(.completed, &warnings)
       return .completed
     }
-    let unverified: UnverifiedChange
+    let unverified: ChangeToRecover
     do throws(SafeEditError) {
-      unverified = try UnverifiedChange(held, snapshot, in: self)
+      unverified = try ChangeToRecover(held, snapshot, in: self)
     } catch {
       // Without the record of the old content, the change can't be undone.
       return .failed(reasons: [error.description])
@@ -275,7 +275,7 @@ extension ChangeRecovery {
   /// others have too or will read when they start. On pmxcfs the file stays as it is, because all
   /// nodes have it.
   private func waitForStart(
-    _ unverified: UnverifiedChange, _ warnings: inout [String]
+    _ unverified: ChangeToRecover, _ warnings: inout [String]
   ) -> Recovery.Result {
     let (held, root, isRollback) = (unverified.held, unverified.root, unverified.isRollback)
     if store.backend.distributes { return .waiting(isRollback ? .old : .new, unseenVersion: nil) }
@@ -299,7 +299,7 @@ extension ChangeRecovery {
 }
 
 /// A change whose content is in the file, but which the cluster was not seen to run.
-private struct UnverifiedChange {
+private struct ChangeToRecover {
   let held: HeldEntry
 
   /// The user's change: the one that this change undoes, or this change itself.

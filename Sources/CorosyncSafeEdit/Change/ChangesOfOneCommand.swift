@@ -47,7 +47,7 @@ package struct ChangesOfOneCommand {
       return entry.change.job == job && first.change.job == job
     }
     let (former, next) = (
-      SeriesStepCommandLine(first.change.command), SeriesStepCommandLine(entry.change.command)
+      SeriesStepJournalCommand(first.change.command), SeriesStepJournalCommand(entry.change.command)
     )
     if let next { return former?.purpose == next.purpose && !next.isFirst }
     guard entry.change.command == command else { return false }
@@ -60,14 +60,16 @@ package struct ChangesOfOneCommand {
 
   /// The command, without the number of a step.
   package var command: String {
-    SeriesStepCommandLine(first.change.command)?.purpose ?? first.change.command
+    SeriesStepJournalCommand(first.change.command)?.purpose ?? first.change.command
   }
 
   /// True if the change was made in steps.
-  package var isInSteps: Bool { SeriesStepCommandLine(first.change.command) != nil }
+  package var isInSteps: Bool { SeriesStepJournalCommand(first.change.command) != nil }
 
   /// True if the first steps are missing, because they were made on another node or are too old.
-  package var lacksFirstStep: Bool { SeriesStepCommandLine(first.change.command)?.isFirst == false }
+  package var lacksFirstStep: Bool {
+    SeriesStepJournalCommand(first.change.command)?.isFirst == false
+  }
 
   /// The last entry whose content got into place and stayed; nil if there is none.
   package var last: JournalEntry? {
@@ -91,7 +93,7 @@ package struct ChangesOfOneCommand {
 }
 
 /// The command that the journal records for a step of a series.
-struct SeriesStepCommandLine {
+struct SeriesStepJournalCommand {
   private static let mark = " (step "
   private static let undo = "undo \""
 

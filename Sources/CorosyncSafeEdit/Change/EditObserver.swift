@@ -98,7 +98,7 @@ public struct SilentObserver: EditObserver {
 /// The observer of changes that follow from one that the user has confirmed.
 ///
 /// Nobody is asked about them, and they can't be interrupted.
-struct FollowUpChangeObserver: EditObserver {
+struct AutoConfirmingObserver: EditObserver {
   let base: any EditObserver
 
   /// True if the user sees them as a part of that change, without an id of their own.

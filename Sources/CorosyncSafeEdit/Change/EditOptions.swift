@@ -107,7 +107,7 @@ public struct EditOptions: Sendable {
     let rules = RuleSet.standard.rules.filter { $0.stage != .parse }.flatMap { $0.ids }
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
-      .union(Workloads.Check.allCases.map(\.rawValue))
+      .union(Workloads.CheckID.allCases.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue)).union(
         ["base", "hard-links", CorosyncTestModeRun.name, NewLinkTrial.checkName])
   }

@@ -19,7 +19,7 @@ public struct EditRequest: Sendable {
   public let content: Content
 
   /// The meaning of the `config_version` in a complete content.
-  package enum ConfigVersionMeaning: Sendable {
+  package enum ConfigVersionTreatment: Sendable {
     /// The version is a part of the content: a higher one is a change.
     case content
     /// The version tells if the content is older than the file, but is no change by itself.
@@ -29,7 +29,7 @@ public struct EditRequest: Sendable {
   }
 
   /// The meaning of the `config_version` in the content of ``Content/candidate(_:base:)``.
-  package var versionRole = ConfigVersionMeaning.content
+  package var versionRole = ConfigVersionTreatment.content
 
   /// True if the user sets `config_version`.
   var setsVersion: Bool {

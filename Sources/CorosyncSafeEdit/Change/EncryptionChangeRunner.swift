@@ -90,13 +90,13 @@ struct EncryptionChangeRunner: UsesEditContext {
     let warning = protection.warning(about: live)
     do throws(SafeEditError) {
       let context = context.with(
-        observer: FollowUpChangeObserver(base: observer, isPartOfChange: true))
+        observer: AutoConfirmingObserver(base: observer, isPartOfChange: true))
       let last = try SingleChange(context: context, mode: mode).run(
         request.with(.operations(operations)))
       if last.result != .verified { return first.adding([warning]) }
       var edit = first.edit
       if first.result == .verified {
-        edit = ContentCheck(context: context, mode: mode).check(
+        edit = RuleAndHazardCheck(context: context, mode: mode).check(
           last.edit.candidate, over: edit.live, edit.snapshot, edit.state, addedLine: nil)
       }
       return EditOutcome(

@@ -48,7 +48,7 @@ extension PerChangeOptions {
       acceptsDeadLinks: names.contains(Self.deadLinks))
   }
 
-  /// The mode as ``StagedChange`` sends it.
+  /// The mode as ``ChangeSentToNodes`` sends it.
   var namesForNodes: [String] {
     forced.subtracting([Self.deadLinks]).union(acceptsDeadLinks ? [Self.deadLinks] : []).sorted()
   }

@@ -142,13 +142,13 @@ extension SafeEditor {
   /// so that they don't block other changes. If each node has its own file, all nodes have the
   /// record.
   public func openSeries() throws(SafeEditError) -> [ChangeSeries] {
-    try SeriesRecords(context: context).open()
+    try SeriesRecordKeeper(context: context).open()
   }
 
   /// Returns the number of steps that the file contains; nil if it has none of the series'
   /// contents.
   public func position(in series: ChangeSeries) throws(SafeEditError) -> Int? {
-    try SeriesRecords(context: context).position(in: series)
+    try SeriesRecordKeeper(context: context).position(in: series)
   }
 
   /// Continues a series, undoes it, or closes its record.
@@ -167,7 +167,7 @@ extension SafeEditor {
   /// The error is ``SafeEditError/unfinishedSeries(_:_:)``, ``SafeEditError/seriesBusy(_:)`` or
   /// ``SafeEditError/seriesElsewhere(_:node:)``.
   public func refuseDuringSeries() throws(SafeEditError) {
-    try SeriesRecords(context: context).refuseDuringSeries()
+    try SeriesRecordKeeper(context: context).refuseDuringSeries()
   }
 
   /// Returns the job that has begun on this machine and has not ended; nil if there is none.
@@ -193,7 +193,7 @@ extension SafeEditor {
 
   /// Returns the change of this file that waits for the user's confirmation; nil if there is none.
   public func unconfirmedEntry() throws(SafeEditError) -> JournalEntry? {
-    try UserDecisionSender(context: context).waitingEntry()
+    try ConfirmOrRejectSender(context: context).waitingEntry()
   }
 
   /// Passes the user's decision about the waiting change to all nodes.
@@ -204,7 +204,7 @@ extension SafeEditor {
   ///   reason says what becomes of the change.
   public func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
     try refuseDuringJob()
-    return try UserDecisionSender(context: context).decide(decision)
+    return try ConfirmOrRejectSender(context: context).decide(decision)
   }
 
   /// The former name of ``unconfirmedEntry()``.
@@ -278,7 +278,7 @@ extension SafeEditor {
   public func nodeCopy(
     of name: String, by reach: NodeReach
   ) throws(SafeEditError) -> [UInt8]? {
-    try ProxmoxCopies(context: context).copy(of: name, by: reach)
+    try ProxmoxFileCopies(context: context).copy(of: name, by: reach)
   }
 
   /// Throws if a reload would disconnect a member because it has another key file.
@@ -288,7 +288,7 @@ extension SafeEditor {
   /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` for the first node with another key file,
   ///   and other cases if the local file or the daemon can't be read.
   public func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
-    try KeyFileComparison(context: context).requireSameKeys(by: reach)
+    try KeyFileComparer(context: context).requireSameKeys(by: reach)
   }
 }
 

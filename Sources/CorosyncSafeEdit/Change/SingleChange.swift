@@ -27,7 +27,8 @@ struct SingleChange: UsesEditContext {
     // because it only came from another change.
     let replaced = newer.filter { outcome.entry != nil && $0.copy != outcome.edit.snapshot.bytes }
     return outcome.adding(
-      replaced.compactMap(ProxmoxCopies(context: context).keep) + warnings + outcome.edit.caveats)
+      replaced.compactMap(ProxmoxFileCopies(context: context).keep) + warnings
+        + outcome.edit.caveats)
   }
 
   private func runSteps(

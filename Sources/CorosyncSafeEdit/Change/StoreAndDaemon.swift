@@ -34,12 +34,12 @@ package struct StoreAndDaemon: Sendable {
   ///   - command: The name of the program that makes the changes, for the journal.
   /// - Throws: `StoreError` if the file or the folder can't be used.
   package init(path: String?, state: FilePath? = nil, command: String) throws(StoreError) {
-    let daemon = DetectedDaemon.find()
+    let daemon = LocalDaemonProcess.find()
     let store = try ConfigurationStore(
-      path: FilePath(path ?? DetectedDaemon.file(of: daemon)),
+      path: FilePath(path ?? LocalDaemonProcess.file(of: daemon)),
       state: StateDirectory(ofThisUserAt: state),
       process: ProcessFacts(id: getpid(), command: command, node: hostName()))
-    self.store = DetectedDaemon.isStopped(daemon) ? store.forNextStart : store
+    self.store = LocalDaemonProcess.isStopped(daemon) ? store.forNextStart : store
     machine = RealMachineEnvironment()
     daemonFile = daemon?.configurationFile
     release = { .ofThisMachine(running: daemon) }
@@ -49,7 +49,7 @@ package struct StoreAndDaemon: Sendable {
     #else
     cluster = nil
     #endif
-    hasUnaskedDaemon = cluster == nil && DetectedDaemon.mayUse(store, daemon)
+    hasUnaskedDaemon = cluster == nil && LocalDaemonProcess.mayUse(store, daemon)
   }
 
   /// Creates the configuration of a file that the corosync of `machine` uses; `cluster` is nil if
@@ -65,7 +65,7 @@ package struct StoreAndDaemon: Sendable {
   }
 
   private static func reasonForNoCluster(
-    _ daemon: DetectedDaemon?, for store: ConfigurationStore
+    _ daemon: LocalDaemonProcess?, for store: ConfigurationStore
   ) -> String? {
     #if Runtime
     guard let daemon else {
@@ -89,7 +89,7 @@ package struct StoreAndDaemon: Sendable {
     options.release = options.chosenRelease ?? release()
     options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
     options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
-      (try? cluster?.state(within: DetectedDaemon.askLimit))?.localNode
+      (try? cluster?.state(within: LocalDaemonProcess.askLimit))?.localNode
     }
     return SafeEditor(store: store, cluster: cluster, options: options, observer: observer)
   }

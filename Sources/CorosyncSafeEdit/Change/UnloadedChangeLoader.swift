@@ -7,8 +7,8 @@ struct UnloadedChangeLoader: UsesEditContext {
   let context: EditContext
   let mode: PerChangeOptions
 
-  private var copies: ProxmoxCopies {
-    ProxmoxCopies(context: context, highestOfOthers: mode.highestCopyVersion)
+  private var copies: ProxmoxFileCopies {
+    ProxmoxFileCopies(context: context, highestOfOthers: mode.highestCopyVersion)
   }
 
   /// Completes a change that does not alter the file; the cluster loads the file now if it does not
@@ -74,7 +74,7 @@ struct UnloadedChangeLoader: UsesEditContext {
       return try SingleChange(context: context, mode: mode)
         .run(try raisingVersion(of: edit, state, request), isConfirmed: isConfirmed)
     }
-    let loading = ContentCheck(context: context, mode: mode).check(
+    let loading = RuleAndHazardCheck(context: context, mode: mode).check(
       edit.live, over: edit.live, edit.snapshot, state, addedLine: nil, running: running,
       accepting: [.version], isWritten: false)
     guard loading.objections.isEmpty else { throw .refused(loading) }

@@ -49,13 +49,13 @@ public protocol QuorumRuntime: Sendable {
 extension ClusterRuntime {
   /// Returns the daemon's quorum status; nil if it has no quorum provider or can't report on it.
   package func runningQuorum() throws(RuntimeError) -> QuorumStatus? {
-    try (self as? any QuorumRuntime)?.quorumStatus(within: DetectedDaemon.askLimit)
+    try (self as? any QuorumRuntime)?.quorumStatus(within: LocalDaemonProcess.askLimit)
   }
 
   /// The daemon's working directory, which no reload changes; nil if the daemon does not answer.
   var stateDirectory: String? {
     do {
-      let written = try value(of: "system.state_dir", within: DetectedDaemon.askLimit)
+      let written = try value(of: "system.state_dir", within: LocalDaemonProcess.askLimit)
       return written?.text ?? Configuration.usualStateDirectory
     } catch {
       return nil

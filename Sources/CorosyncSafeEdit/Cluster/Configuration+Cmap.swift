@@ -21,7 +21,7 @@ extension Configuration {
     cmap map: [CmapKey: CmapValue], release: Release, besides file: Configuration? = nil
   ) {
     var sections: [String: [(name: String, value: CmapValue)]] = [:]
-    let own = DaemonCreatedKeys(map)
+    let own = DaemonCreatedKeyFilter(map)
     // These keys may come from files in `uidgid.d`, which are not available here.
     for key in map.keys.sorted() where !key.hasPrefix("uidgid.") {
       if let file, file.projection[key] == nil, own.isFilledIn(key) { continue }

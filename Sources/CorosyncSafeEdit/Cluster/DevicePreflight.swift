@@ -6,7 +6,7 @@ import Glibc
 /// changed.
 package enum DevicePreflight {
   /// The names of the checks, for `--force`.
-  package enum Check: String, CaseIterable {
+  package enum CheckID: String, CaseIterable {
     case certificates = "device-certificates"
     /// The running daemon has an option in effect that excludes a device.
     case runningOption = "device-option-running"
@@ -32,7 +32,7 @@ package enum DevicePreflight {
     guard let host = settings.host, settings.hostAddresses.isEmpty, Resolver.canLookUp(host)
     else { return nil }
     return Objection(
-      forcedBy: Check.host,
+      forcedBy: CheckID.host,
       "the host \"\(redacted(host))\" is not known on this machine, and corosync-qdevice would "
         + "not reach it",
       advice: "give its address, or a name that every node can look up")
@@ -46,7 +46,7 @@ package enum DevicePreflight {
         access(path, X_OK) != 0
       else { return nil }
       return Objection(
-        forcedBy: Check.program,
+        forcedBy: CheckID.program,
         "the program \"\(escaped(path))\" of exec_\(escaped(command.name)) "
           + (access(path, F_OK) == 0 ? "can't be run" : "is not there")
           + " on this machine, and a command that fails counts against its node",
@@ -55,14 +55,14 @@ package enum DevicePreflight {
   }
 
   private static func certificates(_ settings: DeviceSettings) -> Objection? {
-    let database = DeviceTool.certificateFolder
+    let database = QdeviceStatusReader.certificateFolder
     // NSS has two formats of its database.
     let files = ["cert9.db", "cert8.db"].map { "\(database)/\($0)" }
     if settings.encryption == .off || files.contains(where: { access($0, R_OK) == 0 }) {
       return nil
     }
     return Objection(
-      forcedBy: Check.certificates,
+      forcedBy: CheckID.certificates,
       "there are no certificates in \(database), so corosync-qdevice does not start on this node",
       advice: "make them with corosync-qdevice-net-certutil, or give --tls off")
   }
@@ -80,7 +80,7 @@ package enum DevicePreflight {
     ]
     guard let option = options.first(where: { status.flags.contains($0.0) })?.1 else { return nil }
     return Objection(
-      forcedBy: Check.runningOption,
+      forcedBy: CheckID.runningOption,
       "corosync runs with \(option), which excludes a quorum device, and keeps it until it "
         + "is restarted",
       advice: "remove quorum.\(option) and restart corosync on all nodes, one after the other")

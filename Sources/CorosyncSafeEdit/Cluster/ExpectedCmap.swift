@@ -73,7 +73,7 @@ struct ExpectedCmap {
   /// The file does not have them, and the daemon did not create them. Keys of `uidgid` are left
   /// out, because they can come from files in `uidgid.d`.
   func surplus(in map: [CmapKey: CmapValue]) -> [CmapKey] {
-    let own = DaemonCreatedKeys(map)
+    let own = DaemonCreatedKeyFilter(map)
     return map.keys.filter { key in
       present[key] == nil && atStart[key] == nil && !key.hasPrefix("uidgid.")
         && Self.cleared.contains { key.hasPrefix($0) }
@@ -90,7 +90,7 @@ extension ClusterRuntime {
 }
 
 /// Tells the keys that a daemon created itself from the keys that came from its file.
-struct DaemonCreatedKeys {
+struct DaemonCreatedKeyFilter {
   private let transport: CmapValue?
 
   init(_ map: [CmapKey: CmapValue]) { transport = map["totem.transport"] }

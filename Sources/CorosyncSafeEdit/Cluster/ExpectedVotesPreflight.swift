@@ -23,7 +23,7 @@ package struct ExpectedVotesPreflight {
     _ votes: UInt32, status: QuorumStatus, members: Set<NodeID>, settings: QuorumSettings,
     manager: String?
   ) {
-    let names = NodeAndGroupNames(settings)
+    let names = NodeAndRoleLabels(settings)
     let away = settings.ids.subtracting(members).sorted()
     let isTwoNode = status.flags.contains(.twoNode) && members.count <= 2
     let needed = isTwoNode ? 1 : QuorumCount.majority(of: max(votes, status.totalVotes))

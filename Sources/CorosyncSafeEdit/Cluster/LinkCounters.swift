@@ -30,7 +30,7 @@ extension ClusterRuntime {
     #if Runtime
     return
       (try? (self as? LocalCluster)?.linkCounters(
-        of: configuration, within: DetectedDaemon.askLimit))
+        of: configuration, within: LocalDaemonProcess.askLimit))
       ?? []
     #else
     return []

@@ -25,7 +25,7 @@ final class LinkWatcher {
   /// The name and the listener of the interface with each of this node's addresses.
   private var interfaces: [String: (name: String, listener: ARPListener?)] = [:]
 
-  private let process = DetectedDaemon.find()?.processID
+  private let process = LocalDaemonProcess.find()?.processID
 
   /// The time for which corosync has not been able to run, and the longest such time.
   private var stall = Duration.zero
@@ -192,7 +192,7 @@ final class LinkWatcher {
       (entries ?? []).filter { $0.key.description.hasSuffix(name) }
         .map { (Double("\($0.value)") ?? 0) / 1000 }
     }
-    let now = LocalTime.now.seconds
+    let now = LocalDateTime.now.seconds
     let noted = zip(values(".timestamp"), values(".delay")).map {
       LinkMeasurement.SchedulingPause(age: now - $0, seconds: $1)
     }

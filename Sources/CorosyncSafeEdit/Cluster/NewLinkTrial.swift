@@ -34,7 +34,7 @@ struct NewLinkTrial {
     #if Runtime
     guard let before, cluster is LocalCluster, configuration.totem.transport == .knet,
       !Set(configuration.links).isSubset(of: before.links.map(\.number)),
-      let links = try? cluster.state(within: DetectedDaemon.askLimit).links,
+      let links = try? cluster.state(within: LocalDaemonProcess.askLimit).links,
       links.contains(where: {
         !$0.isConnected || before.isNew($0.peer, $0.number, at: $0.remoteAddress)
       })

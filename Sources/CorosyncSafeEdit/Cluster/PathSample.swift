@@ -27,7 +27,7 @@ struct PathSample: Codable, Sendable, Hashable {
   var averageLatency: Double?
 
   /// The results of this program's pings; nil if it can't send any.
-  var echo: ICMPPingResult?
+  var echo: ICMPPingStatistics?
 
   /// True if the other address answers TCP; only tried if nothing else gets an answer.
   var answersTCP = false

@@ -154,7 +154,7 @@ extension [Node] {
   /// For one node the command names that node; for several it checks all nodes.
   package var doctorCommand: ShellCommand {
     let name = count == 1 ? first?.nameOrID : nil
-    return SudoAndProgramPath.here.line(
+    return ShellCommandPrefix.here.line(
       name.map { "corosync-edit doctor \($0)" } ?? "corosync-edit doctor")
   }
 }

@@ -4,16 +4,16 @@ import CorosyncStore
 
 /// The file and the running cluster side by side; the result of `corosync-edit status`.
 package struct ClusterStatus {
-  package let cluster: FileAndCluster
+  package let cluster: FileWithClusterState
 
   /// Nil if no running daemon uses the file.
   package let running: RunningCluster?
 
   /// The reports of the other nodes; nil if they were not asked.
-  package private(set) var nodes: [ReportedNode]?
+  package private(set) var nodes: [ClusterSeenByNode]?
 
   /// The reason why no corosync runs here; nil if one does, or if that was not checked.
-  package private(set) var joinCheck: JoinProblems?
+  package private(set) var joinCheck: JoinFailureReasons?
 
   /// The members that were asked, and whose corosync needs a restart to use the file.
   package private(set) var restartNeeded: [String] = []
@@ -29,7 +29,7 @@ package struct ClusterStatus {
   /// `asksMembers` asks the other members for their states. `explainsStop` looks for the reason
   /// why no corosync runs here.
   package init(
-    of cluster: FileAndCluster, by editor: SafeEditor, asksMembers: Bool, explainsStop: Bool
+    of cluster: FileWithClusterState, by editor: SafeEditor, asksMembers: Bool, explainsStop: Bool
   ) throws(SafeEditError) {
     self.cluster = cluster
     running = cluster.state.map { RunningCluster($0, cluster.configuration) }
@@ -44,7 +44,8 @@ package struct ClusterStatus {
       let (others, missing) = try editor.otherNodes()
       restartNeeded += others.filter { $0.sight?.needsRestart == true }.map(\.label)
       let file = try rethrowing(editor.store.read()).bytes
-      nodes = others.map { ReportedNode($0, besides: file) } + missing.map { ReportedNode($0) }
+      nodes =
+        others.map { ClusterSeenByNode($0, besides: file) } + missing.map { ClusterSeenByNode($0) }
     }
     if explainsStop, running == nil { joinCheck = try editor.joinCheck() }
   }
@@ -152,7 +153,7 @@ extension ClusterStatus {
   }
 
   /// The state of the cluster as one node sees it.
-  package struct ReportedNode: Encodable {
+  package struct ClusterSeenByNode: Encodable {
     package let name: String
 
     /// True if the reported node has the same file as the local node.
@@ -186,7 +187,7 @@ extension ClusterStatus {
 extension SafeEditor {
   /// Searches for the names of removed nodes in the running configuration, then in the former
   /// contents of the file, the newest first.
-  fileprivate func removedNames(in current: FileAndCluster) -> [NodeID: String] {
+  fileprivate func removedNames(in current: FileWithClusterState) -> [NodeID: String] {
     var names: [NodeID: String] = [:]
     var missing = Set(current.state?.members.map(\.id) ?? [])
       .subtracting(current.configuration.nodeIDs)
@@ -198,7 +199,7 @@ extension SafeEditor {
       }
     }
     if missing.isEmpty { return names }
-    if let map = try? cluster?.configuration(within: DetectedDaemon.askLimit) {
+    if let map = try? cluster?.configuration(within: LocalDaemonProcess.askLimit) {
       search(Configuration(cmap: map, release: options.release))
     }
     for entry in (try? store.entries()) ?? [] where !missing.isEmpty {

@@ -44,39 +44,40 @@ public struct Doctor: Sendable {
   }
 
   /// Looks for the problems like ``examine(_:)``, and for the incidents since a time.
-  package func examine(_ name: String?, since: LocalTime?) throws(Failure) -> DoctorReport {
+  package func examine(_ name: String?, since: LocalDateTime?) throws(Failure) -> DoctorReport {
     guard geteuid() == 0 else { throw .notRoot }
-    let path = DetectedDaemon.file()
+    let path = LocalDaemonProcess.file()
     if let bytes = try? FileReader.readInTime(path), FileSizeLimit.isExceeded(by: bytes) {
       throw .fileTooLarge(path)
     }
     if let name, SSHTarget(name) == nil { throw .invalidNode(name) }
     let (picture, named) = picture(with: name, since: since)
-    return ClusterDiagnosis(picture, since: since).report(on: named)
+    return DoctorReportBuilder(picture, since: since).report(on: named)
   }
 
   /// Asks all machines; also returns the position of the one with this name in the picture.
-  private func picture(with name: String?, since: LocalTime?) -> (StatesOfAllMachines, Int?) {
+  private func picture(with name: String?, since: LocalDateTime?) -> (DoctorMachineAnswers, Int?) {
     let file =
-      (try? FileReader.read(DetectedDaemon.find()?.configurationFile ?? DetectedDaemon.defaultFile))
+      (try? FileReader.read(
+        LocalDaemonProcess.find()?.configurationFile ?? LocalDaemonProcess.defaultFile))
       .map { Configuration(Document($0)) }
     let own = file.flatMap { RuleOptions.Machine.here.node(in: $0) }
     let named = name.flatMap { file?.node(nameOrID: $0) }
     let isHere = own.map { $0 === named } ?? (name == hostName())
     var others = (file?.nodes ?? []).filter { $0 !== own }.map {
-      StatesOfAllMachines.Machine(label: $0.label, node: $0)
+      DoctorMachineAnswers.Machine(label: $0.label, node: $0)
     }
-    if let name, !isHere, named == nil { others.append(StatesOfAllMachines.Machine(label: name)) }
+    if let name, !isHere, named == nil { others.append(DoctorMachineAnswers.Machine(label: name)) }
 
-    let age = since.map { LocalTime.now.seconds - $0.seconds } ?? 0
-    let request = DoctorMachineState.Request(logAge: max(age, ClusterDiagnosis.recentPast))
+    let age = since.map { LocalDateTime.now.seconds - $0.seconds } ?? 0
+    let request = DoctorMachineState.Request(logAge: max(age, DoctorReportBuilder.recentPast))
     let state = BackgroundResult(onThread: true) { DoctorMachineState.here(request) }
     if let reach = reach ?? name.map({ _ in NodeReach() }) {
-      others = MachineStateFetcher(request: request, reach: reach).ask(others)
+      others = DoctorStateFetcher(request: request, reach: reach).ask(others)
     }
-    let here = StatesOfAllMachines.Machine(
+    let here = DoctorMachineAnswers.Machine(
       label: own?.label ?? state.value.report.hostName, node: own, state: state.value)
-    var picture = StatesOfAllMachines(here: here, others: others, file: file)
+    var picture = DoctorMachineAnswers(here: here, others: others, file: file)
     picture.tryAddresses { ReachabilityProbe.answering($0, within: .seconds(1)) }
     let position = picture.machines.lastIndex {
       named == nil ? $0.label == name : $0.node === named

@@ -9,7 +9,7 @@ import SystemPackage
 /// The facts about a machine that show the causes of problems.
 package struct DoctorMachineState: Codable, Sendable {
   /// The state of the cluster as the running corosync sees it.
-  struct DaemonState: Codable, Sendable, Hashable {
+  struct QuorumOfDaemon: Codable, Sendable, Hashable {
     /// The quorum; nil if no quorum provider is loaded.
     let quorum: Quorum?
   }
@@ -75,7 +75,7 @@ package struct DoctorMachineState: Codable, Sendable {
   var installer: String?
 
   /// The active firewall; nil if it is not a known one.
-  var firewall: Firewall?
+  var firewall: FirewallTool?
 
   /// The states of the services by their names; nil if systemd does not run.
   var services: [String: SystemdUnitState]?
@@ -101,7 +101,7 @@ package struct DoctorMachineState: Codable, Sendable {
   var portHolders: [ProgramOnPort]
 
   /// The state that corosync reports; nil if it does not run or answer.
-  var daemon: DaemonState?
+  var daemon: QuorumOfDaemon?
 
   /// True if corosync-qdevice has certificates on the machine.
   var hasDeviceCertificates: Bool
@@ -160,8 +160,8 @@ extension DoctorMachineState {
   /// Sends a greeting, waits for the request, and sends the state of this machine.
   package static func tell() {
     let channel = JSONLineChannel(reading: .standardInput, writing: .standardOutput)
-    defer { ProgramCopy.remove() }
-    guard (try? channel.send(NodeConnection.MachineStateGreeting())) != nil,
+    defer { ProgramToUpload.remove() }
+    guard (try? channel.send(NodeConnection.StateAgentGreeting())) != nil,
       let request = try? channel.message(Request.self, within: .seconds(60))
     else { return }
     try? channel.send(here(request))
@@ -195,7 +195,7 @@ extension DoctorMachineState {
       },
       process: process, isStopped: isStopped, folderFaults: folderFaults(file),
       portHolders: file.map { portHolders($0, own, machine, names ?? [:]) } ?? [],
-      hasDeviceCertificates: access(DeviceTool.certificateFolder, F_OK) == 0,
+      hasDeviceCertificates: access(QdeviceStatusReader.certificateFolder, F_OK) == 0,
       logged: logged(file, services), proxmox: proxmox,
       openChange: live.flatMap { openChange(in: $0.store) },
       hasRemovedFile: access("\(machine.path).removed", F_OK) == 0,
@@ -214,8 +214,9 @@ extension DoctorMachineState {
       }
     }
     state.readLogs(
-      since: LocalTime(seconds: LocalTime.now.seconds - request.logAge), file, live?.store.journal)
-    state.time = LocalTime.now.seconds
+      since: LocalDateTime(seconds: LocalDateTime.now.seconds - request.logAge), file,
+      live?.store.journal)
+    state.time = LocalDateTime.now.seconds
     return state
   }
 
@@ -223,11 +224,11 @@ extension DoctorMachineState {
     _ file: Configuration, from node: NodeID?, _ names: [String: [String]]
   ) -> LinkMeasurement? {
     #if Runtime
-    let node = node ?? (try? LocalCluster().state(within: DetectedDaemon.askLimit))?.localNode
+    let node = node ?? (try? LocalCluster().state(within: LocalDaemonProcess.askLimit))?.localNode
     let watcher = node.map { LinkWatcher(file, from: $0, resolve: names.address) }
     return watcher?.watch(hadTrouble: {
       let log = MachineEventLog.here(
-        since: LocalTime(seconds: LocalTime.now.seconds - 60), file.logging.settings)
+        since: LocalDateTime(seconds: LocalDateTime.now.seconds - 60), file.logging.settings)
       return log.events.contains { [.retransmits, .tokenLate, .linkDown].contains($0.kind) }
     })
     #else
@@ -236,7 +237,7 @@ extension DoctorMachineState {
   }
 
   private mutating func readQuorum(_ file: Configuration?) {
-    daemon = try? DaemonState.here()
+    daemon = try? QuorumOfDaemon.here()
     guard daemon?.quorum?.device == "withheld", let device = file?.quorum.device else { return }
     let address = device.net.host.flatMap { (names ?? [:]).address(of: $0.value) }
     let port = device.net.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
@@ -246,7 +247,8 @@ extension DoctorMachineState {
   }
 
   /// Reads the events of the logs, and adds the changes that this program has made.
-  private mutating func readLogs(since: LocalTime, _ file: Configuration?, _ journal: Journal?) {
+  private mutating func readLogs(since: LocalDateTime, _ file: Configuration?, _ journal: Journal?)
+  {
     eventLog = .here(since: since, file?.logging.settings)
     guard let entries = try? journal?.list().entries else { return }
     eventLog.add(
@@ -333,7 +335,7 @@ extension DoctorMachineState {
   }
 }
 
-extension DoctorMachineState.DaemonState {
+extension DoctorMachineState.QuorumOfDaemon {
   /// Returns the state that the corosync of this machine reports; nil in a build that can't ask it.
   fileprivate static func here() throws(RuntimeError) -> Self? {
     #if Runtime

@@ -5,11 +5,11 @@ protocol MachineCheck: Sendable {
   /// The subject of the check, for reports.
   static var subject: String { get }
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped
 }
 
 /// The result of a ``MachineCheck``.
-enum CheckResult {
+enum CausesOrSkipped {
   /// The check does not apply, or is not possible.
   case skipped
   case found([Cause])
@@ -23,7 +23,7 @@ enum CheckResult {
   static func problem(
     _ kind: Cause.Kind, _ message: String, commands: [ShellCommand] = [], advice: String? = nil,
     place: String? = nil
-  ) -> CheckResult {
+  ) -> CausesOrSkipped {
     found([Cause(kind: kind, message: message, commands: commands, advice: advice, place: place)])
   }
 }

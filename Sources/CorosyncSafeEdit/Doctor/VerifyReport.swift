@@ -30,7 +30,7 @@ public struct VerifyReport: Sendable, Encodable {
     public let description: String
 
     /// The reasons why the node is away; nil for other problems, and if its machine was not asked.
-    package var joinCheck: JoinProblems?
+    package var joinCheck: JoinFailureReasons?
   }
 
   /// All problems; empty if the cluster runs the file.
@@ -139,7 +139,7 @@ extension SafeEditor {
     let answers = reports(of: nodes)
     lazy var here = JoinReadinessReport.here()
     let checks = answers.map {
-      $0.map { JoinProblems($0, besides: here, in: running.configuration) }
+      $0.map { JoinFailureReasons($0, besides: here, in: running.configuration) }
     }
     return nodes.indices.map { index in
       let (label, check) = (nodes[index].label, checks.isEmpty ? nil : checks[index])

@@ -40,7 +40,7 @@ enum DeviceTask: Codable, Hashable, Sendable {
 
   /// The first lines of every script.
   private static let start = """
-    d=\(DeviceTool.certificateFolder)
+    d=\(QdeviceStatusReader.certificateFolder)
     has_key() { certutil -K -d "$d" -f "$d/pwdfile.txt" 2>/dev/null | grep -q "Cluster Cert"; }
     # Prints what a tool said where it failed, and no secret: the tools print none.
     quietly() { o=$("$@" 2>&1) || { echo "$o"; exit 1; }; }

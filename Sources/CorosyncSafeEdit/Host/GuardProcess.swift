@@ -5,7 +5,7 @@ import SystemPackage
 
 /// A separate program that takes over a change if this program dies; it is restarted if it is
 /// killed.
-final class GuardProcess: GuardProcessProtocol {
+final class GuardProcess: GuardProcessHandle {
   static let command = "guard"
 
   /// The number of failures in a row after which the program is not restarted.
@@ -14,12 +14,12 @@ final class GuardProcess: GuardProcessProtocol {
   static let attempts = 6
   static let life = Duration.seconds(2)
 
-  private struct State {
+  private struct Flags {
     var isRunning = false
     var isWanted = true
   }
 
-  private let state = Mutex(State())
+  private let state = Mutex(Flags())
 
   /// Frees the process with this id from the login session.
   private let release: @Sendable (Int32) async -> Void
@@ -74,7 +74,7 @@ final class GuardProcess: GuardProcessProtocol {
 }
 
 /// A separate program that takes over a change if this program dies.
-protocol GuardProcessProtocol: Sendable {
+protocol GuardProcessHandle: Sendable {
   /// Returns true if the program runs now or starts within the limit.
   func isRunning(within limit: Duration) -> Bool
 

@@ -66,7 +66,7 @@ extension HostReader {
   ) -> HostReader {
     HostReader(
       users: .system, resolver: .system,
-      uidgidFiles: { UidgidFolder(beside: file).files(for: $0) },
+      uidgidFiles: { UidgidFolderReader(beside: file).files(for: $0) },
       keyFile: { content(ofKeyFile: $0) },
       machine: {
         guard let node = node() else { return nil }
@@ -75,11 +75,13 @@ extension HostReader {
         let ha = ProxmoxHAState(in: files)
         machine.namesInPacemaker = pacemaker?.runningNames
         machine.floatingAddresses = pacemaker?.floatingAddresses ?? []
-        machine.watchdog = Watchdog(ha, SBDSettings(in: files))
-        machine.usesInProxmox = ProxmoxNodeReferences.all(in: files, ha)
+        machine.watchdog = HAWatchdog(ha, SBDSettings(in: files))
+        machine.usesInProxmox = NodeUsesInProxmox.all(in: files, ha)
         return machine
       },
-      daemonStart: { DetectedDaemon.find().flatMap { ProcessStatus(of: $0.processID) }?.startTime })
+      daemonStart: {
+        LocalDaemonProcess.find().flatMap { ProcessStatus(of: $0.processID) }?.startTime
+      })
   }
 
   private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {
@@ -103,7 +105,7 @@ extension RuleOptions.Machine {
     let files = BoundedFileSystem()
     guard path != "-", isInstalled("corosync"), let file = try? files.resolve(FilePath(path)),
       file == "/etc/pve/corosync.conf"
-        || file == (try? files.resolve(FilePath(DetectedDaemon.defaultFile)))
+        || file == (try? files.resolve(FilePath(LocalDaemonProcess.defaultFile)))
     else { return nil }
     return here
   }

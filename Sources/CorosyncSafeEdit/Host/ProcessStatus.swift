@@ -6,14 +6,14 @@ import Glibc
 /// Source: proc(5).
 struct ProcessStatus {
   /// The states in which a process can't run, by their letters.
-  enum Halt: Character {
+  enum HaltReason: Character {
     case signal = "T"
     case debugger = "t"
     case disk = "D"
   }
 
   /// The reason why the process can't run; nil if it can.
-  let halt: Halt?
+  let halt: HaltReason?
   private let process: Int32
 
   /// The clock ticks from the start of the machine to that of the process.
@@ -27,7 +27,7 @@ struct ProcessStatus {
     else { return nil }
     let fields = String(decoding: rest, as: UTF8.self).split(separator: " ")
     guard fields.count > 19, let ticks = Int(fields[19]) else { return nil }
-    (self.process, self.ticks, halt) = (process, ticks, fields[0].first.flatMap(Halt.init))
+    (self.process, self.ticks, halt) = (process, ticks, fields[0].first.flatMap(HaltReason.init))
   }
 
   /// The time of the start since 1970, as the clock is set now.

@@ -61,11 +61,11 @@ public struct SSHTarget: Hashable, Sendable, CustomStringConvertible {
   package func line(_ command: ShellCommand) -> ShellCommand {
     // The shell on the machine reads the command a second time.
     let remote: ShellCommand = command.isPlain ? command : "\(command.description)"
-    return SudoAndProgramPath.here.line("ssh \(place) \(remote)")
+    return ShellCommandPrefix.here.line("ssh \(place) \(remote)")
   }
 
   /// The command that lets this program's ssh keys log in on the machine.
-  var lineToCopyKey: ShellCommand { SudoAndProgramPath.here.line("ssh-copy-id \(place)") }
+  var lineToCopyKey: ShellCommand { ShellCommandPrefix.here.line("ssh-copy-id \(place)") }
 
   private var place: [String] {
     (port.map { ["-p", "\($0)"] } ?? []) + [(user.map { "\($0)@" } ?? "") + host]

@@ -143,7 +143,7 @@ extension JoinClusterJob {
   fileprivate static func plan(
     _ documents: [Document], newcomer: String?, cluster: Configuration, _ context: JobContext
   ) throws(StepFailure) -> JobPlan {
-    let states = try context.states(of: context.outsiders, services: ServiceControl.stack)
+    let states = try context.states(of: context.outsiders, services: SystemService.stack)
     var job = JoinClusterJob(
       contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
       former: ServiceStatesBeforeJob(states))

@@ -27,7 +27,7 @@ struct JoinClusterJob: Job {
     }
     // If this program dies, the members don't keep the vote of a machine that has not joined.
     let adding = ChangeFile(title: "add \(name) to the file", contents: contents, isGuarded: true)
-    return [adding] + joining + [ConfirmChange(title: "keep \(name) in the file"), enabling]
+    return [adding] + joining + [ConfirmChangeStep(title: "keep \(name) in the file"), enabling]
   }
 
   // Once Pacemaker runs on a machine, it may have resources there.
@@ -79,7 +79,7 @@ struct JoinClusterJob: Job {
 
   /// Returns the states of the new machines.
   fileprivate func newcomers(
-    _ context: JobContext, services: [ServiceControl] = []
+    _ context: JobContext, services: [SystemService] = []
   ) throws(StepFailure) -> [Newcomer] {
     let (file, key) = try files(context)
     let checksum = key.map { Checksum($0).text }
@@ -110,7 +110,7 @@ private struct StopServicesOnNewcomers: JobStep {
   let title = "stop what runs there alone"
 
   private func running(_ context: JobContext) throws(StepFailure) -> [Newcomer] {
-    try job.newcomers(context, services: ServiceControl.stack).filter { newcomer in
+    try job.newcomers(context, services: SystemService.stack).filter { newcomer in
       !newcomer.runsFiles
         && (newcomer.state.report.isRunning
           || newcomer.state.services.values.contains(where: \.isRunning))
@@ -126,7 +126,7 @@ private struct StopServicesOnNewcomers: JobStep {
       guard report.cluster?.members.count ?? 0 > 1 else { continue }
       throw StepFailure("it runs \(report.clusterText)", on: name)
     }
-    for service in ServiceControl.stack {
+    for service in SystemService.stack {
       let machines = running.filter { $0.state[service].isRunning || service == .corosync }
       try context.perform(.service(service, .stop), on: machines.map(\.machine))
     }
@@ -137,7 +137,7 @@ private struct StopServicesOnNewcomers: JobStep {
     let answers = context.look(at: context.outsiders)
     let restored = zip(context.outsiders, answers)
       .filter { (try? $1.get())?.hasReplacedFiles == false }.map(\.0)
-    let starts = ServiceControl.stack.reversed().flatMap { service in
+    let starts = SystemService.stack.reversed().flatMap { service in
       context.answers(
         of: job.former.machines(restored, where: service, \.isRunning),
         to: .service(service, .start))

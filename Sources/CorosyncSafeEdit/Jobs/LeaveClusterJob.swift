@@ -70,7 +70,7 @@ extension LeaveClusterJob {
     let leaving = live.nodes(in: Set(ids)).map { Participant($0, isMember: false) }
     let staying = live.nodes(in: state.joinedIDs.subtracting(ids))
     try context.reach(staying.map { Participant($0, isMember: true) } + leaving)
-    let states = try context.states(of: leaving, services: ServiceControl.stack)
+    let states = try context.states(of: leaving, services: SystemService.stack)
     for (machine, seen) in states
     where seen.report.cluster?.node != machine.id || !seen.report.runs(live) {
       throw StepFailure("the machine that answers as \(escaped(machine.name)) is not that member")
@@ -152,7 +152,7 @@ private struct StopAndDisableServices: JobStep {
   let former: ServiceStatesBeforeJob
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try context.states(of: context.outsiders, services: ServiceControl.stack).allSatisfy {
+    try context.states(of: context.outsiders, services: SystemService.stack).allSatisfy {
       !$0.state.report.isRunning
         && !$0.state.services.values.contains { $0.isRunning || $0.isEnabled }
     }
@@ -161,7 +161,7 @@ private struct StopAndDisableServices: JobStep {
   func run(_ context: JobContext) throws(StepFailure) {
     let leaving = context.outsiders
     try stopPacemaker(context)
-    for service in ServiceControl.stack {
+    for service in SystemService.stack {
       let machines = former.machines(leaving, where: service, \.isInstalled)
       try context.perform(.service(service, .stop), on: machines)
       try context.perform(.service(service, .disable), on: machines)
@@ -196,7 +196,7 @@ private struct StopAndDisableServices: JobStep {
       !$0.state.report.isRunning && $0.state.report.bytes != file
     }
     try context.perform(.putFile(file, by: context.runner.command), on: outdated.map(\.machine))
-    for service in ServiceControl.stack.reversed() {
+    for service in SystemService.stack.reversed() {
       try context.perform(
         .service(service, .enable), on: former.machines(leaving, where: service, \.isEnabled))
       try context.perform(

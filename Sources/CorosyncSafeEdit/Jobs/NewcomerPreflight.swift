@@ -29,7 +29,7 @@ package struct NewcomerPreflight {
   ///     command.
   package init(
     _ machine: ReachedMachine, name: String, addresses: [String], key: KeyFileReport?,
-    forced: Set<String>, service: ServiceControl.State? = nil, cluster: Configuration? = nil
+    forced: Set<String>, service: SystemService.State? = nil, cluster: Configuration? = nil
   ) {
     (self.machine, self.name, self.forced) = (machine, name, forced)
     let (report, isStarted) = (machine.report, service != nil)

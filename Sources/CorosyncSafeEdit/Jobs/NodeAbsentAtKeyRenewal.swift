@@ -68,7 +68,7 @@ struct NodeAbsentAtKeyRenewal {
         advice: "when ssh reaches that node, this says what to type: "
           + "\(here: "corosync-edit doctor \(node.label)")")
     }
-    let check = JoinProblems(state.report, besides: runner.machine.report(), in: live)
+    let check = JoinFailureReasons(state.report, besides: runner.machine.report(), in: live)
     return Objection(
       node: node.label, message: "it is away: \(check.problems.joined(separator: "; "))",
       advice: check.commands.isEmpty ? "" : "run there: \(ShellCommand(inOrder: check.commands))")

@@ -19,7 +19,7 @@ struct AgentlessScript: Sendable {
   /// Runs the script over the first route of a plan that works; returns what it printed.
   ///
   /// If the plan has several addresses, the script may run more than once.
-  func run(by plan: SSHLoginOrder) -> Outcome {
+  func run(by plan: SSHLoginAttemptOrder) -> Outcome {
     var plan = plan
     while case let routes = plan.next(), !routes.isEmpty {
       let runs = routes.map { route in BackgroundResult(onThread: true) { run(over: route) } }

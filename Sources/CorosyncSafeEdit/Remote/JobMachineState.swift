@@ -15,12 +15,12 @@ struct JobMachineState: Codable, Hashable, Sendable {
   let hasOpenChange: Bool
 
   /// The states of the services that were asked for, by their names.
-  let services: [String: ServiceControl.State]
+  let services: [String: SystemService.State]
 
   /// The checksums of those of the key files that exist, by their paths.
   let keys: [String: String]
 
-  subscript(service: ServiceControl) -> ServiceControl.State {
-    services[service.name] ?? ServiceControl.State()
+  subscript(service: SystemService) -> SystemService.State {
+    services[service.name] ?? SystemService.State()
   }
 }

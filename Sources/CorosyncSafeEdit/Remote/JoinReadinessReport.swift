@@ -8,7 +8,7 @@ import SystemPackage
 /// A report of a machine with everything that decides if its corosync starts and joins the others.
 package struct JoinReadinessReport: Codable, Sendable, Hashable {
   /// The cluster of a running corosync.
-  package struct Cluster: Codable, Sendable, Hashable {
+  package struct CurrentCluster: Codable, Sendable, Hashable {
     package let name: String?
     package let node: UInt32
 
@@ -50,7 +50,7 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
   package let isRunning: Bool
 
   /// The cluster of the running corosync; nil if none answers.
-  package let cluster: Cluster?
+  package let cluster: CurrentCluster?
 
   /// The reason why no file can be written beside ``path``; nil if none was found.
   package let diskFault: String?
@@ -77,8 +77,8 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
   ///
   /// Pass false for `askingDaemon` if corosync is known to give no answer.
   package static func here(askingDaemon asksDaemon: Bool = true) -> JoinReadinessReport {
-    let daemon = DetectedDaemon.find()
-    let path = daemon?.configurationFile ?? DetectedDaemon.defaultFile
+    let daemon = LocalDaemonProcess.find()
+    let path = daemon?.configurationFile ?? LocalDaemonProcess.defaultFile
     let bytes = try? FileReader.read(path)
     let configuration = bytes.flatMap { Self.configuration(in: $0, .newest) }
     let keyPath = configuration?.keyPath
@@ -95,19 +95,19 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
         || access("/usr/sbin/corosync", X_OK) == 0, isRunning: daemon != nil,
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
-      needsSudo: SudoAndProgramPath.here.needsSudo,
+      needsSudo: ShellCommandPrefix.here.needsSudo,
       job: try? jobs?.unfinishedJob(besides: configuration),
-      pacemaker: .here(), cannotAsk: !DetectedDaemon.canBeAsked,
-      program: SudoAndProgramPath.here.program,
+      pacemaker: .here(), cannotAsk: !LocalDaemonProcess.canBeAsked,
+      program: ShellCommandPrefix.here.program,
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID)
   }
 
-  private static func runningCluster() -> Cluster? {
+  private static func runningCluster() -> CurrentCluster? {
     #if Runtime
     let cluster = LocalCluster()
-    guard let state = try? cluster.state(within: DetectedDaemon.askLimit) else { return nil }
-    let name = try? cluster.value(of: "totem.cluster_name", within: DetectedDaemon.askLimit)
-    return Cluster(
+    guard let state = try? cluster.state(within: LocalDaemonProcess.askLimit) else { return nil }
+    let name = try? cluster.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
+    return CurrentCluster(
       name: name?.text,
       node: state.localNode.rawValue, version: state.loadedVersion,
       members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate,
@@ -172,13 +172,13 @@ extension Configuration {
 
 extension JoinReadinessReport {
   /// Returns what to type on the machine to run a command as root: see
-  /// ``SudoAndProgramPath/line(_:)``.
+  /// ``ShellCommandPrefix/line(_:)``.
   package func line(_ command: ShellCommand) -> ShellCommand { shell.line(command) }
 
   /// Returns the command that starts or stops corosync there, and Pacemaker if the machine uses it.
   ///
   /// Stopping corosync stops Pacemaker too, but starting corosync does not start it again.
-  package func systemctl(_ action: ServiceControl.Action) -> ShellCommand {
+  package func systemctl(_ action: SystemService.Action) -> ShellCommand {
     let name = configuration?.totem.clusterName?.value
     let usesPacemaker = pacemaker.map { $0.isRunning || $0.clusterName == name } ?? false
     let services = usesPacemaker ? ["corosync", "pacemaker"] : ["corosync"]
@@ -186,5 +186,5 @@ extension JoinReadinessReport {
       words: ["systemctl", action.rawValue] + (action == .stop ? services.reversed() : services))
   }
 
-  var shell: SudoAndProgramPath { SudoAndProgramPath(needsSudo: needsSudo, program: program) }
+  var shell: ShellCommandPrefix { ShellCommandPrefix(needsSudo: needsSudo, program: program) }
 }

@@ -33,7 +33,7 @@ protocol MachineEnvironment: Sendable {
     -> PipedProcess
 
   /// Starts a program that completes a change if this program dies.
-  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessProtocol
+  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle
 
   /// Returns the process that holds a change but is stopped or hangs; nil if there is no such
   /// process.
@@ -77,7 +77,7 @@ struct RealMachineEnvironment: MachineEnvironment {
     return try PipedProcess(executable, arguments)
   }
 
-  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessProtocol {
+  func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle {
     GuardProcess(for: id, state: state)
   }
 

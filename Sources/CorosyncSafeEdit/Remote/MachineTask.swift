@@ -3,7 +3,7 @@ import FoundationEssentials
 /// A request that any machine can carry out, even if it is not a node; keys are never printed.
 enum MachineTask: Codable, Hashable, Sendable {
   /// Return the ``JobMachineState``, with these services and key files.
-  case look(services: [ServiceControl] = [], keys: [String] = [])
+  case look(services: [SystemService] = [], keys: [String] = [])
 
   /// Write the record of a job, if the machine has none, an older one of it, or that of `replaced`.
   case record(JobRecord, replaced: String?)
@@ -11,7 +11,7 @@ enum MachineTask: Codable, Hashable, Sendable {
   case closeRecord(String)
 
   /// Start or stop a service, or enable it for the start of the machine.
-  case service(ServiceControl, ServiceControl.Action)
+  case service(SystemService, SystemService.Action)
   case device(DeviceTask)
   case pacemaker(PacemakerTask)
 

@@ -23,7 +23,7 @@ final class NodeConnection: Sendable {
   let target: SSHTarget?
 
   /// The first message of the program; nil if none arrived in time.
-  private let greeting: BackgroundResult<Result<AnyGreeting?, JSONLineChannel.ConnectionLost>>
+  private let greeting: BackgroundResult<Result<AgentGreeting?, JSONLineChannel.ConnectionLost>>
 
   /// The report that the machine sent; nil if it was asked as a node.
   var machine: JoinReadinessReport? {
@@ -31,7 +31,7 @@ final class NodeConnection: Sendable {
   }
 
   /// The way to type a command on the machine.
-  var shell: SudoAndProgramPath {
+  var shell: ShellCommandPrefix {
     guard case .success(.node(let node)) = greeting.value else { return machine?.shell ?? .plain }
     return node.shell ?? .plain
   }
@@ -72,7 +72,7 @@ final class NodeConnection: Sendable {
     self.process = process
     greeting = BackgroundResult(onThread: process.isReal) { [channel = process.channel] in
       Result { () throws(JSONLineChannel.ConnectionLost) in
-        try SSHCommand.greeting(of: channel) { AnyGreeting.decode($0, as: destination.role) }
+        try SSHCommand.greeting(of: channel) { AgentGreeting.decode($0, as: destination.role) }
       }
     }
   }
@@ -135,21 +135,21 @@ final class NodeConnection: Sendable {
 
 extension NodeConnection {
   /// The first message of a program that reports the state of its machine.
-  struct MachineStateGreeting: Codable { var isThere = true }
+  struct StateAgentGreeting: Codable { var isThere = true }
 
   /// The first message of the program on a machine.
-  enum AnyGreeting: Sendable {
+  enum AgentGreeting: Sendable {
     case node(NodeGreeting)
     case machine(JoinReadinessReport)
     case state
 
     /// Returns the greeting in a line; nil if the line has none for this role.
-    fileprivate static func decode(_ line: [UInt8], as role: AgentRole) -> AnyGreeting? {
+    fileprivate static func decode(_ line: [UInt8], as role: AgentRole) -> AgentGreeting? {
       switch role {
       case .node: JSONLineChannel.decode(NodeGreeting.self, from: line).map { .node($0) }
       case .machine:
         JSONLineChannel.decode(JoinReadinessReport.self, from: line).map { .machine($0) }
-      case .state: JSONLineChannel.decode(MachineStateGreeting.self, from: line).map { _ in .state }
+      case .state: JSONLineChannel.decode(StateAgentGreeting.self, from: line).map { _ in .state }
       }
     }
   }
@@ -194,7 +194,7 @@ extension NodeConnection {
   }
 
   private func expectGreeting() throws(Failure) {
-    let greeting: AnyGreeting?
+    let greeting: AgentGreeting?
     do {
       greeting = try self.greeting.value.get()
     } catch {

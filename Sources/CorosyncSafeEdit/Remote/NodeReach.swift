@@ -86,8 +86,8 @@ extension NodeReach {
   typealias Connecting = Result<NodeConnection, NodeConnection.Failure>
 
   /// The started connections to the addresses of one machine; the first that answers is used.
-  fileprivate struct ConnectionAttempts {
-    var plan: SSHLoginOrder
+  fileprivate struct AttemptsToOneMachine {
+    var plan: SSHLoginAttemptOrder
     var running: [Connecting] = []
     var result: Connecting?
 
@@ -120,34 +120,35 @@ extension NodeReach {
   }
 
   private func inParts(
-    _ destinations: [MachineToReach], _ begin: (MachineToReach) -> ConnectionAttempts
+    _ destinations: [MachineToReach], _ begin: (MachineToReach) -> AttemptsToOneMachine
   ) -> [Connecting] {
     stride(from: 0, to: destinations.count, by: Self.atOnce).flatMap { start in
       firstAnswers(of: destinations.dropFirst(start).prefix(Self.atOnce).map(begin))
     }
   }
 
-  private func attempt(here destination: MachineToReach, state: FilePath) -> ConnectionAttempts {
+  private func attempt(here destination: MachineToReach, state: FilePath) -> AttemptsToOneMachine {
     let connection = Result { () throws(NodeConnection.Failure) in
       try NodeConnection.local(destination, state: state, by: self)
     }
-    return ConnectionAttempts(
-      plan: SSHLoginOrder(withoutLoginOn: destination), running: [connection])
+    return AttemptsToOneMachine(
+      plan: SSHLoginAttemptOrder(withoutLoginOn: destination), running: [connection])
   }
 
-  func plan(for destination: MachineToReach, _ need: SSHLoginOrder.MachineImportance)
-    -> SSHLoginOrder
+  func plan(for destination: MachineToReach, _ need: SSHLoginAttemptOrder.MachineImportance)
+    -> SSHLoginAttemptOrder
   {
-    SSHLoginOrder(destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
+    SSHLoginAttemptOrder(
+      destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
   }
 
-  private func attempts(by plan: SSHLoginOrder) -> ConnectionAttempts {
-    var attempts = ConnectionAttempts(plan: plan)
+  private func attempts(by plan: SSHLoginAttemptOrder) -> AttemptsToOneMachine {
+    var attempts = AttemptsToOneMachine(plan: plan)
     start(attempts.plan.next(), &attempts)
     return attempts
   }
 
-  private func start(_ routes: [SSHTargetWithOptions], _ attempts: inout ConnectionAttempts) {
+  private func start(_ routes: [SSHTargetWithOptions], _ attempts: inout AttemptsToOneMachine) {
     let destination = attempts.destination
     attempts.running += routes.map { route in
       Result { () throws(NodeConnection.Failure) in
@@ -158,7 +159,7 @@ extension NodeReach {
   }
 
   /// Waits until each machine has answered at one of its addresses, or has failed at all of them.
-  private func firstAnswers(of machines: [ConnectionAttempts]) -> [Connecting] {
+  private func firstAnswers(of machines: [AttemptsToOneMachine]) -> [Connecting] {
     let clock = machine.clock
     let begin = clock.uptime()
     var notice = LongWaitNotice(from: begin)
@@ -184,7 +185,7 @@ extension NodeReach {
   }
 }
 
-extension NodeReach.ConnectionAttempts {
+extension NodeReach.AttemptsToOneMachine {
   /// Takes the first connection that has answered, and notes those that have failed.
   fileprivate mutating func collect() {
     while let index = running.firstIndex(where: \.isDecided) {

@@ -44,7 +44,7 @@ extension NodeTask {
     switch self {
     case .machine(.service, _), .machine(.restoreFiles, _), .machine(.device, _),
       .machine(.pacemaker, _):
-      ServiceControl.answerLimit
+      SystemService.answerLimit
     default: .seconds(60)
     }
   }

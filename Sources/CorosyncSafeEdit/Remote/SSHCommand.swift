@@ -86,11 +86,11 @@ package enum SSHCommand {
   ///
   /// The command contains no text of the user or of a file.
   static func script(
-    _ arguments: String, version: String = ProgramCopy.version,
+    _ arguments: String, version: String = ProgramToUpload.version,
     in folders: [String] = OwnExecutable.copyFolders
   ) -> String {
     let copies = folders.map { "\($0)/[0-9a-f]*" }.joined(separator: " ")
-    let processor = ProgramCopy.processor
+    let processor = ProgramToUpload.processor
     // A program that links this library may have no `corosync-edit` to compare or to send.
     let condition = version.isEmpty ? "" : #"--if-version "$v""#
     return asRoot(
@@ -155,10 +155,10 @@ package enum SSHCommand {
   ) throws(JSONLineChannel.ConnectionLost) -> Bool {
     let words = line.split(separator: " ")
     switch words.first {
-    case "program": try channel.send(Array("\(ProgramCopy.checksum)\n".utf8))
+    case "program": try channel.send(Array("\(ProgramToUpload.checksum)\n".utf8))
     case "send":
       // The second word is the path of zstd.
-      let copy: ProgramCopy = words.count == 1 ? .plain : .compressed
+      let copy: ProgramToUpload = words.count == 1 ? .plain : .compressed
       try channel.send(Array("\(copy.head)\n".utf8))
       try channel.send(copy.bytes)
     default: return line == "there"

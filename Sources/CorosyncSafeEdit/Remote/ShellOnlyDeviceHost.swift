@@ -14,9 +14,9 @@ protocol DeviceHost {
 ///
 /// It may be another kind of system than the nodes, so this program may not run there.
 struct ShellOnlyDeviceHost: DeviceHost {
-  private let plan: SSHLoginOrder
+  private let plan: SSHLoginAttemptOrder
   private let target: SSHTarget
-  private let shell: SudoAndProgramPath
+  private let shell: ShellCommandPrefix
 
   /// Reaches a host; throws the reason if that fails.
   ///
@@ -29,7 +29,7 @@ struct ShellOnlyDeviceHost: DeviceHost {
     let plan = reach.plan(for: destination, .needed)
     let login = try AgentlessScript(text: "printf %s \"$SUDO_USER\"", limit: 10).run(by: plan)
       .mapError { UnreachableNode(destination, $0) }.get()
-    (self.plan, self.target, shell) = (plan, target, SudoAndProgramPath(needsSudo: !login.isEmpty))
+    (self.plan, self.target, shell) = (plan, target, ShellCommandPrefix(needsSudo: !login.isEmpty))
   }
 
   func line(_ command: ShellCommand) -> ShellCommand { target.line(shell.line(command)) }

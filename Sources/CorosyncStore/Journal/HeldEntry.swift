@@ -6,17 +6,17 @@ import SystemPackage
 /// Other programs can see that the entry is held until ``release()`` is called, the last reference
 /// to the entry is gone, or the process ends, even by a crash.
 public final class HeldEntry: Sendable {
-  private struct State {
+  private struct EntryAndLockFile {
     var entry: JournalEntry
     var hold: OpenFile?
   }
 
-  private let state: Mutex<State>
+  private let state: Mutex<EntryAndLockFile>
   private let journal: Journal
 
   /// Makes a held entry that will close `hold`, the open directory of the entry.
   init(_ entry: JournalEntry, hold: OpenFile, journal: Journal) {
-    self.state = Mutex(State(entry: entry, hold: hold))
+    self.state = Mutex(EntryAndLockFile(entry: entry, hold: hold))
     self.journal = journal
   }
 

@@ -15,7 +15,7 @@ struct KeyValueText {
     {
       guard let colon = line.firstIndex(of: UInt8(ascii: ":")),
         line[colon...].starts(with: ": ".utf8),
-        let value = EscapedText.decode(line[colon...].dropFirst(2))
+        let value = ASCIILineEscaper.decode(line[colon...].dropFirst(2))
       else { return nil }
       let key = String(decoding: line[..<colon], as: UTF8.self)
       guard values.updateValue(value, forKey: key) == nil else { return nil }
@@ -28,7 +28,7 @@ struct KeyValueText {
     guard let value else { return }
     bytes += key.utf8
     bytes += ": ".utf8
-    bytes += EscapedText.encode(value)
+    bytes += ASCIILineEscaper.encode(value)
     bytes.append(0x0A)
   }
 
@@ -59,7 +59,7 @@ extension KeyValueText {
 /// Converts bytes to one line of printable ASCII, and back.
 ///
 /// A backslash is doubled; bytes outside of 0x20 to 0x7E become `\n`, `\t`, `\r` or `\xHH`.
-enum EscapedText {
+enum ASCIILineEscaper {
   static func encode(_ bytes: some Sequence<UInt8>) -> [UInt8] {
     let bytes = Array(bytes)
     if bytes.allSatisfy(standsForItself) { return bytes }

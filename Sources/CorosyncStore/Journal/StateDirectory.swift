@@ -165,16 +165,16 @@ public struct StateDirectory: Sendable {
 /// The lock ends with ``release()``, or when the last reference to it is gone. The kernel drops the
 /// lock of this machine when the process ends, even by a crash.
 public final class WriteLock: Sendable {
-  private struct HeldLocks {
+  private struct FileAndClusterLock {
     var file: OpenFile
     var clusterLock: FilePath?
   }
 
-  private let held: Mutex<HeldLocks?>
+  private let held: Mutex<FileAndClusterLock?>
   private let fileSystem: any FileSystem
 
   init(file: OpenFile, clusterLock: FilePath?, fileSystem: any FileSystem) {
-    self.held = Mutex(HeldLocks(file: file, clusterLock: clusterLock))
+    self.held = Mutex(FileAndClusterLock(file: file, clusterLock: clusterLock))
     self.fileSystem = fileSystem
   }
 

@@ -22,7 +22,7 @@ struct ChangeRunner {
   var throwsStaleCandidates = false
 
   /// The meaning of the `config_version` in a complete file.
-  var versionRole = EditRequest.ConfigVersionMeaning.content
+  var versionRole = EditRequest.ConfigVersionTreatment.content
 
   /// True if nodes may have different files before the change.
   var unifiesFiles = false
@@ -125,7 +125,7 @@ struct ChangeRunner {
     // Only now can the nodes tell which of them need a restart.
     let job = try reporter.prepare(.restart(onlyIfNeeded: true), asking: "Restart?")
     let outcome = try reporter.run(job)
-    try console.printIfJSON(MergedJSON(parts: [result, ["job": outcome] as JSONObject]))
+    try console.printIfJSON(CombinedJSONObject(parts: [result, ["job": outcome] as JSONObject]))
     if job.hasWork { reporter.showText(outcome) }
   }
 

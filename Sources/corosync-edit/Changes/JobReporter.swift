@@ -20,7 +20,7 @@ struct JobReporter {
     CommonSignalSetup.outliveTerminal()
     var options = options
     if let release = files?.target.corosync { options.release = release }
-    (path, self.console) = (files?.file ?? DetectedDaemon.file(), console)
+    (path, self.console) = (files?.file ?? LocalDaemonProcess.file(), console)
     asks = !isConfirmed && !options.isDryRun
     let signals = signals ?? StopSignals(ofJob: console)
     runner = try JobRunner(
@@ -102,7 +102,7 @@ struct JobReporter {
 
   /// Prints a result; in JSON, `more` adds fields to it or replaces them.
   func show(_ outcome: JobOutcome, adding more: [any Encodable] = []) throws {
-    try console.printIfJSON(MergedJSON(parts: [outcome] + more))
+    try console.printIfJSON(CombinedJSONObject(parts: [outcome] + more))
     showText(outcome)
   }
 
@@ -189,7 +189,7 @@ private struct JobProgress: EditObserver {
 }
 
 /// One JSON object with the fields of several; of equal fields the last one counts.
-struct MergedJSON: Encodable {
+struct CombinedJSONObject: Encodable {
   let parts: [any Encodable]
 
   func encode(to encoder: any Encoder) throws { for part in parts { try part.encode(to: encoder) } }

@@ -132,13 +132,13 @@ extension SafeEditError {
       return [
         "without ssh: write the new content with --output FILE, and copy FILE to every node",
         "  on every node: corosync-edit apply --here --no-reload FILE",
-        "  on a node without corosync-edit: cp FILE \(DetectedDaemon.defaultFile)",
+        "  on a node without corosync-edit: cp FILE \(LocalDaemonProcess.defaultFile)",
         "  then here: \(here: "corosync-edit reload")",
       ]
     }
     return [
       "without ssh: paste this on every node as root, then run here: \(here: "corosync-edit reload")",
-      "  on a node without corosync-edit, the first line is: cat >\(DetectedDaemon.defaultFile) <<'END'",
+      "  on a node without corosync-edit, the first line is: cat >\(LocalDaemonProcess.defaultFile) <<'END'",
     ]
       + ["corosync-edit apply --here --no-reload --yes - <<'END'\n\(text)END"]
   }

@@ -41,7 +41,7 @@ final class TargetFile {
 
   /// The current state of the cluster; nil if no running daemon uses the file.
   func clusterState() throws -> ClusterState? {
-    try cluster?.state(within: DetectedDaemon.askLimit)
+    try cluster?.state(within: LocalDaemonProcess.askLimit)
   }
 
   /// The recorded change with this id; throws if there is none.
@@ -121,12 +121,12 @@ extension TargetFile {
     }
   }
 
-  func view() throws -> FileAndCluster {
+  func view() throws -> FileWithClusterState {
     let state = try clusterState()
     let configuration = try self.configuration()
     // The running state is shown even if the file can't be read.
     if state == nil { try configuration.document.requireSections(in: path) }
-    return FileAndCluster(
+    return FileWithClusterState(
       path: path, configuration: configuration.withoutSecrets, state: state,
       reason: reasonForNoCluster,
       linkCounters: cluster?.linkCounters(of: configuration) ?? [])

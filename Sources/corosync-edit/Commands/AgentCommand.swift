@@ -80,7 +80,7 @@ struct GuardCommand: ParsableCommand {
 
 /// Runs the whole command on a member of the cluster, for a machine outside of it: `--cluster
 /// HOST`.
-enum RunOnMember {
+enum CommandRelayToMember {
   static let option = "--cluster"
 
   /// Replaces this program with ssh, which runs the command on the member; returns if `--cluster`
@@ -129,7 +129,7 @@ enum RunOnMember {
   }
 }
 
-/// Runs a command that was sent by a machine outside of the cluster: see ``RunOnMember``.
+/// Runs a command that was sent by a machine outside of the cluster: see ``CommandRelayToMember``.
 struct RelayCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "relay", abstract: "Run a command that another machine has sent.",
@@ -143,7 +143,7 @@ struct RelayCommand: ParsableCommand {
       guard let word = Self.decoded(digits) else { throw ValidationError("no hexadecimal digits") }
       return word
     }
-    try RunOnMember.replaceProgram("/proc/self/exe", ["corosync-edit"] + words)
+    try CommandRelayToMember.replaceProgram("/proc/self/exe", ["corosync-edit"] + words)
   }
 
   /// The arguments as words without special characters for a shell; an empty one is `_`.

@@ -52,7 +52,7 @@ struct ApplyCommand: ChangingCommand {
     transform: { try ConfigurationPath(parsing: $0) })
   var theirs: [ConfigurationPath] = []
 
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func validate() throws {
     if owned, merge || base != nil {

@@ -14,7 +14,7 @@ struct CmapCommand: CommandWithOutputOptions {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let loaded = try LoadedConfiguration(input.files)
+    let loaded = try ConfigurationWithUidgid(input.files)
     let entries = loaded.shown(withSecrets: secrets.showSecrets).projection.entries
     if console.format == .json {
       let json = entries.map { entry -> JSONObject in

@@ -58,7 +58,7 @@ struct ConvertCommand: CommandWithOutputOptions {
     let bytes = try InputReader.read(path)
     let release = workspace?.release ?? files.target.release
     let old = DocumentIndex(Document(bytes, release: release))
-    let runsKnet = try LiveClusterState.runsKnet(path)
+    let runsKnet = try ClusterStateReader.runsKnet(path)
     let operation = try operation(runsKnet: runsKnet)
     let conversion: Conversion
     let new: Document

@@ -123,7 +123,7 @@ struct CreateCommand: CommandWithConsole {
   }
 
   private func start(_ new: NewConfiguration) throws {
-    if profile == .proxmox || DetectedDaemon.file().hasPrefix("/etc/pve/") {
+    if profile == .proxmox || LocalDaemonProcess.file().hasPrefix("/etc/pve/") {
       throw CommandError(
         .refused,
         "on Proxmox VE a cluster is made by its own command; on the first machine: "
@@ -207,7 +207,7 @@ struct CreateCommand: CommandWithConsole {
       key == nil
       ? ["make a key with \"corosync-keygen\" on one node, or with --key"] : []
     return key + [
-      "copy the file to \(DetectedDaemon.defaultFile) and the key to \(Configuration.usualKeyPath) on every node, "
+      "copy the file to \(LocalDaemonProcess.defaultFile) and the key to \(Configuration.usualKeyPath) on every node, "
         + "then start corosync on all of them"
     ]
   }

@@ -42,7 +42,7 @@ struct DiffCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
 /// The differences in the meaning of two files, as text and as JSON.
 struct DiffReport {
-  enum Outcome: String {
+  enum DifferenceKind: String {
     /// All bytes are equal, or, if one side is the running daemon, all compared keys are.
     case same
     /// Only comments, layout or order differ.
@@ -54,7 +54,7 @@ struct DiffReport {
   let old: DiffSide
   let new: DiffSide
   let plan: Plan
-  let outcome: Outcome
+  let outcome: DifferenceKind
 
   /// The width of the plan's lines, in columns.
   var width = 80
@@ -82,7 +82,7 @@ struct DiffReport {
     guard let cluster = old.cluster ?? new.cluster else {
       return HazardSubject(from: old.configuration, to: new.configuration)
     }
-    let file = DetectedDaemon.find()?.configurationFile ?? DetectedDaemon.defaultFile
+    let file = LocalDaemonProcess.find()?.configurationFile ?? LocalDaemonProcess.defaultFile
     let host = HostReader.system(beside: file) { cluster.localNode }
     return HazardSubject(
       from: old.configuration, to: new.configuration, cluster: cluster,
@@ -203,7 +203,7 @@ struct DiffSide {
         ? CommandError(.files, "\"\(name)\" is a folder; name the file in it") : error
     }
     // A comparison of files needs no daemon, so one that can't be asked is no error.
-    cluster = try? LiveClusterState.state(ofFile: name)
+    cluster = try? ClusterStateReader.state(ofFile: name)
   }
 
   /// The argument that selects the daemon's map instead of a file.
@@ -219,9 +219,9 @@ struct DiffSide {
     #if Runtime
     let cluster = LocalCluster()
     do {
-      let map = try cluster.configuration(within: DetectedDaemon.askLimit)
+      let map = try cluster.configuration(within: LocalDaemonProcess.askLimit)
       let running = Configuration(cmap: map, release: release, besides: other)
-      return (running, try cluster.state(within: DetectedDaemon.askLimit))
+      return (running, try cluster.state(within: LocalDaemonProcess.askLimit))
     } catch {
       throw CommandError(.daemon, "cannot read what the running corosync has loaded: \(error)")
     }

@@ -23,14 +23,14 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Tell what went wrong since this time: \(LocalTime.forms).", valueName: "time"),
+      "Tell what went wrong since this time: \(LocalDateTime.forms).", valueName: "time"),
     transform: { text in
-      guard let time = LocalTime(past: text) else {
-        throw ValidationError("give a time in the past, such as \(LocalTime.forms)")
+      guard let time = LocalDateTime(past: text) else {
+        throw ValidationError("give a time in the past, such as \(LocalDateTime.forms)")
       }
       return time
     })
-  var since: LocalTime?
+  var since: LocalDateTime?
 
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var output: OutputOptions

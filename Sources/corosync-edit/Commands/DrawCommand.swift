@@ -59,7 +59,7 @@ struct DrawCommand: ReadOnlyCommand {
   }
 
   func run() throws {
-    let loaded = try LoadedConfiguration(input.files)
+    let loaded = try ConfigurationWithUidgid(input.files)
     let state = offline ? nil : try loaded.runningState(console)
     let drawing = Drawing(loaded.configuration, state: state)
     try NewFileWriter.write(try content(drawing), to: output ?? "-", console)
@@ -75,7 +75,7 @@ struct DrawCommand: ReadOnlyCommand {
       }
       return (columns == nil ? lines(nil) : console.fitted(lines)).flatMap { Array("\($0)\n".utf8) }
     case .svg: return Array(drawing.svg.utf8)
-    case .json: return try JSON.bytes(of: drawing.json)
+    case .json: return try JSONWriter.bytes(of: drawing.json)
     }
   }
 }

@@ -21,7 +21,7 @@ struct FmtCommand: CommandWithConsole {
   @Flag(help: "Write nothing; print the lines that would change.")
   var diff = false
 
-  @OptionGroup var layout: LayoutOptions
+  @OptionGroup var layout: FileLayoutOptions
   @OptionGroup var target: ReleaseOptions
   @OptionGroup var shown: ConsoleOptions
 
@@ -93,12 +93,12 @@ struct FmtCommand: CommandWithConsole {
     if try ConfigurationBackend(holding: file.realPath, in: LocalFileSystem()).distributes {
       return "\"\(path)\" is distributed to every node, which needs a new config_version; \(advice)"
     }
-    guard DetectedDaemon.find()?.uses(file) == true else { return nil }
+    guard LocalDaemonProcess.find()?.uses(file) == true else { return nil }
     return "\"\(path)\" is the file of the running corosync; \(advice)"
   }
 }
 
-struct LayoutOptions: ParsableArguments {
+struct FileLayoutOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       "The indentation for each level: tab, or a number of spaces, 0 to 16.", valueName: "width"))

@@ -61,7 +61,7 @@ struct GetCommand: CommandWithOutputOptions {
     }
     guard console.format == .text else { return }
     for found in values {
-      let value = isHidden(found) ? ShowReport.hiddenSecret : escaped(found.value)
+      let value = isHidden(found) ? ShowOutputFormatter.hiddenSecret : escaped(found.value)
       console.output(value: isOne ? value : "\(name(of: found)): \(value)")
     }
   }

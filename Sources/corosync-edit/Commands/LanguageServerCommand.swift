@@ -14,7 +14,7 @@ struct LanguageServerCommand: ParsableCommand {
       Documentation/editors.md has the settings.
       """)
 
-  @OptionGroup var layout: LayoutOptions
+  @OptionGroup var layout: FileLayoutOptions
   @OptionGroup var target: ReleaseOptions
 
   @Flag(help: .hidden)
@@ -28,7 +28,7 @@ struct LanguageServerCommand: ParsableCommand {
   }
 
   func run() throws {
-    let files = EditorCheckChooser(given: target.corosync, release: target.release)
+    let files = LSPLintChecksChooser(given: target.corosync, release: target.release)
     var server = LanguageServer(layout: layout.layout) { files.standard(for: $0) }
     var piece = [UInt8](repeating: 0, count: 1 << 16)
     while !server.hasEnded {
@@ -55,7 +55,7 @@ struct LanguageServerCommand: ParsableCommand {
 }
 
 /// Chooses the checks for files that an editor opens.
-struct EditorCheckChooser {
+struct LSPLintChecksChooser {
   /// The corosync release that was given as an option; nil for none.
   let given: Release?
 
@@ -63,13 +63,13 @@ struct EditorCheckChooser {
   let release: Release
 
   /// The checks for the file at a path; the path is nil for a text without a file.
-  func standard(for path: String?) -> EditorChecks {
+  func standard(for path: String?) -> EditorCheckMode {
     let path = path.map { FilePath($0) }
     return path.flatMap { replacement($0) } ?? .lint(linter(path))
   }
 
   /// The checks for a copy of a live file that ``WorkingCopy`` made; nil for other files.
-  private func replacement(_ copy: FilePath) -> EditorChecks? {
+  private func replacement(_ copy: FilePath) -> EditorCheckMode? {
     let origin = copy.removingLastComponent().appending(UnfinishedEditCopy.originName)
     guard let base = try? InputReader.readIfPresent("\(copy).base"),
       let path = try? InputReader.readIfPresent(origin.string),

@@ -43,7 +43,7 @@ struct ReportCommand: ReadOnlyCommand {
   }
 
   func run() throws {
-    let loaded = try LoadedConfiguration(input.files)
+    let loaded = try ConfigurationWithUidgid(input.files)
     let state = offline ? nil : try loaded.runningState(console)
     let report = findings(loaded.configuration, at: loaded.path)
     let page = ClusterPage(
@@ -66,7 +66,7 @@ struct ReportCommand: ReadOnlyCommand {
   }
 
   private func change(
-    to candidate: String, from loaded: LoadedConfiguration, _ report: FileReport
+    to candidate: String, from loaded: ConfigurationWithUidgid, _ report: FileReport
   ) throws -> ClusterPage.Change {
     let sides = try DiffSide.read(
       loaded.path, candidate, for: loaded.configuration.document.release)

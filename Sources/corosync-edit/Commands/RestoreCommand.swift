@@ -25,7 +25,7 @@ struct RestoreCommand: ChangingCommand {
   @Flag(help: "Undo only this change, and keep later ones.")
   var onlyThis = false
 
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func run() throws {
     let workspace = try TargetFile(files, console)

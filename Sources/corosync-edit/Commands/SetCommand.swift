@@ -24,7 +24,7 @@ struct SetCommand: ChangingCommand {
   @Flag(help: "Write the values true and false in the key's own words, such as on, yes or 1.")
   var booleans = false
 
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func run() throws {
     var operations = try assignments()
@@ -49,7 +49,7 @@ struct SetCommand: ChangingCommand {
     guard let live = try? workspace.configuration(),
       let document = try? operations.reduce(live.document, { try $1.apply(to: $0) })
     else { return }
-    let unread = UnreadKey.added(to: Configuration(document), since: live)
+    let unread = MisnamedKey.added(to: Configuration(document), since: live)
     var words = Array(CommandLine.arguments.dropFirst())
     for key in unread {
       guard let operation = operations.first(where: { $0.path.names == key.names }),
@@ -71,7 +71,7 @@ struct SetCommand: ChangingCommand {
 
   private func assignments() throws -> [SetKey] {
     if let first = arguments.first, Self.split(first) == nil {
-      try FileArgumentCheck.refuseConfiguration(among: arguments)
+      try StrayFileArgumentCheck.refuseConfiguration(among: arguments)
       guard arguments.count > 1 else {
         throw ValidationError("the new value is missing; write it after \"\(redacted(first))\"")
       }
@@ -81,7 +81,7 @@ struct SetCommand: ChangingCommand {
             + "several keys, write each as PATH=VALUE; to mean that value, put it in quotes")
       }
       // The word is not shown, because it may be a part of a secret.
-      if arguments.dropFirst(2).contains(where: FileArgumentCheck.mayBeFile) {
+      if arguments.dropFirst(2).contains(where: StrayFileArgumentCheck.mayBeFile) {
         throw ValidationError(
           "a word after the value looks like a file; to change that file, write --file before it; "
             + "for a value of several words, put it in quotes")
@@ -133,7 +133,7 @@ struct UnsetCommand: ChangingCommand {
     transform: { try ConfigurationPath(parsing: $0) })
   var paths: [ConfigurationPath]
 
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func run() throws {
     let workspace = try TargetFile(files, console)
@@ -153,10 +153,10 @@ struct UnsetCommand: ChangingCommand {
 
   /// Throws if a path that the file does not have was probably meant as a file.
   private func refuseFiles(among paths: [ConfigurationPath]) throws {
-    try FileArgumentCheck.refuseConfiguration(among: paths.map(\.description))
+    try StrayFileArgumentCheck.refuseConfiguration(among: paths.map(\.description))
     for path in paths
     where Catalogue.section(path.components[0].name) == nil
-      && FileArgumentCheck.mayBeFile("\(path)")
+      && StrayFileArgumentCheck.mayBeFile("\(path)")
     {
       throw ValidationError(
         "\"\(escaped(path.label))\" is no key of corosync, and looks like a file; to change that file, "

@@ -15,20 +15,20 @@ struct ShowCommand: CommandWithOutputOptions {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let loaded = try LoadedConfiguration(input.files)
+    let loaded = try ConfigurationWithUidgid(input.files)
     let configuration = loaded.shown(withSecrets: secrets.showSecrets)
-    let tree = ShowReport.tree(configuration, showsSecrets: secrets.showSecrets)
+    let tree = ShowOutputFormatter.tree(configuration, showsSecrets: secrets.showSecrets)
     if console.format == .json {
       try console.output(json: tree)
     } else {
-      for line in ShowReport.lines(tree) { console.output(value: line) }
+      for line in ShowOutputFormatter.lines(tree) { console.output(value: line) }
     }
     try loaded.report(to: console)
   }
 }
 
 /// The content of a configuration and the defaults in effect, as text and as JSON.
-enum ShowReport {
+enum ShowOutputFormatter {
   /// The tree of the configuration, with a member `effective` that has `totem` in the same form.
   static func tree(_ configuration: Configuration, showsSecrets: Bool) -> ConfigurationTree {
     let tree = ConfigurationTree(configuration.projection, showsSecrets: showsSecrets)

@@ -26,7 +26,7 @@ struct SyncCommand: ChangingCommand {
   )
   var withKey = false
 
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func run() throws {
     let workspace = try TargetFile(files, console)

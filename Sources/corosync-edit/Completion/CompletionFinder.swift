@@ -88,7 +88,7 @@ struct CompletionFinder {
   let typed: String
 
   var answer: CompletionAnswer {
-    let relayed = RunOnMember.taken(from: Array(words))
+    let relayed = CommandRelayToMember.taken(from: Array(words))
     var rest = relayed?.rest[...] ?? words
     var command: any ParsableCommand.Type = CorosyncEditCommand.self
     while case let commands = command.configuration.subcommands, !commands.isEmpty {

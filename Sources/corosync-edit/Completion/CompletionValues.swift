@@ -69,7 +69,7 @@ extension CompletionValues {
   private var configuration: Configuration {
     let bytes =
       isElsewhere
-      ? nil : try? Self.read { try FileReader.readConfiguration(file ?? DetectedDaemon.file()) }
+      ? nil : try? Self.read { try FileReader.readConfiguration(file ?? LocalDaemonProcess.file()) }
     return Configuration(Document(bytes ?? []))
   }
 

@@ -67,7 +67,7 @@ struct Console {
     for line in lines { output(line) }
   }
 
-  func output(json value: some Encodable) throws { output(bytes: try JSON.bytes(of: value)) }
+  func output(json value: some Encodable) throws { output(bytes: try JSONWriter.bytes(of: value)) }
 
   /// Prints a line with a value, without colors and line breaks, so that it can be copied.
   func output(value: String) {

@@ -12,7 +12,7 @@ struct CommandArgument: Decodable {
   }
 
   /// One of these members is present if the argument itself defines its values.
-  struct Completion: Decodable {
+  struct CompletionKindJSON: Decodable {
     let list: [String: [String]]?
     let file: [String: [String]]?
     let directory: [String: [String]]?
@@ -24,7 +24,7 @@ struct CommandArgument: Decodable {
   let shouldDisplay: Bool
   let abstract: String?
   let valueName: String?
-  let completionKind: Completion?
+  let completionKind: CompletionKindJSON?
 
   /// The long name of an option; empty for other arguments.
   var name: String { names?.max { $0.name.count < $1.name.count }?.name ?? "" }

@@ -4,14 +4,14 @@ import CorosyncSafeEdit
 import CorosyncStore
 
 /// The options of all commands that change the file.
-struct ChangeOptionGroups: ParsableArguments {
+struct AllChangeOptions: ParsableArguments {
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var change: ChangeOptions
   @OptionGroup var output: OutputOptions
 }
 
 protocol ChangingCommand: CommandWithOutputOptions {
-  var options: ChangeOptionGroups { get }
+  var options: AllChangeOptions { get }
 }
 
 extension ChangingCommand {
@@ -72,7 +72,7 @@ struct ChangeOptions: ParsableArguments {
 extension ChangeOptions {
   /// Refuses the options that would keep a job from changing all machines.
   func refuseForJob(_ job: String = "this command") throws {
-    try LegacyJobOptions.refuse(
+    try ObsoleteJobOptions.refuse(
       noReload: noReload, output: output != nil, confirmWithin: confirmWithin != nil,
       here: nodes.here, by: job)
   }
@@ -97,7 +97,7 @@ struct IfNeededOption: ParsableArguments {
   @Flag(name: .customLong("if-needed"), help: "Succeed without a change if it is so already.")
   var isGiven = false
 
-  func applied(to operation: any AddOrRemoveOperation) -> any EditOperation {
+  func applied(to operation: any NonRepeatableOperation) -> any EditOperation {
     isGiven ? EditIfNeeded(operation) : operation
   }
 }
@@ -119,7 +119,7 @@ struct ForceOptions: ParsableArguments {
   }
 
   static var ofChanges: Set<String> {
-    EditOptions.forcibleNames.union(DevicePreflight.Check.allCases.map(\.rawValue))
+    EditOptions.forcibleNames.union(DevicePreflight.CheckID.allCases.map(\.rawValue))
   }
 }
 
@@ -161,7 +161,7 @@ struct SSHOptions: ParsableArguments {
       valueName: "node=[user@]host[:port]"))
   var targets: [String] = []
 
-  func validate() throws { SudoAndProgramPath.repeatInAdvice(try pairs()) }
+  func validate() throws { ShellCommandPrefix.repeatInAdvice(try pairs()) }
 
   func reach(for console: Console) -> NodeReach {
     var reach = NodeReach()

@@ -17,7 +17,7 @@ struct JobOptions: ParsableArguments, JobOptionsProtocol {
 }
 
 /// The options of single changes, which commands that run a job once listed and still parse.
-struct LegacyJobOptions: ParsableArguments {
+struct ObsoleteJobOptions: ParsableArguments {
   @Flag var noReload = false
   @Flag var inSteps = false
   @Flag var oneStepAtATime = false

@@ -26,7 +26,7 @@ struct TargetFileOptions: ParsableArguments {
     completion: .directory)
   var stateDir: String?
 
-  /// This option is read before all others: see ``RunOnMember``.
+  /// This option is read before all others: see ``CommandRelayToMember``.
   @Option(
     help: ArgumentHelp(
       "Run the whole command on this member of a cluster, with ssh.",
@@ -37,7 +37,7 @@ struct TargetFileOptions: ParsableArguments {
   @OptionGroup var target: ReleaseOptions
 
   /// The file that was given, or else the usual one.
-  var path: String { file ?? DetectedDaemon.file() }
+  var path: String { file ?? LocalDaemonProcess.file() }
 }
 
 /// The file that a command reads, given with `--file` or without.

@@ -12,7 +12,7 @@ struct ShellCommandTests {
     let command: ShellCommand = "printf '<%s>' \(word) \([word, "last"])"
     let result = try CommandProcess.run(["bash", "-c", command.description])
     #expect(result.outputBytes == Array("<\(word)><\(word)><last>".utf8), "\(command)")
-    #expect(command.description.unicodeScalars.allSatisfy(TerminalText.isPrintable))
+    #expect(command.description.unicodeScalars.allSatisfy(TerminalEscaper.isPrintable))
   }
 
   @Test func plainWordsGetNoQuotes() {

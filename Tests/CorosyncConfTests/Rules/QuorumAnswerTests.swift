@@ -50,7 +50,7 @@ struct QuorumAnswerTests {
   private static func printed<Value: Decodable>(
     _ type: Value.Type, _ json: JSONObject
   ) throws -> Value {
-    try JSONDecoder().decode(type, from: Data(JSON.bytes(of: json)))
+    try JSONDecoder().decode(type, from: Data(JSONWriter.bytes(of: json)))
   }
 
   /// The answer of each command, in the types that it prints.
@@ -63,7 +63,7 @@ struct QuorumAnswerTests {
     let isStarting = !RuleSet.quorumOnly.check(configuration).contains { $0.severity == .error }
     let report = QuorumShowReport(configuration, running: nil, reason: nil, file: "")
     let shown = try printed(Printed.self, report.json)
-    let device = configuration.quorum.device.map { EffectiveDeviceSettings($0, in: configuration) }
+    let device = configuration.quorum.device.map { DeviceSettingsToShow($0, in: configuration) }
     let simulated = try #require(QuorumCluster.running(settings).verdicts.first)
     // The state that a cluster reports if it runs as simulated.
     let state = ClusterState(
@@ -109,7 +109,7 @@ struct QuorumAnswerTests {
   private static func edits(
     settingQuorum option: String, in configuration: Configuration
   ) throws -> [SourceEdit] {
-    let assignments = try QuorumAssignmentParser(configuration).assignments([option])
+    let assignments = try QuorumSetArgumentParser(configuration).assignments([option])
     return try SetQuorum(assignments).edits(in: configuration.index)
   }
 

@@ -71,7 +71,7 @@ enum RulesPage {
     (rules(of: ["reload", "test", "start"]), "corosync refuses to load the file or to start"),
     (rules(of: [nil]), "corosync takes the file, and does not do what was meant"),
     (
-      HazardRuleForLint.all.compactMap { RuleDescription($0.id) },
+      LintHazardDescription.all.compactMap { RuleDescription($0.id) },
       "lint --base finds a dangerous change"
     ),
   ]
@@ -79,7 +79,7 @@ enum RulesPage {
   /// The rules about files whose `daemon` is one of `stages`.
   private static func rules(of stages: Set<String?>) -> [RuleDescription] {
     RuleDescription.all.filter {
-      stages.contains($0.daemon) && HazardRuleForLint[RuleID(rawValue: $0.rule)] == nil
+      stages.contains($0.daemon) && LintHazardDescription[RuleID(rawValue: $0.rule)] == nil
     }
   }
 

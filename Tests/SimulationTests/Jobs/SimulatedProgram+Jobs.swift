@@ -52,7 +52,7 @@ extension SimulatedProgram: JobMachineEnvironment {
       let own = world.nodes[node]
       let path = world.load(own.content)?.keyPath ?? Node.key
       let cluster = state.map { state in
-        JoinReadinessReport.Cluster(
+        JoinReadinessReport.CurrentCluster(
           name: own.corosync.loaded?.name, node: state.localNode.rawValue,
           version: state.loadedVersion, members: state.joined.map(\.id.rawValue),
           isQuorate: state.quorum?.isQuorate)
@@ -90,7 +90,7 @@ extension SimulatedProgram: JobMachineEnvironment {
     }
   }
 
-  func state(of service: ServiceControl) -> ServiceControl.State {
+  func state(of service: SystemService) -> SystemService.State {
     let own = world.state.withLock { $0.nodes[node] }
     return switch service {
     case .corosync:
@@ -101,7 +101,7 @@ extension SimulatedProgram: JobMachineEnvironment {
     }
   }
 
-  func perform(_ action: ServiceControl.Action, _ service: ServiceControl) throws {
+  func perform(_ action: SystemService.Action, _ service: SystemService) throws {
     try call("systemctl", writes: action == .enable || action == .disable) { state in
       state.tell("\(action) \(service) on \(node + 1)")
       switch (service, action) {

@@ -36,11 +36,13 @@ public struct ConvertToKnet: EditOperation {
   /// ``EditError/notConvertible(_:)`` with everything that is missing.
   public func conversion(of index: DocumentIndex) throws(EditError) -> Conversion {
     try index.document.requireWellFormed()
-    let sign = KnetEvidence(index, runsKnet: runsKnet)
+    let sign = AlreadyKnetEvidence(index, runsKnet: runsKnet)
     if sign == .transport { return try conversion(of: index, sign) }
-    let spelling = SpellingCorrections(in: index)
+    let spelling = ConversionTypoCorrector(in: index)
     let corrected = DocumentIndex(spelling.corrected)
-    if let sign = sign ?? KnetEvidence(corrected, runsKnet: runsKnet) { return try nothing(sign) }
+    if let sign = sign ?? AlreadyKnetEvidence(corrected, runsKnet: runsKnet) {
+      return try nothing(sign)
+    }
     if !OldReleaseDetector.isIn(corrected) { return try nothing(.nothingOlder) }
     let rest = try conversion(of: corrected, nil)
     if spelling.changes.isEmpty { return rest }
@@ -55,11 +57,11 @@ public struct ConvertToKnet: EditOperation {
   /// Returns true if a file is for corosync 1 or 2: something in it is only for older releases, and
   /// nothing is only for corosync 3.
   package static func isForOldRelease(_ index: DocumentIndex) -> Bool {
-    KnetEvidence(index, runsKnet: false) == nil && OldReleaseDetector.isIn(index)
+    AlreadyKnetEvidence(index, runsKnet: false) == nil && OldReleaseDetector.isIn(index)
   }
 
   /// Returns an empty conversion, for a file that already uses knet by default.
-  private func nothing(_ sign: KnetEvidence) throws(EditError) -> Conversion {
+  private func nothing(_ sign: AlreadyKnetEvidence) throws(EditError) -> Conversion {
     guard names.isEmpty, nodes.isEmpty else {
       throw .notConvertible([
         "nothing is to be converted, since \(sign.reason); \"corosync-edit node\" names and adds "
@@ -70,7 +72,7 @@ public struct ConvertToKnet: EditOperation {
   }
 
   private func conversion(
-    of index: DocumentIndex, _ sign: KnetEvidence?
+    of index: DocumentIndex, _ sign: AlreadyKnetEvidence?
   ) throws(EditError) -> Conversion {
     var draft = KnetConversionBuilder(index, isForKnet: sign != nil)
     draft.refuseValues()
@@ -135,7 +137,7 @@ public struct ConversionChange: Sendable, Hashable {
 ///
 /// Most such files, for example those of Proxmox VE, have no key `transport`: without it corosync 3
 /// uses knet, and older releases used udp.
-enum KnetEvidence: Equatable {
+enum AlreadyKnetEvidence: Equatable {
   /// The file has `transport: knet`.
   case transport
   /// A line with a key that no release before corosync 3 reads.
@@ -221,7 +223,7 @@ private enum OldReleaseDetector {
 ///
 /// A conversion follows what was meant: if `two-node: 1` stayed as it is, the new cluster would
 /// have no `two_node`.
-struct SpellingCorrections {
+struct ConversionTypoCorrector {
   /// The file with the corrected names; line numbers stay the same.
   var corrected: Document { edits.isEmpty ? document : (try? document.edited(edits)) ?? document }
 
@@ -233,7 +235,7 @@ struct SpellingCorrections {
   private var paths: [String?] = [""]
 
   /// A corrected key; sections that the daemon keeps apart count separately.
-  private struct CorrectedKeyIdentity: Hashable {
+  private struct CorrectedKeyInSection: Hashable {
     let path: String
     let section: Int?
     let name: String
@@ -271,16 +273,16 @@ struct SpellingCorrections {
   /// Returns the corrected name of a key; nil if the key is unknown.
   private func key(
     onLine line: Int, in section: Int
-  ) -> (place: CorrectedKeyIdentity, line: Int, isMisspelt: Bool)? {
+  ) -> (place: CorrectedKeyInSection, line: Int, isMisspelt: Bool)? {
     guard let path = paths[section], let known = Catalogue.section(path) else { return nil }
     let name = document.text(document.lines[line].name)
     let own = known.repetition == .merged ? nil : section
     let key = Catalogue.key(name, inSection: path)
     if key?.isWildcard == false {
-      return (CorrectedKeyIdentity(path: path, section: own, name: name), line, false)
+      return (CorrectedKeyInSection(path: path, section: own, name: name), line, false)
     }
     guard !name.contains("."), let near = Self.meant(by: name, inSection: path) else { return nil }
-    return (CorrectedKeyIdentity(path: path, section: own, name: near), line, true)
+    return (CorrectedKeyInSection(path: path, section: own, name: near), line, true)
   }
 
   private static func meant(by name: String, inSection path: String) -> String? {

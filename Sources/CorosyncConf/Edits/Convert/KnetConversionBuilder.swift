@@ -59,7 +59,7 @@ struct KnetConversionBuilder {
   }
 
   private func lines(with keys: [KeyValue], inSection section: Int) -> [UInt8] {
-    let style = SectionKeyLayout(section: section, in: index)
+    let style = KeyLineStyle(section: section, in: index)
     return keys.flatMap { style.line($0.key, $0.value.utf8) }
   }
 

@@ -70,7 +70,7 @@ public struct NewConfiguration: Sendable, Hashable {
     addressesOf nodes: [NewNode], _ allowsHostNames: Bool
   ) throws(EditError) {
     let first = nodes[0]
-    var owners: [ParsedAddress: String] = [:]
+    var owners: [IPOrHostName: String] = [:]
     var families: [LinkNumber: (family: IPAddress.Family, text: String)] = [:]
     for node in nodes {
       let count = node.addresses.count
@@ -90,7 +90,7 @@ public struct NewConfiguration: Sendable, Hashable {
           throw .refused(
             "\"\(text)\" of node \"\(node.name)\" is neither an IPv4 nor an IPv6 address")
         }
-        if let other = owners.updateValue(node.name, forKey: ParsedAddress(text).identity) {
+        if let other = owners.updateValue(node.name, forKey: IPOrHostName(text).identity) {
           throw .refused(
             other == node.name
               ? "node \"\(other)\" has the address \"\(text)\" twice; links need networks of their own"

@@ -238,10 +238,10 @@ private struct DeviceRequirementsCheck {
         "host \"\(redacted(host))\" is neither an address nor a host name",
         instead: "names have letters, digits, \"-\", \"_\" and dots")
     }
-    let identities = ([ParsedAddress(name)] + known.map(ParsedAddress.address)).map(\.identity)
+    let identities = ([IPOrHostName(name)] + known.map(IPOrHostName.address)).map(\.identity)
     for node in configuration.nodes {
       let texts = node.addresses.texts + [node.name?.value].compactMap(\.self)
-      if texts.contains(where: { identities.contains(ParsedAddress($0).identity) }) {
+      if texts.contains(where: { identities.contains(IPOrHostName($0).identity) }) {
         throw .refused(
           "host \"\(redacted(host))\" is node '\(escaped(node.label))' of this cluster",
           instead: "corosync-qnetd must run outside of it")
@@ -309,7 +309,7 @@ extension DocumentIndex {
     _ section: NewSection, to parent: ConfigurationPath
   ) throws(EditError) -> SourceEdit {
     guard let around = sections(parent).last else { throw .noSuchSection(parent) }
-    let indentation = SectionKeyLayout(section: around, in: self).indentation
+    let indentation = KeyLineStyle(section: around, in: self).indentation
     return InsertionPoint(atEndOfSection: around, of: document)
       .insert(
         try section.lines(indentation, step: document.indentationStep, document.lineEnd))

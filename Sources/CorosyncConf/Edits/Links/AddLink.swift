@@ -34,7 +34,7 @@ public struct AddLink: EditOperation {
   /// Throws ``EditError`` if the link exists, if an address is missing or can't work, or if
   /// corosync would refuse to load the file.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let nodes = try NodeTable(index)
+    let nodes = try EditableNodes(index)
     try nodes.requireIDs()
     try nodes.requirePlainAddressKeys()
     try checkPlace(in: nodes)
@@ -52,7 +52,7 @@ public struct AddLink: EditOperation {
 
   // MARK: Refusals
 
-  private func checkPlace(in nodes: NodeTable) throws(EditError) {
+  private func checkPlace(in nodes: EditableNodes) throws(EditError) {
     guard link <= .highest else {
       throw .refused("there is no link \(link)", instead: "corosync has links 0 to 7")
     }
@@ -76,9 +76,10 @@ public struct AddLink: EditOperation {
         : "corosync refuses a second link without one")
   }
 
-  private func checkAddresses(in nodes: NodeTable, _ links: InterfaceSectionIndex) throws(EditError)
+  private func checkAddresses(in nodes: EditableNodes, _ links: InterfaceSectionIndex)
+    throws(EditError)
   {
-    var table = AddressTable(
+    var table = EditedAddressesCheck(
       nodes.configuration, allowsSharedAddresses: allowsSharedAddresses,
       allowsHostNames: allowsHostNames)
     for (row, node) in nodes.nodes.enumerated() {
@@ -97,7 +98,7 @@ public struct AddLink: EditOperation {
 
   /// Throws if two links have the same address and the same port.
   private func checkPorts(
-    of table: AddressTable, _ configuration: Configuration
+    of table: EditedAddressesCheck, _ configuration: Configuration
   ) throws(EditError) {
     let port = settings.port.map { Int($0) } ?? configuration.port(of: link)
     for (row, links) in table.shared {
@@ -113,7 +114,7 @@ public struct AddLink: EditOperation {
   // MARK: Lines
 
   private func insertion(
-    of address: String, for node: Node, in nodes: NodeTable
+    of address: String, for node: Node, in nodes: EditableNodes
   ) throws(EditError) -> SourceEdit {
     let present = nodes.addressLines(of: node).sorted { ($0.link, $0.line) < ($1.link, $1.line) }
     let lower = present.last { $0.link < link }
@@ -125,7 +126,7 @@ public struct AddLink: EditOperation {
       }
       return try nodes.index.inserting(link.addressKey, address, inSection: section)
     }
-    let line = try SectionKeyLayout(of: document.lines[neighbour.line], in: document)
+    let line = try KeyLineStyle(of: document.lines[neighbour.line], in: document)
       .checkedLine(link.addressKey, address)
     let place = lower == nil ? neighbour.line - 1 : neighbour.line
     return InsertionPoint(behind: place, in: document).insert(line)
@@ -165,10 +166,10 @@ public struct ReaddressLink: EditOperation {
   /// Throws ``EditError`` if a node or its address on the link is missing, or if a new address
   /// can't work.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let nodes = try NodeTable(index)
+    let nodes = try EditableNodes(index)
     try nodes.requireIDs()
     for id in addresses.keys.sorted() { _ = try nodes.node(id) }
-    var table = AddressTable(
+    var table = EditedAddressesCheck(
       nodes.configuration, allowsSharedAddresses: allowsSharedAddresses,
       allowsHostNames: allowsHostNames)
     var edits: [SourceEdit] = []

@@ -58,7 +58,7 @@ struct InterfaceSectionIndex {
     let all = sections.values.joined().sorted()
     let lower = sections.filter { $0.key < link.rawValue }.max { $0.key < $1.key }?.value.last
     guard let model = lower ?? all.last else { return try firstSection(pairs) }
-    let template = SectionLayout(like: model, among: all, in: index)
+    let template = SectionLayoutToCopy(like: model, among: all, in: index)
     // The lowest link comes first, unless the sections are separated by blank lines.
     if lower == nil, !template.isSpaced, let open = index.document.sections[all[0]].openLine {
       return InsertionPoint(behind: open - 1, in: index.document).insert(
@@ -78,7 +78,7 @@ struct InterfaceSectionIndex {
       throw .refused(
         "the file has no section totem", instead: "give it one with \"version: 2\" first")
     }
-    let template = SectionLayout("interface", in: totem, of: index)
+    let template = SectionLayoutToCopy("interface", in: totem, of: index)
     return try template.insertion(of: pairs, behind: close - 1, in: document)
   }
 }
@@ -131,7 +131,7 @@ public struct RemoveLink: EditOperation {
   /// Throws ``EditError`` if there is no such link, if a node would have no link left, or if a
   /// daemon would no longer find its own node.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let nodes = try NodeTable(index)
+    let nodes = try EditableNodes(index)
     try nodes.requirePlainAddressKeys()
     try check(nodes)
     var removal = LineAndSectionRemover(from: nodes.document)
@@ -153,7 +153,7 @@ public struct RemoveLink: EditOperation {
   /// In any section `interface`, corosync treats a key with a dot (`x.y`) or a key in an inner
   /// section as a setting of link 0. Source: totemconfig.c `get_interface_params`.
   private func refuseStrayKeys(
-    after edits: [SourceEdit], of nodes: NodeTable
+    after edits: [SourceEdit], of nodes: EditableNodes
   ) throws(EditError) {
     guard link == .lowest, let after = try? nodes.document.edited(edits) else { return }
     let stray = Projection(after).entries(prefix: "totem.interface.").first { entry in
@@ -167,7 +167,7 @@ public struct RemoveLink: EditOperation {
       instead: "remove that key first")
   }
 
-  private func check(_ nodes: NodeTable) throws(EditError) {
+  private func check(_ nodes: EditableNodes) throws(EditError) {
     let present = nodes.configuration.links
     guard present.contains(link) else {
       throw .refused(

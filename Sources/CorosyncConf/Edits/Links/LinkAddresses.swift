@@ -33,7 +33,7 @@ public struct LinkAddresses: Sendable, Hashable {
     if given.isEmpty, network == nil {
       throw .refused("the link has no addresses, and no network such as 10.20.20.0/24")
     }
-    let nodes = try NodeTable(configuration.index)
+    let nodes = try EditableNodes(configuration.index)
     try nodes.requireIDs()
     var addresses = try givenAddresses(in: nodes)
     guard let network else { return addresses }
@@ -45,7 +45,7 @@ public struct LinkAddresses: Sendable, Hashable {
     return addresses
   }
 
-  private func givenAddresses(in nodes: NodeTable) throws(EditError) -> [NodeID: String] {
+  private func givenAddresses(in nodes: EditableNodes) throws(EditError) -> [NodeID: String] {
     var addresses: [NodeID: String] = [:]
     for (text, address) in given.sorted(by: { $0.key < $1.key }) {
       let id = try nodes.configuration.nodeID(of: text)
@@ -60,7 +60,7 @@ public struct LinkAddresses: Sendable, Hashable {
   // MARK: Host parts
 
   private func addresses(
-    of rest: [Node], in network: IPNetwork, _ nodes: NodeTable
+    of rest: [Node], in network: IPNetwork, _ nodes: EditableNodes
   ) throws(EditError) -> [NodeID: String] {
     let link = try source(for: rest, network, nodes.configuration)
     var addresses: [NodeID: String] = [:]
@@ -118,7 +118,7 @@ public struct LinkAddresses: Sendable, Hashable {
   }
 
   private func refuseRepetition(
-    _ addresses: [NodeID: String], in nodes: NodeTable
+    _ addresses: [NodeID: String], in nodes: EditableNodes
   ) throws(EditError) {
     var owners: [IPAddress: NodeID] = [:]
     for (id, text) in addresses.sorted(by: { $0.key < $1.key }) {
@@ -133,19 +133,19 @@ public struct LinkAddresses: Sendable, Hashable {
 }
 
 /// The addresses of all nodes after a change, and the checks that they have to pass.
-struct AddressTable {
+struct EditedAddressesCheck {
   struct Row {
     let label: String
     var addresses: [LinkNumber: String]
   }
 
-  private struct Cell: Hashable {
+  private struct CellPosition: Hashable {
     let row: Int
     let link: LinkNumber
   }
 
   private(set) var rows: [Row]
-  private var changed: [Cell] = []
+  private var changed: [CellPosition] = []
 
   private let ipVersion: String?
 
@@ -171,7 +171,7 @@ struct AddressTable {
 
   mutating func set(_ address: String, row: Int, link: LinkNumber) {
     rows[row].addresses[link] = address
-    changed.append(Cell(row: row, link: link))
+    changed.append(CellPosition(row: row, link: link))
   }
 
   func check() throws(EditError) {
@@ -188,21 +188,21 @@ struct AddressTable {
     changed.compactMap { cell in
       let address = identity(cell)
       let links = rows[cell.row].addresses.keys.filter {
-        identity(Cell(row: cell.row, link: $0)) == address
+        identity(CellPosition(row: cell.row, link: $0)) == address
       }
       return links.count > 1 ? (cell.row, links.sorted()) : nil
     }
   }
 
-  private func text(_ cell: Cell) -> String { rows[cell.row].addresses[cell.link] ?? "" }
+  private func text(_ cell: CellPosition) -> String { rows[cell.row].addresses[cell.link] ?? "" }
 
-  private func identity(_ cell: Cell) -> ParsedAddress { ParsedAddress(text(cell)).identity }
+  private func identity(_ cell: CellPosition) -> IPOrHostName { IPOrHostName(text(cell)).identity }
 
-  private func subject(_ cell: Cell) -> String {
+  private func subject(_ cell: CellPosition) -> String {
     "\"\(text(cell))\" for node \(rows[cell.row].label) on link \(cell.link)"
   }
 
-  private func unreachable(_ cell: Cell, _ kind: String) -> EditError {
+  private func unreachable(_ cell: CellPosition, _ kind: String) -> EditError {
     .refused(
       "\(subject(cell)) is \(kind) address, by which other nodes can't reach it",
       instead: "give the node's own address in that network")
@@ -210,7 +210,7 @@ struct AddressTable {
 
   // MARK: One address
 
-  private func checkText(_ cell: Cell) throws(EditError) {
+  private func checkText(_ cell: CellPosition) throws(EditError) {
     let text = text(cell)
     guard let address = IPAddress(text), !text.contains("%") else { return try checkName(cell) }
     if address.unmapped != address {
@@ -228,7 +228,7 @@ struct AddressTable {
     }
   }
 
-  private func checkName(_ cell: Cell) throws(EditError) {
+  private func checkName(_ cell: CellPosition) throws(EditError) {
     let name = text(cell)
     if name.contains("%") {
       throw .refused(
@@ -279,10 +279,10 @@ struct AddressTable {
   // MARK: All links
 
   private func checkRepetition() throws(EditError) {
-    var uses: [ParsedAddress: [Cell]] = [:]
+    var uses: [IPOrHostName: [CellPosition]] = [:]
     for (row, content) in rows.enumerated() {
       for link in content.addresses.keys.sorted() {
-        let cell = Cell(row: row, link: link)
+        let cell = CellPosition(row: row, link: link)
         uses[identity(cell), default: []].append(cell)
       }
     }
@@ -293,7 +293,7 @@ struct AddressTable {
     }
   }
 
-  private func refuse(_ cell: Cell, like other: Cell) throws(EditError) {
+  private func refuse(_ cell: CellPosition, like other: CellPosition) throws(EditError) {
     if cell.row != other.row {
       throw .refused(
         "\(subject(cell)) is the address of node \(rows[other.row].label) on link \(other.link)",

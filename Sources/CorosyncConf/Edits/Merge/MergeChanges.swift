@@ -113,7 +113,7 @@ extension MergeConflict: CustomStringConvertible {
 /// A node is identified by its `nodeid` and a link by its number. Sections that the daemon merges
 /// have one path. The document is read once.
 struct DocumentIndexForMerge {
-  struct Key {
+  struct KeyWithLines {
     /// The path of the key's section; nil for the top level.
     let section: ConfigurationPath?
 
@@ -131,7 +131,7 @@ struct DocumentIndexForMerge {
   /// The indices of the sections with each path, at least one.
   private(set) var sections: [ConfigurationPath: [Int]] = [:]
 
-  private(set) var keys: [ConfigurationPath: Key] = [:]
+  private(set) var keys: [ConfigurationPath: KeyWithLines] = [:]
 
   /// The paths of all sections and keys, without duplicates; a section comes before its content.
   private(set) var sectionOrder: [ConfigurationPath] = []
@@ -172,13 +172,13 @@ struct DocumentIndexForMerge {
     let (around, document) = (paths[section], document)
     func path(_ line: Line) -> ConfigurationPath {
       let path = ConfigurationPath(document.text(line.name), in: around)
-      return MultiValueKey(names: path.names)?.path(of: document.text(line.value), path) ?? path
+      return RepeatableKey(names: path.names)?.path(of: document.text(line.value), path) ?? path
     }
     for line in index.pairs[section].map({ document.lines[$0] }) {
       let path = path(line)
       let value = Array(document[line.value])
       if keys[path] == nil { keyOrder.append(path) }
-      keys[path, default: Key(section: around, lines: [], line: line, value: value)].lines
+      keys[path, default: KeyWithLines(section: around, lines: [], line: line, value: value)].lines
         .append(line)
     }
     // If the daemon merges sections, the last one counts.

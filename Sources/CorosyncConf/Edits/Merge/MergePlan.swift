@@ -108,7 +108,8 @@ struct MergePlan {
   /// The values of all keys in the merged file.
   var values: [ConfigurationPath: [UInt8]] {
     let (removed, added) = (Set(removed), Set(added))
-    func isIn(_ sections: Set<ConfigurationPath>, _ key: DocumentIndexForMerge.Key) -> Bool {
+    func isIn(_ sections: Set<ConfigurationPath>, _ key: DocumentIndexForMerge.KeyWithLines) -> Bool
+    {
       !sections.isEmpty
         && DocumentIndexForMerge.chain(from: key.section).contains(where: sections.contains)
     }
@@ -243,7 +244,7 @@ struct MergeWriter {
     }
     var edits: [SourceEdit] = []
     for (section, keys) in newKeys(in: theirs).sorted(by: { $0.key < $1.key }) {
-      let style = SectionKeyLayout(section: section, in: theirs.index)
+      let style = KeyLineStyle(section: section, in: theirs.index)
       let new = keys.flatMap { path, value in
         lines(before: path) + style.line(path.last.name, value)
       }

@@ -47,7 +47,7 @@ public struct AddNode: EditOperation {
   /// Throws ``EditError`` if the name, the id or an address is in use or can't work, or if the node
   /// does not have the same links as the other nodes.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let nodes = try NodeTable(index)
+    let nodes = try EditableNodes(index)
     try nodes.requireIDs()
     try nodes.requirePlainAddressKeys()
     try nodes.check(newName: name)
@@ -80,7 +80,7 @@ public struct AddNode: EditOperation {
 
   // MARK: Refusals
 
-  private func checkedID(in nodes: NodeTable) throws(EditError) -> NodeID {
+  private func checkedID(in nodes: EditableNodes) throws(EditError) -> NodeID {
     guard let id else { return try nextID(in: nodes.configuration) }
     let limit = Self.limit(nodes.configuration)
     guard (1...limit).contains(id.rawValue) else {
@@ -94,7 +94,7 @@ public struct AddNode: EditOperation {
     return id
   }
 
-  private func checkAddresses(in nodes: NodeTable) throws(EditError) {
+  private func checkAddresses(in nodes: EditableNodes) throws(EditError) {
     let links = nodes.configuration.links
     guard !links.isEmpty else {
       throw .refused("no node has an address", instead: "add a link first")
@@ -109,7 +109,7 @@ public struct AddNode: EditOperation {
       throw .refused(
         "the other nodes have no link \(other)", instead: "add the link for all nodes first")
     }
-    var table = AddressTable(nodes.configuration, allowsHostNames: allowsHostNames)
+    var table = EditedAddressesCheck(nodes.configuration, allowsHostNames: allowsHostNames)
     let row = table.addRow(name)
     for link in links { table.set(addresses[link] ?? "", row: row, link: link) }
     try table.check()
@@ -117,7 +117,7 @@ public struct AddNode: EditOperation {
 
   // MARK: The section
 
-  private func insertion(_ id: NodeID, in nodes: NodeTable) throws(EditError) -> SourceEdit {
+  private func insertion(_ id: NodeID, in nodes: EditableNodes) throws(EditError) -> SourceEdit {
     let (last, model) = try nodes.lastSections()
     let isWritten = nodes.nodes.allSatisfy { $0.votes != nil }
     let addresses: [KeyValue] = addresses.sorted { $0.key < $1.key }.map { ($0.addressKey, $1) }
@@ -130,13 +130,13 @@ public struct AddNode: EditOperation {
     let siblings = nodes.index.sections("nodelist.node").filter {
       nodes.document.sections[$0].parent == parent
     }
-    let template = SectionLayout(like: model, among: siblings, in: nodes.index)
+    let template = SectionLayoutToCopy(like: model, among: siblings, in: nodes.index)
     let close = nodes.document.sections[last].closeLine
     return try template.insertion(of: pairs, behind: close, in: nodes.document)
   }
 }
 
-extension NodeTable {
+extension EditableNodes {
   /// Returns the section behind which a new node is added, and the section whose layout it copies.
   fileprivate func lastSections() throws(EditError) -> (last: Int, model: Int) {
     guard let last = configuration.nodeSections.max(by: { $0.key < $1.key })?.value.last else {

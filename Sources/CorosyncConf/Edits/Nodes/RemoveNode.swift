@@ -21,7 +21,7 @@ public struct RemoveNode: EditOperation {
   /// Throws ``EditError`` if there is no such node, if it is the last one, or if corosync would
   /// ignore the remaining node list.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let nodes = try NodeTable(index)
+    let nodes = try EditableNodes(index)
     let node = try nodes.node(id)
     try checkRest(of: nodes, without: node)
     let adjustment = QuorumSectionUpdater(nodes.configuration)
@@ -34,7 +34,7 @@ public struct RemoveNode: EditOperation {
     return setsTwoNode ? try edits + adjustment.twoNodeEdits(after: edits) : edits
   }
 
-  private func checkRest(of nodes: NodeTable, without node: Node) throws(EditError) {
+  private func checkRest(of nodes: EditableNodes, without node: Node) throws(EditError) {
     let rest = nodes.nodes.filter { $0.position != node.position }
     guard let first = rest.first else {
       throw .refused(

@@ -8,7 +8,7 @@ enum KeyNotReadHazard: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     // A misspelt section is one mistake, however many keys it has.
     var unknown: Set<String> = []
-    return UnreadKey.added(to: subject.new, since: subject.old).filter { key in
+    return MisnamedKey.added(to: subject.new, since: subject.old).filter { key in
       let section = key.names.split(separator: ".").dropLast().joined(separator: ".")
       return section.isEmpty || Catalogue.section(section) != nil
         || unknown.insert(section).inserted
@@ -17,7 +17,7 @@ enum KeyNotReadHazard: HazardRule {
 }
 
 /// A key that nothing reads, with the keys that its author probably meant.
-package struct UnreadKey: Sendable {
+package struct MisnamedKey: Sendable {
   /// The path of the key, with the names of its sections and without selectors.
   package let names: String
 
@@ -37,11 +37,11 @@ package struct UnreadKey: Sendable {
   /// Returns the unread keys that `new` has and `old` does not.
   ///
   /// Takes time in proportion to the files.
-  package static func added(to new: Configuration, since old: Configuration) -> [UnreadKey] {
+  package static func added(to new: Configuration, since old: Configuration) -> [MisnamedKey] {
     let found = new.keysWithoutEntry
     if found.isEmpty { return [] }
     let known = Set(old.keysWithoutEntry.map(\.fullPath))
-    return found.filter { !known.contains($0.fullPath) }.compactMap { UnreadKey($0, new.secrets) }
+    return found.filter { !known.contains($0.fullPath) }.compactMap { MisnamedKey($0, new.secrets) }
   }
 
   private init?(_ key: KeyInSection, _ secrets: Secrets) {

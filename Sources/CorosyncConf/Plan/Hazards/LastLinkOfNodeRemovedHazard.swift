@@ -6,7 +6,7 @@ enum LastLinkOfNodeRemovedHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let cluster = subject.cluster else { return [] }
-    let loss = LinkLoss(subject)
+    let loss = ConnectionsLostByChange(subject)
     guard loss.cutOff != loss.peers else { return [] }
     let connected = cluster.connectedLinks
     return subject.new.nodes.compactMap { node in

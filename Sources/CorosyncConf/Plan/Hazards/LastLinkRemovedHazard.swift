@@ -8,7 +8,7 @@ enum LastLinkRemovedHazard: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     // If no link stays at all, another rule reports it.
     guard !subject.keptLinks.isEmpty else { return [] }
-    let loss = LinkLoss(subject)
+    let loss = ConnectionsLostByChange(subject)
     guard !loss.peers.isEmpty, loss.cutOff == loss.peers else { return [] }
     let isOne = loss.links.count == 1
     return [

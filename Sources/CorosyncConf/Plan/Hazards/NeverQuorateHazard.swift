@@ -6,7 +6,7 @@ enum NeverQuorateHazard: HazardRule {
   static let ids: [Hazard.ID] = ["never-quorate"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let change = QuorumSettingsChange(subject)
+    let change = NewQuorumDangerFinder(subject)
     // If the present members lose quorum, another rule reports it.
     guard case .neverQuorate(let verdict)? = change.newDanger,
       QuorumLostHazard.hazards(of: subject).isEmpty

@@ -21,7 +21,7 @@ enum ProxmoxNodeInUseHazard: HazardRule {
     }
   }
 
-  private static func notices(_ use: ProxmoxNodeReferences, of name: String) -> [Hazard] {
+  private static func notices(_ use: NodeUsesInProxmox, of name: String) -> [Hazard] {
     let node = "node '\(escaped(name))'"
     var messages: [String] = []
     if !use.haResources.isEmpty {

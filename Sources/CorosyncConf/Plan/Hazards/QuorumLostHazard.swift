@@ -24,7 +24,7 @@ enum QuorumLostHazard: HazardRule {
   }
 
   private static func advice(_ state: ClusterState, _ subject: HazardSubject) -> String {
-    let change = QuorumSettingsChange(subject)
+    let change = NewQuorumDangerFinder(subject)
     if case .neverQuorate? = change.newDanger { return change.advice }
     if !state.joinedIDs.isSuperset(of: subject.old.nodeIDs) {
       return

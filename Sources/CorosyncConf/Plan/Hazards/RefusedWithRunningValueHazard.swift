@@ -7,11 +7,12 @@ enum RefusedWithRunningValueHazard: HazardRule {
   static let kind = Hazard.Kind.refusedByReload
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    ReloadFindings(of: subject.new, over: subject.old, options: subject.options).additions.map {
-      hazard(
-        "running daemons read the file with the transport and ip_version that they have, and refuse "
-          + "it: " + $0.message,
-        advice: "stop corosync on all nodes for the change")
-    }
+    FaultsAtReloadAndStart(of: subject.new, over: subject.old, options: subject.options).additions
+      .map {
+        hazard(
+          "running daemons read the file with the transport and ip_version that they have, and refuse "
+            + "it: " + $0.message,
+          advice: "stop corosync on all nodes for the change")
+      }
   }
 }

@@ -6,7 +6,7 @@ enum SplitBrainHazard: HazardRule {
   static let ids: [Hazard.ID] = ["split-brain"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let change = QuorumSettingsChange(subject)
+    let change = NewQuorumDangerFinder(subject)
     guard case .splitBrain(let split)? = change.newDanger else { return [] }
     let isAlone = split.part.count == 1
     let verb =

@@ -1,17 +1,19 @@
 /// A change of votes so large that the old and the new file give quorum to different nodes.
 ///
 /// If the network splits while one reload makes the change, both parts are quorate: see
-/// ``VoteChange``. Steps avoid that in most cases, and the hazard is then only a notice. It is also
-/// a notice if one of the parts needs nodes that are not members, because no steps can reach those.
+/// ``QuorumOverlapCheck``. Steps avoid that in most cases, and the hazard is then only a notice. It
+/// is also a notice if one of the parts needs nodes that are not members, because no steps can
+/// reach those.
 enum VotesJumpHazard: HazardRule {
   static let ids: [Hazard.ID] = [.votesJump]
   static let kind = Hazard.Kind.notice
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    guard let votes = VoteChange(from: subject.old, to: subject.new, cluster: subject.cluster),
+    guard
+      let votes = QuorumOverlapCheck(from: subject.old, to: subject.new, cluster: subject.cluster),
       let part = votes.jump
     else { return [] }
-    let change = QuorumSettingsChange(subject)
+    let change = NewQuorumDangerFinder(subject)
     // Settings that are dangerous in themselves are refused by other rules, and must be mendable.
     guard [subject.old, subject.new].allSatisfy({ QuorumSettings($0).danger == nil })
     else { return [] }

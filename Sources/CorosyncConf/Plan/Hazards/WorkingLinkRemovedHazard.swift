@@ -4,7 +4,7 @@ enum WorkingLinkRemovedHazard: HazardRule {
   static let kind = Hazard.Kind.notice
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let loss = LinkLoss(subject)
+    let loss = ConnectionsLostByChange(subject)
     guard loss.cutOff.isEmpty, !loss.links.isEmpty else { return [] }
     return [
       hazard(

@@ -130,8 +130,8 @@ public enum CrossFileRules {
   /// A private address that more than two clusters have is reused in separate networks.
   private static func owners(
     _ clusters: [FileWithTraits]
-  ) -> [ParsedAddress: [(cluster: FileWithTraits, address: NodeAddress)]] {
-    var owners: [ParsedAddress: [(cluster: FileWithTraits, address: NodeAddress)]] = [:]
+  ) -> [IPOrHostName: [(cluster: FileWithTraits, address: NodeAddress)]] {
+    var owners: [IPOrHostName: [(cluster: FileWithTraits, address: NodeAddress)]] = [:]
     let codes = clusters.flatMap { $0.traits.addresses.map { $0.code ?? 0 } }.sorted()
     let repeated = Set(zip(codes, codes.dropFirst()).filter(==).map(\.0))
     for cluster in clusters where !repeated.isEmpty {
@@ -195,7 +195,7 @@ public final class ClusterTraits: Sendable {
   private let ports: [LinkNumber: Int]
 
   /// All addresses, to tell whether two files with one cluster name are copies.
-  var identities: Set<ParsedAddress> {
+  var identities: Set<IPOrHostName> {
     madeIdentities { AddressSet(all: Set(allAddresses.map(\.meaning))) }.all
   }
   private let allAddresses: [NodeAddress]
@@ -203,7 +203,7 @@ public final class ClusterTraits: Sendable {
 
   /// Wraps the set so that Swift need not search all conformances at each start, as ``ValueSinceRelease``
   /// explains.
-  private struct AddressSet { let all: Set<ParsedAddress> }
+  private struct AddressSet { let all: Set<IPOrHostName> }
 
   /// The multicast group of the cluster; nil unless the transport is udp.
   let group: MulticastGroup?
@@ -260,7 +260,7 @@ extension NodeAddress {
 
 extension ClusterTraits {
   struct MulticastGroup: Hashable, Sendable {
-    let address: ParsedAddress
+    let address: IPOrHostName
     var port: Int
 
     init?(_ configuration: Configuration) {
@@ -268,7 +268,7 @@ extension ClusterTraits {
       guard
         let address = written ?? configuration.totem.clusterName.map({ Self.made(of: $0.value) })
       else { return nil }
-      self.address = ParsedAddress(address)
+      self.address = IPOrHostName(address)
       port = configuration.port(of: .lowest)
     }
 

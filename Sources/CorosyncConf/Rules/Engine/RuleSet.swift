@@ -50,7 +50,7 @@ public struct RuleSet: Sendable {
   public func check(_ subject: RuleSubject) -> [Diagnostic] {
     let findings =
       rules.contains { $0 is LayoutRule.Type }
-      ? findings(about: subject, CorrectedLayout.CorrectionPass.allCases[...])
+      ? findings(about: subject, CorrectedLayout.PassKind.allCases[...])
       : findings(about: subject)
     return findings.withAllowedRepairs(in: subject.document)
   }
@@ -80,7 +80,7 @@ extension RuleSet {
   ///
   /// If the corrections remove no refusal of corosync, the uncorrected file is checked instead.
   private func findings(
-    about subject: RuleSubject, _ steps: ArraySlice<CorrectedLayout.CorrectionPass>
+    about subject: RuleSubject, _ steps: ArraySlice<CorrectedLayout.PassKind>
   ) -> [Diagnostic] {
     guard let step = steps.first else { return findings(about: subject) }
     let asRead = findings(about: subject, steps.dropFirst())

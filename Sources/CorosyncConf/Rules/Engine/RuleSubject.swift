@@ -21,7 +21,7 @@ public struct RuleSubject: Sendable {
   private let madeKeys = LazyValue<[KeyInSection]>()
 
   /// The marks that at least one key has.
-  let marks: KeyFlagsForRules
+  let marks: RulePrefilterFlags
 
   /// The keys that are unknown, in sections that are known.
   let unknownKeys: [KeyInSection]
@@ -95,16 +95,16 @@ public struct RuleSubject: Sendable {
   /// Returns the marks of all keys, the unknown keys, and true if a name may be repeated.
   private static func surveyKeys(
     of configuration: Configuration
-  ) -> (KeyFlagsForRules, unknown: [KeyInSection], hasRepetition: Bool) {
+  ) -> (RulePrefilterFlags, unknown: [KeyInSection], hasRepetition: Bool) {
     let (document, sections) = (configuration.document, configuration.projection.sections)
     let bytes = document.bytes
-    var marks: KeyFlagsForRules = []
+    var marks: RulePrefilterFlags = []
     var unknown: [KeyInSection] = []
     var codes: [UInt64] = []
     codes.reserveCapacity(document.lines.count)
     for (index, line) in document.lines.enumerated() where line.kind == .pair {
       let home = sections[line.section]
-      let own = KeyFlagsForRules(line, home, in: bytes)
+      let own = RulePrefilterFlags(line, home, in: bytes)
       marks.formUnion(own)
       if own.contains(.unknown) { unknown.append(KeyInSection(line: index, of: configuration)) }
       // With the section in their high bits, the codes are nearly sorted.
@@ -118,13 +118,13 @@ public struct RuleSubject: Sendable {
   var keys: [KeyInSection] { madeKeys { keys(in: { _ in true }) } }
 
   /// Returns the keys of some sections, line by line.
-  func keys(in isWanted: (SectionPathFacts) -> Bool) -> [KeyInSection] {
+  func keys(in isWanted: (SectionPathWithFacts) -> Bool) -> [KeyInSection] {
     let (lines, wanted) = (configuration.document.lines, sections.map(isWanted))
     return lines.indices.filter { lines[$0].kind == .pair && wanted[lines[$0].section] }
       .map { KeyInSection(line: $0, of: configuration) }
   }
 
-  var sections: [SectionPathFacts] { configuration.projection.sections }
+  var sections: [SectionPathWithFacts] { configuration.projection.sections }
 
   func hasSection(_ path: String) -> Bool { sections.contains { $0.path == path } }
 

@@ -130,7 +130,7 @@ extension Configuration {
   ///
   /// Nil if the text can't be used, or if it is a name that is unknown or not looked up.
   package func address(of text: String, _ resolver: Resolver?) -> IPAddress? {
-    ParsedAddress(text).address(ConfiguredLinks.families(self), resolver)
+    IPOrHostName(text).address(ConfiguredLinks.families(self), resolver)
   }
 }
 
@@ -184,7 +184,7 @@ enum LocalNodeFinder {
     }
     let own = Set(options.localAddresses)
     func isOwn(_ text: String) -> Bool {
-      switch ParsedAddress(text) {
+      switch IPOrHostName(text) {
       case .address(let address): own.contains(address)
       case .name(let name):
         options.resolver?.addresses(of: name).contains(where: own.contains) ?? false

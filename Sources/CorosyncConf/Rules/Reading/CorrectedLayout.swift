@@ -3,7 +3,7 @@
 /// Other findings about the original file often only follow from these lines.
 struct CorrectedLayout {
   /// The steps of the correction, each of which starts from the result of the one before.
-  enum CorrectionPass: CaseIterable {
+  enum PassKind: CaseIterable {
     /// Lines that were copied with the file.
     case surroundings
     /// Characters that are invisible or look like others, as web pages and some editors write them.
@@ -16,7 +16,7 @@ struct CorrectedLayout {
 
   /// A place that has to be corrected.
   struct Fault {
-    enum Kind: String, CaseIterable {
+    enum RuleName: String, CaseIterable {
       case textAroundFile = "text-around-file"
       case byteOrderMark = "byte-order-mark"
       case invisibleCharacter = "invisible-character"
@@ -37,7 +37,7 @@ struct CorrectedLayout {
       }
     }
 
-    let kind: Kind
+    let kind: RuleName
     let range: Range<Int>
     let message: String
 
@@ -57,7 +57,7 @@ struct CorrectedLayout {
   /// Finds the places that one step corrects; nil if there are none.
   ///
   /// Takes time in proportion to the file.
-  init?(_ document: Document, _ step: CorrectionPass) {
+  init?(_ document: Document, _ step: PassKind) {
     faults =
       switch step {
       case .surroundings: TextAroundFileFinder.faults(in: document)
@@ -81,7 +81,7 @@ struct CorrectedLayout {
   }
 }
 
-extension CorrectedLayout.CorrectionPass {
+extension CorrectedLayout.PassKind {
   func mayBeNeeded(_ subject: RuleSubject) -> Bool {
     self != .values || !subject.marks.isDisjoint(with: [.numberSign, .quoted])
   }

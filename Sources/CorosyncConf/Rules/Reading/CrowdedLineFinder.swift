@@ -31,7 +31,7 @@ struct CrowdedLineFinder {
     let brace = joinedBrace
     joinedBrace = nil
     guard line.range.count <= FileSizeLimit.correctedLine else { return }
-    var scanner = StatementScanner(document, line, behind: brace)
+    var scanner = LineStatementSplitter(document, line, behind: brace)
     guard scanner.run() else { return }
     let parts = scanner.parts
     if let last = parts.last, last.kind == .name {
@@ -79,7 +79,9 @@ struct CrowdedLineFinder {
   }
 
   /// Returns edits that put each part on a line of its own and remove what follows the last one.
-  private func edits(_ parts: [StatementScanner.Token], _ end: Int, _ line: Line) -> [SourceEdit] {
+  private func edits(_ parts: [LineStatementSplitter.Token], _ end: Int, _ line: Line)
+    -> [SourceEdit]
+  {
     let indent = Array(document[line.content].prefix(while: \.isBlank))
     var depth = 0
     var edits: [SourceEdit] = []
@@ -104,7 +106,7 @@ struct CrowdedLineFinder {
 }
 
 /// Splits a line into statements by their form.
-struct StatementScanner {
+struct LineStatementSplitter {
   struct Token {
     enum Kind { case open, close, pair, comment, name }
 

@@ -80,7 +80,7 @@ extension Document {
   static let sectionNames = Set(
     Catalogue.sections.compactMap { $0.name.split(separator: ".").last.map(String.init) })
 
-  private static let known = NameHashTable(Array(sectionNames))
+  private static let known = NameToIndexTable(Array(sectionNames))
 
   private static let longestSectionName = sectionNames.map(\.utf8.count).max() ?? 0
 }
@@ -88,5 +88,5 @@ extension Document {
 extension EditError {
   /// The error for a file that belongs to another program.
   package static let foreignFile = EditError.refused(
-    NonCorosyncContent.otherProgram(NonCorosyncContent.noSections))
+    NonCorosyncFilePart.otherProgram(NonCorosyncFilePart.noSections))
 }

@@ -5,7 +5,7 @@ struct KeyInSection: Sendable {
 
   /// The index in the document's sections.
   let section: Int
-  let home: SectionPathFacts
+  let home: SectionPathWithFacts
 
   let name: String
 
@@ -40,40 +40,40 @@ extension KeyInSection {
 /// feature.
 ///
 /// A mark means that a rule may find something, not that it does.
-struct KeyFlagsForRules: OptionSet, Sendable {
+struct RulePrefilterFlags: OptionSet, Sendable {
   let rawValue: UInt16
 
   /// Keys whose name is not in the catalogue.
-  static let unknown = KeyFlagsForRules(rawValue: 1)
+  static let unknown = RulePrefilterFlags(rawValue: 1)
   /// Keys that may belong to other parts of the map, or that other programs set.
-  static let reserved = KeyFlagsForRules(rawValue: 2)
-  static let dotted = KeyFlagsForRules(rawValue: 4)
-  static let retired = KeyFlagsForRules(rawValue: 8)
+  static let reserved = RulePrefilterFlags(rawValue: 2)
+  static let dotted = RulePrefilterFlags(rawValue: 4)
+  static let retired = RulePrefilterFlags(rawValue: 8)
   /// Keys with a value that corosync ignores.
-  static let ignoring = KeyFlagsForRules(rawValue: 16)
+  static let ignoring = RulePrefilterFlags(rawValue: 16)
 
   /// Values with a `#`, values in quotation marks, and values that end with a byte A0.
-  static let numberSign = KeyFlagsForRules(rawValue: 32)
-  static let quoted = KeyFlagsForRules(rawValue: 64)
-  static let cut = KeyFlagsForRules(rawValue: 128)
+  static let numberSign = RulePrefilterFlags(rawValue: 32)
+  static let quoted = RulePrefilterFlags(rawValue: 64)
+  static let cut = RulePrefilterFlags(rawValue: 128)
 
   /// Keys that were added in a release after ``oldRelease``.
-  static let recent = KeyFlagsForRules(rawValue: 2048)
+  static let recent = RulePrefilterFlags(rawValue: 2048)
   static let oldRelease = Release(3, 1, 0)
 
   /// Keys that a transport does not use.
-  static func unused(by transport: Transport) -> KeyFlagsForRules {
+  static func unused(by transport: Transport) -> RulePrefilterFlags {
     switch transport {
-    case .knet: KeyFlagsForRules(rawValue: 256)
-    case .udpu: KeyFlagsForRules(rawValue: 512)
-    case .udp: KeyFlagsForRules(rawValue: 1024)
+    case .knet: RulePrefilterFlags(rawValue: 256)
+    case .udpu: RulePrefilterFlags(rawValue: 512)
+    case .udp: RulePrefilterFlags(rawValue: 1024)
     }
   }
 }
 
-extension KeyFlagsForRules {
+extension RulePrefilterFlags {
   /// Creates the marks that every line with this key has.
-  init(_ entry: CatalogueKeyDefinition) {
+  init(_ entry: CatalogueKeyTableRow) {
     self = []
     if entry.name == "*" { insert(.unknown) }
     if entry.origin != .file { insert(.reserved) }
@@ -87,7 +87,7 @@ extension KeyFlagsForRules {
   }
 
   /// Creates the marks of a line with a key.
-  init(_ line: Line, _ home: SectionPathFacts, in bytes: [UInt8]) {
+  init(_ line: Line, _ home: SectionPathWithFacts, in bytes: [UInt8]) {
     let value = line.value
     let name = bytes.span.extracting(line.name)
     let known = home.key(name)
@@ -149,7 +149,7 @@ extension Document {
 /// The keys in each section, for repairs that rename a key or section.
 ///
 /// Such a repair must not make a second line for a key, since only one of the two would count.
-struct KeysBySection {
+struct KeyNameClashIndex {
   /// A name in a section, or in sections that the daemon merges.
   private struct NameInSection: Hashable {
     let section: Int

@@ -4,7 +4,7 @@
 struct LookalikeCharacterFinder {
   private struct Match {
     let range: Range<Int>
-    let kind: CorrectedLayout.Fault.Kind
+    let kind: CorrectedLayout.Fault.RuleName
 
     /// The text that was meant.
     let text: String
@@ -168,7 +168,7 @@ extension LookalikeCharacterFinder {
   private func standsForColon(at place: Int) -> Bool {
     guard Self.beforeValue(line).contains(place) else { return false }
     let name = document[line.range.lowerBound..<place].split(whereSeparator: \.isBlank)
-    return name.count == 1 && name[0].allSatisfy { StatementScanner.isLetter($0) }
+    return name.count == 1 && name[0].allSatisfy { LineStatementSplitter.isLetter($0) }
   }
 
   /// Returns the end of a code that sets a terminal's color, such as `ESC [ 0 m`, or marks pasted
@@ -181,7 +181,7 @@ extension LookalikeCharacterFinder {
   }
 
   private mutating func add(
-    _ kind: CorrectedLayout.Fault.Kind, _ range: Range<Int>, _ text: String, _ message: String
+    _ kind: CorrectedLayout.Fault.RuleName, _ range: Range<Int>, _ text: String, _ message: String
   ) {
     found.append(Match(range: range, kind: kind, text: text, message: message))
     if text == ":", range.lowerBound < valueStart { beginValue(at: range.upperBound) }

@@ -126,7 +126,7 @@ struct ProxmoxMisreadLineFinder {
     case (.open?, .pair), (.pair?, .open): return Self.keyForSection
     case (nil, .pair) where Self.expectedSections.contains(path) && !name.contains("."):
       return Self.keyForSection
-    case (.pair?, .pair) where MultiValueKey(names: path) != nil:
+    case (.pair?, .pair) where RepeatableKey(names: path) != nil:
       return .misread("keeps only the last line of this key")
     default: return nil
     }

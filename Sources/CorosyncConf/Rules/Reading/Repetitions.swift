@@ -19,7 +19,7 @@ struct RepeatedAddresses: Sendable {
   /// Finds the repeated addresses, in time proportional to the nodes except for sorting.
   init(_ configuration: Configuration) {
     guard configuration.addresses.mayRepeat(by: { $0.code }) else { return }
-    var known: [ParsedAddress: (node: Node, address: NodeAddress)] = [:]
+    var known: [IPOrHostName: (node: Node, address: NodeAddress)] = [:]
     for node in configuration.nodes {
       for address in node.linkAddresses where !address.value.isEmpty {
         // Invalid texts are compared like names, without regard to case.

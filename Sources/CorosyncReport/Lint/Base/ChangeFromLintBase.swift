@@ -29,7 +29,8 @@ struct ChangeFromLintBase {
     versionBase = isRaised ? target ?? old : old
   }
 
-  /// Returns the findings of the rules in ``HazardRuleForLint/all``, without the suppressed ones.
+  /// Returns the findings of the rules in ``LintHazardDescription/all``, without the suppressed
+  /// ones.
   ///
   /// `faults` are the findings about the new file; a wrong value gets no second one.
   func findings(besides faults: [Diagnostic]) -> [Diagnostic] {
@@ -62,7 +63,7 @@ struct ChangeFromLintBase {
     hazards += renamedAndRenumbered(besides: hazards)
     if !hazards.contains(where: { $0.id == "never-quorate" }) { hazards += lossOfQuorum }
     hazards = hazards.filter {
-      HazardRuleForLint[$0.id] != nil && $0.range.map(wrongValues.contains) != true
+      LintHazardDescription[$0.id] != nil && $0.range.map(wrongValues.contains) != true
     }
     let advice = SafeChangeCommands(file: name, subject, hazards)
     let links = linksByAddress
@@ -93,7 +94,7 @@ struct ChangeFromLintBase {
   /// Returns one finding about the first hazard, with notes about the others, so that one comment
   /// suppresses the move of a link.
   private func finding(about hazards: [Hazard], _ advice: SafeChangeCommands) -> [Diagnostic] {
-    guard let first = hazards.first, let rule = HazardRuleForLint[first.id] else { return [] }
+    guard let first = hazards.first, let rule = LintHazardDescription[first.id] else { return [] }
     let notes = hazards.dropFirst().compactMap { other in
       other.range.map { Diagnostic.Note(at: $0, other.message) }
     }

@@ -117,7 +117,7 @@ public struct RuleDescription: Sendable, Encodable {
       fix = "Remove the comment, or put it right above the line of the finding."
       (daemon, example, source) = (nil, nil, nil)
       repair = RuleRepair.keepsMap.rawValue
-    } else if let change = HazardRuleForLint[id] {
+    } else if let change = LintHazardDescription[id] {
       (severity, finds, fix) = (change.severity.rawValue, change.finds, change.fix)
       (daemon, why, example, source) = (nil, nil, nil, nil)
       repair = RuleRepair.byHand.rawValue

@@ -15,7 +15,7 @@ public struct LintResult: Sendable, Encodable {
   package internal(set) var excludedCount = 0
 
   /// The repairs of each file, if repairs were requested.
-  package internal(set) var repairs: [RepairOfFileOnDisk] = []
+  package internal(set) var repairs: [FileRepairResult] = []
 
   /// The problems with files that were written nevertheless.
   package internal(set) var warnings: [String] = []

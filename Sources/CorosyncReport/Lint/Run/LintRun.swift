@@ -11,7 +11,7 @@ package struct LintRun: Sendable {
 
   /// The choices of the command line, which override those of settings files.
   package var overrides = LintSettings()
-  package var repair: RepairOfFileOnDisk.Request?
+  package var repair: FileRepairResult.Request?
 
   /// The linter whose options apply unless a settings file changes them.
   private var standard: Linter
@@ -60,7 +60,7 @@ package struct LintRun: Sendable {
     result.oldestRelease = files.compactMap { try? linter(for: $0).options.release }.min()
     for start in stride(from: 0, to: files.count, by: Self.batch) {
       let count = min(Self.batch, files.count - start)
-      let slots = Mutex([(FileReport, RepairOfFileOnDisk?)?](repeating: nil, count: count))
+      let slots = Mutex([(FileReport, FileRepairResult?)?](repeating: nil, count: count))
       DispatchQueue.concurrentPerform(iterations: count) { offset in
         let checked = check(files[start + offset])
         slots.withLock { $0[offset] = checked }
@@ -103,11 +103,11 @@ package struct LintRun: Sendable {
       ?? LintSource(name: file, identity: identity, bytes: bytes)
   }
 
-  private func check(_ file: String) -> (FileReport, RepairOfFileOnDisk?) {
+  private func check(_ file: String) -> (FileReport, FileRepairResult?) {
     do {
       let linter = try linter(for: file)
       var source = try source(file)
-      let made = repair.map { RepairOfFileOnDisk(&source, with: linter, $0) }
+      let made = repair.map { FileRepairResult(&source, with: linter, $0) }
       return (linter.lint(source), made)
     } catch {
       return (FileReport(file: file, failure: "\(error)"), nil)

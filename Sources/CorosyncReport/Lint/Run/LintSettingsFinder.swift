@@ -28,9 +28,9 @@ final class LintSettingsFinder: Sendable {
   private let known = Mutex<[String: FolderSettings]>([:])
 
   private let workingDirectory = (try? BoundedFileSystem().resolve(".")) ?? "/"
-  private let ruleNames: AllowedRuleNames
+  private let ruleNames: KnownRuleNames
 
-  init(_ ruleNames: AllowedRuleNames) { self.ruleNames = ruleNames }
+  init(_ ruleNames: KnownRuleNames) { self.ruleNames = ruleNames }
 
   func entry(for folder: String) -> FolderSettings {
     if let entry = known.withLock({ $0[folder] }) { return entry }

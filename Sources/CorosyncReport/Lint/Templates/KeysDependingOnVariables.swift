@@ -3,7 +3,7 @@ import CorosyncConf
 /// The keys and sections that depend on the variables of a template.
 struct KeysDependingOnVariables {
   /// Something that a rule reads; a path also stands for all paths that begin with it.
-  enum RuleInput: Hashable {
+  enum PathReadByRule: Hashable {
     /// The values of keys, and whether they are there.
     case values(String)
     /// Only whether keys and sections are there.
@@ -45,7 +45,7 @@ struct KeysDependingOnVariables {
   }
 
   /// Returns true if no variable can change any of the inputs.
-  func areKnown(_ inputs: [RuleInput]) -> Bool {
+  func areKnown(_ inputs: [PathReadByRule]) -> Bool {
     inputs.allSatisfy { input in
       switch input {
       case .presence(let path):

@@ -86,7 +86,7 @@ struct RubyTemplateBlocks {
     expectsValue = !")]}?".utf8.contains(sign) || isPuppet && sign == .closeBrace
   }
 
-  private mutating func open(_ block: TemplateToken.Block, hasHead: Bool = false) {
+  private mutating func open(_ block: TemplateToken.BlockKind, hasHead: Bool = false) {
     kinds.append(.open(block))
     isInHead = hasHead
   }

@@ -13,16 +13,16 @@ enum RuleReach {
   /// The line, and the lines of the finding's notes.
   case notedLines
   /// The line, and other keys.
-  case inputs([KeysDependingOnVariables.RuleInput])
+  case inputs([KeysDependingOnVariables.PathReadByRule])
 
   /// The reach of a rule; one that is not listed here depends on the whole file.
   init(_ rule: RuleID) { self = Self.known[rule.rawValue] ?? .inputs([.values("")]) }
 
-  static let transport: [KeysDependingOnVariables.RuleInput] = [.values("totem.transport")]
+  static let transport: [KeysDependingOnVariables.PathReadByRule] = [.values("totem.transport")]
   static let families = transport + [.values("totem.ip_version")]
   static let crypto =
     transport + ["totem.crypto_", "totem.secauth", "totem.key"].map { .values($0) }
-  static let nodeCount: [KeysDependingOnVariables.RuleInput] = [.presence("nodelist")]
+  static let nodeCount: [KeysDependingOnVariables.PathReadByRule] = [.presence("nodelist")]
   static let votes = nodeCount + [.values("quorum"), .values("nodelist.node.quorum_votes")]
   static let timers =
     nodeCount

@@ -46,7 +46,7 @@ struct Template {
 
   private struct OpenBlock {
     let tag: TemplateToken
-    let kind: TemplateToken.Block
+    let kind: TemplateToken.BlockKind
     var branches: [Branch] = []
     var hasElse = false
   }

@@ -57,7 +57,7 @@ package struct TemplateCheck {
   /// A finding in the template, which is certain if its inputs are known.
   private struct PossibleFinding {
     let finding: Diagnostic
-    let inputs: [KeysDependingOnVariables.RuleInput]
+    let inputs: [KeysDependingOnVariables.PathReadByRule]
   }
 
   private struct FindingKey: Hashable {

@@ -35,7 +35,9 @@ struct TemplateFindingFilter {
   }
 
   /// Returns the inputs that must be known for a finding to hold; nil if it is uncertain anyway.
-  func inputs(of finding: Diagnostic, _ reach: RuleReach) -> [KeysDependingOnVariables.RuleInput]? {
+  func inputs(of finding: Diagnostic, _ reach: RuleReach) -> [KeysDependingOnVariables
+    .PathReadByRule]?
+  {
     guard let line = line(at: finding.range) else { return nil }
     let facts = variant.facts(of: line)
     if case .layout = reach { return [] }

@@ -10,7 +10,7 @@ struct TemplateScanner {
   private(set) var hasEffectiveTag = false
 
   private let bytes: [UInt8]
-  private let bare: ScriptPlaceholders
+  private let bare: ScriptPlaceholderMatcher
   private let isMako: Bool
   private let isPuppet: Bool
 
@@ -31,7 +31,7 @@ struct TemplateScanner {
     let lines = bytes.split(separator: .lineFeed).map(\.trimmed)
     doublesBraces = lines.contains { $0.has("totem {{") } && lines.contains { $0.equals("}}") }
     let hasBraceTags = !doublesBraces && (bytes[...].includes("{{") || bytes[...].includes("{%"))
-    bare = ScriptPlaceholders(takesAngles: takesAngles, takesBraces: !hasBraceTags)
+    bare = ScriptPlaceholderMatcher(takesAngles: takesAngles, takesBraces: !hasBraceTags)
     let hasRubyEnd = lines.contains { line in
       ["<% end", "<%- end", "<%end", "<%-end", "; end "].contains { line.includes($0) }
         || line.has("end -%>") || line.has("end %>")

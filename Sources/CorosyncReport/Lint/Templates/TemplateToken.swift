@@ -9,14 +9,14 @@ struct TemplateToken {
     case silent
     /// A tag by which the blocks of this template become parts of another one.
     case inherits
-    case open(Block)
+    case open(BlockKind)
     /// Starts another branch of the open block; `isLast` is true for `else`.
     case branch(isLast: Bool)
     /// Ends the open block; `name` is the word that must have opened it, if the language tells.
     case close(name: String? = nil)
   }
 
-  enum Block: Equatable {
+  enum BlockKind: Equatable {
     /// A condition or a loop: the body may be written or not.
     case optional
     /// A `case`: the text before the first branch is never written.

@@ -6,7 +6,7 @@ import CorosyncConf
 struct TemplateVariant {
   /// The facts about a line that its text does not show.
   struct LineFacts {
-    enum Unknown {
+    enum UnknownPart {
       case nothing
       case value
       /// A part of the key's name, and maybe its value.
@@ -18,7 +18,7 @@ struct TemplateVariant {
 
     /// The innermost branch that writes a part of the line.
     let branch: Int
-    let unknown: Unknown
+    let unknown: UnknownPart
   }
 
   private(set) var bytes: [UInt8] = []
@@ -123,7 +123,7 @@ struct TemplateVariant {
   }
 
   /// Finds what is not known of a line, and the name of its key.
-  private func classify(_ visible: [ByteOrPlaceholder]) -> (LineFacts.Unknown, key: String) {
+  private func classify(_ visible: [ByteOrPlaceholder]) -> (LineFacts.UnknownPart, key: String) {
     guard let first = visible.first, first.byte != .numberSign else { return (.nothing, "") }
     let isFixed = { (cells: ArraySlice<ByteOrPlaceholder>) in
       cells.allSatisfy { $0.byte != nil && $0.branch == cells.first?.branch }
@@ -143,7 +143,7 @@ struct TemplateVariant {
     return (isAddress ? .linkNumber : .everything, key)
   }
 
-  private func unknown(inLineWithoutName visible: [ByteOrPlaceholder]) -> LineFacts.Unknown {
+  private func unknown(inLineWithoutName visible: [ByteOrPlaceholder]) -> LineFacts.UnknownPart {
     guard let place = cells.lastIndex(where: { $0.byte == nil }),
       !visible.contains(where: { $0.byte == .closeBrace })
     else { return .nothing }
@@ -161,7 +161,7 @@ struct TemplateVariant {
   }
 
   /// Returns the text that stands for a placeholder.
-  private func sample(_ unknown: LineFacts.Unknown, key: String, isBehindName: Bool) -> String {
+  private func sample(_ unknown: LineFacts.UnknownPart, key: String, isBehindName: Bool) -> String {
     switch unknown {
     case .nothing, .everything: ""
     case .sectionName: isBehindName ? "" : Self.anyText

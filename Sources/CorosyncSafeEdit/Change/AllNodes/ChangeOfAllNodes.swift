@@ -248,7 +248,7 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
   }
 
   /// Returns the file and record of each node; a lost node is asked again with a new connection.
-  private func views() -> [(node: NodeConnection, view: NodeFileState?, isLost: Bool)] {
+  private func views() -> [(node: NodeConnection, view: NodeFileAndOpenChanges?, isLost: Bool)] {
     let views = group.ask(.look, within: .seconds(5)).map {
       (node: $0.node, view: $0.answer.view, isLost: $0.answer.view == nil)
     }

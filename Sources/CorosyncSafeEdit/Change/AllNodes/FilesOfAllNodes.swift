@@ -46,7 +46,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     with draft: PreparedEdit
   ) throws(SafeEditError) -> (edit: PreparedEdit, isNeeded: Bool) {
     let views = try wait.states(of: group)
-    try SeriesRecords(context: context)
+    try SeriesRecordKeeper(context: context)
       .refuseDuringOtherSeries(than: mode.series, on: Array(zip(group, views)))
     contents = Set(views.map(\.file))
     number = views.map(\.nextNumber).max() ?? 1
@@ -92,7 +92,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
         throw .nodeRefused(node.label, reason: answer.refusal ?? "it can't check the change now")
       }
       guard key == keyFile ?? key else {
-        throw .nodeRefused(node.label, reason: KeyFileComparison.otherKey)
+        throw .nodeRefused(node.label, reason: KeyFileComparer.otherKey)
       }
       keyFile = key
       all += objections.map { $0.on(node.label) }
@@ -136,13 +136,13 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     _ edit: PreparedEdit, as id: EntryID, wayBackVersion: UInt64
   ) throws(SafeEditError) -> Bool {
     let limit = ChangeOfAllNodes.stepLimit
-    let staging = StagedChange(
+    let staging = ChangeSentToNodes(
       entry: id.description, bytes: Data(edit.bytes), wayBackVersion: wayBackVersion,
       command: request.command, user: request.user, login: request.login,
       forced: mode.namesForNodes, proofSeconds: Int(options.proofLimit.components.seconds),
       starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
       needsWord: mode.confirmWithin != nil,
-      series: store.backend.distributes ? nil : mode.series.map { SeriesMessage($0) },
+      series: store.backend.distributes ? nil : mode.series.map { SeriesRecordMessage($0) },
       job: options.job)
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {

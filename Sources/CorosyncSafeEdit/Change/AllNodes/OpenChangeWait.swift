@@ -25,7 +25,7 @@ struct OpenChangeWait: UsesEditContext {
   }
 
   /// Waits until the nodes have completed earlier changes, and returns their files and records.
-  func states(of group: [NodeConnection]) throws(SafeEditError) -> [NodeFileState] {
+  func states(of group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
     let deadline = clock.uptime() + options.lockLimit + options.proofLimit
     var isTold = false
     while true {
@@ -57,13 +57,15 @@ struct OpenChangeWait: UsesEditContext {
     }
   }
 
-  private func notSettled(_ group: [NodeConnection], _ views: [NodeFileState]) -> SafeEditError {
+  private func notSettled(_ group: [NodeConnection], _ views: [NodeFileAndOpenChanges])
+    -> SafeEditError
+  {
     .notSettled(
       zip(group, views).compactMap { node, view in view.open.map { (node.label, $0) } })
   }
 
   /// True if all nodes have the same file and no program is working on a change.
-  private func isAtRest(_ views: [NodeFileState]) -> Bool {
+  private func isAtRest(_ views: [NodeFileAndOpenChanges]) -> Bool {
     views.allSatisfy { view in
       view.file == views.first?.file && view.open.map { $0.isGuarded && $0.isAtRest } ?? true
     }
@@ -71,8 +73,8 @@ struct OpenChangeWait: UsesEditContext {
 
   /// Returns the files and records of the nodes; throws if their files or key files prevent a
   /// change.
-  private func look(at group: [NodeConnection]) throws(SafeEditError) -> [NodeFileState] {
-    var views: [(node: NodeConnection, view: NodeFileState)] = []
+  private func look(at group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
+    var views: [(node: NodeConnection, view: NodeFileAndOpenChanges)] = []
     let limit = options.lockLimit + options.proofLimit + .seconds(10)
     for (node, answer) in group.ask(.look, within: limit) {
       guard case .view(let view) = answer else {
@@ -96,7 +98,7 @@ struct OpenChangeWait: UsesEditContext {
     // Different configurations can name different key files; the key files of the new content are
     // compared later.
     if others.isEmpty, let other = views.first(where: { $0.view.keyFile != own.keyFile }) {
-      throw .nodeRefused(other.node.label, reason: KeyFileComparison.otherKey)
+      throw .nodeRefused(other.node.label, reason: KeyFileComparer.otherKey)
     }
     return views.map(\.view)
   }
@@ -105,7 +107,7 @@ struct OpenChangeWait: UsesEditContext {
   ///
   /// It would otherwise get this cluster's file, which may contain the key.
   private func refuseStrangers(
-    among views: [(node: NodeConnection, view: NodeFileState)]
+    among views: [(node: NodeConnection, view: NodeFileAndOpenChanges)]
   ) throws(SafeEditError) {
     let live = try liveConfiguration()
     let identity = members.identities()

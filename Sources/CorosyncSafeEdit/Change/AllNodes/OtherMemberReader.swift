@@ -44,7 +44,7 @@ struct OtherMemberReader: UsesEditContext {
       if seesCluster, case .sight(let told) = sights[index] {
         sight = told
         if let host = options.host, seen.keyFile != host.keyDigest(of: own) {
-          sight?.messages.append(KeyFileComparison.otherKey)
+          sight?.messages.append(KeyFileComparer.otherKey)
         }
       }
       return OtherNode(
@@ -67,7 +67,7 @@ struct OtherMemberReader: UsesEditContext {
     let live = configuration((try? store.read().bytes) ?? [])
     let state = (try? clusterState()) ?? nil
     let key = options.host?.keyDigest(of: live)
-    let running = try? cluster?.value(of: "totem.cluster_name", within: DetectedDaemon.askLimit)
+    let running = try? cluster?.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
     var names: Set<String?> = [live.totem.clusterName?.value]
     if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
     return { [names] in ExpectedNodeIdentity(of: $0, in: live, state, key: key, clusterNames: names)

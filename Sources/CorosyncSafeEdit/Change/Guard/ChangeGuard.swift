@@ -197,7 +197,9 @@ package struct ChangeGuard: UsesEditContext {
   /// True if corosync now runs with another file, and so will never load this one.
   private var isOfNoDaemon: Bool {
     #if Runtime
-    guard cluster is LocalCluster, let path = DetectedDaemon.find()?.realPath else { return false }
+    guard cluster is LocalCluster, let path = LocalDaemonProcess.find()?.realPath else {
+      return false
+    }
     return path != entry.file
     #else
     return false

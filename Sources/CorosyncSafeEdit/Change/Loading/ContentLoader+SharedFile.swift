@@ -3,7 +3,7 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// A shared file that someone else changed while the cluster was loading an earlier change.
-private struct LaterSharedFileContent {
+private struct SharedFileChangedByOthers {
   /// The current configuration of the file.
   let configuration: Configuration
 
@@ -24,7 +24,7 @@ extension ContentLoader {
     guard store.backend.distributes else {
       return try verify(configuration, over: former, before: before, whenSeen: whenSeen)
     }
-    var later: LaterSharedFileContent?
+    var later: SharedFileChangedByOthers?
     var lastReload = clock.uptime()
     let result = try verify(configuration, over: former, before: before) { state in
       if let reason = whenSeen(state) { return reason }
@@ -51,7 +51,7 @@ extension ContentLoader {
   /// Returns the file if someone else changed it after the change from `former` to `configuration`;
   /// nil otherwise.
   private func laterFile(than configuration: Configuration, over former: Configuration)
-    -> LaterSharedFileContent?
+    -> SharedFileChangedByOthers?
   {
     guard let bytes = try? store.read().bytes, bytes != configuration.document.bytes else {
       return nil
@@ -60,6 +60,6 @@ extension ContentLoader {
     guard (now.configVersion ?? 0) > (configuration.configVersion ?? 0) else { return nil }
     let ours = Set(former.changes(to: configuration).map(\.name))
     let theirs = configuration.changes(to: now).map(\.name)
-    return LaterSharedFileContent(configuration: now, hasChange: ours.isDisjoint(with: theirs))
+    return SharedFileChangedByOthers(configuration: now, hasChange: ours.isDisjoint(with: theirs))
   }
 }

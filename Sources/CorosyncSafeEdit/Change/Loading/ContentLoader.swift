@@ -8,7 +8,7 @@ struct ContentLoader: UsesEditContext {
   let mode: PerChangeOptions
   let cluster: any ClusterRuntime
 
-  var copies: ProxmoxCopies { ProxmoxCopies(context: context) }
+  var copies: ProxmoxFileCopies { ProxmoxFileCopies(context: context) }
 
   /// The reason why the members did not load the file.
   struct LoadFailure {

@@ -6,7 +6,7 @@ import CorosyncStore
 struct FileToClusterComparison: UsesEditContext {
   let context: EditContext
 
-  private var copies: ProxmoxCopies { ProxmoxCopies(context: context) }
+  private var copies: ProxmoxFileCopies { ProxmoxFileCopies(context: context) }
 
   /// Compares, after a shared file has had time to reach the nodes; nil without a daemon.
   func compare() throws(SafeEditError) -> RunningProof? {
@@ -83,9 +83,9 @@ struct FileToClusterComparison: UsesEditContext {
     let reached = proof.configuration.nodes(in: others).filter { node in
       !missing.contains { $0.label == node.label }
     }
-    let keys = KeyFileComparison(context: context).compare(
+    let keys = KeyFileComparer(context: context).compare(
       of: reached, for: proof.configuration, by: reach)
-    let otherKeys = keys.differing.map { "\(escaped($0.label)): \(KeyFileComparison.otherKey)" }
+    let otherKeys = keys.differing.map { "\(escaped($0.label)): \(KeyFileComparer.otherKey)" }
     return (messages + otherKeys, missing + keys.missing)
   }
 }

@@ -26,17 +26,17 @@ struct ReloadWithoutChange: UsesEditContext {
     }
     let snapshot = try rethrowing(store.read())
     let configuration = configuration(snapshot.bytes)
-    if let fault = try ProxmoxCopies(context: context).ownFault(besides: configuration) {
+    if let fault = try ProxmoxFileCopies(context: context).ownFault(besides: configuration) {
       throw .impossible(fault.reason, instead: fault.advice)
     }
     if store.backend.distributes, let reach = options.reach {
-      _ = try KeyFileComparison(context: context).requireSameKeys(
+      _ = try KeyFileComparer(context: context).requireSameKeys(
         for: configuration, in: before, by: reach)
     }
     let running = try running(besides: configuration)
     // The daemon may run another `config_version` than the file has, because the reload corrects
     // that.
-    let edit = ContentCheck(context: context, mode: mode).check(
+    let edit = RuleAndHazardCheck(context: context, mode: mode).check(
       configuration, over: running, snapshot, before, addedLine: nil, accepting: [.version],
       isWritten: false)
     guard edit.objections.isEmpty else { throw .refused(edit) }

@@ -27,7 +27,7 @@ struct MovedNetworkRepair: UsesEditContext {
   let request: EditRequest
 
   /// The services that end with corosync, in the order in which they start.
-  private static let dependents = Array(ServiceControl.stack.dropLast().reversed())
+  private static let dependents = Array(SystemService.stack.dropLast().reversed())
 
   func run(_ addresses: LinkAddresses) throws(SafeEditError) -> EditOutcome? {
     guard let nodes = try find(addresses), let own = nodes.first else { return nil }
@@ -66,8 +66,8 @@ struct MovedNetworkRepair: UsesEditContext {
   // MARK: Before anything is changed
 
   /// Returns all nodes, this one first; nil unless the network of the link has moved.
-  private func find(_ addresses: LinkAddresses) throws(SafeEditError) -> [MovedNode]? {
-    let isStartFile = store.isOfProxmox || store.file.path.string == DetectedDaemon.defaultFile
+  private func find(_ addresses: LinkAddresses) throws(SafeEditError) -> [ReaddressedNode]? {
+    let isStartFile = store.isOfProxmox || store.file.path.string == LocalDaemonProcess.defaultFile
     guard let reach = options.reach, options.isLoaded, cluster != nil || isStartFile,
       options.unaskedDaemon == nil
     else { return nil }
@@ -78,7 +78,7 @@ struct MovedNetworkRepair: UsesEditContext {
     {
       return nil
     }
-    let search = MovedNodeSearch(context: context, link: link, wanted: addresses, live: live)
+    let search = RenumberedNodeFinder(context: context, link: link, wanted: addresses, live: live)
     let interfaces = reach.machine.addresses
     guard let own = state.map({ live.node($0.localNode) }) ?? search.ownNode(with: interfaces),
       search.address(of: own, among: interfaces) != nil
@@ -98,21 +98,22 @@ struct MovedNetworkRepair: UsesEditContext {
 
   /// Makes the new content from this node's file, with a `config_version` above those of all nodes.
   private func prepare(
-    for nodes: [MovedNode], from file: Configuration
+    for nodes: [ReaddressedNode], from file: Configuration
   ) throws(SafeEditError) -> PreparedEdit {
     let snapshot = try rethrowing(store.read())
     let live = configuration(snapshot.bytes)
     let versions =
       nodes.flatMap { [$0.file.configVersion, $0.machine.report.cluster?.version] }
       + [live.configVersion]
-    let inUse = try versions.compactMap(\.self) + ProxmoxCopies(context: context).versions(in: [])
+    let inUse =
+      try versions.compactMap(\.self) + ProxmoxFileCopies(context: context).versions(in: [])
     let raise = try rethrowing(SetConfigVersion.after(inUse), as: SafeEditError.edit)
     let document = try rethrowing(
       self.document(file.document.bytes).applying([readdress(nodes), raise]), as: SafeEditError.edit
     )
     let candidate = Configuration(document)
     // The daemons start with the content, so nothing that a reload would do applies.
-    var edit = ContentCheck(context: context.loaded(by: nil), mode: PerChangeOptions(options))
+    var edit = RuleAndHazardCheck(context: context.loaded(by: nil), mode: PerChangeOptions(options))
       .check(candidate, over: live, snapshot, nil, addedLine: nil, running: candidate)
     edit.caveats = [
       "the nodes have lost their old addresses, so corosync restarts on all of them, and with it "
@@ -121,16 +122,16 @@ struct MovedNetworkRepair: UsesEditContext {
     return edit
   }
 
-  private func readdress(_ nodes: [MovedNode]) -> ReaddressLink {
+  private func readdress(_ nodes: [ReaddressedNode]) -> ReaddressLink {
     let addresses = Dictionary(nodes.map { ($0.id, $0.address) }) { first, _ in first }
     return ReaddressLink(link, addresses: addresses, allowsHostNames: true)
   }
 
   /// Throws the objections of the nodes; returns for each the services to start after corosync.
   private func check(
-    _ nodes: [MovedNode], for edit: PreparedEdit
-  ) throws(SafeEditError) -> [[ServiceControl]] {
-    var (objections, services) = ([Objection](), [[ServiceControl]]())
+    _ nodes: [ReaddressedNode], for edit: PreparedEdit
+  ) throws(SafeEditError) -> [[SystemService]] {
+    var (objections, services) = ([Objection](), [[SystemService]]())
     let look = NodeTask.machine(.look(services: Self.dependents))
     for (node, answer) in zip(nodes, nodes.map(\.machine).answers(to: look)) {
       guard case .machine(let state) = try rethrowing(answer.get(), as: { .objected([$0]) }) else {
@@ -153,7 +154,9 @@ struct MovedNetworkRepair: UsesEditContext {
   }
 
   /// Returns the objections to stopping a node that has quorum alone, and so may run workloads.
-  private func objectionsOfWorkloads(on node: MovedNode, _ state: JobMachineState) -> [Objection] {
+  private func objectionsOfWorkloads(on node: ReaddressedNode, _ state: JobMachineState)
+    -> [Objection]
+  {
     guard state.report.cluster?.isQuorate == true,
       case .output(let data)? = try? node.machine.answer(to: .machine(.readWorkloads)),
       let workloads = try? JSONDecoder().decode(Workloads.self, from: data)
@@ -163,7 +166,8 @@ struct MovedNetworkRepair: UsesEditContext {
   }
 
   private func objection(
-    of node: MovedNode, _ state: JobMachineState, among nodes: [MovedNode], to edit: PreparedEdit
+    of node: ReaddressedNode, _ state: JobMachineState, among nodes: [ReaddressedNode],
+    to edit: PreparedEdit
   ) -> Objection? {
     if let cluster = state.report.cluster, cluster.isQuorate == true, cluster.members.count > 1 {
       return Objection(
@@ -186,12 +190,12 @@ struct MovedNetworkRepair: UsesEditContext {
   ///
   /// Returns the failures.
   private func restart(
-    _ nodes: [MovedNode], with edit: PreparedEdit, _ services: [[ServiceControl]]
+    _ nodes: [ReaddressedNode], with edit: PreparedEdit, _ services: [[SystemService]]
   ) -> [String] {
     func perform(_ task: MachineTask, on machines: [ReachedMachine]) -> [String] {
       machines.answers(to: .machine(task)).failures().map(\.description)
     }
-    func machines(with service: ServiceControl) -> [ReachedMachine] {
+    func machines(with service: SystemService) -> [ReachedMachine] {
       zip(nodes, services).filter { $1.contains(service) }.map(\.0.machine)
     }
     let all = nodes.map(\.machine)
@@ -213,7 +217,8 @@ struct MovedNetworkRepair: UsesEditContext {
   }
 
   /// Waits until every node runs the content and has all others as members; returns the failures.
-  private func awaitCluster(of nodes: [MovedNode], running content: Configuration) -> [String] {
+  private func awaitCluster(of nodes: [ReaddressedNode], running content: Configuration) -> [String]
+  {
     observer.report(.proving(version: content.configVersion ?? 0))
     var failures: [String] = []
     _ = clock.poll(every: .milliseconds(300), within: options.proofLimit) { () -> Bool? in

@@ -38,7 +38,7 @@ struct OneFile: FilesToChange, UsesEditContext {
       let lock = try store.lock(waiting: options.lockLimit)
       defer { lock.release() }
       guard try store.openEntries().isEmpty else { return nil }
-      try ProxmoxCopies(context: context).keepOwn()
+      try ProxmoxFileCopies(context: context).keepOwn()
       observer.willWrite()
       let written = try store.write(
         edit.bytes, over: edit.snapshot, as: change, under: lock,
@@ -71,7 +71,7 @@ struct OneFile: FilesToChange, UsesEditContext {
     guard edit.state?.joined.allSatisfy({ $0.configVersion == version }) ?? true else {
       return false
     }
-    let records = SeriesRecords(context: context)
+    let records = SeriesRecordKeeper(context: context)
     return try records.open().first.map { (series) throws(SafeEditError) in
       try records.position(in: series) == 0
     } ?? true

@@ -7,8 +7,8 @@ struct OneFileRollback: UsesEditContext {
   let context: EditContext
   let mode: PerChangeOptions
 
-  private var copies: ProxmoxCopies {
-    ProxmoxCopies(context: context, highestOfOthers: mode.highestCopyVersion)
+  private var copies: ProxmoxFileCopies {
+    ProxmoxFileCopies(context: context, highestOfOthers: mode.highestCopyVersion)
   }
 
   /// Restores the old content after a change that failed.

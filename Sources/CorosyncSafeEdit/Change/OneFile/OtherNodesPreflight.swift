@@ -8,7 +8,7 @@ import CorosyncStore
 struct OtherNodesPreflight: UsesEditContext {
   let context: EditContext
 
-  private var keys: KeyFileComparison { KeyFileComparison(context: context) }
+  private var keys: KeyFileComparer { KeyFileComparer(context: context) }
 
   /// Returns the newer copies that other nodes would keep in place of the shared file.
   ///
@@ -18,7 +18,7 @@ struct OtherNodesPreflight: UsesEditContext {
       return ([], [])
     }
     let live = try liveConfiguration()
-    let (faults, missing) = ProxmoxCopies(context: context).faultsOfOthers(
+    let (faults, missing) = ProxmoxFileCopies(context: context).faultsOfOthers(
       besides: live, of: state.joinedIDs.subtracting([state.localNode]))
     return (
       faults.filter(\.isNewer), missing.map { warning($0, about: "its own copy of the file") }

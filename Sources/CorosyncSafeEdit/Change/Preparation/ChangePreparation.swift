@@ -7,10 +7,10 @@ struct ChangePreparation: UsesEditContext {
   let context: EditContext
   let mode: PerChangeOptions
 
-  private var copies: ProxmoxCopies {
-    ProxmoxCopies(context: context, highestOfOthers: mode.highestCopyVersion)
+  private var copies: ProxmoxFileCopies {
+    ProxmoxFileCopies(context: context, highestOfOthers: mode.highestCopyVersion)
   }
-  private var contentCheck: ContentCheck { ContentCheck(context: context, mode: mode) }
+  private var contentCheck: RuleAndHazardCheck { RuleAndHazardCheck(context: context, mode: mode) }
 
   /// Makes the new content, with a `config_version` above `usedVersion`, and checks it.
   func prepare(
@@ -118,7 +118,7 @@ struct ChangePreparation: UsesEditContext {
 
   /// Returns the live document if a candidate is no change of it, and otherwise the candidate.
   private func content(
-    ofCandidate candidate: Document, _ base: [UInt8]?, _ role: EditRequest.ConfigVersionMeaning,
+    ofCandidate candidate: Document, _ base: [UInt8]?, _ role: EditRequest.ConfigVersionTreatment,
     _ live: Configuration, _ snapshot: Snapshot
   ) throws(SafeEditError) -> Document {
     let own = Configuration(candidate)
@@ -135,7 +135,7 @@ struct ChangePreparation: UsesEditContext {
       return try rethrowing(SetConfigVersion(0).apply(to: candidate), as: SafeEditError.edit)
     }
     if !mode.forced.contains("base") {
-      try StaleCandidateCheck(context: context).refuse(candidate, base: base, live, snapshot)
+      try OutdatedBaseCheck(context: context).refuse(candidate, base: base, live, snapshot)
     }
     return candidate
   }

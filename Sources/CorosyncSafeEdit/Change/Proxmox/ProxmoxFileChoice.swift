@@ -27,7 +27,7 @@ struct ProxmoxFileChoice: UsesEditContext {
         instead: "correct that first; to see all nodes: \(here: "corosync-edit verify")")
     }
     // The copies also differ from the shared file during a step of somebody's series.
-    try SeriesRecords(context: context).refuseDuringOtherSeries(than: mode.series, on: [])
+    try SeriesRecordKeeper(context: context).refuseDuringOtherSeries(than: mode.series, on: [])
     var options = options
     options.changesOwnCopies = false
     let caveat = "if this change costs the quorum, it can't be rolled back: \(obstacle)"

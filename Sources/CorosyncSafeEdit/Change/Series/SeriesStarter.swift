@@ -6,7 +6,7 @@ struct SeriesStarter: UsesEditContext {
   let context: EditContext
   let mode: PerChangeOptions
 
-  private var records: SeriesRecords { SeriesRecords(context: context) }
+  private var records: SeriesRecordKeeper { SeriesRecordKeeper(context: context) }
 
   /// Returns the change in steps; nil if a single change can make it.
   private func migration(of edit: PreparedEdit) throws(SafeEditError) -> PreparedMigration? {
@@ -49,7 +49,7 @@ struct SeriesStarter: UsesEditContext {
     let held = try records.begin(plan, from: edit.snapshot)
     var mode = mode.forcing(request.waivedChecks)
     mode.needsOwnCopies = plan.needsOwnCopies
-    return SeriesStepRunner(context: context, mode: mode, held: held).run(from: 0, .onward)
+    return SeriesStepLoop(context: context, mode: mode, held: held).run(from: 0, .onward)
   }
 
   /// Continues a series, undoes it, or closes its record.
@@ -68,7 +68,7 @@ struct SeriesStarter: UsesEditContext {
     var mode = mode
     // Nobody is asked about the remaining steps, so they must be as safe as the user was told.
     mode.needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
-    return SeriesStepRunner(context: context, mode: mode, held: held).run(from: position, direction)
+    return SeriesStepLoop(context: context, mode: mode, held: held).run(from: position, direction)
   }
 }
 

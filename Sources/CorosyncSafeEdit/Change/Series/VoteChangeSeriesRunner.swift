@@ -9,7 +9,7 @@ struct VoteChangeSeriesRunner: UsesEditContext {
   let context: EditContext
   let mode: PerChangeOptions
 
-  private var records: SeriesRecords { SeriesRecords(context: context) }
+  private var records: SeriesRecordKeeper { SeriesRecordKeeper(context: context) }
 
   /// Returns a change with the steps that its votes need, if this program can make them.
   ///
@@ -34,7 +34,7 @@ struct VoteChangeSeriesRunner: UsesEditContext {
     defer { held.release() }
     var mode = mode
     mode.needsOwnCopies = true
-    let forward = SeriesStepRunner(
+    let forward = SeriesStepLoop(
       context: context, mode: mode.forcing(request.waivedChecks), held: held
     )
     .run(from: 0, .onward, waitsForConfirmation: false)
@@ -54,8 +54,8 @@ struct VoteChangeSeriesRunner: UsesEditContext {
       throw .interrupted(reason(for: ending))
     case (let ending, _): reasons = [reason(for: ending)]
     }
-    let undoing = context.with(observer: FollowUpChangeObserver(base: observer))
-    let back = SeriesStepRunner(context: undoing, mode: mode, held: held).run(
+    let undoing = context.with(observer: AutoConfirmingObserver(base: observer))
+    let back = SeriesStepLoop(context: undoing, mode: mode, held: held).run(
       from: forward.position, .back)
     if case .completed = back.ending, let last = back.steps.last {
       return whole(edit, .rolledBack(reasons: reasons), ending: last, of: forward)
@@ -83,7 +83,7 @@ struct VoteChangeSeriesRunner: UsesEditContext {
     var edit = edit
     if case .completed = series.ending {
       // Each step has raised `config_version`.
-      edit = ContentCheck(context: context, mode: mode).check(
+      edit = RuleAndHazardCheck(context: context, mode: mode).check(
         last.edit.candidate, over: edit.live, edit.snapshot, edit.state, addedLine: edit.addedLine)
     }
     return EditOutcome(

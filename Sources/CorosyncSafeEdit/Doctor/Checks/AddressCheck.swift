@@ -4,7 +4,7 @@ import CorosyncConf
 enum AddressCheck: MachineCheck {
   static let subject = "addresses"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let node = machine.node else { return .skipped }
     // Only knet uses an address that is added later.
     let needsRestart = machine.configuration?.totem.transport != .knet

@@ -7,7 +7,7 @@ enum ClockCheck: MachineCheck {
   /// The largest difference between clocks that is ignored, in seconds.
   private static let tolerance = 10.0
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let own = machine.state else { return .skipped }
     let differences = machine.others.compactMap(\.state).map { own.clockLead - $0.clockLead }
     // With two clocks it is unknown which one is right, so the checked machine gets the report.

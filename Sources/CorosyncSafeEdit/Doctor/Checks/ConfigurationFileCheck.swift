@@ -5,7 +5,7 @@ import CorosyncReport
 enum ConfigurationFileCheck: MachineCheck {
   static let subject = "file"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard machine.report.hasCorosync else { return .skipped }
     if machine.configuration == nil, machine.report.file != nil {
       return .problem(
@@ -110,7 +110,8 @@ enum ConfigurationFileCheck: MachineCheck {
   }
 
   /// Checks that corosync runs with the `config_version` of its file.
-  private static func notLoaded(_ file: Configuration, _ machine: MachineCheckInput) -> CheckResult
+  private static func notLoaded(_ file: Configuration, _ machine: MachineCheckInput)
+    -> CausesOrSkipped
   {
     guard machine.hasOtherVersion, machine.isMember, !machine.report.runsExample else {
       return .sound

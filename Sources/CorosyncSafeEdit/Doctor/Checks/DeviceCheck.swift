@@ -5,7 +5,7 @@ import CorosyncReport
 enum DeviceCheck: MachineCheck {
   static let subject = "quorum device"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let device = machine.configuration?.quorum.device, let state = machine.state,
       let vote = state.daemon?.quorum?.device
     else { return .skipped }

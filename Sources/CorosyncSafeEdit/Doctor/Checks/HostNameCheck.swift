@@ -7,7 +7,7 @@ enum HostNameCheck: MachineCheck {
   /// The rules of `lint` for addresses, whose findings this check replaces.
   static let rules: Set<RuleID> = ["address-invalid", "interface-address-invalid"]
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let known = machine.state?.names, let file = machine.configuration else {
       return .skipped
     }

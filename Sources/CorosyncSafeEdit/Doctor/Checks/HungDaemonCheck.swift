@@ -15,7 +15,7 @@ enum HungDaemonCheck: MachineCheck {
       advice: "use the program of the package or of \"make install\"")
   }
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard machine.report.isRunning else { return .skipped }
     if let state = machine.state, state.isStopped, let process = state.process {
       return .problem(

@@ -4,7 +4,7 @@ import CorosyncConf
 enum InstallationCheck: MachineCheck {
   static let subject = "package"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     if machine.report.hasCorosync { return .sound }
     return .problem(
       .corosyncMissing, "corosync is not installed",

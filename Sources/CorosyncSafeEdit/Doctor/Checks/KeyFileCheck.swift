@@ -7,7 +7,7 @@ enum KeyFileCheck: MachineCheck {
   /// The rules of `lint` for key files, whose findings this check replaces.
   static let rules: Set<RuleID> = ["key-file-missing", "key-file-exposed"]
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard machine.report.hasCorosync, machine.usesKey else { return .skipped }
     if let fault = fault(machine) { return .found([fault]) }
     guard let key = machine.report.keyFile, key.permissions & 0o077 != 0 else { return .sound }

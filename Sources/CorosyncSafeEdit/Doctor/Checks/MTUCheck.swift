@@ -5,7 +5,7 @@ import CorosyncConf
 enum MTUCheck: MachineCheck {
   static let subject = "MTU"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let node = machine.node, let state = machine.state,
       machine.others.contains(where: { $0.state != nil })
     else { return .skipped }

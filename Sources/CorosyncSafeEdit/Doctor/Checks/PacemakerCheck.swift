@@ -4,7 +4,7 @@ import CorosyncConf
 enum PacemakerCheck: MachineCheck {
   static let subject = "Pacemaker"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     if let cause = otherCluster(machine) { return .found([cause]) }
     if let status = machine.state?.pacemaker { return .found(causes(in: status)) }
     guard machine.report.cluster != nil, let service = machine.state?.services?["pacemaker"],

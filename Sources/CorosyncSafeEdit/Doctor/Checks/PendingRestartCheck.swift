@@ -4,7 +4,7 @@ import CorosyncConf
 enum PendingRestartCheck: MachineCheck {
   static let subject = "restart"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let keys = machine.state?.keysForRestart, let file = machine.configuration,
       !machine.hasOtherVersion
     else { return .skipped }

@@ -4,7 +4,7 @@ import CorosyncConf
 enum PortCheck: MachineCheck {
   static let subject = "ports"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let state = machine.state else { return .skipped }
     let causes: [Cause] = state.portHolders.map { holder in
       let program = holder.program.map { "\"\(escaped($0))\"" } ?? "another program"

@@ -4,7 +4,7 @@ import CorosyncConf
 enum ProxmoxCheck: MachineCheck {
   static let subject = "/etc/pve"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let state = machine.state, let proxmox = state.proxmox else { return .skipped }
     let isService = state.manager == .systemd
     let start: ShellCommand =

@@ -4,7 +4,7 @@ import CorosyncConf
 enum QuorumCheck: MachineCheck {
   static let subject = "quorum"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let daemon = machine.state?.daemon else { return .skipped }
     guard let quorum = daemon.quorum else { return .found([missingProvider(machine)]) }
     if quorum.isQuorate { return .sound }

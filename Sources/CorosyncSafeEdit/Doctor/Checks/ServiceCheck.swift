@@ -4,7 +4,7 @@ import CorosyncConf
 enum ServiceCheck: MachineCheck {
   static let subject = "service"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let service = machine.state?.services?["corosync"], service.load != "not-found" else {
       return .skipped
     }

@@ -6,7 +6,7 @@ import CorosyncConf
 enum UnfinishedChangeCheck: MachineCheck {
   static let subject = "changes"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard machine.state != nil else { return .skipped }
     for open in machine.openChanges {
       guard let fault = open.diskFault else { continue }

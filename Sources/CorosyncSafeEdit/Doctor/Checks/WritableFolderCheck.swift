@@ -4,7 +4,7 @@ import CorosyncConf
 enum WritableFolderCheck: MachineCheck {
   static let subject = "disk"
 
-  static func check(_ machine: MachineCheckInput) -> CheckResult {
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let state = machine.state else { return .skipped }
     let causes: [Cause] = state.folderFaults.map { fault in
       let path = redacted(fault.path)

@@ -18,7 +18,7 @@ struct Incident: Sendable {
     let text: String
   }
 
-  typealias Entry = ClusterEventTimeline.Entry
+  typealias Entry = IncidentTimeline.Entry
 
   let origin: Origin
 
@@ -37,7 +37,7 @@ struct Incident: Sendable {
   /// The node that probably missed the messages which were sent again; nil if none were.
   let missingNode: UInt32?
 
-  init(_ reader: IncidentReader) {
+  init(_ reader: IncidentAnalyzer) {
     (signs, missingNode) = (reader.signs, reader.missingNode)
     let first = reader.origin
     (origin, time, message) = (first.origin, first.time, first.message)
@@ -66,12 +66,12 @@ struct Incident: Sendable {
   }
 }
 
-extension ClusterEventTimeline.Entry {
+extension IncidentTimeline.Entry {
   /// The node that logged the event, and those that it is about.
   var pair: Set<UInt32> { Set([node] + event.nodes) }
 }
 
-extension [ClusterEventTimeline.Entry] {
+extension [IncidentTimeline.Entry] {
   var retransmits: Int {
     Int(Swift.min(filter { $0.kind == .retransmits }.map(\.event.amount).reduce(0, +), 1e12))
   }

@@ -6,7 +6,7 @@ package struct PastIncidentsReport: Sendable, Encodable {
   /// The number of incidents that the text shows.
   private static let limit = 8
 
-  let since: LocalTime
+  let since: LocalDateTime
 
   /// The incidents, the oldest first.
   let incidents: [Incident]
@@ -22,9 +22,11 @@ package struct PastIncidentsReport: Sendable, Encodable {
     // What somebody did on purpose comes after what went wrong.
     let ordered = kinds.filter { !$0[0].isIntended } + kinds.filter { $0[0].isIntended }
     let told = ordered.prefix(Self.limit).flatMap { same -> [String] in
-      let last = LocalTime(seconds: same[same.count - 1].time)
+      let last = LocalDateTime(seconds: same[same.count - 1].time)
       return [same[0].headline]
-        + same[0].results.prefix(8).map { "  \(LocalTime(seconds: $0.time).timeOfDay) \($0.text)" }
+        + same[0].results.prefix(8).map {
+          "  \(LocalDateTime(seconds: $0.time).timeOfDay) \($0.text)"
+        }
         + (same.count > 1 ? ["  this happened \(same.count) times, last at \(last)"] : [])
     }
     let rest = ordered.dropFirst(Self.limit).joined().count
@@ -42,13 +44,13 @@ package struct PastIncidentsReport: Sendable, Encodable {
       kind: .pastLoss,
       message:
         "links or members were lost \(losses.count == 1 ? "once" : "\(losses.count) times") in the last "
-        + "hour\(losses.count == 1 ? "," : ", last") at \(LocalTime(seconds: last.time).timeOfDay): \(last.message)",
+        + "hour\(losses.count == 1 ? "," : ", last") at \(LocalDateTime(seconds: last.time).timeOfDay): \(last.message)",
       advice: "to see more: \(here: "corosync-edit doctor --since 1h")", isNote: true)
   }
 
   package func encode(to encoder: any Encoder) throws {
     func utc(_ seconds: Double) -> String {
-      UTCTime(secondsSince1970: Int64(LocalTime(seconds: seconds).seconds)).description
+      UTCTime(secondsSince1970: Int64(LocalDateTime(seconds: seconds).seconds)).description
     }
     let all = incidents.map { incident -> JSONObject in
       [
@@ -63,7 +65,7 @@ package struct PastIncidentsReport: Sendable, Encodable {
 }
 
 extension Incident {
-  fileprivate var headline: String { "\(LocalTime(seconds: time)) \(message)" }
+  fileprivate var headline: String { "\(LocalDateTime(seconds: time)) \(message)" }
 
   /// Equal for incidents with the same origin at the same node.
   fileprivate var kind: String { node.map { "\(origin) \($0)" } ?? message }

@@ -19,7 +19,7 @@ struct LinkFault {
   var links: [UInt8]
 
   /// The pairs of nodes with the fault.
-  var pairs: [NetworkMeasurements.NodePair]
+  var pairs: [NetworkMeasurements.NodePairSamples]
 
   /// Returns the faults of all links; a fault that several links have is returned once.
   static func all(in picture: NetworkMeasurements) -> [LinkFault] {
@@ -63,7 +63,7 @@ struct LinkFault {
 
   /// Returns the fault between two nodes; nil if there is none.
   private static func nature(
-    of pair: NetworkMeasurements.NodePair, on link: UInt8, in picture: NetworkMeasurements,
+    of pair: NetworkMeasurements.NodePairSamples, on link: UInt8, in picture: NetworkMeasurements,
     _ countsLostPings: Bool
   ) -> Kind? {
     let samples = pair.samples

@@ -17,14 +17,14 @@ struct NetworkMeasurements {
     var members: [UInt32]?
     var interfaces: [NetworkInterface] = []
     var packetFilter = PacketFilterEvidence()
-    var firewall: Firewall?
+    var firewall: FirewallTool?
 
     /// The name for messages.
     var name: String { escaped(label) }
   }
 
   /// Two nodes on one link, with what each has seen of the other.
-  struct NodePair {
+  struct NodePairSamples {
     let first: Node
     let second: Node
 
@@ -70,11 +70,11 @@ struct NetworkMeasurements {
   func node(_ id: UInt32) -> Node? { nodes.first { $0.id == id } }
 
   /// Returns the pairs of which at least one node has seen the other on a link.
-  func pairs(on link: UInt8) -> [NodePair] {
+  func pairs(on link: UInt8) -> [NodePairSamples] {
     let views = nodes.map { ($0.watch?.paths ?? []).filter { $0.link == link }.keyed(by: \.peer) }
     return nodes.indices.flatMap { first in
       nodes.indices.dropFirst(first + 1).map { second in
-        NodePair(
+        NodePairSamples(
           first: nodes[first], second: nodes[second], forth: views[first][nodes[second].id],
           back: views[second][nodes[first].id])
       }

@@ -4,7 +4,7 @@ import Glibc
 /// Notes which devices use IPv4 addresses on the network of one interface.
 final class ARPListener {
   /// What the ARP packets with one sender address have shown.
-  struct Sender {
+  struct SenderStatistics {
     /// The hardware addresses of the devices that use the address.
     var devices: Set<String> = []
 
@@ -17,7 +17,7 @@ final class ARPListener {
 
   /// The `sockaddr_ll` of the interface; see packet(7).
   private var place: [UInt8]
-  private(set) var senders: [IPAddress: Sender] = [:]
+  private(set) var senders: [IPAddress: SenderStatistics] = [:]
 
   /// Listens on the interface with this machine's address; nil if it has no ARP, or if this process
   /// may not listen.
@@ -68,7 +68,8 @@ final class ARPListener {
       guard recv(socket, &packet, packet.count, 0) == packet.count else { return }
       let sender = IPAddress.v4(number(at: 14))
       guard addresses.contains(sender), senders[sender]?.devices.count ?? 0 < 8 else { continue }
-      senders[sender, default: Sender()].devices.insert(hardwareAddressText(packet[8..<14]))
+      senders[sender, default: SenderStatistics()].devices.insert(
+        hardwareAddressText(packet[8..<14]))
       if packet[7] == 1, number(at: 24) == own { senders[sender]?.questions += 1 }
     }
   }

@@ -26,7 +26,7 @@ final class ICMPPingProbe {
   private let id = UInt16.random(in: 1...UInt16.max)
   private var pings: [Ping] = []
   private var calls = 0
-  private var refusal: ICMPPingResult.SendFailure?
+  private var refusal: ICMPPingStatistics.SendFailure?
   private var buffer = [UInt8](repeating: 0, count: 128)
 
   /// Prepares the pings; nil if this process may not send any.
@@ -88,13 +88,13 @@ final class ICMPPingProbe {
   var isWaiting: Bool { pings.last { $0.size == Self.smallSize }?.roundTrip == nil }
 
   /// The results so far.
-  var result: ICMPPingResult {
+  var result: ICMPPingStatistics {
     let small = pings.filter { $0.size == Self.smallSize }.map(\.roundTrip)
     let times = small.compactMap(\.self).sorted()
     let largest = routeMTU
     let passed = pings.filter { $0.roundTrip != nil }.map(\.size).max() ?? 0
     let isBigLost = passed < largest && pings.count { $0.size == largest } >= 4
-    return ICMPPingResult(
+    return ICMPPingStatistics(
       sent: small.count, answered: times.count,
       gaps: zip(small, small.dropFirst()).count { $0 == nil && $1 != nil }
         - (small.first == .some(nil) && !times.isEmpty ? 1 : 0),
@@ -123,7 +123,7 @@ final class ICMPPingProbe {
     for (place, word) in [type, ~UInt16(sum), id, index].enumerated() {
       (packet[2 * place], packet[2 * place + 1]) = (UInt8(word >> 8), UInt8(word & 0xFF))
     }
-    let time = LocalTime.now.seconds
+    let time = LocalDateTime.now.seconds
     if Glibc.send(socket, packet, packet.count, 0) < 0 {
       if errno == EMSGSIZE { return }
       if errno == EPERM { refusal = .firewall }
@@ -137,7 +137,7 @@ final class ICMPPingProbe {
 
   private func timeOfLastPacket() -> Double {
     var time = timeval()
-    guard ioctl(socket, Self.receiptTime, &time) == 0 else { return LocalTime.now.seconds }
+    guard ioctl(socket, Self.receiptTime, &time) == 0 else { return LocalDateTime.now.seconds }
     return Double(time.tv_sec) + Double(time.tv_usec) / 1e6
   }
 

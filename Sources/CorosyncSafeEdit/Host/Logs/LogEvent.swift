@@ -69,9 +69,9 @@ extension LogEvent {
   static var texts: [String] { signs.map(\.text) }
 
   /// Reads the event in a line of a log; nil if it has none, or no time.
-  init?(line: String, now: LocalTime) {
+  init?(line: String, now: LocalDateTime) {
     guard let sign = Self.signs.first(where: { line.has($0.text) && line.has($0.program) }),
-      let time = LocalTime(startOf: line[...], now: now)
+      let time = LocalDateTime(startOf: line[...], now: now)
     else { return nil }
     self.init(time: time.seconds, kind: sign.kind)
     switch kind {

@@ -25,7 +25,7 @@ extension MachineEventLog {
   ]
 
   /// Reads the system journal, or else the files of syslog, and corosync's own log file.
-  static func here(since: LocalTime, _ settings: LogSettings?) -> MachineEventLog {
+  static func here(since: LocalDateTime, _ settings: LogSettings?) -> MachineEventLog {
     let filter = ["-q", "-o", "short-unix", "--since", "@\(Int(since.seconds))"]
     let hasJournal =
       ExternalProgram("journalctl", ["-q", "-n", "1"]).successfulRun()?.output.isEmpty == false
@@ -45,7 +45,7 @@ extension MachineEventLog {
   }
 
   /// Reads the lines of the system's log and those of corosync's own file.
-  init(system: [String], file: [String], since: LocalTime, now: LocalTime) {
+  init(system: [String], file: [String], since: LocalDateTime, now: LocalDateTime) {
     func events(in lines: [String]) -> [LogEvent] {
       lines.compactMap { LogEvent(line: $0, now: now) }
     }
@@ -76,7 +76,7 @@ extension MachineEventLog {
   }
 
   /// Returns log files and their rotated copies that were written since a time, the oldest first.
-  private static func files(_ paths: [String], since: LocalTime) -> [String] {
+  private static func files(_ paths: [String], since: LocalDateTime) -> [String] {
     paths.map { FilePath($0) }.flatMap { path -> [(path: String, time: Int)] in
       let folder = path.removingLastComponent()
       return ((try? LocalFileSystem().names(in: folder)) ?? []).compactMap { name in

@@ -67,7 +67,7 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   var objections: [Objection] {
     problems.map {
       Objection(
-        forcedBy: Workloads.Check.pacemakerUnsettled, $0,
+        forcedBy: Workloads.CheckID.pacemakerUnsettled, $0,
         advice: "wait until Pacemaker has settled; to see it: crm_mon -1")
     }
   }

@@ -9,7 +9,7 @@ package struct Workloads: Codable, Sendable, Hashable {
   var pacemaker: PacemakerStatus?
 
   /// The watchdog that resets the machine if it has no quorum; nil if there is none.
-  var watchdog: Watchdog?
+  var watchdog: HAWatchdog?
 
   /// True if SBD runs with a disk, with which a node needs no quorum to live.
   var hasSBDDisk = false
@@ -22,7 +22,7 @@ package struct Workloads: Codable, Sendable, Hashable {
     let files = WorkloadFileReader()
     let sbd = SBDSettings(in: files)
     return Workloads(
-      pacemaker: .here(), watchdog: Watchdog(ProxmoxHAState(in: files), sbd),
+      pacemaker: .here(), watchdog: HAWatchdog(ProxmoxHAState(in: files), sbd),
       hasSBDDisk: sbd?.hasDisk == true,
       lockspaces: files.names(in: "/sys/kernel/dlm"))
   }
@@ -46,7 +46,7 @@ package struct Workloads: Codable, Sendable, Hashable {
 
 extension Workloads {
   /// The checks of the workloads, by the names with which `--force` overrides them.
-  package enum Check: String, CaseIterable {
+  package enum CheckID: String, CaseIterable {
     case watchdogArmed = "watchdog-armed"
     case dlmRunning = "dlm-running"
     case pacemakerUnsettled = "pacemaker-unsettled"
@@ -57,7 +57,7 @@ extension Workloads {
   /// `costsQuorum` is true if the other nodes run on without quorum meanwhile.
   func objectionsToStop(costsQuorum: Bool) -> [Objection] {
     var objections: [Objection] = []
-    func object(_ check: Check, _ message: String, advice: String) {
+    func object(_ check: CheckID, _ message: String, advice: String) {
       objections.append(Objection(forcedBy: check, message, advice: advice))
     }
     switch watchdog?.owner {
@@ -82,7 +82,7 @@ extension Workloads {
   }
 }
 
-extension Watchdog {
+extension HAWatchdog {
   /// Returns the watchdog that resets a machine if it has no quorum; nil if there is none.
   init?(_ ha: ProxmoxHAState, _ sbd: SBDSettings?) {
     if ha.isArmed {

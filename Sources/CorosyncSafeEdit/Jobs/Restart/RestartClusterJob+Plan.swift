@@ -169,7 +169,7 @@ private struct RestartPlanner {
   private func job(
     groups: [[Participant]], file: Configuration, formerFile: Document?, holdsResources: Bool
   ) throws(StepFailure) -> RestartClusterJob {
-    let states = try context.states(of: context.members, services: ServiceControl.stack)
+    let states = try context.states(of: context.members, services: SystemService.stack)
     let starts = states.map { ($0.machine.name, $0.state.report.daemonStart ?? "") }
     let devices = states.filter { $0.state[.device].isRunning }.map(\.machine)
     let silent = try context.silentDevices(on: devices).map(\.node)
@@ -253,7 +253,7 @@ extension RestartPlanner {
     }
       + offline.map {
         Objection(
-          id: Workloads.Check.pacemakerUnsettled.rawValue,
+          id: Workloads.CheckID.pacemakerUnsettled.rawValue,
           message: "\(escaped($0.name)) is offline, and Pacemaker would fence it after the restart",
           advice: "first start Pacemaker there", isForcible: true)
       }

@@ -38,7 +38,9 @@ struct RestartClusterJob: Job {
 
   var lastingSteps: [any JobStep] {
     guard !groups.isEmpty else { return [] }
-    return groups.map { RestartNodes(job: self, names: $0) } + [WaitForAllNodes(job: self)]
+    return groups.map { StopAndStartNodes(job: self, names: $0) } + [
+      WaitForRestartedNodes(job: self)
+    ]
   }
 
   var finalSteps: [any JobStep] { holdsResources ? [EndPacemakerMaintenance(job: self)] : [] }
@@ -56,7 +58,7 @@ struct RestartClusterJob: Job {
   }
 
   /// Returns those of the machines on which a service ran before the job.
-  func machines(_ machines: [Participant], running service: ServiceControl) -> [Participant] {
+  func machines(_ machines: [Participant], running service: SystemService) -> [Participant] {
     former.machines(machines, where: service, \.isRunning)
   }
 }
@@ -68,7 +70,7 @@ extension RestartClusterJob {
   fileprivate func stop(
     _ machines: [Participant], giving file: Data? = nil, _ context: JobContext
   ) throws(StepFailure) {
-    for service in ServiceControl.stack {
+    for service in SystemService.stack {
       try context.perform(.service(service, .stop), on: self.machines(machines, running: service))
     }
     if let file { try context.perform(.putFile(file, by: context.runner.command), on: machines) }
@@ -77,7 +79,7 @@ extension RestartClusterJob {
   /// Starts the services that ran before on all members, and waits until the cluster is whole.
   fileprivate func start(_ context: JobContext) throws(StepFailure) {
     let members = context.members
-    for service in [ServiceControl.corosync, .device] {
+    for service in [SystemService.corosync, .device] {
       try context.perform(.service(service, .start), on: machines(members, running: service))
     }
     // A Pacemaker that starts while nodes are missing would fence them.
@@ -193,7 +195,7 @@ extension RestartClusterJob {
 // MARK: The steps
 
 /// The step that stops nodes together, and starts them again.
-private struct RestartNodes: JobStep {
+private struct StopAndStartNodes: JobStep {
   let job: RestartClusterJob
   let names: [String]
 
@@ -205,7 +207,7 @@ private struct RestartNodes: JobStep {
 
   private func states(_ context: JobContext) throws(StepFailure) -> [ParticipantState] {
     try context.states(
-      of: context.members.filter { names.contains($0.name) }, services: ServiceControl.stack)
+      of: context.members.filter { names.contains($0.name) }, services: SystemService.stack)
   }
 
   private func needsStop(_ machine: Participant, _ state: JobMachineState) -> Bool {
@@ -215,7 +217,7 @@ private struct RestartNodes: JobStep {
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try states(context).allSatisfy { machine, state in
       !needsStop(machine, state)
-        && ServiceControl.stack.allSatisfy {
+        && SystemService.stack.allSatisfy {
           state[$0].isRunning || job.machines([machine], running: $0).isEmpty
         }
     }
@@ -238,7 +240,7 @@ private struct RestartNodes: JobStep {
   }
 }
 
-private struct WaitForAllNodes: JobStep {
+private struct WaitForRestartedNodes: JobStep {
   let job: RestartClusterJob
   let title = "wait until all nodes are back"
 

@@ -30,7 +30,7 @@ final class JobContext {
   var forced: Set<String> = []
 
   /// The services that this program has started anew.
-  var restarted: Set<ServiceControl> = []
+  var restarted: Set<SystemService> = []
 
   /// The key that this program gives to machines if the job has given none yet; never recorded.
   lazy var newKey = runner.machine.randomBytes(RenewKeyJob.size)
@@ -248,7 +248,7 @@ final class JobContext {
 
   /// Returns the state of each machine, or the reason why it can't be asked.
   func look(
-    at machines: [Participant], services: [ServiceControl] = [], keys: [String] = []
+    at machines: [Participant], services: [SystemService] = [], keys: [String] = []
   ) -> [Result<JobMachineState, Objection>] {
     zip(machines, answers(of: machines, to: .look(services: services, keys: keys))).map {
       machine, answer in
@@ -261,7 +261,7 @@ final class JobContext {
 
   /// Returns machines with their states; throws if one can't be asked.
   func states(
-    of machines: [Participant], services: [ServiceControl] = [], keys: [String] = []
+    of machines: [Participant], services: [SystemService] = [], keys: [String] = []
   ) throws(StepFailure) -> [ParticipantState] {
     Array(zip(machines, try look(at: machines, services: services, keys: keys).all()))
   }

@@ -20,8 +20,8 @@ protocol JobMachineEnvironment: MachineEnvironment {
   func report() -> JoinReadinessReport
   func randomBytes(_ count: Int) -> [UInt8]
 
-  func state(of service: ServiceControl) throws -> ServiceControl.State
-  func perform(_ action: ServiceControl.Action, _ service: ServiceControl) throws
+  func state(of service: SystemService) throws -> SystemService.State
+  func perform(_ action: SystemService.Action, _ service: SystemService) throws
 
   /// Carries out a request about the quorum device; returns its output.
   func perform(_ task: DeviceTask) throws -> [UInt8]
@@ -54,9 +54,9 @@ extension RealMachineEnvironment: JobMachineEnvironment {
 
   func randomBytes(_ count: Int) -> [UInt8] { (0..<count).map { _ in .random(in: 0...255) } }
 
-  func state(of service: ServiceControl) throws -> ServiceControl.State { try service.state() }
+  func state(of service: SystemService) throws -> SystemService.State { try service.state() }
 
-  func perform(_ action: ServiceControl.Action, _ service: ServiceControl) throws {
+  func perform(_ action: SystemService.Action, _ service: SystemService) throws {
     try service.perform(action)
   }
 

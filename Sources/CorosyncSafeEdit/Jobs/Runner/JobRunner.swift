@@ -77,7 +77,7 @@ public struct JobRunner: Sendable {
     do throws(StepFailure) {
       let record =
         stored ?? context.look(at: job.machines).compactMap { try? $0.get().record }.first
-      if let record, case let survey = JobsOnMachines(of: record.machines, context),
+      if let record, case let survey = JobRecordsOfMachines(of: record.machines, context),
         !survey.isOver(record)
       {
         try survey.refuseIfRunning()

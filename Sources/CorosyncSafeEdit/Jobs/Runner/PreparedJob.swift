@@ -33,7 +33,7 @@ package struct PreparedJob {
     resuming record: JobRecord, _ direction: SeriesDirection, _ context: JobContext
   ) throws(StepFailure) {
     let unfinished = UnfinishedJob(record, isRunning: false)
-    guard let job = record.job ?? (direction == .stay ? UnknownJob() : nil) else {
+    guard let job = record.job ?? (direction == .stay ? JobOfOtherVersion() : nil) else {
       throw StepFailure(
         "\(unfinished), and another version of this program has recorded it",
         advice:
@@ -52,7 +52,7 @@ package struct PreparedJob {
     do {
       if let outcome = try context.folder.asRunner({ try run.runAlone() }) { return outcome }
       let other = try context.folder.record().map { UnfinishedJob($0, isRunning: true) }
-      throw other?.objection ?? JobsOnMachines.otherRunner
+      throw other?.objection ?? JobRecordsOfMachines.otherRunner
     } catch {
       throw (error as? StepFailure)?.error ?? .objected([Objection(error)])
     }
@@ -61,7 +61,7 @@ package struct PreparedJob {
   private mutating func runAlone() throws(StepFailure) -> JobOutcome {
     // 1. See that nobody else works on the machines. Of two runners at least one sees the other,
     // because each has taken the lock of its machine first.
-    let survey = JobsOnMachines(of: record.machines, context)
+    let survey = JobRecordsOfMachines(of: record.machines, context)
     try survey.refuseIfRunning(isRunner: true)
     if context.isResumed, direction == .stay || survey.isOver(record) {
       return closing(.closed, warnings: unconfirmedChange)
@@ -102,7 +102,7 @@ package struct PreparedJob {
   }
 
   /// Writes the record with this program as its runner; throws if the job can't begin or go on.
-  private mutating func claim(_ survey: JobsOnMachines) throws(StepFailure) {
+  private mutating func claim(_ survey: JobRecordsOfMachines) throws(StepFailure) {
     for other in survey.records where other.id != record.id && !survey.isOver(other) {
       let place = survey.reached.first { $0.state.record == other }?.machine
       let job = UnfinishedJob(other, isRunning: false)
@@ -134,7 +134,7 @@ package struct PreparedJob {
   }
 
   /// Throws if the job can't go in its direction with the machines that answer.
-  private func requireMachines(_ survey: JobsOnMachines) throws(StepFailure) {
+  private func requireMachines(_ survey: JobRecordsOfMachines) throws(StepFailure) {
     if direction == .back, record.isPastReturn {
       throw StepFailure(
         "\"\(escaped(record.command))\" can no longer be undone",
@@ -273,7 +273,7 @@ package struct PreparedJob {
       result: result, summary: summary(of: result, machines), steps: steps, machines: machines,
       reasons: failure?.reasons.uniqued() ?? [],
       warnings: ofChanges.map { Objection(message: $0) } + warnings,
-      file: (try? context.runner.live())?.store.file.path.string ?? DetectedDaemon.defaultFile,
+      file: (try? context.runner.live())?.store.file.path.string ?? LocalDaemonProcess.defaultFile,
       isPastReturn: record.isPastReturn,
       place: context.here == nil ? machines.first(where: \.isReached)?.name : nil,
       change: context.changes.last ?? plan.change,
@@ -301,7 +301,7 @@ package struct PreparedJob {
 }
 
 /// A job of another version of this program, whose record can only be closed.
-private struct UnknownJob: Job {
+private struct JobOfOtherVersion: Job {
   static let name = "unknown"
   var steps: [any JobStep] { [] }
 

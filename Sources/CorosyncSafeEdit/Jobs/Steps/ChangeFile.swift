@@ -12,7 +12,7 @@ struct ChangeFile: JobStep {
   /// The checks that don't apply to these changes.
   var forced: Set<String> = []
 
-  /// True if the members undo the last change unless ``ConfirmChange`` follows in time.
+  /// True if the members undo the last change unless ``ConfirmChangeStep`` follows in time.
   var isGuarded = false
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
@@ -149,7 +149,7 @@ struct ChangeFile: JobStep {
 }
 
 /// The step that makes a guarded change final.
-struct ConfirmChange: JobStep {
+struct ConfirmChangeStep: JobStep {
   let title: String
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {

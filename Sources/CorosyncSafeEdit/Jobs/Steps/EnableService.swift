@@ -1,6 +1,6 @@
 /// The states of services on machines before a job, by the names of machine and service.
 struct ServiceStatesBeforeJob: Codable {
-  private let states: [String: [String: ServiceControl.State]]
+  private let states: [String: [String: SystemService.State]]
 
   init(_ machines: [ParticipantState]) {
     states = Dictionary(machines.map { ($0.machine.name, $0.state.services) }) { first, _ in first }
@@ -8,8 +8,8 @@ struct ServiceStatesBeforeJob: Codable {
 
   /// Returns those of the machines on which a service met a condition.
   func machines(
-    _ machines: [Participant], where service: ServiceControl,
-    _ condition: (ServiceControl.State) -> Bool
+    _ machines: [Participant], where service: SystemService,
+    _ condition: (SystemService.State) -> Bool
   ) -> [Participant] {
     machines.filter { states[$0.name]?[service.name].map(condition) ?? false }
   }
@@ -17,7 +17,7 @@ struct ServiceStatesBeforeJob: Codable {
 
 /// The step that makes machines start a service when they boot.
 struct EnableService: JobStep {
-  let service: ServiceControl
+  let service: SystemService
   let machines: (JobContext) -> [Participant]
   let former: ServiceStatesBeforeJob
 

@@ -11,7 +11,7 @@ extension JobContext {
       let names = cluster.filter { isMeant($0.id) }.map { escaped($0.name) }
       return names.isEmpty ? nil : list(names)
     }
-    func problem(of state: JoinReadinessReport.Cluster?) -> String? {
+    func problem(of state: JoinReadinessReport.CurrentCluster?) -> String? {
       guard let state else { return "no corosync runs there" }
       if let absent = names(where: { !state.members.contains($0) }) {
         return "its corosync runs, and does not reach \(absent)"

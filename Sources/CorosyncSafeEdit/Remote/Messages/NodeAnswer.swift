@@ -4,14 +4,14 @@ import FoundationEssentials
 ///
 /// The names of the cases and of their values are part of the protocol.
 indirect enum NodeAnswer: Codable, Hashable, Sendable {
-  case view(NodeFileState)
+  case view(NodeFileAndOpenChanges)
   /// The objections to a content, with the checksum of the key file that it would use.
   case objections([Objection], keyFile: String?)
   case key(Data)
   case sight(NodeSight)
   /// The request was carried out, with warnings.
   case done(doubts: [String])
-  case proof(NodeLoadResult)
+  case proof(ClusterLoadAnswer)
   case machine(JobMachineState)
   /// The output of a script, or the content of a file.
   case output(Data)
@@ -24,7 +24,7 @@ indirect enum NodeAnswer: Codable, Hashable, Sendable {
   var refusal: String? { if case .refused(let reason) = self { reason } else { nil } }
 
   /// The node's file and records; nil for other answers.
-  var view: NodeFileState? { if case .view(let view) = self { view } else { nil } }
+  var view: NodeFileAndOpenChanges? { if case .view(let view) = self { view } else { nil } }
 
   /// True if the request was carried out.
   var isDone: Bool { if case .done = self { true } else { false } }
@@ -33,7 +33,7 @@ indirect enum NodeAnswer: Codable, Hashable, Sendable {
   static let makesNoSense = "it gave an unexpected answer"
 }
 
-struct NodeLoadResult: Codable, Hashable, Sendable {
+struct ClusterLoadAnswer: Codable, Hashable, Sendable {
   /// The reasons why the cluster does not run the content; empty if it does.
   var reasons: [String]
 

@@ -32,5 +32,5 @@ struct NodeGreeting: Codable, Hashable, Sendable {
   let problem: String?
 
   /// The way to type a command on the node; nil if the program there is too old to say so.
-  var shell: SudoAndProgramPath? = .here
+  var shell: ShellCommandPrefix? = .here
 }

@@ -18,7 +18,7 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   /// Check a content on the node.
   case check(CandidateForNode)
   /// Record a change with all its contents, without changing the file.
-  case stage(StagedChange)
+  case stage(ChangeSentToNodes)
   /// Write the new content, which every node has recorded.
   case place
   /// Make all nodes of the cluster load their files.

@@ -45,9 +45,9 @@ struct DeviceAddCommand: ChangingCommand {
   var algorithm: DeviceAlgorithm
 
   @OptionGroup var device: DeviceOptions
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
-  func validate() throws { try FileArgumentCheck.refuseConfiguration(among: [host]) }
+  func validate() throws { try StrayFileArgumentCheck.refuseConfiguration(among: [host]) }
 
   func run() throws {
     let workspace = try TargetFile(files, console)
@@ -55,7 +55,7 @@ struct DeviceAddCommand: ChangingCommand {
     settings.host = host
     settings.hostAddresses = HostNameLookup.addresses(of: host)
     let warnings = try check(settings, isNew: true, workspace)
-    let steps = DeviceInstructions(workspace)
+    let steps = ManualDeviceStepsText(workspace)
     let notes = steps.beforeAdding(host, usesCertificates: settings.encryption != .off) + warnings
     try ChangeRunner(workspace, change, beforehand: notes)
       .run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
@@ -83,7 +83,7 @@ struct DeviceSetCommand: ChangingCommand {
   var algorithm: DeviceAlgorithm?
 
   @OptionGroup var device: DeviceOptions
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   private var settings: DeviceSettings {
     var settings = device.settings
@@ -101,7 +101,7 @@ struct DeviceSetCommand: ChangingCommand {
     var settings = settings
     settings.hostAddresses = host.map { HostNameLookup.addresses(of: $0) } ?? []
     let warnings = try check(settings, isNew: false, workspace)
-    let steps = DeviceInstructions(workspace)
+    let steps = ManualDeviceStepsText(workspace)
     try ChangeRunner(workspace, change, beforehand: warnings).run(
       .operations([SetDevice(settings)]))
     if change.output == nil { console.note(steps.afterChanging(settings, isDone: !change.dryRun)) }
@@ -149,7 +149,7 @@ struct DeviceRemoveCommand: ChangingCommand {
   var withService = false
 
   @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func validate() throws {
     guard withService else { return }
@@ -167,7 +167,7 @@ struct DeviceRemoveCommand: ChangingCommand {
       return try ChangeRunner(workspace, change).run(.operations([EditIfNeeded(operation)]))
     }
     // The host is known only while the device is in the file.
-    let steps = DeviceInstructions(workspace)
+    let steps = ManualDeviceStepsText(workspace)
     let services = withService && !change.dryRun ? try DeviceServiceStopper(workspace, change) : nil
     // An interrupted run may have removed the device from the file, but not stopped the services.
     let isGone = try withService && workspace.configuration().quorum.device == nil
@@ -203,7 +203,7 @@ struct DeviceShowCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
 /// The steps for the user around a change of the device: certificates, and the daemons of every
 /// node.
-struct DeviceInstructions {
+struct ManualDeviceStepsText {
   private let nodes: [String]
   private let cluster: String
   private let host: String?
@@ -242,7 +242,7 @@ struct DeviceInstructions {
     [
       "\(Self.start(isDone)): systemctl disable --now corosync-qdevice",
       twoNode ? "two_node comes into effect on a node when corosync-qdevice has ended there" : nil,
-      "not needed any more: \(DeviceTool.certificateFolder) on every node"
+      "not needed any more: \(QdeviceStatusReader.certificateFolder) on every node"
         + (host.map { ", and the certificate of \(redacted(cluster)) on \($0)" } ?? ""),
     ].compactMap(\.self)
   }

@@ -6,7 +6,7 @@ import CorosyncSafeEdit
 /// JSON.
 struct DeviceReport {
   private let file: String
-  private let device: EffectiveDeviceSettings?
+  private let device: DeviceSettingsToShow?
 
   /// The quorum status of the daemon.
   ///
@@ -24,19 +24,19 @@ struct DeviceReport {
   init(_ workspace: TargetFile) throws {
     file = workspace.path
     let configuration = try workspace.configuration().withoutSecrets
-    device = configuration.quorum.device.map { EffectiveDeviceSettings($0, in: configuration) }
+    device = configuration.quorum.device.map { DeviceSettingsToShow($0, in: configuration) }
     running = try workspace.cluster?.runningQuorum()
     reason = running == nil ? workspace.reasonForNoCluster ?? "corosync counts no votes" : nil
     guard workspace.cluster != nil else { return }
     do {
-      tool = try DeviceTool.status()
+      tool = try QdeviceStatusReader.status()
     } catch {
       toolReason = error.description
     }
   }
 }
 
-extension EffectiveDeviceSettings {
+extension DeviceSettingsToShow {
   fileprivate var lines: [String] {
     [
       "device:     model \(redacted(model)), host \(host.map { redacted($0) } ?? "missing"), "

@@ -28,9 +28,9 @@ struct DeviceSetupCommand: CommandWithOutputOptions {
   @OptionGroup var job: JobOptions
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
-  @OptionGroup(visibility: .hidden) var former: LegacyJobOptions
+  @OptionGroup(visibility: .hidden) var former: ObsoleteJobOptions
 
-  func validate() throws { try FileArgumentCheck.refuseConfiguration(among: [host]) }
+  func validate() throws { try StrayFileArgumentCheck.refuseConfiguration(among: [host]) }
 
   func run() throws {
     var settings = device.settings

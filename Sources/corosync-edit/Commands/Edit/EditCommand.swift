@@ -14,7 +14,7 @@ struct EditCommand: ChangingCommand {
       automatically.
       """)
 
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func run() throws {
     let workspace = try TargetFile(files, console)

@@ -56,7 +56,7 @@ struct LinkAddCommand: ChangingCommand {
   @OptionGroup var addresses: AddressOptions
   @OptionGroup var settings: LinkSettingsOptions
   @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func validate() throws {
     if addresses.isEmpty {
@@ -92,7 +92,7 @@ struct LinkRemoveCommand: ChangingCommand {
   var link: LinkNumber
 
   @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func run() throws {
     try ChangeRunner(TargetFile(files, console), change)
@@ -116,7 +116,7 @@ struct LinkSetCommand: ChangingCommand {
   var link: LinkNumber
 
   @OptionGroup var settings: LinkSettingsOptions
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func validate() throws {
     if settings.settings.isEmpty {
@@ -182,7 +182,7 @@ struct LinkMoveCommand: ChangingCommand {
   var swap: LinkNumber?
 
   @OptionGroup var addresses: AddressOptions
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func validate() throws {
     switch (swap, addresses.isEmpty) {

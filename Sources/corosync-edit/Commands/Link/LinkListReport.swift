@@ -22,7 +22,7 @@ struct LinkListReport {
     let isActive: Bool
   }
 
-  private let view: FileAndCluster
+  private let view: FileWithClusterState
 
   /// `link_mode`; nil for other transports than knet.
   private let mode: String?
@@ -35,7 +35,7 @@ struct LinkListReport {
   /// The running links to each other node.
   private let running: [NodeID: [ClusterState.Link]]
 
-  init(_ view: FileAndCluster) {
+  init(_ view: FileWithClusterState) {
     self.view = view
     let configuration = view.configuration
     mode =

@@ -27,7 +27,7 @@ struct LintCommand: CommandWithConsole {
   }
 
   @OptionGroup var input: InputFileListOptions
-  @OptionGroup var selection: LintSelectionOptions
+  @OptionGroup var selection: FindingFilterOptions
 
   @Flag(help: "Make the safe repairs.")
   var fix = false
@@ -74,8 +74,9 @@ struct LintCommand: CommandWithConsole {
       needsBaseline: Self.isInCI)
     run.overrides = selection.overrides
     if fix || diff {
-      run.repair = RepairOfFileOnDisk.Request(
-        isUnsafe: unsafe, isWritten: !diff, daemonFile: diff ? nil : DetectedDaemon.find()?.realPath
+      run.repair = FileRepairResult.Request(
+        isUnsafe: unsafe, isWritten: !diff,
+        daemonFile: diff ? nil : LocalDaemonProcess.find()?.realPath
       )
     }
     // The user may type the input at the terminal, so the "working" notice must not appear.

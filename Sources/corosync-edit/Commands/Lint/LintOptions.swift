@@ -3,7 +3,7 @@ public import CorosyncConf
 import CorosyncReport
 
 /// The options for the findings to show, and for the release of corosync.
-struct LintSelectionOptions: ParsableArguments {
+struct FindingFilterOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
       "Show only findings of these rules. Separate them with commas, or repeat the option.",
@@ -38,7 +38,7 @@ struct LintSelectionOptions: ParsableArguments {
 
   func validate() throws {
     if !select.isEmpty, names(select).isEmpty { throw ValidationError("--select names no rule") }
-    if let mistake = AllowedRuleNames().mistake(among: names(select + ignore)) {
+    if let mistake = KnownRuleNames().mistake(among: names(select + ignore)) {
       throw ValidationError(mistake)
     }
   }

@@ -68,7 +68,7 @@ struct LintReporter {
   }
 
   /// Lists the repairs that were made; with `--diff` the difference already shows them.
-  private func printRepairs(_ files: [RepairOfFileOnDisk], isDiff: Bool) {
+  private func printRepairs(_ files: [FileRepairResult], isDiff: Bool) {
     for file in files {
       if let reason = file.objection {
         console.note("\(escaped(file.file)): not repaired: \(reason)")

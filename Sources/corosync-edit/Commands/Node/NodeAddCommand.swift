@@ -48,13 +48,13 @@ struct NodeAddCommand: ChangingCommand {
   var keepNames = false
 
   @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func validate() throws {
     if addresses.isEmpty { throw ValidationError("give the node's address with --addr") }
     if start { try change.refuseForJob() }
     _ = try Self.pairs(addresses)
-    try FileArgumentCheck.refuseConfiguration(among: [name])
+    try StrayFileArgumentCheck.refuseConfiguration(among: [name])
   }
 
   func run() throws {
@@ -72,7 +72,7 @@ struct NodeAddCommand: ChangingCommand {
     if change.output == nil, let proxmox = ProxmoxNodeAdvice(workspace) {
       throw proxmox.refusalToAdd(addition)
     }
-    let steps = NodeInstructions(workspace, change)
+    let steps = ManualNodeStepsPrinter(workspace, change)
     if start { return try join(addition, workspace, steps) }
     if workspace.cluster != nil { try refuseKnown(addition, in: workspace.configuration()) }
     var runner = ChangeRunner(workspace, change, beforehand: steps.beforeAdding(addition))
@@ -88,7 +88,9 @@ struct NodeAddCommand: ChangingCommand {
     if isGiven == false { throw ExitStatus.refused.code }
   }
 
-  private func join(_ node: AddNode, _ workspace: TargetFile, _ steps: NodeInstructions) throws {
+  private func join(_ node: AddNode, _ workspace: TargetFile, _ steps: ManualNodeStepsPrinter)
+    throws
+  {
     try JobReporter(change, workspace).perform(
       .addNode(node), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(node))
     steps.printAfterJoining(name)

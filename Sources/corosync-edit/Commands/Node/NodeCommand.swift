@@ -54,13 +54,13 @@ struct NodeRemoveCommand: ChangingCommand {
   var stop = false
 
   @OptionGroup var ifNeeded: IfNeededOption
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func validate() throws { if stop { try change.refuseForJob() } }
 
   func run() throws {
     let workspace = try TargetFile(files, console)
-    let steps = NodeInstructions(workspace, change)
+    let steps = ManualNodeStepsPrinter(workspace, change)
     let (live, isOptional) = (try workspace.configuration(), ifNeeded.isGiven)
     let present = node.filter { !isOptional || !live.lacksNode($0) }
     if stop, !present.isEmpty {
@@ -83,7 +83,7 @@ struct NodeRemoveCommand: ChangingCommand {
       + (try TwoNodeEffectOfRemoval(
         after: removals, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)?
         .notes ?? [])
-    let machines = withFiles ? RemovedNodeCleanup(node, workspace, change) : nil
+    let machines = withFiles ? RemovedNodeFileArchiver(node, workspace, change) : nil
     try runner.run(.operations(removals))
     let withoutFiles = machines?.putFilesAside() ?? []
     for label in labels { steps.printAfterRemoving(label, hasFiles: !withoutFiles.contains(label)) }
@@ -122,12 +122,12 @@ struct NodeRenameCommand: ChangingCommand {
   @Argument(help: "The new name: the machine's host name.")
   var name: String
 
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    try FileArgumentCheck.refuseConfiguration(among: [name])
+    try StrayFileArgumentCheck.refuseConfiguration(among: [name])
     let workspace = try TargetFile(files, console)
-    let machine = try LocalNodeFacts(workspace)
+    let machine = try LocalNodeIdentity(workspace)
     let (node, name) = (node, name)
     let renaming = LazyEditOperation("rename node \(node)") { index throws(EditError) in
       let configuration = Configuration(index.document)
@@ -135,7 +135,7 @@ struct NodeRenameCommand: ChangingCommand {
       try machine?.requireFound(id, as: name, configuration.node(id)?.addresses[.lowest]?.value)
       return try RenameNode(id, to: name).edits(in: index)
     }
-    let steps = NodeInstructions(workspace, change)
+    let steps = ManualNodeStepsPrinter(workspace, change)
     let id = steps.id(of: node)
     let old = steps.label(of: node)
     let notes = ProxmoxNodeAdvice(workspace)?.beforeRenaming(old, to: name) ?? []
@@ -151,10 +151,10 @@ struct NodeRenameCommand: ChangingCommand {
 
 /// The nodes of a file and their states, as text and as JSON.
 private struct NodeListReport {
-  private let view: FileAndCluster
+  private let view: FileWithClusterState
   private let members: [NodeID: ClusterState.Member]
 
-  init(_ view: FileAndCluster) {
+  init(_ view: FileWithClusterState) {
     self.view = view
     members = view.state?.members.keyed(by: \.id) ?? [:]
   }

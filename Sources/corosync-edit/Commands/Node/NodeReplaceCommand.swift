@@ -28,13 +28,13 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
   @OptionGroup var job: JobOptions
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
-  @OptionGroup(visibility: .hidden) var former: LegacyJobOptions
+  @OptionGroup(visibility: .hidden) var former: ObsoleteJobOptions
 
   func validate() throws { _ = try NodeAddCommand.pairs(addresses) }
 
   func run() throws {
     let workspace = try TargetFile(files, console)
-    let steps = NodeInstructions(workspace, isDryRun: job.dryRun)
+    let steps = ManualNodeStepsPrinter(workspace, isDryRun: job.dryRun)
     let name = steps.label(of: node)
     if let proxmox = ProxmoxNodeAdvice(workspace) { throw proxmox.refusalToReplace(name) }
     let places = try Dictionary(uniqueKeysWithValues: NodeAddCommand.pairs(addresses))

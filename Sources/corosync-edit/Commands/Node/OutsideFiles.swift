@@ -54,7 +54,7 @@ struct NewcomerFileSender {
 }
 
 /// Puts the files of removed nodes aside, if each node has its own configuration file.
-struct RemovedNodeCleanup {
+struct RemovedNodeFileArchiver {
   private let machines: [ReachedMachine]
   private let console: Console
 

@@ -44,7 +44,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
         .daemon, "no quorum to change: \(workspace.reasonForNoCluster ?? "no cluster")")
     }
     let file = try workspace.configuration()
-    guard let change = try ExpectedVotesChange(to: votes, configuration: file, on: cluster) else {
+    guard let change = try ExpectedVotesSetter(to: votes, configuration: file, on: cluster) else {
       throw CommandError(
         .refused, "corosync runs without a quorum provider: there are no expected votes to set")
     }
@@ -104,7 +104,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     }
   }
 
-  private func carryOut(_ change: ExpectedVotesChange) throws -> ExpectedVotesChange.Outcome {
+  private func carryOut(_ change: ExpectedVotesSetter) throws -> ExpectedVotesSetter.Outcome {
     do {
       return try change.carryOut()
     } catch {

@@ -26,7 +26,7 @@ struct QuorumSetCommand: ChangingCommand {
       valueName: "node=votes"))
   var votes: [String] = []
 
-  @OptionGroup var options: ChangeOptionGroups
+  @OptionGroup var options: AllChangeOptions
 
   func validate() throws {
     if arguments.isEmpty && votes.isEmpty { throw ValidationError("there is nothing to set") }
@@ -35,7 +35,7 @@ struct QuorumSetCommand: ChangingCommand {
   func run() throws {
     let workspace = try TargetFile(files, console)
     let configuration = try workspace.configuration()
-    let parser = QuorumAssignmentParser(configuration)
+    let parser = QuorumSetArgumentParser(configuration)
     let operation = SetQuorum(
       try parser.assignments(arguments), votes: try parser.votes(votes))
     var runner = ChangeRunner(workspace, change)

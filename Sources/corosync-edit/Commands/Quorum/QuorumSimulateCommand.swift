@@ -67,22 +67,22 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     }
   }
 
-  private func load(_ path: String, for release: Release) throws -> LoadedConfiguration {
-    let loaded = try LoadedConfiguration(path, for: release)
+  private func load(_ path: String, for release: Release) throws -> ConfigurationWithUidgid {
+    let loaded = try ConfigurationWithUidgid(path, for: release)
     try loaded.report(to: console, asJSON: console.format == .json)
     try loaded.configuration.checkNodeCount(at: loaded.path)
     return loaded
   }
 
-  private func show(_ loaded: LoadedConfiguration) throws {
+  private func show(_ loaded: ConfigurationWithUidgid) throws {
     let survey = QuorumSurvey(QuorumSettings(loaded.configuration))
     let warnings = loaded.configuration.quorumWarnings
     try console.print(
       JSONObject(survey, warnings, file: loaded.path),
-      QuorumSimulationReport.lines(survey, warnings: warnings, path: loaded.path))
+      QuorumSimulationText.lines(survey, warnings: warnings, path: loaded.path))
   }
 
-  private func compare(_ old: LoadedConfiguration, _ new: LoadedConfiguration) throws {
+  private func compare(_ old: ConfigurationWithUidgid, _ new: ConfigurationWithUidgid) throws {
     let effect = QuorumEffect(from: old.configuration, to: new.configuration)
     let before = QuorumSurvey(QuorumSettings(old.configuration))
     let after = QuorumSurvey(QuorumSettings(new.configuration))
@@ -94,7 +94,7 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
       "after": JSONObject(after, found, file: new.path),
     ]
     try console.print(
-      json, QuorumSimulationReport.lines(effect, warnings: warnings, from: before, to: after))
+      json, QuorumSimulationText.lines(effect, warnings: warnings, from: before, to: after))
   }
 
   private func answer(_ settings: QuorumSettings, _ path: String) throws {
@@ -103,7 +103,7 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
       fail.map(nodes.ids), splitInto: partition.map(nodes.groups),
       device: device.map { $0 == "none" ? [] : try nodes.ids($0) }, coldStart: coldStart, settings
     ).verdicts
-    let names = NodeAndGroupNames(settings)
+    let names = NodeAndRoleLabels(settings)
     let quorateParts = verdicts.count { !$0.quorate.isEmpty }
     var lines = verdicts.isEmpty ? ["no node is left"] : verdicts.map { Self.line($0, names) }
     if quorateParts > 1 { lines.append("warning: several parts act at once: split brain") }
@@ -118,7 +118,7 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     if quorateParts == 0 { throw ExitStatus.refused.code }
   }
 
-  private static func line(_ verdict: QuorumVerdict, _ names: NodeAndGroupNames) -> String {
+  private static func line(_ verdict: QuorumVerdict, _ names: NodeAndRoleLabels) -> String {
     let head = names.list(verdict.nodes)
     let votes = "\(counted(verdict.votes, "vote")), \(verdict.quorum) needed"
     let device = verdict.hasDeviceVotes ? ", the device votes for it" : ""

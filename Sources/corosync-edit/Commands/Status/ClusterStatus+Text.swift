@@ -87,7 +87,7 @@ extension ClusterStatus.Link {
   }
 }
 
-extension ClusterStatus.ReportedNode {
+extension ClusterStatus.ClusterSeenByNode {
   fileprivate var cells: [String] {
     guard let hasSameFile else { return ["", redacted(name), messages.joined()] }
     let facts = [

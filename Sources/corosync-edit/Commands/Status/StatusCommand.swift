@@ -44,7 +44,7 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
     guard console.format == .json else {
       return console.fitted { status.lines($0, keptCopies: copies) }
     }
-    let json = try JSON.bytes(of: status.json.adding(["keptCopies": copies]))
+    let json = try JSONWriter.bytes(of: status.json.adding(["keptCopies": copies]))
     return [String(decoding: json.dropLast(), as: UTF8.self)]
   }
 }

@@ -42,7 +42,7 @@ struct VerifyCommand: ReadOnlyCommand {
         console.output(NagiosReport.line("UNKNOWN", failure.description))
         throw ExitCode(NagiosReport.unknown)
       case .prometheus:
-        return console.output(PrometheusReport(failure: failure.description).lines)
+        return console.output(VerifyPrometheusMetrics(failure: failure.description).lines)
       }
     }
     switch format {
@@ -53,7 +53,7 @@ struct VerifyCommand: ReadOnlyCommand {
       let report = NagiosReport(result)
       console.output(report.line)
       if report.status != 0 { throw ExitCode(report.status) }
-    case .prometheus: return console.output(PrometheusReport(result).lines)
+    case .prometheus: return console.output(VerifyPrometheusMetrics(result).lines)
     }
     if !result.isVerified { throw ExitStatus.refused.code }
   }
@@ -82,7 +82,8 @@ extension VerifyReport {
   fileprivate var steps: [String] {
     problems.flatMap { $0.joinCheck?.steps(on: $0.node) ?? [] }
       + (isForDoctor
-        ? [JoinProblems.moreChecks(running.configuration.doctorCommand(for: running.state))] : [])
+        ? [JoinFailureReasons.moreChecks(running.configuration.doctorCommand(for: running.state))]
+        : [])
   }
 
   var summary: String {

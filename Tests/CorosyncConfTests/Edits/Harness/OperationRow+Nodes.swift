@@ -22,7 +22,7 @@ extension OperationRow {
     let votes: UInt32? = choice.pick([nil, 1, 3])
     let writesVotes = votes != nil || configuration.nodes.allSatisfy { $0.votes != nil }
     let addition = AddNode(name: "nuevo99", id: number, addresses: addresses, votes: votes)
-    let quorum = QuorumSettingsChange(
+    let quorum = NewQuorumDangerFinder(
       configuration, votes: Int64(votes ?? 1), nodesAfter: configuration.nodes.count + 1,
       switchesTwoNodeOn: addition.switchesTwoNodeOn(in: configuration))
     return OperationTrial(
@@ -47,7 +47,7 @@ extension OperationRow {
     guard configuration.nodes.count > 1, !known.isEmpty else { return nil }
     let node = choice.pick(known)
     guard let id = node.id?.value else { return nil }
-    let quorum = QuorumSettingsChange(
+    let quorum = NewQuorumDangerFinder(
       configuration, votes: -Int64(node.votes?.value ?? 1),
       nodesAfter: configuration.nodes.count - 1)
     let own = configuration.lines(
@@ -95,7 +95,7 @@ extension OperationRow {
 }
 
 /// The expected effect of an added or removed node on the section `quorum`.
-private struct QuorumSettingsChange {
+private struct NewQuorumDangerFinder {
   private let expected: UInt32?
   private let isTwoNode: Bool
   private let switchesTwoNodeOff: Bool

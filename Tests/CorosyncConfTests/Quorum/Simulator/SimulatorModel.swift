@@ -59,7 +59,7 @@ struct SimulatorModel: Hashable {
   ) {
     for partition in partitions {
       let group = places.filter { $0.value == partition }.keys.map(place).sorted()
-      var messages: [Votequorum.NodeInfo] = []
+      var messages: [Votequorum.NodeInfoMessage] = []
       for index in group where starting.contains(index) {
         var node = Votequorum(own: index, of: settings)
         messages.append(node.nodeInfo)
@@ -73,7 +73,7 @@ struct SimulatorModel: Hashable {
 
   /// Completes the membership on each node after it has received some of the messages.
   private mutating func deliver(
-    _ first: [Votequorum.NodeInfo], in group: [Int], starting: Set<Int>,
+    _ first: [Votequorum.NodeInfoMessage], in group: [Int], starting: Set<Int>,
     using random: inout SplitMix64
   ) {
     // The processes run in step, or at random, or some wait until all messages have arrived.
@@ -100,7 +100,7 @@ struct SimulatorModel: Hashable {
     }
   }
 
-  private mutating func take(_ message: Votequorum.NodeInfo, _ index: Int) {
+  private mutating func take(_ message: Votequorum.NodeInfoMessage, _ index: Int) {
     nodes[index]?.receive(message)
     if !message.flags.contains(.first) { nodes[index]?.receiveDevice(message) }
   }

@@ -11,7 +11,8 @@ struct EditorSession {
   private var questions = 0
 
   /// Begins a session; `abilities` is a JSON object with the editor's capabilities.
-  init(_ abilities: String = "{}", standard: EditorChecks = .lint(Linter(LintOptions()))) throws {
+  init(_ abilities: String = "{}", standard: EditorCheckMode = .lint(Linter(LintOptions()))) throws
+  {
     server = LanguageServer(layout: .init()) { _ in standard }
     _ = try ask(Started.self, "initialize", #"{"capabilities": \#(abilities)}"#)
     tell("initialized", "{}")

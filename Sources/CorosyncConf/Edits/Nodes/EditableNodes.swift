@@ -1,0 +1,204 @@
+/// The node list as the daemon reads it, for operations that change it.
+struct EditableNodes {
+  let configuration: Configuration
+  let index: DocumentIndex
+
+  var nodes: [Node] { configuration.nodes }
+
+  var document: Document { index.document }
+
+  /// The nodes with each id; several if they share it.
+  private let owners: [NodeID?: [Node]]
+
+  /// Reads the node list of a file.
+  ///
+  /// Throws ``EditError`` if the daemon can't read the file, if it has no nodes, or if a node has a
+  /// section within it that the daemon takes for another node.
+  init(_ index: DocumentIndex) throws(EditError) {
+    try index.document.requireWellFormed()
+    self.index = index
+    configuration = Configuration(index.document)
+    guard !configuration.nodes.isEmpty else {
+      throw .refused(
+        "the file has no node list", instead: "list its nodes in a section nodelist first")
+    }
+    owners = Dictionary(grouping: configuration.nodes, by: \.id?.value)
+    try refuseDividedSections()
+  }
+
+  private func refuseDividedSections() throws(EditError) {
+    var seen: Set<Int> = []
+    for node in nodes {
+      for section in sections(of: node) where !seen.insert(section).inserted {
+        throw .refused(
+          "node \(node.label) has a section within it, and corosync \(document.release) takes what "
+            + "follows for another node",
+          instead: "move the keys of the inner section out of it first")
+      }
+    }
+  }
+
+  /// Returns the indices of a node's sections.
+  ///
+  /// There are several if the file has a second `nodelist`: the daemon numbers the nodes of each
+  /// list from the start, and merges those with the same position.
+  func sections(of node: Node) -> [Int] { configuration.nodeSections[node.position] ?? [] }
+
+  /// Returns the node with an id.
+  ///
+  /// Throws ``EditError`` if no node has the id, or several nodes have it.
+  func node(_ id: NodeID) throws(EditError) -> Node {
+    guard let node = owners[id]?.first else {
+      let known = owners.keys.compactMap(\.self).sorted().map { "\($0)" }.joined(separator: ", ")
+      throw .refused(
+        "no node has the nodeid \(id)",
+        instead: known.isEmpty ? "give the nodes a nodeid first" : "the nodes have \(known)")
+    }
+    if owners[id]?.count != 1 {
+      throw .refused(
+        "several nodes have the nodeid \(id)", instead: "give each node a nodeid of its own first")
+    }
+    return node
+  }
+
+  /// Throws if a node has no id, or shares it with another one.
+  func requireIDs() throws(EditError) {
+    for node in nodes {
+      guard let id = node.id?.value else {
+        throw .refused(
+          "node \(node.label) has no nodeid",
+          instead: "give every node the one that it runs with (corosync-cmapctl runtime.members)")
+      }
+      if let other = owners[id]?.last, other !== node {
+        throw .refused(
+          "nodes \(node.label) and \(other.label) have the same nodeid \(id)",
+          instead: "give each node a nodeid of its own first")
+      }
+    }
+  }
+
+  /// Throws if a node has no name; `reason` is a clause that says why it needs one.
+  func requireNames(because reason: String) throws(EditError) {
+    for (place, node) in nodes.enumerated() {
+      if node.position != place {
+        throw .refused(
+          "a section node without any key counts as a node without a name", instead: "remove it")
+      }
+      if node.name?.value.isEmpty ?? true {
+        throw .refused(
+          "node \(node.label) has no name, and \(reason)",
+          instead: "give every node its machine's host name first: "
+            + "\(command: "corosync-edit set \("\(path(of: node)).name") HOST")")
+      }
+    }
+  }
+
+  private func path(of node: Node) -> String {
+    node.id.map { "nodelist.node[nodeid=\($0.value)]" } ?? "nodelist.node[\(node.position)]"
+  }
+
+  /// Returns the lines with a node's addresses in the order of the file, also those without effect.
+  func addressLines(of node: Node) -> [(link: LinkNumber, line: Int)] {
+    sections(of: node).flatMap { index.pairs[$0] }.compactMap { line in
+      let name = document.text(document.lines[line].name)
+      return LinkNumber(ofAddressKey: name).map { ($0, line) }
+    }
+  }
+
+  /// Throws if a node has an address key in a spelling that only corosync accepts, such as
+  /// `ring01_addr`.
+  func requirePlainAddressKeys() throws(EditError) {
+    for line in nodes.flatMap({ sections(of: $0) }).flatMap({ index.pairs[$0] }) {
+      let name = document.text(document.lines[line].name)
+      guard name.hasPrefix("ring"), name.hasSuffix("_addr"), LinkNumber(ofAddressKey: name) == nil
+      else { continue }
+      throw .refused(
+        "line \(document.lines[line].number) has the key \"\(name)\"",
+        instead: "write it ringX_addr with a link number X from 0 to 7 first")
+    }
+  }
+
+  /// Throws if `name` is no host name, or if another node has it as its name or its address on link
+  /// 0.
+  func check(newName name: String, for node: Node? = nil) throws(EditError) {
+    guard HostNameValidator.isPlausible(name) else {
+      throw .refused(
+        "\"\(name)\" can't be the name of a machine",
+        instead: "give the node's host name as uname -n prints it there")
+    }
+    let lowercased = name.lowercased()
+    for other in nodes where other.position != node?.position {
+      if other.name?.value.lowercased() == lowercased {
+        throw .refused(
+          "another node has the name \(name)", instead: "give every node a name of its own")
+      }
+      if other.addresses[.lowest]?.value.lowercased() == lowercased {
+        throw .refused(
+          "\(name) is the address of node \(other.label) on link 0, and a daemon takes either for "
+            + "its own",
+          instead: "give every node a name of its own")
+      }
+    }
+  }
+}
+
+extension Configuration {
+  /// Returns the id of the node with a name or nodeid.
+  ///
+  /// Throws ``EditError`` if there is none, or if the node has no nodeid.
+  public func nodeID(of text: String) throws(EditError) -> NodeID {
+    let named = nodes.first { $0.name?.value == text }
+    let node = named ?? nodes.first { $0.id.map { "\($0.value)" == text } ?? false }
+    guard let node else {
+      let known = nodes.filter { $0.name != nil || $0.id != nil }.map(\.label)
+      throw .refused(
+        "no node has the name or nodeid \"\(redacted(text))\"",
+        instead: nodes.isEmpty
+          ? "the file has no nodes"
+          : known.isEmpty
+            ? "give every node a nodeid first"
+            : "the nodes are \(known.joined(separator: ", "))")
+    }
+    guard let id = node.id?.value else {
+      throw .refused("node \(text) has no nodeid", instead: "give every node one first")
+    }
+    return id
+  }
+}
+
+/// Gives a node another `name`, or a first one.
+public struct RenameNode: EditOperation {
+  /// The id of the node.
+  public let id: NodeID
+  /// The new name, which must be the node's host name.
+  public let name: String
+
+  /// Creates the change of a node's name.
+  public init(_ id: NodeID, to name: String) {
+    self.id = id
+    self.name = name
+  }
+
+  /// Returns the edits that rename the node.
+  ///
+  /// Throws ``EditError`` if there is no such node, or if the name is in use or can't be a host
+  /// name.
+  public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
+    let nodes = try EditableNodes(index)
+    let node = try nodes.node(id)
+    if node.name?.value == name { return [] }
+    try nodes.check(newName: name, for: node)
+    if let old = node.name { return try nodes.document.replacingValue(at: old.range, with: name) }
+    return [try insertion(for: node, in: nodes)]
+  }
+
+  /// Returns the edit that adds the name as the first of the node's keys.
+  private func insertion(for node: Node, in nodes: EditableNodes) throws(EditError) -> SourceEdit {
+    let document = nodes.document
+    guard let section = nodes.sections(of: node).first else {
+      throw .refused("node \(node.label) has no section", instead: "write one first")
+    }
+    let line = try KeyLineStyle(section: section, in: nodes.index).checkedLine("name", name)
+    return InsertionPoint(behind: document.sections[section].openLine, in: document).insert(line)
+  }
+}

@@ -1,0 +1,21 @@
+/// A watchdog that resets a node if the node has no quorum for too long.
+package struct HAWatchdog: Sendable, Hashable, Codable, CustomStringConvertible {
+  /// The program that keeps the watchdog from firing.
+  package enum Owner: String, Sendable, Codable {
+    /// SBD without a disk; with a disk, a node lives on without quorum.
+    case sbd
+    /// The HA manager of Proxmox VE, while it is armed.
+    case proxmoxHA
+  }
+
+  package let owner: Owner
+  package let seconds: UInt32
+
+  package static let proxmoxHA = HAWatchdog(.proxmoxHA, seconds: 60)
+
+  package init(_ owner: Owner, seconds: UInt32) { (self.owner, self.seconds) = (owner, seconds) }
+
+  package var description: String {
+    "\(owner == .sbd ? "SBD without a disk" : "armed HA") (watchdog: \(seconds) s)"
+  }
+}

@@ -1,0 +1,94 @@
+/// The effect of a change on the settings of quorum.
+struct NewQuorumDangerFinder {
+  private let subject: HazardSubject
+  private let old: QuorumSettings
+  private let new: QuorumSettings
+
+  init(_ subject: HazardSubject) {
+    self.subject = subject
+    old = QuorumSettings(subject.old)
+    new = QuorumSettings(subject.new)
+  }
+
+  /// The danger of the new settings; nil if there is none, or if the old ones have the same kind of
+  /// danger.
+  var newDanger: QuorumDanger? {
+    // The rules that check files report settings that corosync can't read or refuses at its start.
+    guard old != new, subject.new.document.isWellFormed,
+      new.isVoting || subject.new.quorum.provider == nil, let danger = new.danger
+    else { return nil }
+    switch (old.danger, danger) {
+    case (.splitBrain?, .splitBrain), (.neverQuorate?, .neverQuorate): return nil
+    default: return danger
+    }
+  }
+
+  /// The range of the value that most likely causes the danger.
+  var place: Range<Int>? {
+    let key = Remedy.all.first { $0.helps(new) }?.key
+    return key.flatMap { subject.new.projection[$0]?.origin.range }
+  }
+
+  /// Advice to make one change that removes the danger; general advice if no single change does.
+  var advice: String {
+    Remedy.all.first { $0.helps(new) }?.advice
+      ?? "leave the options of quorum and the votes as they are"
+  }
+
+  /// Returns the nodes that are not in `nodes`, in words.
+  func others(than nodes: [NodeID]) -> String {
+    let others = new.ids.subtracting(nodes)
+    return others.count == 1 ? name(Array(others)) : "the others"
+  }
+
+  func name(_ nodes: [NodeID]) -> String {
+    if nodes.count > 3 { return "\(nodes.count) of \(counted(new.members.count, "node"))" }
+    return list(nodes.map { id in "'\(escaped(new.members.first { $0.id == id }?.label ?? ""))'" })
+  }
+
+  /// A change of the new settings that may remove their danger.
+  private struct Remedy {
+    let advice: String
+
+    /// The key of the new file that causes the danger; nil if no single key does.
+    let key: CmapKey?
+    let change: (inout QuorumSettings) -> Void
+
+    init(
+      _ advice: String, _ key: CmapKey? = nil, _ change: @escaping (inout QuorumSettings) -> Void
+    ) {
+      (self.advice, self.key, self.change) = (advice, key, change)
+    }
+
+    func helps(_ settings: QuorumSettings) -> Bool {
+      var changed = settings
+      change(&changed)
+      return changed != settings && changed.startFaults.isEmpty && changed.danger == nil
+    }
+
+    static var all: [Remedy] {
+      [
+        Remedy("keep \"provider: corosync_votequorum\" in section quorum") { $0.isVoting = true },
+        Remedy("leave \"wait_for_all: 0\" out", "quorum.wait_for_all") {
+          if $0.waitForAll == false { $0.waitForAll = nil }
+        },
+        Remedy("leave expected_votes out: corosync adds the votes up", "quorum.expected_votes") {
+          $0.expectedVotes = nil
+        },
+        Remedy("leave two_node out: it is for two nodes with one vote each", "quorum.two_node") {
+          $0.twoNode = false
+        },
+        Remedy("set wait_for_all to 1 in the same change", "quorum.auto_tie_breaker") {
+          $0.waitForAll = true
+        },
+        Remedy("leave auto_tie_breaker out", "quorum.auto_tie_breaker") { $0.tieBreaker = .off },
+        Remedy("give every node one vote") { settings in
+          for place in settings.members.indices { settings.members[place].votes = 1 }
+        },
+        Remedy(
+          "give the device the algorithm ffsplit or lms", "quorum.device.net.algorithm"
+        ) { $0.device?.algorithm = .lms },
+      ]
+    }
+  }
+}

@@ -1,0 +1,206 @@
+/// A change of the votes in a running cluster.
+///
+/// While a change is loaded or undone, some nodes run the old file and some the new one. If the
+/// network splits between them at that moment, each part counts the votes by its own file. So every
+/// set of nodes that has quorum by one file must overlap every set that has it by the other.
+struct QuorumOverlapCheck {
+  /// A node or the quorum device, which votes for only one part.
+  private enum NodeOrDevice: Hashable {
+    case node(NodeID)
+    case device
+  }
+
+  private let old: QuorumSettings
+  private let new: QuorumSettings
+
+  /// The voters that vote for the members now.
+  private let present: Set<NodeOrDevice>
+
+  /// The voters that may vote for some part during the change.
+  private let possible: [NodeOrDevice]
+
+  /// Returns nil if the change can't lead to two quorate parts that neither file allows by itself.
+  ///
+  /// With `two_node`, a split leaves both nodes quorate before or after the change too.
+  init?(from old: Configuration, to new: Configuration, cluster: ClusterState?) {
+    let before = QuorumSettings(old)
+    var after = QuorumSettings(new)
+    // The tie breaker is only read at a start.
+    after.tieBreaker = before.tieBreaker
+    guard before != after,
+      [before, after].allSatisfy({
+        $0.isVoting && $0.hasNodeList && !$0.isTwoNodeInEffect && !$0.count.isCut
+      })
+    else { return nil }
+    (self.old, self.new) = (before, after)
+    let staying = before.ids.intersection(after.ids)
+    let members = cluster?.joinedIDs ?? staying
+    // A removed node is off unless it is a member. A single new node is started after the change,
+    // but several come from a prepared file, with which they may run already.
+    let added = after.ids.subtracting(before.ids)
+    let nodes = staying.union(members).union(added.count > 1 ? added : [])
+    let vote = cluster?.quorum?.device ?? (before.device == nil ? .missing : .cast)
+    present = Set(members.map(NodeOrDevice.node) + (vote == .cast ? [.device] : []))
+    possible =
+      nodes.sorted().map(NodeOrDevice.node)
+      + (before.device != nil || vote != .missing ? [.device] : [])
+  }
+
+  /// Nodes that have quorum with the new file while others have it with the old one; nil if there
+  /// are none.
+  var jump: [NodeID]? {
+    Self.jump(from: VotesWithTieBreak(old), to: VotesWithTieBreak(new), among: possible)
+  }
+
+  /// True if the present members alone can form two such parts.
+  var dividesMembers: Bool {
+    Self.jump(
+      from: VotesWithTieBreak(old), to: VotesWithTieBreak(new),
+      among: possible.filter(present.contains))
+      != nil
+  }
+}
+
+// MARK: Two majorities
+
+extension QuorumOverlapCheck {
+  /// The weight of each voter, and the weight that gives quorum.
+  ///
+  /// A vote weighs 2, and the node that breaks ties weighs 1 more.
+  private struct VotesWithTieBreak {
+    let weights: [NodeOrDevice: Int]
+    let needed: Int
+
+    init(_ settings: QuorumSettings) {
+      var weights = QuorumOverlapCheck.votes(in: settings).mapValues { 2 * $0 }
+      if settings.deviceFault != nil { weights[.device] = nil }
+      let count = settings.count
+      if count.expectedVotes.isMultiple(of: 2), let node = settings.nodeThatBreaksTies {
+        weights[.node(node), default: 0] += 1
+      }
+      self.weights = weights
+      needed = max(2 * Int(count.quorum) - 1, 0)
+    }
+
+    subscript(voter: NodeOrDevice) -> Int { weights[voter] ?? 0 }
+
+    func hasQuorum(_ voters: some Sequence<NodeOrDevice>) -> Bool {
+      voters.reduce(0) { $0 + self[$1] } >= needed
+    }
+  }
+
+  private static func votes(in settings: QuorumSettings) -> [NodeOrDevice: Int] {
+    var votes = Dictionary(
+      settings.members.map { (NodeOrDevice.node($0.id), Int($0.votes)) }, uniquingKeysWith: +)
+    votes[.device] = settings.votesOfDevice.map { Int($0) }
+    return votes
+  }
+
+  /// Finds the part with quorum by `new` that weighs least by `old`; returns its nodes if the other
+  /// voters have quorum by `old`.
+  ///
+  /// This is a knapsack problem, which is small because the quorum has only eight bits.
+  private static func jump(
+    from old: VotesWithTieBreak, to new: VotesWithTieBreak, among voters: [NodeOrDevice]
+  )
+    -> [NodeID]?
+  {
+    let candidates = voters.filter { new[$0] > 0 }
+    // For each new weight, the least old weight of a part that reaches it.
+    var least: [Int?] = [0] + Array(repeating: nil, count: new.needed)
+    var isTaken: [[Bool]] = []
+    for voter in candidates {
+      let (gain, cost) = (new[voter], old[voter])
+      var row = Array(repeating: false, count: least.count)
+      for weight in least.indices.reversed() {
+        guard let rest = least[max(weight - gain, 0)], rest + cost < least[weight] ?? .max
+        else { continue }
+        (least[weight], row[weight]) = (rest + cost, true)
+      }
+      isTaken.append(row)
+    }
+    guard least[new.needed] != nil else { return nil }
+    var (part, weight) = (Set<NodeOrDevice>(), new.needed)
+    for (voter, row) in zip(candidates, isTaken).reversed() where row[weight] {
+      part.insert(voter)
+      weight = max(weight - new[voter], 0)
+    }
+    guard old.hasQuorum(voters.filter { !part.contains($0) }) else { return nil }
+    return part.compactMap { if case .node(let id) = $0 { id } else { nil } }.sorted()
+  }
+}
+
+// MARK: Steps
+
+extension QuorumOverlapCheck {
+  /// The settings to load before the new ones, so that no reload has a ``jump``; nil if there are
+  /// none with which the members keep their quorum.
+  ///
+  /// They have the nodes and the device of the old file. The votes of new nodes are only expected.
+  var stages: [QuorumSettings]? {
+    guard VotesWithTieBreak(old).hasQuorum(present) else { return nil }
+    var (stages, rest) = ([QuorumSettings](), path[...])
+    let goal = VotesWithTieBreak(new)
+    while true {
+      let from = VotesWithTieBreak(stages.last ?? old)
+      if Self.jump(from: from, to: goal, among: possible) == nil { return stages }
+      let safe = rest.prefix {
+        Self.jump(from: from, to: VotesWithTieBreak($0), among: possible) == nil
+      }
+      guard let farthest = safe.lastIndex(where: isUsable) else { return nil }
+      stages.append(rest[farthest])
+      rest = rest[(farthest + 1)...]
+    }
+  }
+
+  /// The settings between the old and the new ones, each one vote away from the one before.
+  ///
+  /// The changes that help the members keep their quorum come first.
+  private var path: [QuorumSettings] {
+    var votes = Self.votes(in: old)
+    let goal = Self.votes(in: new)
+    let voters = old.ids.union(new.ids).sorted().map(NodeOrDevice.node) + [.device]
+    var path: [QuorumSettings] = []
+    for (isPresent, change) in [(true, 1), (false, -1), (true, -1), (false, 1)] {
+      for voter in voters where present.contains(voter) == isPresent {
+        // Votes that wrap at 32 bits would make the path endless.
+        while (goal[voter, default: 0] - votes[voter, default: 0]).signum() == change,
+          path.count < 1024
+        {
+          votes[voter, default: 0] += change
+          path.append(settings(with: votes))
+        }
+      }
+    }
+    return path
+  }
+
+  private func settings(with votes: [NodeOrDevice: Int]) -> QuorumSettings {
+    var settings = old
+    for (place, member) in old.members.enumerated() {
+      settings.members[place].votes = UInt32(clamping: votes[.node(member.id)] ?? 0)
+    }
+    settings.device?.votes = UInt32(clamping: votes[.device] ?? 0)
+    // Without the key, a node that is cut off does not expect the written votes of the device.
+    let all = UInt32(clamping: votes.values.reduce(0, +))
+    if old.expectedVotes != nil || all != settings.votesOfNodes { settings.expectedVotes = all }
+    return settings
+  }
+
+  private func isUsable(_ stage: QuorumSettings) -> Bool {
+    stage.device?.votes != 0 && stage.deviceFault == old.deviceFault && stage.startFaults.isEmpty
+      && !stage.count.isCut && VotesWithTieBreak(stage).hasQuorum(present) && stage.danger == nil
+  }
+}
+
+extension QuorumSettings {
+  /// The node whose half keeps quorum if the whole cluster splits evenly; nil if there is none.
+  fileprivate var nodeThatBreaksTies: NodeID? {
+    switch effectiveTieBreaker {
+    case .off: nil
+    case .lowest: members.first?.id
+    case .highest: members.last?.id
+    case .nodes(let listed): listed.first(where: ids.contains)
+    }
+  }
+}

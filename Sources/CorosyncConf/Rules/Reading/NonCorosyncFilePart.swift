@@ -1,0 +1,180 @@
+/// The part of a file that is not a configuration of corosync.
+///
+/// This is the only place that decides if a file may be written: see ``Document/objection(to:)``. A
+/// broken configuration has no such part. It is judged as it was meant, with its encoding, line
+/// ends, characters and braces corrected.
+struct NonCorosyncFilePart {
+  enum Kind {
+    /// The file belongs to another program, even if it has a configuration inside.
+    case otherProgram
+    /// The file has only sections that other programs have too, and most of its keys are unknown.
+    case otherKeys
+    /// The file is an archive, a document or a patch; ``UnreadableTextRule`` reports it.
+    case otherFormat
+    /// The file has lines around a configuration, such as a shell's prompt or sentences.
+    case otherLines
+    /// One line between the sections is no statement; it may be a typing mistake.
+    case strayLine
+  }
+
+  let kind: Kind
+
+  /// The reason, as one clause.
+  let reason: String
+
+  /// Finds the foreign content of a file; nil if it has none.
+  init?(_ document: Document) {
+    // Nearly all files end here, without the search for corrections.
+    if document.isWellFormed, document.hasMainSection,
+      document.lines.allSatisfy({ $0.section > 0 || $0.kind != .pair }),
+      Self.otherLines(in: document, isReadable: true).isEmpty
+    {
+      return nil
+    }
+    let decoded = TextFormatFaultFinder.decoding(document)
+    if let remaining = decoded.remaining {
+      (kind, reason) = (.otherFormat, remaining.message)
+      return
+    }
+    var meant = decoded.text
+    let marks = TextAroundFileFinder.faults(in: meant)
+    let mark = marks.first.map { meant.position(of: $0.range.lowerBound).line }
+    let isReadable = meant.isWellFormed
+    let isScript = meant.bytes.starts(with: "#!".utf8)
+    for step in [CorrectedLayout.PassKind.surroundings, .characters, .statements] {
+      meant = CorrectedLayout(meant, step)?.document ?? meant
+    }
+    let others = Self.otherLines(in: meant, isReadable: isReadable)
+    if let lack = Self.lack(of: meant) {
+      (kind, reason) = (.otherProgram, Self.otherProgram(lack))
+    } else if !meant.hasMainSection, meant.misopenedSection == nil, Self.hasOtherKeys(meant) {
+      (kind, reason) = (.otherKeys, Self.otherProgram("it has other keys, and no \"totem {\""))
+    } else if others.isEmpty, mark == nil {
+      return nil
+    } else if isScript || meant.lines.contains(where: { Self.opensTextOfYAML($0, in: meant) }) {
+      let host = isScript ? "a script" : "YAML"
+      (kind, reason) = (
+        .otherProgram, Self.otherProgram("it is \(host) with a configuration in it")
+      )
+    } else {
+      let line = mark ?? others.first.map { Self.number(of: $0, in: meant, as: document) }
+      let place = line.map { ", as in line \($0)" } ?? ""
+      kind = mark == nil && others.count == 1 ? .strayLine : .otherLines
+      reason = "the file has other text around its sections\(place)"
+    }
+  }
+
+  static let noSections = "it has none of its sections, such as \"totem {\""
+
+  static func otherProgram(_ why: String) -> String { "this is no file of corosync: \(why)" }
+
+  /// The number that a line of the corrected text has in the original file.
+  private static func number(of line: Line, in meant: Document, as original: Document) -> Int {
+    original.lines.first { original[$0.content] == meant[line.content] }?.number ?? line.number
+  }
+
+  /// The reason why the sections of a text are not those of corosync; nil if they are.
+  ///
+  /// Other programs have sections such as `logging`, `net` and `device` too.
+  private static func lack(of document: Document) -> String? {
+    if document.hasMainSection || document.misopenedSection != nil { return nil }
+    if document.hasOnlyOtherLines { return noSections }
+    let names = Set(document.sections.lazy.filter { $0.depth == 1 }.map { document[$0.name] })
+    return names.allSatisfy { Document.isNameOfSection($0) }
+      ? nil : "it has sections of another program, and no \"totem {\""
+  }
+
+  /// True if at least half of the statements in sections are no keys of corosync there.
+  private static func hasOtherKeys(_ document: Document) -> Bool {
+    let statements = document.lines.filter {
+      $0.section > 0 && [.pair, .invalid].contains($0.kind)
+    }
+    let known = statements.count { line in
+      let text = document[line.content].drop(while: \.isBlank)
+      let name = String(decoding: text.prefix(while: LineStatementSplitter.isLetter), as: UTF8.self)
+      // A section may be outside of its usual parent.
+      let suffix = "." + document.text(document.sections[line.section].name)
+      return Catalogue.sections.contains { section in
+        ".\(section.name)".hasSuffix(suffix)
+          && Catalogue.key(name, inSection: section.name)?.isWildcard == false
+      }
+    }
+    return !statements.isEmpty && known * 2 <= statements.count
+  }
+
+  /// The lines outside of all sections that a configuration can't have, even a broken one.
+  ///
+  /// `isReadable` is true if corosync can read the file without a correction.
+  private static func otherLines(in document: Document, isReadable: Bool) -> [Line] {
+    document.lines.filter { line in
+      var name: ArraySlice<UInt8> { document[line.name] }
+      switch line.kind {
+      case .open where document.sections[line.section].depth == 1:
+        return !name.allSatisfy(LineStatementSplitter.isLetter)
+      case .pair where line.section == 0:
+        if LineStatementSplitter.isKey(document.text(line.name)) { return false }
+        return !isReadable || line.value.isEmpty || !name.allSatisfy(LineStatementSplitter.isLetter)
+          || opensTextOfYAML(line, in: document)
+      case .invalid where line.section == 0: return !isBrokenBrace(document[line.content])
+      default: return false
+      }
+    }
+  }
+
+  /// True for a line that was meant to open or close a section, such as `totem [` or `};`.
+  private static func isBrokenBrace(_ line: ArraySlice<UInt8>) -> Bool {
+    let text = line.drop(while: \.isBlank)
+    let name = text.prefix(while: LineStatementSplitter.isLetter)
+    let rest = text[name.endIndex...].drop(while: \.isBlank)
+    if name.isEmpty { return rest.allSatisfy { $0.isBlank || "{}[]();".utf8.contains($0) } }
+    return Document.isNameOfSection(name) && rest.first.map("{[(#".utf8.contains) ?? true
+  }
+
+  /// True for a line such as `content: |`, below which YAML has the text of a file.
+  private static func opensTextOfYAML(_ line: Line, in document: Document) -> Bool {
+    let value = document[line.value]
+    return line.section == 0 && value.first.map("|>".utf8.contains) ?? false
+      && value.dropFirst().allSatisfy { $0.isDigit || "+-".utf8.contains($0) }
+  }
+}
+
+extension Document {
+  /// The ways in which commands write a file.
+  package enum WritingCommandKind {
+    /// The text takes the place of a live file, as with `apply`; the rules judge its lines.
+    case install
+    /// Keys and sections are changed, as by `set`; all other lines stay.
+    case edit
+    /// Any line can change, as by `fmt` and `lint --fix`.
+    case rewrite
+  }
+
+  /// The reason why this text must not be written in some way; nil if it may be.
+  package func objection(to writing: WritingCommandKind) -> EditError? {
+    // A cluster may be running with any file that corosync can read, and has to stay changeable.
+    let isStrict = writing == .rewrite || writing == .edit && !isWellFormed
+    if let content = NonCorosyncFilePart(self) {
+      switch content.kind {
+      case .otherProgram, .otherFormat: return .refused(content.reason)
+      case .otherKeys where writing != .install: return .refused(content.reason)
+      case .otherLines where isStrict, .strayLine where writing == .rewrite:
+        return .refused(content.reason, instead: "remove that text first")
+      case .otherKeys, .otherLines, .strayLine: break
+      }
+    }
+    guard isStrict,
+      TemplateOrMergeMarker(TextFormatFaultFinder.decoding(self).text)?.kind == .template
+    else {
+      return nil
+    }
+    return .refused("this is a template", instead: "change it by hand")
+  }
+}
+
+extension [Diagnostic] {
+  /// Returns the findings about a file, without repairs if the file must not be rewritten.
+  package func withAllowedRepairs(in document: Document) -> [Diagnostic] {
+    let isAllowed = allSatisfy(\.fixIts.isEmpty) || document.objection(to: .rewrite) == nil
+    return isAllowed ? self : map(\.withoutFixIts)
+  }
+}

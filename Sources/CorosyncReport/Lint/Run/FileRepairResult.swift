@@ -1,0 +1,72 @@
+import CorosyncConf
+import CorosyncStore
+package import SystemPackage
+
+/// The repairs of one file, which were made or only worked out.
+package struct FileRepairResult: Sendable {
+  /// The repairs to make.
+  package struct Request: Sendable {
+    let isUnsafe: Bool
+    let isWritten: Bool
+
+    /// The file of the running corosync, which only commands that verify a change may write.
+    let daemonFile: FilePath?
+
+    package init(isUnsafe: Bool, isWritten: Bool, daemonFile: FilePath?) {
+      (self.isUnsafe, self.isWritten, self.daemonFile) = (isUnsafe, isWritten, daemonFile)
+    }
+  }
+
+  package let file: String
+  package private(set) var applied: [FixRun.Applied] = []
+
+  /// The old and the repaired content; only kept if the caller has to print them.
+  package private(set) var contents: (old: [UInt8], new: [UInt8])?
+
+  /// The reason why no repair is tried on the file's content; nil if repairs are allowed.
+  package private(set) var objection: String?
+
+  /// The reason why the file was not written; `isFailure` is true for an error of the file system.
+  package private(set) var refusal: (reason: String, isFailure: Bool)?
+
+  /// The problems that remain although the file was written.
+  private(set) var warnings: [String] = []
+
+  /// Repairs a file, and leaves its new content in `source`.
+  init(_ source: inout LintSource, with linter: Linter, _ request: Request) {
+    let run = FixRun(source, with: linter, allowingUnsafe: request.isUnsafe)
+    file = source.name
+    if file == "-" { contents = (source.bytes, run.bytes) }
+    guard run.bytes != source.bytes else {
+      objection = run.objection?.description
+      return
+    }
+    if !request.isWritten {
+      contents = (source.bytes, run.bytes)
+    } else if file != "-" {
+      write(run.bytes, over: source.bytes, request)
+      if refusal != nil { return }
+    }
+    applied = run.applied
+    source = source.replacing(run.bytes)
+  }
+
+  private mutating func write(_ bytes: [UInt8], over old: [UInt8], _ request: Request) {
+    do {
+      let target = try ConfigurationFile(path: FilePath(file))
+      if target.realPath == request.daemonFile || target.realPath.starts(with: "/etc/pve") {
+        let path = target.path.string
+        let reason =
+          "\"\(escaped(path))\" is the file of the running cluster, and was not changed; repair a copy: "
+          + "\(command: "corosync-edit lint --fix - <\(path) >NEW"); then: corosync-edit apply NEW"
+        refusal = (reason, false)
+        return
+      }
+      let now = try target.read()
+      guard now.bytes == old else { throw StoreError.changedMeanwhile(now: now) }
+      warnings = try target.replace(with: bytes, over: now).map(\.description)
+    } catch {
+      refusal = ("\(error)", true)
+    }
+  }
+}

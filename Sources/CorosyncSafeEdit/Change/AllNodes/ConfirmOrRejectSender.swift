@@ -1,0 +1,73 @@
+import CorosyncConf
+package import CorosyncStore
+
+/// The user's decision about a change of all nodes that is undone unless it is confirmed in time.
+struct ConfirmOrRejectSender: UsesEditContext {
+  let context: EditContext
+
+  /// Returns the change that waits for the user's confirmation; nil if there is none.
+  func waitingEntry() throws(SafeEditError) -> JournalEntry? {
+    try rethrowing(store.openEntries()).first { ($0.secondsForWord(at: clock.now()) ?? 0) > 0 }
+  }
+
+  /// Passes the user's decision to all nodes; returns the change, or nil if none waits.
+  func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
+    guard let entry = try waitingEntry() else { return nil }
+    let (id, members) = (entry.id.description, entry.change.members ?? [])
+    guard
+      let (group, missing) = try OtherMemberReader(context: context).connect(
+        in: clusterState(), among: Set(members.map { NodeID(rawValue: $0) }))
+    else {
+      throw .nodeRefused(
+        "this node", reason: "it is not connected to any other node; \(Self.stillWaits)")
+    }
+    // To undo the change one node is enough, because all others follow it.
+    if decision != .back || group.isEmpty, let node = missing.first {
+      throw .nodeRefused(node.label, reason: "\(node.reasonWithAdvice); \(Self.stillWaits)")
+    }
+    // All nodes must know each step before the next one, so that none considers the change final
+    // too early.
+    for part in decision == .confirmed ? [.confirmed, .stands] : [decision] {
+      let refusals = group.refusals(of: part, about: id)
+      guard let first = refusals.first, decision != .back || refusals.count == group.count else {
+        continue
+      }
+      var fate = decision == .back ? Self.isSettled : Self.stillWaits
+      if decision == .confirmed {
+        let isUndone = group.refusals(of: .back, about: id).count < group.count
+        fate = isUndone ? Self.isUndone : Self.isSettled
+      }
+      throw .nodeRefused(first.node.label, reason: "\(first.reason); \(fate)")
+    }
+    if decision == .confirmed { _ = group.refusals(of: .told, about: id) }
+    return entry
+  }
+
+  static let stillWaits = "the change is taken back when its time is over, unless you confirm it"
+  static let isUndone = "all nodes take the change back"
+  static var isSettled: String {
+    "the nodes finish or undo the change by themselves; "
+      + "\"\(here: "corosync-edit verify")\" tells how it ended"
+  }
+}
+
+extension [NodeConnection] {
+  /// Passes a decision about a change to all nodes; returns those that do not follow it.
+  func refusals(
+    of decision: UserDecision, about entry: String
+  ) -> [(node: NodeConnection, reason: String)] {
+    ask(.word(decision, entry: entry), within: .seconds(20)).compactMap { node, answer in
+      answer.isDone ? nil : (node, answer.refusal ?? "it gives no answer")
+    }
+  }
+}
+
+extension JournalEntry {
+  /// Returns the number of seconds in which the user can still decide about the change; nil if the
+  /// change waits for no decision.
+  package func secondsForWord(at now: UTCTime) -> Int? {
+    // A change that is being undone is at the stage `prepared` again.
+    guard isOpen, stage != .prepared, let deadline else { return nil }
+    return max(0, now.seconds(until: deadline))
+  }
+}

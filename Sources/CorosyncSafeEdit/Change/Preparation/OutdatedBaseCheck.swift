@@ -1,0 +1,63 @@
+import CorosyncConf
+import CorosyncStore
+
+/// Finds out if a complete new file was made from an older content than the current one.
+struct OutdatedBaseCheck: UsesEditContext {
+  let context: EditContext
+
+  /// Throws if the candidate would undo a change that was made after it.
+  func refuse(
+    _ candidate: Document, base: [UInt8]?, _ live: Configuration, _ snapshot: Snapshot
+  ) throws(SafeEditError) {
+    if let base {
+      guard base != snapshot.bytes else { return }
+      throw .staleCandidate(
+        base: base, live: snapshot,
+        reason: "the file was changed by someone else since the new one was made from it")
+    }
+    let candidate = Configuration(candidate)
+    guard let version = candidate.configVersion,
+      let current = live.configVersion
+    else { return }
+    let last = try rethrowing(version > current ? nil : lastChange(to: snapshot))
+    let before = last.map { configuration($0.base) }
+    // A candidate that equals the content before the last change is not stale: it undoes that
+    // change.
+    if let before, before.changes(to: candidate).isEmpty { return }
+    if version < current {
+      throw .staleCandidate(
+        base: nil, live: snapshot,
+        reason:
+          "the new file was made from config_version \(version), and the live one has \(current)")
+    }
+    if let last, let before, lacks(before.changes(to: live), candidate) {
+      throw .staleCandidate(
+        base: last.base, live: snapshot,
+        reason: "the new file lacks the last change, \(last.id): it seems to be older")
+    }
+  }
+
+  /// Returns the change that wrote the current content, and the content before it; nil if the
+  /// journal does not have them.
+  private func lastChange(
+    to snapshot: Snapshot
+  ) throws(StoreError) -> (id: EntryID, base: [UInt8])? {
+    let journal = store.journal
+    let last = try store.entries().first
+    // A damaged record must not block later changes.
+    guard let last, let new = try? journal.newBytes(of: last.id), new == snapshot.bytes,
+      let old = try? journal.oldBytes(of: last.id)
+    else { return nil }
+    return (last.id, old)
+  }
+
+  /// True if a configuration still has the old value of every changed key.
+  ///
+  /// Somebody has then probably made the configuration from the content before the change, and
+  /// raised its `config_version` by hand.
+  private func lacks(
+    _ changes: [ConfigurationDifference.Change], _ candidate: Configuration
+  ) -> Bool {
+    !changes.isEmpty && changes.allSatisfy { candidate.projection.value($0.key) == $0.old }
+  }
+}

@@ -1,0 +1,131 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+import SystemPackage
+
+/// Checks a content against the rules, the hazards of a reload and the running cluster.
+struct RuleAndHazardCheck: UsesEditContext {
+  let context: EditContext
+  let mode: PerChangeOptions
+
+  /// Returns a candidate with all objections to it.
+  ///
+  /// `running` is the configuration that the daemons run if it differs from the file, and
+  /// `accepting` has the checks that may fail.
+  func check(
+    _ candidate: Configuration, over live: Configuration, _ snapshot: Snapshot,
+    _ state: ClusterState?, addedLine: Int?, running: Configuration? = nil,
+    accepting: Set<Preflight.Check> = [], isWritten: Bool = true
+  ) -> PreparedEdit {
+    let (new, old) = findings(in: candidate, over: live)
+    // Without a running daemon the file is for the next start on this machine.
+    let facts =
+      host?.facts(for: candidate) { cluster?.stateDirectory }
+      ?? options.host.map { HostFacts(machine: $0.machine()) }
+    let subject = HazardSubject(
+      from: running ?? live, to: candidate, cluster: state, host: facts, options: ruleOptions)
+    let plan = Plan(subject, rules: options.hazardRules)
+    let needsQuorum = isWritten && store.backend.distributes
+    let preflight =
+      state.map {
+        Preflight.findings(live: live, candidate: candidate, in: $0, needsQuorum: needsQuorum)
+          .map { $0.check == .version ? advisingToLoad($0, live) : $0 }
+      } ?? []
+    let errors = new.filter { isRefused($0) } + old.filter { isUnloadable($0) }
+    // A series was checked as a whole, and each of its steps must remain possible to undo.
+    let unreadable =
+      isWritten && mode.series == nil ? unreadableForProxmox(new, old, over: live) : []
+    let objections = Objections(
+      findings: errors.filter { !$0.isUnreadableForProxmox } + unreadable,
+      hazards: plan.hazards.filter { isRefused($0, state) && (cluster != nil || $0.concernsStart) },
+      preflight: preflight.filter {
+        !accepting.contains($0.check)
+          && !($0.isForcible && mode.forced.contains($0.check.rawValue))
+      })
+    return PreparedEdit(
+      path: store.file.path.string, snapshot: snapshot, live: live, candidate: candidate,
+      addedLine: addedLine, newFindings: new,
+      oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections)
+  }
+
+  /// Returns the findings about lines that Proxmox VE can't read, even if the file has them already.
+  ///
+  /// Empty if the change repairs some of these lines and adds none, so that they can be repaired one
+  /// by one.
+  private func unreadableForProxmox(
+    _ new: [Diagnostic], _ old: [Diagnostic], over live: Configuration
+  ) -> [Diagnostic] {
+    let (added, kept) = (new.filter(\.isUnreadableForProxmox), old.filter(\.isUnreadableForProxmox))
+    if added.isEmpty, kept.isEmpty || kept.count < live.linesUnreadableForProxmox.count {
+      return []
+    }
+    return added + kept
+  }
+
+  /// Returns `finding` with other advice if this node's copy of the file on Proxmox VE has a
+  /// problem.
+  ///
+  /// The finding says that the daemon runs another `config_version`. Its usual advice is a reload,
+  /// which does not help if the node keeps a copy that is newer than the shared file.
+  private func advisingToLoad(
+    _ finding: Preflight.Finding, _ live: Configuration
+  ) -> Preflight.Finding {
+    guard let fault = try? ProxmoxFileCopies(context: context).ownFault(besides: live) else {
+      return finding
+    }
+    var finding = finding
+    finding.advice = fault.advice
+    return finding
+  }
+
+  /// The reader of the daemon's machine; nil if no running daemon uses the file.
+  private var host: HostReader? { cluster == nil ? nil : options.host }
+
+  private var ruleOptions: RuleOptions {
+    RuleOptions(profile: store.isOfProxmox ? .proxmox : nil, resolver: host?.resolver)
+  }
+
+  /// Returns a configuration in which the names of users and groups are looked up.
+  private func resolvingUsers(in configuration: Configuration) -> Configuration {
+    host.map {
+      Configuration(
+        configuration.document, projection: Projection(configuration.document, users: $0.users))
+    } ?? configuration
+  }
+
+  private func isRefused(_ finding: Diagnostic) -> Bool {
+    finding.severity == .error
+      && (Objections.isNeverForced(finding) || !mode.forced.contains(finding.rule.rawValue))
+  }
+
+  /// True if the daemons can't load the candidate because of an error that the current file has
+  /// too.
+  private func isUnloadable(_ finding: Diagnostic) -> Bool {
+    cluster != nil && finding.severity == .error
+      && (Objections.isNeverForced(finding)
+        || options.rules.stage(of: finding.rule) == .reload
+          && !mode.forced.contains(finding.rule.rawValue))
+  }
+
+  /// True if a hazard is an objection; the user can't override those that a reload refuses.
+  ///
+  /// Such a reload would leave the daemons with only a part of their settings.
+  private func isRefused(_ hazard: Hazard, _ state: ClusterState?) -> Bool {
+    switch hazard.kind {
+    case .refusedByReload: true
+    case .accepted where Hazard.ID.harmlessTogether.contains(hazard.id) && changesAllNodes(state):
+      false
+    case .accepted: !mode.forced.contains(hazard.id.rawValue)
+    case .notice: false
+    }
+  }
+
+  /// Returns the findings in the candidate, separated into new ones and those that the current file
+  /// has too.
+  private func findings(
+    in candidate: Configuration, over live: Configuration
+  ) -> (new: [Diagnostic], old: [Diagnostic]) {
+    options.rules.check(resolvingUsers(in: candidate), replacing: live, options: ruleOptions)
+      .separated(known: options.rules.check(resolvingUsers(in: live), options: ruleOptions))
+  }
+}

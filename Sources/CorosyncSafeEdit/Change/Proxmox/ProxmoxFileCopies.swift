@@ -1,0 +1,236 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// A problem of the file that this node's daemon reads in place of the shared one.
+struct ProxmoxCopyFault {
+  /// The name of the node.
+  let node: String
+
+  /// The problem, as one clause.
+  let reason: String
+
+  /// The solution, as one clause.
+  let advice: String
+
+  /// The `config_version` that Proxmox VE finds in the copy; 0 if it finds none.
+  let version: UInt64
+
+  /// The content of the copy; nil if it is missing.
+  let copy: [UInt8]?
+
+  /// True if the copy has a higher `config_version` than the shared file, so the node keeps the
+  /// copy.
+  var isNewer = false
+
+  var message: String { "\(reason); \(advice)" }
+}
+
+/// The copies of the shared file that the daemons read on Proxmox VE.
+///
+/// The file system replaces a copy only if the new content's `config_version` is at least as high
+/// as the copy's.
+struct ProxmoxFileCopies: UsesEditContext {
+  let context: EditContext
+
+  /// The highest `config_version` of the copies that other nodes keep; 0 if none is known.
+  var highestOfOthers: UInt64 = 0
+
+  /// Returns each `config_version` that Proxmox VE finds in `contents` and in the copies of the
+  /// file.
+  ///
+  /// A new content needs a higher number than all of these. The result is empty for other file
+  /// systems.
+  func versions(in contents: [Configuration]) throws(SafeEditError) -> [UInt64] {
+    guard store.isOfProxmox else { return [] }
+    let copy = try rethrowing(store.counterpart())
+    return (contents.map(\.document.bytes) + [copy].compactMap(\.self))
+      .compactMap { ProxmoxVersion(firstIn: $0)?.value } + [highestOfOthers]
+  }
+
+  /// Returns each `config_version` that `contents`, the members or the copies of the file have.
+  func versionsInUse(
+    by contents: [Configuration], in state: ClusterState?
+  ) throws(SafeEditError) -> [UInt64] {
+    let running = [state?.loadedVersion] + (state?.joined.map(\.configVersion) ?? [])
+    return try (contents.map(\.configVersion) + running).compactMap(\.self) + versions(in: contents)
+  }
+
+  /// Throws if Proxmox VE would not deliver a content to the nodes.
+  func refuseIgnored(_ candidate: Configuration) throws(SafeEditError) {
+    let highest = try versions(in: []).max() ?? 0
+    let document = candidate.document
+    guard store.isOfProxmox, let real = candidate.totem.configVersion else { return }
+    guard let found = ProxmoxVersion(firstIn: document.bytes) else {
+      throw .impossible(
+        "Proxmox VE finds no config_version in the new content, and would not copy it to any node",
+        instead: "write the number after \"config_version: \" without a sign")
+    }
+    guard found.value < highest else { return }
+    if found.range == real.range {
+      throw .impossible(
+        "Proxmox VE would keep the old content, which has config_version \(highest)",
+        instead: "give a number above that")
+    }
+    let line = document.position(of: found.range.lowerBound).line
+    throw .impossible(
+      "Proxmox VE takes the \(found.value) in line \(line) of the new content for its version, and "
+        + "would keep the old one, which has \(highest)",
+      instead: "write that line without \"config_version:\"")
+  }
+
+  /// Returns an old content with a `config_version` that Proxmox VE accepts for a rollback.
+  ///
+  /// If Proxmox VE finds another number before the real `config_version`, that number may have to
+  /// be raised too.
+  func readableByProxmox(_ configuration: Configuration, above found: [UInt64]) -> Configuration {
+    guard let version = configuration.configVersion, let highest = found.max(),
+      let found = ProxmoxVersion(firstIn: configuration.document.bytes), found.value < highest
+    else { return configuration }
+    var bytes = configuration.document.bytes
+    bytes.replaceSubrange(found.range, with: Array("\(version)".utf8))
+    return self.configuration(bytes)
+  }
+
+  /// Returns the problem of this node's copy; nil if there is none.
+  ///
+  /// A node without quorum does not get the others' changes of the shared file, so on that node the
+  /// copy and the shared file may differ.
+  func ownFault(besides file: Configuration) throws(SafeEditError) -> ProxmoxCopyFault? {
+    guard let path = store.backend.pmxcfs?.nodeCopy else { return nil }
+    let bytes = try rethrowing(store.nodeCopy())
+    guard bytes != file.document.bytes else { return nil }
+    let state = try clusterState()
+    let label = file.node(state?.localNode)?.label ?? store.journal.process.node ?? "NODE"
+    return fault(
+      of: bytes, "this node's own \(escaped(path.string))", node: label, besides: file,
+      mayDiffer: state?.quorum?.isQuorate == false)
+  }
+
+  private func fault(
+    of copy: [UInt8]?, _ name: String, node: String, besides file: Configuration,
+    mayDiffer: Bool = false
+  ) -> ProxmoxCopyFault? {
+    guard copy != file.document.bytes else { return nil }
+    guard let copy else {
+      return ProxmoxCopyFault(
+        node: node, reason: "\(name) is missing, and corosync does not start without it",
+        advice: "\"systemctl restart pve-cluster\" on the node writes it", version: 0, copy: nil)
+    }
+    let version = ProxmoxVersion(firstIn: copy)?.value ?? 0
+    let shared = ProxmoxVersion(firstIn: file.document.bytes)?.value ?? 0
+    let startFault = startFault(in: copy)
+    if mayDiffer, startFault.isEmpty { return nil }
+    let isNewer = version > shared
+    let difference =
+      isNewer
+      ? "has config_version \(version), and gets no updates from the cluster's file, which has \(shared)"
+      : "is not the cluster's file"
+    let next = max(version, shared, file.configVersion ?? 0).addingReportingOverflow(1)
+    let toKeepIt = "to keep \(version): \(here: "corosync-edit sync --from \(node)")"
+    let toLoadTheFile =
+      "to give all nodes the cluster's file: corosync-edit set totem.config_version "
+      + "\(next.partialValue)"
+    // A file that corosync refuses is not a solution.
+    let ways =
+      (isNewer && startFault.isEmpty ? [toKeepIt] : [])
+      + (self.startFault(in: file.document.bytes).isEmpty ? [toLoadTheFile] : [])
+    return ProxmoxCopyFault(
+      node: node, reason: "\(name) \(difference)\(startFault)",
+      advice: ways.isEmpty
+        ? "correct the file: corosync-edit edit" : ways.joined(separator: "; "),
+      version: version, copy: copy, isNewer: isNewer)
+  }
+
+  /// Returns the reason why corosync would not start with a content, as the end of a clause; empty
+  /// if it would.
+  private func startFault(in bytes: [UInt8]) -> String {
+    let configuration = configuration(bytes)
+    let fault = options.rules.check(configuration).first {
+      $0.severity == .error && options.rules.stage(of: $0.rule)?.isDaemonRefusal == true
+    }
+    guard let fault else { return "" }
+    let line = configuration.document.position(of: fault.range.lowerBound).line
+    return "; corosync can't start with it: line \(line): \(fault.message)"
+  }
+
+  /// Returns the problems of other members' copies, and the nodes that could not be asked.
+  ///
+  /// Both are empty if ``EditOptions/reach`` is nil.
+  func faultsOfOthers(
+    besides file: Configuration, of members: Set<NodeID>
+  ) -> (faults: [ProxmoxCopyFault], missing: [UnreachableNode]) {
+    guard let path = store.backend.pmxcfs?.nodeCopy, let reach = options.reach else {
+      return ([], [])
+    }
+    let nodes = file.nodes(in: members)
+    let copies = options.copyReader.copies(path, nodes, reach)
+    let (faults, missing) = zip(nodes, copies).map { node, copy in
+      let name = "\(escaped(path.string)) of \(escaped(node.label))"
+      return copy.map { fault(of: $0, name, node: node.label, besides: file) }
+    }.valuesAndErrors()
+    return (faults.compactMap(\.self), missing)
+  }
+
+  /// Returns the copy of the node with this name, nodeid or ssh target; nil without Proxmox VE.
+  func copy(
+    of name: String, by reach: NodeReach
+  ) throws(SafeEditError) -> [UInt8]? {
+    guard store.isOfProxmox else { return nil }
+    let live = try liveConfiguration()
+    let known = live.node(nameOrID: name)
+    var reach = reach
+    if known == nil, reach.targets[name] == nil { reach.targets[name] = SSHTarget(name) }
+    // A file that corosync refuses may have no nodes. The name is then an ssh target.
+    let named = configuration(Array("nodelist {\nnode {\nname: \(name)\n}\n}\n".utf8))
+    guard let node = known ?? named.nodes.first else { return nil }
+    if let id = node.id?.value, try clusterState()?.localNode == id {
+      return try rethrowing(store.nodeCopy())
+    }
+    let path = (store.backend.pmxcfs ?? Pmxcfs()).nodeCopy
+    switch options.copyReader.copies(path, [node], reach).first {
+    case .success(let bytes?): return bytes
+    case .failure(let failure): throw .nodeRefused(name, reason: failure.reason)
+    default: throw .nodeRefused(name, reason: "it has no \(escaped(path.string))")
+    }
+  }
+
+  /// Saves this node's copy under another name if it has changes, which the next content would
+  /// replace.
+  ///
+  /// A copy with a lower `config_version` is only an earlier state of the shared file: another node
+  /// may have changed both since this change was prepared.
+  func keepOwn() throws(StoreError) {
+    guard let path = store.backend.pmxcfs?.nodeCopy else { return }
+    let live = try store.read().bytes
+    guard let bytes = try store.nodeCopy(), bytes != live,
+      let version = ProxmoxVersion(firstIn: bytes)?.value,
+      version >= ProxmoxVersion(firstIn: live)?.value ?? 0
+    else { return }
+    let kept = try save(bytes, version, beside: path)
+    observer.report(.nodeCopyKept(version: version, as: kept))
+  }
+
+  /// Saves another node's copy on this node, and returns a message with the path; nil without a
+  /// copy.
+  func keep(_ fault: ProxmoxCopyFault) -> String? {
+    guard let path = store.backend.pmxcfs?.nodeCopy, let bytes = fault.copy else { return nil }
+    let place = (try? save(bytes, fault.version, beside: path)).map { "; it is kept here as \($0)" }
+    return
+      "\(escaped(fault.node)) had a file of its own with config_version \(fault.version), which was "
+      + "replaced" + (place ?? "")
+  }
+
+  private func save(
+    _ bytes: [UInt8], _ version: UInt64, beside path: FilePath
+  ) throws(StoreError) -> String {
+    let kept = FilePath("\(path.string).\(version)-\(Checksum(bytes).text.prefix(8))")
+    do {
+      try ConfigurationFile.make(kept, with: bytes, permissions: 0o600)
+    } catch {
+      // The name contains a checksum, so this content has been saved before.
+      guard case .call(let failure) = error, failure.errno == .fileExists else { throw error }
+    }
+    return kept.string
+  }
+}

@@ -1,0 +1,200 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+/// The records of series of changes, on this node and on the others.
+struct SeriesRecordKeeper: UsesEditContext {
+  let context: EditContext
+
+  private var members: OtherMemberReader { OtherMemberReader(context: context) }
+
+  /// Returns the unfinished series of the file; closes those that are over, and moves damaged ones away.
+  func open() throws(SafeEditError) -> [ChangeSeries] {
+    if !options.isDryRun { try rethrowing(setDamagedSeriesAside()) }
+    var open: [ChangeSeries] = []
+    for series in try rethrowing(store.journal.openSeries(of: store.file.realPath)) {
+      if try !isOver(series) {
+        open.append(series)
+      } else if !options.isDryRun {
+        try rethrowing(forget(series))
+      }
+    }
+    return open
+  }
+
+  /// True if nothing of a series is left to do, even if this node was not told that it ended.
+  ///
+  /// A series that another node started matters here only if some of its steps are in this node's
+  /// file.
+  private func isOver(_ series: ChangeSeries) throws(SafeEditError) -> Bool {
+    let position = try position(in: series)
+    if store.backend.distributes, position != series.plan.titles.count || !hasVerified(series) {
+      return false
+    }
+    if position == series.plan.titles.count {
+      guard try rethrowing(store.openEntries()).isEmpty else { return false }
+      return try !rethrowing(store.journal.isHeldByLivingProcess(series))
+    }
+    let own = store.journal.process.node
+    return series.process.node ?? own != own && (position ?? 0) == 0
+  }
+
+  /// True if this node's last change is the last step of a series, and all nodes have verified it.
+  ///
+  /// A shared file alone does not show that, because another node may still roll the step back.
+  private func hasVerified(_ series: ChangeSeries) -> Bool {
+    guard let entry = try? store.entries().first, entry.isOfAllNodes, entry.stage == .verified,
+      let bytes = try? store.journal.newBytes(of: entry.id)
+    else { return false }
+    return unversioned(bytes) == series.plan.contents.last.map(unversioned)
+  }
+
+  /// Closes the record of a series, unless a program is working on the series or the file.
+  private func forget(_ series: ChangeSeries) throws(StoreError) {
+    let lock = try store.lock(waiting: options.lockLimit)
+    defer { lock.release() }
+    guard try store.openEntries().isEmpty, let held = try store.journal.hold(series) else { return }
+    try store.journal.end(held, under: lock)
+  }
+
+  private func setDamagedSeriesAside() throws(StoreError) {
+    guard try !store.journal.damagedSeries().isEmpty else { return }
+    let lock = try store.lock(waiting: options.lockLimit)
+    defer { lock.release() }
+    for damaged in try store.journal.damagedSeries() {
+      guard let place = try store.journal.setAside(damaged, under: lock) else { continue }
+      observer.report(.setAside(damaged, at: place.string))
+    }
+  }
+
+  /// Returns the number of steps that the file contains; nil if it has none of the series' contents.
+  func position(in series: ChangeSeries) throws(SafeEditError) -> Int? {
+    let live = unversioned(try rethrowing(store.read()).bytes)
+    return series.plan.contents.lastIndex { unversioned($0) == live }
+  }
+
+  /// True if the file has the content after this number of steps.
+  func isFile(at position: Int, of plan: ChangeSeries.Plan) throws(SafeEditError) -> Bool {
+    let live = try rethrowing(store.read())
+    return unversioned(live.bytes) == unversioned(plan.contents[position])
+  }
+
+  func begin(
+    _ plan: ChangeSeries.Plan, from snapshot: Snapshot
+  ) throws(SafeEditError) -> HeldSeries {
+    let lock = try rethrowing(store.lock(waiting: options.lockLimit))
+    defer { lock.release() }
+    let now = try rethrowing(store.read())
+    guard now.bytes == snapshot.bytes else { throw .store(.changedMeanwhile(now: now)) }
+    return try rethrowing(store.journal.begin(plan, of: store.file.realPath, under: lock))
+  }
+
+  /// Closes the record of a series; a failure is only a warning, because the steps are done.
+  func close(_ held: HeldSeries) -> [String] {
+    do {
+      try takeOffRecord(held)
+      endOnOtherNodes(held.series)
+      return []
+    } catch {
+      return ["the record of the steps could not be removed: \(error)"]
+    }
+  }
+
+  /// Closes the record of a series that does not go on.
+  func end(
+    _ held: HeldSeries, at position: Int, _ ending: SeriesOutcome.Ending
+  ) throws(SafeEditError) -> SeriesOutcome {
+    try rethrowing(takeOffRecord(held))
+    let unreached = endOnOtherNodes(held.series)
+    return SeriesOutcome(
+      held.series.plan, at: position, ending, of: context,
+      warnings: unreached.map {
+        "\($0) may still have the steps on record; if so, run there: corosync-edit recover --keep "
+          + "(without the package, the program is in \(OwnExecutable.copyFolders[0]))"
+      })
+  }
+
+  /// Makes the other nodes close the record of a series; returns the names of those that did not.
+  @discardableResult
+  private func endOnOtherNodes(_ series: ChangeSeries) -> [String] {
+    // On Proxmox VE all nodes see one record.
+    guard !store.backend.distributes, let state = try? clusterState(),
+      let (group, missing) = try? members.connect(in: state, besides: state.localNode)
+    else { return [] }
+    let answers = group.ask(.endSeries(series.id.description), within: .seconds(20))
+    let unreached = answers.filter { !$0.answer.isDone }
+    return (unreached.map(\.node.label) + missing.map(\.label)).map { escaped($0) }
+  }
+
+  private func takeOffRecord(_ held: HeldSeries) throws(StoreError) {
+    let lock = try store.lock(waiting: options.lockLimit)
+    defer { lock.release() }
+    try store.journal.end(held, under: lock)
+  }
+
+  /// Throws if a series of changes is unfinished.
+  func refuseDuringSeries() throws(SafeEditError) {
+    if let series = try open().first { throw try refusal(for: series) }
+  }
+
+  /// Throws if a series to which a change does not belong has begun since the first look, or while
+  /// this node was not a member.
+  ///
+  /// On Proxmox VE all nodes see one record; otherwise the states of the `nodes` show theirs.
+  func refuseDuringOtherSeries(
+    than own: ChangeSeries?, on nodes: [(NodeConnection, NodeFileAndOpenChanges)]
+  ) throws(SafeEditError) {
+    if options.unifiesFiles { return }
+    if store.backend.distributes {
+      if own == nil { try refuseDuringSeries() }
+      return
+    }
+    for (node, view) in nodes {
+      guard let open = view.series, open.id != own?.id.description else { continue }
+      let advice =
+        open.isHeld
+        ? "it is under way there"
+        : "to finish it, run there: \(node.shell.line("corosync-edit recover"))"
+      throw .nodeRefused(
+        node.label, reason: "\"\(escaped(open.purpose))\" is not finished; \(advice)")
+    }
+  }
+
+  func refusal(for series: ChangeSeries) throws(SafeEditError) -> SafeEditError {
+    let isHeld = try rethrowing(store.journal.isHeldByLivingProcess(series))
+    if isHeld { return .seriesBusy(series) }
+    if let node = try nodeAtWork(on: series) { return .seriesElsewhere(series, node: node) }
+    return .unfinishedSeries(series, try position(in: series))
+  }
+
+  /// Returns the name of the other member on which a program is working on a series; nil if there
+  /// is none.
+  ///
+  /// If not all members can be asked, this is the node on which the series started. Nodes that are
+  /// not members can't change the others' files.
+  func nodeAtWork(on series: ChangeSeries) throws(SafeEditError) -> String? {
+    guard let state = try clusterState() else { return nil }
+    if let (group, missing) = try members.connect(in: state, besides: state.localNode),
+      missing.isEmpty
+    {
+      let views = group.ask(.look, within: .seconds(30))
+      options.reach?.keep(group)
+      return views.first { $0.answer.view?.series?.isHeld == true }?.node.label
+    }
+    guard let name = series.process.node, name != store.journal.process.node else { return nil }
+    let node = try liveConfiguration().nodes.first { $0.name?.value == name }
+    return node?.id.map { state.joinedIDs.contains($0.value) } == true ? name : nil
+  }
+
+  /// True if the request, applied to the series' first content, gives the series' last content.
+  func series(
+    _ series: ChangeSeries, leadsToResultOf request: EditRequest
+  ) throws(SafeEditError) -> Bool {
+    guard let first = series.plan.contents.first, let last = series.plan.contents.last,
+      let end = try rethrowing(request.bytes(over: document(first), store.journal))
+    else { return false }
+    return unversioned(end) == unversioned(last)
+  }
+
+  private func unversioned(_ bytes: [UInt8]) -> [UInt8] { document(bytes).unversionedBytes }
+}

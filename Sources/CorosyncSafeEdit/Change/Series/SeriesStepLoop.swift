@@ -1,0 +1,139 @@
+import CorosyncConf
+import CorosyncStore
+
+/// Makes the steps of a series one after the other, or undoes them.
+struct SeriesStepLoop: UsesEditContext {
+  let context: EditContext
+  let mode: PerChangeOptions
+  let held: HeldSeries
+
+  private var records: SeriesRecordKeeper { SeriesRecordKeeper(context: context) }
+
+  /// Makes the steps of a series from its current position, or undoes them.
+  ///
+  /// Without `waitsForConfirmation`, a last step that has to be confirmed is left to the guards, and
+  /// the series stays on record for them.
+  func run(
+    from start: Int, _ direction: SeriesDirection,
+    waitsForConfirmation: Bool = true
+  ) -> SeriesOutcome {
+    let plan = held.series.plan
+    var position = start
+    var outcomes: [EditOutcome] = []
+    func outcome(_ ending: SeriesOutcome.Ending, _ warnings: [String] = []) -> SeriesOutcome {
+      SeriesOutcome(plan, at: position, ending, of: context, steps: outcomes, warnings: warnings)
+    }
+    let goal = direction == .back ? 0 : plan.titles.count
+    while position != goal {
+      let next = position + (goal > position ? 1 : -1)
+      let step = SeriesStep(
+        number: max(position, next), count: plan.titles.count,
+        title: plan.titles[max(position, next) - 1], isUndone: next < position)
+      guard observer.interruption == nil, observer.goOn(with: step) else { return outcome(.paused) }
+      observer.report(.step(step))
+      do throws(SafeEditError) {
+        try OpenChangeWait(context: context).awaitSharedFile()
+        guard try records.isFile(at: position, of: plan) else {
+          return outcome(.overtaken, records.close(held))
+        }
+        let result = try SingleChange(context: context, mode: mode(of: step))
+          .run(request(for: step, leadingTo: plan.contents[next], plan))
+        switch result.result {
+        case .verified, .written, .unchanged: outcomes.append(result)
+        case .unconfirmed where !waitsForConfirmation:
+          outcomes.append(result)
+          position = next
+          return outcome(.completed)
+        case .unconfirmed(let seconds):
+          observer.report(.waitingForWord(seconds: seconds))
+          switch decision(about: result.entry) {
+          case true?: outcomes.append(result)
+          case false?: return undoUnconfirmed(from: position)
+          case nil: return outcome(.failed(result))
+          }
+        case .rolledBack, .uncertain, .dryRun: return outcome(.failed(result))
+        }
+      } catch {
+        return outcome(.stopped(error))
+      }
+      position = next
+      if position != goal { cluster?.rest(for: restTime(after: plan.contents[next])) }
+    }
+    return outcome(.completed, records.close(held))
+  }
+
+  private func mode(of step: SeriesStep) throws(SafeEditError) -> PerChangeOptions {
+    var mode = mode
+    mode.series = held.series
+    // The user confirms the series as a whole, and so only its last step.
+    if step.isUndone || step.number < step.count { mode.confirmWithin = nil }
+    if step.isUndone {
+      // A link that no longer works must not prevent the others from being restored.
+      mode.forced.insert(Preflight.Check.links.rawValue)
+      mode.acceptsDeadLinks = true
+    }
+    if try lacksOnlyNodesThatComeOrGo() { mode.forced.insert(Preflight.Check.members.rawValue) }
+    return mode
+  }
+
+  /// True if the series adds or removes nodes, and all other nodes are members.
+  private func lacksOnlyNodesThatComeOrGo() throws(SafeEditError) -> Bool {
+    let plan = held.series.plan
+    let ends = [0, plan.titles.count].map { QuorumSettings(configuration(plan.contents[$0])).ids }
+    guard ends[0] != ends[1], let members = try clusterState()?.joinedIDs else { return false }
+    return members.isSuperset(of: ends[0].intersection(ends[1]))
+  }
+
+  /// Waits until the user has decided about a change, or until the time is over.
+  ///
+  /// Returns true if the change is final, false if it was undone, and nil if the result is unknown.
+  private func decision(about id: EntryID?) -> Bool? {
+    guard let id else { return nil }
+    var isUndoRequested = false
+    while let entry = try? store.journal.entry(id) {
+      // Only `verified` counts. At the stage before it, other nodes may not know the decision yet,
+      // and the change can still be undone.
+      if entry.stage == .verified { return true }
+      guard entry.isOpen, (try? store.liveContent(of: entry))?.content == .new else { return false }
+      if observer.interruption != nil, !isUndoRequested {
+        isUndoRequested = true
+        _ = try? ConfirmOrRejectSender(context: context).decide(.back)
+      }
+      // The guards act within seconds after the time is over.
+      let end = (entry.deadline ?? UTCTime(secondsSince1970: 0)).adding(seconds: 90)
+      guard clock.now() < end else { return nil }
+      cluster?.rest(for: .milliseconds(200))
+    }
+    return nil
+  }
+
+  /// Undoes the earlier steps after the guards have undone a last step that nobody confirmed.
+  private func undoUnconfirmed(from position: Int) -> SeriesOutcome {
+    FileToClusterComparison(context: context).waitForRest()
+    // A node may be missing, and the user can't be asked to override that check.
+    let mode = mode.forcing([Preflight.Check.members.rawValue])
+    var outcome = SeriesStepLoop(context: context, mode: mode, held: held).run(
+      from: position, .back)
+    if case .completed = outcome.ending { outcome.ending = .unconfirmed }
+    return outcome
+  }
+
+  /// Returns the pause after a step, in which links between other nodes can become ready.
+  ///
+  /// This node can't see these links. The pause is two ping intervals, but at most 10 seconds.
+  private func restTime(after content: [UInt8]) -> Duration {
+    let pings = configuration(content).timers.pings.values
+    let interval = pings.map(\.interval.rawValue).max() ?? 0
+    return .milliseconds(min(2 * Int(interval), 10_000))
+  }
+
+  private func request(
+    for step: SeriesStep, leadingTo bytes: [UInt8], _ plan: ChangeSeries.Plan
+  ) throws(SafeEditError) -> EditRequest {
+    let live = try rethrowing(store.read())
+    return EditRequest(
+      .candidate(bytes, base: live.bytes),
+      command: SeriesStepJournalCommand.text(for: step, of: plan.purpose),
+      user: plan.user, login: plan.login)
+  }
+}

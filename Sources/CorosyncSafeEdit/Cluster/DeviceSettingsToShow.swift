@@ -1,0 +1,63 @@
+package import CorosyncConf
+package import CorosyncRuntime
+
+/// The settings of a quorum device in effect, with their defaults.
+package struct DeviceSettingsToShow: Encodable {
+  package let model: String
+  package let host: String?
+  package let port: String
+  package let algorithm: String
+  package let tieBreaker: String
+  package let tls: String
+
+  /// The votes as written, or else as the daemon computes them; nil if the daemon refuses to
+  /// compute them.
+  package let votes: UInt32?
+  package let timeout: UInt32
+  package let syncTimeout: UInt32
+  package let heuristics: String
+  package let commands: [String: String]
+
+  package init(_ device: QuorumDevice, in configuration: Configuration) {
+    let net = device.net
+    model = device.model.value
+    host = net.host?.value
+    port = net.effectivePort
+    algorithm = net.effectiveAlgorithm
+    tieBreaker = net.tieBreaker?.value ?? "lowest"
+    tls = net.tls?.value ?? "on"
+    votes = QuorumSettings(configuration).votesOfDevice
+    timeout = device.timeout?.value.rawValue ?? 10_000
+    syncTimeout = device.effectiveSyncTimeout
+    heuristics = device.heuristics.mode?.value ?? "off"
+    commands = device.heuristics.commands.mapValues(\.value)
+  }
+
+  /// The settings of the running corosync-qdevice that differ from the file.
+  package func differences(
+    from status: DeviceStatus
+  ) -> [(key: String, running: String, file: String)] {
+    let pairs: [(String, String?, String?)] = [
+      ("host", status.host, host), ("port", status.port.map { "\($0)" }, port),
+      ("algorithm", status.algorithm, algorithm), ("tie_breaker", status.tieBreaker, tieBreaker),
+      ("tls", status.tls, Self.plain(tls)),
+      ("timeout", status.timeout.map { "\($0)" }, "\(timeout)"),
+      ("sync_timeout", status.syncTimeout.map { "\($0)" }, "\(syncTimeout)"),
+      // Without a command corosync-qdevice switches heuristics off.
+      ("heuristics", status.heuristics, commands.isEmpty ? "off" : Self.plain(heuristics)),
+    ]
+    return pairs.compactMap { key, running, file in
+      guard let running, let file, running != file else { return nil }
+      return (key, running, file)
+    }
+  }
+
+  /// Converts a value such as `yes` or `0` to its spelling in corosync-qdevice(8): `on` or `off`.
+  private static func plain(_ word: String) -> String {
+    switch word.lowercased() {
+    case "yes", "1": "on"
+    case "no", "0": "off"
+    case let other: other
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package import CorosyncConf
+package import CorosyncRuntime
+import Glibc
+
+/// A change of the votes that the running cluster expects.
+package struct ExpectedVotesSetter {
+  /// The result of setting the number.
+  package enum Outcome {
+    /// This node uses the number, and has quorum.
+    case done(QuorumStatus)
+    /// corosync refused the number.
+    case refused
+    /// corosync took the number, but this node has no quorum; nil if it does not use the number.
+    case uncertain(QuorumStatus?)
+  }
+
+  private static let limit = LocalDaemonProcess.askLimit
+
+  /// The number to set: the one that the user gave, or more if the daemon would raise it anyway.
+  package let votes: UInt32
+  package let before: QuorumStatus
+  package let check: ExpectedVotesPreflight
+  private let runtime: any QuorumRuntime
+
+  /// Checks a number; nil if corosync runs without a quorum provider.
+  package init?(
+    to votes: UInt32, configuration: Configuration, on runtime: any QuorumRuntime & ClusterRuntime
+  ) throws(RuntimeError) {
+    guard let status = try runtime.quorumStatus(within: Self.limit) else { return nil }
+    (self.runtime, before) = (runtime, status)
+    self.votes = votes < status.totalVotes ? votes : max(votes, status.rescue.leastExpected)
+    let members = try runtime.state(within: Self.limit).joinedIDs
+    check = ExpectedVotesPreflight(
+      self.votes, status: status, members: members, settings: QuorumSettings(configuration),
+      manager: Workloads.manager(in: WorkloadFileReader()))
+  }
+
+  package var isDone: Bool {
+    before.isQuorate && before.highestExpectedVotes == votes && before.expectedVotes == votes
+  }
+
+  /// Sets the number, and waits until this node uses it.
+  package func carryOut() throws(RuntimeError) -> Outcome {
+    guard try runtime.setExpectedVotes(votes, within: Self.limit) else { return .refused }
+    let status = try waitUntilSeen()
+    if let status, status.isQuorate { return .done(status) }
+    return .uncertain(status)
+  }
+
+  /// Waits until this node has the new expected votes, and the quorum that follows from them.
+  ///
+  /// The quorum changes a moment later, on all nodes together. If the time is up before that, the
+  /// result is the last status with the new expected votes, or nil if there was none.
+  private func waitUntilSeen() throws(RuntimeError) -> QuorumStatus? {
+    let deadline = ContinuousClock.now + Self.limit
+    var seen: QuorumStatus?
+    while ContinuousClock.now < deadline {
+      if let status = try runtime.quorumStatus(within: Self.limit),
+        status.expectedVotes == votes, status.highestExpectedVotes == votes
+      {
+        if status.quorum == check.shownQuorum, status.isQuorate { return status }
+        seen = status
+      }
+      usleep(50_000)
+    }
+    return seen
+  }
+}

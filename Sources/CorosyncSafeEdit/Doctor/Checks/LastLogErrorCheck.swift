@@ -1,0 +1,27 @@
+import CorosyncConf
+import CorosyncReport
+
+/// The check of the last errors in corosync's log, for when no other check explains why it ended.
+enum LastLogErrorCheck: MachineCheck {
+  static let subject = "log"
+
+  static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
+    // The log of a running corosync belongs to the history of the cluster.
+    guard let state = machine.state, !machine.report.isRunning else { return .skipped }
+    if let (line, advice) = state.lastKnownError(of: "corosync") {
+      return .problem(
+        .corosyncFailed, "corosync has ended, and logged: \(escaped(line.clause))", advice: advice)
+    }
+    // systemd knows more about the end of its services.
+    guard state.hasEndedAbruptly,
+      ["success", "", nil].contains(state.services?["corosync"]?.result)
+    else { return .sound }
+    return .problem(
+      .corosyncCrashed, "corosync has ended without being stopped: it crashed, or was killed")
+  }
+}
+
+extension String {
+  /// The text without a full stop at its end.
+  fileprivate var clause: String { hasSuffix(".") ? String(dropLast()) : self }
+}

@@ -1,0 +1,287 @@
+import CorosyncConf
+
+/// Finds the origin and the results of an incident in the events of all nodes.
+struct IncidentAnalyzer {
+  typealias Entry = IncidentTimeline.Entry
+  typealias Beginning = (origin: Incident.Origin, node: UInt32?, time: Double, message: String)
+
+  /// The seconds by which a cause can come before the first sign; the token timeout of a large
+  /// cluster is about as long.
+  private static let lead = 25.0
+
+  /// The events that show the trouble; there is at least one.
+  let signs: [Entry]
+  let names: [UInt32: String]
+
+  /// The nodes whose logs were read, and those of them whose corosync does not work now.
+  private let asked: Set<UInt32>
+  private let idle: Set<UInt32>
+
+  /// The events from shortly before the first sign on, without the floods of retransmits.
+  private let later: [Entry]
+  private let start: Double
+  private let downs: [Entry]
+
+  /// The part of the cluster that lost links or left; nil if none did.
+  private let scope: LinkFaultScope?
+
+  init(
+    signs: [Entry], entries: [Entry], names: [UInt32: String], asked: Set<UInt32>, idle: Set<UInt32>
+  ) {
+    (self.signs, self.names, self.asked, self.idle) = (signs, names, asked, idle)
+    let start = signs.first?.time ?? 0
+    self.start = start
+    later = Array(
+      entries.drop { $0.time < start - 4 * Self.lead }.lazy.filter { $0.kind != .retransmits }
+        .prefix(5000))
+    downs = signs.filter { $0.kind == .linkDown }
+    let lost = (downs.isEmpty ? signs.filter { $0.kind == .membersLeft } : downs)
+      .flatMap { entry in entry.event.nodes.map { Set([entry.node, $0]) } }.filter { $0.count == 2 }
+    let known = asked.flatMap { node in names.keys.filter { $0 != node }.map { Set([node, $0]) } }
+    scope = LinkFaultScope.explaining(Set(lost), among: Set(known + lost)).first
+  }
+
+  private func name(_ id: UInt32) -> String { names[id].map { escaped($0) } ?? "nodeid \(id)" }
+  private func names(_ ids: some Sequence<UInt32>) -> String { list(ids.sorted().map(name)) }
+
+  // MARK: The origin
+
+  var origin: Beginning {
+    let suspects: [UInt32] =
+      switch scope {
+      case .node(let id): [id]
+      case .between(let near, let far): near + far
+      case .everywhere, nil: names.keys.sorted()
+      }
+    let found = suspects.compactMap(origin(on:)).min { $0.time < $1.time }
+    // Nodes that are stopped one after the other look like a fault of the one that is left.
+    let stopped = Set(downs.flatMap(\.event.nodes)).sorted().compactMap(origin(on:))
+      .filter { [.stop, .shutdown].contains($0.origin) }.min { $0.time < $1.time }
+    return found ?? stopped ?? change ?? suspects.lazy.compactMap(unloggedEnd).first ?? ofNetwork
+  }
+
+  /// Returns the origin if a node's own log has one, or if the node has said that it stops.
+  private func origin(on node: UInt32) -> Beginning? {
+    // Whatever happened before corosync last started, or its links last came up, is over.
+    let since = later.last {
+      $0.node == node && [.start, .linkUp].contains($0.kind) && $0.time < start
+    }?.time
+    func first(_ kinds: LogEvent.Kind..., lead: Double = Self.lead) -> Entry? {
+      later.prefix { $0.time <= start + 3 }.first { entry in
+        kinds.contains(entry.kind) && entry.time >= max(start - lead, since ?? 0)
+          && (entry.kind == .peerStop ? entry.event.nodes == [node] : entry.node == node)
+      }
+    }
+    func found(_ origin: Incident.Origin, _ entry: Entry, _ text: String) -> Beginning {
+      (origin, node, entry.time, text)
+    }
+    let who = name(node)
+    let memory = first(.outOfMemory).map {
+      ", when the kernel killed \"\(escaped($0.event.name ?? ""))\" for lack of memory"
+    }
+    if let entry = first(.watchdog) { return found(.watchdog, entry, "the watchdog reset \(who)") }
+    if let entry = first(.crash) {
+      let ending = escaped(entry.event.name ?? "an error")
+      let verb = ending.hasPrefix("SIG") && ending != "SIGKILL" ? "crashed" : "ended"
+      return found(.crash, entry, "corosync on \(who) \(verb) with \(ending)\(memory ?? "")")
+    }
+    if let entry = first(.shutdown, lead: 4 * Self.lead) {
+      return found(.shutdown, entry, "\(who) was shut down or rebooted in order")
+    }
+    if let entry = first(.stop, .peerStop) {
+      return found(.stop, entry, "corosync on \(who) was stopped")
+    }
+    if let entry = first(.pause) {
+      let reason = memory ?? first(.kernelStall).map { _ in ", when its kernel hung" }
+      let length = secondsText(entry.event.amount)
+      return found(
+        .pause, entry,
+        "\(who) was paused or starved: corosync did not run for \(length)\(reason ?? "")")
+    }
+    guard let entry = first(.cardHang, .cardDown) else { return nil }
+    let card = entry.event.name.map { "the card \(escaped($0))" } ?? "a network card"
+    return found(
+      .card, entry, "\(card) of \(who) \(entry.kind == .cardHang ? "hung" : "lost its carrier")")
+  }
+
+  /// The origin if the file was changed just before.
+  private var change: Beginning? {
+    let recent = later.filter { (start - Self.lead / 2...start).contains($0.time) }
+    if let entry = recent.last(where: { $0.kind == .change }) {
+      return (
+        .change, nil, entry.time, "the file was changed by \"\(escaped(entry.event.name ?? ""))\""
+      )
+    }
+    return recent.last { $0.kind == .reload }.map {
+      (.change, nil, $0.time, "corosync loaded its file again")
+    }
+  }
+
+  /// Returns the origin if a node's log breaks off, and goes on with a start.
+  private func unloggedEnd(of node: UInt32) -> Beginning? {
+    guard scope != nil, scope != .everywhere else { return nil }
+    let next = later.first { $0.node == node && $0.time >= start - 1 && $0.kind != .change }
+    // A quick restart is over before the others miss the node.
+    let restart = later.first { entry in
+      entry.node == node && [.boot, .start].contains(entry.kind) && entry.time <= start
+        && entry.time > start - 10
+        && !later.contains {
+          $0.pair.contains(node) && $0.kind == .membersJoined
+            && (entry.time..<start).contains($0.time)
+        }
+    }
+    let who = name(node)
+    switch (restart ?? next)?.kind {
+    case .boot:
+      return (
+        .reset, node, start,
+        "\(who) rebooted without a shutdown: a reset, a power failure or a crash of its kernel"
+      )
+    case .start:
+      return (
+        .crash, node, start,
+        "corosync on \(who) ended without being stopped: it crashed, or was killed"
+      )
+    // Only a node that says goodbye leaves without a lost token.
+    case nil where departure?.event.nodes == [node] && !signs.contains { $0.kind == .tokenLost }:
+      return (.stop, node, start, "corosync on \(who) was stopped")
+    case nil where idle.contains(node):
+      return (
+        .silence, node, start,
+        "corosync on \(who) fell silent, and has logged nothing since: it crashed, or hangs"
+      )
+    case nil where !asked.contains(node) && (scope == .node(node) || names.count == 2):
+      return (.silence, node, start, "\(who) fell silent: it went off, or was cut off")
+    default: return nil
+    }
+  }
+
+  /// The origin if only the network has shown trouble.
+  private var ofNetwork: Beginning {
+    let hub: UInt32? = if case .node(let id) = scope { id } else { nil }
+    let numbers = Set(downs.compactMap(\.event.link)).sorted().map { "\($0)" }
+    let link =
+      numbers.isEmpty ? "the link" : (numbers.count == 1 ? "link " : "links ") + list(numbers)
+    let place: String? =
+      switch scope {
+      case .node(let id): "\(link) of \(name(id))"
+      case .between(let near, let far): "\(link) between \(names(near)) and \(names(far))"
+      case .everywhere: "\(link) between all nodes"
+      case nil: missingNode.map { "\(link), probably that of \(name($0))," }
+      }
+    if let entry = signs.first(where: { $0.kind == .bigFramesLost }) {
+      return (
+        .bigFrames, hub ?? entry.node, start,
+        "big frames from \(name(entry.node)) got lost: an MTU on the way is too small"
+      )
+    }
+    // After a cut, messages are sent again only for a moment.
+    let seconds = signs.filter { $0.kind == .retransmits }.map(\.time)
+    let isLasting = (seconds.last ?? 0) - (seconds.first ?? 0) >= 5
+    if let place, signs.retransmits >= 10 && (downs.isEmpty || isLasting) {
+      return (
+        .overload, hub ?? missingNode, start,
+        "\(place) was full or lost packets: messages were sent again \(signs.retransmits) times"
+      )
+    }
+    if let place, !downs.isEmpty {
+      let part = hub == nil ? "a switch on the way" : "its cable, card or switch port"
+      return (
+        .linkDown, hub, start,
+        "\(place) went down while the nodes ran: \(part) failed, or it was full"
+      )
+    }
+    if let entry = signs.first, entry.kind == .fenced {
+      return (.fence, nil, start, text(of: entry) ?? "")
+    }
+    if let hub {
+      return (.unknown, hub, start, "\(name(hub)) dropped out while it ran, and no log says why")
+    }
+    return (
+      .unknown, nil, start,
+      "the token came late, and no log says why: a node was slow, or packets got lost"
+    )
+  }
+
+  /// The node that probably missed the messages which were sent again; nil if none were.
+  ///
+  /// A node writes the numbers of missing messages into the token, and the next node in the order of
+  /// the ids logs them.
+  var missingNode: UInt32? {
+    let counts = Dictionary(grouping: signs.filter { $0.kind == .retransmits }, by: \.node)
+      .mapValues(\.retransmits)
+    let ring = names.keys.sorted()
+    return zip(ring, ring.dropFirst() + ring.prefix(1))
+      .map { (node: $0, rise: counts[$1, default: 0] - counts[$0, default: 0]) }
+      .filter { $0.rise > 0 && asked.contains($0.node) }.max { $0.rise < $1.rise }?.node
+  }
+
+  // MARK: The results
+
+  /// The later events, each kind once, in the order of time.
+  var results: [Incident.Result] {
+    var results = signs.compactMap { entry in
+      text(of: entry).map { Incident.Result(time: entry.time, text: $0) }
+    }
+    let withoutQuorum = signs.filter { entry in
+      // Every node begins without quorum.
+      entry.kind == .quorumLost
+        && !later.contains {
+          $0.node == entry.node && $0.kind == .start && (0..<5).contains(entry.time - $0.time)
+        }
+    }
+    if let first = withoutQuorum.first {
+      results.append(
+        .init(time: first.time, text: "\(names(Set(withoutQuorum.map(\.node)))) lost quorum"))
+    }
+    if let first = downs.first, let up = recovery(after: downs.last?.time ?? first.time) {
+      results.append(up)
+    }
+    if let left = departure {
+      results.append(.init(time: left.time, text: "\(names(left.event.nodes)) left the cluster"))
+      results += left.event.nodes.flatMap { comeback(of: $0, after: left) }
+    }
+    return results.sorted { $0.time < $1.time }.uniqued(on: \.text)
+  }
+
+  /// The departure of members as the largest part of the cluster saw it.
+  private var departure: Entry? {
+    let all = signs.filter { $0.kind == .membersLeft }
+    let ofOthers = all.filter { scope != .node($0.node) }
+    return (ofOthers.isEmpty ? all : ofOthers).min { $0.event.nodes.count < $1.event.nodes.count }
+  }
+
+  private func text(of entry: Entry) -> String? {
+    switch entry.kind {
+    case .linkDown: "link \(entry.event.link ?? 0) went down"
+    case .fenced: "Pacemaker fenced \(escaped(entry.event.name ?? ""))"
+    case .watchdog: "the watchdog reset \(name(entry.node))"
+    default: nil
+    }
+  }
+
+  /// Returns the return of the links, if no member has left.
+  private func recovery(after time: Double) -> Incident.Result? {
+    guard departure == nil else { return nil }
+    return later.first { entry in
+      entry.kind == .linkUp && entry.time >= time
+        && downs.contains { $0.pair == entry.pair && $0.event.link == entry.event.link }
+    }.map {
+      .init(time: $0.time, text: "link \($0.event.link ?? 0) was up again; no member had left")
+    }
+  }
+
+  private func comeback(of node: UInt32, after left: Entry) -> [Incident.Result] {
+    let back = later.first {
+      $0.kind == .membersJoined && $0.node != node && $0.event.nodes.contains(node)
+        && $0.time >= left.time - 0.1
+    }
+    let boot = later.first {
+      $0.kind == .boot && $0.node == node && $0.time >= start && $0.time <= back?.time ?? .infinity
+    }
+    return [
+      boot.map { .init(time: $0.time, text: "\(name(node)) booted") },
+      back.map { .init(time: $0.time, text: "\(name(node)) was a member again") },
+    ].compactMap(\.self)
+  }
+}

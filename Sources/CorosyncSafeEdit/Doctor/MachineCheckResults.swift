@@ -1,0 +1,91 @@
+import CorosyncConf
+
+/// The problems of a machine, with the subjects of the checks.
+package struct MachineCheckResults: Sendable {
+  /// The checks, in the order in which reports list their subjects.
+  static let checks: [any MachineCheck.Type] = [
+    InstallationCheck.self, ServiceCheck.self, HungDaemonCheck.self, WritableFolderCheck.self,
+    UnfinishedChangeCheck.self, ConfigurationFileCheck.self,
+    KeyFileCheck.self, HostNameCheck.self, AddressCheck.self, PortCheck.self,
+    LastLogErrorCheck.self,
+    ProxmoxCheck.self, DeviceCheck.self, QuorumCheck.self, PacemakerCheck.self, ClockCheck.self,
+    MTUCheck.self, KeysOfNewerReleaseCheck.self, PendingRestartCheck.self,
+  ]
+
+  /// The problems, the most important first; empty if there are none.
+  package private(set) var causes: [Cause] = []
+
+  /// The subjects of the checks that found no problem.
+  package private(set) var sound: [String] = []
+
+  init(_ machine: MachineCheckInput) {
+    // After these, all other checks would only give wrong advice.
+    if let cause = HungDaemonCheck.missingAnswer(machine) ?? LeftClusterCheck.cause(machine) {
+      causes = [cause]
+      return
+    }
+    for check in Self.checks {
+      guard case .found(let found) = check.check(machine) else { continue }
+      if found.isEmpty { sound.append(check.subject) }
+      causes += found
+    }
+    if causes.contains(where: \.kind.isDifferenceOfFiles),
+      let progress = UnfinishedChangeCheck.progress(machine)
+    {
+      causes.removeAll(where: \.kind.isDifferenceOfFiles)
+      if !causes.contains(where: { $0.kind == .changeUnfinished }) { causes.append(progress) }
+      sound.removeAll { $0 == UnfinishedChangeCheck.subject }
+    }
+    causes.sort { $0.kind < $1.kind }
+    // Problems that only follow from another one are left out.
+    if machine.report.isRunning, causes.contains(where: { $0.kind == .pmxcfsDead }) {
+      causes.removeAll { [.fileOutdated, .fileDiffers, .fileNotLoaded].contains($0.kind) }
+    }
+    let reason = causes.first { $0.kind.isBlocking && !$0.kind.isEnding }
+    let ending = reason == nil ? causes.first(where: \.kind.isEnding) : nil
+    causes.removeAll { $0.kind.isEnding && $0 != ending }
+    for index in causes.indices.dropFirst()
+    where !causes[index].commands.isEmpty
+      && causes[index - 1].commands.suffix(causes[index].commands.count)
+        .elementsEqual(causes[index].commands)
+    {
+      (causes[index].commands, causes[index].isMendedAbove) = ([], true)
+    }
+    start(machine)
+    for index in causes.indices { causes[index].commands = machine.lines(for: causes[index]) }
+  }
+
+  /// Adds the command that starts corosync, after all commands that must run before the start.
+  private mutating func start(_ machine: MachineCheckInput) {
+    let (manager, report) = (machine.state?.manager ?? .systemd, machine.report)
+    let start = manager == .systemd ? report.systemctl(.start) : manager.start("corosync")
+    let blocking = causes.indices.filter {
+      causes[$0].kind.isBlocking && !causes[$0].isMendedAbove
+    }
+    if machine.report.isRunning {
+      // Stopping corosync also stops everything that runs on top of it.
+      if machine.isWorkingMember { return }
+      let restarting = blocking.filter { causes[$0].needsRestart }
+      guard let first = restarting.first, let last = restarting.last else { return }
+      let stop =
+        manager == .systemd
+        ? report.systemctl(.stop) : manager.stop("corosync", machine.state?.process)
+      guard let stop else { return }
+      causes[first].commands.insert(stop, at: 0)
+      causes[last].commands.append(start)
+    } else if machine.report.hasCorosync {
+      guard let last = blocking.last else {
+        let cause = Cause(
+          kind: .corosyncNotStarted, message: "corosync is not started",
+          commands: [start])
+        causes.insert(cause, at: 0)
+        return
+      }
+      let canStart = blocking.allSatisfy {
+        [.corosyncFailed, .corosyncCrashed].contains(causes[$0].kind)
+          || !causes[$0].commands.isEmpty && causes[$0].place == nil
+      }
+      if canStart { causes[last].commands.append(start) }
+    }
+  }
+}

@@ -1,0 +1,81 @@
+import CorosyncRuntime
+package import CorosyncStore
+package import SystemPackage
+
+/// The corosync that runs on this machine.
+package struct LocalDaemonProcess: Sendable {
+  package static let defaultFile = "/etc/corosync/corosync.conf"
+
+  /// The time limit of each question to the daemon.
+  package static let askLimit = Duration.seconds(10)
+
+  /// False in a build without the trait `Runtime`.
+  #if Runtime
+  static let canBeAsked = true
+  #else
+  static let canBeAsked = false
+  #endif
+
+  /// The path of the file that the daemon reads.
+  package let configurationFile: String
+  let processID: Int32
+
+  package static func find() -> LocalDaemonProcess? {
+    DaemonProcess.running().map {
+      LocalDaemonProcess(
+        configurationFile: $0.configurationFile ?? defaultFile, processID: $0.processID)
+    }
+  }
+
+  /// True if the daemon reads the file, or the copy that Proxmox VE makes of it.
+  package func uses(_ store: ConfigurationStore) -> Bool {
+    if store.backend.distributes { return store.file.realPath.lastComponent == "corosync.conf" }
+    return uses(store.file)
+  }
+
+  /// True if the daemon uses the file, or if one runs whose file this user can't find out.
+  static func mayUse(_ store: ConfigurationStore, _ daemon: LocalDaemonProcess?) -> Bool {
+    if let daemon { return daemon.uses(store) }
+    return [defaultFile, Pmxcfs().root.appending("corosync.conf").string]
+      .contains(store.file.realPath.string) && DaemonProcess.isHidden()
+  }
+
+  /// True if the daemon reads this file itself.
+  package func uses(_ file: ConfigurationFile) -> Bool { realPath == file.realPath }
+
+  /// The path of the daemon's file with all links resolved; nil if it can't be found.
+  package var realPath: FilePath? {
+    try? ConfigurationFile(path: FilePath(configurationFile)).realPath
+  }
+
+  /// Returns the file to use if the user names none: that of Proxmox VE, else that of the running
+  /// daemon, else the default one.
+  ///
+  /// If no corosync runs on a node of Proxmox VE, this is the node's own file, because corosync
+  /// reads it at its next start.
+  package static func file(of daemon: LocalDaemonProcess? = find()) -> String {
+    let folder = Pmxcfs().root
+    // Only a mounted `/etc/pve` can hang; without it, the thread for the time limit is not needed.
+    let files: any FileSystem =
+      LocalFileSystem().protection(of: folder) == .mounted ? BoundedFileSystem() : LocalFileSystem()
+    func isThere(_ path: FilePath) -> Bool {
+      do throws(FileSystemError) {
+        _ = try files.status(at: path)
+        return true
+      } catch {
+        // A file on a dead file system counts as present, so that reading it reports the error.
+        return error.isOfDeadFileSystem
+      }
+    }
+    let shared = folder.appending("corosync.conf")
+    guard isThere(shared) else { return daemon?.configurationFile ?? defaultFile }
+    let startsAlone =
+      isStopped(daemon) && isThere(Pmxcfs.database) && isThere(FilePath(defaultFile))
+    return startsAlone ? defaultFile : shared.string
+  }
+
+  /// True if no corosync runs on this machine, as far as this user can see.
+  static func isStopped(_ daemon: LocalDaemonProcess?) -> Bool {
+    daemon == nil && !DaemonProcess.isHidden()
+  }
+}

@@ -1,0 +1,121 @@
+import CorosyncStore
+import Glibc
+
+/// A moment, which is read and written in the time zone of this machine, as logs do.
+package struct LocalDateTime: Sendable, Hashable, Comparable, CustomStringConvertible {
+  /// The seconds since 1970.
+  package let seconds: Double
+
+  package init(seconds: Double) { self.seconds = seconds.isNaN ? 0 : min(max(seconds, 0), 1e11) }
+
+  package static var now: LocalDateTime {
+    LocalDateTime(seconds: SystemClock().read(CLOCK_REALTIME) / .seconds(1))
+  }
+
+  package static func < (lhs: LocalDateTime, rhs: LocalDateTime) -> Bool {
+    lhs.seconds < rhs.seconds
+  }
+
+  /// The date and the time, such as `2026-11-21 04:05:06`.
+  package var description: String { text("%Y-%m-%d %H:%M:%S") }
+
+  /// The time without the date.
+  package var timeOfDay: String { text("%H:%M:%S") }
+
+  private var parts: tm {
+    var (time, parts) = (time_t(seconds), tm())
+    localtime_r(&time, &parts)
+    return parts
+  }
+
+  private func text(_ format: String) -> String {
+    var parts = parts
+    var text = [CChar](repeating: 0, count: 64)
+    let count = strftime(&text, text.count, format, &parts)
+    return String(decoding: text.prefix(count).map { UInt8(bitPattern: $0) }, as: UTF8.self)
+  }
+}
+
+// MARK: Reading
+
+extension LocalDateTime {
+  /// The forms that ``init(past:now:)`` reads, for messages.
+  package static let forms = "30m, 12h, 2d, yesterday, 03:15 or \"2026-11-21 03:15\""
+
+  /// Reads a moment in the past as a user gives it; nil for other texts.
+  ///
+  /// A time without a date is the last such time.
+  package init?(past text: String, now: LocalDateTime = .now) {
+    let text = text.lowercased()
+    let moment: LocalDateTime? =
+      switch text {
+      case "today": Self(day: now.parts, time: "0:0")
+      case "yesterday": Self(day: Self(seconds: now.seconds - 86400).parts, time: "0:0")
+      case _ where text.hasPrefix("@"): UInt32(text.dropFirst()).map { Self(seconds: Double($0)) }
+      default:
+        Self.duration(text).map { Self(seconds: now.seconds - $0) } ?? Self(date: text[...])
+          ?? [now, Self(seconds: now.seconds - 86400)]
+          .compactMap { Self(day: $0.parts, time: text[...]) }.first { $0 <= now }
+      }
+    guard let moment, moment <= now else { return nil }
+    self = moment
+  }
+
+  /// Reads the time at the start of a line of a log; nil if it has none.
+  ///
+  /// The forms are `1795233906.25`, `2026-11-21T04:05:06.25+01:00` and `Nov 21 04:05:06.25`.
+  init?(startOf line: Substring, now: LocalDateTime) {
+    let words = line.split(separator: " ", maxSplits: 3)
+    guard words.count > 3 else { return nil }
+    guard let month = Self.months.firstIndex(of: words[0]), let day = Int32(words[1]) else {
+      let number = words[0].first?.isNumber == true ? Double(words[0]) : nil
+      // The log is of this machine, so its time zone is that of this machine.
+      let date = words[0].prefix(19) + words[0].dropFirst(19).prefix { $0 == "." || $0.isNumber }
+      guard let time = number.map({ Self(seconds: $0) }) ?? Self(date: date) else { return nil }
+      self = time
+      return
+    }
+    var parts = now.parts
+    if (Int32(month), day &- 1) > (parts.tm_mon, parts.tm_mday) { parts.tm_year -= 1 }
+    (parts.tm_mon, parts.tm_mday) = (Int32(month), day)
+    self.init(day: parts, time: words[2])
+  }
+
+  private static let months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec"
+    .split(separator: " ")
+
+  /// Returns the seconds of `90s`, `-5m` or `2 hours ago`.
+  private static func duration(_ text: String) -> Double? {
+    let text = text.replacing(" ago", with: "").drop { $0 == "-" }
+    let digits = text.prefix(while: \.isNumber)
+    let unit = text.dropFirst(digits.count).drop { $0 == " " }
+    let units = [
+      ("seconds", 1.0), ("minutes", 60), ("hours", 3600), ("days", 86400), ("weeks", 604_800),
+    ]
+    guard let count = UInt32(digits), !unit.isEmpty else { return nil }
+    return units.first { $0.0.hasPrefix(unit) }.map { $0.1 * Double(count) }
+  }
+
+  /// Reads `2026-11-21`, with or without a time behind it.
+  private init?(date text: Substring) {
+    let numbers = text.prefix(10).split(separator: "-").compactMap { UInt16($0) }.map { Int32($0) }
+    guard numbers.count == 3, numbers[0] >= 1970, (1...12).contains(numbers[1]) else { return nil }
+    var day = tm()
+    (day.tm_year, day.tm_mon, day.tm_mday) = (numbers[0] - 1900, numbers[1] - 1, numbers[2])
+    self.init(day: day, time: text.count > 10 ? text.dropFirst(11) : "0:0")
+  }
+
+  /// Reads `04:05` or `04:05:06.25` as a time of a day.
+  private init?(day: tm, time: Substring) {
+    let fields = time.split(separator: ":")
+    guard (2...3).contains(fields.count), (1...31).contains(day.tm_mday),
+      let hour = UInt8(fields[0]), hour < 24, let minute = UInt8(fields[1]), minute < 60,
+      let second = fields.count == 3 ? Double(fields[2]) : 0, (0..<61).contains(second)
+    else { return nil }
+    var parts = day
+    (parts.tm_hour, parts.tm_min, parts.tm_sec, parts.tm_isdst) = (
+      Int32(hour), Int32(minute), 0, -1
+    )
+    self.init(seconds: Double(mktime(&parts)) + second)
+  }
+}

@@ -1,0 +1,34 @@
+import CorosyncConf
+package import CorosyncRuntime
+import CorosyncStore
+
+/// Runs corosync-qdevice-tool, which asks the corosync-qdevice of this node for its status.
+package enum QdeviceStatusReader {
+  private static let name = "corosync-qdevice-tool"
+
+  /// The folder in which corosync-qdevice looks for its certificates.
+  package static let certificateFolder = "/etc/corosync/qdevice/net/nssdb"
+
+  /// Returns the status of corosync-qdevice; throws the reason why it is not known.
+  package static func status() throws(Objection) -> DeviceStatus {
+    let result: ExternalProgram.Result
+    do {
+      result = try ExternalProgram(name, ["-s", "-v"]).run()
+    } catch {
+      switch error {
+      case .notInstalled: throw Objection(message: "\(name) is not installed on this node")
+      case .timedOut(_, let seconds, _):
+        throw Objection(message: "corosync-qdevice did not answer within \(seconds) s")
+      case .notRun(_, let reason): throw Objection(message: "\(name) failed: \(escaped(reason))")
+      }
+    }
+    if result.isSuccess, let status = DeviceStatus(output: result.text) { return status }
+    // The socket is missing, or is that of a killed process.
+    let absences = ["No such file or directory", "Connection refused"]
+    if result.status == 3, absences.contains(where: result.errors.contains) {
+      throw Objection(message: "corosync-qdevice does not run on this node")
+    }
+    let reason = result.errors.split(separator: "\n").first ?? "status \(result.status)"
+    throw Objection(message: "\(name) failed: \(escaped(String(reason)))")
+  }
+}

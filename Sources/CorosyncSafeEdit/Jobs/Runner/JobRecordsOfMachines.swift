@@ -1,0 +1,51 @@
+import CorosyncConf
+
+/// The records and runners of jobs on some machines.
+struct JobRecordsOfMachines {
+  private let context: JobContext
+
+  /// The machines that have answered.
+  let reached: [ParticipantState]
+
+  /// The machines that have not answered, with the reasons.
+  let lost: [(machine: Participant, reason: Objection)]
+
+  /// Asks the machines, which become those of the context.
+  init(of machines: [Participant], _ context: JobContext) {
+    (context.machines, self.context) = (machines, context)
+    let answers = Array(zip(machines, context.look(at: machines)))
+    reached = answers.compactMap { machine, answer in (try? answer.get()).map { (machine, $0) } }
+    lost = answers.compactMap { machine, answer in [answer].failures().first.map { (machine, $0) } }
+  }
+
+  var records: [JobRecord] { reached.compactMap(\.state.record) }
+
+  /// True if one of a job's witnesses lacks its record, so that it has not begun or has ended.
+  func isOver(_ record: JobRecord) -> Bool {
+    reached.contains { machine, state in
+      state.record?.id != record.id && record.witnesses.contains { $0.name == machine.name }
+    }
+  }
+
+  /// Throws if another program runs a job, or may do so.
+  ///
+  /// `isRunner` is true if this program has the lock of this machine.
+  func refuseIfRunning(isRunner: Bool = false) throws(StepFailure) {
+    for (machine, state) in reached where state.hasRunner {
+      if isRunner, state.report.hostName == context.runner.machine.identity.host { continue }
+      let job = state.record.map { UnfinishedJob($0, isRunning: true).objection }
+      throw StepFailure([job ?? Self.otherRunner.on(machine.name)])
+    }
+    // A machine that has left the cluster can't change its file.
+    for record in records {
+      guard let (machine, reason) = lost.first(where: { $0.machine.name == record.run.node }),
+        (try? context.cluster())?.state.joinedIDs.contains(NodeID(rawValue: machine.id)) == true
+      else { continue }
+      throw StepFailure([UnfinishedJob(record, isRunning: false).objection, reason])
+    }
+  }
+
+  static let otherRunner = Objection(
+    id: UnfinishedJob.objectionID, message: "another program runs a job",
+    advice: "wait until it has ended")
+}

@@ -1,0 +1,53 @@
+import FoundationEssentials
+
+/// The file of a node, with its record of changes.
+struct NodeFileAndOpenChanges: Codable, Hashable, Sendable {
+  let file: Data
+
+  let addresses: [String]
+
+  /// The checksum of the key file that the configuration uses; nil if it uses none.
+  let keyFile: String?
+
+  /// The number for the node's next change.
+  let nextNumber: Int
+
+  /// The highest `config_version` that the rollback of a recorded change may have used; 0 if there
+  /// is none.
+  let highestVersion: UInt64
+
+  /// The unfinished change of all nodes; nil if there is none.
+  let open: NodeOpenChange?
+
+  /// The unfinished series of changes; nil if there is none.
+  var series: ReportedOpenSeries?
+}
+
+/// An unfinished change of all nodes, as one node reports it.
+struct NodeOpenChange: Codable, Hashable, Sendable {
+  let entry: String
+
+  /// The number of seconds in which the user can still confirm the change; nil if the change waits
+  /// for no confirmation.
+  let secondsForWord: Int?
+
+  /// True if the node's guard has the change, because the program that made it is gone.
+  let isGuarded: Bool
+
+  let isNew: Bool
+
+  /// True if the guard has nothing left to do.
+  let isAtRest: Bool
+
+  /// The process that holds the change; nil if the node has an older release of this program.
+  let process: Int32?
+}
+
+/// An unfinished series of changes, as one node reports it.
+struct ReportedOpenSeries: Codable, Hashable, Sendable {
+  let id: String
+  let purpose: String
+
+  /// True if a program on that node is working on the series.
+  let isHeld: Bool
+}

@@ -1,0 +1,139 @@
+import SystemPackage
+
+/// The order in which the ways to log in on a machine are tried.
+///
+/// 1. The first address, or the one that needed a password before.
+/// 2. All other addresses, unless the machine itself has refused.
+/// 3. An address at which the login was too slow, with more time. Other connections have short
+///    limits, so that a change soon notices a lost node.
+/// 4. A login on the terminal, for a password or a new host key.
+///
+/// sshd locks out a source whose logins fail several times in a row (PerSourcePenalties in
+/// sshd_config(5)). So a machine that has refused a login gets the one on the terminal first.
+struct SSHLoginAttemptOrder: Sendable {
+  enum MachineImportance {
+    /// The command can't go on without the machine, so the user is asked for a password.
+    case needed
+    /// The command can go on without the machine.
+    case optional
+    /// Like ``optional``, and all addresses are tried at once, because some may be down.
+    case optionalAtOnce
+  }
+
+  let destination: MachineToReach
+  private var need = MachineImportance.optional
+
+  /// The folder of the logins on the terminal; nil if none can be kept.
+  private var folder: FilePath?
+  private var mayAsk = false
+
+  private var untried: [SSHTarget] = []
+  private var failures: [NodeConnection.Failure] = []
+  private var hasBegun = false
+  private var hasWaited = false
+
+  /// The address of the login on the terminal; nil if there was none.
+  private var asked: SSHTarget?
+
+  init(
+    _ destination: MachineToReach, _ need: MachineImportance, folder: FilePath?,
+    isInteractive: Bool
+  ) {
+    (self.destination, self.need, self.folder) = (destination, need, folder)
+    (mayAsk, untried) = (isInteractive && need == .needed, destination.targets)
+  }
+
+  /// Creates the plan for this machine, which has no steps.
+  init(withoutLoginOn destination: MachineToReach) { self.destination = destination }
+
+  /// The failure that says most about the machine.
+  var failure: NodeConnection.Failure {
+    let telling = NodeConnection.Failure.Kind.allCases.dropLast().lazy.compactMap { kind in
+      failures.first { $0.kind == kind }
+    }
+    // The failure at an address says more than that of a name which can't be looked up.
+    return telling.first ?? failures.last
+      ?? NodeConnection.Failure(reason: "the file has no host name or address for it")
+  }
+
+  /// Notes the failure of a route.
+  mutating func add(_ failure: NodeConnection.Failure) {
+    if failure.kind == .login { failure.target.flatMap(login)?.noteRefusal() }
+    // Connections end in any order, but the report must not depend on it.
+    func place(_ failure: NodeConnection.Failure) -> Int {
+      destination.targets.firstIndex { $0 == failure.target } ?? 0
+    }
+    failures.removeAll { $0.target == failure.target }
+    failures.insert(failure, at: failures.count { place($0) < place(failure) })
+  }
+
+  /// Returns the routes to try at the same time after all earlier ones have failed; empty if none
+  /// is left.
+  mutating func next() -> [SSHTargetWithOptions] {
+    guard hasBegun else {
+      hasBegun = true
+      return first()
+    }
+    if !untried.isEmpty, failures.allSatisfy(\.isOfAddress) { return take(untried, seconds: 4) }
+    let failure = failure
+    guard let target = failure.target else { return [] }
+    if failure.kind == .slow, !hasWaited {
+      hasWaited = true
+      let seconds = SSHCommand.loginSeconds
+      return [route(target, SSHCommand.timeLimits(connecting: seconds, silent: seconds))]
+    }
+    return failure.needsPerson && target != asked ? ask(at: target) : []
+  }
+
+  /// Returns the routes to the addresses that were not tried, while the first one is silent.
+  mutating func otherAddresses() -> [SSHTargetWithOptions] {
+    asked == nil ? take(untried, seconds: 4) : []
+  }
+
+  private mutating func first() -> [SSHTargetWithOptions] {
+    let logins = untried.compactMap(login)
+    if let open = logins.first(where: \.isOpen) { return share(open) }
+    let refused = logins.first(where: \.wasRefused)
+    if let refused {
+      let routes = ask(at: refused.target)
+      if !routes.isEmpty { return routes }
+      if need != .needed, refused.isPenalized {
+        let reason = "its sshd has just refused a login without a password"
+        failures = [NodeConnection.Failure(reason: reason, kind: .login, target: refused.target)]
+        return []
+      }
+    } else if need == .optionalAtOnce {
+      return take(untried, seconds: 4)
+    }
+    let target = refused?.target ?? untried.first
+    return take(untried.filter { $0 == target }, seconds: untried.count > 1 ? 5 : 9)
+  }
+
+  /// Lets the user log in on the terminal; returns the route over this login if it succeeds.
+  private mutating func ask(at target: SSHTarget) -> [SSHTargetWithOptions] {
+    guard mayAsk, let login = login(at: target) else { return [] }
+    asked = target
+    return login.open() ? share(login) : []
+  }
+
+  private mutating func share(_ login: SSHPasswordLogin) -> [SSHTargetWithOptions] {
+    asked = login.target
+    return take([login.target], seconds: 9, login.sharing)
+  }
+
+  private mutating func take(
+    _ targets: [SSHTarget], seconds: Int, _ options: [String] = []
+  ) -> [SSHTargetWithOptions] {
+    untried.removeAll(where: targets.contains)
+    let limits = SSHCommand.timeLimits(connecting: seconds, silent: 8)
+    return targets.map { route($0, options + limits) }
+  }
+
+  private func route(_ target: SSHTarget, _ options: [String]) -> SSHTargetWithOptions {
+    SSHTargetWithOptions(target: target, options: options + destination.options)
+  }
+
+  private func login(at target: SSHTarget) -> SSHPasswordLogin? {
+    folder.map { SSHPasswordLogin(target: target, options: destination.options, folder: $0) }
+  }
+}

@@ -1,0 +1,46 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncSafeEdit
+import CorosyncStore
+import SystemPackage
+
+/// Asks the running corosync, if it uses a given file.
+enum ClusterStateReader {
+  /// Nil if no running corosync uses the file; throws if corosync can't be asked.
+  static func state(ofFile path: String) throws -> ClusterState? {
+    do {
+      return try cluster(using: path)?.state(within: LocalDaemonProcess.askLimit)
+    } catch {
+      throw CommandError(.daemon, "\(error); \"--offline\" draws the file alone")
+    }
+  }
+
+  /// True if a running corosync uses the file, and runs with knet.
+  static func runsKnet(_ path: String) throws -> Bool {
+    #if Runtime
+    guard cluster(using: path) != nil else { return false }
+    do {
+      let transport = try LocalCluster().value(
+        of: "totem.transport", within: LocalDaemonProcess.askLimit)
+      return transport == nil || transport == .text("knet")
+    } catch {
+      throw CommandError(.daemon, "\(error); copy the file, and convert the copy")
+    }
+    #else
+    return false
+    #endif
+  }
+
+  private static func cluster(using path: String) -> (any ClusterRuntime)? {
+    #if Runtime
+    guard path != "-", let daemon = LocalDaemonProcess.find(),
+      let file = try? ConfigurationFile(path: FilePath(path))
+    else { return nil }
+    let isShared = file.realPath.starts(with: "/etc/pve")
+    let isUsed = isShared ? file.realPath == "/etc/pve/corosync.conf" : daemon.uses(file)
+    return isUsed ? LocalCluster() : nil
+    #else
+    return nil
+    #endif
+  }
+}

@@ -1,0 +1,111 @@
+import CorosyncConf
+import CorosyncReport
+import CorosyncSafeEdit
+
+/// A configuration, with the other files that the daemon reads with it.
+struct ConfigurationWithUidgid {
+  let path: String
+
+  let configuration: Configuration
+  let folder: UidgidFolderReader?
+  let uidgidFiles: [UidgidFile]
+
+  /// Reads the file that the options name, or else the usual one.
+  init(_ files: TargetFileOptions) throws {
+    try self.init(files.path, for: files.target.release)
+  }
+
+  /// Reads a file, or the standard input for `-`, and the files of `uidgid.d` beside it.
+  ///
+  /// Throws ``CommandError`` if the text was saved or copied in a form that hides its sections.
+  init(_ path: String, for release: Release) throws {
+    self.path = InputReader.name(of: path)
+    let document = Document(try InputReader.read(path), release: release)
+    try document.requireSections(in: self.path)
+    folder = path == "-" ? nil : UidgidFolderReader(beside: path)
+    uidgidFiles = folder?.files(for: release) ?? []
+    configuration = Configuration(
+      document, projection: Projection(document, uidgidFiles: uidgidFiles, users: .system))
+  }
+
+  /// The configuration to print, with or without the text of its secrets.
+  func shown(withSecrets: Bool) -> Configuration {
+    if withSecrets || configuration.secrets.isEmpty { return configuration }
+    let document = configuration.withoutSecrets.document
+    return Configuration(
+      document, projection: Projection(document, uidgidFiles: uidgidFiles, users: .system))
+  }
+
+  /// The reasons why the daemon refuses the file or does not start with it, as text.
+  var refusals: [String] {
+    let text = FindingText(path: path, document: configuration.document)
+    let own = RuleSet.daemonOnly.check(configuration).filter { $0.severity == .error }
+    return own.flatMap(text.lines) + uidgidFiles.indices.flatMap { refusals(ofFile: $0) }
+  }
+
+  private func refusals(ofFile index: Int) -> [String] {
+    let file = uidgidFiles[index]
+    let text = FindingText(path: "\(folder?.path ?? "")/\(file.name)", document: file.document)
+    return file.refusals(in: configuration.projection, at: index).flatMap(text.lines)
+  }
+
+  /// Reports the checks that could not be made, and ends the command with status 1 if the daemon
+  /// would refuse the file.
+  ///
+  /// With `asJSON` the refusal is printed as JSON too, for commands that then have no other result.
+  func report(to console: Console, asJSON: Bool = false) throws {
+    #if !Runtime
+    if hasUidgid {
+      console.note(
+        "note: names of users and groups were not checked: this program can't look them up")
+    }
+    #endif
+    let refusals = refusals
+    if asJSON, !refusals.isEmpty {
+      try console.output(json: JSONObject(failed: path, refusals))
+    }
+    console.complain(refusals)
+    if !refusals.isEmpty { throw ExitStatus.refused.code }
+  }
+
+  private var hasUidgid: Bool {
+    !uidgidFiles.isEmpty || configuration.projection.instances.contains { $0.role == .uidgid }
+  }
+
+  /// The state of the cluster if the running corosync uses the file.
+  ///
+  /// A note says if corosync runs another `config_version` than the file has, because the link
+  /// states then don't belong to the file that is drawn.
+  func runningState(_ console: Console) throws -> ClusterState? {
+    // Only the standard input has no folder.
+    guard folder != nil, let state = try ClusterStateReader.state(ofFile: path) else { return nil }
+    let version = configuration.totem.configVersion?.value
+    if version != state.loadedVersion {
+      func name(_ version: UInt64?) -> String { version.map { "config_version \($0)" } ?? "none" }
+      console.note(
+        "note: the file has \(name(version)), and corosync runs \(name(state.loadedVersion)): the "
+          + "link states are those of the running configuration")
+    }
+    return state
+  }
+}
+
+extension Document {
+  /// Throws ``CommandError`` with the cause if corosync can't see the sections of the text.
+  ///
+  /// Either the text has no sections, or it was saved or copied in a form that corosync can't read.
+  func requireSections(in path: String) throws {
+    let findings = SyntaxRule.findings(in: self)
+    guard
+      let finding = findings.first(where: SyntaxRule.hidesSections) ?? garbling
+        ?? misopenedSection.flatMap({ line in
+          isPlainText ? findings.first { lineIndex(at: $0.range.lowerBound) == line } : nil
+        })
+    else {
+      if isPlainText { throw CommandError(.refused, "\(escaped(path)): \(EditError.foreignFile)") }
+      return
+    }
+    let place = FindingText(path: path, document: self).place(finding.range)
+    throw CommandError(.refused, "\(place): \(finding.message) [\(finding.rule)]")
+  }
+}

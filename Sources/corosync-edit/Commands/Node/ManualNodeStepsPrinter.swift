@@ -1,0 +1,224 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncSafeEdit
+import CorosyncStore
+
+/// The steps for the user around a change of the node list: on the machine itself, and in other
+/// programs.
+struct ManualNodeStepsPrinter {
+  private let workspace: TargetFile
+  private var console: Console { workspace.console }
+
+  /// The heading of the steps; nil with `--output`, for which no steps are printed.
+  private var occasion: String?
+
+  init(_ workspace: TargetFile, _ change: ChangeOptions) {
+    self.init(workspace, isDryRun: change.dryRun)
+    if change.output != nil { occasion = nil }
+  }
+
+  init(_ workspace: TargetFile, isDryRun: Bool) {
+    self.workspace = workspace
+    occasion = isDryRun ? "to do after the change" : "left to do"
+  }
+
+  var isProxmox: Bool { workspace.store.isOfProxmox }
+
+  /// The current file; empty if it can't be read.
+  private var configuration: Configuration {
+    (try? workspace.configuration()) ?? Configuration(Document([], release: workspace.release))
+  }
+
+  func id(of node: String) -> NodeID? { try? configuration.nodeID(of: node) }
+
+  /// The label of the node with this name or id.
+  func label(of node: String) -> String { configuration.node(id(of: node))?.label ?? node }
+
+  private func print(_ steps: [String], at place: String) {
+    guard let occasion, !steps.isEmpty else { return }
+    console.note(["\(occasion)\(place):"] + steps.map { "  \($0)" })
+  }
+
+  // MARK: Adding
+
+  /// Notes about quorum before the node is added.
+  func beforeAdding(_ node: AddNode) -> [String] {
+    guard node.switchesTwoNodeOn(in: configuration) else { return [] }
+    return [
+      "note: two_node is switched on with the second node, so that the first one keeps its quorum",
+      TwoNodeEffectOfRemoval.meaning,
+    ]
+  }
+
+  /// Prints the steps after a node was added.
+  ///
+  /// `machine` is the report of the node's machine; nil if the machine was not asked. `hasFile` is
+  /// true if the machine has got the configuration file, and `getsKey` if it gets the key file with
+  /// the change.
+  func printAfterAdding(
+    _ node: AddNode, _ machine: JoinReadinessReport?, hasFile: Bool, getsKey: Bool
+  ) {
+    let configuration = configuration
+    let firewall =
+      "open \(Self.ports(of: node.addresses.keys.sorted(), configuration)) between all nodes if a firewall runs"
+    var steps = [preparation(of: node, machine), firewall].compactMap(\.self)
+    let missing =
+      (hasFile ? [] : [escaped(workspace.path)])
+      + (getsKey || hasKey(machine, configuration)
+        ? [] : [configuration.keyPath.map { "\(redacted($0)) (mode 0400)" }].compactMap(\.self))
+    if !missing.isEmpty {
+      steps.append("copy \(list(missing)) from this node")
+      if workspace.cluster != nil {
+        let peer = configuration.nodes.first?.addressInAdvice ?? "NODE"
+        let sync: ShellCommand = "corosync-edit sync --from \(peer) --with-key"
+        steps.append(
+          machine.map { "  or there, with ssh: \($0.line(sync))" }
+            ?? "  or install corosync-edit there, and with ssh: \(sync)")
+      }
+    }
+    if !hasFile, PacemakerFacts.here() != nil {
+      steps.append(
+        "if Pacemaker ever ran there, its configuration could replace the cluster's; put it aside: "
+          + "systemctl stop pacemaker && \(PacemakerFacts.commandToPutAside)")
+    }
+    if PacemakerFacts.isRunning { steps.append("copy /etc/pacemaker/authkey from this node") }
+    let services = PacemakerFacts.isRunning ? "corosync pacemaker" : "corosync"
+    print(steps + ["start it: systemctl enable --now \(services)"], at: " on \(escaped(node.name))")
+  }
+
+  /// The first step on the machine; nil if the machine was asked and already has the right host
+  /// name.
+  private func preparation(of node: AddNode, _ machine: JoinReadinessReport?) -> String? {
+    let command: ShellCommand = "hostnamectl set-hostname \(node.name)"
+    guard let machine else { return "install corosync, and set the host name: \(command)" }
+    return isName(node.name, of: machine.hostName)
+      ? nil : "set the host name, which is \(escaped(machine.hostName)): \(command)"
+  }
+
+  /// True if the machine already had the key file of the cluster, or if the cluster needs none.
+  private func hasKey(_ machine: JoinReadinessReport?, _ configuration: Configuration) -> Bool {
+    guard let own = configuration.keyPath.map({ KeyFileReport($0) }) else { return true }
+    return own.checksum != nil && machine?.keyFile?.path == own.path
+      && machine?.keyFile?.checksum == own.checksum
+  }
+
+  /// The ports of links by their protocol: `UDP 5405, 5406 and SCTP 5500`.
+  private static func ports(of links: [LinkNumber], _ configuration: Configuration) -> String {
+    ["UDP", "SCTP"].compactMap { protocolName in
+      let ports = links.filter { configuration.usesSCTP(on: $0) == (protocolName == "SCTP") }
+        .map { "\(configuration.port(of: $0))" }
+      return ports.isEmpty ? nil : "\(protocolName) \(ports.joined(separator: ", "))"
+    }
+    .joined(separator: " and ")
+  }
+
+  /// Prints the steps in other programs after a node has joined.
+  func printAfterJoining(_ name: String) {
+    let runsPcsd = (try? SystemService("pcsd").state())?.isRunning ?? false
+    let device = configuration.quorum.device?.net.host.map {
+      "give it the quorum device, on this node: \(command: "corosync-edit qdevice setup \($0.value)")"
+    }
+    let steps =
+      [device].compactMap(\.self)
+      + (runsPcsd
+        ? ["make it known to pcs, on this node: \(command: "pcs host auth \(name)")"] : [])
+    print(steps, at: " for \(escaped(name))")
+  }
+
+  // MARK: Removing
+
+  /// Prints the steps after a node was removed; `hasFiles` is false if its files were put aside.
+  func printAfterRemoving(_ label: String, hasFiles: Bool) {
+    let steps =
+      isProxmox
+      ? [
+        "never let it come back into this network with its old configuration: reinstall it, or "
+          + "stop pve-cluster and corosync there and remove its files",
+        "when its guests are moved: remove /etc/pve/nodes/\(escaped(label))",
+      ]
+      : [
+        "keep corosync from starting there again: systemctl disable corosync"
+          // An enabled Pacemaker starts corosync even if that is disabled.
+          + (PacemakerFacts.isRunning ? " pacemaker" : "")
+          + (hasFiles ? ", and remove its \(escaped(workspace.path)) and key" : ""),
+        "with Pacemaker: \(Self.removal(of: label)), on a node that stays",
+      ]
+    print(steps, at: ", for \(escaped(label))")
+  }
+
+  /// The command that makes Pacemaker forget a node, given by its name or its id.
+  private static func removal(of label: String) -> ShellCommand {
+    "crm_node --remove \(label.trimmingPrefix("nodeid ")) --force"
+  }
+
+  // MARK: Renaming
+
+  /// The host name of a node's machine; nil if the machine can't be asked.
+  func hostName(of id: NodeID?, by nodes: HereOrSSHOptions) -> String? {
+    // A file that no daemon here uses may have the addresses of another network.
+    guard workspace.cluster != nil, occasion != nil, let node = configuration.node(id) else {
+      return nil
+    }
+    let options = EditOptions(reach: nodes.reach(for: console))
+    let report = workspace.editor(options).reports(of: [node]).first
+    return try? report?.get().hostName
+  }
+
+  /// Prints the steps after a node was renamed.
+  ///
+  /// `found` is the host name of its machine, and nil if that is not known.
+  func printAfterRenaming(_ old: String, to name: String, hostName found: String?) {
+    let isNamed = found.map { isName(name, of: $0) } ?? false
+    let hostName =
+      isNamed
+      ? "" : "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")"
+    let (old, name) = (escaped(old), escaped(name))
+    let others =
+      isProxmox
+      ? "move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)"
+      : PacemakerFacts.here() == nil
+        ? ""
+        : "with Pacemaker: start it on all nodes, and change what names \(old) in its configuration"
+    print([hostName, others].filter { !$0.isEmpty }, at: " for \(name)")
+  }
+}
+
+extension Node {
+  /// The address by which a command in advice reaches the node from another machine.
+  var addressInAdvice: String { addresses[.lowest]?.withoutSecret ?? label }
+}
+
+/// True if a host name is the name of a node, or if both are equal without their domains.
+private func isName(_ name: String, of hostName: String) -> Bool {
+  name.prefix { $0 != "." } == hostName.prefix { $0 != "." }
+}
+
+/// This machine, if it is a node of the running cluster.
+struct LocalNodeIdentity: Sendable {
+  let node: NodeID
+  let addresses: [IPAddress]
+  let hostName: String
+
+  /// Nil if the daemon that runs here does not use the file.
+  init?(_ workspace: TargetFile) throws {
+    guard let state = try workspace.clusterState() else { return nil }
+    node = state.localNode
+    addresses = NetworkInterface.addresses()
+    hostName = CorosyncStore.hostName()
+  }
+
+  /// Refuses a new name for this node if the local daemon could then no longer find its node in the
+  /// nodelist.
+  ///
+  /// The daemon searches the nodelist for the machine's host name, and for one of the machine's
+  /// addresses on link 0; it does not resolve names for this. Source: totemconfig.c
+  /// find_local_node.
+  func requireFound(_ id: NodeID, as name: String, _ address: String?) throws(EditError) {
+    guard id == node, !isName(name, of: hostName), address != hostName else { return }
+    if let address, let found = IPAddress(address), addresses.contains(found) { return }
+    throw .refused(
+      "the daemon of this node would not find it: the host name is \(hostName), and "
+        + "ring0_addr is \(address.map { "\($0), which this machine does not have" } ?? "missing")",
+      instead: "change the machine's host name first")
+  }
+}

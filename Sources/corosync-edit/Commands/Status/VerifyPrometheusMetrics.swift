@@ -1,0 +1,98 @@
+import CorosyncConf
+import CorosyncSafeEdit
+
+/// The result of `verify` as metrics in the text format of Prometheus.
+struct VerifyPrometheusMetrics {
+  private(set) var lines: [String] = []
+
+  init(failure: String) {
+    lines = ["# \(failure.replacing("\n", with: " "))"]
+    add("up", "Whether the corosync of this node could be asked.", 0)
+  }
+
+  init(_ result: VerifyReport) {
+    let state = result.running.state.addingLinks(of: result.linkCounters)
+    let running = ClusterStatus.RunningCluster(state, result.running.configuration)
+    add("up", "Whether the corosync of this node could be asked.", 1)
+    add(
+      "problems", "How much keeps the cluster from running what the file says.",
+      UInt64(result.problems.count))
+    add(
+      "file_config_version", "The config_version of the file.", result.running.verification.version)
+    if let quorum = state.quorum {
+      add("quorate", "Whether the cluster is quorate.", quorum.isQuorate ? 1 : 0)
+      add("votes", "The votes that are there.", UInt64(quorum.totalVotes))
+      add("votes_expected", "The votes that there can be.", UInt64(quorum.expectedVotes))
+      add("votes_needed", "The votes that a quorate cluster needs.", UInt64(quorum.quorum))
+    }
+    if let device = running.device {
+      add(
+        "device_votes", "Whether the quorum device votes for this node.", device == .cast ? 1 : 0)
+    }
+    // corosync still reports a removed node until corosync is restarted; such nodes are left out.
+    let known = Set(result.running.configuration.nodes.compactMap(\.id?.value.rawValue))
+    let members = running.members.filter { $0.joined || known.contains($0.nodeid) }
+    add(
+      "node_joined", "Whether the node is a member.",
+      members.map { (["node": $0.name ?? "", "nodeid": "\($0.nodeid)"], $0.joined ? 1 : 0) })
+    add(
+      "node_config_version", "The config_version that the node runs, 0 for none.",
+      members.filter(\.joined).map {
+        (["node": $0.name ?? "", "nodeid": "\($0.nodeid)"], $0.configVersion ?? 0)
+      })
+    add(
+      "node_same_file", "Whether the node has the same file as this one.",
+      result.others.map {
+        (["node": $0.label, "nodeid": "\($0.id)"], $0.file == result.file ? 1 : 0)
+      })
+    add(
+      "link_connected", "Whether the link from this node is connected.",
+      running.links.map {
+        let labels = ["link": "\($0.link)", "node": $0.name ?? "", "nodeid": "\($0.nodeid)"]
+        return (labels, $0.connected ? 1 : 0)
+      })
+    add(result.linkCounters, of: result.running.configuration)
+  }
+
+  private mutating func add(_ counters: [LinkCounters], of configuration: Configuration) {
+    func samples(_ value: (LinkCounters) -> UInt64?) -> [([String: String], UInt64)] {
+      counters.compactMap { counters in
+        let (link, peer) = (counters.link.number, counters.link.peer)
+        let name = configuration.node(peer)?.name?.value ?? ""
+        return value(counters).map { (["link": "\(link)", "node": name, "nodeid": "\(peer)"], $0) }
+      }
+    }
+    add(
+      "link_latency_seconds", "The average time until a ping over the link is answered.",
+      samples(\.latency)
+    ) { "\(Double($0) / 1e6)" }
+    add("link_mtu_bytes", "The largest message that fits into one packet.", samples(\.mtu))
+    add("link_pings_total", "The pings that were sent over the link.", samples { $0.pingsSent })
+    add("link_pings_lost_total", "The pings that got no answer.", samples { $0.pingsLost })
+    add("link_down_total", "How often the link went down.", samples { $0.timesDown })
+  }
+
+  private mutating func add(_ name: String, _ help: String, _ value: UInt64) {
+    add(name, help, [([:], value)])
+  }
+
+  /// Adds a metric with its samples; nothing if there are none.
+  private mutating func add(
+    _ name: String, _ help: String, _ samples: [(labels: [String: String], value: UInt64)],
+    text: (UInt64) -> String = { "\($0)" }
+  ) {
+    if samples.isEmpty { return }
+    let name = "corosync_\(name)"
+    let type = name.hasSuffix("_total") ? "counter" : "gauge"
+    lines += ["# HELP \(name) \(help)", "# TYPE \(name) \(type)"]
+    lines += samples.map { labels, value in
+      let pairs = labels.sorted { $0.key < $1.key }.map { "\($0)=\"\(Self.escape($1))\"" }
+      return name + (pairs.isEmpty ? "" : "{\(pairs.joined(separator: ","))}") + " \(text(value))"
+    }
+  }
+
+  /// Escapes a text for use in double quotes, including characters that control a terminal.
+  private static func escape(_ text: String) -> String {
+    escaped(text).replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
+  }
+}

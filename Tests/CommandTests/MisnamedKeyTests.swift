@@ -1,0 +1,55 @@
+import TestSupport
+import Testing
+
+/// Keys that nothing reads, but whose likely meaning is known.
+@Suite struct MisnamedKeyTests {
+  /// Wrong first guesses of a key, each with the right command, which the program must print.
+  @Test(arguments: [
+    (["token=5000"], ["totem.token=5000"]), (["two_node", "1"], ["quorum.two_node", "1"]),
+    (["crypto_cipher", "aes128"], ["totem.crypto_cipher", "aes128"]),
+    (["totem.tokne", "5000"], ["totem.token", "5000"]),
+    (["tokne", "5000"], ["totem.token", "5000"]),
+    (["totem.two_node", "1"], ["quorum.two_node", "1"]),
+    (["totm.token", "5000"], ["totem.token", "5000"]),
+    (["debug", "on"], ["logging.debug", "on"]),
+    (["nodelist.node[name=uno].nodid", "7"], ["nodelist.node[name=uno].nodeid", "7"]),
+  ])
+  func aKeyThatNothingReadsIsRefusedWithTheCommandThatWasMeant(
+    typed: [String], meant: [String]
+  ) throws {
+    let bench = try Bench()
+    let options = ["--file", bench.live, "--state-dir", bench.state, "--dry-run"]
+    let refused = try bench.runBare(arguments: ["set"] + typed + options)
+    #expect(refused.status == 1, "\(refused)")
+    #expect(refused.errors.contains("--force key-not-read"), "\(refused)")
+    let advice = try #require(
+      refused.errors.split(separator: "\n").first { $0.hasPrefix("you probably meant: ") })
+    let command = advice.dropFirst("you probably meant: ".count)
+    let followed = try CommandProcess.run(
+      ["sh", "-c", String(command)], environment: bench.environmentWithProgram)
+    let same = try bench.runBare(arguments: ["set"] + meant + options)
+    #expect(followed.outputBytes == same.outputBytes && followed.status == same.status)
+    #expect(try bench.text() == Bench.content)
+    let forced = try bench.runBare(
+      arguments: ["set"] + typed + ["--force", "key-not-read"] + options)
+    #expect(forced.status == 0, "\(forced)")
+  }
+
+  @Test(arguments: [["totem.threads_new", "1"], ["nodelist.node[name=uno].site", "a"]])
+  func aKeyThatIsOnlyUnknownIsWritten(typed: [String]) throws {
+    let bench = try Bench()
+    let result = try bench.runBare(
+      arguments: ["set"] + typed + ["--yes", "--file", bench.live, "--state-dir", bench.state])
+    #expect(result.status == 0, "\(result)")
+  }
+
+  @Test func anotherFileWithANewKeyThatNothingReadsIsRefused() throws {
+    let bench = try Bench()
+    let file = try bench.folder.write("new.conf", Bench.content("token: 3000", "tokne: 3000"))
+    let refused = try bench.run("apply", file, "--yes")
+    #expect(refused.status == 1 && refused.errors.contains("write it as \"token\""), "\(refused)")
+    // An unread key that the file already has is not part of the change.
+    let old = try Bench(Bench.content("token: 3000", "tokne: 3000"))
+    #expect(try old.run("set", "totem.join", "60", "--yes").status == 0)
+  }
+}

@@ -1,0 +1,195 @@
+import CorosyncConf
+import CorosyncReport
+import TestSupport
+import Testing
+
+/// The findings of `lint --base` about a change.
+struct LintHazardDescriptionTests {
+  struct Change: CustomTestStringConvertible {
+    let rule: RuleID
+    let old: String
+    let new: String
+
+    /// A part of the line of the finding, and of its message.
+    let line: String
+    let advice: String
+
+    init(
+      _ rule: RuleID, from old: String = goodFile, to new: String, at line: String, _ advice: String
+    ) {
+      (self.rule, self.old, self.new, self.line, self.advice) = (rule, old, new, line, advice)
+    }
+
+    var testDescription: String { "\(rule)" }
+  }
+
+  private static let inSteps = "corosync-edit apply corosync.conf --in-steps"
+  private static let stopped = "stop corosync on all nodes, then on each: corosync-edit apply"
+  private static let moved = goodFile.replacing("10.0.0.", with: "10.9.0.")
+  private static let plain = ExampleBuilder.with { $0.removeCrypto() }
+  private static let withDevice = ExampleBuilder.with {
+    $0.nodes.removeLast()
+    $0.addDevice("ffsplit", "votes: 1")
+  }
+  private static let withTieBreaker = ExampleBuilder.with {
+    $0.nodes = (1...4).map { ExampleBuilder.node($0) }
+    $0.quorum += ["auto_tie_breaker: 1", "auto_tie_breaker_node: 4"]
+  }
+  private static let onLink1 = goodFile.replacing("ring0_addr", with: "ring1_addr")
+
+  private static func link(_ line: String) -> String {
+    ExampleBuilder.with { $0.interfaces = [["linknumber: 0", line]] }
+  }
+
+  private static let changes = [
+    Change("link-address-changed", to: moved, at: "10.9.0.1", inSteps),
+    Change("link-transport-changed", to: link("knet_transport: sctp"), at: "sctp", inSteps),
+    Change("link-port-changed", to: link("mcastport: 6000"), at: "6000", inSteps),
+    Change("all-links-replaced", to: onLink1, at: "nodelist", inSteps),
+    Change(
+      "transport-changed", from: plain, to: ExampleBuilder.udp("udpu") { _ in }, at: "udpu", stopped
+    ),
+    Change(
+      "refused-with-running-value", from: plain,
+      to: ExampleBuilder.udp("udpu") {
+        $0.nodes = $0.nodes.map { $0.filter { !$0.hasPrefix("nodeid") } }
+      },
+      at: "totem", stopped),
+    Change(
+      "node-id-changed", to: goodFile.replacing("nodeid: 3", with: "nodeid: 9"), at: "nodeid: 9",
+      "remove tres && corosync-edit node add tres --nodeid 9 --addr 0=10.0.0.3 --start"),
+    Change(
+      "node-unrecognisable", from: onLink1, to: onLink1.replacing("tres", with: "three"),
+      at: "three", "keep its name"),
+    Change(
+      "quorum-lost", to: ExampleBuilder.with { $0.nodes = (1...7).map { ExampleBuilder.node($0) } },
+      at: "nodeid: 4", "corosync-edit node add cuatro --nodeid 4 --addr 0=10.0.0.4 --start"),
+    Change(
+      "never-quorate", to: ExampleBuilder.quorum("expected_votes: 9"), at: "votes: 9", "leave"),
+    Change(
+      "split-brain", from: ExampleBuilder.with { $0.nodes.removeLast() },
+      to: ExampleBuilder.with {
+        $0.nodes.removeLast()
+        $0.quorum += ["two_node: 1", "wait_for_all: 0"]
+      }, at: "wait_for_all", "leave"),
+    Change(
+      "votes-jump", to: ExampleBuilder.with { $0.nodes[0].append("quorum_votes: 5") },
+      at: "nodelist",
+      "corosync-edit apply corosync.conf"),
+    Change(
+      "tie-breaker-removed", from: withTieBreaker,
+      to: ExampleBuilder.with { $0.quorum += ["auto_tie_breaker: 1", "auto_tie_breaker_node: 1"] },
+      at: "quorum", "name another node"),
+    Change(
+      "device-ended", from: withDevice,
+      to: ExampleBuilder.with {
+        $0.addDevice("lms")
+      }, at: "lms", "corosync-edit qdevice remove"),
+    Change(
+      "device-certificate-outdated", from: withDevice,
+      to: withDevice.replacing("name: example", with: "name: other"), at: "other", "certutil"),
+    Change(
+      "crypto-changed", to: goodFile.replacing("aes256", with: "aes128"), at: "aes128",
+      "corosync-edit apply corosync.conf"),
+    Change(
+      "encryption-switched-on", from: plain, to: goodFile, at: "aes256", "corosync-edit apply"),
+    Change("encryption-switched-off", to: plain, at: "totem", "keep crypto_cipher"),
+    Change("change-not-judged", from: LintBench.faulty, to: goodFile, at: "totem", "--dry-run"),
+  ]
+
+  private func findings(from old: String, to new: String) -> [LintFinding] {
+    var options = LintOptions()
+    options.release = .debian12
+    options.selected = Set(LintHazardDescription.all.map(\.id) + [LintRules.unusedSuppression])
+    let source = LintSource(name: "corosync.conf", bytes: Array(new.utf8), base: Array(old.utf8))
+    return Linter(options).lint(source).findings
+  }
+
+  @Test func `every rule has an example`() {
+    #expect(Self.changes.map(\.rule) == LintHazardDescription.all.map(\.id))
+  }
+
+  @Test(arguments: changes) func `a change is found at its line`(_ change: Change) throws {
+    let all = findings(from: change.old, to: change.new)
+    let finding = try #require(all.first { $0.rule == change.rule }, "\(all.map(\.rule))")
+    let lines = change.new.split(separator: "\n", omittingEmptySubsequences: false)
+    #expect(lines[finding.span.start.line - 1].contains(change.line), "\(finding.span)")
+    #expect(finding.message.contains(change.advice), "\(finding.message)")
+  }
+
+  @Test(arguments: [
+    ExampleBuilder.totem("token: 5000"),
+    ExampleBuilder.with { $0.nodes.append(ExampleBuilder.node(4)) },
+    ExampleBuilder.with { $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) } },
+    ExampleBuilder.with { $0.nodes.reverse() }, link("knet_link_priority: 5"),
+    // The file has a finding of its own.
+    goodFile.replacing("nodeid: 2", with: "nodeid: 1"), goodFile.replacing("knet", with: "knot"),
+  ]) func `other changes are not reported`(_ new: String) {
+    #expect(findings(from: goodFile, to: new).map(\.message) == [])
+  }
+
+  @Test func `new names hide neither another nodeid nor the loss of all nodes`() {
+    let one = goodFile.replacing("dos", with: "zwei").replacing("nodeid: 2", with: "nodeid: 7")
+    #expect(findings(from: goodFile, to: one).map(\.rule).contains("node-id-changed"))
+    let all = ExampleBuilder.with { $0.nodes = (4...6).map { ExampleBuilder.node($0) } }
+    #expect(findings(from: goodFile, to: all).map(\.rule).contains("quorum-lost"))
+  }
+
+  @Test func `other line ends need no version, and a baseline hides no change`() throws {
+    let bench = try LintBench()
+    try bench.write("old", goodFile)
+    try bench.write("corosync.conf", goodFile.replacing("\n", with: "\r\n"))
+    #expect(try !bench.lint("--base", "old", ".").output.contains("config-version-not-raised"))
+    try bench.write("corosync.conf", Self.moved)
+    _ = try bench.lint("--base", "old", "--baseline", "known", "--update-baseline", ".")
+    let later = try bench.lint("--base", "old", "--baseline", "known", ".")
+    #expect(later.output.contains("link-address-changed"), "\(later)")
+  }
+
+  @Test func `another mistake does not hide a change`() {
+    let wrong = { (text: String) in text.replacing("transport: knet", with: "token: 1") }
+    #expect(
+      findings(from: wrong(goodFile), to: wrong(Self.moved)).map(\.rule) == ["link-address-changed"]
+    )
+  }
+
+  @Test func `a comment accepts one move of a link, and no later one`() {
+    #expect(findings(from: goodFile, to: Self.moved).map(\.notes.count) == [2])
+    let accepted = Self.moved.replacing(
+      "    ring0_addr: 10.9.0.1",
+      with: "# corosync-edit: ignore link-address-changed new rack\n    ring0_addr: 10.9.0.1")
+    #expect(findings(from: goodFile, to: accepted).isEmpty)
+    #expect(findings(from: goodFile, to: accepted.replacing(" new rack", with: " ")).count == 1)
+    #expect(findings(from: accepted, to: accepted + "# more\n").isEmpty)
+    let again = accepted.replacing("10.9.0.1", with: "10.9.0.11")
+    #expect(
+      findings(from: accepted, to: again).first?.notes.first?.message.contains("new reason") == true
+    )
+    #expect(findings(from: accepted, to: again.replacing("new rack", with: "typo")).isEmpty)
+  }
+
+  @Test(arguments: ["text", "json", "sarif", "github", "gitlab", "junit"])
+  func `every format has the finding and its command`(_ format: String) throws {
+    let bench = try LintBench()
+    try bench.write("old", goodFile)
+    try bench.write("corosync.conf", Self.moved)
+    let result = try bench.lint(
+      "--base", "old", "--select", "link-address-changed", "--format", format, "corosync.conf")
+    #expect(result.status == 1 && result.output.contains(Self.inSteps), "\(result)")
+    #expect(result.output.contains("link-address-changed") && result.output.contains("13"))
+  }
+
+  @Test(arguments: ["  config_version: 1\n", ""])
+  func `a forgotten version is raised, but only with --unsafe`(_ line: String) throws {
+    let bench = try LintBench()
+    let changed = goodFile.replacing("  config_version: 1\n", with: line) + "# changed\n"
+    try bench.write("old", goodFile)
+    try bench.write("corosync.conf", changed)
+    #expect(try bench.lint("--base", "old", "--fix", "corosync.conf").status == 1)
+    #expect(try bench.text("corosync.conf") == changed)
+    #expect(try bench.lint("--base", "old", "--fix", "--unsafe", "corosync.conf").status == 0)
+    #expect(
+      try bench.text("corosync.conf")
+        == goodFile.replacing("config_version: 1", with: "config_version: 2") + "# changed\n")
+  }
+}

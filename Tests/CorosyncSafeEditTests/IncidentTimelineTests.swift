@@ -1,0 +1,121 @@
+import Testing
+
+@testable import CorosyncSafeEdit
+
+/// The origin of trouble in the logs of uno, dos and tres.
+struct IncidentTimelineTests {
+  /// The lines that uno and dos log when tres is lost at second 100, and is back at second 300.
+  private static let loss = [
+    "100 corosync[1]: [KNET  ] link: host: 3 link: 0 is down",
+    "101 corosync[1]: [TOTEM ] A processor failed, forming new configuration: token timed out",
+    "105 corosync[1]: [QUORUM] Sync left[1]: 3",
+    "300 corosync[1]: [KNET  ] rx: host: 3 link: 0 is up",
+    "301 corosync[1]: [QUORUM] Sync joined[1]: 3",
+  ]
+  private static let start = "299 corosync[2]: [MAIN  ] Corosync Cluster Engine 3.1.7 starting up"
+  private static let cutOff = (1...2).map {
+    "100 corosync[1]: [KNET  ] link: host: \($0) link: 0 is down"
+  }
+
+  /// Returns the incidents; each line begins with its second, as the journal prints it.
+  private static func incidents(_ logs: [UInt32: [String]]) -> [Incident] {
+    let events = logs.mapValues { lines in
+      let lines = lines.map { $0.replacing(" ", with: ".0 host ", maxReplacements: 1) }
+      return MachineEventLog(system: lines, file: [], since: LocalDateTime(seconds: 0), now: .now)
+        .events
+    }
+    return IncidentTimeline(logs: events, names: [1: "uno", 2: "dos", 3: "tres"]).incidents
+  }
+
+  @Test(
+    arguments: [
+      (
+        [
+          "130 corosync[1]: [MAIN  ] Corosync main process was not scheduled (@1) for 32000.5 ms (thr"
+        ],
+        98, "tres was paused or starved: corosync did not run for 32 s"
+      ),
+      (
+        cutOff + ["97 kernel: e1000e 0000:00:19.0 eno1: Detected Hardware Unit Hang:"], 97,
+        "the card eno1 of tres hung"
+      ),
+      (
+        cutOff + ["98 kernel: igb 0000:02:00.0 enp2s0: igb: enp2s0 NIC Link is Down"], 98,
+        "the card enp2s0 of tres lost its carrier"
+      ), (cutOff, 100, "link 0 of tres went down while the nodes ran"),
+      (
+        [
+          "98 systemd[1]: corosync.service: Main process exited, code=dumped, status=11/SEGV",
+          start,
+        ],
+        98, "corosync on tres crashed with SIGSEGV"
+      ),
+      (
+        [
+          "97 kernel: Out of memory: Killed process 71 (corosync) total-vm:1kB",
+          "98 systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL",
+        ], 98, "corosync on tres ended with SIGKILL, when the kernel killed \"corosync\" for lack"
+      ), ([start], 100, "corosync on tres ended without being stopped"),
+      (["280 kernel: Linux version 6.8.12", start], 100, "tres rebooted without a shutdown"),
+      (
+        ["90 watchdog-mux[5]: client watchdog expired - disable watchdog updates", start], 90,
+        "the watchdog reset tres"
+      ),
+      (
+        ["60 systemd-logind[5]: System is rebooting.", "280 kernel: Linux version 6.8.12", start],
+        60,
+        "tres was shut down or rebooted in order"
+      ),
+    ] as [([String], Double, String)])
+  func theFirstLineHasNodeCauseAndTime(tres: [String], time: Double, words: String) throws {
+    let incidents = Self.incidents([1: Self.loss, 2: Self.loss, 3: tres])
+    let first = try #require(incidents.first)
+    #expect(first.message.hasPrefix(words), "\(first.message)")
+    #expect(first.node == "tres" && first.time == time && incidents.count == 1)
+    #expect(first.results.last?.text == "tres was a member again")
+  }
+
+  @Test func fencingIsAResult() {
+    let fence = "160 pacemaker-controld[7]: notice: Peer tres was terminated (reboot) by uno: OK"
+    let incidents = Self.incidents([1: Self.loss + [fence], 2: Self.loss])
+    #expect(incidents.map(\.message) == ["tres fell silent: it went off, or was cut off"])
+    #expect(
+      incidents.first?.results.contains(.init(time: 160, text: "Pacemaker fenced tres")) == true)
+  }
+
+  @Test func aNodeThatLeavesWithoutALostTokenWasStopped() {
+    let lines = Self.loss.filter { !$0.contains("A processor failed") }
+    #expect(Self.incidents([1: lines, 2: lines]).map(\.origin) == [.stop])
+  }
+
+  @Test func aStartIsNoIncident() {
+    let alone =
+      "299 corosync[2]: [QUORUM] This node is within the non-primary component and will NOT"
+    #expect(Self.incidents([3: [Self.start, alone]]).isEmpty)
+  }
+
+  @Test func retransmitsPointToTheNodeBeforeTheOneThatLogsThem() {
+    let lines = (100..<130).map { "\($0) corosync[1]: [TOTEM ] Retransmit List: 4a" }
+    let first = Self.incidents([1: lines, 2: [], 3: []]).first
+    #expect(first?.origin == .overload && first?.node == "tres")
+  }
+
+  @Test(
+    arguments: [("90s", 90), ("30m", 1800), ("2 hours ago", 7200), ("-1d", 86400)]
+      as [(String, Double)])
+  func anAgeIsRead(text: String, seconds: Double) {
+    let now = LocalDateTime(seconds: 1e9)
+    #expect(LocalDateTime(past: text, now: now)?.seconds == 1e9 - seconds)
+  }
+
+  @Test func aTimeIsReadAsItIsPrinted() {
+    let (time, now) = (LocalDateTime(seconds: 1e9), LocalDateTime(seconds: 1e9 + 80_000))
+    #expect(LocalDateTime(past: time.description, now: now) == time)
+    #expect(LocalDateTime(past: time.timeOfDay, now: now) == time)
+  }
+
+  @Test(arguments: [
+    "", "5", "soon", "25:00", "9999-01-01", "2001-13-01", "99999999999999999999h", "1:nan:inf",
+  ])
+  func otherTextIsNoTime(text: String) { #expect(LocalDateTime(past: text) == nil) }
+}

@@ -1,0 +1,91 @@
+import CorosyncConf
+import FoundationEssentials
+import Testing
+
+@testable import CorosyncSafeEdit
+
+/// The reasons why a node does not join, found in the reports of the machines.
+struct JoinFailureReasonsTests {
+  /// The report of the node tres, whose corosync has stopped; the arguments change parts of it.
+  private static func tres(
+    file: String? = Bench.old, hostName: String = "tres", addresses: [String] = ["10.0.0.3"],
+    unplugged: [String] = [], key: String? = "a", isRunning: Bool = false,
+    cluster: JoinReadinessReport.CurrentCluster? = nil
+  ) -> JoinReadinessReport {
+    JoinReadinessReport(
+      hostName: hostName, addresses: ["127.0.0.1"] + addresses, unplugged: unplugged,
+      path: "/etc/corosync/corosync.conf", file: file.map { Data($0.utf8) },
+      keyFile: KeyFileReport(
+        path: "/etc/corosync/authkey", checksum: key, size: key == nil ? 0 : 256,
+        permissions: 0o400, fault: key == nil ? "No such file or directory" : nil),
+      hasCorosync: true, isRunning: isRunning, cluster: cluster, diskFault: nil, needsSudo: false)
+  }
+
+  /// The report of the node uno, a member of the cluster that runs this version.
+  private static func uno(version: UInt64 = 7) -> JoinReadinessReport {
+    tres(
+      file: Bench.content(token: 3000, version: version), hostName: "uno",
+      addresses: ["10.0.0.1"], isRunning: true,
+      cluster: JoinReadinessReport.CurrentCluster(
+        name: "demo", node: 1, version: version, members: [1, 2]))
+  }
+
+  struct Case: CustomTestStringConvertible {
+    let machine: JoinReadinessReport
+    var version: UInt64 = 7
+    let problem: String
+    let commands: [ShellCommand]
+
+    var testDescription: String { problem }
+  }
+
+  private static let start: ShellCommand = "systemctl start corosync"
+  private static let sync: ShellCommand = "corosync-edit sync --from uno"
+
+  static let cases = [
+    Case(machine: tres(), problem: "corosync is not started", commands: [start]),
+    Case(
+      machine: tres(), version: 8, problem: "uno runs config_version 8, this machine's file has 7",
+      commands: [sync, start]),
+    Case(
+      machine: tres(file: nil), problem: "/etc/corosync/corosync.conf is missing",
+      commands: ["touch /etc/corosync/corosync.conf", sync, start]),
+    Case(
+      machine: tres(key: nil),
+      problem: "the key file /etc/corosync/authkey can't be read: No such file or directory",
+      commands: ["\(sync) --with-key", start]),
+    Case(
+      machine: tres(key: "b"),
+      problem: "the key file /etc/corosync/authkey differs from that of uno",
+      commands: ["mv /etc/corosync/authkey /etc/corosync/authkey.old", "\(sync) --with-key", start]),
+    Case(
+      machine: tres(hostName: "vier", addresses: ["10.9.0.3"]),
+      problem: "no node in this machine's file has the name \"vier\" or an address of the machine",
+      commands: []),
+    Case(
+      machine: tres(addresses: ["10.9.0.3"]),
+      problem: "no interface has 10.0.0.3, the address of link 0", commands: []),
+    Case(
+      machine: tres(
+        unplugged: ["10.0.0.3"], isRunning: true,
+        cluster: JoinReadinessReport.CurrentCluster(name: "demo", node: 3, version: 7, members: [3])
+      ),
+      problem: "the interface with 10.0.0.3, the address of link 0, is down or has no cable",
+      commands: []),
+    Case(
+      machine: tres(
+        isRunning: true,
+        cluster: JoinReadinessReport.CurrentCluster(name: "demo", node: 3, version: 7, members: [3])
+      ),
+      problem: "corosync runs, and reaches no other node", commands: []),
+  ]
+
+  @Test(arguments: cases) func theReasonIsNamedWithWhatToType(_ row: Case) {
+    let others = [
+      MachineCheckInput.OtherMachine(label: "uno", report: Self.uno(version: row.version))
+    ]
+    let check = JoinFailureReasons(row.machine, others: others, isHere: true)
+    #expect(check.problems == [row.problem])
+    #expect(check.commands == row.commands)
+  }
+}
