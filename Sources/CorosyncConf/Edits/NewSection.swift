@@ -59,8 +59,9 @@ struct InsertionPoint {
 
   /// Creates the place behind a line, or at the start of the file if `line` is nil.
   init(behind line: Int?, in document: Document) {
-    offset = line.map { document.lines[$0].range.upperBound } ?? 0
-    let lacksLineEnd = line.map { document.lines[$0].contentEnd == offset } ?? false
+    let before = line.map { document.lines[$0] }
+    offset = before?.range.upperBound ?? 0
+    let lacksLineEnd = before.map { $0.contentEnd == $0.range.upperBound } ?? false
     missingLineEnd = lacksLineEnd ? document.lineEnd : []
   }
 

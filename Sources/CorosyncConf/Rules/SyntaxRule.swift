@@ -18,7 +18,7 @@ package enum SyntaxRule: Rule {
         ?? problems(in: document, subject.secrets)
     }
     // A template can consist of lines that corosync reads, with values that it refuses.
-    guard signs.contains(where: document.bytes.has),
+    guard signs.contains(where: document.bytes.containsByte),
       let draft = TemplateOrMergeMarker(document), !others.check(subject).isEmpty
     else { return [] }
     return [finding(draft)]
