@@ -170,8 +170,7 @@ struct ChangeRunner {
     if let path = options.output {
       try NewFileWriter.write(
         outcome.edit.bytes, to: path, console, note: "; the live file is as it was",
-        permissions: FilePermissions(
-          rawValue: CModeT(outcome.edit.snapshot.status.permissions)))
+        permissions: .init(rawValue: CModeT(outcome.edit.snapshot.status.permissions)))
     }
     try report(outcome)
     if console.format == .text, let path = options.output {

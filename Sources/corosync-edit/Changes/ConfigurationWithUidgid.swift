@@ -61,11 +61,10 @@ struct ConfigurationWithUidgid {
     }
     #endif
     let refusals = refusals
-    if asJSON, !refusals.isEmpty {
-      try console.output(json: JSONObject(failed: path, refusals))
-    }
+    if refusals.isEmpty { return }
+    if asJSON { try console.output(json: JSONObject(failed: path, refusals)) }
     console.complain(refusals)
-    if !refusals.isEmpty { throw ExitStatus.refused.code }
+    throw ExitStatus.refused.code
   }
 
   private var hasUidgid: Bool {

@@ -27,8 +27,7 @@ struct JobReporter {
       for: EditRequest(.operations([])), path: files?.file,
       state: files?.stateDir.map { FilePath($0) }, options: options,
       observer: JobProgress(
-        base: ChangeReporter(path: path, isConfirmed: true, console: console),
-        signals: signals))
+        base: ChangeReporter(path: path, isConfirmed: true, console: console, signals: signals)))
   }
 
   /// Sets up the runner of a job that changes the running cluster of a workspace.
@@ -177,11 +176,10 @@ extension JobOutcome {
 /// Shows the progress of a job; from its first step on, a signal never ends the program at once.
 private struct JobProgress: EditObserver {
   let base: ChangeReporter
-  let signals: StopSignals
 
-  var interruption: String? { signals.reason }
+  var interruption: String? { base.interruption }
 
-  func willWrite() { signals.willWrite() }
+  func willWrite() { base.willWrite() }
   func report(_ event: EditEvent) { base.report(event) }
   func confirm(_ edit: PreparedEdit) -> Bool { true }
   func confirm(_ migration: PreparedMigration) -> Bool { true }

@@ -37,12 +37,11 @@ struct SeriesRunner {
     // Only the warnings of the last step still apply.
     let warnings = outcome.warnings + (outcome.lastStep?.warnings ?? [])
     console.note(warnings.map { "warning: \($0)" })
-    if case .stopped(let error) = outcome.ending {
-      console.complain(error.lines(for: workspace.path))
-    } else if case .failed(let step) = outcome.ending, case .rolledBack = step.result {
-      // The reasons were printed when the rollback began.
-    } else {
-      console.complain(outcome.reasons.map { "error: \($0)" })
+    switch outcome.ending {
+    case .stopped(let error): console.complain(error.lines(for: workspace.path))
+    // The reasons were printed when the rollback began.
+    case .failed(let step) where step.result.exitStatus == .rolledBack: break
+    default: console.complain(outcome.reasons.map { "error: \($0)" })
     }
     console.complain(text.advice)
     try outcome.exitStatus.throwUnlessDone()

@@ -43,14 +43,12 @@ struct SeriesText {
     case .dropped: "\(positionText); the other steps are dropped"
     case .dryRun: "dry run: nothing was written"
     case .paused, .stopped: "stopped: \(positionText)"
-    case .failed(let step): "\(Self.headline(for: step.result)): \(positionText)"
+    case .failed(let step) where step.result.exitStatus == .rolledBack:
+      "the step was rolled back: \(positionText)"
+    case .failed: "the outcome is uncertain: \(positionText)"
     case .overtaken:
       "someone else changed \(path) since; their content stays, and the other steps are dropped"
     }
-  }
-
-  private static func headline(for result: EditOutcome.Result) -> String {
-    if case .rolledBack = result { "the step was rolled back" } else { "the outcome is uncertain" }
   }
 
   private var positionText: String { Self.positionText(outcome.position, of: count, path) }

@@ -118,11 +118,9 @@ struct ApplyCommand: ChangingCommand {
 
   private func baseBytes(_ workspace: TargetFile) throws -> [UInt8]? {
     guard let base else {
-      return candidate == "-"
-        ? nil
-        : try InputReader.readIfPresent("\(candidate).base").map {
-          try InputReader.withinLimit($0, of: "\(candidate).base")
-        }
+      let path = "\(candidate).base"
+      guard candidate != "-", let bytes = try InputReader.readIfPresent(path) else { return nil }
+      return try InputReader.withinLimit(bytes, of: path)
     }
     guard let id = EntryID(base), access(base, F_OK) != 0 else { return try InputReader.read(base) }
     return try workspace.store.journal.oldBytes(of: id)

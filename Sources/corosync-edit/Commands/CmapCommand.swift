@@ -23,20 +23,16 @@ struct CmapCommand: CommandWithOutputOptions {
       }
       try console.output(json: json)
     } else {
-      console.output(bytes: text(of: entries))
+      console.output(bytes: entries.flatMap { line(of: $0) + [0x0A] })
     }
     try loaded.report(to: console)
   }
 
-  private func text(of entries: [Projection.Entry]) -> [UInt8] {
-    let escapes = console.isTerminal
-    return entries.flatMap { entry in
-      if isHidden(entry) {
-        return Array(
-          "\(entry.key) (\(entry.value.type.label)) = \(Secrets.replacement)\n".utf8)
-      }
-      return (escapes ? Array(entry.description.utf8) : entry.cmapctlLine) + [0x0A]
+  private func line(of entry: Projection.Entry) -> [UInt8] {
+    if isHidden(entry) {
+      return Array("\(entry.key) (\(entry.value.type.label)) = \(Secrets.replacement)".utf8)
     }
+    return console.isTerminal ? Array(entry.description.utf8) : entry.cmapctlLine
   }
 
   private func isHidden(_ entry: Projection.Entry) -> Bool {

@@ -75,7 +75,8 @@ struct ConvertCommand: CommandWithOutputOptions {
       conversion: conversion, new: new, file: path, wasForKnet: isForKnet,
       isDryRun: change.dryRun)
     if let workspace {
-      console.note(change.restart ? report.changeLines : report.linesInPlace)
+      // No steps remain if the cluster need not stop, or if this command stops it.
+      console.note(isForKnet || change.restart ? report.changeLines : report.lines)
       return try ChangeRunner(workspace, change).run(.candidate(new.bytes, base: bytes), from: path)
     }
     let findings = RuleSet.standard.check(Configuration(new))
@@ -225,9 +226,6 @@ private struct ConversionReport {
       ($0.line.map { "line \($0): " } ?? "") + "\($0.change) (\($0.reason))"
     }
   }
-
-  /// The changes, and the steps that remain if the file itself is written.
-  var linesInPlace: [String] { wasForKnet ? changeLines : lines }
 
   var lines: [String] {
     if conversion.changes.isEmpty { return changeLines }

@@ -113,7 +113,7 @@ struct CreateCommand: CommandWithConsole {
         if path != "-" { made.append(path) }
       }
       let value = try body()
-      if let key { NewFileWriter.tell(key, console) }
+      if let key { console.note("written to \(key)") }
       return value
     } catch {
       // An unfinished job may still make a cluster that needs them.
@@ -203,13 +203,11 @@ struct CreateCommand: CommandWithConsole {
   }
 
   private var nextSteps: [String] {
-    let key =
-      key == nil
-      ? ["make a key with \"corosync-keygen\" on one node, or with --key"] : []
-    return key + [
-      "copy the file to \(LocalDaemonProcess.defaultFile) and the key to \(Configuration.usualKeyPath) on every node, "
-        + "then start corosync on all of them"
-    ]
+    let copy =
+      "copy the file to \(LocalDaemonProcess.defaultFile) and the key to "
+      + "\(Configuration.usualKeyPath) on every node, then start corosync on all of them"
+    if key != nil { return [copy] }
+    return ["make a key with \"corosync-keygen\" on one node, or with --key", copy]
   }
 }
 

@@ -199,8 +199,8 @@ struct DiffSide {
       try document.requireSections(in: self.name)
       configuration = Configuration(document)
     } catch {
-      throw Self.isFolder(name)
-        ? CommandError(.files, "\"\(name)\" is a folder; name the file in it") : error
+      let isFolder = name != "-" && (try? LocalFileSystem().names(in: FilePath(name))) != nil
+      throw isFolder ? CommandError(.files, "\"\(name)\" is a folder; name the file in it") : error
     }
     // A comparison of files needs no daemon, so one that can't be asked is no error.
     cluster = try? ClusterStateReader.state(ofFile: name)
@@ -208,10 +208,6 @@ struct DiffSide {
 
   /// The argument that selects the daemon's map instead of a file.
   static let running = "running"
-
-  private static func isFolder(_ path: String) -> Bool {
-    path != "-" && (try? LocalFileSystem().names(in: FilePath(path))) != nil
-  }
 
   private static func loaded(
     for release: Release, besides other: Configuration?

@@ -61,10 +61,8 @@ struct ExplainCommand: CommandWithOutputOptions {
 
   private func list() throws {
     let rules = RuleDescription.all
-    try console.print(
-      rules,
-      rules.flatMap { ["\($0.rule): \($0.severity ?? "warning")", "  \($0.finds)"] }
-        .flatMap(ExplanationLayout.lines))
+    let lines = rules.flatMap { ["\($0.rule): \($0.severity ?? "warning")", "  \($0.finds)"] }
+    try console.print(rules, Self.blocks([lines]))
   }
 
   /// The lines of all blocks, with an empty line between two, within 80 columns.

@@ -49,16 +49,14 @@ struct ReloadCommand: CommandWithOutputOptions {
         "done: \(counted(count, "member was", "members were")) seen to run config_version "
           + "\(version ?? 0)")
     }
-    if !reasons.isEmpty {
-      console.complain(reasons.map { "error: \($0)" })
-      if !workspace.store.backend.distributes {
-        console.complain(
-          "if a node has another file: \(here: "corosync-edit sync --from NODE") "
-            + "copies one node's file to all nodes"
-        )
-      }
-      throw ExitStatus.uncertain.code
+    if reasons.isEmpty { return }
+    console.complain(reasons.map { "error: \($0)" })
+    if !workspace.store.backend.distributes {
+      console.complain(
+        "if a node has another file: \(here: "corosync-edit sync --from NODE") "
+          + "copies one node's file to all nodes")
     }
+    throw ExitStatus.uncertain.code
   }
 
   private func reload(

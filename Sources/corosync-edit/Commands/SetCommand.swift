@@ -27,13 +27,11 @@ struct SetCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func run() throws {
-    var operations = try assignments()
-    do throws(EditError) {
-      for index in operations.indices where booleans {
-        operations[index] = try operations[index].translatingBoolean()
-      }
-    } catch {
-      throw ValidationError(error.description)
+    let operations: [SetKey]
+    do {
+      operations = try assignments().map { booleans ? try $0.translatingBoolean() : $0 }
+    } catch let error where error is ConfigurationPathError || error is EditError {
+      throw ValidationError("\(error)")
     }
     let workspace = try TargetFile(files, console)
     do {
@@ -86,21 +84,14 @@ struct SetCommand: ChangingCommand {
           "a word after the value looks like a file; to change that file, write --file before it; "
             + "for a value of several words, put it in quotes")
       }
-      return [SetKey(try path(first), to: arguments.dropFirst().joined(separator: " "))]
+      let value = arguments.dropFirst().joined(separator: " ")
+      return [SetKey(try ConfigurationPath(parsing: first), to: value)]
     }
     return try arguments.map { argument in
       guard let (path, value) = Self.split(argument) else {
         throw ValidationError("\"\(redacted(argument))\" is not of the form PATH=VALUE")
       }
-      return SetKey(try self.path(path), to: value)
-    }
-  }
-
-  private func path(_ text: String) throws -> ConfigurationPath {
-    do {
-      return try ConfigurationPath(parsing: text)
-    } catch {
-      throw ValidationError(error.description)
+      return SetKey(try ConfigurationPath(parsing: path), to: value)
     }
   }
 

@@ -55,16 +55,13 @@ enum ShowOutputFormatter {
     let blanks = String(repeating: "  ", count: depth)
     let name = escaped(member.name)
     switch member.tree {
-    case .value(let value): return ["\(blanks)\(name): \(text(value))"]
+    case .value(let value):
+      return ["\(blanks)\(name): \(value.stringBytes.map { escaped($0) } ?? value.description)"]
     case .secret: return ["\(blanks)\(name): \(hiddenSecret)"]
     case .list(let elements):
       return elements.flatMap { lines(.init(member.name, $0), depth: depth) }
     case .section(let members):
       return ["\(blanks)\(name)"] + members.flatMap { lines($0, depth: depth + 1) }
     }
-  }
-
-  private static func text(_ value: CmapValue) -> String {
-    value.stringBytes.map { escaped($0) } ?? value.description
   }
 }

@@ -149,12 +149,9 @@ struct CompletionFinder {
       return .choices(
         choices.map { CompletionChoice(text: typed[...sign] + $0.text, summary: $0.summary) })
     }
+    let options = arguments.filter { $0.shouldDisplay && $0.names != nil }
     return .choices(
-      arguments.filter { $0.shouldDisplay && ($0.isRepeating || given[$0.name] == nil) }
-        .compactMap { argument in
-          argument.names.map { _ in
-            CompletionChoice(text: "--\(argument.name)", summary: argument.abstract ?? "")
-          }
-        })
+      options.filter { $0.isRepeating || given[$0.name] == nil }
+        .map { CompletionChoice(text: "--\($0.name)", summary: $0.abstract ?? "") })
   }
 }

@@ -5,13 +5,13 @@ import ArgumentParser
 /// ArgumentParser's own scripts contain all commands and options, and need seconds for a completion
 /// in fish.
 enum CompletionScript {
-  private static let option = "--generate-completion-script"
-
   /// The script that the arguments request.
   ///
   /// Nil for other arguments, and for an unknown shell, which the parser reports.
   static func requested(by arguments: [String]) -> String? {
-    guard arguments.first == option, arguments.count <= 2 else { return nil }
+    guard arguments.first == "--generate-completion-script", arguments.count <= 2 else {
+      return nil
+    }
     return scripts[(arguments.dropFirst().first ?? CompletionShell.autodetected()?.rawValue) ?? ""]
   }
 

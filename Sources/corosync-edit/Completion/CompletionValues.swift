@@ -85,8 +85,7 @@ extension CompletionValues {
   private var nodes: [CompletionChoice] {
     configuration.nodes.compactMap { node in
       (node.name?.value ?? node.id.map { "\($0.value)" }).map {
-        CompletionChoice(
-          text: $0, summary: node.addresses.map(\.value.value).joined(separator: " "))
+        CompletionChoice(text: $0, summary: node.addresses.texts.joined(separator: " "))
       }
     }
   }

@@ -28,7 +28,7 @@ enum NewFileWriter {
       return try StandardOutput.check()
     }
     try make(path, of: bytes, permissions)
-    tell(path, console, note: note)
+    console.note("written to \(path)\(note)")
   }
 
   private static let ordinary: FilePermissions = [.ownerReadWrite, .groupRead, .otherRead]
@@ -49,9 +49,5 @@ enum NewFileWriter {
     } catch {
       throw CommandError(.files, error.description)
     }
-  }
-
-  static func tell(_ path: String, _ console: Console, note: String = "") {
-    console.note("written to \(path)\(note)")
   }
 }

@@ -3,12 +3,11 @@ import CorosyncConf
 extension ConfigurationPath {
   /// Known keys that may have been meant by this path, best first.
   private var nearestKeys: [String] {
-    let section = parent?.names ?? ""
     guard let parent else {
       return Catalogue.keys.filter { $0.name == last.name && !$0.isLegacy && $0.origin == .file }
         .map { "\($0.section).\($0.name)" }
     }
-    return Catalogue.nearestKeys(to: last.name, inSection: section).map { "\(parent).\($0)" }
+    return Catalogue.nearestKeys(to: last.name, inSection: parent.names).map { "\(parent).\($0)" }
   }
 
   /// The corrected path if this one has a node's name in place of `node[name=...]`; nil otherwise.
@@ -17,8 +16,7 @@ extension ConfigurationPath {
     guard names.count > 1, names[0] == "nodelist", !["node", "nodes"].contains(names[1]),
       Int(names[1]) == nil
     else { return nil }
-    return (["nodelist.node[name=\(escaped(names[1]))]"] + names.dropFirst(2)).joined(
-      separator: ".")
+    return (["nodelist.node[name=\(escaped(names[1]))]"] + names[2...]).joined(separator: ".")
   }
 
   /// A hint at what may have been meant, for the end of a message; empty if there is no hint.

@@ -220,15 +220,10 @@ struct ManualDeviceStepsText {
 
   /// The steps before a device is added.
   func beforeAdding(_ host: String, usesCertificates: Bool) -> [String] {
-    let packages =
-      isProxmox
-      ? "apt install corosync-qdevice" : "install the package corosync-qdevice"
-    return ["first, on every node: \(packages)"]
-      + (usesCertificates
-        ? [
-          "first, on one node: "
-            + "\(command: "corosync-qdevice-net-certutil -Q -n \(cluster) \(host) \(nodes)")"
-        ] : [])
+    let install = isProxmox ? "apt install" : "install the package"
+    let certify: ShellCommand = "corosync-qdevice-net-certutil -Q -n \(cluster) \(host) \(nodes)"
+    return ["first, on every node: \(install) corosync-qdevice"]
+      + (usesCertificates ? ["first, on one node: \(certify)"] : [])
   }
 
   func afterAdding(isDone: Bool) -> [String] {

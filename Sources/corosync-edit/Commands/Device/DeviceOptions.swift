@@ -86,7 +86,12 @@ struct HeuristicsOptions: ParsableArguments {
         Only double quotes group words in it.
         """,
       valueName: "name=command"),
-    transform: { try Self.command($0) })
+    transform: { text in
+      guard let (name, line) = nameAndValue(text) else {
+        throw ValidationError("--exec takes NAME=COMMAND, not \"\(text)\"")
+      }
+      return DeviceHeuristics.Command(name, line)
+    })
   var exec: [DeviceHeuristics.Command] = []
 
   @Option(
@@ -131,12 +136,5 @@ struct HeuristicsOptions: ParsableArguments {
     settings.syncTimeout = heuristicsSyncTimeout
     settings.commands = exec
     return settings
-  }
-
-  private static func command(_ text: String) throws -> DeviceHeuristics.Command {
-    guard let (name, line) = nameAndValue(text) else {
-      throw ValidationError("--exec takes NAME=COMMAND, not \"\(text)\"")
-    }
-    return DeviceHeuristics.Command(name, line)
   }
 }

@@ -27,7 +27,9 @@ struct WorkingCopy {
     path = folder.appending(live.lastComponent?.string ?? "corosync.conf")
     do {
       try workspace.store.journal.directory.prepare()
-      for folder in [parent, folder] { try Self.makeFolder(folder) }
+      for folder in [parent, folder] {
+        if mkdir(folder.string, 0o700) != 0, errno != EEXIST { throw Errno(rawValue: errno) }
+      }
       do {
         try Self.lock(folder)
         try NewFileWriter.make(path.string, of: bytes ?? original, .ownerReadWrite)
@@ -57,10 +59,6 @@ struct WorkingCopy {
   func keep() {
     workspace.console.complain("what you typed is kept: \(path)")
     workspace.console.complain(UnfinishedEditCopy(path, workspace.files).advice)
-  }
-
-  private static func makeFolder(_ path: FilePath) throws {
-    if mkdir(path.string, 0o700) != 0, errno != EEXIST { throw Errno(rawValue: errno) }
   }
 
   /// Shows other programs that the copy is being edited, for as long as this program runs.

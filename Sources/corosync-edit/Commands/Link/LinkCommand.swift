@@ -185,34 +185,25 @@ struct LinkMoveCommand: ChangingCommand {
   @OptionGroup var options: AllChangeOptions
 
   func validate() throws {
-    switch (swap, addresses.isEmpty) {
-    case (nil, true):
+    if swap == nil, addresses.isEmpty {
       throw ValidationError("give the new addresses: --network, --addr NODE=ADDRESS or --swap LINK")
-    case (.some, false):
-      throw ValidationError("--swap excludes other addresses")
-    case (link, _): throw ValidationError("a link can't be exchanged with itself")
-    default: break
     }
+    if swap != nil, !addresses.isEmpty { throw ValidationError("--swap excludes other addresses") }
+    if swap == link { throw ValidationError("a link can't be exchanged with itself") }
   }
 
   func run() throws {
     let workspace = try TargetFile(files, console)
     var runner = ChangeRunner(workspace, change)
     let (link, keepNames) = (link, addresses.keepNames)
-    let operation: LazyEditOperation
-    if let swap {
-      operation = Self.exchange(link, swap)
-    } else {
-      let (source, notes) = try addresses.source(workspace, change.nodes)
-      operation = LazyEditOperation("move link \(link)") { index throws(EditError) in
-        try ReaddressLink(
-          link, addresses: source.addresses(in: Configuration(index.document)),
-          allowsHostNames: keepNames
-        ).edits(in: index)
-      }
-      (runner.beforehand, runner.movedLink) = (notes, (link, source))
+    if let swap { return try runner.run(.operations([Self.exchange(link, swap)]), inSteps: true) }
+    let (source, notes) = try addresses.source(workspace, change.nodes)
+    let move = LazyEditOperation("move link \(link)") { index throws(EditError) in
+      let new = try source.addresses(in: Configuration(index.document))
+      return try ReaddressLink(link, addresses: new, allowsHostNames: keepNames).edits(in: index)
     }
-    try runner.run(.operations([operation]), inSteps: true)
+    (runner.beforehand, runner.movedLink) = (notes, (link, source))
+    try runner.run(.operations([move]), inSteps: true)
   }
 
   /// Exchanges the addresses of two links; their settings stay with the numbers.

@@ -42,9 +42,8 @@ struct LinkListReport {
       configuration.totem.transport == .knet
       ? configuration.totem.linkMode?.value ?? "passive" : nil
     running = Dictionary(grouping: view.state?.links ?? [], by: \.peer)
-    order = Set(configuration.links + configuration.interfaces.keys).sorted { left, right in
-      let (first, second) = (configuration.priority(of: left), configuration.priority(of: right))
-      return first == second ? left < right : first > second
+    order = Set(configuration.links + configuration.interfaces.keys).sorted {
+      (configuration.priority(of: $1), $0) < (configuration.priority(of: $0), $1)
     }
   }
 
@@ -69,9 +68,7 @@ struct LinkListReport {
     (mode == nil ? nil : view.configuration.interfaces[link]?.transport?.value) ?? "udp"
   }
 
-  private var transportName: String {
-    view.configuration.totem.transportName?.value ?? Transport.knet.rawValue
-  }
+  private var transportName: String { view.configuration.totem.transportName?.value ?? "knet" }
 
   var json: JSONObject {
     let links = order.sorted().map { link -> JSONObject in

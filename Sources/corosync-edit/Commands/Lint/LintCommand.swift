@@ -66,25 +66,21 @@ struct LintCommand: CommandWithConsole {
 
   var console: Console { shown.console }
 
-  private var paths: [String] { input.all }
-
   func run() throws {
     var run = try LintRun(
       Linter(options), base: base, baselineFile: baseline, updatesBaseline: updateBaseline,
       needsBaseline: Self.isInCI)
     run.overrides = selection.overrides
     if fix || diff {
-      run.repair = FileRepairResult.Request(
-        isUnsafe: unsafe, isWritten: !diff,
-        daemonFile: diff ? nil : LocalDaemonProcess.find()?.realPath
-      )
+      let daemonFile = diff ? nil : LocalDaemonProcess.find()?.realPath
+      run.repair = .init(isUnsafe: unsafe, isWritten: !diff, daemonFile: daemonFile)
     }
     // The user may type the input at the terminal, so the "working" notice must not appear.
-    if paths.contains("-") { ProgressLine.end() }
+    if input.all.contains("-") { ProgressLine.end() }
     let reporter = LintReporter(format: format, console: console)
     let result: LintResult
     do {
-      result = try run.lint(paths, progress: reporter.showProgress)
+      result = try run.lint(input.all, progress: reporter.showProgress)
     } catch let error as InputError where error.isWrongUsage {
       throw ValidationError(error.description)
     }
@@ -108,9 +104,9 @@ struct LintCommand: CommandWithConsole {
   /// The options that apply unless a settings file changes them.
   private var options: LintOptions {
     var options = LintOptions()
-    options.release = selection.target.corosync ?? .ofThisMachine()
+    options.release = selection.target.release
     options.daemonOnly = selection.daemonOnly
-    if paths.count == 1 { options.rules.machine = .here(startingWith: paths[0]) }
+    if input.all.count == 1 { options.rules.machine = .here(startingWith: input.all[0]) }
     guard selection.resolve else { return options }
     #if Runtime
     options.rules.resolver = .system
@@ -134,8 +130,8 @@ struct LintCommand: CommandWithConsole {
     if let base, base.isEmpty || base.hasPrefix("-") {
       throw ValidationError("--base takes a revision or a file, not \"\(escaped(base))\"")
     }
-    guard paths.contains("-"), fix, !diff else { return }
-    if paths.count > 1 { throw ValidationError("--fix with - takes no other path") }
+    guard input.all.contains("-"), fix, !diff else { return }
+    if input.all.count > 1 { throw ValidationError("--fix with - takes no other path") }
     if format != .text {
       throw ValidationError("--fix with - prints the repaired text, and takes no --format")
     }

@@ -22,8 +22,6 @@ struct ManualNodeStepsPrinter {
     occasion = isDryRun ? "to do after the change" : "left to do"
   }
 
-  var isProxmox: Bool { workspace.store.isOfProxmox }
-
   /// The current file; empty if it can't be read.
   private var configuration: Configuration {
     (try? workspace.configuration()) ?? Configuration(Document([], release: workspace.release))
@@ -62,10 +60,10 @@ struct ManualNodeStepsPrinter {
     let firewall =
       "open \(Self.ports(of: node.addresses.keys.sorted(), configuration)) between all nodes if a firewall runs"
     var steps = [preparation(of: node, machine), firewall].compactMap(\.self)
-    let missing =
-      (hasFile ? [] : [escaped(workspace.path)])
-      + (getsKey || hasKey(machine, configuration)
-        ? [] : [configuration.keyPath.map { "\(redacted($0)) (mode 0400)" }].compactMap(\.self))
+    var missing = hasFile ? [] : [escaped(workspace.path)]
+    if !getsKey, let key = configuration.keyPath, !hasKey(machine, at: key) {
+      missing.append("\(redacted(key)) (mode 0400)")
+    }
     if !missing.isEmpty {
       steps.append("copy \(list(missing)) from this node")
       if workspace.cluster != nil {
@@ -95,9 +93,9 @@ struct ManualNodeStepsPrinter {
       ? nil : "set the host name, which is \(escaped(machine.hostName)): \(command)"
   }
 
-  /// True if the machine already had the key file of the cluster, or if the cluster needs none.
-  private func hasKey(_ machine: JoinReadinessReport?, _ configuration: Configuration) -> Bool {
-    guard let own = configuration.keyPath.map({ KeyFileReport($0) }) else { return true }
+  /// True if the machine already had the key file of the cluster.
+  private func hasKey(_ machine: JoinReadinessReport?, at path: String) -> Bool {
+    let own = KeyFileReport(path)
     return own.checksum != nil && machine?.keyFile?.path == own.path
       && machine?.keyFile?.checksum == own.checksum
   }
@@ -118,19 +116,18 @@ struct ManualNodeStepsPrinter {
     let device = configuration.quorum.device?.net.host.map {
       "give it the quorum device, on this node: \(command: "corosync-edit qdevice setup \($0.value)")"
     }
-    let steps =
-      [device].compactMap(\.self)
-      + (runsPcsd
-        ? ["make it known to pcs, on this node: \(command: "pcs host auth \(name)")"] : [])
-    print(steps, at: " for \(escaped(name))")
+    let pcs = "make it known to pcs, on this node: \(command: "pcs host auth \(name)")"
+    print([device, runsPcsd ? pcs : nil].compactMap(\.self), at: " for \(escaped(name))")
   }
 
   // MARK: Removing
 
   /// Prints the steps after a node was removed; `hasFiles` is false if its files were put aside.
   func printAfterRemoving(_ label: String, hasFiles: Bool) {
+    // Pacemaker forgets a node by its name or its id.
+    let removal: ShellCommand = "crm_node --remove \(label.trimmingPrefix("nodeid ")) --force"
     let steps =
-      isProxmox
+      workspace.store.isOfProxmox
       ? [
         "never let it come back into this network with its old configuration: reinstall it, or "
           + "stop pve-cluster and corosync there and remove its files",
@@ -141,14 +138,9 @@ struct ManualNodeStepsPrinter {
           // An enabled Pacemaker starts corosync even if that is disabled.
           + (PacemakerFacts.isRunning ? " pacemaker" : "")
           + (hasFiles ? ", and remove its \(escaped(workspace.path)) and key" : ""),
-        "with Pacemaker: \(Self.removal(of: label)), on a node that stays",
+        "with Pacemaker: \(removal), on a node that stays",
       ]
     print(steps, at: ", for \(escaped(label))")
-  }
-
-  /// The command that makes Pacemaker forget a node, given by its name or its id.
-  private static func removal(of label: String) -> ShellCommand {
-    "crm_node --remove \(label.trimmingPrefix("nodeid ")) --force"
   }
 
   // MARK: Renaming
@@ -174,7 +166,7 @@ struct ManualNodeStepsPrinter {
       ? "" : "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")"
     let (old, name) = (escaped(old), escaped(name))
     let others =
-      isProxmox
+      workspace.store.isOfProxmox
       ? "move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)"
       : PacemakerFacts.here() == nil
         ? ""

@@ -63,9 +63,11 @@ struct NodeAddCommand: ChangingCommand {
     for (link, address) in try Self.pairs(self.addresses) {
       addresses[link] = keepNames ? address : try HostNameLookup.address(of: address)
     }
+    // The running cluster also remembers nodes that the file no longer has.
+    let seen = try workspace.clusterState()?.members.map(\.id) ?? []
     let addition = AddNode(
       name: name, id: nodeid.map { NodeID(rawValue: $0) }, addresses: addresses, votes: votes,
-      formerIDs: try former(in: workspace), allowsHostNames: keepNames)
+      formerIDs: Set(seen), allowsHostNames: keepNames)
     if ifNeeded.isGiven, try isDone(addition, in: workspace) {
       return try ChangeRunner(workspace, change).run(.operations([EditIfNeeded(addition)]))
     }
@@ -73,7 +75,11 @@ struct NodeAddCommand: ChangingCommand {
       throw proxmox.refusalToAdd(addition)
     }
     let steps = ManualNodeStepsPrinter(workspace, change)
-    if start { return try join(addition, workspace, steps) }
+    if start {
+      try JobReporter(change, workspace).perform(
+        .addNode(addition), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(addition))
+      return steps.printAfterJoining(name)
+    }
     if workspace.cluster != nil { try refuseKnown(addition, in: workspace.configuration()) }
     var runner = ChangeRunner(workspace, change, beforehand: steps.beforeAdding(addition))
     let files = try runner.explainingErrors(
@@ -88,24 +94,11 @@ struct NodeAddCommand: ChangingCommand {
     if isGiven == false { throw ExitStatus.refused.code }
   }
 
-  private func join(_ node: AddNode, _ workspace: TargetFile, _ steps: ManualNodeStepsPrinter)
-    throws
-  {
-    try JobReporter(change, workspace).perform(
-      .addNode(node), asking: "Add \(redacted(name))?", notes: steps.beforeAdding(node))
-    steps.printAfterJoining(name)
-  }
-
   /// True if the file has the node, and the node is a member if it was to be started.
   private func isDone(_ node: AddNode, in workspace: TargetFile) throws -> Bool {
     let live = try workspace.configuration()
     guard node.isMade(in: live.index) else { return false }
     return try !start || workspace.clusterState()?.joinedIDs.contains(live.nodeID(of: name)) == true
-  }
-
-  /// The ids of all nodes that the running cluster has seen.
-  private func former(in workspace: TargetFile) throws -> Set<NodeID> {
-    Set(try workspace.clusterState()?.members.map(\.id) ?? [])
   }
 
   /// Refuses the name or the address of another node, whose machine would be mistaken for the new
@@ -114,11 +107,9 @@ struct NodeAddCommand: ChangingCommand {
     if live.nodes.contains(where: { $0.name?.value == name }) {
       throw CommandError(.refused, "\(new.refusalAsKnown)")
     }
+    let addresses = new.addresses.values.sorted()
     for node in live.nodes {
-      let taken = node.addresses.texts
-      guard let address = new.addresses.values.sorted().first(where: taken.contains) else {
-        continue
-      }
+      guard let address = addresses.first(where: node.addresses.texts.contains) else { continue }
       throw CommandError(
         .refused,
         "\"\(escaped(address))\" is the address of node \(escaped(node.label)); give every node an "

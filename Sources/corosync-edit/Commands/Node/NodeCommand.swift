@@ -78,11 +78,10 @@ struct NodeRemoveCommand: ChangingCommand {
       }
     }
     if present.isEmpty { return try runner.run(.operations(removals)) }
-    runner.beforehand =
-      (ProxmoxNodeAdvice(workspace)?.beforeRemoving(labels) ?? [])
-      + (try TwoNodeEffectOfRemoval(
-        after: removals, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)?
-        .notes ?? [])
+    runner.beforehand = ProxmoxNodeAdvice(workspace)?.beforeRemoving(labels) ?? []
+    let effect = try TwoNodeEffectOfRemoval(
+      after: removals, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
+    runner.beforehand += effect?.notes ?? []
     let machines = withFiles ? RemovedNodeFileArchiver(node, workspace, change) : nil
     try runner.run(.operations(removals))
     let withoutFiles = machines?.putFilesAside() ?? []

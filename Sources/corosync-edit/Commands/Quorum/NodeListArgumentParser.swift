@@ -26,14 +26,9 @@ struct NodeListArgumentParser {
     let member =
       settings.members.first { $0.label == text }
       ?? settings.members.first { UInt32(text) == $0.id.rawValue }
-    guard let member else {
-      throw CommandError(.refused, "no node has the name or nodeid \"\(escaped(text))\"; \(known)")
-    }
-    return member.id
-  }
-
-  private var known: String {
-    if settings.members.isEmpty { return "the file lists no nodes" }
-    return "the nodes are " + settings.members.map { escaped($0.label) }.joined(separator: ", ")
+    if let member { return member.id }
+    let labels = settings.members.map { escaped($0.label) }.joined(separator: ", ")
+    let known = settings.members.isEmpty ? "the file lists no nodes" : "the nodes are \(labels)"
+    throw CommandError(.refused, "no node has the name or nodeid \"\(escaped(text))\"; \(known)")
   }
 }

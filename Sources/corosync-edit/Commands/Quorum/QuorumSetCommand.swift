@@ -34,17 +34,14 @@ struct QuorumSetCommand: ChangingCommand {
 
   func run() throws {
     let workspace = try TargetFile(files, console)
-    let configuration = try workspace.configuration()
-    let parser = QuorumSetArgumentParser(configuration)
-    let operation = SetQuorum(
-      try parser.assignments(arguments), votes: try parser.votes(votes))
+    let parser = QuorumSetArgumentParser(try workspace.configuration())
+    let operation = try SetQuorum(parser.assignments(arguments), votes: parser.votes(votes))
     var runner = ChangeRunner(workspace, change)
     if operation.options.contains(SetQuorum.Assignment(.twoNode, .on)) {
-      runner.beforehand = [Self.needOfFencing]
+      runner.beforehand = [
+        "note: if the two nodes lose sight of each other, both go on: fencing has to stop one of them"
+      ]
     }
     try runner.run(.operations([operation]))
   }
-
-  private static let needOfFencing =
-    "note: if the two nodes lose sight of each other, both go on: fencing has to stop one of them"
 }

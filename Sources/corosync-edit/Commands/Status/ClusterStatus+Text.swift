@@ -17,13 +17,10 @@ extension ClusterStatus {
       "version:   \(versionText(totem.configVersion?.value)) in the file"
         + (running.map { ", \(versionText($0.state.loadedVersion)) running" } ?? ""),
     ]
-    let reports = nodes.map { ShortenedList($0.map(\.cells), limit: limit) { $0[2] } }
+    let reports = ShortenedList((nodes ?? []).map(\.cells), limit: limit) { $0[2] }
+    let table = TextTable(rows: reports.shown).lines + reports.rest.map { "  \($0)" }
     return head + (running.map { lists($0, limit) } ?? [])
-      + (reports.map {
-        $0.shown.isEmpty
-          ? []
-          : ["as each node sees it:"] + TextTable(rows: $0.shown).lines + $0.rest.map { "  \($0)" }
-      } ?? [])
+      + (reports.shown.isEmpty ? [] : ["as each node sees it:"] + table)
       + (running.map(sums) ?? ["running:   unknown: \(cluster.reason ?? "no cluster")"])
       + (joinCheck?.lines ?? [])
       + keptCopies.flatMap(\.lines)
@@ -45,11 +42,8 @@ extension ClusterStatus {
         "\($0.isQuorate ? "quorate" : "NOT quorate"), \($0.totalVotes) of "
           + "\(counted($0.expectedVotes, "vote")), \($0.quorum) needed"
       } ?? "no provider; every partition acts as quorate"
-    return ["quorum:    \(quorum)"]
-      + (running.device.map {
-        ["device:    \($0 == .cast ? "votes" : "does NOT vote") for this node"]
-      }
-        ?? [])
+    let vote = running.device.map { $0 == .cast ? "votes" : "does NOT vote" }
+    return ["quorum:    \(quorum)"] + (vote.map { ["device:    \($0) for this node"] } ?? [])
       + (workloads.isEmpty ? [] : ["carries:   \(list(workloads))"])
       + (restartNeeded.isEmpty
         ? []

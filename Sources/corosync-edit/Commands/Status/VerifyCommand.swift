@@ -88,10 +88,9 @@ extension VerifyReport {
 
   var summary: String {
     let names = list(notAsked.map { escaped($0.label) })
+    let files = notAsked.count == 1 ? "its file" : "their files"
     let members = counted(running.state.joined.count, "member runs", "members run")
     return "\(members) config_version \(running.verification.version)"
-      + (notAsked.isEmpty
-        ? ""
-        : "; \(names) could not be asked for \(notAsked.count == 1 ? "its file" : "their files")")
+      + (notAsked.isEmpty ? "" : "; \(names) could not be asked for \(files)")
   }
 }
