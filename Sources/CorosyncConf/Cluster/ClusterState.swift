@@ -140,11 +140,8 @@ extension ClusterState {
   ///
   /// A node without a connected link is missing.
   public var connectedLinks: [NodeID: Set<LinkNumber>] {
-    var connected: [NodeID: Set<LinkNumber>] = [:]
-    for link in links where link.isConnected {
-      connected[link.peer, default: []].insert(link.number)
-    }
-    return connected
+    Dictionary(grouping: links.filter(\.isConnected), by: \.peer)
+      .mapValues { Set($0.map(\.number)) }
   }
 
   /// The state of each link from the local node to `peer`: true if the link is connected.

@@ -46,7 +46,6 @@ struct KeyLineStyle {
     lineEnd = document.lineEnd
     indentation = Array(document[line.range.lowerBound..<line.name.lowerBound])
     separator = Array(document[line.name.upperBound..<line.value.lowerBound])
-    valueColumn = nil
   }
 
   /// Makes a layout for the keys of a new section, one step deeper than `outer`, the layout of the
@@ -144,14 +143,13 @@ struct SectionLayoutToCopy {
   /// Copies the layout of an existing section; `siblings` are all sections of its kind, in order.
   init(like section: Int, among siblings: [Int], in index: DocumentIndex) {
     let document = index.document
-    let name = document.sections[section].name
     let line = document.sections[section].openLine.map { document.lines[$0] }
     let open = line.map { document.indentation(of: $0) } ?? []
     let close = document.sections[section].closeLine.map {
       document.indentation(of: document.lines[$0])
     }
     indentation = (open, close ?? open)
-    header = Array(document[name]) + Self.brace(behind: name, line, in: document)
+    header = document[document.sections[section].name] + Self.brace(of: section, in: document)
     keys = KeyLineStyle(section: section, in: index)
     order = index.pairs[section].map { document.text(document.lines[$0].name) }
     isSpaced = document.areSpaced(section, among: siblings)
@@ -161,10 +159,8 @@ struct SectionLayoutToCopy {
   init(_ name: String, in parent: Int, of index: DocumentIndex) {
     let document = index.document
     let outer = KeyLineStyle(section: parent, in: index)
-    let line = document.sections[parent].openLine.map { document.lines[$0] }
     indentation = (outer.indentation, outer.indentation)
-    header =
-      Array(name.utf8) + Self.brace(behind: document.sections[parent].name, line, in: document)
+    header = Array(name.utf8) + Self.brace(of: parent, in: document)
     keys = KeyLineStyle(insideNewSectionBeside: outer, step: document.indentationStep)
     order = []
     isSpaced = document.spacesInnerSections
@@ -207,11 +203,10 @@ struct SectionLayoutToCopy {
 
   /// Returns the blanks and the brace behind a section's name; a single blank and the brace if
   /// there is other text between them.
-  private static func brace(
-    behind name: Range<Int>, _ line: Line?, in document: Document
-  ) -> [UInt8] {
+  private static func brace(of section: Int, in document: Document) -> [UInt8] {
     let plain: [UInt8] = [.space, .openBrace]
-    guard let line else { return plain }
+    guard let open = document.sections[section].openLine else { return plain }
+    let (name, line) = (document.sections[section].name, document.lines[open])
     let blanks = document[name.upperBound..<line.contentEnd].prefix { $0 != .openBrace }
     return blanks.allSatisfy(\.isBlank) ? Array(blanks) + [.openBrace] : plain
   }

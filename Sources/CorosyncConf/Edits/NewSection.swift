@@ -169,9 +169,7 @@ extension DocumentIndex {
 
   private func edits(before key: Int, _ template: SectionLayoutToCopy) -> [SourceEdit] {
     var end = key
-    while document.lines[end - 1].kind == .comment || document.lines[end - 1].kind == .blank {
-      end -= 1
-    }
+    while document.lines[end - 1].isBlankOrComment { end -= 1 }
     let start = (end...key).first { document.lines[$0].kind != .blank } ?? key
     let places = (document.lines[end].range.lowerBound, document.lines[start].range.lowerBound)
     if start > end {

@@ -53,10 +53,12 @@ struct ReloadEffectPredictor {
   func effect(of change: ConfigurationDifference.Change) -> ChangeEffect {
     guard let key = Catalogue.key(for: change.key) else { return .none }
     if let effect = effectByTransport(key) { return effect }
-    if key.section == "totem.interface", let link = link(of: change.key) {
-      return effect(of: change, key, on: link)
-    }
+    let link = key.section == "totem.interface" ? link(of: change.key) : nil
+    if let link, key.name == "mcastport" { return portEffect(on: link) }
     if isDefault(change, key) { return .alreadyInEffect }
+    if let link, key.name == "knet_transport" {
+      return subject.keptLinks.contains(link) ? .refused : .live
+    }
     return effect(of: change, key)
   }
 
@@ -114,10 +116,8 @@ struct ReloadEffectPredictor {
 
   /// Returns the effect of a key that the running transport does not use; nil for other keys.
   private func effectByTransport(_ key: CatalogueKey) -> ChangeEffect? {
-    guard key.isUsed else { return nil }
-    let isUsed = old.totem.transport.map { key.isUsed(by: $0) } ?? true
+    guard key.isUsed, let former = old.totem.transport, !key.isUsed(by: former) else { return nil }
     let willBeUsed = new.totem.transport.map { key.isUsed(by: $0) } ?? true
-    if isUsed { return nil }
     return willBeUsed ? .restartShownAsNew : ChangeEffect.none
   }
 
@@ -150,25 +150,13 @@ extension ReloadEffectPredictor {
     return subject.isAddress(new, otherThan: old, of: node, on: link) ? .refused : .live
   }
 
-  /// Returns the effect of a setting of a link.
-  private func effect(of change: Change, _ key: CatalogueKey, on link: LinkNumber) -> ChangeEffect {
-    let isKept = subject.keptLinks.contains(link)
-    switch key.name {
-    case "mcastport":
-      if old.port(of: link) == new.port(of: link) { return .alreadyInEffect }
-      return isKept ? portEffect : .live
-    case "knet_transport":
-      if isDefault(change, key) { return .alreadyInEffect }
-      return isKept ? .refused : .live
-    default: return isDefault(change, key) ? .alreadyInEffect : effect(of: change, key)
-    }
-  }
-
-  /// The effect of a new port for a link that stays.
+  /// Returns the effect of a changed `mcastport`.
   ///
   /// With udpu the nodes lose the token, check their interface and bind to the new port.
-  private var portEffect: ChangeEffect {
-    switch old.totem.transport {
+  private func portEffect(on link: LinkNumber) -> ChangeEffect {
+    guard subject.changesPort(of: link) else { return .alreadyInEffect }
+    guard subject.keptLinks.contains(link) else { return .live }
+    return switch old.totem.transport {
     case .udpu: .live
     case .udp: .restartShownAsNew
     case .knet, nil: .halfApplied

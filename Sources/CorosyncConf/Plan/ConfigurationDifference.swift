@@ -53,12 +53,10 @@ public struct ConfigurationDifference: Sendable {
     let after = newNames.entries(of: new, in: sections)
     lazy var secrets = new.secrets.including(old.secrets)
     var changes: [Change] = []
-    for (name, entry) in after where before[name]?.value != entry.value {
-      changes.append(
-        Change(name: name, key: entry.key, old: before[name]?.value, new: entry.value, secrets))
-    }
-    for (name, entry) in before where after[name] == nil {
-      changes.append(Change(name: name, key: entry.key, old: entry.value, new: nil, secrets))
+    for (name, entry) in before.merging(after, uniquingKeysWith: { $1 }) {
+      let (former, value) = (before[name]?.value, after[name]?.value)
+      if former == value { continue }
+      changes.append(Change(name: name, key: entry.key, old: former, new: value, secrets))
     }
     self.changes = changes.sorted { $0.name < $1.name }
     items = DifferenceGrouper(from: old, oldNames, to: new, newNames).items(of: self.changes)

@@ -34,16 +34,15 @@ struct LinkMigration {
     guard old.totem.transport == .knet, new.totem.transport == .knet else { throw .notKnet }
     self.old = old
     self.new = new
-    let (before, after) = (Set(old.links), Set(new.links))
     nodes = Set(old.nodesByID.keys).intersection(new.nodesByID.keys)
     if nodes.isEmpty { throw .noCommonNode }
     let common = subject.keptLinks
     replaced = common.filter { subject.replaces($0) }
-    leaving = before.subtracting(after).sorted()
-    coming = after.subtracting(before).sorted()
+    leaving = old.links.filter { !common.contains($0) }
+    coming = new.links.filter { !common.contains($0) }
     let hasCarrier = common.count > replaced.count || !leaving.isEmpty || !coming.isEmpty
     spare = hasCarrier ? nil : try Self.spareLink(old, new)
-    guard replaced.count == before.count else { return }
+    guard replaced.count == old.links.count else { return }
     let dead = Set((subject.cluster?.links ?? []).filter { !$0.isConnected }.map(\.number))
     guard let source = replaced.first(where: { !dead.contains($0) }) else { return }
     let former = addresses(of: source, in: old)

@@ -89,8 +89,7 @@ public final class Plan: Sendable {
     let judge = ReloadEffectPredictor(subject)
     let items = difference.items.map { Item($0, judge) }
       .filter { $0.steps.map(\.change.name) != ["totem.config_version"] }
-    self.items = items.enumerated()
-      .sorted { ($0.element.effect, $0.offset) < ($1.element.effect, $1.offset) }.map(\.element)
+    self.items = items.sorted { $0.effect < $1.effect }
     steps = items.flatMap(\.steps).sorted { $0.change.name < $1.change.name }
     oldVersion = old.totem.configVersion?.value
     newVersion = new.totem.configVersion?.value

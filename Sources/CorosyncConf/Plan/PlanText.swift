@@ -170,20 +170,18 @@ extension PlanText {
 
 extension PlanText {
   private var restart: String? {
-    plan.restart.map { restart in
-      let names = list(restart.nodes.map { escaped($0.label) })
-      switch restart.manner {
-      case .allStopped:
-        return
-          "stop corosync on all nodes, then start it: nodes with the old value and nodes "
-          + "with the new one don't work together"
-      case .oneAtATime where restart.nodes.isEmpty: return "restart corosync on all nodes"
-      case .oneAtATime:
-        let losers = restart.losingQuorum.map { escaped($0.label) }
-        return "restart corosync on all nodes, one at a time: \(names); "
-          + (losers.isEmpty
-            ? "quorum is kept" : "quorum is lost while \(list(losers, "or")) restarts")
-      }
+    guard let restart = plan.restart else { return nil }
+    let names = list(restart.nodes.map { escaped($0.label) })
+    switch restart.manner {
+    case .allStopped:
+      return "stop corosync on all nodes, then start it: nodes with the old value and nodes "
+        + "with the new one don't work together"
+    case .oneAtATime where restart.nodes.isEmpty: return "restart corosync on all nodes"
+    case .oneAtATime:
+      let losers = restart.losingQuorum.map { escaped($0.label) }
+      return "restart corosync on all nodes, one at a time: \(names); "
+        + (losers.isEmpty
+          ? "quorum is kept" : "quorum is lost while \(list(losers, "or")) restarts")
     }
   }
 

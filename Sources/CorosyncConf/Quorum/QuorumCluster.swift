@@ -34,7 +34,7 @@ public struct QuorumCluster: Sendable {
   /// Makes a cluster in which all nodes run, and see each other and the device.
   public static func running(_ settings: QuorumSettings) -> QuorumCluster {
     var cluster = QuorumCluster(settings)
-    cluster.form([Set(settings.members.map(\.id))])
+    cluster.form([settings.ids])
     return cluster
   }
 }
@@ -219,12 +219,13 @@ extension QuorumCluster {
   }
 
   private mutating func askDevice(_ connected: Set<Int>, changed: Set<Int>) {
-    guard let settings = current.device, var server = device else { return }
+    guard let deviceSettings = current.device, var server = device else { return }
     let view = SimulatedQnetd.ReportedMemberships(
       groups: groups, connected: connected, changed: changed,
       quorate: Set(nodes.places.filter { nodes[$0]?.isQuorate == true }),
-      ids: self.settings.members.map(\.id), waitsForAll: self.settings.waitForAll ?? false)
-    let votes = server.votes(in: view, settings)
+      ids: settings.members.map(\.id), waitsForAll: settings.waitForAll ?? false,
+      settings: deviceSettings)
+    let votes = server.votes(in: view)
     device = server
     nodes.divide { votes.contains($0) }
     var speakers: Set<Int> = []

@@ -27,11 +27,9 @@ extension QuorumSettings {
     guard startFaults.isEmpty, !members.isEmpty else { return nil }
     let running = QuorumCluster.running(self)
     if !running.hasQuorum { return running.verdicts.first.map { .neverQuorate($0) } }
-    if let part = partWithOwnDevice {
-      return .splitBrain(QuorumDanger.Split(part: part, history: .coldStart))
-    }
+    if let part = partWithOwnDevice { return .splitBrain(.init(part: part, history: .coldStart)) }
     if let part = lastPart {
-      return .splitBrain(QuorumDanger.Split(part: part, history: .coldStart, isInARow: true))
+      return .splitBrain(.init(part: part, history: .coldStart, isInARow: true))
     }
     guard members.count > 1, !hasOneMajority else { return nil }
     let starting = (History.coldStart, QuorumCluster(self))

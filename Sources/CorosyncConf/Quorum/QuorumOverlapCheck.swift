@@ -48,16 +48,11 @@ struct QuorumOverlapCheck {
 
   /// Nodes that have quorum with the new file while others have it with the old one; nil if there
   /// are none.
-  var jump: [NodeID]? {
-    Self.jump(from: VotesWithTieBreak(old), to: VotesWithTieBreak(new), among: possible)
-  }
+  var jump: [NodeID]? { Self.jump(from: old, to: new, among: possible) }
 
   /// True if the present members alone can form two such parts.
   var dividesMembers: Bool {
-    Self.jump(
-      from: VotesWithTieBreak(old), to: VotesWithTieBreak(new),
-      among: possible.filter(present.contains))
-      != nil
+    Self.jump(from: old, to: new, among: possible.filter(present.contains)) != nil
   }
 }
 
@@ -101,10 +96,9 @@ extension QuorumOverlapCheck {
   ///
   /// This is a knapsack problem, which is small because the quorum has only eight bits.
   private static func jump(
-    from old: VotesWithTieBreak, to new: VotesWithTieBreak, among voters: [NodeOrDevice]
-  )
-    -> [NodeID]?
-  {
+    from old: QuorumSettings, to new: QuorumSettings, among voters: [NodeOrDevice]
+  ) -> [NodeID]? {
+    let (old, new) = (VotesWithTieBreak(old), VotesWithTieBreak(new))
     let candidates = voters.filter { new[$0] > 0 }
     // For each new weight, the least old weight of a part that reaches it.
     var least: [Int?] = [0] + Array(repeating: nil, count: new.needed)
@@ -140,13 +134,10 @@ extension QuorumOverlapCheck {
   var stages: [QuorumSettings]? {
     guard VotesWithTieBreak(old).hasQuorum(present) else { return nil }
     var (stages, rest) = ([QuorumSettings](), path[...])
-    let goal = VotesWithTieBreak(new)
     while true {
-      let from = VotesWithTieBreak(stages.last ?? old)
-      if Self.jump(from: from, to: goal, among: possible) == nil { return stages }
-      let safe = rest.prefix {
-        Self.jump(from: from, to: VotesWithTieBreak($0), among: possible) == nil
-      }
+      let from = stages.last ?? old
+      if Self.jump(from: from, to: new, among: possible) == nil { return stages }
+      let safe = rest.prefix { Self.jump(from: from, to: $0, among: possible) == nil }
       guard let farthest = safe.lastIndex(where: isUsable) else { return nil }
       stages.append(rest[farthest])
       rest = rest[(farthest + 1)...]

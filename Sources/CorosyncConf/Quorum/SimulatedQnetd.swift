@@ -12,6 +12,7 @@ struct SimulatedQnetd: Sendable {
     let quorate: Set<Int>
     let ids: [NodeID]
     let waitsForAll: Bool
+    let settings: QuorumDeviceSettings
 
     func group(of place: Int) -> [Int] { groups.first { $0.contains(place) } ?? [] }
   }
@@ -37,22 +38,22 @@ struct SimulatedQnetd: Sendable {
   }
 
   /// Decides which nodes cast the device's votes now.
-  mutating func votes(in view: ReportedMemberships, _ settings: QuorumDeviceSettings) -> Set<Int> {
-    loseConnections(in: view, settings)
+  mutating func votes(in view: ReportedMemberships) -> Set<Int> {
+    loseConnections(in: view)
     let asking = view.connected.intersection(
       view.changed.union(view.connected.subtracting(connected)))
     connected = view.connected
-    switch settings.algorithm {
+    switch view.settings.algorithm {
     case .ffsplit:
-      winners = Set(ffsplitWinners(in: view, settings))
+      winners = Set(ffsplitWinners(in: view))
       casting = view.connected.intersection(winners)
     case .lms, .twoNodeLMS:
       // A node gets a new answer only if it has just connected or its membership has changed, even
       // if all others are gone.
       for place in asking.sorted() {
         let answer =
-          settings.algorithm == .lms
-          ? lmsAnswer(to: place, in: view, settings) : twoNodeAnswer(to: place, in: view, settings)
+          view.settings.algorithm == .lms
+          ? lmsAnswer(to: place, in: view) : twoNodeAnswer(to: place, in: view)
         if answer == true { casting.insert(place) } else { casting.remove(place) }
         if let answer { answers[place] = answer }
       }
@@ -66,12 +67,10 @@ struct SimulatedQnetd: Sendable {
   ///
   /// The algorithm decides if such a node keeps the device's votes. It loses them at the latest
   /// when its membership changes.
-  private mutating func loseConnections(
-    in view: ReportedMemberships, _ settings: QuorumDeviceSettings
-  ) {
+  private mutating func loseConnections(in view: ReportedMemberships) {
     for place in connected.subtracting(view.connected) {
       answers[place] = nil
-      switch settings.algorithm {
+      switch view.settings.algorithm {
       case .lms where view.waitsForAll && view.quorate.contains(place), .twoNodeLMS, .test: break
       default: casting.remove(place)
       }
@@ -88,9 +87,7 @@ struct SimulatedQnetd: Sendable {
   }
 
   /// The answer of lms to a node; nil for a refusal that the server does not remember.
-  private func lmsAnswer(
-    to place: Int, in view: ReportedMemberships, _ settings: QuorumDeviceSettings
-  ) -> Bool? {
+  private func lmsAnswer(to place: Int, in view: ReportedMemberships) -> Bool? {
     let parts = view.groups.map { $0.filter(view.connected.contains) }.filter { !$0.isEmpty }
     if parts.count == 1 { return true }
     if isLate(place, in: view) { return nil }
@@ -98,7 +95,7 @@ struct SimulatedQnetd: Sendable {
     let leaders = parts.filter { $0.count == largest }
     if leaders.count == 1 { return leaders[0].contains(place) }
     let own = parts.first { $0.contains(place) } ?? []
-    return switch settings.tieBreaker {
+    return switch view.settings.tieBreaker {
     case .lowest: view.connected.min().map(own.contains) ?? false
     case .highest: view.connected.max().map(own.contains) ?? false
     // The server compares the id with that of the asking node, so only this node gets the vote.
@@ -107,12 +104,10 @@ struct SimulatedQnetd: Sendable {
   }
 
   /// The answer of 2nodelms to a node; nil for a refusal that the server does not remember.
-  private func twoNodeAnswer(
-    to place: Int, in view: ReportedMemberships, _ settings: QuorumDeviceSettings
-  ) -> Bool? {
+  private func twoNodeAnswer(to place: Int, in view: ReportedMemberships) -> Bool? {
     if isLate(place, in: view) { return nil }
     if view.group(of: place).count == 2 || view.connected.count == 1 { return true }
-    return switch settings.tieBreaker {
+    return switch view.settings.tieBreaker {
     case .lowest: place == view.connected.min()
     case .highest: place == view.connected.max()
     case .node(let id): view.ids[place] == id
@@ -124,9 +119,7 @@ struct SimulatedQnetd: Sendable {
   /// The places of all nodes in the partition that gets the vote; empty if none does.
   ///
   /// Source: corosync-qdevice's qnetd-algo-ffsplit.c, `qnetd_algo_ffsplit_select_partition`.
-  private func ffsplitWinners(in view: ReportedMemberships, _ settings: QuorumDeviceSettings)
-    -> [Int]
-  {
+  private func ffsplitWinners(in view: ReportedMemberships) -> [Int] {
     let candidates = view.groups.filter { group in
       2 * group.count >= view.ids.count && group.contains(where: view.connected.contains)
     }
@@ -135,13 +128,13 @@ struct SimulatedQnetd: Sendable {
       let seen = group.filter(view.connected.contains)
       let bestSeen = best.filter(view.connected.contains)
       if seen.count != bestSeen.count { return seen.count > bestSeen.count ? group : best }
-      if settings.keepsActivePartition {
+      if view.settings.keepsActivePartition {
         let had = seen.contains(where: winners.contains)
         let bestHad = bestSeen.contains(where: winners.contains)
         if had != bestHad { return had ? group : best }
       }
       let isPreferred =
-        switch settings.tieBreaker {
+        switch view.settings.tieBreaker {
         case .lowest: group.contains(0)
         case .highest: group.contains(view.ids.count - 1)
         case .node(let id): group.contains { view.ids[$0] == id }

@@ -26,9 +26,8 @@ struct KnetConversionBuilder {
   mutating func miss(_ what: String) { missing.append(what) }
 
   mutating func note(_ change: String, at line: Int?, _ reason: String) {
-    changes.append(
-      ConversionChange(
-        line: line.map { document.lines[$0].number }, change: change, reason: reason))
+    let number = line.map { document.lines[$0].number }
+    changes.append(ConversionChange(line: number, change: change, reason: reason))
   }
 
   mutating func add(_ edit: SourceEdit) { edits.append(edit) }

@@ -40,7 +40,7 @@ public struct AddLink: EditOperation {
     try checkPlace(in: nodes)
     let links = InterfaceSectionIndex(nodes.configuration)
     try settings.check(with: nodes.configuration.totem.transport)
-    try checkAddresses(in: nodes, links)
+    try checkAddresses(in: nodes)
     var edits: [SourceEdit] = []
     for node in nodes.nodes {
       guard let id = node.id?.value, let address = addresses[id] else { continue }
@@ -76,9 +76,7 @@ public struct AddLink: EditOperation {
         : "corosync refuses a second link without one")
   }
 
-  private func checkAddresses(in nodes: EditableNodes, _ links: InterfaceSectionIndex)
-    throws(EditError)
-  {
+  private func checkAddresses(in nodes: EditableNodes) throws(EditError) {
     var table = EditedAddressesCheck(
       nodes.configuration, allowsSharedAddresses: allowsSharedAddresses,
       allowsHostNames: allowsHostNames)

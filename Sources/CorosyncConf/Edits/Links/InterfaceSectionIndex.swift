@@ -1,13 +1,12 @@
 /// The sections `totem.interface` as the daemon reads them.
 struct InterfaceSectionIndex {
   let configuration: Configuration
-  let index: DocumentIndex
+  var index: DocumentIndex { configuration.index }
 
   private let sections: [UInt8: [Int]]
 
   init(_ configuration: Configuration) {
     self.configuration = configuration
-    index = configuration.index
     sections = configuration.projection.interfaceSections
   }
 

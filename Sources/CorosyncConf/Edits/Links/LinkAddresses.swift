@@ -37,7 +37,7 @@ public struct LinkAddresses: Sendable, Hashable {
     try nodes.requireIDs()
     var addresses = try givenAddresses(in: nodes)
     guard let network else { return addresses }
-    let rest = nodes.nodes.filter { node in node.id.map { addresses[$0.value] == nil } ?? false }
+    let rest = nodes.configuration.nodes(notIn: Set(addresses.keys))
     guard !rest.isEmpty else { return addresses }
     let made = try self.addresses(of: rest, in: network, nodes)
     addresses.merge(made) { given, _ in given }

@@ -98,14 +98,12 @@ extension MergeConflict: CustomStringConvertible {
   /// Returns the state on one side in words, without secrets.
   public func text(_ remains: Remains) -> String {
     switch remains {
-    case .value where isSecret: "another secret"
+    case .value where Secrets.hides(path.last.name): "another secret"
     case .value(let value): "\"\(Secrets.hidden(inValue: value))\""
     case .changed: "changed"
     case .removed: "removed"
     }
   }
-
-  private var isSecret: Bool { Secrets.hides(path.last.name) }
 }
 
 /// The sections and keys of a document, by paths that stay the same in changed copies of the file.
@@ -192,6 +190,17 @@ struct DocumentIndexForMerge {
   /// Returns the path of the section around another one; nil for the top level.
   func parent(of section: Int) -> ConfigurationPath? {
     document.sections[section].parent.flatMap { paths[$0] }
+  }
+
+  /// Returns the sections in which any key of `new` differs, and those around them.
+  func changedSections(in new: Self) -> Set<ConfigurationPath> {
+    var changed: Set<ConfigurationPath> = []
+    for path in keyOrder + new.keyOrder where keys[path]?.value != new.keys[path]?.value {
+      for around in Self.chain(from: new.keys[path]?.section ?? keys[path]?.section) {
+        guard changed.insert(around).inserted else { break }
+      }
+    }
+    return changed
   }
 
   /// Returns the paths of a section and of those around it, the innermost first.

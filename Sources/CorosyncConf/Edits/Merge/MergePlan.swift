@@ -25,31 +25,9 @@ struct MergePlan {
     choices: [ConfigurationPath: MergeChanges.Side]
   ) {
     (self.base, self.theirs, self.mine, self.choices) = (base, theirs, mine, choices)
-    let changed = (theirs: Self.changed(base, theirs), mine: Self.changed(base, mine))
-    for path in Self.union(base.sectionOrder, mine.sectionOrder) { decide(section: path, changed) }
-    for path in Self.union(base.keyOrder, mine.keyOrder) { decide(key: path) }
-  }
-
-  /// Returns the sections in which any key differs, and those around them.
-  private static func changed(_ old: DocumentIndexForMerge, _ new: DocumentIndexForMerge) -> Set<
-    ConfigurationPath
-  > {
-    var changed: Set<ConfigurationPath> = []
-    for path in union(old.keyOrder, new.keyOrder)
-    where old.keys[path]?.value != new.keys[path]?.value {
-      let section = new.keys[path]?.section ?? old.keys[path]?.section
-      for around in DocumentIndexForMerge.chain(from: section) {
-        guard changed.insert(around).inserted else { break }
-      }
-    }
-    return changed
-  }
-
-  private static func union(
-    _ first: [ConfigurationPath], _ second: [ConfigurationPath]
-  ) -> [ConfigurationPath] {
-    let known = Set(first)
-    return first + second.filter { !known.contains($0) }
+    let changed = (theirs: base.changedSections(in: theirs), mine: base.changedSections(in: mine))
+    for path in (base.sectionOrder + mine.sectionOrder).uniqued() { decide(section: path, changed) }
+    for path in (base.keyOrder + mine.keyOrder).uniqued() { decide(key: path) }
   }
 
   private mutating func decide(
@@ -63,7 +41,6 @@ struct MergePlan {
     let wasThere = base.sections[path] != nil
     switch (theirs.sections[path] != nil, mine.sections[path] != nil) {
     case (true, true): return
-    case (false, false): break
     case (false, true) where !wasThere: added.append(path)
     case (false, true) where changed.mine.contains(path):
       if choose(MergeConflict(path: path, theirs: .removed, mine: .changed)) { added.append(path) }
@@ -72,7 +49,7 @@ struct MergePlan {
         removed.append(path)
       }
     case (true, false): removed.append(path)
-    case (false, true): break
+    case (false, _): break
     }
     settled.insert(path)
   }
@@ -108,13 +85,12 @@ struct MergePlan {
   /// The values of all keys in the merged file.
   var values: [ConfigurationPath: [UInt8]] {
     let (removed, added) = (Set(removed), Set(added))
-    func isIn(_ sections: Set<ConfigurationPath>, _ key: DocumentIndexForMerge.KeyWithLines) -> Bool
-    {
+    func isIn(_ sections: Set<ConfigurationPath>, _ section: ConfigurationPath?) -> Bool {
       !sections.isEmpty
-        && DocumentIndexForMerge.chain(from: key.section).contains(where: sections.contains)
+        && DocumentIndexForMerge.chain(from: section).contains(where: sections.contains)
     }
-    var values = theirs.keys.filter { !isIn(removed, $0.value) }.mapValues(\.value)
-    for (path, key) in mine.keys where isIn(added, key) { values[path] = key.value }
+    var values = theirs.keys.filter { !isIn(removed, $0.value.section) }.mapValues(\.value)
+    for (path, key) in mine.keys where isIn(added, key.section) { values[path] = key.value }
     for (path, value) in changes { values[path] = value }
     return values
   }
@@ -238,9 +214,10 @@ struct MergeWriter {
 
   /// Returns the edits that add the new keys, sections and comments.
   func additions(to theirs: DocumentIndexForMerge) -> [SourceEdit] {
+    let lineEnd = theirs.document.lineEnd
     var left = comments.added
     func lines(before path: ConfigurationPath) -> [UInt8] {
-      self.lines(left.removeValue(forKey: .before(path)) ?? [], in: theirs.document)
+      (left.removeValue(forKey: .before(path)) ?? []).flatMap { $0 + lineEnd }
     }
     var edits: [SourceEdit] = []
     for (section, keys) in newKeys(in: theirs).sorted(by: { $0.key < $1.key }) {
@@ -252,14 +229,12 @@ struct MergeWriter {
     }
     for path in plan.added {
       let parent = path.parent.flatMap { theirs.sections[$0]?.last } ?? 0
-      let new =
-        blankLine(before: path, in: theirs) + lines(before: path) + section(path, in: theirs)
+      let new = (isSetOff(path) ? lineEnd : []) + lines(before: path) + section(path, lineEnd)
       edits.append(InsertionPoint(atEndOfSection: parent, of: theirs.document).insert(new))
     }
     for place in comments.places {
       guard let texts = left[place] else { continue }
-      let lines = self.lines(texts, in: theirs.document)
-      edits.append(point(for: place, in: theirs).insert(lines))
+      edits.append(point(for: place, in: theirs).insert(texts.flatMap { $0 + lineEnd }))
     }
     return edits
   }
@@ -276,28 +251,21 @@ struct MergeWriter {
   }
 
   /// Returns the lines of a section with everything in it, as written in ``mine``.
-  private func section(_ path: ConfigurationPath, in theirs: DocumentIndexForMerge) -> [UInt8] {
+  private func section(_ path: ConfigurationPath, _ lineEnd: [UInt8]) -> [UInt8] {
     let document = mine.document
     return (mine.sections[path] ?? []).flatMap { section -> [UInt8] in
       guard let lines = document.sections[section].lineIndices else { return [] }
       let (open, close) = (document.lines[lines.lowerBound], document.lines[lines.upperBound])
-      return document[open.range.lowerBound..<close.contentEnd] + theirs.document.lineEnd
+      return document[open.range.lowerBound..<close.contentEnd] + lineEnd
     }
   }
 
-  /// Returns a line end if the section had a blank line before it.
-  private func blankLine(before path: ConfigurationPath, in theirs: DocumentIndexForMerge)
-    -> [UInt8]
-  {
+  /// Returns true if a section has a blank line before it in ``mine``.
+  private func isSetOff(_ path: ConfigurationPath) -> Bool {
     guard let section = mine.sections[path]?.first,
       let open = mine.document.sections[section].openLine
-    else { return [] }
-    let before = mine.document.lines[..<open].last { $0.kind != .comment }
-    return before?.kind == .blank ? theirs.document.lineEnd : []
-  }
-
-  private func lines(_ texts: [[UInt8]], in document: Document) -> [UInt8] {
-    texts.flatMap { $0 + document.lineEnd }
+    else { return false }
+    return mine.document.lines[..<open].last { $0.kind != .comment }?.kind == .blank
   }
 
   /// Returns the place for a comment: before the same key or section, or at the end of the section.

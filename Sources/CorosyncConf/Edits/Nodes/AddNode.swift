@@ -64,8 +64,7 @@ public struct AddNode: EditOperation {
   ///
   /// Throws ``EditError`` if the highest possible id is in use.
   public func nextID(in configuration: Configuration) throws(EditError) -> NodeID {
-    let known = configuration.nodes.compactMap(\.id?.value) + formerIDs
-    let highest = known.max()?.rawValue ?? 0
+    let highest = configuration.nodeIDs.union(formerIDs).max()?.rawValue ?? 0
     guard highest < Self.limit(configuration) else {
       throw .refused(
         "nodeid \(highest) is the highest possible one and was in use",

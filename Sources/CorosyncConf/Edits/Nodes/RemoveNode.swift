@@ -35,13 +35,12 @@ public struct RemoveNode: EditOperation {
   }
 
   private func checkRest(of nodes: EditableNodes, without node: Node) throws(EditError) {
-    let rest = nodes.nodes.filter { $0.position != node.position }
-    guard let first = rest.first else {
+    guard let first = nodes.nodes.first(where: { $0.position != node.position }) else {
       throw .refused(
         "node \(node.label) can't be removed: no node would be left",
         instead: "to end the cluster, stop corosync there")
     }
-    if node.position == 0, first.name == nil, first.addresses[.lowest] == nil {
+    if node.position == 0, first.isUnfindable {
       throw .refused(
         "node \(first.label) would be the first, and without a name or an address on link 0 corosync "
           + "ignores the whole list",

@@ -6,8 +6,7 @@ enum CryptoChangedHazard: HazardRule {
   static let ids: [Hazard.ID] = ["crypto-changed"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let (old, new) = (subject.old, subject.new)
-    let (before, after) = (old.totem.crypto, new.totem.crypto)
+    let (before, after) = (subject.old.totem.crypto, subject.new.totem.crypto)
     guard before.isOn, after.isOn,
       before.effectiveCipher != after.effectiveCipher || before.effectiveHash != after.effectiveHash
         || before.model?.value ?? "nss" != after.model?.value ?? "nss"

@@ -6,9 +6,8 @@ enum LoadTestHazard: HazardRule {
   static let ids: [Hazard.ID] = ["load-test"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let (old, new) = (subject.old, subject.new)
-    guard let start = new.projection["pload.start"],
-      start.value != old.projection["pload.start"]?.value
+    guard let start = subject.new.projection["pload.start"],
+      start.value != subject.old.projection["pload.start"]?.value
     else { return [] }
     return [
       hazard(

@@ -6,8 +6,7 @@ enum NodeListRemovedHazard: HazardRule {
   static let ids: [Hazard.ID] = ["node-list-removed"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let (old, new) = (subject.old, subject.new)
-    guard !old.nodes.isEmpty, new.nodes.isEmpty else { return [] }
+    guard !subject.old.nodes.isEmpty, subject.new.nodes.isEmpty else { return [] }
     return [
       hazard(
         "the file has no nodes any more; running daemons drop all members",

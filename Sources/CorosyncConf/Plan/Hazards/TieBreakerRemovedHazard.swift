@@ -16,8 +16,7 @@ enum TieBreakerRemovedHazard: HazardRule {
     if case .node(let id) = settings.device?.tieBreaker {
       tieBreakers.append(("quorum.device.net.tie_breaker", "corosync-qdevice", [id]))
     }
-    let staying = subject.new.nodes.compactMap(\.id?.value)
-    let lost = tieBreakers.filter { $0.nodes.isDisjoint(with: staying) }
+    let lost = tieBreakers.filter { $0.nodes.isDisjoint(with: subject.new.nodeIDs) }
     guard !lost.isEmpty else { return [] }
     return subject.removedNodes.flatMap { node -> [Hazard] in
       guard let id = node.id?.value else { return [] }
