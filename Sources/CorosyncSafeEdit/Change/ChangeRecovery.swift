@@ -216,9 +216,7 @@ extension ChangeRecovery {
       return .failed(reasons: load.reasons)
     } else {
       back = rollback.replaceWithExact(
-        held,
-        OneFileRollback.Contents(
-          old: unverified.original, new: contents.new, before: contents.before),
+        held, .init(old: unverified.original, new: contents.new, before: contents.before),
         undoing: unverified.root, .now(cluster), &warnings)
     }
     return back.reasons.isEmpty

@@ -13,8 +13,7 @@ package struct ChangesOfOneCommand {
   private var rest: [JournalEntry] = []
 
   /// Returns the changes of a store's file, the oldest first, without rollbacks.
-  package static func all(in store: ConfigurationStore) throws(StoreError) -> [ChangesOfOneCommand]
-  {
+  package static func all(in store: ConfigurationStore) throws(StoreError) -> [Self] {
     var changes: [ChangesOfOneCommand] = []
     for entry in try store.entries().reversed() where entry.change.undoes == nil {
       if changes.last?.isContinued(by: entry, in: store.journal) == true {
@@ -46,10 +45,9 @@ package struct ChangesOfOneCommand {
     if let job = entry.change.job ?? first.change.job {
       return entry.change.job == job && first.change.job == job
     }
-    let (former, next) = (
-      SeriesStepJournalCommand(first.change.command), SeriesStepJournalCommand(entry.change.command)
-    )
-    if let next { return former?.purpose == next.purpose && !next.isFirst }
+    if let next = SeriesStepJournalCommand(entry.change.command) {
+      return step?.purpose == next.purpose && !next.isFirst
+    }
     guard entry.change.command == command else { return false }
     // Earlier builds recorded no jobs.
     return command.contains(" node replace ") || journal.ends(entry, rest.last ?? first)
@@ -58,18 +56,17 @@ package struct ChangesOfOneCommand {
   /// The entries, the oldest first.
   package var entries: [JournalEntry] { [first] + rest }
 
+  /// The step that the first entry has made; nil if it is no step of a series.
+  private var step: SeriesStepJournalCommand? { .init(first.change.command) }
+
   /// The command, without the number of a step.
-  package var command: String {
-    SeriesStepJournalCommand(first.change.command)?.purpose ?? first.change.command
-  }
+  package var command: String { step?.purpose ?? first.change.command }
 
   /// True if the change was made in steps.
-  package var isInSteps: Bool { SeriesStepJournalCommand(first.change.command) != nil }
+  package var isInSteps: Bool { step != nil }
 
   /// True if the first steps are missing, because they were made on another node or are too old.
-  package var lacksFirstStep: Bool {
-    SeriesStepJournalCommand(first.change.command)?.isFirst == false
-  }
+  package var lacksFirstStep: Bool { step?.isFirst == false }
 
   /// The last entry whose content got into place and stayed; nil if there is none.
   package var last: JournalEntry? {

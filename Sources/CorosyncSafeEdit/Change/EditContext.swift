@@ -34,8 +34,7 @@ final class EditContext: Sendable {
 
   /// Returns this context with another daemon that loads new contents; nil for none.
   func loaded(by cluster: (any ClusterRuntime)?) -> EditContext {
-    EditContext(
-      store: store, daemon: daemon, cluster: cluster, options: options, observer: observer)
+    Self(store: store, daemon: daemon, cluster: cluster, options: options, observer: observer)
   }
 }
 

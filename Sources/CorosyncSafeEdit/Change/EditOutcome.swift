@@ -52,11 +52,11 @@ extension EditOutcome {
   /// Creates an outcome; without `version` the file has that from before the change.
   init(
     _ result: Result, _ edit: PreparedEdit, entry: EntryID? = nil, version: UInt64? = nil,
-    state: ClusterState? = nil, warnings: [String] = []
+    nodes: [String] = [], state: ClusterState? = nil, warnings: [String] = []
   ) {
     self.init(
       result: result, edit: edit, entry: entry, version: version ?? edit.live.configVersion,
-      state: state, warnings: warnings)
+      nodes: nodes, state: state, warnings: warnings)
   }
 
   /// Returns the same outcome with more warnings.

@@ -15,8 +15,7 @@ struct KeyFileComparer: UsesEditContext {
   /// Throws if another member's key file differs from the one that the current file names.
   func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
     guard let state = try clusterState() else { return [] }
-    let live = try liveConfiguration()
-    return try requireSameKeys(for: live, in: state, by: reach)
+    return try requireSameKeys(for: liveConfiguration(), in: state, by: reach)
   }
 
   /// Throws if another member's key file differs from the one that `configuration` names on this

@@ -50,9 +50,8 @@ struct UnloadedChangeLoader: UsesEditContext {
   /// Returns the change with the objection that its reload would bring other changes into effect
   /// too.
   private func notLoaded(_ edit: PreparedEdit) -> PreparedEdit {
-    let known = edit.preflight.first { $0.check == .version }
     let finding =
-      known
+      edit.preflight.first { $0.check == .version }
       ?? Preflight.Finding(
         check: .version,
         message:

@@ -98,9 +98,7 @@ extension ClusterStatus {
       let known = Set(state.links.map(\.peer)).union([state.localNode])
       let others = configuration.nodes.flatMap { node -> [ClusterState.Link] in
         guard let id = node.id?.value, !known.contains(id) else { return [] }
-        return node.addresses.keys.map {
-          ClusterState.Link(peer: id, number: $0, isConnected: false)
-        }
+        return node.addresses.keys.map { .init(peer: id, number: $0, isConnected: false) }
       }
       return (state.links + others).sorted { ($0.peer, $0.number) < ($1.peer, $1.number) }
     }

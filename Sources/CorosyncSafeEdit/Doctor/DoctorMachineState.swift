@@ -209,8 +209,7 @@ extension DoctorMachineState {
       if state.report.cluster != nil {
         state.readQuorum(file)
         state.pacemaker = .here()
-        let editor = live?.editor(EditOptions(), observer: SilentObserver())
-        state.keysForRestart = try? editor?.pendingRestart()?.keys
+        state.keysForRestart = try? live?.editor().pendingRestart()?.keys
       }
     }
     state.readLogs(
@@ -272,7 +271,7 @@ extension DoctorMachineState {
     var options = EditOptions()
     options.isDryRun = true
     do {
-      try live.editor(options, observer: SilentObserver()).refuseDuringSeries()
+      try live.editor(options).refuseDuringSeries()
       return nil
     } catch {
       return switch error {

@@ -24,9 +24,8 @@ package struct JoinFailureReasons: Sendable {
     notAsked: [UnreachableNode] = [], isHere: Bool
   ) {
     self.notAsked = notAsked
-    let causes = MachineCheckResults(MachineCheckInput(machine, others: others, isHere: isHere))
-      .causes
-      .filter(\.kind.isBlocking)
+    let input = MachineCheckInput(machine, others: others, isHere: isHere)
+    let causes = MachineCheckResults(input).causes.filter(\.kind.isBlocking)
     problems = causes.map(\.message)
     commands = causes.filter { $0.place == nil }.flatMap(\.commands)
     guard problems.isEmpty else { return }

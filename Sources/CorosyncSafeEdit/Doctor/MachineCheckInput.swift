@@ -104,9 +104,6 @@ extension JoinReadinessReport {
   /// The nodeid in the running cluster; nil if no corosync answers.
   var nodeID: NodeID? { cluster.map { NodeID(rawValue: $0.node) } }
 
-  /// The parsed ``addresses``.
-  var ipAddresses: [IPAddress] { addresses.compactMap { IPAddress($0) } }
-
   /// Returns the facts about the machine, in the form that the rules need.
   ///
   /// `names` has the addresses that host names resolve to on that machine; nil if they are unknown.
@@ -115,9 +112,7 @@ extension JoinReadinessReport {
     let resolver = names.map { names in
       Resolver { name in (names[name] ?? []).compactMap { IPAddress($0) } }
     }
-    return RuleOptions.Machine(
-      hostName: hostName, addresses: ipAddresses, resolver: resolver
-    ) { path in
+    return .init(hostName: hostName, addresses: ipAddresses, resolver: resolver) { path in
       guard let key, key.path == path else { return nil }
       return key.facts
     }

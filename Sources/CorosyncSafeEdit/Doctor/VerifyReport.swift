@@ -98,7 +98,7 @@ extension SafeEditor {
     let file = try rethrowing(store.read()).bytes
     let own = running.messages
     let node = own.isEmpty ? nil : running.configuration.node(running.state.localNode)
-    var problems = node.map { addressProblems(of: $0, on: .here()) } ?? []
+    var problems = node.map { addressProblems(of: $0) } ?? []
     if let job = try unfinishedJob() {
       problems.append(Problem(kind: .unfinishedJob, description: job.description))
     }
@@ -124,11 +124,10 @@ extension SafeEditor {
       linkCounters: cluster?.linkCounters(of: running.configuration) ?? [])
   }
 
-  /// Returns the problems of a machine's interfaces with the addresses of its node.
-  private func addressProblems(of node: Node, on machine: JoinReadinessReport) -> [VerifyReport
-    .Problem]
-  {
-    node.addresses.compactMap { link, text in
+  /// Returns the problems of this machine's interfaces with the addresses of its node.
+  private func addressProblems(of node: Node) -> [VerifyReport.Problem] {
+    let machine = JoinReadinessReport.here()
+    return node.addresses.compactMap { link, text in
       IPAddress(text.value).flatMap { AddressCheck.fault(of: $0, on: link, machine) }
     }.map { VerifyReport.Problem(kind: .address, description: $0.message) }
   }

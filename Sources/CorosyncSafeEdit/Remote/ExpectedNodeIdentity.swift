@@ -31,7 +31,7 @@ struct ExpectedNodeIdentity: Sendable {
     own = live.node(state?.localNode)
     isMember = id.map { state?.joinedIDs.contains($0) ?? false } ?? false
     let running = (state?.links ?? []).filter { $0.peer == id }.compactMap(\.remoteAddress)
-    addresses = Set(node.addresses.values.flatMap { Self.addresses(of: $0.value) } + running)
+    addresses = Set(node.addresses.texts.flatMap(Self.addresses) + running)
   }
 
   private static func addresses(of text: String) -> [IPAddress] {
@@ -80,7 +80,6 @@ struct ExpectedNodeIdentity: Sendable {
   /// True if a file has this machine's node, with one of its addresses.
   private func knowsThisNode(_ file: Configuration) -> Bool {
     guard let own, let other = file.node(own.id?.value) else { return false }
-    return !Set(own.addresses.values.map(\.value))
-      .isDisjoint(with: other.addresses.values.map(\.value))
+    return !Set(own.addresses.texts).isDisjoint(with: other.addresses.texts)
   }
 }

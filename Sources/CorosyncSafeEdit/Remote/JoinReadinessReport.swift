@@ -131,6 +131,9 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
 }
 
 extension JoinReadinessReport {
+  /// The parsed ``addresses``.
+  var ipAddresses: [IPAddress] { addresses.compactMap { IPAddress($0) } }
+
   /// The bytes of ``file``; empty if there is none.
   package var bytes: [UInt8] { file.map { Array($0) } ?? [] }
 
@@ -149,8 +152,7 @@ extension JoinReadinessReport {
   package var clusterText: String {
     guard let cluster else { return "a corosync that gives no answer" }
     let name = cluster.name.map { "cluster \"\(redacted($0))\"" } ?? "a cluster without a name"
-    return
-      "\(name) with \(cluster.members.count) \(cluster.members.count == 1 ? "member" : "members")"
+    return "\(name) with \(counted(cluster.members.count, "member"))"
   }
 
   /// True if corosync runs with the example file of its package, which no other machine can join.
@@ -164,9 +166,7 @@ extension Configuration {
   /// True if the file has at most one node, on the loopback interface, as that of a package has.
   var isExample: Bool {
     nodes.count < 2
-      && nodes.allSatisfy { node in
-        node.addresses.values.allSatisfy { IPAddress($0.value)?.isLoopback ?? false }
-      }
+      && nodes.flatMap(\.addresses.texts).allSatisfy { IPAddress($0)?.isLoopback ?? false }
   }
 }
 

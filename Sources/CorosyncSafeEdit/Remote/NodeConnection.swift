@@ -92,7 +92,8 @@ final class NodeConnection: Sendable {
   ///
   /// A lost node gets no more requests, because it may have undone the change in the meantime.
   func ask(_ task: NodeTask) {
-    let notice = task.isAnnounced ? nil : LongWaitNotice(from: clock.uptime())
+    // The user knows that a proof takes time.
+    let notice = task == .prove ? nil : LongWaitNotice(from: clock.uptime())
     let number = state.withLock { state in
       state.number += 1
       state.notice = notice
@@ -216,9 +217,4 @@ extension NodeConnection {
         reason: "the machine that answers is nodeid \(id), not \(expected)", kind: .stranger)
     }
   }
-}
-
-extension NodeTask {
-  /// True if the user knows that this request takes time.
-  fileprivate var isAnnounced: Bool { if case .prove = self { true } else { false } }
 }

@@ -55,7 +55,7 @@ public struct NodeReach: Sendable {
   {
     var destination = destination(
       label: node.label, id: node.id?.value, name: node.name?.value,
-      addresses: node.addresses.values.map(\.value))
+      addresses: node.addresses.texts)
     destination.identity = identity
     return destination
   }
@@ -131,15 +131,13 @@ extension NodeReach {
     let connection = Result { () throws(NodeConnection.Failure) in
       try NodeConnection.local(destination, state: state, by: self)
     }
-    return AttemptsToOneMachine(
-      plan: SSHLoginAttemptOrder(withoutLoginOn: destination), running: [connection])
+    return AttemptsToOneMachine(plan: .init(withoutLoginOn: destination), running: [connection])
   }
 
   func plan(for destination: MachineToReach, _ need: SSHLoginAttemptOrder.MachineImportance)
     -> SSHLoginAttemptOrder
   {
-    SSHLoginAttemptOrder(
-      destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
+    .init(destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
   }
 
   private func attempts(by plan: SSHLoginAttemptOrder) -> AttemptsToOneMachine {

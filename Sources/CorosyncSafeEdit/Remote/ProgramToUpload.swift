@@ -21,10 +21,9 @@ struct ProgramToUpload: Sendable {
     bytes: (try? FileReader.read(OwnExecutable.path.string, limit: 1 << 30)) ?? [], filter: "cat")
 
   /// The program compressed to a third of its size; ``plain`` if zstd is missing or fails here.
-  static let compressed: ProgramToUpload = {
-    let bytes = output(of: "zstd", ["-1", "-c"])
-    return bytes.map { ProgramToUpload(bytes: $0, filter: "zstd -dcq") } ?? plain
-  }()
+  static let compressed: ProgramToUpload =
+    output(of: "zstd", ["-1", "-c"]).map { ProgramToUpload(bytes: $0, filter: "zstd -dcq") }
+    ?? plain
 
   /// The checksum of the program.
   ///

@@ -265,10 +265,8 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
   }
 
   private func outcome(_ result: EditOutcome.Result, _ version: UInt64?) -> EditOutcome {
-    var outcome = EditOutcome(
-      result, edit, entry: id, version: version,
+    EditOutcome(
+      result, edit, entry: id, version: version, nodes: group.map(\.label),
       state: try? cluster?.state(within: .seconds(5)), warnings: warnings)
-    outcome.nodes = group.map(\.label)
-    return outcome
   }
 }

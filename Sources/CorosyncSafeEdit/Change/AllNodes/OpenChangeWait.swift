@@ -39,7 +39,10 @@ struct OpenChangeWait: UsesEditContext {
       if !isTold { observer.report(.settling(open.entry)) }
       isTold = true
       if let reason = observer.interruption { throw .interrupted(reason) }
-      guard clock.uptime() < deadline else { throw notSettled(group, views) }
+      guard clock.uptime() < deadline else {
+        throw .notSettled(
+          zip(group, views).compactMap { node, view in view.open.map { (node.label, $0) } })
+      }
       if isAtRest(views) {
         // The guards have nothing left to do, and can end as soon as all nodes know this.
         let guarded = zip(group, views).filter { $0.1.open != nil }.map(\.0)
@@ -55,13 +58,6 @@ struct OpenChangeWait: UsesEditContext {
         cluster?.rest(for: .milliseconds(200))
       }
     }
-  }
-
-  private func notSettled(_ group: [NodeConnection], _ views: [NodeFileAndOpenChanges])
-    -> SafeEditError
-  {
-    .notSettled(
-      zip(group, views).compactMap { node, view in view.open.map { (node.label, $0) } })
   }
 
   /// True if all nodes have the same file and no program is working on a change.

@@ -57,7 +57,7 @@ struct OtherMemberReader: UsesEditContext {
   /// Returns the members whose files a change replaces; empty if it changes only this node's file.
   func nodes(changedBy edit: PreparedEdit) -> [Node] {
     guard changesAllNodes(edit.state), let state = edit.state else { return [] }
-    let staying = Set(edit.candidate.nodes.compactMap(\.id?.value)).union([state.localNode])
+    let staying = edit.candidate.nodeIDs.union([state.localNode])
     let nodes = edit.live.nodes(in: staying.intersection(state.joinedIDs))
     return nodes.count > 1 ? nodes : []
   }

@@ -94,9 +94,7 @@ extension SeriesOutcome: Encodable {
           .map { JSONObject($0) },
       ]
     }
-    let last = lastStep
-    let members =
-      last?.state?.members.map { MemberJSON($0, in: contents[position]) } ?? []
+    let members = lastStep?.state?.members.map { MemberJSON($0, in: contents[position]) } ?? []
     let json: JSONObject = [
       "result": name, "file": file.path, "purpose": series.purpose,
       // The number of steps that are already made in the file.
@@ -105,7 +103,7 @@ extension SeriesOutcome: Encodable {
         .lines,
       "reasons": reasons,
       "warnings": warnings + self.steps.flatMap(\.warnings),
-      "version": last?.version,
+      "version": lastStep?.version,
       "members": members,
     ]
     try json.encode(to: encoder)

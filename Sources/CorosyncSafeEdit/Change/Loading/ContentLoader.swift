@@ -85,8 +85,7 @@ struct ContentLoader: UsesEditContext {
       // wrong.
       let failure = reload(as: .reloadingForPings)
       if let failure, failure.isSent {
-        return ContentLoadResult(
-          reasons: [failure.reason], state: try? cluster.state(within: .seconds(2)))
+        return .init(reasons: [failure.reason], state: try? cluster.state(within: .seconds(2)))
       }
       let later = result.later
       result = try verifyShared(verified, over: former, before: before, whenSeen: whenSeen)
@@ -95,7 +94,7 @@ struct ContentLoader: UsesEditContext {
       result.warnings += try oldPings(verified)
       return result
     } catch {
-      return ContentLoadResult(reasons: [error.description], state: nil)
+      return ContentLoadResult(reasons: [error.description])
     }
   }
 
@@ -206,8 +205,7 @@ struct ContentLoader: UsesEditContext {
   /// Tries the new links of a content; nil if there are none, or if a change is being undone.
   private func trial(of configuration: Configuration, before: ClusterState?) -> NewLinkTrial? {
     if mode.acceptsDeadLinks { return nil }
-    return NewLinkTrial(
-      of: configuration, on: cluster, before: before, isProxmox: store.isOfProxmox)
+    return .init(of: configuration, on: cluster, before: before, isProxmox: store.isOfProxmox)
   }
 
   private func isDispensable(_ failure: Verification.Failure) -> Bool {

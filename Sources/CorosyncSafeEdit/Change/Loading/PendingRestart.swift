@@ -45,7 +45,7 @@ extension UsesEditContext {
       (recorded?.steps.filter(\.effect.isRestart) ?? [])
       + (seen?.steps.filter { waiting.contains($0.change.key) } ?? [])
     guard !steps.isEmpty else { return nil }
-    let changes = Dictionary(steps.map { ($0.change.name, $0.change) }) { first, _ in first }
+    let changes = steps.map(\.change).keyed(by: \.name)
     // Another transport takes other links and another encryption with it.
     let former =
       changes["totem.transport"] != nil

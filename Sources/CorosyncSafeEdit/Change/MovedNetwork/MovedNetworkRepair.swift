@@ -55,12 +55,10 @@ struct MovedNetworkRepair: UsesEditContext {
       // Otherwise the next change of the shared file would bring the dead addresses back.
       reasons += share(edit)
     }
-    var outcome = EditOutcome(
+    return EditOutcome(
       reasons.isEmpty ? .verified : .uncertain(reasons: reasons + [advice]), edit,
-      version: edit.candidate.configVersion, state: try? cluster?.state(within: .seconds(5)),
-      warnings: edit.caveats)
-    outcome.nodes = labels
-    return outcome
+      version: edit.candidate.configVersion, nodes: labels,
+      state: try? cluster?.state(within: .seconds(5)), warnings: edit.caveats)
   }
 
   // MARK: Before anything is changed
@@ -123,7 +121,7 @@ struct MovedNetworkRepair: UsesEditContext {
   }
 
   private func readdress(_ nodes: [ReaddressedNode]) -> ReaddressLink {
-    let addresses = Dictionary(nodes.map { ($0.id, $0.address) }) { first, _ in first }
+    let addresses = Dictionary(keepingFirst: nodes.map { ($0.id, $0.address) })
     return ReaddressLink(link, addresses: addresses, allowsHostNames: true)
   }
 

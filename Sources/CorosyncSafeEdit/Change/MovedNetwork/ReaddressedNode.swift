@@ -16,7 +16,7 @@ struct ReaddressedNode {
   /// True if its file has an address on a link that the machine does not have any more.
   func hasDeadAddress(on link: LinkNumber) -> Bool {
     file.node(id)?.addresses[link].flatMap { IPAddress($0.value) }
-      .map { !machine.report.interfaces.contains($0) } ?? false
+      .map { !machine.report.ipAddresses.contains($0) } ?? false
   }
 }
 
@@ -66,7 +66,7 @@ struct RenumberedNodeFinder: UsesEditContext {
   {
     let nodes = [own] + live.nodes.filter { $0.id?.value != own.id?.value }
     let destinations = nodes.map { node in
-      let others = node.addresses.filter { $0.key != link }.sorted { $0.key < $1.key }
+      let others = node.addresses.filter { $0.key != link }
       return reach.destination(
         label: node.label, id: node.id?.value, name: node.name?.value,
         addresses: [likelyAddress(of: node)].compactMap(\.self) + others.map(\.value.value))
@@ -101,13 +101,9 @@ struct RenumberedNodeFinder: UsesEditContext {
         message: "the machine that answers lacks the file, the key or the nodeid of this node",
         advice: advice)
     }
-    guard let address = address(of: node, among: report.interfaces) else {
+    guard let address = address(of: node, among: report.ipAddresses) else {
       throw Objection(message: "it does not have its new address on link \(link)", advice: advice)
     }
     return ReaddressedNode(node: node, id: id, machine: machine, file: file, address: address)
   }
-}
-
-extension JoinReadinessReport {
-  fileprivate var interfaces: [IPAddress] { addresses.compactMap { IPAddress($0) } }
 }

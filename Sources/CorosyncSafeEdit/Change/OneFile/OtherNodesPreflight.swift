@@ -53,8 +53,7 @@ struct OtherNodesPreflight: UsesEditContext {
     in report: JoinReadinessReport, of node: Node, _ edit: PreparedEdit
   ) -> [Objection] {
     guard let id = node.id?.value else { return [] }
-    let machine = HostFacts.Machine(
-      node: id, addresses: report.addresses.compactMap { IPAddress($0) })
+    let machine = HostFacts.Machine(node: id, addresses: report.ipAddresses)
     let rules = options.hazardRules.rules.filter { $0.ids.contains(Self.missingAddress) }
     let subject = HazardSubject(
       from: edit.live, to: edit.candidate, host: HostFacts(machine: machine))

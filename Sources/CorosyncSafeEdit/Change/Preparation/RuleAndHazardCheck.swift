@@ -70,11 +70,10 @@ struct RuleAndHazardCheck: UsesEditContext {
   private func advisingToLoad(
     _ finding: Preflight.Finding, _ live: Configuration
   ) -> Preflight.Finding {
-    guard let fault = try? ProxmoxFileCopies(context: context).ownFault(besides: live) else {
-      return finding
-    }
     var finding = finding
-    finding.advice = fault.advice
+    if let fault = try? ProxmoxFileCopies(context: context).ownFault(besides: live) {
+      finding.advice = fault.advice
+    }
     return finding
   }
 

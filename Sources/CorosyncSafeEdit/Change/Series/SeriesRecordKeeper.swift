@@ -75,8 +75,7 @@ struct SeriesRecordKeeper: UsesEditContext {
 
   /// True if the file has the content after this number of steps.
   func isFile(at position: Int, of plan: ChangeSeries.Plan) throws(SafeEditError) -> Bool {
-    let live = try rethrowing(store.read())
-    return unversioned(live.bytes) == unversioned(plan.contents[position])
+    unversioned(try rethrowing(store.read()).bytes) == unversioned(plan.contents[position])
   }
 
   func begin(
@@ -161,8 +160,7 @@ struct SeriesRecordKeeper: UsesEditContext {
   }
 
   func refusal(for series: ChangeSeries) throws(SafeEditError) -> SafeEditError {
-    let isHeld = try rethrowing(store.journal.isHeldByLivingProcess(series))
-    if isHeld { return .seriesBusy(series) }
+    if try rethrowing(store.journal.isHeldByLivingProcess(series)) { return .seriesBusy(series) }
     if let node = try nodeAtWork(on: series) { return .seriesElsewhere(series, node: node) }
     return .unfinishedSeries(series, try position(in: series))
   }

@@ -8,16 +8,6 @@ struct SeriesStarter: UsesEditContext {
 
   private var records: SeriesRecordKeeper { SeriesRecordKeeper(context: context) }
 
-  /// Returns the change in steps; nil if a single change can make it.
-  private func migration(of edit: PreparedEdit) throws(SafeEditError) -> PreparedMigration? {
-    switch edit.plan.migration {
-    case .success(let migration)? where migration.steps.count > 1:
-      return PreparedMigration(edit: edit.inSteps, migration: migration)
-    case .failure(let error)?: throw .migration(error)
-    default: return nil
-    }
-  }
-
   /// Plans the steps and makes them; returns nil if a single change is enough.
   func run(_ request: EditRequest) throws(SafeEditError) -> SeriesOutcome? {
     if !options.isDryRun { try ChangeRecovery(context: context, mode: mode).finishOpenChanges() }
@@ -32,9 +22,11 @@ struct SeriesStarter: UsesEditContext {
     var draft = try ChangePreparation(context: context, mode: mode).prepareAfterOpenChanges(request)
     guard draft.plan.isImpossibleInOneReload else { return nil }
     draft.caveats = try ProxmoxFileChoice(context: context, mode: mode).choose().caveats
-    guard let prepared = try migration(of: draft) else { return nil }
-    let edit = prepared.edit
-    let plan = try ChangeSeries.Plan(prepared.migration.steps, of: edit, request, options)
+    guard let planned = draft.plan.migration else { return nil }
+    let migration = try rethrowing(planned.get(), as: SafeEditError.migration)
+    guard migration.steps.count > 1 else { return nil }
+    let edit = draft.inSteps
+    let plan = try ChangeSeries.Plan(migration.steps, of: edit, request, options)
     guard
       mode.confirmWithin == nil
         || !OtherMemberReader(context: context).nodes(changedBy: edit).isEmpty
@@ -45,6 +37,7 @@ struct SeriesStarter: UsesEditContext {
     if options.isDryRun {
       return SeriesOutcome(plan, at: 0, .dryRun, of: context)
     }
+    let prepared = PreparedMigration(edit: edit, migration: migration)
     guard observer.confirm(prepared) else { throw .declined(edit) }
     let held = try records.begin(plan, from: edit.snapshot)
     var mode = mode.forcing(request.waivedChecks)

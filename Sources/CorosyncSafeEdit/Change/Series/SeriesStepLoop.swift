@@ -112,8 +112,7 @@ struct SeriesStepLoop: UsesEditContext {
     FileToClusterComparison(context: context).waitForRest()
     // A node may be missing, and the user can't be asked to override that check.
     let mode = mode.forcing([Preflight.Check.members.rawValue])
-    var outcome = SeriesStepLoop(context: context, mode: mode, held: held).run(
-      from: position, .back)
+    var outcome = Self(context: context, mode: mode, held: held).run(from: position, .back)
     if case .completed = outcome.ending { outcome.ending = .unconfirmed }
     return outcome
   }

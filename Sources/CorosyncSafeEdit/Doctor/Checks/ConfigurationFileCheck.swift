@@ -89,7 +89,7 @@ enum ConfigurationFileCheck: MachineCheck {
         message: "corosync runs the example of its package, not \(label)'s file",
         commands: machine.bringFiles(), needsRestart: true)
     }
-    if let cause = removal(machine, member) { return cause }
+    if let cause = removal(machine) { return cause }
     let version = file.configVersion
     let running = member.report.cluster?.version
     let isOther = version == running
@@ -124,12 +124,9 @@ enum ConfigurationFileCheck: MachineCheck {
   }
 
   /// Returns the cause if the members have removed the node; nil if they still have it.
-  private static func removal(
-    _ machine: MachineCheckInput, _ member: MachineCheckInput.OtherMachine
-  )
-    -> Cause?
-  {
-    guard let node = machine.node, let file = member.report.configuration, !file.nodes.isEmpty,
+  private static func removal(_ machine: MachineCheckInput) -> Cause? {
+    guard let node = machine.node, let member = machine.member,
+      let file = member.report.configuration, !file.nodes.isEmpty,
       machine.report.facts().node(in: file) == nil,
       !file.nodes.contains(where: {
         $0.name?.value == node.name?.value || $0.id?.value == node.id?.value

@@ -20,10 +20,9 @@ enum DeviceCheck: MachineCheck {
     if vote == "missing" {
       let encryption = device.net.tls?.value.lowercased()
       if !state.hasDeviceCertificates, !["off", "no", "0"].contains(encryption) {
-        let setup: ShellCommand = "corosync-edit qdevice setup \(device.net.host?.value ?? "HOST")"
         return .problem(
           .deviceStopped, "corosync-qdevice has no certificates, and the device has no vote",
-          commands: [setup])
+          commands: ["corosync-edit qdevice setup \(device.net.host?.value ?? "HOST")"])
       }
       return .problem(
         .deviceStopped, "corosync-qdevice does not run, and the device has no vote",

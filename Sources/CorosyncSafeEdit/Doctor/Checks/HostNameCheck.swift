@@ -12,7 +12,7 @@ enum HostNameCheck: MachineCheck {
       return .skipped
     }
     let written = file.nodes.flatMap { node in
-      node.addresses.values.map { (name: $0.value, isOwn: node === machine.node) }
+      node.addresses.texts.map { (name: $0, isOwn: node === machine.node) }
     }.filter { IPAddress($0.name) == nil }
     if written.isEmpty { return .skipped }
     let causes: [Cause] = written.compactMap { name, isOwn in

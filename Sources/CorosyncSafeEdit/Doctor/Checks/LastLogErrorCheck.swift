@@ -9,8 +9,9 @@ enum LastLogErrorCheck: MachineCheck {
     // The log of a running corosync belongs to the history of the cluster.
     guard let state = machine.state, !machine.report.isRunning else { return .skipped }
     if let (line, advice) = state.lastKnownError(of: "corosync") {
+      let clause = line.hasSuffix(".") ? String(line.dropLast()) : line
       return .problem(
-        .corosyncFailed, "corosync has ended, and logged: \(escaped(line.clause))", advice: advice)
+        .corosyncFailed, "corosync has ended, and logged: \(escaped(clause))", advice: advice)
     }
     // systemd knows more about the end of its services.
     guard state.hasEndedAbruptly,
@@ -19,9 +20,4 @@ enum LastLogErrorCheck: MachineCheck {
     return .problem(
       .corosyncCrashed, "corosync has ended without being stopped: it crashed, or was killed")
   }
-}
-
-extension String {
-  /// The text without a full stop at its end.
-  fileprivate var clause: String { hasSuffix(".") ? String(dropLast()) : self }
 }

@@ -59,10 +59,7 @@ extension MachineCheckInput {
   /// True if the machine of a node that is not a member has answered, or is heard on a link.
   fileprivate var isAnsweredByAbsentNode: Bool {
     guard let members = report.cluster?.members else { return false }
-    let isPresent = { (other: OtherMachine) in
-      other.report.cluster.map { members.contains($0.node) }
-    }
-    return others.contains { isPresent($0) != true }
+    return others.contains { $0.report.cluster.map { members.contains($0.node) } != true }
       || state?.watch?.paths.contains {
         !members.contains($0.peer) && ($0.isHeard || $0.isAnswered)
       } == true

@@ -35,9 +35,8 @@ enum ServiceCheck: MachineCheck {
         advice: "when the node may leave the cluster for a moment: "
           + "\(InitSystem.ending(process)) && systemctl start corosync")
     }
-    guard service.file == "disabled", machine.others.contains(where: \.startsAtBoot) else {
-      return .sound
-    }
+    let othersStart = machine.others.contains { $0.state?.services?["corosync"]?.file == "enabled" }
+    guard service.file == "disabled", othersStart else { return .sound }
     return .problem(
       .notAtBoot, "corosync does not start at boot, but it does on other nodes",
       commands: ["systemctl enable corosync"])
@@ -64,8 +63,4 @@ enum ServiceCheck: MachineCheck {
       message: "corosync \(ending)\(service.hasFailedToStart ? " at its start" : "")",
       advice: "to see why: journalctl -b -u corosync | corosync-edit explain -")
   }
-}
-
-extension MachineCheckInput.OtherMachine {
-  fileprivate var startsAtBoot: Bool { state?.services?["corosync"]?.file == "enabled" }
 }

@@ -18,8 +18,6 @@ struct Incident: Sendable {
     let text: String
   }
 
-  typealias Entry = IncidentTimeline.Entry
-
   let origin: Origin
 
   /// The time of the origin, and of the last sign of trouble, in seconds since 1970.
@@ -32,7 +30,7 @@ struct Incident: Sendable {
   /// The origin as one clause, which names the node.
   let message: String
   let results: [Result]
-  private let signs: [Entry]
+  private let signs: [IncidentTimeline.Entry]
 
   /// The node that probably missed the messages which were sent again; nil if none were.
   let missingNode: UInt32?

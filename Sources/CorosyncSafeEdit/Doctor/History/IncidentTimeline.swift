@@ -24,10 +24,7 @@ struct IncidentTimeline {
       .sorted { $0.time < $1.time }
     // Only the last incidents are looked at closely, because each needs a search in all events.
     incidents = Self.groups(in: entries).filter(Self.isTrouble).suffix(200).map {
-      Incident(
-        IncidentAnalyzer(
-          signs: $0, entries: entries, names: names, asked: Set(logs.keys), idle: idle)
-      )
+      Incident(.init(signs: $0, entries: entries, names: names, asked: Set(logs.keys), idle: idle))
     }
   }
 

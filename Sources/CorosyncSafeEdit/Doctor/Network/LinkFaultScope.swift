@@ -9,8 +9,7 @@ enum LinkFaultScope: Hashable {
 
   /// Returns the fewest scopes that explain the bad pairs of nodes; `known` has all pairs that were
   /// looked at.
-  static func explaining(_ bad: Set<Set<UInt32>>, among known: Set<Set<UInt32>>) -> [LinkFaultScope]
-  {
+  static func explaining(_ bad: Set<Set<UInt32>>, among known: Set<Set<UInt32>>) -> [Self] {
     let nodes = Set(bad.joined()).sorted()
     func partners(of node: UInt32, in pairs: Set<Set<UInt32>>) -> [UInt32] {
       pairs.filter { $0.contains(node) }.joined().filter { $0 != node }.sorted()

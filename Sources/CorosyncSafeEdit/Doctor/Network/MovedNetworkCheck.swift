@@ -21,7 +21,7 @@ enum MovedNetworkCheck {
           kind: .networkRenumbered,
           message:
             "all nodes have other addresses now than the file has for link \(link): they are in "
-            + list(networks.map(\.description), "and"),
+            + list(networks.map(\.description)),
           commands: networks.count == 1 ? [here.report.line("\(command) \(first)")] : [],
           advice: "choose one of these: \(here.report.line("\(command) NETWORK"))")
       }
