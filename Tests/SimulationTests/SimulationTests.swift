@@ -63,6 +63,13 @@ import Testing
     #expect(run.failures == [])
   }
 
+  /// A member's corosync dies between the checks and the record, and is started again.
+  @Test func aRestartStopsAMemberThatWasDownForAMoment() {
+    let run = JobSimulation.run(.restart, seed: 4_907_541_952, tellsStory: true, results: .none)
+    #expect(run.story.contains { $0.contains("stop corosync on 1") })
+    #expect(run.failures == [])
+  }
+
   /// Makes one half of `count` runs, and records the failed ones.
   private func simulate(
     _ name: String, from start: UInt64, count: UInt64,

@@ -58,8 +58,10 @@ struct RestartClusterJob: Job {
   }
 
   /// Returns those of the machines on which a service ran before the job.
+  ///
+  /// Corosync counts for all members, even if it was down for a moment when the job looked.
   func machines(_ machines: [Participant], running service: SystemService) -> [Participant] {
-    former.machines(machines, where: service, \.isRunning)
+    service == .corosync ? machines : former.machines(machines, where: service, \.isRunning)
   }
 }
 
