@@ -56,6 +56,23 @@ extension MovingClusterTests {
       #expect(try lab.edit("verify").status == 0)
     }
 
+    /// Without a key and without corosync, the machines are recognized by their files.
+    @Test func anUnencryptedClusterIsStartedAfterItsRestartWasKilled() throws {
+      let lab = try LabCluster(["--ssh", "--crypto", "none"])
+      defer { lab.takeDown() }
+      try lab.install()
+      let program = try lab.start(LabCluster.program + ["restart", "--all", "--yes"], on: "uno")
+      try program.waitForMessage("stop all nodes")
+      program.kill()
+      _ = try program.wait()
+      for node in ClusterTests.nodes {
+        _ = try lab.run(["systemctl", "stop", "corosync"], on: node)
+      }
+      let recovered = try lab.edit("recover", on: "dos")
+      #expect(recovered.status == 0 && recovered.output.contains("restarted"), "\(recovered)")
+      #expect(try lab.edit("verify").status == 0)
+    }
+
     @Test func aChangeDuringTheQuestionIsNotOverwritten() throws {
       let words = [
         "set", "totem.transport=udpu", "totem.crypto_cipher=none", "totem.crypto_hash=none",

@@ -23,12 +23,11 @@ struct ExpectedNodeIdentity: Sendable {
   private let key: String?
 
   init(
-    of node: Node, in live: Configuration, _ state: ClusterState?, key: String?,
+    of node: Node, _ state: ClusterState?, own: Node?, key: String?,
     clusterNames: Set<String?>
   ) {
     let id = node.id?.value
-    (self.id, self.key, self.clusterNames) = (id, key, clusterNames)
-    own = live.node(state?.localNode)
+    (self.id, self.own, self.key, self.clusterNames) = (id, own, key, clusterNames)
     isMember = id.map { state?.joinedIDs.contains($0) ?? false } ?? false
     let running = (state?.links ?? []).filter { $0.peer == id }.compactMap(\.remoteAddress)
     addresses = Set(node.addresses.texts.flatMap(Self.addresses) + running)

@@ -70,7 +70,8 @@ struct OtherMemberReader: UsesEditContext {
     let running = try? cluster?.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
     var names: Set<String?> = [live.totem.clusterName?.value]
     if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
-    return { [names] in ExpectedNodeIdentity(of: $0, in: live, state, key: key, clusterNames: names)
+    let own = live.node(state?.localNode) ?? ownNode(in: live, at: \.addresses.texts)
+    return { [names] in ExpectedNodeIdentity(of: $0, state, own: own, key: key, clusterNames: names)
     }
   }
 
@@ -134,5 +135,17 @@ struct OtherMemberReader: UsesEditContext {
     return try rethrowing(results[0].get()) { (failure: NodeConnection.Failure) in
       .nodeRefused(name, reason: UnreachableNode(destination, failure).reasonWithAdvice)
     }
+  }
+}
+
+extension UsesEditContext {
+  /// Returns this machine's node without asking corosync: by the host name, or else by an address.
+  func ownNode(in file: Configuration, at addresses: (Node) -> [String]) -> Node? {
+    let host = store.journal.process.node?.prefix { $0 != "." }
+    let interfaces = Set(options.reach?.machine.addresses ?? [])
+    return file.nodes.first { $0.name?.value.prefix { $0 != "." } == host }
+      ?? file.nodes.first {
+        !interfaces.isDisjoint(with: addresses($0).compactMap { IPAddress($0) })
+      }
   }
 }

@@ -78,7 +78,7 @@ struct MovedNetworkRepair: UsesEditContext {
     }
     let search = RenumberedNodeFinder(context: context, link: link, wanted: addresses, live: live)
     let interfaces = reach.machine.addresses
-    guard let own = state.map({ live.node($0.localNode) }) ?? search.ownNode(with: interfaces),
+    guard let own = state.map({ live.node($0.localNode) }) ?? search.ownNode,
       search.address(of: own, among: interfaces) != nil
     else { return nil }
     // The file may have been corrected by hand, with or without a restart of corosync.

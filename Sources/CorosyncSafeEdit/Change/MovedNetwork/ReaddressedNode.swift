@@ -52,14 +52,8 @@ struct RenumberedNodeFinder: UsesEditContext {
     return fitting.count == 1 ? fitting[0].description : nil
   }
 
-  /// Returns this machine's node while its corosync does not run; nil if the file lacks it.
-  func ownNode(with interfaces: [IPAddress]) -> Node? {
-    let host = store.journal.process.node?.prefix { $0 != "." }
-    return live.nodes.first { $0.name?.value.prefix { $0 != "." } == host }
-      ?? live.nodes.first {
-        IPAddress(likelyAddress(of: $0) ?? "").map(interfaces.contains) ?? false
-      }
-  }
+  /// This machine's node while its corosync does not run; nil if the file lacks it.
+  var ownNode: Node? { ownNode(in: live) { [likelyAddress(of: $0)].compactMap(\.self) } }
 
   /// Returns the nodes that were found, this one first, and an objection for each of the others.
   func run(from own: Node, by reach: NodeReach) -> (found: [ReaddressedNode], missing: [Objection])
