@@ -70,6 +70,13 @@ import Testing
     #expect(run.failures == [])
   }
 
+  /// The undo is killed while it writes the former file, and `recover` finishes the job.
+  @Test(arguments: [7_228_720_870, 7_228_723_801] as [UInt64])
+  func aKilledUndoLeavesNoTemporaryFile(seed: UInt64) {
+    let run = JobSimulation.run(.replaceNode, seed: seed, tellsStory: false, results: .none)
+    #expect(run.failures == [])
+  }
+
   /// Makes one half of `count` runs, and records the failed ones.
   private func simulate(
     _ name: String, from start: UInt64, count: UInt64,

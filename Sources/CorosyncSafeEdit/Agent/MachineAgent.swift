@@ -80,7 +80,12 @@ package struct MachineAgent {
         try folder.clear()
       }
       try folder.write(record)
-    case .closeRecord: try folder.clear()
+    case .closeRecord:
+      // An undo that was killed has left this file if the job was finished instead.
+      if (try? folder.replacedFiles()) != nil {
+        try files.removeWhole(files.temporary(for: configurationPath))
+      }
+      try folder.clear()
     case .service(let service, let action): try perform(action, service)
     case .device(let task): return .output(Data(try machine.perform(task)))
     case .pacemaker(let task): return .output(Data(try machine.perform(task)))
@@ -106,6 +111,12 @@ package struct MachineAgent {
 
   private func live(_ path: String? = nil) throws(StoreError) -> StoreAndDaemon {
     try machine.live(path: path, state: state.path, command: NodeAgent.command)
+  }
+
+  /// The path of `corosync.conf`, without symbolic links if the file exists.
+  private var configurationPath: FilePath {
+    let path = FilePath(LocalDaemonProcess.defaultFile)
+    return (try? files.resolve(path)) ?? path
   }
 
   private var hasOpenChange: Bool {
@@ -208,9 +219,7 @@ extension MachineAgent {
   private func restoreFiles() throws {
     guard let replaced = try folder.replacedFiles() else { return }
     if machine.report().isRunning { try machine.perform(.stop, .corosync) }
-    let path =
-      (try? files.resolve(FilePath(LocalDaemonProcess.defaultFile)))
-      ?? FilePath(LocalDaemonProcess.defaultFile)
+    let path = configurationPath
     if let bytes = replaced.configuration.map({ Array($0) }) {
       // A change that was cut short would otherwise be finished later.
       _ = try? live(path.string).editor().recover(isKeeping: true)

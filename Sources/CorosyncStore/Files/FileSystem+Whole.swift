@@ -41,5 +41,6 @@ extension FileSystem {
     }
   }
 
-  private func temporary(for path: FilePath) -> FilePath { FilePath(path.string + ".part") }
+  /// Returns the path at which ``putWhole(_:at:permissions:)`` writes a file before it is complete.
+  package func temporary(for path: FilePath) -> FilePath { FilePath(path.string + ".part") }
 }
