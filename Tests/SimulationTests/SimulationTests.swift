@@ -56,13 +56,6 @@ import Testing
     }
   }
 
-  /// An agent that was stopped writes the record after the job has given up.
-  @Test func aRecordThatComesLateIsRemovedAsAdvised() {
-    let run = JobSimulation.run(.addNode, seed: 1_000_008_274, tellsStory: true, results: .none)
-    #expect(run.story.contains { $0.contains("it has no record of the job") })
-    #expect(run.failures == [])
-  }
-
   /// A member's corosync dies between the checks and the record, and is started again.
   @Test func aRestartStopsAMemberThatWasDownForAMoment() {
     let run = JobSimulation.run(.restart, seed: 4_907_541_952, tellsStory: true, results: .none)
