@@ -44,7 +44,9 @@ static := .build-static/release/corosync-edit
 PROGRAM ?= $(release)
 STATIC_PROGRAM ?= $(static)
 
-program_path = $(DESTDIR)$(PREFIX)/sbin/corosync-edit
+program_path = $(DESTDIR)$(PREFIX)/bin/corosync-edit
+# Scripts and sudo rules that were written for earlier builds name this path.
+sbin_link = $(DESTDIR)$(PREFIX)/sbin/corosync-edit
 manuals = $(DESTDIR)$(PREFIX)/share/man/man8
 unit_path = $(DESTDIR)$(UNITS)/corosync-edit-guard.service
 bash_path = $(DESTDIR)$(PREFIX)/share/bash-completion/completions/corosync-edit
@@ -84,6 +86,9 @@ demo: packages
 
 install: $(PROGRAM)
 	install -D -m 0755 "$(PROGRAM)" "$(program_path)"
+	mkdir -p -m 0755 "$(DESTDIR)$(PREFIX)/sbin"
+	@# Where sbin is itself a link to bin, the link would replace the program.
+	[ "$(sbin_link)" -ef "$(program_path)" ] || ln -sf ../bin/corosync-edit "$(sbin_link)"
 	install -D -m 0644 -t "$(manuals)" Documentation/*.8
 	@# With these links, "man corosync-edit set" opens the page that describes this command.
 	for page in Documentation/corosync-edit-*.8; do \
@@ -112,8 +117,8 @@ $(release):
 	$(SWIFT) build $(stripped) -Xlinker --no-export-dynamic
 
 uninstall:
-	rm -f "$(program_path)" "$(manuals)"/corosync-edit*.8 "$(unit_path)" "$(bash_path)" \
-	  "$(zsh_path)" "$(fish_path)"
+	rm -f "$(program_path)" "$(sbin_link)" "$(manuals)"/corosync-edit*.8 "$(unit_path)" \
+	  "$(bash_path)" "$(zsh_path)" "$(fish_path)"
 
 deb: $(PROGRAM)
 	@Tests/Lab/install deb
@@ -125,7 +130,7 @@ rpm: $(PROGRAM)
 
 wheel: $(PROGRAM)
 	@Tests/Lab/install wheel
-	@Packaging/wheel "$(PROGRAM)" "$(PACKAGES)"
+	@Packaging/wheel $(WHEEL_FLAGS) "$(PROGRAM)" "$(PACKAGES)"
 
 static: $(static)
 

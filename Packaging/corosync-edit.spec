@@ -12,7 +12,7 @@ Version: %{release_number}
 Release: 1
 Summary: Safe changes of a live corosync cluster's configuration
 License: Apache-2.0 AND Apache-2.0 WITH Swift-exception
-URL: %{repository}
+%{?repository:URL: %{repository}}
 Recommends: openssh-clients
 Suggests: corosync
 
@@ -34,13 +34,18 @@ cp -a root/. %{buildroot}
 if [ "$1" = 1 ]; then systemctl --quiet enable corosync-edit-guard.service || :; fi
 systemd-tmpfiles --create corosync-edit.conf 2>/dev/null || :
 
+# Where sbin is itself a link to bin, as on Fedora, a packaged link would conflict with the program.
+%posttrans
+[ /usr/sbin -ef /usr/bin ] || ln -sf ../bin/corosync-edit /usr/sbin/corosync-edit
+
 %preun
 if [ "$1" = 0 ]; then systemctl --quiet disable corosync-edit-guard.service || :; fi
 
 %files
 %license LICENSE LICENSES-LINKED
 %doc README.md CHANGELOG.md Documentation Examples Grammar
-/usr/sbin/corosync-edit
+/usr/bin/corosync-edit
+%ghost /usr/sbin/corosync-edit
 /usr/lib/systemd/system/corosync-edit-guard.service
 /usr/lib/tmpfiles.d/corosync-edit.conf
 /usr/share/man/man8/*

@@ -50,7 +50,7 @@ def download_wheel() -> Wheel | None:
     releases = os.environ.get("COROSYNC_EDIT_RELEASES")
     if not releases:
         repository = (ROOT / "Packaging/repository").read_text().strip()
-        if "/OWNER/" in repository:  # The placeholder: that address is somebody else's.
+        if not repository:
             return None
         releases = f"{repository}/releases/download"
     folder = f"{releases.rstrip('/')}/{version()}"
@@ -102,25 +102,32 @@ def check_digest(name: str, content: bytes, expected: str) -> None:
         fail(f"{name} is refused: its SHA-256 digest is {actual}, not {expected!a}")
 
 
-def build(program: Path) -> None:
+def build_static(program: Path) -> None:
+    refuse_build_if_pinned()
+    if has_swift() and shutil.which("make"):
+        run_build("make", "static")
+        shutil.copy(ROOT / ".build-static/release/corosync-edit", program)
+    elif shutil.which("docker"):
+        run_build(
+            "docker", "build", "--file", "Examples/ci/Containerfile", "--target", "program",
+            "--output", str(program.parent), ".")
+    else:
+        fail(f"there is no release {version()}; to build it, install Swift 6.3 and make, or Docker")
+
+
+def refuse_build_if_pinned() -> None:
+    """A digest asks for one particular release, so a build is no substitute."""
     if os.environ.get("COROSYNC_EDIT_SHA256"):
         fail(f"a digest is given, but there is no release {version()}")
+
+
+def run_build(*command: str) -> None:
     # In a hook these name the user's repository, and would mislead git in the build.
     for variable in "GIT_DIR", "GIT_INDEX_FILE", "GIT_WORK_TREE":
         os.environ.pop(variable, None)
-    with_swift = has_swift() and shutil.which("make")
-    if with_swift:
-        command = ["make", "static"]
-    elif shutil.which("docker"):
-        command = ["docker", "build", "--file", "Examples/ci/Containerfile", "--target", "program"]
-        command += ["--output", str(program.parent), "."]
-    else:
-        fail(f"there is no release {version()}; to build it, install Swift 6.3 and make, or Docker")
     print(f"corosync-edit: there is no release {version()}; building takes minutes", file=sys.stderr)
     if subprocess.run(command, check=False, cwd=ROOT, stdout=sys.stderr).returncode != 0:
         fail("the build failed; the lines above say why")
-    if with_swift:
-        shutil.copy(ROOT / ".build-static/release/corosync-edit", program)
 
 
 def has_swift() -> bool:
@@ -139,7 +146,7 @@ def main(folder: Path) -> None:
     with tempfile.TemporaryDirectory(dir=folder) as work:
         program = Path(work, "corosync-edit")
         if wheel is None:
-            build(program)
+            build_static(program)
         else:
             member = f"corosync_edit-{version()}.data/scripts/corosync-edit"
             program.write_bytes(zipfile.ZipFile(io.BytesIO(wheel.content)).read(member))

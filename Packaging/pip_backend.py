@@ -1,9 +1,25 @@
-"""Answers "pip install git+URL" with the wheel of the release; pyproject.toml names this module."""
+"""The build backend for "pip install git+URL"; pyproject.toml names this module.
 
+It downloads the wheel of the release. If there is no release, it builds the full program.
+"""
+
+from __future__ import annotations
+
+import shutil
+import tempfile
 import zipfile
 from pathlib import Path
 
-from get_program import ROOT, download_wheel, fail, version
+from get_program import (
+    ROOT,
+    Wheel,
+    download_wheel,
+    fail,
+    has_swift,
+    refuse_build_if_pinned,
+    run_build,
+    version,
+)
 
 
 def build_wheel(
@@ -11,16 +27,30 @@ def build_wheel(
 ) -> str:
     if is_for_pre_commit():
         return write_empty_wheel(Path(wheel_directory))
-    wheel = download_wheel()
-    if wheel is None:
-        fail(
-            f"there is no release {version()} to download, and pip can't build the program.\n"
-            "With Swift 6.3, git and make, type this in a clone of the repository:\n"
-            "  make wheel\n"
-            "  pip install .build/packages/corosync_edit-*.whl"
-        )
+    wheel = download_wheel() or build_from_source()
     Path(wheel_directory, wheel.name).write_bytes(wheel.content)
     return wheel.name
+
+
+def build_from_source() -> Wheel:
+    refuse_build_if_pinned()
+    missing = missing_tools()
+    if missing:
+        fail(
+            f"there is no release {version()} to download, so the program must be built.\n"
+            f"Not found in PATH: {', '.join(missing)}"
+        )
+    with tempfile.TemporaryDirectory() as folder:
+        run_build("make", "wheel", "WHEEL_FLAGS=--local", f"PACKAGES={folder}")
+        path = next(Path(folder).glob("*.whl"))
+        return Wheel(path.name, path.read_bytes())
+
+
+def missing_tools() -> list[str]:
+    missing = [tool for tool in ("git", "make") if not shutil.which(tool)]
+    if not has_swift():
+        missing.append("Swift 6.3 or later (https://www.swift.org/install/linux)")
+    return missing
 
 
 def is_for_pre_commit() -> bool:

@@ -2,16 +2,19 @@
 #
 # Copy this file to .pre-commit-config.yaml, or add the hooks to yours.
 #
-# These hooks use the corosync-edit in PATH. If there is none, their first run downloads the release.
+# There is no release to download yet, so set "repo" to the path or URL of your clone of corosync-edit.
+# "pre-commit autoupdate" then pins "rev".
+#
+# These hooks use the corosync-edit in PATH. If there is none, their first run downloads or builds it.
 # To let pip install the program instead, use the hooks corosync-edit-fmt-wheel and
-# corosync-edit-lint-wheel, with "additional_dependencies: [corosync-edit]" or the address of a wheel.
+# corosync-edit-lint-wheel, with the path or URL of a wheel in "additional_dependencies".
 #
 # In CI, check a whole branch: pre-commit run --from-ref origin/main --to-ref HEAD
 # The hooks read the files that are checked out; before the push of another branch they fail.
 
 repos:
-  - repo: https://github.com/OWNER/corosync-edit
-    rev: 0.1.0
+  - repo: /path/to/corosync-edit
+    rev: HEAD
     hooks:
       - id: corosync-edit-fmt
       - id: corosync-edit-lint

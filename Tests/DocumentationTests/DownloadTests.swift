@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// The action, the hooks and pip get the program from a release.
-@Suite(.slow, .serialized, .ownThread, .enabled(if: DebianTools.areHere, "\(DebianTools.need)"))
+@Suite(.slow, .serialized, .enabled(if: DebianTools.areHere, "\(DebianTools.need)"))
 struct DownloadTests {
   private let release: ServedRelease
 
@@ -89,13 +89,28 @@ struct DownloadTests {
     expect(try run(script, in: pipeline), says: "link-address-changed")
   }
 
-  @Test func `pip installs the program from the repository, or says how to get it`() throws {
+  @Test func `pip downloads the release, or builds the program, or says what is missing`() throws {
     let pipeline = try makePipeline(.hooks)
     let install = "~/venv/bin/pip install --no-index --force-reinstall git+file://$HOME/hooks"
     let lint = "~/venv/bin/corosync-edit lint --base origin/main ."
     expect(
       try run("python3 -m venv ~/venv\n\(install)\n\(lint)", in: pipeline),
       says: "link-address-changed")
-    expect(try run("rm ~/served/*/SHA256SUMS; \(install)", in: pipeline), says: "make wheel")
+
+    try pipeline.require("rm ~/served/*/SHA256SUMS ~/venv/bin/corosync-edit")
+    try pipeline.folder.write("bin/swift", "#!/bin/sh\necho Swift version 5.10\n", mode: 0o755)
+    expect(try run(install, in: pipeline), says: "Not found in PATH: Swift 6.3 or later")
+
+    try pipeline.folder.write(
+      "bin/swift",
+      """
+      #!/bin/sh
+      [ "$1" = build ] || exec echo Swift version 6.3.1
+      install -D \(release.folder["start"]) .build/release/corosync-edit
+      cd .build && mkdir checkouts && cd checkouts
+      mkdir swift-argument-parser swift-subprocess swift-system
+
+      """, mode: 0o755)
+    expect(try run("\(install)\n\(lint)", in: pipeline), says: "link-address-changed")
   }
 }

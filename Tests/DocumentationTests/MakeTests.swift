@@ -28,12 +28,12 @@ struct MakeTests {
     ].map { "usr/share/\($0)" }
     #expect(
       try files() == ([unit] + manual + completions).map { "644 \($0)" }.sorted()
-        + ["755 usr/sbin/corosync-edit"])
+        + ["755 usr/bin/corosync-edit"])
     for completion in completions {
       #expect(try CommandFile.text(folder[completion]).contains("corosync-edit"), "\(completion)")
     }
     #expect(
-      try CommandFile.text(folder[unit]).contains("ExecStart=/usr/sbin/corosync-edit guard\n"))
+      try CommandFile.text(folder[unit]).contains("ExecStart=/usr/bin/corosync-edit guard\n"))
     let version = try CommandProcess.run([folder["usr/sbin/corosync-edit"], "--version"])
     #expect(version.status == 0, "\(version)")
     let removed = try make("uninstall", "PREFIX=/usr")
@@ -49,54 +49,24 @@ struct MakeTests {
     let place = try #require(plan.lines.firstIndex { $0.hasPrefix(build) }, "\(plan)")
     let copy =
       "install -D -m 0755 \".build/release/corosync-edit\" "
-      + "\"\(folder.path)/usr/local/sbin/corosync-edit\""
+      + "\"\(folder.path)/usr/local/bin/corosync-edit\""
     #expect(plan.lines[place...].contains(copy), "\(plan)")
   }
 
-  /// Runs the tests with a stand-in for `swift`, which prints a text and ends with a status.
-  private func run(
-    _ log: String, status: Int, of command: String = "test"
-  ) throws -> CommandResult {
-    let output = try folder.write("output", log)
-    let swift = try folder.write(
-      "swift", "#!/bin/sh\n[ $1 = \(command) ] || exit 0\ncat \(output)\nexit \(status)\n",
-      mode: 0o755)
-    let variables = ["SWIFT": swift, "TEST_LOG": folder["log"]]
-    return try CommandProcess.run(
-      [Repository.path("Tests/run")],
-      environment: CommandProcess.plainEnvironment.merging(variables) { $1 })
+  @Test func `the program of an earlier build in sbin becomes a link`() throws {
+    try folder.makeFolder("sbin")
+    try folder.write("sbin/corosync-edit", "earlier", mode: 0o755)
+    #expect(try make("install", "PREFIX=", "PROGRAM=/bin/true").status == 0)
+    let link = try CommandProcess.run(["readlink", folder["sbin/corosync-edit"]])
+    #expect(link.lines == ["../bin/corosync-edit"])
+    #expect(try make("uninstall", "PREFIX=").status == 0)
+    #expect(try CommandFile.names(in: folder["sbin"]) == [])
   }
 
-  private static let issue = """
-    ✘ Test two() recorded an issue at Two.swift:4:5: Expectation failed: false
-    ↳ status 1, output "first
-      ✔ Test run with 9 tests in 1 suite passed after 1.0 seconds.
-      ", errors ""
-    """
-
-  @Test func `a run of the tests ends with what failed`() throws {
-    let closing = "✘ Test run with 3 tests in 1 suite failed after 0.1 seconds with 1 issue."
-    let noise = String(repeating: "◇ Test one() started.\n✔ Test one() passed.\n", count: 900)
-    let run = try run("\(noise)\(Self.issue)\n\(noise)\(closing)\n", status: 1)
-    #expect(run.status == 1)
-    #expect(run.output.hasSuffix("\n== what failed\n\n\(Self.issue)\n\n\(closing)\n"), "\(run)")
-    #expect(run.lines.count < 12 && run.lines.first?.hasSuffix(" is \(folder["log"])") == true)
-    #expect(try CommandFile.text(folder["log"]).hasPrefix(noise))
-  }
-
-  @Test func `a run without a failure says little`() throws {
-    let closing = "✔ Test run with 2 tests in 1 suite passed after 0.1 seconds."
-    let run = try run("◇ Test one() started.\n✔ Test one() passed.\n\(closing)\n", status: 0)
-    #expect(run.status == 0)
-    #expect(run.lines.dropFirst(2) == [closing], "\(run)")
-  }
-
-  /// Without the last line of the runner nothing is known to have passed, whatever its status.
-  @Test(arguments: [("test", 0), ("test", 1), ("build", 1)])
-  func `a run that did not come to its end says why`(command: String, status: Int) throws {
-    let error = "/x/A.swift:1:1: error: cannot find 'a' in scope"
-    let run = try run("\(error)\n[1/2] Compiling\n", status: status, of: command)
-    #expect(run.status == 1)
-    #expect(run.lines.dropFirst(command == "build" ? 1 : 2).first == error, "\(run)")
+  @Test func `the program survives where sbin is a link to bin`() throws {
+    try folder.makeFolder("bin")
+    _ = try CommandProcess.run(["ln", "-s", "bin", folder["sbin"]])
+    #expect(try make("install", "PREFIX=", "PROGRAM=/bin/true").status == 0)
+    #expect(try files().contains("755 bin/corosync-edit"))
   }
 }

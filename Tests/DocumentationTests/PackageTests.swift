@@ -1,3 +1,4 @@
+import Glibc
 import TestSupport
 import Testing
 
@@ -55,8 +56,9 @@ struct PackageTests {
     }
     let expected = [
       "./lib/systemd/system/corosync-edit-guard.service",
+      "./usr/bin/corosync-edit",
       "./usr/lib/tmpfiles.d/corosync-edit.conf",
-      "./usr/sbin/corosync-edit",
+      "./usr/sbin/corosync-edit -> ../bin/corosync-edit",
       "./usr/share/bash-completion/completions/corosync-edit",
       "./usr/share/doc/corosync-edit/Documentation/tour.md",
       "./usr/share/doc/corosync-edit/Examples/corosync.conf",
@@ -75,6 +77,7 @@ struct PackageTests {
     #expect(package.hasPrefix(folder["corosync-edit-1.2.3-1."]))
     let files = try run("rpm", "--dbpath", folder["rpm"], "--query", "--list", "--package", package)
     let expected = [
+      "/usr/bin/corosync-edit",
       "/usr/lib/systemd/system/corosync-edit-guard.service",
       "/usr/lib/tmpfiles.d/corosync-edit.conf",
       "/usr/sbin/corosync-edit",
@@ -83,6 +86,16 @@ struct PackageTests {
       "/usr/share/man/man8/corosync-edit-set.8",
     ]
     #expect(Set(expected).subtracting(files.lines) == [], "\(files)")
+  }
+
+  @Test(.enabled(if: geteuid() == 0, "needs root"))
+  func `the RPM package can be installed where sbin is a link to bin`() throws {
+    let script = """
+      mkdir -p "$0/usr/bin" && ln -s bin "$0/usr/sbin"
+      rpm --root "$0" --install --nodeps --noscripts "$1" && "$0/usr/sbin/corosync-edit"
+      """
+    let result = try run("sh", "-c", script, folder["root"], make("rpm"))
+    #expect(result.status == 0, "\(result)")
   }
 
   @Test(arguments: [false, true])

@@ -16,6 +16,21 @@ struct ReadmeTests {
     }
   }
 
+  /// Whoever registers such a name would get code run on cluster nodes.
+  @Test(.enabled(if: try Repository.text("Packaging/repository").isEmpty, "the names are ours"))
+  func `nothing is installed by a name that is not ours`() throws {
+    let patterns = [
+      "(pipx?|uv tool) (run|install) corosync.edit", #"dependencies: \[corosync.edit"#,
+      "(github.com/|uses: )[[:alnum:]-]+/corosync-edit",
+    ]
+    let places = [
+      "README.md", "CHANGELOG.md", "Documentation", "Examples", "Packaging/ansible", "Sources",
+    ]
+    let found = try CommandProcess.run(
+      ["grep", "-rnE", patterns.joined(separator: "|")] + places.map(Repository.path))
+    #expect(found.status == 1, "\(found)")
+  }
+
   @Test func `the program shown is one of the examples`() throws {
     let example = try Repository.text("Examples/read-token/ReadToken.swift")
     let programs = libraries.blocks("swift").map { $0.lines.joined(separator: "\n") + "\n" }

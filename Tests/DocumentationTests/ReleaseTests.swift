@@ -15,10 +15,10 @@ import Testing
         Sources/corosync-edit/CorosyncEditCommand.swift "$HOME/repository"
       cd "$HOME/repository"
       printf '# Changelog\\n\\n## 0.1.0 (unreleased)\\n\\n- New.\\n\\n## 0.0.1\\n- Old.\\n' >CHANGELOG.md
-      # Like a repository that has no address yet, also if this one has.
+      # If this repository has been released, its pages name its own addresses.
       name=$(sed 's#https://github.com/##' Packaging/repository)
-      sed -i -e "s#$(cat Packaging/image-name)#REGISTRY/IMAGE#g" -e "s#$name#OWNER/corosync-edit#g" \
-        README.md Documentation/*.md Examples/ci/*
+      [ -z "$name" ] || sed -i -e "s#$(cat Packaging/image-name)#REGISTRY/IMAGE#g" \
+        -e "s#$name#Some-One/corosync-edit#g" README.md Documentation/*.md Examples/ci/*
       echo example.org/tool >Packaging/image-name
       echo https://github.com/Some-One/corosync-edit >Packaging/repository
       git init -q && git add . && git commit -qm first
@@ -65,8 +65,9 @@ import Testing
     for text in ["One/corosync-edit@9.8.7", "example.org/tool:9.8.7", "edit\n    rev: 9.8.7"] {
       #expect(examples.contains(text))
     }
-    try require(
-      "! grep -E 'OWNER/|REGISTRY/|no release to download' -r README.md Documentation Examples")
+    let placeholders = "(/path/to|[.][.]|actions)/corosync-edit|REGISTRY/|no release to download"
+    try require("! grep -E '\(placeholders)' -r README.md Documentation Examples")
+    try require("grep -q 'pipx run corosync-edit lint' README.md")
 
     #expect(try errors(of: "git tag 9.8.7; make release VERSION=9.8.7").contains("is released"))
     #expect(try errors(of: "make release VERSION=9.9.0").contains("no \"(unreleased)\" one"))
@@ -75,8 +76,7 @@ import Testing
   @Test func `the placeholder is no address`() throws {
     try require("echo REGISTRY/IMAGE >Packaging/image-name; git commit -qam none")
     #expect(try errors(of: "make release VERSION=9.8.7").contains("Packaging/image-name"))
-    try require(
-      "echo https://github.com/OWNER/corosync-edit >Packaging/repository; git commit -qam none")
+    try require(": >Packaging/repository; git commit -qam none")
     for target in ["release", "publish"] {
       #expect(
         try errors(of: "make \(target) VERSION=9.8.7 PACKAGES=.").contains("Packaging/repository"))

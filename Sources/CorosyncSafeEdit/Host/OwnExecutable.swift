@@ -12,6 +12,14 @@ package enum OwnExecutable {
   /// The name of the symbolic link beside the copy, by which the user can start it.
   static let linkName = "corosync-edit"
 
+  private static let packagedPath = "/usr/bin/corosync-edit"
+
+  /// Where to look if `PATH` lacks the program, as under cron. Earlier builds are in `sbin`.
+  private static let installedPaths = [
+    "/usr/local/bin/corosync-edit", "/usr/local/sbin/corosync-edit", packagedPath,
+    "/usr/sbin/corosync-edit",
+  ]
+
   private static let isThisProcess = Atomic(false)
 
   /// Uses the executable of this process from now on.
@@ -22,9 +30,7 @@ package enum OwnExecutable {
   static var path: FilePath {
     if isThisProcess.load(ordering: .acquiring) { return "/proc/self/exe" }
     let found = CorosyncStore.path(ofProgram: "corosync-edit")
-    // These folders are missing in the PATH of many users and services.
-    let usual = ["/usr/local/sbin/corosync-edit", "/usr/sbin/corosync-edit"]
-    return FilePath(found ?? usual.first { access($0, X_OK) == 0 } ?? usual[1])
+    return FilePath(found ?? installedPaths.first { access($0, X_OK) == 0 } ?? packagedPath)
   }
 
   /// The path of this program's executable if it is a sent copy; nil otherwise.

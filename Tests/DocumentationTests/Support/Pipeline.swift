@@ -35,8 +35,8 @@ struct Pipeline {
     try require(
       """
       git init -q hooks && cd \(Repository.root)
-      cp -r --parents .pre-commit-hooks.yaml pyproject.toml Makefile Packaging \
-        Sources/corosync-edit/CorosyncEditCommand.swift ~/hooks
+      cp -r --parents .pre-commit-hooks.yaml pyproject.toml Makefile Packaging LICENSE \
+        Package.swift Tests/Lab/install Sources/corosync-edit/CorosyncEditCommand.swift ~/hooks
       cd ~/hooks && git add . && git commit -qm hooks && git tag "$(Packaging/get_program.py --version)"
       sed "s#repo: .*#repo: $PWD#" \(Repository.path("Examples/ci/pre-commit-config.yaml")) >../hooks.yaml
       """, in: ".")

@@ -26,7 +26,8 @@ struct ServedRelease {
     guard made.status == 0 else { throw CommandFailure("\(made)") }
 
     server = try CommandProcess([
-      "python3", "-u", "-m", "http.server", "--bind", "127.0.0.1", "-d", folder["served"], "0",
+      "/usr/bin/python3", "-u", "-m", "http.server", "--bind", "127.0.0.1", "-d", folder["served"],
+      "0",
     ])
     for _ in 0..<6000 where server.linesSoFar.isEmpty { usleep(20_000) }
     guard let found = server.linesSoFar.first?.firstMatch(of: /http:\/\/[0-9.:]+/) else {

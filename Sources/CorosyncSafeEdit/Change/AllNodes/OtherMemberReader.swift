@@ -93,7 +93,7 @@ struct OtherMemberReader: UsesEditContext {
     if options.lacksProgram {
       throw .impossible(
         "each node has its own file, and corosync-edit, which changes them, is not installed here",
-        instead: "install it on this node, in /usr/sbin or in a folder of PATH")
+        instead: "install it on this node, in /usr/bin or in a folder of PATH")
     }
     return reach.connect(to: nodes, from: local, state: store.journal.directory.path)
   }
