@@ -1,6 +1,7 @@
 # make build      builds the program and its libraries for debugging
-# make test       runs all tests; installs the packages that they need
-# make check      runs the tests that need no corosync
+# make quick      builds and runs the tests of one MODULE, or those that match a FILTER; no daemon
+# make test       runs the tests for every change; installs the packages that they need
+# make test-all   runs all tests at full rounds on the optimized program, and the checks for a release
 # make simulate   runs RUNS changes, and as many of each job, in simulated clusters in which things fail
 # make bench      measures time and memory; needs valgrind and GNU time
 # make docs       writes the reference of the libraries as websites; fails if a comment is missing
@@ -17,13 +18,13 @@
 #                 the steps of a release; see Packaging/README.md
 # make packages   installs the Debian packages that building and testing need
 #
-# test, check, bench, demo and packages stop if this machine is a node of a cluster. ON_A_NODE=yes
+# The tests, bench, demo and packages stop if this machine is a node of a cluster. ON_A_NODE=yes
 # runs them anyway.
 
 # Without built-in rules, make never builds a program from a source file that lies beside it.
 MAKEFLAGS += --no-builtin-rules
 
-SWIFT ?= swift
+export SWIFT ?= swift
 
 # The folder for "make install". Packages put DESTDIR before it.
 PREFIX ?= /usr/local
@@ -53,36 +54,51 @@ bash_path = $(DESTDIR)$(PREFIX)/share/bash-completion/completions/corosync-edit
 zsh_path = $(DESTDIR)$(ZSH_COMPLETIONS)/_corosync-edit
 fish_path = $(DESTDIR)$(FISH_COMPLETIONS)/corosync-edit.fish
 
-.PHONY: build test check simulate bench docs demo install uninstall packages $(release) $(static)
+.PHONY: build quick test test-all check simulate bench docs demo
+.PHONY: install uninstall packages $(release) $(static)
 .PHONY: deb rpm wheel static archive static-wheel image dist test-dist release publish
 
 build:
 	$(SWIFT) build
 
-# The tests with clusters run after all others, which would take the processor from the daemons.
-test: packages
-	@SWIFT="$(SWIFT)" Tests/run $(or $(SWIFT_TEST_FLAGS),--last '^ClusterTests\.')
+quick: packages
+	@targets=$$(Tests/targets "$(MODULE)" "$$FILTER") && Tests/build tests $$targets
+	@Tests/run quick .build-tests --filter="$$FILTER"
 
-# The simulation runs last and alone, because it needs both processors.
-check: packages
-	@SWIFT="$(SWIFT)" COROSYNC_EDIT_CHECK=1 COROSYNC_EDIT_SIMULATE=800 \
-	  Tests/run $(or $(SWIFT_TEST_FLAGS),--last '^SimulationTests\.')
+test: packages
+	@Tests/build tests
+	@Tests/run standard .build-tests --filter="$$FILTER"
+
+test-all: packages
+	@Tests/build --optimized tests
+ifndef FILTER
+	.ci/check-libraries .build-optimized/release
+	Tests/reference .build-optimized/release
+	Tests/static
+	Tests/samples
+endif
+	@Tests/run all .build-optimized --filter="$$FILTER"
+
+# The name that packagers expect.
+check: quick
 
 RUNS ?= 20000
 
+# Without Tests/run, so that the runs use both cores and print their results.
 simulate: packages
-	@SWIFT="$(SWIFT)" COROSYNC_EDIT_CHECK=1 COROSYNC_EDIT_SIMULATE="$(RUNS)" \
-	  Tests/run --filter '^SimulationTests\.'
+	@Tests/build --optimized tests SimulationTests
+	@COROSYNC_TESTS=all COROSYNC_EDIT_SIMULATE="$(RUNS)" \
+	  .build-optimized/release/corosync-editPackageTests.xctest --testing-library swift-testing --quiet
 
 bench: packages
 	@Tests/Benchmarks/table
 
 docs: build
-	@SWIFT="$(SWIFT)" Tests/reference .build/debug
+	@Tests/reference .build/debug
 
 demo: packages
-	$(SWIFT) build --product corosync-edit
-	Tests/Lab/demo "$$($(SWIFT) build --show-bin-path)/corosync-edit"
+	@Tests/build program
+	Tests/Lab/demo .build-tests/release/corosync-edit
 
 install: $(PROGRAM)
 	install -D -m 0755 "$(PROGRAM)" "$(program_path)"

@@ -30,7 +30,7 @@ let package = Package(
     .target(name: "CorosyncConf"),
     .testTarget(
       name: "CorosyncConfTests",
-      dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport", "corosync-edit"],
+      dependencies: ["ConfTestSupport", "CorosyncConf", "TestSupport"],
       exclude: ["Rules/Golden"]),
 
     // MARK: What people are told of it
@@ -43,10 +43,10 @@ let package = Package(
     .testTarget(
       name: "CorosyncReportTests",
       dependencies: [
-        "CorosyncConf", "CorosyncReport", "CorosyncStore", "TestSupport", "corosync-edit",
-        .product(name: "SystemPackage", package: "swift-system"),
+        "ConfTestSupport", "CorosyncConf", "CorosyncReport", "CorosyncStore", "LintTestSupport",
+        "TestSupport", .product(name: "SystemPackage", package: "swift-system"),
       ],
-      exclude: ["Drawing/Golden", "Lint/Golden", "Lint/Schemas", "Lint/check"]),
+      exclude: ["Drawing/Golden", "Lint/Golden"]),
 
     // Former names of CorosyncReport, for programs that import them.
     .target(
@@ -139,7 +139,16 @@ let package = Package(
 
     .testTarget(
       name: "CommandTests",
-      dependencies: ["CorosyncConf", "CorosyncSafeEdit", "corosync-edit", "TestSupport"]),
+      dependencies: [
+        "ConfTestSupport", "CorosyncConf", "CorosyncReport", "CorosyncSafeEdit", "TestSupport",
+        "corosync-edit",
+      ]),
+    .testTarget(
+      name: "LintCommandTests",
+      dependencies: [
+        "CorosyncConf", "CorosyncReport", "LintTestSupport", "TestSupport", "corosync-edit",
+      ],
+      exclude: ["Golden", "Schemas", "check"]),
     .testTarget(
       name: "DocumentationTests",
       dependencies: [
@@ -207,6 +216,12 @@ let package = Package(
     // MARK: For the tests
 
     .target(name: "TestSupport", path: "Tests/TestSupport"),
+    .target(
+      name: "ConfTestSupport", dependencies: ["CorosyncConf", "TestSupport"],
+      path: "Tests/ConfTestSupport"),
+    .target(
+      name: "LintTestSupport", dependencies: ["CorosyncConf", "CorosyncReport", "TestSupport"],
+      path: "Tests/LintTestSupport"),
 
     // A disk in memory that can fail, and lose its power.
     .target(
@@ -230,9 +245,33 @@ for target in package.targets where target.type != .system {
       .enableUpcomingFeature("MemberImportVisibility"),
       .treatAllWarnings(as: .error),
     ]
-  // What tests do themselves takes less time than optimizing it, where the rest is built for release.
-  // But the simulation makes millions of calls itself.
-  if target.type == .test, target.name != "SimulationTests" {
-    target.swiftSettings?.append(.unsafeFlags(["-Onone"], .when(configuration: .release)))
-  }
+}
+
+// MARK: Switches for Tests/build
+
+/// Compiles a target of a release build as a debug build would: file by file, without the optimizer.
+let unoptimized = SwiftSetting.unsafeFlags(
+  [
+    "-Onone", "-no-whole-module-optimization", "-num-threads", "0", "-incremental",
+    "-enable-batch-mode",
+    // The compiler's checks of its own output only cost time here.
+    "-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none",
+  ],
+  .when(configuration: .release))
+
+/// Spares a test target a second expansion of its macros, and an index of the standard library.
+let leanTestModule = SwiftSetting.unsafeFlags(
+  ["-no-emit-module-separately", "-index-ignore-system-modules"], .when(configuration: .release))
+
+let skipsOptimizer = Context.environment["COROSYNC_EDIT_UNOPTIMIZED"] != nil
+for target in package.targets where target.type != .system {
+  // Optimizing a test takes longer than running it, except for the simulation.
+  let isPlainTest = target.isTest && target.name != "SimulationTests"
+  if skipsOptimizer || isPlainTest { target.swiftSettings?.append(unoptimized) }
+  if isPlainTest { target.swiftSettings?.append(leanTestModule) }
+}
+
+// SwiftPM links all test targets into one program, so "swift test --filter" builds them all.
+if let wanted = Context.environment["COROSYNC_EDIT_TEST_TARGETS"]?.split(separator: " ") {
+  package.targets.removeAll { $0.isTest && !wanted.contains(Substring($0.name)) }
 }

@@ -1,4 +1,4 @@
-# Runs .ci/run for every pull request, for the main branch, and before a release.
+# Runs .ci/run for every pull request and for the main branch. Other workflows call it for all tests.
 
 name: CI
 
@@ -7,6 +7,11 @@ on:
   push:
     branches: [main]
   workflow_call:
+    inputs:
+      target:
+        description: The make target that runs the tests.
+        type: string
+        required: true
 
 permissions:
   contents: read
@@ -22,7 +27,9 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: git config --system safe.directory "$PWD"
-      - run: .ci/run
+      - run: .ci/run "$TARGET"
+        env:
+          TARGET: ${{ inputs.target || 'test' }}
 
   # The container has no micromamba, with which .ci/run would install actionlint.
   workflows:

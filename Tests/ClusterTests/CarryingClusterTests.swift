@@ -4,7 +4,7 @@ import Testing
 
 /// Whole jobs on a cluster with a real Pacemaker, whose resources must not notice them.
 @Suite(
-  .serialized, .ownThread,
+  .serialized,
   .enabled(
     if: LabCluster.pacemakerObstacle == nil, Comment(rawValue: LabCluster.pacemakerObstacle ?? "")),
   .lab("--ssh", "--pacemaker"))

@@ -1,25 +1,25 @@
 import TestSupport
 import Testing
 
-// The suites of this file run in parallel, because their tests mostly wait. The tests within a suite
-// run one after the other. Add a test to the suite that ends first, if it fits there.
+// Tests/run gives each suite within these groups a process of its own, and runs several at once.
+// The tests of one suite share a lab, and run in the order of their file.
 
 /// Tests of the program in real clusters.
-@Suite(.serialized, .ownThread, .needsLab)
+@Suite(.serialized, .needsLab)
 struct ClusterTests {
   static let nodes = ["uno", "dos", "tres"]
 }
 
 /// Clusters that move to other networks, and clusters that lose nodes.
-@Suite(.serialized, .ownThread, .needsLab)
+@Suite(.serialized, .needsLab)
 struct MovingClusterTests {}
 
 /// Changes of all nodes, each of which has its own file.
-@Suite(.serialized, .ownThread, .needsLab)
+@Suite(.serialized, .needsLab)
 struct PlainClusterTests {}
 
 /// Whole jobs of an operator, such as adding a machine or finding a mistake on one node.
-@Suite(.serialized, .ownThread, .needsLab)
+@Suite(.serialized, .needsLab)
 struct JobTests {}
 
 extension CommandProcess {

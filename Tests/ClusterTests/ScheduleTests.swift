@@ -4,8 +4,8 @@ import Testing
 
 /// Faults in the middle of a change of all nodes, which must end as they do in the simulation.
 ///
-/// Each takes up to a minute, so `make test` tries one moment for each kind of fault.
-@Suite(.serialized, .ownThread, .needsLab)
+/// Each takes up to a minute, so `make test-all` tries one moment for each kind of fault.
+@Suite(.serialized, .needsLab)
 struct ScheduleTests {
   private let lab: LabCluster
   private let folder: String

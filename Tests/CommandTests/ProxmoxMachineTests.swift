@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Commands on a node of Proxmox VE whose corosync does not run.
-@Suite(.ownThread, .enabled(if: ProxmoxMachine.isPossible, "needs root and a mount namespace"))
+@Suite(.enabled(if: ProxmoxMachine.isPossible, "needs root and a mount namespace"))
 struct ProxmoxMachineTests {
   private static let shared = "/etc/pve/corosync.conf"
 

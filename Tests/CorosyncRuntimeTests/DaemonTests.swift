@@ -3,7 +3,7 @@ import Testing
 
 /// Tests with real daemons, one after the other because some stop or change them.
 @Suite(
-  "The running daemon", .serialized, .ownThread,
+  "The running daemon", .serialized,
   .enabled(if: LabCluster.canBeProbed, "needs root, network namespaces, corosync"),
   .lab("--nodes", "2"))
 struct DaemonTests {

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// The action, the GitLab job and the hooks, run on real histories of git.
-@Suite(.slow, .serialized, .ownThread) struct CITests {
+@Suite(.slow, .serialized) struct CITests {
   private static let raise = "s/config_version: 1/config_version: 2/"
   private static let move = "s/10.0.0.2/10.9.0.2/"
   private static let accept = "/10.9.0.2/i # corosync-edit: ignore link-address-changed new rack"

@@ -9,11 +9,11 @@ import Testing
   /// The only run that is wanted; nil for many.
   private static let chosen = number("COROSYNC_EDIT_SEED")
 
-  /// The number of runs that `make check` or `make simulate` asks for; nil for a few.
+  /// The number of runs that `make simulate` asks for; nil for a few.
   private static let wanted = number("COROSYNC_EDIT_SIMULATE")
 
-  /// The first seeds of two series, which run in parallel: always the same two, but `make check` and
-  /// `make simulate` take a new second one each time.
+  /// The first seeds of two series, which run in parallel: always the same two, but
+  /// `make simulate` takes a new second one each time.
   private static let starts: [UInt64] =
     chosen.map { [$0] } ?? [
       1_000_000_000, wanted == nil ? 1_500_000_000 : .random(in: 2_000_000_000...9_000_000_000),
@@ -22,6 +22,11 @@ import Testing
   /// The number of failed runs after which the others are not made.
   private static let failureLimit = 20
 
+  /// The number of runs to make, of which `make test-all` makes `full`.
+  private static func runs(_ full: Int) -> UInt64 {
+    wanted ?? UInt64(TestRun.rounds(full, few: full / 20))
+  }
+
   private static func number(_ name: String) -> UInt64? {
     getenv(name).flatMap { UInt64(String(cString: $0)) }
   }
@@ -29,7 +34,7 @@ import Testing
   /// The known results must not change a run either.
   @Test func aSeedAlwaysGivesTheSameRun() {
     let results = KnownResults()
-    for seed in Self.starts.flatMap({ $0..<($0 + 10) }) {
+    for seed in Self.starts.flatMap({ $0..<($0 + UInt64(TestRun.rounds(10))) }) {
       let mark = Simulation.run(seed: seed, results: .none).mark
       #expect(Simulation.run(seed: seed, results: results).mark == mark, "seed \(seed)")
     }
@@ -37,21 +42,21 @@ import Testing
 
   @Test(arguments: starts)
   func allNodesEndWithOneFileWhateverFails(from start: UInt64) {
-    simulate("changes", from: start, count: Self.wanted ?? 600) {
+    simulate("changes", from: start, count: Self.runs(600)) {
       Simulation.run(seed: $0, tellsStory: Self.chosen != nil, results: $1)
     }
   }
 
   @Test(arguments: starts)
   func proxmoxEndsWithOneFileBeforeItsWatchdog(from start: UInt64) {
-    simulate("pmxcfs", from: start, count: Self.wanted ?? 300) {
+    simulate("pmxcfs", from: start, count: Self.runs(300)) {
       Simulation.run(seed: $0, onPmxcfs: true, tellsStory: Self.chosen != nil, results: $1)
     }
   }
 
   @Test(arguments: SimulatedJob.Kind.allCases, starts)
   func aJobEndsDoneOrUndoneWhateverFails(_ job: SimulatedJob.Kind, from start: UInt64) {
-    simulate(job.rawValue, from: start, count: Self.wanted ?? 200) {
+    simulate(job.rawValue, from: start, count: Self.runs(200)) {
       JobSimulation.run(job, seed: $0, tellsStory: Self.chosen != nil, results: $1)
     }
   }
@@ -107,7 +112,9 @@ import Testing
   @Test(arguments: FaultSchedule.all)
   func aScheduleEndsAsInARealCluster(_ schedule: FaultSchedule) {
     let results = KnownResults()
-    let runs = (1...10).map { Simulation.run(schedule, seed: $0, results: results) }
+    let runs = (1...UInt64(TestRun.rounds(10))).map {
+      Simulation.run(schedule, seed: $0, results: results)
+    }
     #expect(Set(runs.map(\.end)) == [schedule.end])
     #expect(runs.flatMap(\.failures) == [])
   }

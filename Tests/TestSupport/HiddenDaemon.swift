@@ -9,5 +9,5 @@ public enum HiddenDaemon {
   }
 
   /// The requirements, for tests that are skipped.
-  public static let reason = "needs root, corosync and unshare"
+  public static let reason = "needs \"make test\", root, corosync and unshare"
 }

@@ -15,7 +15,7 @@ public final class LabCluster: Sendable {
   public static let pacemakerObstacle = obstacle(to: ["--pacemaker"])
 
   private static func obstacle(to options: [String]) -> String? {
-    guard TestRun.hasDaemons else { return "this run starts no daemons" }
+    guard TestRun.hasDaemons else { return "needs daemons; \"make test\" starts them" }
     do {
       let result = try CommandProcess.run([script, "check"] + options)
       return result.status == 0 ? nil : result.output

@@ -15,7 +15,7 @@ public struct ParserJudge {
 
   private static let program = "/usr/sbin/corosync"
 
-  public static let reason = "needs root and an installed corosync"
+  public static let reason = "needs \"make test\", root and an installed corosync"
 
   /// True if there is a daemon to ask.
   ///

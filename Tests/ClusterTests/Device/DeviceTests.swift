@@ -1,9 +1,9 @@
 import TestSupport
 import Testing
 
-/// Tests of the quorum device in real clusters, one after the other.
+/// Tests of the quorum device in real clusters.
 @Suite(
-  .serialized, .ownThread,
+  .serialized,
   .enabled(
     if: LabCluster.deviceObstacle == nil, Comment(rawValue: LabCluster.deviceObstacle ?? "")))
 struct DeviceTests {}

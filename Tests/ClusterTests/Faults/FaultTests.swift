@@ -3,7 +3,6 @@ import Testing
 
 /// Each call on a file fails once, with each of the usual errors of disks.
 @Suite(
-  .ownThread,
   .enabled(if: Availability.canTrace, "\(Availability.needsTracing)"))
 struct FaultTests {
   static let errors = ["ENOSPC", "EIO", "EROFS", "EACCES"]

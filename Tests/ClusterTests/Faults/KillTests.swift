@@ -6,7 +6,6 @@ import Testing
 ///
 /// These tests change a file without a cluster; ``FaultyClusterTests`` use a cluster.
 @Suite(
-  .ownThread,
   .enabled(if: Availability.canTrace, "\(Availability.needsTracing)"))
 struct KillTests {
   @Test func killedAnywhereOnAFile() throws {

@@ -105,7 +105,7 @@ struct MachineTests {
   }
 
   /// Each target that can install packages first checks that this is allowed.
-  @Test(arguments: ["test", "check", "demo", "packages"])
+  @Test(arguments: ["test", "test-all", "quick", "demo", "packages"])
   func eachTargetThatInstallsAsksFirst(_ target: String) throws {
     let plan = try CommandProcess.run(["make", "-n", "-C", Repository.path("."), target])
     #expect(plan.status == 0, "\(plan)")

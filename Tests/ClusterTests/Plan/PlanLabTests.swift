@@ -8,6 +8,6 @@ import Testing
 /// votequorum, and its sockets.
 ///
 /// These tests check the effects that ``ChangeKind`` expects, and no change of the program alters
-/// them. So `make test` tries a sample, while ``PlannedEffectTests`` checks the plan of every kind.
-@Suite(.serialized, .ownThread, .needsLab)
+/// them. So a run tries a sample, while ``PlannedEffectTests`` checks the plan of every kind.
+@Suite(.serialized, .needsLab)
 struct PlanLabTests {}

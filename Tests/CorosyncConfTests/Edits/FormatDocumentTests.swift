@@ -67,7 +67,7 @@ import Testing
   @Test(arguments: [Layout.Indentation.tab, .blanks(2), .blanks(8)])
   func generatedFilesKeepMeaningAndComments(_ indentation: Layout.Indentation) throws {
     var generator = ConfigurationGenerator(seed: 3)
-    for number in 0..<300 {
+    for number in 0..<TestRun.rounds(300) {
       let document = Document(generator.next(), release: .debian12)
       let format = FormatDocument(Layout(indentation: indentation))
       let result = try format.apply(to: document)
@@ -81,7 +81,7 @@ import Testing
     var generator = ConfigurationGenerator(seed: 4)
     var mutator = ConfigurationMutator(seed: 5)
     var readable = 0
-    for number in 0..<1500 {
+    for number in 0..<TestRun.rounds(1500) {
       let release = number % 2 == 0 ? Release.debian12 : .newest
       let document = Document(mutator.mutate(generator.next()), release: release)
       guard document.isWellFormed, !document.hidesSections else { continue }
@@ -92,7 +92,7 @@ import Testing
         try FormatDocument().edits(in: DocumentIndex(result)).isEmpty,
         "seeds 4 and 5, file \(number)")
     }
-    #expect(readable > 300)
+    #expect(readable > TestRun.rounds(300))
   }
 
   /// True if no line ends in blanks, no two blank lines follow each other, and the last line has an

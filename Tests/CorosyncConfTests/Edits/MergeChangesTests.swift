@@ -263,7 +263,7 @@ import Testing
     var random = SplitMix64(seed: Self.seed)
     var generator = ConfigurationGenerator(seed: Self.seed)
     var merged = 0
-    for number in 0..<400 {
+    for number in 0..<TestRun.rounds(400) {
       let base = Document(generator.next(), release: .debian12)
       guard base.isWellFormed else { continue }
       let first = try Self.changed(base, &random)
@@ -281,6 +281,6 @@ import Testing
         """)
       merged += 1
     }
-    #expect(merged > 100)
+    #expect(merged > TestRun.rounds(100))
   }
 }

@@ -22,7 +22,7 @@ struct SetKeyPropertyTests {
     var random = SplitMix64(seed: Self.seed)
     var generator = ConfigurationGenerator(seed: Self.seed)
     var count = 0
-    for file in 0..<320 {
+    for file in 0..<TestRun.rounds(320) {
       let document = Document(generator.next(), release: Self.release)
       for isNew in [false, true] {
         guard let path = path(in: document, isNew: isNew, &random) else { continue }
@@ -31,7 +31,7 @@ struct SetKeyPropertyTests {
         try body(Sample(document: document, path: path, isNew: isNew, name: name), &random)
       }
     }
-    #expect(count > 500)
+    #expect(count > TestRun.rounds(500))
   }
 
   /// The path of a random key, or of a new key in a random section, with positions as selectors.

@@ -88,7 +88,7 @@ struct SetQuorumTests {
   @Test func bytesOutsideTheEditsStay() throws {
     var random = SplitMix64(seed: 44)
     var count = 0
-    for _ in 0..<300 {
+    for _ in 0..<TestRun.rounds(300) {
       let options = QuorumOption.allCases.shuffled(using: &random).prefix(random.number(1...3))
         .map { SetQuorum.Assignment($0, value(of: $0, using: &random)) }
       let document = document()
@@ -103,7 +103,7 @@ struct SetQuorumTests {
       #expect(new.isWellFormed && isSubsequence(kept, of: new.bytes), "seed 44: \(operation)")
       #expect(try operation.edits(in: DocumentIndex(new)).isEmpty, "seed 44: \(operation)")
     }
-    #expect(count > 100)
+    #expect(count > TestRun.rounds(100))
   }
 
   private func value(

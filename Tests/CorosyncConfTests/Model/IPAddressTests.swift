@@ -28,7 +28,7 @@ struct IPAddressTests {
     let parts = [
       "0", "1", "10", "255", "256", "01", "ffff", "F00", "12345", "g", "-1", "+1", "",
     ]
-    for _ in 0..<20_000 {
+    for _ in 0..<TestRun.rounds(20_000) {
       let separators = random.pick([[":"], [":", ":", "::"], ["."], [":", "::", ".", ".", "."]])
       var text = random.chance(20) ? "::" : ""
       for _ in 0..<random.number(1...9) {

@@ -8,7 +8,7 @@ struct ProjectionDaemonTests {
   @Test func theProjectionEqualsTheMapOfADaemonThatWasStartedOnTheFile() throws {
     let seed = SplitMix64.seed(default: 1)
     var generator = ConfigurationGenerator(seed: seed)
-    let files = (0..<100).map { _ in generator.next() }
+    let files = (0..<TestRun.rounds(100)).map { _ in generator.next() }
     for (index, (file, outcome)) in zip(files, try ProjectionJudge.judge(files, .start))
       .enumerated()
     {
@@ -100,7 +100,7 @@ struct ProjectionRefusalTests {
     let seed = SplitMix64.seed(default: 2)
     var generator = ConfigurationGenerator(seed: seed)
     var mutator = ConfigurationMutator(seed: seed)
-    let files = (0..<1500).map { _ in mutator.mutate(generator.next()) }
+    let files = (0..<TestRun.rounds(1500)).map { _ in mutator.mutate(generator.next()) }
     let outcomes = try ProjectionJudge.judge(files, .check)
     var refused = 0
     for (index, (file, outcome)) in zip(files, outcomes).enumerated() {

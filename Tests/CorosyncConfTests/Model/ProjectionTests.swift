@@ -144,7 +144,7 @@ struct ProjectionTests {
     var generator = ConfigurationGenerator(seed: seed)
     var mutator = ConfigurationMutator(seed: seed)
     for release in [Release(3, 1, 0), .debian12, .newest] {
-      for _ in 0..<300 {
+      for _ in 0..<TestRun.rounds(300) {
         let projection = project(mutator.mutate(generator.next()), release: release)
         let keys = projection.entries.map(\.key)
         #expect(zip(keys, keys.dropFirst()).allSatisfy(<), "seed \(seed)")

@@ -52,7 +52,7 @@ struct RuntimeSettingsDaemonTests {
   @Test func theSettingsEqualTheRunningDaemons() throws {
     let seed = SplitMix64.seed(default: 1)
     var generator = TimerFileGenerator(seed: seed)
-    let files = (0..<64).map { _ in generator.next() }
+    let files = (0..<TestRun.rounds(64)).map { _ in generator.next() }
     var refused = 0
     for (index, (file, outcome)) in zip(files, try ProjectionJudge.judge(files, .start))
       .enumerated()
@@ -71,7 +71,7 @@ struct RuntimeSettingsDaemonTests {
         difference.isEmpty,
         "seed \(seed), file \(index):\n\(String(decoding: file, as: UTF8.self))")
     }
-    #expect(files.count - refused >= 50)
+    #expect(files.count - refused >= TestRun.rounds(50))
   }
 
   private func line(of setting: RuntimeSettings.Setting) -> String {

@@ -2,6 +2,8 @@ import CorosyncConf
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
+
 struct ConfigurationDifferenceTests {
   /// The differences as `NAME: OLD > NEW`.
   private func difference(_ old: String, _ new: String) -> [String] {
@@ -72,7 +74,7 @@ struct ConfigurationDifferenceTests {
     let seed: UInt64 = 8
     var generator = ConfigurationGenerator(seed: seed)
     var mutator = ConfigurationMutator(seed: seed)
-    for index in 0..<200 {
+    for index in 0..<TestRun.rounds(200) {
       let bytes = index % 2 == 0 ? generator.next() : mutator.mutate(generator.next())
       let configuration = Configuration(Document(bytes))
       let difference = ConfigurationDifference(from: configuration, to: configuration)

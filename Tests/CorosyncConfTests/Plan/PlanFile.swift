@@ -1,5 +1,7 @@
 import CorosyncConf
 
+@testable import ConfTestSupport
+
 /// A file whose parts a test can change.
 struct PlanFile: Sendable {
   var totem = "version: 2\nconfig_version: 1"
@@ -8,7 +10,7 @@ struct PlanFile: Sendable {
   ]
   var rest = ""
 
-  var configuration: Configuration { CorosyncConfTests.configuration(text) }
+  var configuration: Configuration { ConfTestSupport.configuration(text) }
 
   var text: String {
     "totem {\n\(totem)\n}\nnodelist {\n\(nodes.map { "node {\n\($0)\n}\n" }.joined())}\n\(rest)\n"

@@ -96,7 +96,7 @@ struct QuorumDangerTests {
     let seed = SplitMix64.seed(default: 20)
     var random = SplitMix64(seed: seed)
     var counts = (safe: 0, split: 0)
-    for _ in 0..<300 {
+    for _ in 0..<TestRun.rounds(300) {
       let settings = Self.settings(using: &random)
       guard settings.startFaults.isEmpty, QuorumCluster.running(settings).hasQuorum else {
         continue
@@ -109,7 +109,7 @@ struct QuorumDangerTests {
       if isSplit { counts.split += 1 } else { counts.safe += 1 }
       #expect((settings.danger != nil) == isSplit, "seed \(seed): \(settings)")
     }
-    #expect(counts.safe > 50 && counts.split > 50, "\(counts)")
+    #expect(counts.safe > TestRun.rounds(50) && counts.split > TestRun.rounds(50), "\(counts)")
   }
 
   private static func settings(using random: inout SplitMix64) -> QuorumSettings {

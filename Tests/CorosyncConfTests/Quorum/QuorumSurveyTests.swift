@@ -80,7 +80,7 @@ struct QuorumSurveyTests {
   /// The ids of nodes make no difference unless they break a tie.
   @Test func idsAreOnlyNames() {
     var random = SplitMix64(seed: 43)
-    for _ in 0..<100 {
+    for _ in 0..<TestRun.rounds(100) {
       let count = UInt32(random.number(2...6))
       let options = random.chance(50) ? ["last_man_standing: 1"] : []
       let order = (1...count).shuffled(using: &random)
@@ -109,7 +109,7 @@ struct QuorumSurveyTests {
   /// Without options at most one part of a cluster is quorate, whatever the votes.
   @Test func majoritiesAreAlone() {
     var random = SplitMix64(seed: 41)
-    for _ in 0..<200 {
+    for _ in 0..<TestRun.rounds(200) {
       let count = UInt32(random.number(2...7))
       var votes: [UInt32: UInt32] = [:]
       for id in 1...count { votes[id] = UInt32(random.number(1...4)) }

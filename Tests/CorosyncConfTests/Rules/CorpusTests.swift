@@ -3,6 +3,8 @@ import Glibc
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
+
 /// Files of real clusters, from the folder that `COROSYNC_CORPUS` names.
 @Suite(.enabled(if: Corpus.isAvailable, "\(Corpus.reason)")) struct CorpusTests {
   @Test func noFileThatTheDaemonTakesHasAnError() throws {

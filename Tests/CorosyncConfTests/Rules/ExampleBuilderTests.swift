@@ -2,6 +2,8 @@ import CorosyncConf
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
+
 /// The examples and repairs of all rules.
 struct ExampleBuilderTests {
   @Test(arguments: ExampleCase.all)

@@ -2,6 +2,8 @@ import CorosyncConf
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
+
 /// Typical mistakes that more than one rule could report.
 struct FieldMistakeTests {
   private func findings(_ text: String) -> [Diagnostic] {

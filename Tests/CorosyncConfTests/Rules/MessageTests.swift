@@ -2,6 +2,8 @@ import CorosyncConf
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
+
 /// Messages and places of findings that are not obvious.
 struct MessageTests {
   private func findings(_ text: String, _ release: Release = .debian12) -> [Diagnostic] {

@@ -8,14 +8,14 @@ import Testing
     let rules = HazardRuleSet(HazardRuleSet.standard.rules.filter { $0.ids == ["node-id-changed"] })
     var random = SplitMix64(seed: 11)
     var count = 0
-    for number in 0..<400 {
+    for number in 0..<TestRun.rounds(400) {
       let (old, new) = (configuration(&random), configuration(&random))
       let found = rules.hazards(of: HazardSubject(from: old, to: new)).compactMap(\.range)
       let expected = Self.expected(from: old, to: new)
       #expect(found == expected, "seed 11, pair \(number)")
       count += found.count
     }
-    #expect(count > 20)
+    #expect(count > TestRun.rounds(20))
   }
 
   private func configuration(_ random: inout SplitMix64) -> Configuration {

@@ -2,6 +2,8 @@ import CorosyncConf
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
+
 /// The effect of repairs on what the daemon loads, and what the rules say about it.
 struct RepairTests {
   @Test(arguments: ExampleCase.all) func aRuleSaysWhatItsRepairsDo(_ example: ExampleCase) throws {
@@ -33,8 +35,9 @@ struct RepairTests {
     var faults = FaultGenerator(seed: seed)
     var valid = ConfigurationGenerator(seed: seed)
     var mutator = ConfigurationMutator(seed: seed)
-    let good = (0..<80).map { _ in valid.next() }
-    let files = (0..<400).map { _ in faults.next() } + good + good.map { mutator.mutate($0) }
+    let good = (0..<TestRun.rounds(80)).map { _ in valid.next() }
+    let files =
+      (0..<TestRun.rounds(400)).map { _ in faults.next() } + good + good.map { mutator.mutate($0) }
     let counts = try Self.tryAll(files) { "seed \(seed), file \($0)" }
     print("repairs of \(files.count) generated files, and those that change the map: \(counts)")
     #expect(counts.count > 5)

@@ -1,6 +1,8 @@
 import CorosyncConf
 import Testing
 
+@testable import ConfTestSupport
+
 /// Sections that have become one because the lines between them were lost.
 struct SectionsSharingBracesTests {
   private struct Part: Sendable, CustomTestStringConvertible {

@@ -30,7 +30,7 @@ struct ParserPropertyTests {
   ) {
     let seed: UInt64 = 2
     var random = SplitMix64(seed: seed)
-    for index in 0..<count {
+    for index in 0..<TestRun.rounds(count) {
       let bytes = make(&random)
       let fault = Self.fault(in: Document(bytes, release: release), of: bytes)
       #expect(fault == nil, "seed \(seed), file \(index): \(visible(bytes))")

@@ -27,7 +27,7 @@ struct SyntaxFixtureTests {
     let seed: UInt64 = 1
     var random = SplitMix64(seed: seed)
     let judge = try ParserJudge()
-    for index in 0..<400 {
+    for index in 0..<TestRun.rounds(400) {
       let bytes = SyntaxNoise.statements(&random)
       let document = Document(bytes, release: .debian12)
       let verdict = try judge.verdict(on: bytes)

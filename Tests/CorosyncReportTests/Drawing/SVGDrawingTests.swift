@@ -49,7 +49,7 @@ struct SVGDrawingTests {
     let seed: UInt64 = 20_261_128
     var generator = ConfigurationGenerator(seed: seed)
     var random = SplitMix64(seed: seed)
-    for _ in 0..<60 {
+    for _ in 0..<TestRun.rounds(60) {
       var bytes = generator.next()
       for _ in 0..<random.number(0...6) {
         guard let place = random.index(in: bytes) else { continue }

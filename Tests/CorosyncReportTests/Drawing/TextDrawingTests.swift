@@ -33,7 +33,7 @@ struct TextDrawingTests {
 
   @Test(arguments: [30, 40, 60, 80, 132]) func fitsAnyWidthAndLosesNothing(width: Int) {
     var random = SplitMix64(seed: UInt64(width))
-    for _ in 0..<40 {
+    for _ in 0..<TestRun.rounds(40) {
       let sample = Sample(nodes: random.number(1...40), links: random.number(1...8))
       let text = sample.drawing().text(width: width)
       #expect(Self.widest(text) <= width, "\(width): \(text)")

@@ -122,7 +122,8 @@ import Testing
       }
     }
     let files = every + LineMutation.some(2000 - every.count, of: Self.files, seed: seed)
-    expectNothingLost(files.enumerated().map { ("seed \(seed), file \($0)", $1) }, repairs: 50)
+    let named = files.enumerated().map { ("seed \(seed), file \($0)", $1) }
+    expectNothingLost(TestRun.inputs(named, every: 11), repairs: TestRun.rounds(50, few: 2))
   }
 
   @Test(.enabled(if: Corpus.isAvailable, "\(Corpus.reason)"))

@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import CorosyncReport
+@testable import LintTestSupport
 
 /// The language server, called without a process.
 struct LanguageServerTests {
@@ -59,7 +60,7 @@ struct LanguageServerTests {
   @Test func `changes of parts give the same text as a whole one`() {
     var random = SplitMix64(seed: SplitMix64.seed(default: 14))
     let pieces = ["a", "\n", "\r", "\r\n", "é", "🦊", "ab\ncd", ""]
-    for _ in 0..<300 {
+    for _ in 0..<TestRun.rounds(300) {
       var text = EditorText(
         (0..<12).map { _ in random.pick(pieces) }.joined(), random.pick([.utf8, .utf16]))
       for _ in 0..<8 {

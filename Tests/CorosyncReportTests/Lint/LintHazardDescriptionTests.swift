@@ -3,6 +3,8 @@ import CorosyncReport
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 /// The findings of `lint --base` about a change.
 struct LintHazardDescriptionTests {
   struct Change: CustomTestStringConvertible {
@@ -135,17 +137,6 @@ struct LintHazardDescriptionTests {
     #expect(findings(from: goodFile, to: all).map(\.rule).contains("quorum-lost"))
   }
 
-  @Test func `other line ends need no version, and a baseline hides no change`() throws {
-    let bench = try LintBench()
-    try bench.write("old", goodFile)
-    try bench.write("corosync.conf", goodFile.replacing("\n", with: "\r\n"))
-    #expect(try !bench.lint("--base", "old", ".").output.contains("config-version-not-raised"))
-    try bench.write("corosync.conf", Self.moved)
-    _ = try bench.lint("--base", "old", "--baseline", "known", "--update-baseline", ".")
-    let later = try bench.lint("--base", "old", "--baseline", "known", ".")
-    #expect(later.output.contains("link-address-changed"), "\(later)")
-  }
-
   @Test func `another mistake does not hide a change`() {
     let wrong = { (text: String) in text.replacing("transport: knet", with: "token: 1") }
     #expect(
@@ -166,30 +157,5 @@ struct LintHazardDescriptionTests {
       findings(from: accepted, to: again).first?.notes.first?.message.contains("new reason") == true
     )
     #expect(findings(from: accepted, to: again.replacing("new rack", with: "typo")).isEmpty)
-  }
-
-  @Test(arguments: ["text", "json", "sarif", "github", "gitlab", "junit"])
-  func `every format has the finding and its command`(_ format: String) throws {
-    let bench = try LintBench()
-    try bench.write("old", goodFile)
-    try bench.write("corosync.conf", Self.moved)
-    let result = try bench.lint(
-      "--base", "old", "--select", "link-address-changed", "--format", format, "corosync.conf")
-    #expect(result.status == 1 && result.output.contains(Self.inSteps), "\(result)")
-    #expect(result.output.contains("link-address-changed") && result.output.contains("13"))
-  }
-
-  @Test(arguments: ["  config_version: 1\n", ""])
-  func `a forgotten version is raised, but only with --unsafe`(_ line: String) throws {
-    let bench = try LintBench()
-    let changed = goodFile.replacing("  config_version: 1\n", with: line) + "# changed\n"
-    try bench.write("old", goodFile)
-    try bench.write("corosync.conf", changed)
-    #expect(try bench.lint("--base", "old", "--fix", "corosync.conf").status == 1)
-    #expect(try bench.text("corosync.conf") == changed)
-    #expect(try bench.lint("--base", "old", "--fix", "--unsafe", "corosync.conf").status == 0)
-    #expect(
-      try bench.text("corosync.conf")
-        == goodFile.replacing("config_version: 1", with: "config_version: 2") + "# changed\n")
   }
 }

@@ -3,6 +3,8 @@ import CorosyncReport
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 struct OtherProgramFileDetectorTests {
   private static let indented = goodFile.split(separator: "\n").map { "    \($0)\n" }.joined()
   private static let configMap =

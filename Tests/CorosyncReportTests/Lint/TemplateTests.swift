@@ -3,82 +3,9 @@ import CorosyncReport
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 struct TemplateTests {
-  /// The tags of a language for a value, a loop, and a condition with two branches.
-  struct Language: CustomTestStringConvertible {
-    let testDescription: String
-    let value: String
-    let loop: (open: String, close: String)
-    let condition: (open: String, other: String, close: String)
-
-    /// A correct template.
-    var text: String {
-      """
-      # Written by \(value)
-      totem {
-        version: 2
-        cluster_name: shop-\(value)
-        crypto_cipher: \(value)
-        crypto_hash: sha256
-      \(condition.open)
-        token: \(value)
-      \(condition.other)
-        token: 4000
-      \(condition.close)
-      }
-      nodelist {
-      \(loop.open)
-        node {
-          nodeid: \(value)
-          name: \(value)
-          ring\(value)_addr: 10.0.0.\(value)
-        }
-      \(loop.close)
-      }
-      quorum {
-        provider: corosync_votequorum
-      \(condition.open)
-        two_node: 1
-      \(condition.close)
-      }
-
-      """
-    }
-  }
-
-  static let jinja = Language(
-    testDescription: "Jinja", value: #"{{ a["}}"] | d({'b': {}}) }}"#,
-    loop: ("{%- for h in hosts %}{# it's all #}", "{%- endfor %}"),
-    condition: ("{% if a %}", "{% elif b -%}", "{% endif %}"))
-
-  static let languages = [
-    jinja,
-    Language(
-      testDescription: "ERB", value: "<%= @a.map { |b| b.end } %>",
-      loop: ("<% @a.each do |b| next if b == 'end' -%>", "<% end -%>"),
-      condition: ("<% if @a =~ /'{/ # do %>", "<% else %>", "<% end %>")),
-    Language(
-      testDescription: "ERB with braces and case", value: "<%= if a then 1 else 2 end %>",
-      loop: ("<% a.each { |b| %>", "<% } %>"),
-      condition: ("<% case a %><% when 1 %>", "<% when 2 %>", "<% end %>")),
-    Language(
-      testDescription: "EPP", value: "<%= $a %>", loop: ("<% $a.each |$b| { -%>", "<% } -%>"),
-      condition: ("<% if $a { -%>", "<% } elsif $b { -%>", "<% } -%>")),
-    Language(
-      testDescription: "Go", value: "{{ $a.Name }}",
-      loop: ("{{- range $i, $a := .Nodes }}{{/* it's all */}}", "{{- end }}"),
-      condition: ("{{ if .A }}{{ $b := 1 }}", "{{ else }}", "{{ end }}")),
-    Language(
-      testDescription: "Mustache", value: "{{{a}}}", loop: ("{{#nodes}}", "{{/nodes}}"),
-      condition: ("{{#if a}}", "{{else}}", "{{/if}}")),
-    Language(
-      testDescription: "Terraform", value: "${a[0]}", loop: ("%{ for a in b ~}", "%{ endfor ~}"),
-      condition: ("%{ if a }", "%{~ else }", "%{ endif }")),
-    Language(
-      testDescription: "Mako", value: "${a}", loop: ("% for a in b:", "% endfor"),
-      condition: ("% if a:", "% else:", "% endif")),
-  ]
-
   /// The findings about a template, each as its line and rule.
   private func found(_ text: String, named name: String = "corosync.conf.j2") -> [String] {
     var options = LintOptions()
@@ -92,13 +19,15 @@ struct TemplateTests {
     goodFile.replacing("example", with: "{{ a }}").replacing("totem {", with: "totem {\n\(lines)")
   }
 
-  @Test(arguments: languages, ["corosync.conf.tpl", "-"])
-  func `a correct template has no finding`(language: Language, name: String) {
+  @Test(arguments: TemplateSample.all, ["corosync.conf.tpl", "-"])
+  func `a correct template has no finding`(language: TemplateSample, name: String) {
     #expect(found(language.text, named: name) == [])
     #expect(found(language.text.replacing("\n", with: "\r\n"), named: name) == [])
   }
 
-  @Test(arguments: languages) func `mistakes are found in each branch`(language: Language) {
+  @Test(arguments: TemplateSample.all) func `mistakes are found in each branch`(
+    language: TemplateSample
+  ) {
     let text = [
       ("sha256", "sha265"), ("token: 4000", "token: 4s"),
       ("  token: \(language.value)", "tokne: 1"),
@@ -112,7 +41,7 @@ struct TemplateTests {
       ])
   }
 
-  @Test(arguments: languages) func `a missing brace is found`(language: Language) {
+  @Test(arguments: TemplateSample.all) func `a missing brace is found`(language: TemplateSample) {
     #expect(found(language.text.replacing("  }\n", with: "")).contains("13 section-not-closed"))
   }
 
@@ -234,18 +163,9 @@ struct TemplateTests {
     #expect(!text.contains("c2VjcmV0"))
   }
 
-  @Test func `repairs and fmt leave a template as it is`() throws {
-    let bench = try LintBench()
-    let texts = Self.languages.map { $0.text.replacing("two_node: 1", with: "two_node: 1 # both") }
-    let names = try texts.enumerated().map { try bench.write("\($0)/corosync.conf.tpl", $1) }
-    #expect(try bench.lint("--fix", "--unsafe", ".").status == 1)
-    #expect(try bench.run(["fmt"] + names).status == 1)
-    #expect(try names.map { try CommandFile.text($0) } == texts)
-  }
-
   @Test func `an editor gets the same findings, and no repairs`() throws {
     var editor = try EditorSession()
-    try editor.open(Self.jinja.text.replacing("token: 4000", with: "tokne: 4000"))
+    try editor.open(TemplateSample.jinja.text.replacing("token: 4000", with: "tokne: 4000"))
     let findings = try editor.notices().flatMap(\.diagnostics)
     #expect(findings.map(\.code) == ["unknown-key"])
     #expect(findings.map(\.range) == [EditorSession.Range(9, 2..<7)])
@@ -257,8 +177,8 @@ struct TemplateTests {
   @Test func `a correct file stays correct with placeholders and conditions`() {
     let seed = SplitMix64.seed(default: 35)
     var random = SplitMix64(seed: seed)
-    for _ in 0..<100 {
-      let language = random.pick(Self.languages)
+    for _ in 0..<TestRun.rounds(100) {
+      let language = random.pick(TemplateSample.all)
       let text = goodFile.split(separator: "\n").map { line in
         guard let colon = line.firstIndex(of: ":") else { return String(line) }
         let pair = random.chance(40) ? "\(line[...colon]) \(language.value)" : String(line)
@@ -275,8 +195,8 @@ struct TemplateTests {
     let marks =
       "{{ }} {% %} {# #} <% %> <%= ${ %{ - ~ \\ ' \" : { } # $ @ % < \0 \r \n raw end else".split(
         separator: " ")
-    for _ in 0..<300 {
-      var bytes = Array(random.pick(Self.languages).text.utf8)
+    for _ in 0..<TestRun.rounds(300) {
+      var bytes = Array(random.pick(TemplateSample.all).text.utf8)
       for _ in 0..<random.number(1...4) {
         let start = random.number(0...bytes.count)
         let end = min(bytes.count, start + random.pick([0, 0, 1, 5, 1000]))

@@ -7,8 +7,8 @@ import Testing
 
 /// Any bytes go through all code that reads them, without a trap or a broken promise.
 ///
-/// This takes 20 seconds with one seed, and 4 in "make check"; COROSYNC_FUZZ_SECONDS and
-/// COROSYNC_SEED change that.
+/// This takes 20 seconds with one seed in `make test-all`, and otherwise 2; COROSYNC_FUZZ_SECONDS
+/// and COROSYNC_SEED change that.
 @Suite struct FuzzTests {
   private static func number(_ name: String, else value: UInt64) -> UInt64 {
     getenv(name).flatMap { UInt64(String(cString: $0)) } ?? value
@@ -16,13 +16,13 @@ import Testing
 
   @Test func anyBytesAreReadByEverything() throws {
     let seed = Self.number("COROSYNC_SEED", else: 1)
-    let usual: UInt64 = TestRun.isQuick ? 4 : 20
+    let usual = UInt64(TestRun.rounds(20))
     let limit = Duration.seconds(Int64(Self.number("COROSYNC_FUZZ_SECONDS", else: usual)))
     var generator = ByteGenerator(seed: seed)
     var previous: [Release: Configuration] = [:]
     var count = 0
     let start = ContinuousClock.now
-    while ContinuousClock.now - start < limit || count < 100 {
+    while ContinuousClock.now - start < limit || count < TestRun.rounds(100) {
       let bytes = generator.next()
       for release in [Release(3, 1, 0), .debian12, .newest] {
         let configuration = try check(bytes, release, over: previous[release])

@@ -3,8 +3,10 @@ import TestSupport
 
 /// The requirements of the tests that not every machine meets.
 enum Availability {
-  static let needsTracing: String = "needs root and a strace that may trace and inject"
-  static let needsLab: String = "needs root, strace, corosync and namespaces: see \"lab check\""
+  static let needsTracing: String =
+    "needs \"make test\", root and a strace that may trace and inject"
+  static let needsLab: String =
+    "needs \"make test\", root, strace, corosync and namespaces: see \"lab check\""
   static let needsMounts: String = "needs root and a mount namespace"
 
   /// True if system calls can be made to fail here; some containers forbid tracing.

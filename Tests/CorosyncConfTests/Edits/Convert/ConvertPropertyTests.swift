@@ -26,7 +26,7 @@ struct ConvertPropertyTests {
 
   @Test func everythingThatKnetReadsStays() throws {
     var generator = OldFileGenerator(seed: Self.seed)
-    for number in 0..<400 {
+    for number in 0..<TestRun.rounds(400) {
       let (text, names) = generator.next()
       let old = Document(Array(text.utf8), release: .debian12)
       let name: Comment = "seed \(Self.seed), file \(number)\n\(text)"
@@ -51,7 +51,7 @@ struct ConvertPropertyTests {
   @Test(.enabled(if: HiddenDaemon.isAvailable, "\(HiddenDaemon.reason)"))
   func theDaemonTakesThem() throws {
     var generator = OldFileGenerator(seed: Self.seed)
-    let new = try (0..<120).map { _ in
+    let new = try (0..<TestRun.rounds(120)).map { _ in
       let (text, names) = generator.next()
       return try ConvertToKnet(names: names).apply(
         to: Document(Array(text.utf8), release: .debian12))
@@ -67,7 +67,7 @@ struct ConvertPropertyTests {
     var old = OldFileGenerator(seed: Self.seed)
     var mutator = ConfigurationMutator(seed: Self.seed)
     var count = 0
-    for number in 0..<1500 {
+    for number in 0..<TestRun.rounds(1500) {
       let bytes = number % 2 == 0 ? generator.next() : Array(old.next().text.utf8)
       let document = Document(mutator.mutate(bytes), release: .debian12)
       let result = Result { () throws(EditError) in try ConvertToKnet().apply(to: document) }
@@ -76,7 +76,7 @@ struct ConvertPropertyTests {
       #expect(new.isWellFormed, "seed \(Self.seed), file \(number)")
       #expect(Configuration(new).totem.transport == .knet, "seed \(Self.seed), file \(number)")
     }
-    #expect(count > 100)
+    #expect(count > TestRun.rounds(100))
   }
 }
 
@@ -143,13 +143,13 @@ struct ConvertLossTests {
     var generator = OldFileGenerator(seed: Self.seed)
     var mutator = LineMutator(seed: Self.seed)
     var converted = 0
-    for number in 0..<3000 {
+    for number in 0..<TestRun.rounds(3000) {
       let (text, names) = generator.next()
       let comment: Comment = "seed \(Self.seed), file \(number)"
       if Self.check(mutator.mutate(text), names: names, comment) { converted += 1 }
       if Self.check(mutator.mutate(goodFile), names: [:], comment) { converted += 1 }
     }
-    #expect(converted > 1500)
+    #expect(converted > TestRun.rounds(1500))
   }
 
   @Test(.enabled(if: Corpus.isAvailable, "\(Corpus.reason)"))

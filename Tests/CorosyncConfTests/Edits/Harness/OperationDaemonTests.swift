@@ -5,7 +5,7 @@ import Testing
 /// A file that the daemon accepts is also accepted after each operation.
 @Suite(.enabled(if: HiddenDaemon.isAvailable, "\(HiddenDaemon.reason)"))
 struct OperationDaemonTests {
-  private static let files = 30
+  private static let files = TestRun.rounds(30, few: 8)
 
   @Test func whatWasTakenIsTakenAfterEveryOperation() throws {
     let seed = SplitMix64.seed(default: 3)
@@ -17,7 +17,8 @@ struct OperationDaemonTests {
     }
     try trials.expectTaken()
     print("generated: \(trials.summary)")
-    #expect(trials.counts.values.allSatisfy { $0.done > 5 }, "\(trials.summary)")
+    let minimum = TestRun.rounds(6)
+    #expect(trials.counts.values.allSatisfy { $0.done >= minimum }, "\(trials.summary)")
   }
 }
 
@@ -32,11 +33,12 @@ struct OperationCorpusTests {
     #expect(files.count > 100)
     var trials = OperationTrials()
     trials.requiresInverse = false
-    for (number, file) in files.enumerated() {
+    for (number, file) in TestRun.inputs(files.enumerated(), every: 4) {
       let document = Document(file.bytes, release: .debian12)
       trials.add(document, name: file.name, seed: UInt64(number))
     }
-    #expect(trials.counts.values.allSatisfy { $0.done > 5 }, "\(trials.summary)")
+    let minimum = TestRun.rounds(6)
+    #expect(trials.counts.values.allSatisfy { $0.done >= minimum }, "\(trials.summary)")
     if HiddenDaemon.isAvailable { try trials.expectTaken() }
     print("corpus: \(trials.summary)")
   }
@@ -101,7 +103,7 @@ private struct OperationTrials {
 ///
 /// Other bytes stay, the map changes as expected, and the inverse undoes the change.
 @Suite(.slow) struct OperationPropertyTests {
-  private static let files = 400
+  private static let files = TestRun.rounds(400, few: 20)
 
   @Test(arguments: OperationRow.all)
   func changesWhatIsMeantAndNothingElse(_ row: OperationRow) {
@@ -120,7 +122,9 @@ private struct OperationTrials {
       }
     }
     print("\(row): done on \(done) of \(Self.files) generated files; refused: \(refusals)")
-    #expect(done * 100 >= row.share * Self.files, "done on \(done) files, seed \(seed)")
+    // The share of a few files varies too much.
+    let share = TestRun.level == .all ? row.share : 1
+    #expect(done * 100 >= share * Self.files, "done on \(done) files, seed \(seed)")
   }
 }
 

@@ -6,14 +6,16 @@ import Testing
 /// Compares quorum with corosync-vqsim of the Debian package.
 ///
 /// The simulator runs the daemon's own code, with one process for each node.
-@Suite(.enabled(if: SimulatorProcess.isInstalled, "needs corosync-vqsim"), .serialized, .ownThread)
+@Suite(
+  .enabled(if: SimulatorProcess.isInstalled, "needs \"make test\" and corosync-vqsim"), .serialized)
 struct SimulatorTests {
   /// The seed, unless `COROSYNC_SEED` gives another one.
   private static let seed = SplitMix64.seed(default: 20_261_128)
 
   /// The number of scenarios, unless `COROSYNC_SCENARIOS` gives another one.
   private static let count =
-    getenv("COROSYNC_SCENARIOS").flatMap { Int(String(cString: $0)) } ?? 240
+    getenv("COROSYNC_SCENARIOS").flatMap { Int(String(cString: $0)) }
+    ?? TestRun.rounds(240, few: 12)
 
   /// The number of simulators that run at the same time.
   private static let atOnce = 12
@@ -30,7 +32,8 @@ struct SimulatorTests {
     }
     print("corosync-vqsim: seed \(Self.seed), \(tally)")
     #expect(tally.disagreements == 0)
-    #expect(tally.certain >= 200, "too few scenarios whose outcome is certain")
+    #expect(
+      tally.certain >= TestRun.rounds(200, few: 8), "too few scenarios whose outcome is certain")
   }
 
   /// Few orders of events lead to the last state, and they differ some steps earlier.

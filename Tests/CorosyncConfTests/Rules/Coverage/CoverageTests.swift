@@ -1,6 +1,8 @@
 import CorosyncConf
 import Testing
 
+@testable import ConfTestSupport
+
 struct CoverageTests {
   private static let rows =
     CoverageTable.reading + CoverageTable.values + CoverageTable.logging + CoverageTable.totem

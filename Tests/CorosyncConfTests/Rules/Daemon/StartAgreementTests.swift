@@ -3,11 +3,13 @@ import Glibc
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
+
 /// Compares the rules with the start of corosync 3.1.7, which checks more than `corosync -t`.
 ///
 /// `COROSYNC_STARTS` is the number of files to start. With `all` every generated file that
 /// `corosync -t` accepts is started too.
-@Suite(.serialized, .ownThread, .enabled(if: DaemonJudge.canStart, "\(HiddenDaemon.reason)"))
+@Suite(.serialized, .enabled(if: DaemonJudge.canStart, "\(HiddenDaemon.reason)"))
 struct StartAgreementTests {
   /// The number of files to start; nil for all.
   private static var count: Int? {
@@ -18,7 +20,7 @@ struct StartAgreementTests {
   @Test func theRulesRefuseExactlyWhatTheStartRefuses() throws {
     let seed = SplitMix64.seed(default: 5)
     var generator = QuorumGenerator(seed: seed)
-    let generated = (Self.count ?? 400) - StartProbes.all.count - 30
+    let generated = TestRun.rounds((Self.count ?? 400) - StartProbes.all.count - 30)
     let files = StartProbes.all + (0..<generated).map { _ in generator.next() }
     let reached = try compare(files, seed: seed)
     print("\(files.count) files for the start; reached: \(reached.sorted { $0.key < $1.key })")
@@ -32,10 +34,10 @@ struct StartAgreementTests {
     let candidates = Array(Self.count == nil ? all[...] : all.prefix(120))
     let accepted = zip(candidates, try DaemonJudge.test(candidates)).filter { $1.isAccepted }
       .map(\.0).filter { !dependsOnHost($0) && !mayHang($0) }
-    let files = Array(Self.count == nil ? accepted[...] : accepted.prefix(30))
+    let files = Array(Self.count == nil ? accepted[...] : accepted.prefix(TestRun.rounds(30)))
     let reached = try compare(files, seed: seed)
     print("\(files.count) files that corosync -t takes were started; reached: \(reached)")
-    #expect(files.count >= 30)
+    #expect(files.count >= TestRun.rounds(30))
   }
 
   @Test func eachCheckOfTheStartIsReachedOrHasAReason() {
@@ -152,104 +154,4 @@ struct StartCheck {
     ("quorum.no-votes-source", "without a node list corosync -t refuses the file before"),
     ("quorum.ev-tracking", "where its file can't be made, neither can that of the ring id before"),
   ]
-}
-
-/// Files for the host `uno`, each of which reaches a check at the daemon's start.
-///
-/// `corosync -t` does not make these checks.
-enum StartProbes {
-  static let all = quorum + numbers + knet + others
-
-  private static let quorum = [
-    file(quorum: ["provider: none"]),
-    file(quorum: [on, "two_node: 1"], device: ["model: net", "votes: 1"]),
-    file(quorum: [on, "auto_tie_breaker: 1", "last_man_standing: 1"]),
-    file(quorum: [on, "last_man_standing: 1"], device: ["model: net", "votes: 1"]),
-    file(quorum: [on, "auto_tie_breaker: 1"], votes: ["2"], device: ["model: net", "votes: 1"]),
-    file(quorum: [on, "allow_downscale: 1"], device: ["model: net", "votes: 1"]),
-    file(quorum: [on, "expected_votes: 5"], device: ["model: net"]),
-    file(quorum: [on], votes: ["2"], device: ["model: net"]),
-    file(quorum: [on, "expected_votes: 2"], device: ["model: net", "votes: 1"]),
-    file(quorum: [on, "expected_votes: 3"], device: ["model: net", "votes: 1"]),
-    file(quorum: ["two_node: 1"], device: ["model: net"]),
-    file(quorum: [on, "auto_tie_breaker_node: lowest"]),
-    file(quorum: [on, "auto_tie_breaker: 1", "auto_tie_breaker_node: x"]),
-    file(quorum: [on, "auto_tie_breaker: 1", "two_node: 1"], nodes: 2),
-    file(quorum: [on, "auto_tie_breaker: 1"]),
-    file(quorum: [on, "auto_tie_breaker: 1"], device: ["model: net"]),
-    file(quorum: [on, "last_man_standing: 1", "wait_for_all: 1"], votes: ["2"]),
-    file(quorum: [on, "expected_votes_tracking: 1"]), ignoredList,
-  ]
-
-  /// Numbers at which the daemon dies, and the nearest ones at which it does not.
-  private static let numbers = [
-    "netmtu: 5", "netmtu: 90", "netmtu: 91", "netmtu: 2097243",
-    "netmtu: 4294967295", "window_size: 16367", "window_size: 16368",
-    "window_size: 16000\nmax_messages: 384", "window_size: 16000\nmax_messages: 385",
-    "window_size: 2147500031", "window_size: 2147500032", "send_join: 536870912",
-  ].map { file(totem: [$0]) }
-
-  private static let knet = [
-    file(totem: ["knet_pmtud_interval: 86401"]), file(totem: ["knet_mtu: 65536"]),
-    file(totem: ["knet_compression_model: zlib", "knet_compression_threshold: 65537"]),
-    file(totem: ["knet_compression_model: zlib", "knet_compression_level: 99"]),
-    file(totem: ["interface {", "knet_pong_count: 256", "}"]),
-    file(totem: ["interface {", "knet_ping_interval: 50", "knet_ping_timeout: 100", "}"]),
-  ]
-
-  private static let others = [
-    file(tail: ["system {", "priority: high", "}"]), file(tail: ["system {", "priority:", "}"]),
-    file(tail: ["nozzle {", "name: nzl0", "}"]),
-    file(tail: ["nozzle {", "name: nzl0", "ipaddr: 10.66.0.0", "}"]),
-    file(tail: ["nozzle {", "name: nzl0", "ipaddr: 10.66.0.0", "ipprefix: 4", "}"]),
-    file(tail: ["nozzle {", "name: nzl0", "ipaddr: x", "ipprefix: 24", "}"]),
-    file(tail: ["nozzle {", "name: nzl0", "ipaddr: 10.66.0.0", "ipprefix: 31", "}"]),
-    file(tail: ["nozzle {", "name: nzl0", "ipaddr: fd00:66:1", "ipprefix: 24", "}"]),
-    file(tail: ["nozzle {", "name: nzl0", "ipaddr: 10.66.0.0", "ipprefix: 24", "macaddr: x", "}"]),
-    file(tail: ["resources {", "watchdog_timeout: 121", "}"]),
-  ]
-
-  /// A node list that the daemon ignores, so that it starts without a node id.
-  private static let ignoredList = Array(
-    """
-    totem {
-    version: 2
-    }
-    nodelist {
-    node {
-    nodeid: 2
-    ring1_addr: 10.10.1.2
-    }
-    node {
-    name: uno
-    nodeid: 1
-    ring0_addr: 10.10.0.1
-    ring1_addr: 10.10.1.1
-    }
-    }
-    system {
-    sched_rr: no
-    move_to_root_cgroup: no
-    }
-
-    """.utf8)
-
-  static let on = "provider: corosync_votequorum"
-
-  /// A file that `corosync -t` accepts on the host `uno`, with more lines in its sections.
-  static func file(
-    totem: [String] = [], quorum: [String] = [on], votes: [String] = [], device: [String] = [],
-    tail: [String] = [], nodes: Int = 3
-  ) -> [UInt8] {
-    var lines = ["totem {", "version: 2", "transport: knet"] + totem + ["}", "nodelist {"]
-    for number in 1...nodes {
-      lines += ["node {", "name: \(number == 1 ? "uno" : "n\(number)")", "nodeid: \(number)"]
-      lines.append("ring0_addr: 10.10.0.\(number)")
-      if votes.count >= number { lines.append("quorum_votes: \(votes[number - 1])") }
-      lines.append("}")
-    }
-    lines += ["}", "system {", "sched_rr: no", "move_to_root_cgroup: no", "}", "quorum {"] + quorum
-    if !device.isEmpty { lines += ["device {"] + device + ["}"] }
-    return Array((lines + ["}"] + tail).map { $0 + "\n" }.joined().utf8)
-  }
 }

@@ -2,6 +2,8 @@ import CorosyncConf
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
+
 /// Compares the rules with `corosync -t` of corosync 3.1.7 for generated files.
 @Suite(.enabled(if: HiddenDaemon.isAvailable, "\(HiddenDaemon.reason)")) struct TestAgreementTests {
   @Test func theRulesRefuseExactlyWhatTheDaemonRefuses() throws {
@@ -29,6 +31,8 @@ import Testing
     }
     print("\(files.count) files; reached: \(reached.sorted { $0.key < $1.key })")
     #expect(disagreements == 0)
+    // It takes all rounds to reach the rarest checks.
+    guard TestRun.level == .all else { return }
     let missing = Set(DaemonCheck.all.filter(\.isReachable).map(\.id)).subtracting(reached.keys)
     #expect(missing.isEmpty)
   }
@@ -37,8 +41,8 @@ import Testing
     var faults = FaultGenerator(seed: seed)
     var valid = ConfigurationGenerator(seed: seed)
     var mutator = ConfigurationMutator(seed: seed)
-    let own = (0..<2000).map { _ in faults.next() }
-    let good = (0..<100).map { _ in valid.next() }
+    let own = (0..<TestRun.rounds(2000)).map { _ in faults.next() }
+    let good = (0..<TestRun.rounds(100)).map { _ in valid.next() }
     return FaultGenerator.rare + own + good
       + good.flatMap { file in (0..<4).map { _ in mutator.mutate(file) } }
   }
@@ -58,11 +62,6 @@ import Testing
     let rules = RuleSet(RuleSet.daemonOnly.rules.filter { $0.stage != .start })
     return rules.check(configuration, options: DaemonJudge.options)
   }
-}
-
-func escapedLines(_ bytes: [UInt8]) -> String {
-  bytes.split(separator: 0x0A, omittingEmptySubsequences: false).map { escaped($0) }
-    .joined(separator: "\n")
 }
 
 /// Checks the examples of the rules with corosync 3.1.7, on the host of the first node.
@@ -102,7 +101,7 @@ func escapedLines(_ bytes: [UInt8]) -> String {
 }
 
 /// Timers that `corosync -t` accepts, in a cluster of three nodes.
-@Suite(.serialized, .ownThread, .enabled(if: LabCluster.isPossible, "a lab can't run here"))
+@Suite(.serialized, .enabled(if: LabCluster.isPossible, "a lab can't run here"))
 struct TimerLabTests {
   @Test(arguments: [
     ("token_retransmit: 5000", true), ("token_retransmit: 4000", false),

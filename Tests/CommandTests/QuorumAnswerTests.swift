@@ -5,6 +5,7 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
 @testable import corosync_edit
 
 /// All commands count the votes of a file in the same way.
@@ -14,7 +15,8 @@ struct QuorumAnswerTests {
     var generator = QuorumGenerator(seed: seed)
     var random = SplitMix64(seed: seed)
     var refused = 0
-    for index in 0..<2000 {
+    let count = TestRun.rounds(2000)
+    for index in 0..<count {
       let file = generator.nextCount()
       let configuration = Configuration(Document(file, release: .debian12))
       let answers = try Self.answers(configuration)
@@ -26,7 +28,7 @@ struct QuorumAnswerTests {
         try Self.edits(settingQuorum: option, in: configuration)
           == Self.edits(setting: option, in: configuration), context())
     }
-    #expect((200..<1800).contains(refused), "\(refused) of 2000 are refused")
+    #expect((count / 10..<count * 9 / 10).contains(refused), "\(refused) of \(count) are refused")
   }
 
   private struct Answer: Hashable {

@@ -2,6 +2,8 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 /// The formats of a report, for findings with notes, repairs, several severities and special names.
 struct FormatTests {
   /// A clean file, and faulty ones with difficult names.
@@ -58,8 +60,8 @@ struct FormatTests {
     #expect(result.status == 2)
     let check = try CommandProcess.run(
       [
-        Repository.path("Tests/CorosyncReportTests/Lint/check/sarif"),
-        Repository.path("Tests/CorosyncReportTests/Lint/Schemas/sarif-schema-2.1.0.json"),
+        Repository.path("Tests/LintCommandTests/check/sarif"),
+        Repository.path("Tests/LintCommandTests/Schemas/sarif-schema-2.1.0.json"),
       ], input: result.outputBytes)
     #expect(check.status == 0, "\(check)")
     #expect(result.output.contains("\"uri\" : \"c%20d/%C3%A9%3C%26%3E%22.corosync.conf\""))
@@ -79,8 +81,8 @@ struct FormatTests {
   func theSchemaCheckRefusesAnotherShape() throws {
     let check = try CommandProcess.run(
       [
-        Repository.path("Tests/CorosyncReportTests/Lint/check/sarif"),
-        Repository.path("Tests/CorosyncReportTests/Lint/Schemas/sarif-schema-2.1.0.json"),
+        Repository.path("Tests/LintCommandTests/check/sarif"),
+        Repository.path("Tests/LintCommandTests/Schemas/sarif-schema-2.1.0.json"),
       ], input: Array("{\"version\": \"2.1.0\", \"runs\": [{}]}".utf8))
     #expect(check.status != 0)
   }
@@ -94,7 +96,7 @@ struct FormatTests {
     let check = try CommandProcess.run(
       [
         "xmllint", "--noout", "--schema",
-        Repository.path("Tests/CorosyncReportTests/Lint/Schemas/junit-10.xsd"),
+        Repository.path("Tests/LintCommandTests/Schemas/junit-10.xsd"),
         report,
       ])
     #expect(check.status == 0, "\(check)")

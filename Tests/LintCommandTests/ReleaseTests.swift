@@ -3,6 +3,8 @@ import CorosyncReport
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 /// Releases before and after those with a number that the rules know.
 struct ReleaseTests {
   @Test func aReleaseBeforeCorosync3GetsAWarning() throws {

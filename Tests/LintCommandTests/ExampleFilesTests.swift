@@ -4,6 +4,8 @@ import Glibc
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 /// The files in Examples for `lint`.
 struct ExampleFilesTests {
   @Test func theSettingsAreUnderstood() throws {

@@ -3,6 +3,8 @@ import CorosyncReport
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
+
 /// Text that was saved or copied in a wrong form has one finding with the cause, and a repair that
 /// restores it.
 struct TextFormatFaultFinderTests {

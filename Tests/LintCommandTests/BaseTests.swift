@@ -2,6 +2,8 @@ import CorosyncReport
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 struct BaseTests {
   private static let rule = "config-version-not-raised"
   private static let raised = goodFile.replacing("config_version: 1", with: "config_version: 2")

@@ -3,6 +3,8 @@ import CorosyncReport
 import TestSupport
 import Testing
 
+@testable import ConfTestSupport
+
 /// Lines in a layout that corosync can't read have one finding for each place, with a safe repair.
 struct LayoutTests {
   /// Expects `count` findings of one rule in a file with another layout, and a repair that restores

@@ -1,6 +1,8 @@
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 struct RuleDocumentationLinksTests {
   private func output(_ format: String, page: String) throws -> String {
     let program = try CommandProcess.path(ofProduct: "corosync-edit")

@@ -2,6 +2,8 @@ import CorosyncReport
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 /// The text output of `lint`, compared with golden files.
 struct TextTests {
   /// A file with findings of several kinds: with a note, a repair, wide letters, tabs, a secret.

@@ -3,6 +3,8 @@ import CorosyncReport
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 struct CommandLineTests {
   @Test func exitCodesTellCleanFindingsAndFilesApart() throws {
     let bench = try LintBench()

@@ -2,6 +2,8 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 /// Compares the page about JSON output with the output of the program.
 struct JSONPageTests {
   /// A JSON value with the names of its members, but only the types of simple values.

@@ -3,6 +3,8 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 /// The language server with bad messages, and the way in which it ends.
 struct BadMessageTests {
   private struct Failure: Decodable {

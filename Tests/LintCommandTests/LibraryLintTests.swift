@@ -4,6 +4,8 @@ import FoundationEssentials
 import TestSupport
 import Testing
 
+@testable import LintTestSupport
+
 /// A program lints folders through the library, with a rule of its own.
 struct LibraryLintTests {
   private enum NamedClusterRule: Rule {

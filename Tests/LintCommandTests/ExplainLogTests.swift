@@ -1,0 +1,52 @@
+import CorosyncConf
+import CorosyncReport
+import TestSupport
+import Testing
+
+@testable import LintTestSupport
+
+/// `explain` for log messages.
+struct ExplainLogTests {
+  /// Every command that the advice names must exist.
+  @Test func everyCommandOfTheAdviceExists() throws {
+    let bench = try LintBench()
+    let commands = Set(
+      DaemonMessage.all.flatMap { message in
+        message.advice.matches(of: /"corosync-edit ([a-z]+(?: [a-z]+)?)/).map { String($0.1) }
+      })
+    #expect(commands.count > 8)
+    for command in commands {
+      let words = command.split(separator: " ").map(String.init)
+      let isGroup = ["link", "node", "qdevice", "quorum"].contains(words[0])
+      let help = try bench.run((isGroup ? words : [words[0]]) + ["--help"])
+      #expect(help.status == 0 && help.output.contains("corosync-edit \(words[0])"), "\(command)")
+    }
+  }
+
+  @Test func aLogIsToldOnceAndWorstFirst() throws {
+    let text = """
+      Nov 21 04:05:06 uno corosync[12]:   [KNET  ] link: host: 2 link: 0 is down
+      Nov 21 04:05:07 uno corosync[12]:   [KNET  ] link: host: 3 link: 0 is down
+      Nov 21 04:05:08 uno sshd[812]: Accepted publickey for root
+      Nov 21 04:05:09 uno corosync[12]:   [TOTEM ] A new membership (1.2f) was formed. Members
+      Nov 21 04:05:09 uno pmxcfs[9]: [status] notice: node lost quorum
+      Nov 21 04:05:11 uno corosync[12]:   [KNET  ] link: host: 2 link: 0 is down
+      """
+    let bench = try LintBench()
+    let result = try bench.run(["explain", "-"], input: text)
+    #expect(result.status == 0 && result.errors.isEmpty)
+    let heads = result.lines.filter { !$0.hasPrefix(" ") && !$0.isEmpty }
+    #expect(
+      heads == [
+        "critical: [status] notice: node lost quorum",
+        "warning: [KNET  ] link: host: 2 link: 0 is down",
+        "notice: [TOTEM ] A new membership (1.2f) was formed. Members",
+      ])
+    #expect(result.lines.contains("  seen:   3 times, from Nov 21 04:05:06 to Nov 21 04:05:11"))
+    #expect(result.lines.contains("  seen:   once, Nov 21 04:05:09"))
+    let json = try bench.run(["explain", "-", "--format", "json"], input: text)
+    #expect(json.output.contains("\"count\" : 3") && json.output.contains("\"line\" : 5"))
+    let nothing = try bench.run(["explain", "-"], input: "one\ntwo\n")
+    #expect(nothing.status == 1 && nothing.errors.contains("no known message in 2 lines"))
+  }
+}

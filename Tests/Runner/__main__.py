@@ -1,0 +1,89 @@
+"""Runs the test suites in several processes at once, the longest first.
+
+Swift Testing alone runs all tests on one thread for each core. A test that waits for a cluster
+would block one, and the reported time of a test would include its wait for a thread.
+"""
+
+from __future__ import annotations
+
+import argparse
+import os
+import re
+import signal
+import sys
+import time
+from pathlib import Path
+
+import durations
+import report
+from batches import Batch, make_batches
+from execution import BatchProcess, Result, list_tests
+from selection import select_tests
+
+# A core is enough for four clusters, which mostly wait. Any other batch counts as three of them.
+CAPACITY = 4 * len(os.sched_getaffinity(0)) + 1
+
+
+def weight(batch: Batch) -> int:
+    return 1 if batch.uses_cluster else 3
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog="Tests/run", description=__doc__)
+    parser.add_argument("level", choices=["quick", "standard", "all"])
+    parser.add_argument("build", type=Path, help="the build directory, such as .build-tests")
+    parser.add_argument("--filter", default="", help="a regular expression for Target.Suite/test")
+    parser.add_argument("--record", action="store_true", help="update the table of durations")
+    arguments = parser.parse_args()
+    try:
+        re.compile(arguments.filter)
+    except re.error as error:
+        parser.error(f"the filter is not a regular expression: {error}")
+    return arguments
+
+
+def run(batches: list[Batch], program: Path, logs: Path) -> list[Result]:
+    progress = report.Progress(len(batches))
+    waiting = list(batches)
+    running: list[BatchProcess] = []
+    results = []
+    try:
+        while waiting or running:
+            load = sum(weight(process.batch) for process in running)
+            if waiting and load + weight(waiting[0]) <= CAPACITY:
+                running.append(BatchProcess(waiting.pop(0), program, logs))
+                continue
+            time.sleep(0.02)
+            for process in [process for process in running if process.has_ended()]:
+                running.remove(process)
+                results.append(process.result())
+                progress.batch_ended(results[-1])
+            progress.break_silence([process.batch for process in running])
+    finally:
+        for process in running:
+            process.kill()
+    return results
+
+
+def main() -> int:
+    arguments = parse_arguments()
+    os.environ["COROSYNC_TESTS"] = arguments.level
+    for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
+        signal.signal(number, lambda received, _: sys.exit(128 + received))
+
+    program = arguments.build.resolve() / "release/corosync-editPackageTests.xctest"
+    logs = arguments.build / "logs"
+    logs.mkdir(exist_ok=True)
+    tests, left_out = select_tests(list_tests(program), arguments.level, arguments.filter)
+    batches = make_batches(tests, durations.read(arguments.level))
+
+    print(f"running {len(tests)} tests; the logs are in {logs}")
+    results = run(batches, program, logs)
+    if arguments.record:
+        durations.update(arguments.level, results)
+    report.print_summary(results, left_out)
+    return 1 if any(result.failures for result in results) else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

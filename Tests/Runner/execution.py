@@ -1,0 +1,110 @@
+"""Runs one batch, and reads the result from the event stream of Swift Testing."""
+
+from __future__ import annotations
+
+import json
+import re
+import subprocess
+import sys
+import time
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, Iterator
+
+from batches import Batch
+
+LIBRARY = ["--testing-library", "swift-testing"]
+
+
+@dataclass
+class Result:
+    batch: Batch
+    seconds: float
+    log: Path
+    # Each of these is keyed by the name of a test. A failure may also be that of a suite or the batch.
+    durations: dict[str, float] = field(default_factory=dict)
+    skip_reasons: dict[str, str] = field(default_factory=dict)
+    failures: dict[str, list[str]] = field(default_factory=dict)
+
+    @property
+    def passed(self) -> int:
+        return len(self.durations.keys() - self.failures.keys())
+
+
+def list_tests(program: Path) -> list[str]:
+    if not program.exists():
+        sys.exit(f'{program} is missing; "Tests/build tests" builds it')
+    return subprocess.check_output(
+        [str(program), *LIBRARY, "--list-tests"], encoding="utf-8").splitlines()
+
+
+class BatchProcess:
+    def __init__(self, batch: Batch, program: Path, logs: Path) -> None:
+        self.batch = batch
+        self._log = logs / f"{batch.first_suite.replace('/', '.')}.log"
+        self._stream = self._log.with_suffix(".jsonl")
+        self._stream.write_bytes(b"")
+        self._start = time.monotonic()
+        command = [str(program), *LIBRARY, "--no-parallel", "--filter", self._filter()]
+        command += ["--event-stream-version", "0", "--event-stream-output-path", str(self._stream)]
+        with self._log.open("wb") as log:
+            self._process = subprocess.Popen(
+                command, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
+
+    def has_ended(self) -> bool:
+        return self._process.poll() is not None
+
+    def kill(self) -> None:
+        """Each lab has a watcher, which takes it down when the process is gone."""
+        self._process.kill()
+        self._process.wait()
+
+    def result(self) -> Result:
+        result = Result(self.batch, time.monotonic() - self._start, self._log)
+        tests = set(self.batch.tests)
+        starts = {}
+        for event in self._events():
+            # The ID of a test ends in its source location.
+            name = re.sub(r"/[^/]+:\d+:\d+$", "", event.get("testID", self.batch.name))
+            text = "\n".join(message["text"] for message in event["messages"])
+            if event["kind"] == "issueRecorded" and not event["issue"]["isKnown"]:
+                result.failures.setdefault(name, []).append(location(event["issue"]) + text)
+            elif name not in tests:
+                continue
+            elif event["kind"] == "testStarted":
+                starts[name] = event["instant"]["absolute"]
+            elif event["kind"] == "testEnded":
+                result.durations[name] = event["instant"]["absolute"] - starts[name]
+            elif event["kind"] == "testSkipped":
+                result.skip_reasons[name] = text.partition(" skipped: ")[2][1:-1]
+        self._check_completion(result)
+        return result
+
+    def _filter(self) -> str:
+        """Matches exactly the tests of the batch. Naming each suite only once keeps it fast."""
+        patterns = []
+        for suite, tests in self.batch.suites.items():
+            functions = "|".join(re.escape(test[len(suite):]) for test in tests)
+            patterns.append(f"{re.escape(suite)}(?:{functions})")
+        return f"^(?:{'|'.join(patterns)})"
+
+    def _events(self) -> Iterator[dict[str, Any]]:
+        # A crash may leave half a record after the last newline.
+        for line in self._stream.read_bytes().split(b"\n")[:-1]:
+            record = json.loads(line)
+            if record["kind"] == "event":
+                yield record["payload"]
+
+    def _check_completion(self, result: Result) -> None:
+        """Fails a batch that crashed or left a test out, whatever its exit status says."""
+        status = self._process.returncode
+        missing = set(self.batch.tests) - result.durations.keys() - result.skip_reasons.keys()
+        if missing or (status != 0 and not result.failures):
+            lines = [f"exit status {status}, tests without a result: {len(missing)}; the log ends:"]
+            lines += self._log.read_text(encoding="utf-8", errors="replace").splitlines()[-20:]
+            result.failures.setdefault(self.batch.name, []).append("\n".join(lines))
+
+
+def location(issue: dict[str, Any]) -> str:
+    place = issue.get("sourceLocation")
+    return f"{place['fileID']}:{place['line']}: " if place else ""
