@@ -44,7 +44,7 @@ import Testing
     Bench.content("# Two nodes", "# @"),
   ]
 
-  @Test(arguments: templates)
+  @Test(arguments: TestRun.inputs(templates, every: 4))
   func neverReachThePlainOutput(template: String) throws {
     let bench = try Bench(bytes: Self.file(template))
     let good = try bench.folder.write("good.conf", Bench.content)

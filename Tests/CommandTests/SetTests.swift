@@ -278,7 +278,7 @@ import Testing
 @Suite struct ConcurrencyTests {
   /// Two changes of different keys at the same time; neither may be lost.
   @Test func keepsBothOfTwoChangesAtOnce() throws {
-    for round in 1...20 {
+    for round in 1...TestRun.rounds(20, few: 4) {
       let bench = try Bench()
       let first = try bench.start("set", "totem.token", "5000", "-y")
       let second = try bench.start("set", "totem.join", "60", "-y")

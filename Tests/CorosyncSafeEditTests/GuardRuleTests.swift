@@ -13,7 +13,7 @@ struct GuardRuleTests {
 
   @Test(
     .slow, .enabled(if: hasSpin, "spin or a C compiler is not installed"),
-    arguments: [[], ["-DCONFIRM"], ["-DSLOW=0", "-DFAULTS=0"]])
+    arguments: TestRun.inputs([[], ["-DCONFIRM"], ["-DSLOW=0", "-DFAULTS=0"]], every: 3))
   func theModelHasNoBadEnd(_ options: [String]) throws {
     let result = try CommandProcess.run(
       [Repository.path("Tests/Protocol/check")] + options, within: .seconds(600))

@@ -30,17 +30,23 @@ struct BadMessageTests {
     try expect(code, id, try answers(to: EditorSession.message(content), in: &editor))
   }
 
-  @Test(
-    .slow,
-    arguments: [
-      Array("{\"id\": 1}\r\n".utf8), Array("Content-Length: many\r\n\r\n".utf8),
-      Array("Content-Length: -1\r\n\r\n".utf8), [UInt8](repeating: 0, count: 2000),
-      Array("Content-Length: 5000000\r\n\r\n".utf8) + [UInt8](repeating: 0x0A, count: 5_000_000),
-    ]) func `so does one without a usable header`(bytes: [UInt8]) throws
-  {
+  private static let badHeaders: [[UInt8]] = [
+    Array("{\"id\": 1}\r\n".utf8), Array("Content-Length: many\r\n\r\n".utf8),
+    Array("Content-Length: -1\r\n\r\n".utf8), [UInt8](repeating: 0, count: 2000),
+  ]
+
+  @Test(arguments: badHeaders)
+  func `so does one without a usable header`(bytes: [UInt8]) throws {
     var editor = try EditorSession()
     let errors = try answers(to: bytes, in: &editor)
     #expect(errors.count == 1 && errors[0].id == nil)
+  }
+
+  /// Swift Testing would spend most of a minute on these bytes as an argument.
+  @Test(.slow) func `so does one that is too large`() throws {
+    let header = Array("Content-Length: 5000000\r\n\r\n".utf8)
+    let content = [UInt8](repeating: 0x0A, count: 5_000_000)
+    try `so does one without a usable header`(bytes: header + content)
   }
 
   /// The errors in the answers; the server must still be able to check a text.

@@ -153,7 +153,7 @@ struct CommandLineTests {
   @Test(.slow) func everyFileOfAGreatFolderIsReportedInOrder() throws {
     let bench = try LintBench()
     var names: [String] = []
-    for number in 0..<2000 {
+    for number in 0..<TestRun.rounds(2000) {
       let name = "f\(number % 37)/c\(number)/corosync.conf"
       names.append(name)
     }
@@ -163,7 +163,7 @@ struct CommandLineTests {
     #expect(Repository.succeeds("sh", bench.folder["make"]))
     let result = try bench.lint("--format", "json", "--select", "duplicate-node-id", ".")
     let files = try decode([FindingDocument].self, result).map(\.file)
-    #expect(files.count == 2000 && Set(files) == Set(names))
+    #expect(files.count == names.count && Set(files) == Set(names))
     let keys = files.map { $0.split(separator: "/").map { Array($0.utf8) } }
     let isSorted = zip(keys, keys.dropFirst()).allSatisfy { left, right in
       let differing = zip(left, right).first { $0 != $1 }

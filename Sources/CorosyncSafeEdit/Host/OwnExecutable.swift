@@ -14,7 +14,7 @@ package enum OwnExecutable {
 
   private static let packagedPath = "/usr/bin/corosync-edit"
 
-  /// Where to look if `PATH` lacks the program, as under cron. Earlier builds are in `sbin`.
+  /// Where to look if `PATH` lacks the program, as under cron; earlier builds are in `sbin`.
   private static let installedPaths = [
     "/usr/local/bin/corosync-edit", "/usr/local/sbin/corosync-edit", packagedPath,
     "/usr/sbin/corosync-edit",

@@ -2,8 +2,7 @@ import TestSupport
 import Testing
 
 /// Each call on a file fails once, with each of the usual errors of disks.
-@Suite(
-  .enabled(if: Availability.canTrace, "\(Availability.needsTracing)"))
+@Suite(.enabled(if: Availability.canTrace, "\(Availability.needsTracing)"))
 struct FaultTests {
   static let errors = ["ENOSPC", "EIO", "EROFS", "EACCES"]
 
@@ -12,7 +11,7 @@ struct FaultTests {
   func failingAnywhereOnAFile(error: String) throws {
     try EditBench.onFile { bench in
       let trace = try ChangeTrace.shortest(of: 1, on: bench)
-      let calls = trace.fileCalls(from: .reading)
+      let calls = TestRun.inputs(trace.fileCalls(from: .reading), every: 7)
       var campaign = FaultCampaign(bench: bench)
       try campaign.run(calls, error, in: trace)
       #expect(campaign.hits == calls.count)
@@ -28,7 +27,7 @@ struct FaultTests {
         call.name == "write" && call.paths.contains { $0.contains("-output-") }
       }
       try #require(messages.count > 2)
-      for (index, call) in messages.enumerated() {
+      for (index, call) in TestRun.inputs(messages.enumerated(), every: 7) {
         let change = try TokenChange(bench, number: index)
         let strace =
           ["strace", "-o", bench.folder["trace"], "-e", "trace=write"]

@@ -5,19 +5,19 @@ import Testing
 /// proof.
 ///
 /// These tests change a file without a cluster; ``FaultyClusterTests`` use a cluster.
-@Suite(
-  .enabled(if: Availability.canTrace, "\(Availability.needsTracing)"))
+@Suite(.enabled(if: Availability.canTrace, "\(Availability.needsTracing)"))
 struct KillTests {
   @Test func killedAnywhereOnAFile() throws {
     try EditBench.onFile { bench in
       let trace = try ChangeTrace.shortest(of: 1, on: bench)
       // The program has only one thread here, so every run makes all calls of the range.
       #expect(trace.mainCalls.count == trace.range.count)
+      let calls = TestRun.inputs(trace.mainDeeds, every: 7)
       var campaign = KillCampaign(bench: bench)
-      for call in trace.mainDeeds { try campaign.strike(Interruption(call)) }
+      for call in calls { try campaign.strike(Interruption(call)) }
       #expect(campaign.missed == [])
-      #expect(campaign.hits == trace.mainDeeds.count)
-      print("killed at \(campaign.hits) of \(trace.mainDeeds.count) calls on a file")
+      #expect(campaign.hits == calls.count)
+      print("killed at \(campaign.hits) of \(calls.count) calls on a file")
     }
   }
 
@@ -43,8 +43,9 @@ struct KillTests {
       let renamings = trace.mainCalls.filter { $0.name == "renameat" }
       let first = Interruption(try #require(renamings.dropFirst(stage - 1).first))
       let dry = try RecoverTrace(after: first, on: bench)
+      let calls = TestRun.inputs(dry.calls, every: 7)
       var hits = 0
-      for (index, call) in dry.calls.enumerated() {
+      for (index, call) in calls.enumerated() {
         let change = try TokenChange(bench, number: index)
         try #require(try first.strike(change, offset: 0))
         if try Interruption(call).strike(change, bench.command(["recover"], state: change.state)) {
@@ -53,8 +54,8 @@ struct KillTests {
         let place = "\(first.place), then recover at \(call.text)"
         try Aftermath(change: change, place: place).check(bySetting: index % 2 == 1)
       }
-      #expect(hits == dry.calls.count)
-      print("recover killed at \(hits) of \(dry.calls.count) calls")
+      #expect(hits == calls.count)
+      print("recover killed at \(hits) of \(calls.count) calls")
     }
   }
 }

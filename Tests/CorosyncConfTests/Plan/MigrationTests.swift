@@ -1,4 +1,5 @@
 import CorosyncConf
+import TestSupport
 import Testing
 
 /// The steps for changes that one reload can't make.
@@ -136,7 +137,7 @@ struct MigrationTests {
       }
       files += (0...2).map { Self.file([$0: networks[first]]) }
     }
-    for old in files {
+    for old in TestRun.inputs(files, every: 8) {
       for new in files where new.text != old.text {
         let migration = try Migration(from: old.configuration, to: new.configuration)
         #expect(migration.steps.last?.bytes == Array(new.text.utf8))

@@ -54,17 +54,19 @@ struct SimulatorTests {
   @Test func whatNoOrderOfEventsLeadsToIsNotExplained() {
     let scenario = Self.scenario(votes: [1: 1, 2: 1, 3: 1], steps: [.down(NodeID(rawValue: 3))])
     let quorate = [Self.nodes(1, 2, 3), Self.nodes(1)]
-    #expect(Self.explainedSteps(of: scenario, where: quorate) == 1)
+    let draws = TestRun.rounds(SimulatorExplanation.maximumDraws)
+    #expect(Self.explainedSteps(of: scenario, where: quorate, maximumDraws: draws) == 1)
   }
 
   /// The number of steps that can be explained if these nodes are quorate after each of them.
   private static func explainedSteps(
-    of scenario: SimulatorScenario, where quorate: [[NodeID]]
+    of scenario: SimulatorScenario, where quorate: [[NodeID]],
+    maximumDraws: Int = SimulatorExplanation.maximumDraws
   ) -> Int {
     var explanation = SimulatorExplanation(of: scenario, seed: seed)
     return quorate.prefix { quorate in
       let shown = explanation.memberships.keys.map { ($0, quorate.contains($0)) }
-      return explanation.take(Dictionary(uniqueKeysWithValues: shown))
+      return explanation.take(Dictionary(uniqueKeysWithValues: shown), maximumDraws: maximumDraws)
     }.count
   }
 
@@ -206,6 +208,9 @@ struct SimulatorExplanation {
 
   private static let draws = 40
 
+  /// The number of orders of events that are tried before a state counts as impossible.
+  static let maximumDraws = 40_000
+
   /// The members that each running node sees after the next step.
   var memberships: [NodeID: Set<NodeID>] { candidates.first?.memberships ?? [:] }
 
@@ -218,10 +223,12 @@ struct SimulatorExplanation {
   }
 
   /// Goes on to the next step from the printed state; false if no order of events explains it.
-  mutating func take(_ shown: [NodeID: Bool]) -> Bool {
+  mutating func take(_ shown: [NodeID: Bool], maximumDraws: Int = Self.maximumDraws) -> Bool {
     history.append(shown)
     states = Set(candidates.filter { $0.quorate == shown }.prefix(60))
-    for draws in [400, 4_000, 40_000] where states.isEmpty { retrace(draws: draws) }
+    for draws in [maximumDraws / 100, maximumDraws / 10, maximumDraws] where states.isEmpty {
+      retrace(draws: draws)
+    }
     guard !states.isEmpty else { return false }
     if history.count <= scenario.steps.count {
       candidates = outcomes(of: history.count, from: states, draws: Self.draws)

@@ -101,14 +101,16 @@ import Testing
 }
 
 /// Timers that `corosync -t` accepts, in a cluster of three nodes.
-@Suite(.serialized, .enabled(if: LabCluster.isPossible, "a lab can't run here"))
+@Suite(.serialized, .needsLab)
 struct TimerLabTests {
-  @Test(arguments: [
+  private static let timers = [
     ("token_retransmit: 5000", true), ("token_retransmit: 4000", false),
     ("token_retransmit: 5000\nhold: 3000", false), ("hold: 5000", false),
     // In 32 bits this becomes 704 microseconds.
     ("send_join: 4294968", false),
-  ])
+  ]
+
+  @Test(arguments: TestRun.sample(timers, every: 1))
   func theRuleTellsWhetherTheMembershipStays(_ lines: String, isLost: Bool) throws {
     let text = try LabCluster.configuration()
       .replacing("transport: knet\n", with: "transport: knet\n\(lines)\n")
