@@ -12,7 +12,10 @@ extension JobTests {
     func allMachinesAreAsBefore(command: String, interruptedAt text: String) throws {
       let lab = try LabCluster.ofSuite
       try lab.install()
-      try lab.prepare(for: .deviceSetup)
+      // The lab has made certificates for its devices.
+      for node in ClusterTests.nodes {
+        _ = try lab.run(["rm", "-rf", "/etc/corosync/qdevice"], on: node)
+      }
       let before = try lab.marks()
       let words = command.split(separator: " ").map(String.init) + ["--yes", "--verbose"]
       let program = try lab.start(LabCluster.program + words, on: "uno")

@@ -34,7 +34,7 @@ import Testing
 
   private static let letters = Array("ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789+")
 
-  @Test func `a key is hidden wherever it stands`() throws {
+  @Test(.slow) func `a key is hidden wherever it stands`() throws {
     let seed = SplitMix64.seed(default: 20)
     var random = SplitMix64(seed: seed)
     for spelling in Self.spellings {

@@ -127,12 +127,12 @@ import Testing
     + ["text", "json", "sarif", "github", "gitlab", "junit"].map { "lint FILE --format \($0)" }
     + ["lint FILE --diff --unsafe", "fmt FILE --diff", "draw FILE --format svg"]
 
-  @Test(arguments: [true, false])
+  @Test(.slow, arguments: [true, false])
   func areNotPrinted(isReadable: Bool) throws {
     let bench = try Bench(isReadable ? Self.readable : Self.broken)
     let clean = try bench.folder.write("clean.conf", Bench.content)
     let program = try CommandProcess.path(ofProduct: "corosync-edit")
-    for command in TestRun.inputs(Self.commands, every: 3) {
+    for command in Self.commands {
       let names = ["FILE": bench.live, "CLEAN": clean, "STATE": bench.state]
       let words = command.split(separator: " ").map { names[String($0)] ?? String($0) }
       let result = try CommandProcess.run([program] + words, environment: bench.environment)
@@ -143,13 +143,15 @@ import Testing
     #expect(Self.leaks(edit) == [], "edit")
   }
 
-  @Test(arguments: [
-    ["totem.key", marker], ["totem.key=\(marker)"], ["totem.key", "a", marker],
-    ["totem.kay=\(marker)"], ["totem.token=5000", "totem.key=\(marker)"], ["key=\(marker)"],
-    ["totem.key: \(marker)", "x"], ["totem.key:", marker], ["totem.key", "\(marker){"],
-    ["totem.key", "\(marker)\n"], ["totem.key", "--", "-\(marker)"],
-    ["totem.key", "-\(marker)"], ["totem.key", "--\(marker)"],
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      ["totem.key", marker], ["totem.key=\(marker)"], ["totem.key", "a", marker],
+      ["totem.kay=\(marker)"], ["totem.token=5000", "totem.key=\(marker)"], ["key=\(marker)"],
+      ["totem.key: \(marker)", "x"], ["totem.key:", marker], ["totem.key", "\(marker){"],
+      ["totem.key", "\(marker)\n"], ["totem.key", "--", "-\(marker)"],
+      ["totem.key", "-\(marker)"], ["totem.key", "--\(marker)"],
+    ])
   func areNotRepeatedFromTheCommandLine(words: [String]) throws {
     let bench = try Bench()
     let force = ["--force", "crypto-changed", "--force", "key-too-short"]

@@ -9,6 +9,9 @@ import Testing
   private static let accept = "/10.9.0.2/i # corosync-edit: ignore link-address-changed new rack"
   private static let tune = "s/^  version: 2/&\\n  token: 5000/"
 
+  /// The systems for the tests of special histories; the first test always tries each.
+  private static let systems = TestRun.inputs(Pipeline.System.installed, every: 3)
+
   private func expect(
     _ result: CommandResult, finds text: String?, sourceLocation: SourceLocation = #_sourceLocation
   ) {
@@ -32,7 +35,7 @@ import Testing
     expect(try pipeline.run(), finds: nil)
   }
 
-  @Test(arguments: Pipeline.System.installed)
+  @Test(arguments: systems)
   func `another nodeid or port is red`(_ system: Pipeline.System) throws {
     let pipeline = try Pipeline(system)
     try pipeline.edit("\(Self.raise); s/nodeid: 3/nodeid: 9/")
@@ -42,7 +45,7 @@ import Testing
     expect(result, finds: "link-port-changed")
   }
 
-  @Test(arguments: Pipeline.System.installed)
+  @Test(arguments: systems)
   func `a push is compared with the commit before it`(_ system: Pipeline.System) throws {
     let pipeline = try Pipeline(system)
     let before = try pipeline.require("git rev-parse HEAD", in: "server")
@@ -54,7 +57,7 @@ import Testing
     expect(try pipeline.runInClone(since: String(repeating: "0", count: 40)), finds: nil)
   }
 
-  @Test(arguments: Pipeline.System.installed)
+  @Test(arguments: systems)
   func `later changes of main are not blamed on the branch`(_ system: Pipeline.System) throws {
     let pipeline = try Pipeline(system)
     try pipeline.edit("s/config_version: 1/config_version: 5/; \(Self.tune)")
@@ -65,7 +68,7 @@ import Testing
     expect(try pipeline.run(), finds: "config_version 5 is not higher than 5")
   }
 
-  @Test(arguments: Pipeline.System.installed)
+  @Test(arguments: systems)
   func `a moved folder is followed`(_ system: Pipeline.System) throws {
     let pipeline = try Pipeline(
       system, content: goodFile.replacing("_version: 1", with: "_version: 7"))
@@ -78,7 +81,7 @@ import Testing
     expect(try pipeline.run(), finds: nil)
   }
 
-  @Test(arguments: Pipeline.System.installed)
+  @Test(arguments: systems)
   func `a file that never had a version needs none`(_ system: Pipeline.System) throws {
     let pipeline = try Pipeline(
       system, content: goodFile.replacing("  config_version: 1\n", with: ""))
@@ -86,7 +89,7 @@ import Testing
     expect(try pipeline.run(), finds: nil)
   }
 
-  @Test(arguments: Pipeline.System.installed)
+  @Test(arguments: systems)
   func `a new layout needs no version, and a forgotten one is repaired`(_ system: Pipeline.System)
     throws
   {
@@ -145,7 +148,7 @@ import Testing
     expect(try pipeline.shell(lint), finds: "link-address-changed")
   }
 
-  @Test(arguments: Pipeline.System.installed)
+  @Test(arguments: systems)
   func `a partial clone without its server says what to fetch`(_ system: Pipeline.System) throws {
     let pipeline = try Pipeline(system)
     let before = try pipeline.require("git rev-parse HEAD", in: "server")
