@@ -56,6 +56,12 @@ import Testing
     #expect(made.errors.contains("pvecm qdevice setup"), "\(made)")
   }
 
+  @Test func aDryRunWritesNeitherFileNorKey() throws {
+    let result = try create("--output", folder["file"], "--key", folder["key"], "--dry-run")
+    #expect(result.status == 0 && result.lines == ["dry run: nothing was written"], "\(result)")
+    #expect(try folder.names() == [])
+  }
+
   @Test func writesFileAndKeyOnceAndNeverOverThem() throws {
     let (file, key) = (folder["corosync.conf"], folder["authkey"])
     let first = try create("--output", file, "--key", key)

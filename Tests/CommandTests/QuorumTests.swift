@@ -309,7 +309,7 @@ import Testing
   }
 
   /// 24 nodes with so many different votes that not all cases are simulated.
-  @Test func whatWasNotLookedAtIsNotClaimed() throws {
+  @Test(.slow) func whatWasNotLookedAtIsNotClaimed() throws {
     let nodes = (1...24).map {
       "  node {\n    name: n\($0)\n    nodeid: \($0)\n    quorum_votes: \(1 + $0 % 5)\n"
         + "    ring0_addr: 10.0.0.\($0)\n  }\n"

@@ -172,7 +172,7 @@ struct CommandLineTests {
     #expect(isSorted)
   }
 
-  @Test func filesOfAnyContentAreLinted() throws {
+  @Test(.slow) func filesOfAnyContentAreLinted() throws {
     let bench = try LintBench()
     let contents: [[UInt8]] = [
       [], [0x0A], [0], [0xFF, 0xFE], Array(repeating: 0x7B, count: 10_000),

@@ -1,5 +1,6 @@
 import CorosyncConf
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import CorosyncSafeEdit
