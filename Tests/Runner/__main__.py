@@ -21,7 +21,9 @@ from execution import BatchProcess, Result, list_tests
 from selection import select_tests
 
 # A core is enough for four clusters, which mostly wait. Any other batch counts as three of them.
-CAPACITY = 4 * len(os.sched_getaffinity(0)) + 1
+# More cores don't raise the limit much: all labs share the kernel's neighbour table, and each daemon
+# locks its memory.
+CAPACITY = min(4 * len(os.sched_getaffinity(0)) + 1, 12)
 
 
 def weight(batch: Batch) -> int:

@@ -21,7 +21,7 @@ class Result:
     batch: Batch
     seconds: float
     log: Path
-    # Each of these is keyed by the name of a test. A failure may also be that of a suite or the batch.
+    # These are keyed by the name of a test. A failure may also be that of a suite or the batch.
     durations: dict[str, float] = field(default_factory=dict)
     skip_reasons: dict[str, str] = field(default_factory=dict)
     failures: dict[str, list[str]] = field(default_factory=dict)
