@@ -4,7 +4,7 @@ import Testing
 extension JobTests {
   /// The first problem that `doctor` reports, on the machine itself and on another node.
   ///
-  /// Each run tries every third problem, and `COROSYNC_LABS=all` tries all of them.
+  /// `make test-all` tries every third problem, and `COROSYNC_LABS=all` tries all of them.
   @Suite(.lab("--ssh")) struct DoctorTests {
     private typealias Fault = DoctorLab.Fault
 

@@ -4,7 +4,7 @@ import Testing
 extension MovingClusterTests {
   /// Faults of the switch in network 1, which no node can see in its own settings.
   ///
-  /// Each run tries every third fault, and `COROSYNC_LABS=all` tries all of them.
+  /// `make test-all` tries every third fault, and `COROSYNC_LABS=all` tries all of them.
   @Suite(.lab("--ssh")) struct NetworkDoctorTests {
     /// Rules of nftables for the switch, and a part of the first line of `doctor` on tres.
     private static let faults = [

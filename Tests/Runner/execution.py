@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import json
+import os
 import re
+import signal
 import subprocess
 import sys
 import time
@@ -48,15 +50,18 @@ class BatchProcess:
         command = [str(program), *LIBRARY, "--no-parallel", "--filter", self._filter()]
         command += ["--event-stream-version", "0", "--event-stream-output-path", str(self._stream)]
         with self._log.open("wb") as log:
+            # Linux divides CPU time among sessions, and each daemon of a lab has its own.
             self._process = subprocess.Popen(
-                command, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
+                command, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT,
+                start_new_session=True)
 
     def has_ended(self) -> bool:
         return self._process.poll() is not None
 
     def kill(self) -> None:
         """Each lab has a watcher, which takes it down when the process is gone."""
-        self._process.kill()
+        if not self.has_ended():
+            os.killpg(self._process.pid, signal.SIGKILL)
         self._process.wait()
 
     def result(self) -> Result:

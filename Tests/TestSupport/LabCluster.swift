@@ -14,6 +14,11 @@ public final class LabCluster: Sendable {
   /// The reason why no lab with Pacemaker can run here; nil if one can.
   public static let pacemakerObstacle = obstacle(to: ["--pacemaker"])
 
+  /// The time after which `corosync-edit` counts as hanging.
+  ///
+  /// Beside other labs, the certificates of a quorum device alone can take over a minute.
+  public static let commandLimit = Duration.seconds(300)
+
   private static func obstacle(to options: [String]) -> String? {
     guard TestRun.hasDaemons else { return "needs daemons; \"make test\" starts them" }
     do {
@@ -136,7 +141,7 @@ public final class LabCluster: Sendable {
 
   /// Runs `corosync-edit` on a node.
   public func edit(_ arguments: [String], on node: String = "uno") throws -> CommandResult {
-    try run(try Self.program + arguments, on: node)
+    try run(try Self.program + arguments, on: node, within: Self.commandLimit)
   }
 
   /// The words that start `corosync-edit`.
