@@ -25,7 +25,9 @@ struct JobTests {}
 extension CommandProcess {
   /// Waits until the program has written a text to its standard error; fails if it hangs.
   func waitForMessage(_ text: String) throws {
-    let isWritten = poll(within: LabCluster.commandLimit) { errorsSoFar.contains(text) ? true : nil }
+    let isWritten = poll(within: LabCluster.commandLimit) {
+      errorsSoFar.contains(text) ? true : nil
+    }
     try #require(isWritten == true, "no \"\(text)\" in: \(errorsSoFar)")
   }
 }
