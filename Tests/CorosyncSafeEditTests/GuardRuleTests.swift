@@ -13,7 +13,9 @@ struct GuardRuleTests {
 
   @Test(
     .slow, .enabled(if: hasSpin, "spin or a C compiler is not installed"),
-    arguments: TestRun.inputs([[], ["-DCONFIRM"], ["-DSLOW=0", "-DFAULTS=0"]], every: 3))
+    arguments: TestRun.inputs(
+      [[], ["-DCONFIRM"], ["-DSLOW=0", "-DFAULTS=0"], ["-DOFFLINE"], ["-DOFFLINE", "-DCONFIRM"]],
+      every: 5))
   func theModelHasNoBadEnd(_ options: [String]) throws {
     let result = try CommandProcess.run(
       [Repository.path("Tests/Protocol/check")] + options, within: .seconds(600))
@@ -37,9 +39,9 @@ struct GuardRuleTests {
     #expect(lines.count == 1296)
     for line in lines {
       let words = line.split(separator: " ").map { String($0) }
-      let numbers = words.dropLast().compactMap { Int($0) }
+      let numbers = words.dropLast(2).compactMap { Int($0) }
       let rule = try #require(Self.rule(numbers, needsWord: needsWord))
-      #expect("\(rule.action)" == words.last, "\(rule)")
+      #expect(["\(rule.waitsOnlyForOfflineNodes)", "\(rule.action)"] == words.suffix(2), "\(rule)")
     }
   }
 
@@ -71,7 +73,8 @@ struct GuardRuleTests {
         ver[0] = runs % 3; ver[1] = runs / 3 % 3; ver[2] = runs / 9;
         const char *action = BACK(0) || RAISE(0) ? "goBack" : LOAD(0) ? "reload"
           : !all(0, file[0]) ? "wait" : file[0] == 1 && rec[0] != STANDS ? "stand" : "end";
-        printf("%d %d %d %d %d %d %d %s\\n", file[0], rec[0], !cut[1], !cut[2], ver[0], ver[1], ver[2], action);
+        printf("%d %d %d %d %d %d %d %s %s\\n", file[0], rec[0], !cut[1], !cut[2], ver[0], ver[1], ver[2],
+          WAITS(0) ? "true" : "false", action);
       }
     }
 

@@ -11,6 +11,8 @@
  * pass at any time.
  *
  * -DCONFIRM   a person's word is needed (--confirm-within)
+ * -DOFFLINE   a crashed node may never return, and the operator may close the change without a node that is
+ *             offline ("recover --force members"), even if that one returns after all
  * -DSLOW=N    node N may need longer than all margins, so that the others end before it has acted
  */
 #ifndef SLOW
@@ -30,6 +32,9 @@
 byte file[3], ver[3], rec[3];
 bool up[3] = true;      /* corosync runs */
 bool away[3];           /* crashed, not started yet */
+bool gone[3];           /* crashed, and never returns */
+bool excused[3];        /* told to close the change without the offline node */
+bool closing[3];        /* ... and has not done so yet */
 bool sent[3];           /* corosync ended by itself: it had the lower version */
 bool met[3] = true;     /* has met others since its start */
 bool cut[3];
@@ -140,7 +145,7 @@ inline act(i) {
 
 /* A guard that runs the way back alone tells the members that have closed the change to open it again. */
 #define calls(j,i) (LIVE(j) && file[j] == 2 && ver[j] == 2 && sees(j,i))
-#define RECALL(i) (SLOW < 3 && !guard[i] && file[i] != 2 && (calls(0,i) || calls(1,i) || calls(2,i)))
+#define RECALL(i) ((SLOW < 3 || excused[i]) && !guard[i] && file[i] != 2 && (calls(0,i) || calls(1,i) || calls(2,i)))
 
 /* The word "back", from another person or because not all nodes know that the change is confirmed. */
 #ifdef CONFIRM
@@ -149,7 +154,24 @@ inline act(i) {
 #define WORD(i)  false
 #endif
 
+/* The members agree, and wait only for an offline node: GuardRule.waitsOnlyForOfflineNodes. */
+#define agrees(i)  (!runs(i,(file[i]+1)%3) && !runs(i,(file[i]+2)%3))
+#define WAITS(i)   (LIVE(i) && !OPEN(i) && agrees(i) && !all(i,file[i]))
+#define ready(i,j) (!sees(i,j) || file[j] == file[i] && !due[j] && (!guard[j] || WAITS(j)))
+#ifdef OFFLINE
+/* The operator does this in one partition only. */
+#define FORCE(i)   (stop && WAITS(i) && ready(i,0) && ready(i,1) && ready(i,2) && !excused[0] && !excused[1] && !excused[2])
+#define DIES(i)    (away[i] && !gone[i])
+#else
+#define FORCE(i)   false
+#define DIES(i)    false
+#endif
+#define excuse(i,j) excused[j] = sees(i,j); closing[j] = sees(i,j)
+
 #define EACH(i) \
+  :: DIES(i) -> printf("node %d never returns\n", i); gone[i] = true \
+  :: FORCE(i) -> d_step { printf("somebody forces the end on %d\n", i); excuse(i,0); excuse(i,1); excuse(i,2) } \
+  :: closing[i] -> d_step { printf("guard %d is told to end\n", i); closing[i] = false; guard[i] = false; rec[i] = NONE } \
   :: WORD(i) -> d_step { printf("guard %d: told to go back\n", i); rec[i] = PLACED; late[i] = true; taken = true } \
   :: due[i] -> d_step { printf("reload on %d: %d to %d\n", i, ver[i], file[i]); ver[i] = file[i]; due[i] = false; meet() } \
   :: !late[i] -> late[i] = true \
@@ -158,13 +180,18 @@ inline act(i) {
   :: AGAIN(i) -> d_step { printf("guard %d: way back, corosync started again\n", i); file[i] = 2; boot(i) } \
   :: KEPT(i) -> printf("guard %d: all kept it, it stands\n", i); rec[i] = STANDS \
   :: END(i) -> d_step { printf("guard %d ends\n", i); guard[i] = false; rec[i] = NONE } \
-  :: away[i] -> start(i) \
+  :: away[i] && !gone[i] -> start(i) \
   :: cut[i] -> d_step { printf("node %d is back in the network\n", i); cut[i] = false; meet() } \
   :: faults > 0 && !away[i] -> crash(i) \
   :: faults > 0 && !cut[i] -> d_step { printf("node %d cut off\n", i); faults--; cut[i] = true } \
   :: faults > 0 && !cut[i] && due[i] -> d_step { printf("node %d cut off, misses the reload\n", i); faults--; cut[i] = true; due[i] = false } \
   :: faults > 0 && up[i] -> d_step { printf("corosync alone restarts on %d\n", i); faults--; boot(i) } \
   :: faults > 0 && up[i] -> d_step { printf("somebody reloads on %d\n", i); faults--; reload(i) }
+
+/* The end is good if all nodes run one file, can be changed again, and what people were told stays true. */
+#define same(i,j)  (gone[i] || gone[j] || file[i] == file[j])
+#define told(i)    ((!done || file[i] == 1) && (!undone || file[i] == 0) && (!taken || file[i] != 1))
+#define sound(i)   (gone[i] || ver[i] == file[i] && !guard[i] && told(i))
 
 init {
   do
@@ -178,13 +205,10 @@ init {
   :: else -> break
   od;
   fin = true;
-  /* All live, all are connected, and nobody has anything left to do. */
+  /* All that return live and are connected, and nobody has anything left to do. */
   printf("end: files %d %d %d, running %d %d %d\n", file[0], file[1], file[2], ver[0], ver[1], ver[2]);
   assert(!sent[0] && !sent[1] && !sent[2]);                                  /* nobody is needed */
-  assert(file[0] == file[1] && file[1] == file[2]);
-  assert(ver[0] == file[0] && ver[1] == file[1] && ver[2] == file[2]);
-  assert(!done || file[0] == 1);                                             /* "done" stays true */
-  assert(!undone || file[0] == 0);
-  assert(!taken || file[0] != 1)
+  assert(same(0,1) && same(1,2) && same(0,2));
+  assert(sound(0) && sound(1) && sound(2))
 }
 ltl settles { <> fin }
