@@ -93,9 +93,26 @@ public struct ClusterPage: Sendable {
       failures.html,
       TimerPageSection(configuration: configuration).html,
       section(
-        "findings", "Findings", HTMLFindingList(report.findings).html,
+        "findings", "Findings", findings,
         look: report.findings.isEmpty ? "" : "wide"),
     ].compactMap(\.self)
+  }
+
+  /// The nodes that are offline and the links that are down, one clause each.
+  private var outages: [String] {
+    drawing.nodes.flatMap { node -> [String] in
+      if node.presence == .away { return ["\(node.label) is offline"] }
+      return zip(drawing.links, node.stations).compactMap { link, station in
+        station.state == .down ? "link \(link.number) to \(node.label) is down" : nil
+      }
+    }
+  }
+
+  private var findings: HTML {
+    let ofFile = HTMLFindingList(report.findings).html
+    if outages.isEmpty { return ofFile }
+    let ofCluster = outages.map { outage -> HTML in "<p class=\"bad\">\(outage)</p>" }
+    return "\(ofCluster + (report.findings.isEmpty ? [] : [ofFile]))"
   }
 
   /// The most important answers, each with a link to its section.
@@ -104,7 +121,7 @@ public struct ClusterPage: Sendable {
     let quorum =
       isRefused
       ? "corosync refuses the file" : QuorumEffect(from: settings, to: settings).after.description
-    let worst = report.findings.map(\.severity).min()
+    let worst = outages.isEmpty ? report.findings.map(\.severity).min() : .error
     let running = drawing.isLive ? drawing.quorumText : nil
     let facts: [HTML?] = [
       change.map { change in
@@ -127,10 +144,11 @@ public struct ClusterPage: Sendable {
   }
 
   private var counts: String {
-    let words = [Diagnostic.Severity.error, .warning].compactMap { severity in
+    var words = [Diagnostic.Severity.error, .warning].compactMap { severity in
       let count = report.count(of: severity)
       return count == 0 ? nil : counted(count, severity.rawValue)
     }
+    words += outages.count > 2 ? ["\(outages.count) nodes or links are down"] : outages
     return words.isEmpty ? "nothing found" : words.joined(separator: ", ")
   }
 

@@ -157,6 +157,18 @@ extension KnownLogMessages {
     Dependency failed for Corosync Qdevice daemon | pacemaker.service: Job * failed with result 'dependency'
       error: corosync did not start, and so this was not started either
       do: "journalctl -b -u corosync | corosync-edit explain -" shows why corosync failed
+    Node *: UNCLEAN
+      critical: Pacemaker lost this node and has not fenced it yet, so its resources are not started
+        elsewhere
+      do: check fencing with "stonith_admin --history '*'"; "corosync-edit doctor" shows why the
+        node left
+    * A,NV,NMW | * A,NV,MW
+      error: corosync-qdevice is running on this node (A) but casts no vote (NV): it can't reach
+        corosync-qnetd, or the server votes for another partition
+      do: run "corosync-edit qdevice show" on that node
+    * NA,NV,NMW | * NA,NV,MW
+      error: corosync-qdevice is not running on this node (NA), so the quorum device casts no vote
+      do: run "systemctl status corosync-qdevice" on that node
     Can't connect to QDevice socket | Can't open QDevice socket fd
       error: corosync-qdevice does not run on this node
       do: "systemctl status corosync-qdevice" shows why; it needs corosync, and a section device in

@@ -94,6 +94,10 @@ extension KnownLogMessages {
         or an option of a socket; the reason is at the end
       do: start corosync as root by systemd, look at "free -m" and at the limits of a container;
         then restart it
+    send local failed. error=Resource temporarily unavailable
+      warning: corosync is not reading its own messages fast enough and some are dropped, usually
+        during a burst of retransmits or membership changes
+      do: run "corosync-edit doctor --since 1h" to see which node or link started it
     Unable to * SCTP | Unable to set sctp nodelay | Unable to enable * events
     Unable to set reuseaddr on socket | Unable to create send/recv socket
     Unable to * connecting socket | Unable to * connected socket | Unable to remove EOFed socket

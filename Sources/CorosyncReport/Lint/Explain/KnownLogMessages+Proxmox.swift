@@ -53,6 +53,15 @@ extension KnownLogMessages {
     we (*) left the process group
       notice: the nodes of Proxmox VE bring /etc/pve to one state
       do: nothing
+    received log | ignore insert of duplicate cluster log
+      notice: another node added a line to the cluster log, for example for a login or a task
+      do: nothing
+    teardown filesystem | exit proxmox configuration filesystem
+      notice: pmxcfs is stopping, as it does at a shutdown or an upgrade
+      do: nothing
+    forcing local mode
+      warning: pmxcfs was started with -l, so changes in /etc/pve do not reach the other nodes
+      do: when you are done, stop that pmxcfs and run "systemctl start pve-cluster"
     detected newer protocol - please update this node | received message with protocol version
       critical: another node has a newer Proxmox VE, and this one no longer takes part in /etc/pve
       do: update this node to the release of the others
@@ -61,7 +70,8 @@ extension KnownLogMessages {
     received duplicate state for member | received unknown | ignore sync request from wrong member
     failed to send | unable to select leader failed
     received write while not quorate - trigger resync | sending update inode failed
-    can get inode data for inode | received short | received mailformed | received log*
+    can get inode data for inode | received short | received mailformed
+    received log with wrong size | received log message with wrong size
     received unexpected | * received unexpected update message | unterminated string in log message
     cpg received verify | cant parse | unable to merge log files | internal error | memdb index
     wrong lock csum | log pointer is NULL
@@ -110,7 +120,18 @@ extension KnownLogMessages {
     RRD create error | RRD update error | RRDC update error
       warning: the curves of load in the web interface were not written; nothing else is touched
       do: if it goes on, look at the clock and at "df -h /var", then "systemctl restart rrdcached"
+    == pve-guests pvesh
+    waiting for quorum
+      warning: this node has no quorum yet, so its guests are not started; a short wait is normal
+        at boot
+      do: unless "got quorum" follows, run "corosync-edit doctor"
     ==
+    No route to host (595) | Connection refused (595) | Connection timed out (595)
+    Connection error 595
+      error: the web interface can't reach port 8006 of another node: that node is down, or has
+        another address than /etc/pve/.members lists
+      do: run "corosync-edit doctor"; after a change of address, correct /etc/hosts on that node
+        and run "systemctl restart pve-cluster pveproxy" there
     cfs-lock * no quorum | * cfs lock * no quorum | * cluster not ready - no quorum
       critical: this node has no quorum, so that /etc/pve is read-only and nothing can be started,
         changed or replicated

@@ -45,7 +45,8 @@ struct LogMessageFinder: Sendable {
   /// are ignored.
   func message(inLog line: LogLine) -> DaemonMessage? {
     let least = line.program == nil ? 24 : 0
-    let best = matches(in: line).filter { $0.weight >= least }.max { $0.weight < $1.weight }
+    let best = matches(in: line).filter { $0.weight >= least || isDistinctive(known[$0.index]) }
+      .max { $0.weight < $1.weight }
     return best.map { known[$0.index] }
   }
 
@@ -75,6 +76,11 @@ struct LogMessageFinder: Sendable {
   /// Texts that programs add to messages of many causes; they count only if no other message
   /// matches.
   private static let generalTexts = ["Disconnecting from server", "internal error"]
+
+  /// True for short texts of status tools that no unrelated program prints.
+  private func isDistinctive(_ message: DaemonMessage) -> Bool {
+    ["595", "UNCLEAN", "A,NV,"].contains { message.pattern.contains($0) }
+  }
 
   private func isPrinted(_ message: DaemonMessage, by line: LogLine) -> Bool {
     guard let program = line.program, !message.programs.isEmpty else { return true }
