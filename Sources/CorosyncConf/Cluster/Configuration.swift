@@ -58,7 +58,9 @@ public final class Configuration: Sendable {
       if interfaces[link] == nil { interfaces[link] = Interface(link, projection) }
     }
     self.interfaces = interfaces
-    let nodes = Node.all(in: projection)
+    let resolver = totem.transport == .knet ? nil : document.nodeResolver
+    let nodes = Node.all(
+      in: projection, derivation: resolver.map { NodeIDDerivation(projection, resolver: $0) })
     self.nodes = nodes
     quorum = Quorum(projection)
     addresses = nodes.flatMap(\.linkAddresses)
@@ -88,8 +90,7 @@ extension Configuration {
   /// A copy without secrets, for showing what the file means.
   package var withoutSecrets: Configuration {
     if secrets.isEmpty { return self }
-    return Configuration(
-      Document(secrets.hidden(inAll: document.bytes), release: document.release))
+    return Configuration(document.withContent(secrets.hidden(inAll: document.bytes)))
   }
 }
 
@@ -121,6 +122,11 @@ extension Configuration {
     if let port = interface?.port?.value, port != 0 { return Int(port) }
     let step = interface?.broadcast?.value == "yes" ? 2 : 1
     return 5405 + step * Int(link.rawValue)
+  }
+
+  /// Returns the timers that would be in effect with another number of nodes.
+  package func timers(forNodeCount count: Int) -> Timers {
+    Timers(totem: totem, interfaces: interfaces, links: links, membersOfLink0: count)
   }
 
   /// The priority of a link in effect: 1 if `knet_link_priority` is missing or 0.

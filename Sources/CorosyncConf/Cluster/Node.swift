@@ -12,7 +12,13 @@ public final class Node: Sendable {
   public let position: Int
 
   /// `nodeid`; nil if it is missing or 0, which is the same to the daemon.
+  ///
+  /// With udp and udpu, corosync derives a missing one from the node's address. Configurations that
+  /// are read from a running cluster have that one here.
   public let id: Sourced<NodeID>?
+
+  /// True if ``id`` is derived from the node's address.
+  let hasDerivedID: Bool
 
   /// `name`, which must be the host name of the machine.
   public let name: Sourced<String>?
@@ -46,7 +52,7 @@ public final class Node: Sendable {
     return "number \(position + 1)"
   }
 
-  init(position: Int, _ keys: ArraySlice<Projection.Entry>) {
+  init(position: Int, _ keys: ArraySlice<Projection.Entry>, derivation: NodeIDDerivation?) {
     var id: Sourced<NodeID>?
     var name: Sourced<String>?
     var votes: Sourced<UInt32>?
@@ -71,7 +77,9 @@ public final class Node: Sendable {
       }
     }
     self.position = position
-    self.id = id
+    let derived = id == nil ? derivation?.id(for: addresses) : nil
+    self.id = id ?? derived
+    hasDerivedID = derived != nil
     self.name = name
     self.votes = votes
     linkAddresses = addresses
@@ -80,7 +88,7 @@ public final class Node: Sendable {
   }
 
   /// The nodes in the daemon's map, by position.
-  static func all(in projection: Projection) -> [Node] {
+  static func all(in projection: Projection, derivation: NodeIDDerivation?) -> [Node] {
     let keys = projection.entries(prefix: "nodelist.node.")
     var nodes: [(position: Int, keys: Range<Int>)] = []
     nodes.reserveCapacity(projection.instances.count)
@@ -95,10 +103,10 @@ public final class Node: Sendable {
     // The map sorts the positions as text.
     nodes.sort { $0.position < $1.position }
     let areDistinct = zip(nodes, nodes.dropFirst()).allSatisfy { $0.position < $1.position }
-    if areDistinct { return nodes.map { Node(position: $0, keys[$1]) } }
+    if areDistinct { return nodes.map { Node(position: $0, keys[$1], derivation: derivation) } }
     // A key that is written with dots can spell the same position in another way: 01 for 1.
     return Dictionary(grouping: nodes, by: \.position).sorted { $0.key < $1.key }
-      .map { Node(position: $0, $1.flatMap { keys[$0.keys] }[...]) }
+      .map { Node(position: $0, $1.flatMap { keys[$0.keys] }[...], derivation: derivation) }
   }
 }
 

@@ -180,9 +180,7 @@ extension Document {
 
   /// Returns the document with the edits made; throws if they overlap or are out of bounds.
   func edited(_ edits: [SourceEdit]) throws(SourceEditError) -> Document {
-    var changed = Document(try edits.apply(to: bytes), release: release)
-    changed.isOfProxmox = isOfProxmox
-    return changed
+    withContent(try edits.apply(to: bytes))
   }
 }
 

@@ -20,7 +20,7 @@ public enum ChangeEffect: String, Sendable, Hashable, CaseIterable, Comparable {
   case qdeviceRestart = "qdevice-restart"
   /// The change takes effect at the reload.
   case live
-  /// Nothing changes: the value was already in effect without the key.
+  /// Nothing changes: the value was already in effect.
   case alreadyInEffect = "already-in-effect"
   /// The change has no effect: nothing reads the key.
   case none
@@ -55,7 +55,7 @@ struct ReloadEffectPredictor {
     if let effect = effectByTransport(key) { return effect }
     let link = key.section == "totem.interface" ? link(of: change.key) : nil
     if let link, key.name == "mcastport" { return portEffect(on: link) }
-    if isDefault(change, key) { return .alreadyInEffect }
+    if keepsValueInEffect(change, key) { return .alreadyInEffect }
     if let link, key.name == "knet_transport" {
       return subject.keptLinks.contains(link) ? .refused : .live
     }
@@ -121,14 +121,12 @@ struct ReloadEffectPredictor {
     return willBeUsed ? .restartShownAsNew : ChangeEffect.none
   }
 
-  private func isDefault(_ change: Change, _ key: CatalogueKey) -> Bool {
-    guard case .literal(let text) = key.defaultValue(in: release) else { return false }
+  private func keepsValueInEffect(_ change: Change, _ key: CatalogueKey) -> Bool {
     // If only one of the files has a device, the device's defaults are not in effect in the other.
     if key.section.hasPrefix("quorum.device"), hasOtherDevice { return false }
-    switch (change.old, change.new) {
-    case (nil, let value?), (let value?, nil): return value.text == text
-    default: return false
-    }
+    guard let before = key.valueInEffect(change.old, in: old) else { return false }
+    // Binary values can differ and still have the same text.
+    return change.old?.text != change.new?.text && before == key.valueInEffect(change.new, in: new)
   }
 
   private var hasOtherDevice: Bool { (old.quorum.device == nil) != (new.quorum.device == nil) }

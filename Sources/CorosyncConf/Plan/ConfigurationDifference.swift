@@ -48,7 +48,8 @@ public struct ConfigurationDifference: Sendable {
 
   /// Compares two configurations; with `sections`, only in these top-level sections.
   public init(from old: Configuration, to new: Configuration, in sections: Set<String>? = nil) {
-    let (oldNames, newNames) = (KeyPathByNodeIDBuilder(old), KeyPathByNodeIDBuilder(new))
+    let oldNames = KeyPathByNodeIDBuilder(old, comparedWith: new)
+    let newNames = KeyPathByNodeIDBuilder(new, comparedWith: old)
     let before = oldNames.entries(of: old, in: sections)
     let after = newNames.entries(of: new, in: sections)
     lazy var secrets = new.secrets.including(old.secrets)
@@ -127,7 +128,8 @@ struct DifferenceGrouper {
     let places = Dictionary(keepingFirst: removed.map { ($0.value.position, $0.key) })
     for (selector, node) in removed { add(.nodeRemoved(node), selector) }
     for (selector, node) in after.nodes where before.nodes[selector] == nil {
-      if node.id != nil, let match = former.first(like: node), match.id != nil,
+      if let id = node.id?.value, let match = former.first(like: node),
+        let formerID = match.id?.value, formerID != id || !node.hasDerivedID,
         let origin = places[match.position]
       {
         add(.nodeRenumbered(from: match, to: node), selector)
@@ -156,7 +158,7 @@ struct DifferenceGrouper {
   }
 
   private func isInBoth(_ node: Node) -> Bool {
-    guard let id = node.id?.value else { return node.name != nil }
+    guard let id = node.id?.value, !node.hasDerivedID else { return node.name != nil }
     return before.nodes["nodeid=\(id)"] != nil && after.nodes["nodeid=\(id)"] != nil
   }
 
@@ -214,10 +216,12 @@ struct KeyPathByNodeIDBuilder {
   /// The nodes by their selectors, such as `nodeid=2`.
   private(set) var nodes: [String: Node] = [:]
 
-  init(_ configuration: Configuration) {
+  init(_ configuration: Configuration, comparedWith other: Configuration) {
+    // A derived nodeid selects nothing in a file, unless the change spells it out.
+    let written = Set(other.nodes.filter { !$0.hasDerivedID }.compactMap(\.id?.value))
     for node in configuration.nodes {
-      let best =
-        node.id.map { "nodeid=\($0.value)" } ?? node.name.map { "name=\(escaped($0.value))" }
+      let id = node.id.flatMap { !node.hasDerivedID || written.contains($0.value) ? $0 : nil }
+      let best = id.map { "nodeid=\($0.value)" } ?? node.name.map { "name=\(escaped($0.value))" }
       // A second node with the same id is named by its position, so that it does not hide the first
       // one in the comparison.
       let selector = best.flatMap { nodes[$0] == nil ? $0 : nil } ?? "\(node.position)"

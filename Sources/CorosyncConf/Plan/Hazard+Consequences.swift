@@ -11,9 +11,19 @@ extension [Hazard] {
     let isAmbiguous = !rules.isDisjoint(with: [
       DuplicateAddressRule.id, DuplicateNodeIDUnseenRule.id,
     ])
-    guard isAmbiguous || stages.contains(where: \.isDaemonRefusal) else { return self }
+    guard isAmbiguous || stages.contains(where: \.isDaemonRefusal) else {
+      return withoutMovesToWrongAddresses
+    }
     // After a lost brace all keys are in wrong sections.
     if !rules.isDisjoint(with: SyntaxRule.ids) { return [] }
     return filter { KeyNotReadHazard.ids.contains($0.id) }
+  }
+
+  /// True if a node gets an address that can't work, so that making the change in steps won't help.
+  package var hasWrongAddress: Bool { contains { AddressNotHereHazard.ids.contains($0.id) } }
+
+  private var withoutMovesToWrongAddresses: [Hazard] {
+    let wrong = Set(filter { AddressNotHereHazard.ids.contains($0.id) }.map(\.range))
+    return filter { !$0.isRemovedBySteps || !wrong.contains($0.range) }
   }
 }

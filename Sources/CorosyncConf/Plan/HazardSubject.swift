@@ -147,6 +147,9 @@ public struct HostFacts: Sendable, Hashable {
     /// The addresses of the machine's interfaces; empty if they are unknown.
     public let addresses: [IPAddress]
 
+    /// The host name, as `uname -n` prints it; nil if it is unknown.
+    package var hostName: String?
+
     /// The names under which the machine's Pacemaker knows nodes; nil if it does not run.
     package var namesInPacemaker: [NodeID: String]?
 

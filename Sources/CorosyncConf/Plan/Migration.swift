@@ -45,7 +45,7 @@ public struct Migration: Sendable, Hashable {
     }
     var (steps, before) = ([Step](), subject.old)
     for change in changes {
-      let after = Configuration(Document(change.bytes, release: before.document.release))
+      let after = Configuration(before.document.withContent(change.bytes))
       if hazards.contains(where: { $0.id == .votesJump }) {
         steps += try VoteMigration(from: before, to: after, cluster: subject.cluster).steps()
       }
@@ -63,7 +63,7 @@ public struct Migration: Sendable, Hashable {
   ) throws(MigrationError) {
     var before = subject.old
     for step in steps {
-      let after = Configuration(Document(step.bytes, release: before.document.release))
+      let after = Configuration(before.document.withContent(step.bytes))
       let hazards = rules.hazards(
         of: HazardSubject(from: before, to: after, options: subject.options))
       if let hazard = hazards.first(where: { $0.isRemovedBySteps || $0.kind == .refusedByReload }) {

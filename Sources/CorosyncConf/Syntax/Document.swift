@@ -24,6 +24,12 @@ public struct Document: Sendable {
   /// Documents that operations make inherit this.
   package var isOfProxmox: Bool?
 
+  /// The resolver of the cluster node on which the file is in use; nil for any other file.
+  ///
+  /// With it, nodes without a `nodeid` get the one that corosync derives from their address, by
+  /// which the running cluster knows them. Documents that operations make inherit this.
+  package var nodeResolver: Resolver?
+
   /// Parses the bytes of a file by the rules of `release`.
   ///
   /// Takes time in proportion to the number of bytes.
@@ -35,6 +41,14 @@ public struct Document: Sendable {
     lines = parser.lines
     sections = parser.sections
     problems = parser.problems
+  }
+
+  /// Parses another content of the same file.
+  package func withContent(_ bytes: [UInt8]) -> Document {
+    var document = Document(bytes, release: release)
+    document.isOfProxmox = isOfProxmox
+    document.nodeResolver = nodeResolver
+    return document
   }
 
   /// Parses a text by the rules of `release`.

@@ -23,6 +23,13 @@ struct EffectTests {
     #expect(effects { $0.rest = section } == [effect])
   }
 
+  @Test(arguments: [
+    "quorum {\nwait_for_all: 0\n}", "totem {\nip_version: ipv6-4\n}", "totem {\nnetmtu: 0\n}",
+    "totem {\nwindow_size: 0\n}", "system {\nstate_dir: /var/lib/corosync\n}",
+  ]) func aValueThatIsAlreadyInEffectNeedsNoRestart(_ section: String) {
+    #expect(effects { $0.rest = section } == [.alreadyInEffect])
+  }
+
   /// A daemon that logs to a file keeps using the old one until its restart.
   @Test(arguments: [("to_logfile: yes\n", ChangeEffect.restart), ("", .live)])
   func theLineOfALogFileThatGoesWaitsForARestart(_ line: String, _ effect: ChangeEffect) {

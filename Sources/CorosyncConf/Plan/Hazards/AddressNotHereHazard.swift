@@ -1,7 +1,7 @@
 /// A new address that is given to the wrong machine.
 ///
 /// Either this machine's node gets an address that the machine does not have, or another node gets
-/// an address of this machine.
+/// an address of this machine, or a host name resolves to the loopback interface.
 ///
 /// The daemons accept it, but the link is never connected. If it is the only link, the node is
 /// alone. Source: libknet binds a link to the local node's address.
@@ -17,14 +17,27 @@ enum AddressNotHereHazard: HazardRule {
       let old = before[id] ?? former.first(like: node)
       return node.addresses.compactMap { link, address in
         guard old?.addresses[link]?.value != address.value,
-          let found = subject.new.address(of: address.value, subject.options.resolver)?.unmapped,
-          own.contains(found) != (id == machine.node), !found.isLoopback
+          let found = subject.new.address(of: address.value, subject.options.resolver)?.unmapped
         else { return nil }
+        if found.isLoopback {
+          let isName = IPAddress(address.value) == nil
+          return isName && subject.new.nodes.count > 1 ? loopback(address, found, machine) : nil
+        }
+        guard own.contains(found) != (id == machine.node) else { return nil }
         return id == machine.node
           ? missing(address, link, of: old ?? node, machine, subject.new)
           : foreign(address, link, of: node)
       }
     }
+  }
+
+  private static func loopback(
+    _ name: Sourced<String>, _ address: IPAddress, _ machine: HostFacts.Machine
+  ) -> Hazard {
+    let host = machine.hostName.map { escaped($0) } ?? "this machine"
+    return hazard(
+      "\"\(redacted(name.value))\" resolves to \(address) on \(host), which other nodes can't reach",
+      advice: "correct /etc/hosts on \(host), or use the IP address", at: name.range)
   }
 
   private static func missing(

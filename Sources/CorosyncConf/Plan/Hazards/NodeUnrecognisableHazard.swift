@@ -1,5 +1,5 @@
-/// A node that gets another name and has no address on link 0 by which its daemon could recognise
-/// it.
+/// A node that its own daemon no longer recognizes, because it has no address on link 0 and its name
+/// does not match the machine.
 ///
 /// The daemons accept it. The node's own daemon no longer finds its place in the node list: it
 /// takes its address from another node, and does not start again. Source: the daemon's
@@ -8,6 +8,34 @@ enum NodeUnrecognisableHazard: HazardRule {
   static let ids: [Hazard.ID] = ["node-unrecognisable"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
+    let renamed = renamedNodes(in: subject)
+    return renamed.isEmpty ? localNodeWithoutLink0(in: subject) : renamed
+  }
+
+  /// Returns the hazard if the change removes link 0, by which alone this machine finds its node.
+  private static func localNodeWithoutLink0(in subject: HazardSubject) -> [Hazard] {
+    guard let machine = subject.host?.machine, let host = machine.hostName,
+      let former = subject.old.node(machine.node)?.addresses[.lowest],
+      let node = subject.new.node(machine.node), node.addresses[.lowest] == nil,
+      let name = node.name
+    else { return [] }
+    let resolver = subject.options.resolver
+    let options = RuleOptions(
+      resolver: resolver, localNode: host, localAddresses: machine.addresses)
+    guard LocalNodeFinder.find(in: [node], options) == nil else { return [] }
+    let address = (node.addresses.texts + [former.value]).lazy
+      .compactMap { subject.new.address(of: $0, resolver) }.first(where: machine.addresses.contains)
+    let entry = "\(address?.description ?? "ADDRESS") \(node.label)"
+    return [
+      hazard(
+        "without link 0, corosync on host \"\(escaped(host))\" can't find its node, because the name "
+          + "'\(escaped(node.label))' does not resolve to that host",
+        advice: "first run on \(escaped(host)): \(command: "echo \(entry) >>/etc/hosts")",
+        at: name.range)
+    ]
+  }
+
+  private static func renamedNodes(in subject: HazardSubject) -> [Hazard] {
     let before = subject.old.nodesByID
     return subject.new.nodes.compactMap { node in
       guard let id = node.id?.value, let name = before[id]?.name?.value,

@@ -83,13 +83,13 @@ struct RepeatedNodeIDs: Sendable {
     guard configuration.nodes.mayRepeat(by: { $0.id.map { UInt64($0.value.rawValue) } }) else {
       return
     }
-    let clears = configuration.projection["totem.clear_node_high_bit"].text?.value == "yes"
+    let derivation = NodeIDDerivation(configuration.projection, resolver: resolver)
     // The daemon reads the nodes in the order of its map, which sorts positions as text.
     let inTextOrder = configuration.nodes.inMapOrder
     var highest: [Int] = []
     for node in inTextOrder { highest.append(max(node.position, highest.last ?? -1)) }
     let candidates = inTextOrder.map {
-      Self.candidate($0, clears: clears, isKnet: transport == .knet, resolver)
+      Self.candidate($0, isKnet: transport == .knet, derivation)
     }
     var first: [UInt32: Int] = [:]
     for (index, candidate) in candidates.enumerated() {
@@ -111,22 +111,20 @@ struct RepeatedNodeIDs: Sendable {
   }
 
   private static func candidate(
-    _ node: Node, clears: Bool, isKnet: Bool, _ resolver: Resolver?
+    _ node: Node, isKnet: Bool, _ derivation: NodeIDDerivation
   ) -> Occurrence? {
     if let id = node.id {
       return Occurrence(node: node, id: id.value.rawValue, range: id.range, isWritten: true)
     }
-    guard let address = node.linkAddresses.first, address.link == 0,
-      case .v4(let number) = address.meaning.address([.v4], resolver), number != .max
-    else { return nil }
-    return Occurrence(
-      node: node, id: clears ? number & 0x7FFF_FFFF : number, range: address.range,
-      isWritten: !isKnet)
+    return derivation.id(for: node.linkAddresses).map { id in
+      Occurrence(node: node, id: id.value.rawValue, range: id.range, isWritten: !isKnet)
+    }
   }
 
   private static func finding(_ candidate: Occurrence, _ other: Occurrence, isSeen: Bool) -> Finding
   {
-    let made = candidate.node.id == nil ? ", which is made of its address," : ""
+    let isDerived = candidate.node.id == nil || candidate.node.hasDerivedID
+    let made = isDerived ? ", which is made of its address," : ""
     return Finding(
       range: candidate.range,
       message: "node id \(candidate.id)\(made) is already used by node "
