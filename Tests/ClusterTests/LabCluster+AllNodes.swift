@@ -2,6 +2,16 @@ import TestSupport
 import Testing
 
 extension LabCluster {
+  /// Starts a lab with ssh and the installed program; without `file` it has the generated one.
+  static func withSSH(_ options: [String] = [], file: String? = nil) throws -> LabCluster {
+    let folder = try CommandFolder()
+    defer { withExtendedLifetime(folder) {} }
+    let config = try file.map { ["--config", try folder.write("corosync.conf", $0)] } ?? []
+    let lab = try LabCluster(["--ssh"] + options + config)
+    try lab.install()
+    return lab
+  }
+
   /// The content of each node's file.
   func files(of nodes: [String] = ClusterTests.nodes) throws -> [String] {
     try nodes.map { try CommandFile.text(configuration(of: $0)) }

@@ -27,6 +27,30 @@ struct IncidentTimelineTests {
     return IncidentTimeline(logs: events, names: [1: "uno", 2: "dos", 3: "tres"]).incidents
   }
 
+  /// A quick restart is over before the other nodes report the link as down.
+  @Test func aRollingRestartIsNoFaultOfTheNetwork() {
+    var logs: [UInt32: [String]] = [:]
+    for node: UInt32 in 1...3 {
+      let time = 100 + 6 * node
+      logs[node, default: []] += [
+        "\(time) corosync[1]: [MAIN  ] Node was shut down by a signal",
+        "\(time + 1) corosync[1]: [MAIN  ] Corosync Cluster Engine 3.1.7 starting up",
+      ]
+      for other: UInt32 in 1...3 where other != node {
+        logs[other, default: []].append(
+          "\(time + 2) corosync[1]: [KNET  ] link: host: \(node) link: 0 is down")
+      }
+    }
+    let messages = ["uno", "dos", "tres"].map { "corosync on \($0) was stopped" }
+    #expect(Self.incidents(logs).map(\.message) == messages)
+  }
+
+  @Test func nodesWhoseLogsWereNotReadAreNotSaidToHaveRun() {
+    let log = (2...3).map { "100 corosync[1]: [KNET  ] link: host: \($0) link: 0 is down" }
+    let incidents = Self.incidents([1: log + ["105 corosync[1]: [QUORUM] Sync left[2]: 2 3"]])
+    #expect(incidents.map(\.origin) == [.silence])
+  }
+
   @Test(
     arguments: [
       (

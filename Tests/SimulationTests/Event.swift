@@ -39,6 +39,10 @@ enum Fault: String, CaseIterable {
   case busyDaemon = "corosync answers late"
   case strayReload = "somebody reloads"
   case interruption = "the person types Ctrl-C"
+  case lostMachine = "a machine never returns"
+
+  /// The faults that end by themselves.
+  static let temporary = allCases.filter { $0 != .lostMachine }
 
   /// A fault with the number of the call that it precedes.
   struct Planned {
@@ -67,6 +71,10 @@ extension World.State {
     case .powerLoss:
       losePower(node)
       schedule(.mend(fault, node: node), after: max(length, .seconds(4)))
+      return
+    case .lostMachine:
+      losePower(node)
+      nodes[node].isGone = true
       return
     case .blackout:
       for node in nodes.indices {
@@ -202,7 +210,7 @@ extension World.State {
   }
 
   private mutating func startMachine(_ node: Int) {
-    guard !nodes[node].isUp else { return }
+    guard !nodes[node].isUp, !nodes[node].isGone else { return }
     nodes[node].isUp = true
     tell("node \(node + 1) starts")
     updateCopy(node)

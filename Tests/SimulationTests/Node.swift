@@ -16,6 +16,9 @@ struct Node {
   let number: Int
   let files = MemoryFileSystem(recordsCalls: false)
   var isUp = true
+
+  /// True if the machine never returns.
+  var isGone = false
   var corosync = Corosync()
 
   /// The contents that its corosync has run, over all of its starts.
@@ -108,6 +111,9 @@ struct Corosync {
   /// True if it will refuse the next new content; `refused` is the content that it has refused.
   var refuses = false
   var refused: [UInt8]?
+
+  /// The expected votes that an operator has set, until the next new file; nil for none.
+  var expectedVotes: UInt32?
 
   /// The time until which it answers nobody.
   var busyUntil: Time = 0
@@ -203,6 +209,7 @@ extension World.State {
       votes += loaded.votes[member] ?? 0
       expected = max(expected, loaded.votes.values.reduce(loaded.deviceVotes, +))
     }
+    expected = nodes[node].corosync.expectedVotes ?? expected
     if hasVotingDevice(node) { votes += nodes[node].corosync.loaded?.deviceVotes ?? 0 }
     let needed = nodes[node].corosync.loaded?.hasTwoNode == true ? 1 : expected / 2 + 1
     return ClusterState.QuorumState(
@@ -359,7 +366,10 @@ extension World.State {
     nodes[node].corosync.key = key
     nodes[node].corosync.pings = current
     nodes[node].corosync.loaded = new
-    if isNew { nodes[node].contentsRun.append(new) }
+    if isNew {
+      nodes[node].contentsRun.append(new)
+      nodes[node].corosync.expectedVotes = nil
+    }
     checkMajorities()
     tell("corosync loads version \(new.version) on \(node + 1)")
     for member in nodes.indices where nodes[member].corosync.members.contains(node) {

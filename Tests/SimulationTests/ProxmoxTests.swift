@@ -63,6 +63,30 @@ import Testing
     #expect(Simulation.run(seed: seed, onPmxcfs: true, results: KnownResults()).failures == [])
   }
 
+  /// The file between the two changes names a key file that the job removes.
+  @Test func theBackupAfterAKeyRenewalIsTheFileFromBefore() {
+    let content = Array(Simulation.content(nodes: 2).utf8)
+    let world = World(seed: 1, nodes: 2, content: content, tellsStory: false)
+    let simulation = Simulation(world: world)
+    world.run("the simulation") { director in
+      world.state.withLock { state in
+        state.installProxmox()
+        for node in state.nodes.indices { state.startCorosync(node) }
+      }
+      world.start("key renew", on: 0, after: .seconds(10)) { number in
+        let program = SimulatedProgram(world: world, number: number, node: 0)
+        let request = EditRequest(.operations([]), command: "key renew", user: 0)
+        let options = EditOptions(reachingFrom: program)
+        _ = try? JobRunner(on: program, for: request, options, SilentObserver()).run(.renewKey)
+      }
+      simulation.wait(director, most: .seconds(600))
+      simulation.end(director)
+    }
+    let node = world.state.withLock { $0.nodes[1] }
+    #expect(node.corosync.version == 9)
+    #expect(node.pmxcfs?.files.bytes(at: "/etc/pve/corosync.conf.bak") == content)
+  }
+
   @Test func theContentFromBeforeIsKeptBesideTheSharedFile() {
     let backup = change { _ in }.state.nodes[1].pmxcfs?.files.bytes(
       at: "/etc/pve/corosync.conf.bak")

@@ -8,7 +8,7 @@ extension Simulation {
   /// Returns the violated conditions.
   func failures() -> [String] {
     let state = world.state.withLock { $0 }
-    var failures = untruths.withLock { $0 }
+    var failures = untrueAnswers()
     if state.hadTwoMajorities { failures.append("two parts had quorum at the same time") }
     if state.hadTwoOpenChanges { failures.append("a node had two open changes at the same time") }
     if let time = state.watchdog?.longest, time >= Watchdog.limit {
@@ -37,11 +37,19 @@ extension Simulation {
       failures.append("\(program.name) still runs")
     }
     let lines = state.load(first)?.lines ?? []
-    let answers = answers.withLock { $0 }
     let votes = lines.filter { $0.hasPrefix("quorum_votes") }
     if let step = votes.first(where: { $0 != wantedVotes.withLock { $0 } }) {
       failures.append("the file has \"\(step)\" from a step")
     }
+    return failures
+  }
+
+  /// Returns the results that were printed and are not true.
+  func untrueAnswers() -> [String] {
+    let state = world.state.withLock { $0 }
+    let lines = state.nodes.first { !$0.isGone }.flatMap { state.load($0.content) }?.lines ?? []
+    let answers = answers.withLock { $0 }
+    var failures = untruths.withLock { $0 }
     for answer in answers {
       let stands = lines.contains(answer.line)
       let isDecided = answers.contains {

@@ -42,11 +42,11 @@ final class Simulation: Sendable {
 
   /// Makes a run; the same seed always leads to the same one.
   static func run(
-    seed: UInt64, onPmxcfs: Bool = false, tellsStory: Bool = false,
+    seed: UInt64, onPmxcfs: Bool = false, losesMachine: Bool = false, tellsStory: Bool = false,
     results: KnownResults = KnownResults()
   ) -> Result {
     var random = SplitMix64(seed: seed)
-    let nodes = random.pick([1, 2, 2, 3, 3, 3, 4, 5])
+    let nodes = max(random.pick([1, 2, 2, 3, 3, 3, 4, 5]), losesMachine ? 2 : 1)
     let world = World(
       seed: seed, nodes: nodes, content: Array(content(nodes: nodes).utf8), tellsStory: tellsStory,
       results: results)
@@ -54,6 +54,7 @@ final class Simulation: Sendable {
     let oversleep = random.chance(5) ? 0 : random.pick([Time.seconds(2), .seconds(5), .seconds(8)])
     world.state.withLock { state in
       state.oversleep = oversleep
+      state.losesMachine = losesMachine
       if onPmxcfs { state.installProxmox() }
     }
     return Simulation(world: world).run(faults: random.pick([0, 1, 1, 1, 1, 2, 2, 3]))
@@ -110,6 +111,10 @@ extension Simulation {
       world.wait(director, for: .time(world.now + pause))
       world.state.withLock { $0.endFaults() }
       wait(director, most: .seconds(patience / 3))
+      if world.state.withLock({ $0.nodes.contains(where: \.isGone) }) {
+        result.failures = Operator(self, director).changeSurvivors() + untrueAnswers()
+        return end(director)
+      }
       bringBack(director)
       // A single node has no guard, and two kills can hit a program and its guard.
       if world.state.withLock({ $0.nodes.count == 1 }) { recover(director) }
@@ -221,7 +226,7 @@ extension Simulation {
   }
 
   private var stoppedNodes: [Int] {
-    world.state.withLock { $0.nodes.filter { !$0.corosync.isRunning }.map(\.number) }
+    world.state.withLock { $0.nodes.filter { !$0.corosync.isRunning && !$0.isGone }.map(\.number) }
   }
 
   /// Does the work of `corosync-edit sync --from NODE` on a node whose corosync does not run.
@@ -302,8 +307,15 @@ extension World.State {
       // Many ends are bad only if a second fault comes before the first one is dealt with.
       let isNear = number > 0 && random.chance(50)
       step = isNear ? step + random.number(1...100) : random.number(1...length)
-      return Fault.Planned(step: step, fault: random.pick(Fault.allCases))
-    }.sorted { $0.step < $1.step }
+      return Fault.Planned(step: step, fault: random.pick(Fault.temporary))
+    }
+    if losesMachine {
+      // It takes the place of another fault, so that it is often close to one.
+      faults.shuffle(using: &random)
+      let step = faults.popLast()?.step ?? random.number(1...length)
+      faults.append(Fault.Planned(step: step, fault: .lostMachine))
+    }
+    faults.sort { $0.step < $1.step }
   }
 
   /// From now on all works, and somebody has started corosync where it had ended.

@@ -61,6 +61,23 @@ import Testing
     }
   }
 
+  @Test(arguments: [false, true], starts)
+  func survivorsOfAChangeCanBeChangedAgain(onPmxcfs: Bool, from start: UInt64) {
+    simulate("lost in \(onPmxcfs ? "pmxcfs" : "changes")", from: start, count: Self.runs(160)) {
+      Simulation.run(
+        seed: $0, onPmxcfs: onPmxcfs, losesMachine: true, tellsStory: Self.chosen != nil,
+        results: $1)
+    }
+  }
+
+  @Test(arguments: SimulatedJob.Kind.allCases, starts)
+  func survivorsOfAJobCanBeChangedAgain(_ job: SimulatedJob.Kind, from start: UInt64) {
+    simulate("lost in \(job.rawValue)", from: start, count: Self.runs(40)) {
+      JobSimulation.run(
+        job, seed: $0, losesMachine: true, tellsStory: Self.chosen != nil, results: $1)
+    }
+  }
+
   /// A member's corosync dies between the checks and the record, and is started again.
   @Test func aRestartStopsAMemberThatWasDownForAMoment() {
     let run = JobSimulation.run(.restart, seed: 4_907_541_952, tellsStory: true, results: .none)

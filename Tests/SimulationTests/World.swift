@@ -52,6 +52,9 @@ final class World: Sendable {
     /// The watchdog of Proxmox VE; nil on plain clusters.
     var watchdog: Watchdog?
 
+    /// True if one of the faults is a machine that never returns.
+    var losesMachine = false
+
     /// True after the user has typed Ctrl-C.
     var isInterrupted = false
 

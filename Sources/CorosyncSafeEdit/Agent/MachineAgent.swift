@@ -54,6 +54,9 @@ package struct MachineAgent {
       return try folder.exclusively(makingFolder: isRecord) {
         if case .closeRecord(let id) = task, try folder.record()?.id != id { return nil }
         if let run { try require(run) }
+        if case .service(.corosync, .stop) = task, let job = try folder.record() {
+          PlannedStopLog(in: state).add(job.command, at: machine.clock.now())
+        }
         return try perform(task)
       }
     default: throw NodeRefusal("it was asked as a machine, not as a node")
@@ -252,7 +255,10 @@ extension MachineAgent {
       defer { files.close(file) }
       try files.setPermissions(of: file, to: 0o600)
     }
-    let editor = try live(LocalDaemonProcess.defaultFile).editor()
+    // The cluster runs this content or ran it before, or the job has checked it.
+    var options = EditOptions()
+    options.forced = EditOptions.checksWaivedForRollback.subtracting(["hard-links"])
+    let editor = try live(LocalDaemonProcess.defaultFile).editor(options)
     try editor.leaveToOthers()
     do {
       return try editor.run(EditRequest(.copy(bytes), command: new.command, user: state.user))

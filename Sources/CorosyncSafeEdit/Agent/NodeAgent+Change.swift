@@ -190,7 +190,10 @@ extension NodeAgent {
   private func reopen(_ entry: JournalEntry) throws -> Bool {
     // If all nodes were known to keep the change, a member that has the rollback's `config_version`
     // got it from an edit by hand.
-    guard entry.stage != .verified || entry.note == ChangeGuard.closedAlone else { return false }
+    guard
+      entry.stage != .verified || entry.note == ChangeGuard.closedAlone
+        || store.journal.wasClosedWithoutOfflineNodes(entry.id)
+    else { return false }
     let journal = store.journal
     let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     guard let content = try store.liveContent(of: entry).content else { return false }

@@ -168,6 +168,9 @@ package final class NodeAgent {
     case .check(let candidate): return try check(candidate)
     case .stage(let staging): try stage(staging)
     case .endSeries(let id): try endSeries(id)
+    case .excuseOfflineNodes(let entry):
+      guard let id = EntryID(entry) else { throw NodeRefusal("it got an unexpected request") }
+      try store.journal.markClosedWithoutOfflineNodes(id)
     case .word(let decision, let entry): try pass(decision, entry)
     case .place:
       let held = try change().held
@@ -226,14 +229,12 @@ extension NodeAgent {
     let snapshot = try store.read()
     self.snapshot = snapshot
     let entries = try live.store.journal.list().entries
-    // The rollback content of a verified change was never written, so its `config_version` is still
-    // free.
-    let versions = entries.filter { live.store.isAbout($0) && $0.stage != .verified }
-      .compactMap { $0.change.wayBackVersion.flatMap { UInt64($0) } }
+
     return NodeFileAndOpenChanges(
       file: Data(snapshot.bytes), addresses: live.machine.addresses.map { "\($0)" },
       keyFile: editor.options.host?.keyDigest(of: editor.configuration(snapshot.bytes)),
-      nextNumber: (entries.first?.id.number ?? 0) + 1, highestVersion: versions.max() ?? 0,
+      nextNumber: (entries.first?.id.number ?? 0) + 1,
+      highestVersion: live.store.highestRollbackVersion(among: entries),
       open: try open.map { try describe($0) }, series: try openSeries())
   }
 
@@ -253,7 +254,9 @@ extension NodeAgent {
   private func describe(_ entry: JournalEntry) throws -> NodeOpenChange {
     let content = try live.store.liveContent(of: entry).content
     let state = try cluster.state(within: LocalDaemonProcess.askLimit)
-    let action = content.map { GuardRule(entry, file: $0, state).action }
+    let rule = content.map { GuardRule(entry, file: $0, state) }
+    let action = rule?.action
+    let offline = entry.change.members?.filter { !state.joinedIDs.contains(NodeID(rawValue: $0)) }
     // A node that has recorded the change as final waits for no decision.
     let seconds = entry.stage == .stands ? nil : entry.secondsForWord(at: clock.now())
     let update = SharedFileUpdate(context: editor().context)
@@ -261,7 +264,9 @@ extension NodeAgent {
     return NodeOpenChange(
       entry: entry.id.description, secondsForWord: seconds,
       isGuarded: entry.process.command == ChangeGuard.command, isNew: content == .new,
-      isAtRest: isShared && (action == .stand || action == .end), process: entry.process.id)
+      isAtRest: isShared && (action == .stand || action == .end), process: entry.process.id,
+      offlineNodes: rule?.waitsOnlyForOfflineNodes == true ? offline : nil,
+      isSharedFileDue: !isShared)
   }
 
   /// Returns the objections of this machine, its links and its daemon to a content.
@@ -277,14 +282,33 @@ extension NodeAgent {
       ChangePreparation(context: editor.context, mode: editor.mode).waitForLinks()
       edit = try editor.prepare(request)
     }
-    var objections =
-      edit.objections.hazards.map(Objection.init) + edit.objections.preflight.map(Objection.init)
-    if !candidate.forced.contains(CorosyncTestModeRun.name),
-      let objection = live.machine.objection(
-        to: bytes, in: live.store.journal.directory.path, advice: advice)
-    {
-      objections.append(objection)
+    return .objections(
+      objections(to: edit, candidate, editor),
+      keyFile: editor.options.host?.keyDigest(of: edit.candidate))
+  }
+
+  /// Returns the objections of the first check that has any, since later ones often only repeat them.
+  private func objections(
+    to edit: PreparedEdit, _ candidate: CandidateForNode, _ editor: SafeEditor
+  ) -> [Objection] {
+    let steps = (candidate.intermediateContents ?? []).map { Array($0) }
+    let found = (steps.isEmpty ? edit : edit.inSteps).objections
+    let ofCluster =
+      found.hazards.independent(of: []).map { Objection($0) }
+      + found.preflight.map { Objection($0) }
+    if !ofCluster.isEmpty { return ofCluster }
+
+    let ofNames = ResolvedHostNames(addedBy: edit, editor.options.host?.resolver)
+      .objections(comparedWith: candidate.hostNames ?? [:])
+      .filter { !$0.isOverridden(by: candidate.forced) }
+    if !ofNames.isEmpty { return ofNames }
+
+    func daemonObjection(to bytes: [UInt8]) -> Objection? {
+      if candidate.forced.contains(CorosyncTestModeRun.name) { return nil }
+      return live.machine.objection(to: bytes, in: store.journal.directory.path, advice: advice)
     }
-    return .objections(objections, keyFile: editor.options.host?.keyDigest(of: edit.candidate))
+    if let objection = daemonObjection(to: Array(candidate.bytes)) { return [objection] }
+    return IntermediateFileCheck(context: editor.context, mode: editor.mode)
+      .objections(to: steps, after: edit.live, daemonObjection: daemonObjection)
   }
 }

@@ -15,6 +15,10 @@ struct ChangeRecovery: UsesEditContext {
     for entry in try rethrowing(store.openEntries()) {
       results.append(try recover(entry, isKeeping: isKeeping))
     }
+    // Another member may still wait for offline nodes, although this one has closed the change.
+    if results.isEmpty, mode.forced.contains(Preflight.Check.members.rawValue) {
+      _ = try recoverOnAllNodes()
+    }
     for id in try rethrowing(discardPartialEntries()) { observer.report(.discarded(id)) }
     return results
   }
@@ -34,8 +38,9 @@ struct ChangeRecovery: UsesEditContext {
         throw .awaitsWord(entry.id.description, secondsLeft: seconds)
       }
       // All nodes complete this change together once they are connected.
-      if entry.isOfAllNodes, options.reach != nil, (try clusterState()?.joined.count ?? 0) > 1 {
-        try OpenChangeWait(context: context).awaitSharedFile()
+      if entry.isOfAllNodes, options.reach != nil, let state = try clusterState() {
+        let wait = OpenChangeWait(context: context)
+        if state.joined.count > 1 { try wait.awaitSharedFile() } else { try wait.run() }
         continue
       }
       try rethrowing(wait(for: entry))
@@ -60,7 +65,10 @@ struct ChangeRecovery: UsesEditContext {
     _ entry: JournalEntry, isKeeping: Bool = false
   ) throws(SafeEditError) -> Recovery {
     if entry.concernsCluster { try requireAskableDaemon() }
-    if entry.isOfAllNodes, !isKeeping, try recoverOnAllNodes() {
+    let needsAllNodes = isKeeping ? try waitsForOfflineNodes(entry) : entry.isOfAllNodes
+    if needsAllNodes,
+      try recoverOnAllNodes(withoutOfflineNodes: isKeeping)
+    {
       return Recovery(entry: entry, result: try rethrowing(store.journal.entry(entry.id)).result)
     }
     guard let held = try rethrowing(store.journal.hold(entry.id)) else {
@@ -108,15 +116,25 @@ struct ChangeRecovery: UsesEditContext {
   }
 
   /// Makes all nodes complete their unfinished changes; returns false if only this node can do it.
-  private func recoverOnAllNodes() throws(SafeEditError) -> Bool {
+  private func recoverOnAllNodes(withoutOfflineNodes: Bool = false) throws(SafeEditError) -> Bool {
     guard
-      let (group, missing) = try OtherMemberReader(context: context).connect(in: clusterState()),
+      let (group, missing) = try OtherMemberReader(context: context)
+        .connectEvenIfAlone(in: clusterState()),
       missing.isEmpty
     else {
       return false
     }
-    _ = try OpenChangeWait(context: context).states(of: group)
+    var options = options
+    if withoutOfflineNodes { options.forced.insert(Preflight.Check.members.rawValue) }
+    _ = try OpenChangeWait(context: context.with(options: options)).states(of: group)
     return true
+  }
+
+  private func waitsForOfflineNodes(_ entry: JournalEntry) throws(SafeEditError) -> Bool {
+    guard entry.isOfAllNodes, let state = try clusterState(),
+      let content = try rethrowing(store.liveContent(of: entry)).content
+    else { return false }
+    return GuardRule(entry, file: content, state).waitsOnlyForOfflineNodes
   }
 
   /// Completes a change of all nodes with ``GuardRule``, which every node follows.
@@ -126,7 +144,8 @@ struct ChangeRecovery: UsesEditContext {
       return .kept(reasons: [])
     }
     guard let cluster else { return .waitingForOthers }
-    return ChangeGuard(context: context, held: held, cluster: cluster).run()
+    return ChangeGuard(context: context, held: held, cluster: cluster)
+      .run(within: options.proofLimit)
   }
 
   /// Completes or undoes a change; if that is not possible now and `isKeeping` is true, closes it.

@@ -52,7 +52,10 @@ extension UsesEditContext {
 
   /// Parses a content for the release of the daemons.
   func document(_ bytes: [UInt8]) -> Document {
-    var document = Document(bytes, release: options.release)
+    var document =
+      context.daemon == nil
+      ? Document(bytes, release: options.release)
+      : Document(ofClusterNode: bytes, release: options.release)
     document.isOfProxmox = store.isOfProxmox
     return document
   }
@@ -107,7 +110,25 @@ extension ConfigurationStore {
 
   /// Returns the unfinished changes of the file, newest first.
   func openEntries() throws(StoreError) -> [JournalEntry] {
-    try journal.list().openEntries.filter(isAbout)
+    let listing = try journal.list()
+    // An entry that is intact but can't be read right now may be an open one.
+    for damaged in listing.damaged {
+      if case .call = damaged.error { throw damaged.error }
+    }
+    return listing.openEntries.filter(isAbout)
+  }
+
+  /// Returns the highest `config_version` that a rollback may have written on any node; 0 if none.
+  func highestRollbackVersion(among entries: [JournalEntry]) -> UInt64 {
+    entries.filter(isAbout)
+      .filter { $0.stage != .verified || journal.wasClosedWithoutOfflineNodes($0.id) }
+      .compactMap { $0.change.wayBackVersion.flatMap { UInt64($0) } }.max() ?? 0
+  }
+
+  /// True if a job has changed the file before, other than by the entry `id`.
+  func hasChange(ofJob job: String?, besides id: EntryID? = nil) throws(StoreError) -> Bool {
+    guard let job else { return false }
+    return try entries().contains { $0.change.job == job && $0.id != id && $0.stage != .abandoned }
   }
 }
 

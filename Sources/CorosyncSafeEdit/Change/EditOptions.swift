@@ -83,6 +83,9 @@ public struct EditOptions: Sendable {
   /// The reason why the daemon that uses the file can't be asked; nil if it can, or if there is none.
   var unaskedDaemon: String?
 
+  /// True if corosync is stopped on this machine, and will read the file when it starts.
+  var isFileOfStoppedDaemon = false
+
   /// True if `corosync-edit`, which changes the files of all nodes, is not installed.
   var lacksProgram = false
 
@@ -111,4 +114,13 @@ public struct EditOptions: Sendable {
       .union(Preflight.Check.allCases.map(\.rawValue)).union(
         ["base", "hard-links", CorosyncTestModeRun.name, NewLinkTrial.checkName])
   }
+
+  /// The checks that do not apply to a rollback, because the cluster has run its content before.
+  ///
+  /// What remains are those about the present state, without which a rollback could split the
+  /// cluster, cut a node off, or never reach the nodes.
+  static let checksWaivedForRollback = forcibleNames.subtracting([
+    "quorum", "members", "version", "base", "quorum-lost", "member-removed", "local-node-removed",
+    "working-link-removed", "address-not-here", "config-version-shadowed",
+  ])
 }

@@ -138,7 +138,7 @@ extension SafeEditError {
   package var reasons: [Objection] {
     switch self {
     case .refused(let edit):
-      edit.objections.findings.map { Objection(id: $0.rule.rawValue, message: $0.message) }
+      edit.objections.findings.map { Objection($0) }
         + edit.objections.hazards.map { Objection($0) }
         + edit.objections.preflight.map { Objection($0) }
     case .objected(let objections): objections

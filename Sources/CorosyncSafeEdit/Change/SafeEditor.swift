@@ -186,8 +186,9 @@ extension SafeEditor {
 
   /// Throws if a job is on record to which the changes of this editor don't belong.
   private func refuseDuringJob() throws(SafeEditError) {
-    guard context.daemon != nil, let record = try? jobFolder.record(), record.id != options.job
-    else { return }
+    guard context.daemon != nil else { return }
+    let record = try rethrowing(jobFolder.record()) { .objected([Objection($0)]) }
+    guard let record, record.id != options.job else { return }
     throw .objected([UnfinishedJob(record, isRunning: jobFolder.hasRunner).objection])
   }
 
@@ -300,6 +301,11 @@ extension SafeEditor {
   /// Throws ``SafeEditError/awaitsWord(_:secondsLeft:)`` if the change waits for a confirmation.
   func awaitOpenChange() throws(SafeEditError) {
     try OpenChangeWait(context: context).run()
+  }
+
+  /// Returns the reason why no change waits for a decision, with what became of the last one.
+  package func reasonWhyNothingAwaits(_ decision: UserDecision) throws(SafeEditError) -> String {
+    try rethrowing(ConfirmOrRejectSender(context: context).reasonWhyNothingAwaits(decision))
   }
 
   /// Throws if a running daemon uses the file, and this program can't ask it.

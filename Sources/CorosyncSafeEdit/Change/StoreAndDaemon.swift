@@ -17,6 +17,9 @@ package struct StoreAndDaemon: Sendable {
   /// True if a daemon uses the file, or may use it, and this program can't ask it.
   private var hasUnaskedDaemon = false
 
+  /// True if corosync is stopped on this machine, and will read the file when it starts.
+  private var isFileOfStoppedDaemon = false
+
   /// The machine that runs the programs of a change.
   let machine: any MachineEnvironment
 
@@ -50,6 +53,8 @@ package struct StoreAndDaemon: Sendable {
     cluster = nil
     #endif
     hasUnaskedDaemon = cluster == nil && LocalDaemonProcess.mayUse(store, daemon)
+    isFileOfStoppedDaemon =
+      LocalDaemonProcess.isStopped(daemon) && LocalDaemonProcess.startsWith(store.file)
   }
 
   /// Creates the configuration of a file that the corosync of `machine` uses; `cluster` is nil if
@@ -80,6 +85,12 @@ package struct StoreAndDaemon: Sendable {
     #endif
   }
 
+  /// True if this user can't change the file, and root has a journal that may have its changes.
+  package var hasJournalOnlyForRoot: Bool {
+    geteuid() != 0 && access(store.file.realPath.string, W_OK) != 0
+      && access(StateDirectory.pathForRoot.string, F_OK) == 0
+  }
+
   /// Returns an editor for the file, with access to the files and names that the daemon reads on
   /// this machine.
   package func editor(
@@ -87,6 +98,7 @@ package struct StoreAndDaemon: Sendable {
   ) -> SafeEditor {
     var options = options
     options.release = options.chosenRelease ?? release()
+    options.isFileOfStoppedDaemon = isFileOfStoppedDaemon
     options.unaskedDaemon = hasUnaskedDaemon ? reasonForNoCluster : nil
     options.host = machine.host(beside: daemonFile ?? store.file.path.string) { [cluster] in
       (try? cluster?.state(within: LocalDaemonProcess.askLimit))?.localNode

@@ -26,7 +26,7 @@ struct UnloadedChangeLoader: UsesEditContext {
     func isSame(_ old: Configuration, _ new: Configuration) -> Bool {
       old.runsLike(new, isExact: request.setsVersion)
     }
-    let runEverywhere = state.joined.allSatisfy { $0.configVersion == state.loadedVersion }
+    let runEverywhere = state.joined.allSatisfy { $0.configVersion == state.loadedVersion ?? 0 }
     if runEverywhere, let wanted, isSame(running, wanted) {
       return EditOutcome(.unchanged, edit, state: state)
     }

@@ -32,7 +32,7 @@ extension Configuration {
       sections[String(key.description[..<dot]), default: []].append((name, value))
     }
     let bytes = sections.sorted { Self.precedes($0.key, $1.key) }.flatMap(Self.text)
-    self.init(Document(bytes, release: release))
+    self.init(Document(ofClusterNode: bytes, release: release))
   }
 
   /// Sorts nodes by their numbers and all other sections by name.

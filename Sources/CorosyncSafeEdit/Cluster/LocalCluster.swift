@@ -93,12 +93,14 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
   ) throws(RuntimeError) -> [ClusterState.Link] {
     let status = try daemon.nodeStatus(of: id.rawValue, within: deadline.remaining)
     return status.links.compactMap { link in
-      UInt8(exactly: link.number).map {
+      // With udp and udpu, corosync reports only the peer's address, and as the source.
+      let isDatagram = link.remoteAddress.isEmpty
+      return UInt8(exactly: link.number).map {
         ClusterState.Link(
           peer: id, number: LinkNumber(rawValue: $0),
           isConnected: link.isEnabled && link.isConnected,
-          localAddress: IPAddress(link.localAddress),
-          remoteAddress: IPAddress(link.remoteAddress))
+          localAddress: isDatagram ? nil : IPAddress(link.localAddress),
+          remoteAddress: IPAddress(isDatagram ? link.localAddress : link.remoteAddress))
       }
     }
   }

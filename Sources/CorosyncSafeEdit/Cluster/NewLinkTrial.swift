@@ -29,12 +29,12 @@ struct NewLinkTrial {
   /// or if `cluster` is not a daemon of this machine.
   init?(
     of configuration: Configuration, on cluster: any ClusterRuntime, before: ClusterState?,
-    isProxmox: Bool
+    now: ClusterState?, isProxmox: Bool
   ) {
     #if Runtime
     guard let before, cluster is LocalCluster, configuration.totem.transport == .knet,
       !Set(configuration.links).isSubset(of: before.links.map(\.number)),
-      let links = try? cluster.state(within: LocalDaemonProcess.askLimit).links,
+      let links = now?.links,
       links.contains(where: {
         !$0.isConnected || before.isNew($0.peer, $0.number, at: $0.remoteAddress)
       })

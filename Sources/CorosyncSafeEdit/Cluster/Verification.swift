@@ -160,18 +160,27 @@ enum PingTimerVerifier {
   /// Returns the links whose pings use other timers than the configuration gives, in ascending
   /// order.
   ///
-  /// Links without timers in the daemon's map are left out.
+  /// Links without timers in the daemon's map are left out. With `toleratingOneNode`, so are timers
+  /// from before a node was added or removed: other tools reload only once, and that is harmless.
   static func failures(
-    of configuration: Configuration, on cluster: any ClusterRuntime, within limit: Duration
+    of configuration: Configuration, on cluster: any ClusterRuntime,
+    toleratingOneNode: Bool = false, within limit: Duration
   ) throws(RuntimeError) -> [Verification.Failure] {
     guard configuration.totem.transport == .knet else { return [] }
+    let counts =
+      toleratingOneNode ? [configuration.nodes.count - 1, configuration.nodes.count + 1] : []
+    let accepted =
+      [configuration.timers] + counts.map { configuration.timers(forNodeCount: max(0, $0)) }
     var links: [LinkNumber] = []
-    for (link, ping) in configuration.timers.pings.sorted(by: { $0.key < $1.key }) {
-      let timers = [("knet_ping_interval", ping.interval), ("knet_ping_timeout", ping.timeout)]
-      for (name, timer) in timers where links.last != link {
+    for link in configuration.timers.pings.keys.sorted() {
+      let pings = accepted.compactMap { $0.pings[link] }
+      let timers = [
+        ("knet_ping_interval", pings.map(\.interval)), ("knet_ping_timeout", pings.map(\.timeout)),
+      ]
+      for (name, values) in timers where links.last != link {
         let key: CmapKey = "runtime.config.totem.interface.\(link).\(name)"
         guard let running = try cluster.value(of: key, within: limit)?.unsigned else { continue }
-        if running != UInt64(timer.rawValue) { links.append(link) }
+        if !values.contains(where: { UInt64($0.rawValue) == running }) { links.append(link) }
       }
     }
     return links.map { .pingsDiffer($0) }

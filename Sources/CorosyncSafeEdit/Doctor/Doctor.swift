@@ -58,7 +58,7 @@ public struct Doctor: Sendable {
   /// Asks all machines; also returns the position of the one with this name in the picture.
   private func picture(with name: String?, since: LocalDateTime?) -> (DoctorMachineAnswers, Int?) {
     let path = LocalDaemonProcess.find()?.configurationFile ?? LocalDaemonProcess.defaultFile
-    let file = (try? FileReader.read(path)).map { Configuration(Document($0)) }
+    let file = (try? FileReader.read(path)).map { Configuration(Document(ofClusterNode: $0)) }
     let own = file.flatMap { RuleOptions.Machine.here.node(in: $0) }
     let named = name.flatMap { file?.node(nameOrID: $0) }
     let isHere = own.map { $0 === named } ?? (name == hostName())

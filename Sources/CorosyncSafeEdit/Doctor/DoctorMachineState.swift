@@ -134,6 +134,9 @@ package struct DoctorMachineState: Codable, Sendable {
   /// The keys that corosync will use only after a restart; nil if there are none.
   var keysForRestart: [String]?
 
+  /// The reason why the records of changes and jobs can't be read; nil if they can.
+  var unreadableRecords: Objection?
+
   /// The times of the request and the answer on the clock of the machine that asked, in seconds
   /// since 1970; nil for that machine's own state.
   var asked: ClosedRange<Double>?
@@ -145,6 +148,7 @@ package struct DoctorMachineState: Codable, Sendable {
     case time, release, manager, installer, firewall, services, interfaces, names, refusal
     case accessFault, process, isStopped, folderFaults, portHolders
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
+    case unreadableRecords
     case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, pacemaker, keysForRestart
   }
 }
@@ -202,6 +206,7 @@ extension DoctorMachineState {
       openSeries: live.flatMap(Self.openSeries),
       hasEndedAbruptly: process == nil && access("/run/corosync.pid", F_OK) == 0,
       packetFilter: .here(lookingFor: file?.portsAndAddresses ?? []))
+    state.unreadableRecords = live.flatMap { unreadableRecords(in: $0.store) }
     state.watch = watch.value
     // corosync is asked last, because the members may have found each other meanwhile.
     if process != nil, !isStopped {
@@ -245,18 +250,34 @@ extension DoctorMachineState {
       ?? ReachabilityProbe.Answer.none
   }
 
-  /// Reads the events of the logs, and adds the changes that this program has made.
+  /// Reads the events of the logs, and adds the changes and stops that this program has made.
   private mutating func readLogs(since: LocalDateTime, _ file: Configuration?, _ journal: Journal?)
   {
     eventLog = .here(since: since, file?.logging.settings)
-    guard let entries = try? journal?.list().entries else { return }
-    eventLog.add(
-      entries.map { entry in
-        let command = String(entry.change.command.prefix(120))
-        return LogEvent(
-          time: Double(entry.id.time.secondsSince1970), kind: .change,
-          name: file?.secrets.hidden(in: command) ?? command)
-      }.filter { $0.time >= since.seconds })
+    guard let journal else { return }
+    func event(_ kind: LogEvent.Kind, at time: Int64, by command: String) -> LogEvent {
+      let command = String(command.prefix(120))
+      return LogEvent(
+        time: Double(time), kind: kind, name: file?.secrets.hidden(in: command) ?? command)
+    }
+    let changes = ((try? journal.list().entries) ?? []).map {
+      event(.change, at: $0.id.time.secondsSince1970, by: $0.change.command)
+    }
+    let stops = PlannedStopLog(in: journal.directory).stops.map {
+      event(.plannedStop, at: $0.time, by: $0.command)
+    }
+    eventLog.add((changes + stops).filter { $0.time >= since.seconds })
+  }
+
+  private static func unreadableRecords(in store: ConfigurationStore) -> Objection? {
+    do {
+      _ = try store.openEntries()
+      _ = try store.journal.openSeries(of: store.file.realPath)
+      _ = try JobFolder(in: store.journal.directory, clock: store.clock).record()
+      return nil
+    } catch {
+      return Objection(error)
+    }
   }
 
   private static func openChange(in store: ConfigurationStore) -> OpenChange? {

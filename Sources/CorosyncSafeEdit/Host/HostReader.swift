@@ -71,6 +71,7 @@ extension HostReader {
       machine: {
         guard let node = node() else { return nil }
         var machine = HostFacts.Machine(node: node, addresses: NetworkInterface.addresses())
+        machine.hostName = hostName()
         let (pacemaker, files) = (PacemakerFacts.here(), WorkloadFileReader())
         let ha = ProxmoxHAState(in: files)
         machine.namesInPacemaker = pacemaker?.runningNames

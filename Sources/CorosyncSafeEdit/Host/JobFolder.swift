@@ -70,11 +70,15 @@ struct JobFolder: Sendable {
 
   // MARK: Locks
 
-  /// True if a program on this machine runs a job.
+  /// True if a program on this machine runs a job, or if its lock can't be tested.
   var hasRunner: Bool {
-    guard let file = try? files.open(path.appending("runner"), for: .reading) else { return false }
-    defer { files.close(file) }
-    return (try? files.tryLock(file, shared: true)) == false
+    do {
+      let file = try files.open(path.appending("runner"), for: .reading)
+      defer { files.close(file) }
+      return try !files.tryLock(file, shared: true)
+    } catch {
+      return error.errno != .noSuchFileOrDirectory
+    }
   }
 
   /// Runs `body` as the only runner of jobs on this machine; returns nil if there is another one.
@@ -89,7 +93,7 @@ struct JobFolder: Sendable {
   /// The agent of a runner that has died completes its last request, which takes a while.
   func exclusively<Value>(makingFolder: Bool, _ body: () throws -> Value) throws -> Value {
     if makingFolder { try prepare() }
-    guard (try? files.status(at: path)) != nil else { return try body() }
+    if files.isMissing(path) { return try body() }
     guard let value = try locking(path, for: .directory, within: .seconds(30), body) else {
       throw Objection(message: "another program is working on a job there")
     }

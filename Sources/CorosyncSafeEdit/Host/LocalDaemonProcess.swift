@@ -74,6 +74,11 @@ package struct LocalDaemonProcess: Sendable {
     return startsAlone ? defaultFile : shared.string
   }
 
+  /// True if corosync reads this file when its service starts.
+  static func startsWith(_ file: ConfigurationFile) -> Bool {
+    file.realPath == (try? LocalFileSystem().resolve(FilePath(defaultFile)))
+  }
+
   /// True if no corosync runs on this machine, as far as this user can see.
   static func isStopped(_ daemon: LocalDaemonProcess?) -> Bool {
     daemon == nil && !DaemonProcess.isHidden()

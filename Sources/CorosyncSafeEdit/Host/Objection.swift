@@ -10,7 +10,7 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
   public let id: String
 
   /// The problem, as one clause without a full stop.
-  public let message: String
+  public private(set) var message: String
 
   /// The way to solve the problem, or the risk of overriding it, as one clause; empty if none is
   /// known.
@@ -41,6 +41,13 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
     return objection
   }
 
+  /// Returns this objection with a text before its message.
+  func prefixed(_ text: String) -> Objection {
+    var objection = self
+    objection.message = "\(text): \(message)"
+    return objection
+  }
+
   /// Returns true if the values of `--force` override this objection.
   package func isOverridden(by forced: some Sequence<String>) -> Bool {
     isForcible && forced.contains(id)
@@ -55,6 +62,8 @@ extension Objection {
   init(forcedBy check: some RawRepresentable<String>, _ message: String, advice: String) {
     self.init(id: check.rawValue, message: message, advice: advice, isForcible: true)
   }
+
+  init(_ finding: Diagnostic) { self.init(id: finding.rule.rawValue, message: finding.message) }
 
   package init(_ hazard: Hazard) {
     self.init(

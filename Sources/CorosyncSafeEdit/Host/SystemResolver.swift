@@ -35,3 +35,11 @@ extension Resolver {
   }
   #endif
 }
+
+extension Document {
+  /// Parses a file that is in use on a cluster node, with the nodeids that corosync derives.
+  package init(ofClusterNode bytes: [UInt8], release: Release = .newest) {
+    self.init(bytes, release: release)
+    nodeResolver = .system ?? Resolver { _ in [] }
+  }
+}

@@ -28,9 +28,10 @@ public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertibl
   package var objection: Objection { objection(on: nil) }
 
   /// Returns the objection to other changes; `machine` has the record, and is nil for this one.
-  func objection(on machine: String?) -> Objection {
+  func objection(on machine: CommandPlace?) -> Objection {
     func way(_ verb: String, _ command: ShellCommand) -> String {
-      machine.map { "\(verb) it on \(escaped($0)): \(command)" } ?? "\(verb) it: \(here: command)"
+      machine.map { "\(verb) it on \(escaped($0.name)): \($0.line(command))" }
+        ?? "\(verb) it: \(here: command)"
     }
     let ways =
       way("finish", "corosync-edit recover")

@@ -64,7 +64,12 @@ struct RenewKeyJob: Job {
   }
 
   func finish(_ context: JobContext) -> [Objection] {
-    guard let (live, state) = try? context.cluster() else { return [] }
+    guard let (live, state) = try? context.cluster() else {
+      let warning = Objection(
+        message: "corosync does not answer, so offline nodes were not given the new key",
+        advice: "check all nodes: \(here: "corosync-edit doctor")")
+      return [warning]
+    }
     return NodeAbsentAtKeyRenewal.all(in: live, state, keys: formerKeys, context).compactMap {
       absent in
       absent.give(keyAt: place, with: live, if: recipients.contains(absent.node.label), context)

@@ -40,8 +40,8 @@ extension SafeEditor {
   /// True if a content would take this machine to another cluster, with a configuration of
   /// Pacemaker that is not from there.
   package func joinsWithPacemaker(by bytes: [UInt8]) throws(SafeEditError) -> Bool {
-    let startFile = try? ConfigurationFile(path: FilePath(LocalDaemonProcess.defaultFile)).realPath
-    guard cluster == nil, store.file.realPath == startFile, PacemakerFacts.here() != nil else {
+    guard cluster == nil, LocalDaemonProcess.startsWith(store.file), PacemakerFacts.here() != nil
+    else {
       return false
     }
     return try !liveConfiguration().isOfSameCluster(as: configuration(bytes))

@@ -55,7 +55,8 @@ struct ExpectedNodeIdentity: Sendable {
   /// Returns the reason why a machine that runs corosync with the node's id is not the node; nil if
   /// it is the node.
   func mismatch(with view: NodeFileAndOpenChanges) -> String? {
-    mismatch(Configuration(Document(Array(view.file))), key: view.keyFile, view.addresses)
+    mismatch(
+      Configuration(Document(ofClusterNode: Array(view.file))), key: view.keyFile, view.addresses)
   }
 
   private func mismatch(_ file: Configuration, key: String?, _ interfaces: [String]) -> String? {

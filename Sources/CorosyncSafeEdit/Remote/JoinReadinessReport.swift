@@ -145,7 +145,8 @@ extension JoinReadinessReport {
   }
 
   private static func configuration(in bytes: [UInt8], _ release: Release) -> Configuration? {
-    FileSizeLimit.isExceeded(by: bytes) ? nil : Configuration(Document(bytes, release: release))
+    FileSizeLimit.isExceeded(by: bytes)
+      ? nil : Configuration(Document(ofClusterNode: bytes, release: release))
   }
 
   /// The machine's cluster for messages, such as `cluster "heath" with 3 members`.

@@ -156,7 +156,7 @@ extension FileSystem {
   }
 
   /// True if it is certain that nothing is at a path.
-  func isMissing(_ path: FilePath) -> Bool {
+  package func isMissing(_ path: FilePath) -> Bool {
     do {
       _ = try status(at: path)
       return false

@@ -130,6 +130,9 @@ enum JournalEntryFileNames {
   /// The file with the user's decision about a change that waits for confirmation.
   static let word = "word"
 
+  /// An empty file that marks a change of all nodes as closed while some of them were offline.
+  static let offlineNodes = "offline-nodes"
+
   /// The temporary file with the next text of the entry, which then replaces the file ``entry``.
   static let next = "entry.new"
 }
@@ -206,6 +209,22 @@ extension Journal {
       removed.append(entry.id)
     }
     return removed
+  }
+}
+
+// MARK: Offline nodes
+
+extension Journal {
+  /// Records that a change of all nodes is closed although some of them are offline.
+  package func markClosedWithoutOfflineNodes(_ id: EntryID) throws(StoreError) {
+    let mark = path(of: id).appending(JournalEntryFileNames.offlineNodes)
+    try calling(fileSystem.writeFile(mark, [], for: .rewriting))
+    try calling(fileSystem.synchronizeDirectory(path(of: id)))
+  }
+
+  /// True if a change was closed without some of its nodes, which may have rolled it back.
+  package func wasClosedWithoutOfflineNodes(_ id: EntryID) -> Bool {
+    !fileSystem.isMissing(path(of: id).appending(JournalEntryFileNames.offlineNodes))
   }
 }
 

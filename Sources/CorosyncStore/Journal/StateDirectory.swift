@@ -6,8 +6,10 @@ public import SystemPackage
 ///
 /// Its mode is 0700. It contains the file `lock`, the directory `entries` with one directory for
 /// each change, and the directory `series` with one file for each unfinished series of changes.
-/// The directory `job` belongs to the runner of jobs.
+/// The directory `job` and the file `stops` belong to the runner of jobs.
 public struct StateDirectory: Sendable {
+  package static let pathForRoot: FilePath = "/var/lib/corosync-edit"
+
   /// The path of the directory.
   public let path: FilePath
 
@@ -52,7 +54,7 @@ public struct StateDirectory: Sendable {
   public static func defaultPath(
     user: UInt32, stateHome: String?, home: String?
   ) throws(StoreError) -> FilePath {
-    if user == 0 { return "/var/lib/corosync-edit" }
+    if user == 0 { return pathForRoot }
     if let base = stateHome.map({ FilePath($0) }), base.isAbsolute {
       return base.appending("corosync-edit")
     }

@@ -93,16 +93,14 @@ struct ChangeRunner {
   ) throws {
     var reporter = try JobReporter(options, workspace, signals: signals)
     var notes: [String] = []
-    // Nothing may be written if the restart would be refused, so both are checked beforehand. An
-    // error in the change is shown by the change itself.
-    if let edit = try? editor.prepare(request) {
-      if edit.needsAllStopped {
-        return try reporter.perform(
-          .restart(with: request.content), asking: "Stop all nodes for this?")
-      }
-      if !edit.isUnchanged {
-        notes = try reporter.check(.restart(after: edit)).notes.map { "then: \($0)" }
-      }
+    // Nothing may be written if the restart would be refused, so both are checked beforehand.
+    let edit = try explainingErrors(of: editor.prepare(request), source)
+    if edit.needsAllStopped {
+      return try reporter.perform(
+        .restart(with: request.content), asking: "Stop all nodes for this?")
+    }
+    if !edit.isUnchanged {
+      notes = try reporter.check(.restart(after: edit)).notes.map { "then: \($0)" }
     }
     var runner = self
     runner.beforehand += notes
@@ -253,6 +251,7 @@ struct ChangeRunner {
       // Steps are not offered if the new content has faults, because steps can't avoid these.
       let isOffered =
         !inSteps && edit.objections.findings.isEmpty && edit.plan.isImpossibleInOneReload
+        && !edit.objections.hazards.hasWrongAddress
       let steps = isOffered ? PlanText(edit.plan, from: edit.live, to: edit.candidate).steps : []
       if !steps.isEmpty { console.complain(SeriesText.offer(steps, option: "--in-steps")) }
     case .staleCandidate(let base?, let live, _): console.showChanges(from: base, to: live.bytes)

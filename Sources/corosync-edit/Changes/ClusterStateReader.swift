@@ -15,6 +15,9 @@ enum ClusterStateReader {
     }
   }
 
+  /// True if a running corosync uses the file.
+  static func isInUse(_ path: String) -> Bool { cluster(using: path) != nil }
+
   /// True if a running corosync uses the file, and runs with knet.
   static func runsKnet(_ path: String) throws -> Bool {
     #if Runtime

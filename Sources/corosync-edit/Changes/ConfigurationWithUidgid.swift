@@ -20,7 +20,10 @@ struct ConfigurationWithUidgid {
   /// Throws ``CommandError`` if the text was saved or copied in a form that hides its sections.
   init(_ path: String, for release: Release) throws {
     self.path = InputReader.name(of: path)
-    let document = Document(try InputReader.read(path), release: release)
+    let bytes = try InputReader.read(path)
+    let document =
+      ClusterStateReader.isInUse(path)
+      ? Document(ofClusterNode: bytes, release: release) : Document(bytes, release: release)
     try document.requireSections(in: self.path)
     folder = path == "-" ? nil : UidgidFolderReader(beside: path)
     uidgidFiles = folder?.files(for: release) ?? []

@@ -118,7 +118,7 @@ struct JobReporter {
     for (way, options) in ways where options != ["--back"] || !outcome.isPastReturn {
       let command = ShellCommand(words: ["corosync-edit", "recover"] + options)
       console.complain(
-        outcome.place.map { "to \(way), on \(escaped($0)): \(command)" }
+        outcome.place.map { "to \(way), on \(escaped($0.name)): \($0.line(command))" }
           ?? "to \(way): \(here: command)")
     }
   }

@@ -18,3 +18,18 @@ extension Objection {
       + rows.filter { !$0.isEmpty }.map { "  " + $0.joined(separator: "; ") }
   }
 }
+
+extension Console {
+  /// Calls a function; if it throws objections, prints them and throws the exit code.
+  func showingObjections<Value>(
+    of body: @autoclosure () throws(SafeEditError) -> Value
+  ) throws -> Value {
+    do throws(SafeEditError) {
+      return try body()
+    } catch {
+      guard case .objected(let objections) = error else { throw error }
+      complain(objections.flatMap(\.lines))
+      throw ExitStatus.refused.code
+    }
+  }
+}

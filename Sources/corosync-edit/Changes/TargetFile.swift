@@ -36,12 +36,21 @@ final class TargetFile {
   }
 
   func configuration() throws -> Configuration {
-    Configuration(Document(try store.read().bytes, release: release))
+    let bytes = try store.read().bytes
+    if cluster == nil { return Configuration(Document(bytes, release: release)) }
+    return Configuration(Document(ofClusterNode: bytes, release: release))
   }
 
   /// The current state of the cluster; nil if no running daemon uses the file.
   func clusterState() throws -> ClusterState? {
     try cluster?.state(within: LocalDaemonProcess.askLimit)
+  }
+
+  /// Throws if the changes of the file are in root's journal, which this user can't read.
+  func requireReadableJournal() throws {
+    guard files.stateDir == nil, live.hasJournalOnlyForRoot else { return }
+    throw CommandError(
+      .files, "only root can read the history of \(escaped(path)); run the command with sudo")
   }
 
   /// The recorded change with this id; throws if there is none.

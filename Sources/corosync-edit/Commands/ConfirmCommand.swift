@@ -62,27 +62,14 @@ extension ConfirmOrRollbackCommand {
   /// Sends the decision to all nodes; returns the id of the change.
   fileprivate func decide(_ decision: UserDecision) throws -> EntryID {
     let options = EditOptions(reach: nodes.reach(for: console))
-    let editor = try TargetFile(files, console).editor(options)
-    let entry: JournalEntry?
-    do throws(SafeEditError) {
-      entry = try editor.decide(decision)
-    } catch {
-      // Swift 6.3 crashes on two `catch` clauses with these patterns.
-      switch error {
-      case .objected(let objections):
-        console.complain(objections.flatMap(\.lines))
-        throw ExitStatus.refused.code
-      case .nodeRefused(let node, let reason):
-        throw CommandError(.refused, "\(escaped(node)): \(escaped(reason))")
-      default: throw error
-      }
+    let workspace = try TargetFile(files, console)
+    try workspace.requireReadableJournal()
+    let editor = workspace.editor(options)
+    do {
+      if let entry = try console.showingObjections(of: editor.decide(decision)) { return entry.id }
+    } catch SafeEditError.nodeRefused(let node, let reason) {
+      throw CommandError(.refused, "\(escaped(node)): \(escaped(reason))")
     }
-    guard let entry else {
-      throw CommandError(
-        .refused,
-        "no change waits to be confirmed; \"corosync-edit history\" lists the changes, and "
-          + "\"corosync-edit restore last\" takes back the last one")
-    }
-    return entry.id
+    throw CommandError(.refused, try editor.reasonWhyNothingAwaits(decision))
   }
 }

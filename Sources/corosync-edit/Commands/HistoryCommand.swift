@@ -17,6 +17,7 @@ struct HistoryCommand: CommandWithOutputOptions {
 
   func run() throws {
     let workspace = try TargetFile(files, console)
+    try workspace.requireReadableJournal()
     if let id { try show(id, workspace) } else { try list(workspace) }
   }
 

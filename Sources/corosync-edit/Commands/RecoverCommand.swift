@@ -41,15 +41,16 @@ struct RecoverCommand: CommandWithOutputOptions {
       return try endJob(options)
     }
     let workspace = try TargetFile(files, console)
+    try workspace.requireReadableJournal()
     let signals = StopSignals(
       workspace,
       finalLines: ["to finish or undo what is left: \(here: "corosync-edit recover")"],
       status: .uncertain)
     let editor = workspace.editor(options, signals: signals)
-    for damaged in (try? workspace.store.journal.list().damaged) ?? [] {
+    for damaged in try workspace.store.journal.list().damaged {
       console.complain("warning: \(damaged.error); it is left as it is")
     }
-    let recoveries = try editor.recover(isKeeping: keep)
+    let recoveries = try console.showingObjections(of: editor.recover(isKeeping: keep))
     let series = try editor.openSeries().first
     let copies = UnfinishedEditCopy.all(in: workspace)
     if console.format == .text {
@@ -130,7 +131,7 @@ extension Recovery.Result {
       "if corosync then stops with \"Received config version (\(version))\", the other nodes run the "
         + "new content:",
       "  \(here: "corosync-edit recover --keep")",
-      "  corosync-edit set totem.config_version=\(version + 1)",
+      "  corosync-edit set totem.config_version=\(version + 1) --here",
       "  start corosync", "  \(here: "corosync-edit reload")",
     ]
   }

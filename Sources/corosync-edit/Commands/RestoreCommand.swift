@@ -29,6 +29,7 @@ struct RestoreCommand: ChangingCommand {
 
   func run() throws {
     let workspace = try TargetFile(files, console)
+    try workspace.requireReadableJournal()
     let changes = try ChangesOfOneCommand.all(in: workspace.store)
     let chosen = try choice.change(among: changes, in: workspace)
     try refuseImpossible(chosen, workspace)

@@ -41,13 +41,15 @@ final class JobSimulation: Sendable {
 
   /// Makes a run; the same seed always leads to the same one.
   static func run(
-    _ kind: SimulatedJob.Kind, seed: UInt64, tellsStory: Bool, results: KnownResults
+    _ kind: SimulatedJob.Kind, seed: UInt64, losesMachine: Bool = false, tellsStory: Bool,
+    results: KnownResults
   ) -> Simulation.Result {
     var random = SplitMix64(seed: seed)
     let job = SimulatedJob(kind, &random)
     let world = World(
       seed: seed, nodes: job.count, content: job.content, tellsStory: tellsStory, results: results)
     world.state.withLock { $0.oversleep = random.pick([0, .seconds(2), .seconds(5), .seconds(8)]) }
+    world.state.withLock { $0.losesMachine = losesMachine }
     return JobSimulation(job, in: world).run(faults: random.pick([0, 1, 1, 1, 1, 2, 2, 3]))
   }
 
@@ -70,6 +72,11 @@ final class JobSimulation: Sendable {
       simulation.wait(director, most: .seconds(world.state.withLock { $0.random.pick([60, 400]) }))
       world.state.withLock { $0.endFaults() }
       simulation.wait(director, most: .seconds(50))
+      if nodes.contains(where: \.isGone) {
+        result.failures = Operator(simulation, director, members: job.members).changeSurvivors()
+        result.failures += knowledge.withLock { $0.failures }
+        return simulation.end(director)
+      }
       if count == 0, isAlone, knowledge.withLock({ $0.results != [.done] }) {
         result.failures.append("the job failed without a fault")
       }
@@ -111,7 +118,7 @@ final class JobSimulation: Sendable {
       simulation.bringBack(director, among: job.members, patience: 300)
       simulation.wait(director, most: .seconds(300))
       pause(director, 20)
-      replaceOlderFiles(director)
+      Operator(simulation, director, members: job.members).replaceOlderFiles()
       let open = nodes.filter(\.hasJobRecord).map(\.number)
       if open.isEmpty { return }
       for node in open where nodes[node].hasJobRecord {
@@ -121,20 +128,6 @@ final class JobSimulation: Sendable {
         start(isBack ? .recoverBack : .recover, on: node)
         simulation.wait(director, most: .seconds(600))
       }
-    }
-  }
-
-  /// Does what the job advises for a member that can't hear the others, because it has missed a change
-  /// of the key.
-  private func replaceOlderFiles(_ director: Int) {
-    guard let newest = nodes[job.members].map(\.corosync).max(by: { $0.version < $1.version })
-    else { return }
-    for node in nodes[job.members]
-    where node.corosync.version < newest.version && node.corosync.key != newest.key {
-      world.state.withLock { $0.stopCorosync(node.number, "stopped to fetch the file") }
-      simulation.copyFile(to: node.number)
-      pause(director, 60)
-      simulation.bringBack(director, among: job.members, patience: 300)
     }
   }
 
@@ -268,6 +261,6 @@ final class JobSimulation: Sendable {
 }
 
 extension Node {
-  fileprivate var hasJobRecord: Bool { files.bytes(at: Self.state.appending("job/record")) != nil }
-  fileprivate var hasOpenChange: Bool { (try? journal.list().openEntries.isEmpty) == false }
+  var hasJobRecord: Bool { files.bytes(at: Self.state.appending("job/record")) != nil }
+  var hasOpenChange: Bool { (try? journal.list().openEntries.isEmpty) == false }
 }

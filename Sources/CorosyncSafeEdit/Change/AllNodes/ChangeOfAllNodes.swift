@@ -211,7 +211,7 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
     }
     let runsOld = group.allSatisfy { node in
       state.joined.contains {
-        $0.id == node.node && $0.configVersion == edit.live.configVersion
+        $0.id == node.node && $0.configVersion == edit.live.configVersion ?? 0
       }
     }
     return runsOld

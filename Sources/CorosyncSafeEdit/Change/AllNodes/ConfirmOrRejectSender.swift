@@ -43,6 +43,29 @@ struct ConfirmOrRejectSender: UsesEditContext {
     return entry
   }
 
+  /// Returns the reason why no change waits for a decision, with what became of the last one.
+  func reasonWhyNothingAwaits(_ decision: UserDecision) throws(StoreError) -> String {
+    let nothing = "no change waits to be confirmed"
+    guard let last = try ChangesOfOneCommand.all(in: store).last else { return nothing }
+    if let entry = last.entries.last(where: { $0.deadline != nil }) {
+      switch entry.stage {
+      case .rolledBack:
+        return "\(nothing): change \(entry.id) was not confirmed, and has been rolled back"
+      case .prepared, .written, .reloaded:
+        return "\(nothing): change \(entry.id) was not confirmed, and is being rolled back; "
+          + "to check the result: \(here: "corosync-edit verify")"
+      case .verified where decision != .back:
+        return "\(nothing): change \(entry.id) is already confirmed"
+      default: break
+      }
+    }
+    // "restore last" skips a change that was rolled back, and would undo the one before.
+    guard decision == .back, last.stands(in: store.journal) else {
+      return "\(nothing); to list the changes: \(here: "corosync-edit history")"
+    }
+    return "\(nothing); to undo the last change: \(here: "corosync-edit restore last")"
+  }
+
   static let stillWaits = "the change is taken back when its time is over, unless you confirm it"
   static let isUndone = "all nodes take the change back"
   static var isSettled: String {

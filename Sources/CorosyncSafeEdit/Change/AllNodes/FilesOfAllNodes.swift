@@ -84,10 +84,14 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
     // These hazards don't apply if all nodes change at the same time and use the same key file.
     let forced = mode.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
-    let candidate = CandidateForNode(bytes: Data(edit.bytes), forced: forced.sorted())
+    let candidate = CandidateForNode(
+      bytes: Data(edit.bytes), forced: forced.sorted(),
+      intermediateContents: edit.intermediateContents.map { Data($0) },
+      hostNames: ResolvedHostNames(addedBy: edit, options.host?.resolver).addresses)
     var all: [Objection] = []
     var keyFile: String??
-    for (node, answer) in group.ask(.check(candidate), within: .seconds(30)) {
+    let limit = Duration.seconds(30 + 5 * edit.steps.count)
+    for (node, answer) in group.ask(.check(candidate), within: limit) {
       guard case .objections(let objections, let key) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? "it can't check the change now")
       }
@@ -99,6 +103,13 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     }
     if !all.isEmpty { throw .objected(all) }
     return []
+  }
+
+  /// Checks all steps of a series on all nodes, and keeps the connections for the first one.
+  func checkSeries(_ edit: PreparedEdit) throws(SafeEditError) {
+    _ = try wait.states(of: group)
+    _ = try check(edit)
+    options.reach?.keep(group)
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {

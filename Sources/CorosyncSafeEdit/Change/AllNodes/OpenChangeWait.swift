@@ -18,7 +18,7 @@ struct OpenChangeWait: UsesEditContext {
 
   /// Waits for interrupted changes of all nodes, of which this node may have no record.
   func runOnAllMembers() throws(SafeEditError) {
-    guard let (group, missing) = try members.connect(in: clusterState()) else { return }
+    guard let (group, missing) = try members.connectEvenIfAlone(in: clusterState()) else { return }
     if !missing.isEmpty { throw .objected(missing.map { Objection(unreachable: $0) }) }
     _ = try states(of: group)
     options.reach?.keep(group)
@@ -28,6 +28,7 @@ struct OpenChangeWait: UsesEditContext {
   func states(of group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
     let deadline = clock.uptime() + options.lockLimit + options.proofLimit
     var isTold = false
+    var offlineSince: Duration?
     while true {
       let views = try look(at: group)
       guard let open = views.lazy.compactMap(\.open).first else { return views }
@@ -39,13 +40,19 @@ struct OpenChangeWait: UsesEditContext {
       if !isTold { observer.report(.settling(open.entry)) }
       isTold = true
       if let reason = observer.interruption { throw .interrupted(reason) }
+      let guarded = zip(group, views).filter { _, view in view.open != nil }.map(\.0)
+      let offline = OfflineNodesOfChange(views)
+      offlineSince = offline.map { _ in offlineSince ?? clock.uptime() }
+      if let offline, let offlineSince {
+        try closeIfForced(offline, on: guarded, after: clock.uptime() - offlineSince)
+      }
       guard clock.uptime() < deadline else {
         throw .notSettled(
           zip(group, views).compactMap { node, view in view.open.map { (node.label, $0) } })
       }
       if isAtRest(views) {
         // The guards have nothing left to do, and can end as soon as all nodes know this.
-        let guarded = zip(group, views).filter { $0.1.open != nil }.map(\.0)
+
         if !open.isNew || guarded.refusals(of: .stands, about: open.entry).isEmpty {
           _ = guarded.refusals(of: .told, about: open.entry)
         }
@@ -58,6 +65,20 @@ struct OpenChangeWait: UsesEditContext {
         cluster?.rest(for: .milliseconds(200))
       }
     }
+  }
+
+  /// Closes a change without its offline nodes if the user says so; throws if they stay offline.
+  private func closeIfForced(
+    _ offline: OfflineNodesOfChange, on group: [NodeConnection], after time: Duration
+  ) throws(SafeEditError) {
+    // A node that the change has cut off needs this long to roll back and rejoin.
+    guard time >= ChangeGuard.margin else { return }
+    let state = try clusterState()
+    let lacksQuorum = offline.isSharedFileDue && state?.quorum?.isQuorate == false
+    guard options.forced.contains(Preflight.Check.members.rawValue), !lacksQuorum else {
+      throw .objected([offline.objection(in: try liveConfiguration(), state)])
+    }
+    if !offline.isSharedFileDue { try offline.close(on: group) }
   }
 
   /// True if all nodes have the same file and no program is working on a change.
@@ -123,6 +144,13 @@ extension SafeEditError {
   static func notSettled(_ open: [(node: String, change: NodeOpenChange)]) -> SafeEditError {
     guard let first = open.first(where: { !$0.change.isGuarded }) ?? open.first else {
       return .outrun(tries: SingleChange.tries)
+    }
+    if first.change.isGuarded {
+      // Killing a guard would only start the next one.
+      return .nodeRefused(
+        first.node,
+        reason: "change \(first.change.entry) is not finished yet; to see why: "
+          + "\(here: "corosync-edit doctor")")
     }
     let process = first.change.process.map {
       "; process \($0) there is working on it, and if it hangs, \(ChangeOfAllNodes.wayToEnd($0))"

@@ -51,7 +51,12 @@ struct OtherMemberReader: UsesEditContext {
         id: view.node.node, label: view.node.label, file: Array(seen.file),
         addresses: seen.addresses.compactMap { IPAddress($0) }, sight: sight)
     }
-    return (nodes, missing)
+    let silent = views.filter { $0.answer.view == nil }.map { node, answer in
+      UnreachableNode(
+        label: node.label, reason: answer.refusal ?? "another program is working on its file",
+        advice: nil, isReached: true)
+    }
+    return (nodes, missing + silent)
   }
 
   /// Returns the members whose files a change replaces; empty if it changes only this node's file.
@@ -84,6 +89,17 @@ struct OtherMemberReader: UsesEditContext {
     let wanted = (members ?? state.joinedIDs).subtracting([excluded].compactMap(\.self))
     let nodes = try liveConfiguration().nodes(in: wanted)
     return try connect(to: nodes, from: state.localNode, by: reach)
+  }
+
+  /// Connects to the members like ``connect(in:besides:among:)``, but also if this is the only one.
+  func connectEvenIfAlone(
+    in state: ClusterState?
+  ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode])? {
+    guard let reach = options.reach, let state, state.joined.count == 1,
+      try rethrowing(store.openEntries()).contains(where: \.isOfAllNodes)
+    else { return try connect(in: state) }
+    let own = try liveConfiguration().nodes(in: [state.localNode])
+    return try connect(to: own, from: state.localNode, by: reach)
   }
 
   /// Starts the agents of nodes; throws if there is no program for them.

@@ -88,7 +88,10 @@ package struct ChangeGuard: UsesEditContext {
   }
 
   /// Works until all nodes run the same content and nothing is left to do.
-  func run() -> Recovery.Result {
+  ///
+  /// A guard waits for offline nodes without a limit. A command that does its work gives one.
+  func run(within limit: Duration? = nil) -> Recovery.Result {
+    let deadline = limit.map { clock.uptime() + $0 }
     // This shows other programs who holds the change now.
     try? held.advance(to: entry.stage)
     var idleSince: Duration?
@@ -131,9 +134,15 @@ package struct ChangeGuard: UsesEditContext {
         // The other nodes need a moment to load their files, and this node to see it.
         cluster.rest(for: act(rule.action) ? .seconds(1) : .seconds(3))
       case .wait:
+        if let state, entry.isSuperseded(in: state) {
+          return close(.abandoned, "the other nodes have made a later change", .overtaken)
+        }
+        if let deadline, clock.uptime() > deadline {
+          return .failed(reasons: ["not all nodes of the change are members and run this file"])
+        }
         idleSince = nil
         // A node may be away for days, and the others need the shared file meanwhile.
-        if isQuorate, rule.members.allSatisfy({ $0 == .wayBack }) { _ = share(content) }
+        if isQuorate, rule.waitsOnlyForOfflineNodes { _ = share(content) }
         checksAlone = rule.isAheadOfMembers ? checksAlone + 1 : 0
         // Only after about 32, 64, 128, … seconds, because ssh may fail every time without the
         // user.

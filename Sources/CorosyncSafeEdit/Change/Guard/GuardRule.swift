@@ -68,6 +68,9 @@ package struct GuardRule: Sendable, Hashable {
   /// True if this node runs the rollback content, and a member still runs the old or the new one.
   var isAheadOfMembers: Bool { own == .wayBack && (runs(.old) || runs(.new)) }
 
+  /// True if the members agree on the file, and only nodes that are offline keep the change open.
+  var waitsOnlyForOfflineNodes: Bool { action == .wait && members.allSatisfy { $0 == file } }
+
   /// True if the node can record the new content as final when it is told to.
   package var canStand: Bool {
     file == .new && own == .new && (!needsWord || record == .confirmed || record == .stands)
@@ -113,5 +116,13 @@ extension GuardRule.RecordedStage {
     case .prepared, .written, .reloaded, .followed, .completed, .rolledBack, .abandoned, .failed:
       self = .placed
     }
+  }
+}
+
+extension JournalEntry {
+  /// True if a member runs a later change, which was made while this node was offline.
+  func isSuperseded(in state: ClusterState) -> Bool {
+    guard let highest = change.wayBackVersion.flatMap({ UInt64($0) }) else { return false }
+    return state.joined.contains { $0.configVersion ?? 0 > highest }
   }
 }

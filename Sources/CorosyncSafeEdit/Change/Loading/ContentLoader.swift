@@ -183,7 +183,7 @@ struct ContentLoader: UsesEditContext {
       Verification(version: version, failures: failures).outdated(besides: $0.localNode)
     }
     let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated ?? [])).faults
-    let trial = end == nil ? trial(of: configuration, before: before) : nil
+    let trial = end == nil ? trial(of: configuration, before: before, now: last) : nil
     let acceptsFaults = mode.forced.contains(NewLinkTrial.checkName)
     let reasons =
       failures.map {
@@ -203,9 +203,12 @@ struct ContentLoader: UsesEditContext {
   }
 
   /// Tries the new links of a content; nil if there are none, or if a change is being undone.
-  private func trial(of configuration: Configuration, before: ClusterState?) -> NewLinkTrial? {
+  private func trial(of configuration: Configuration, before: ClusterState?, now: ClusterState?)
+    -> NewLinkTrial?
+  {
     if mode.acceptsDeadLinks { return nil }
-    return .init(of: configuration, on: cluster, before: before, isProxmox: store.isOfProxmox)
+    return .init(
+      of: configuration, on: cluster, before: before, now: now, isProxmox: store.isOfProxmox)
   }
 
   private func isDispensable(_ failure: Verification.Failure) -> Bool {

@@ -52,7 +52,8 @@ struct FileToClusterComparison: UsesEditContext {
     let expected = ExpectedCmap(reloading: configuration, over: configuration)
     let limit = options.proofLimit
     let map = try rethrowing(cluster.configuration(within: limit), as: SafeEditError.cluster)
-    let waiting = pendingRestart(of: configuration, in: map)?.keys.compactMap { CmapKey($0) } ?? []
+    let waiting =
+      try pendingRestart(of: configuration, in: map)?.keys.compactMap { CmapKey($0) } ?? []
     var failures = Verification.failures(
       of: configuration, version: version, in: state, before: nil)
     failures += expected.differences(in: map).map { .keyDiffers($0) }
@@ -60,7 +61,8 @@ struct FileToClusterComparison: UsesEditContext {
     failures += expected.surplus(in: map).map { .keyNotInFile($0) }
     failures += try rethrowing(
       cluster.notApplied(within: limit)
-        + PingTimerVerifier.failures(of: configuration, on: cluster, within: limit),
+        + PingTimerVerifier.failures(
+          of: configuration, on: cluster, toleratingOneNode: true, within: limit),
       as: SafeEditError.cluster)
     let fault = try copies.ownFault(besides: configuration)
     return RunningProof(

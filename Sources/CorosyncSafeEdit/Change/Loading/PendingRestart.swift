@@ -26,24 +26,29 @@ extension UsesEditContext {
     let file = try liveConfiguration()
     let map = try rethrowing(
       cluster.configuration(within: options.proofLimit), as: SafeEditError.cluster)
-    return pendingRestart(of: file, in: map)
+    return try pendingRestart(of: file, in: map)
   }
 
   /// Returns the values of a file that a daemon with this map will use only after a restart.
-  func pendingRestart(of file: Configuration, in map: [CmapKey: CmapValue]) -> PendingRestart? {
+  func pendingRestart(of file: Configuration, in map: [CmapKey: CmapValue]) throws(SafeEditError)
+    -> PendingRestart?
+  {
     // A change by hand is not in the journal, but the map keeps the former values of some keys.
     let waiting = Set(ExpectedCmap(reloading: file, over: file).waiting(in: map))
     let running =
       waiting.isEmpty
       ? nil : Configuration(cmap: map, release: options.release, besides: file)
-    let started = contentAtStart().flatMap { $0 == file.document.bytes ? nil : configuration($0) }
+    let started = try rethrowing(contentAtStart()).flatMap {
+      $0 == file.document.bytes ? nil : configuration($0)
+    }
     func plan(from old: Configuration?) -> Plan? {
       old.map { Plan(from: $0, to: file, rules: HazardRuleSet([])) }
     }
     let (recorded, seen) = (plan(from: started), plan(from: running))
     let steps =
       (recorded?.steps.filter(\.effect.isRestart) ?? [])
-      + (seen?.steps.filter { waiting.contains($0.change.key) } ?? [])
+      + (seen?.steps.filter { waiting.contains($0.change.key) && $0.effect != .alreadyInEffect }
+        ?? [])
     guard !steps.isEmpty else { return nil }
     let changes = steps.map(\.change).keyed(by: \.name)
     // Another transport takes other links and another encryption with it.
@@ -58,11 +63,11 @@ extension UsesEditContext {
 
   /// Returns the content that the first change after the daemon's start replaced; nil if there was
   /// no such change.
-  private func contentAtStart() -> [UInt8]? {
+  private func contentAtStart() throws(StoreError) -> [UInt8]? {
     guard let start = options.host?.daemonStart() else { return nil }
     let journal = store.journal
     // The id of an entry has only whole seconds, and a restart can follow a change sooner.
-    let later = ((try? journal.list().entries) ?? []).prefix { entry in
+    let later = try journal.list().entries.prefix { entry in
       let path = journal.path(of: entry.id).appending(RecordedContent.old.rawValue)
       return (try? journal.directory.fileSystem.status(at: path).modified) ?? .zero > start
     }

@@ -20,11 +20,25 @@ struct OneFile: FilesToChange, UsesEditContext {
 
   var nodes: [String] { [] }
 
-  func compare(with draft: PreparedEdit) -> (edit: PreparedEdit, isNeeded: Bool) { (draft, true) }
+  func compare(with draft: PreparedEdit) throws(SafeEditError) -> (
+    edit: PreparedEdit, isNeeded: Bool
+  ) {
+    // An offline node may have rolled back an earlier change, and its version must stay unique.
+    guard let state = draft.state, !draft.live.nodes(awayFrom: state).isEmpty,
+      case let used = try rethrowing(store.highestRollbackVersion(among: store.entries())),
+      draft.candidate.configVersion ?? 0 <= used
+    else { return (draft, true) }
+    let edit = try ChangePreparation(context: context, mode: mode).prepare(request, above: used)
+    guard edit.objections.isEmpty else { throw .refused(edit) }
+    return (edit, true)
+  }
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
     // The check takes seconds, in which other programs would be faster again.
-    isRepeated ? [] : try OtherNodesPreflight(context: context).check(edit)
+    if isRepeated { return [] }
+    let warnings = try OtherNodesPreflight(context: context).check(edit)
+    if case .copy = request.content { return warnings }
+    return try warnings + StoppedNodeCheck(context: context).check(edit)
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {
@@ -67,6 +81,7 @@ struct OneFile: FilesToChange, UsesEditContext {
   /// a step.
   private func isKnownToWork(_ edit: PreparedEdit) throws(SafeEditError) -> Bool {
     guard store.backend.distributes else { return true }
+    if try rethrowing(store.hasChange(ofJob: options.job)) { return false }
     let version = edit.live.configVersion
     guard edit.state?.joined.allSatisfy({ $0.configVersion == version }) ?? true else {
       return false

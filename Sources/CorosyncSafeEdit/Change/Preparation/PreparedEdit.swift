@@ -57,6 +57,9 @@ public struct PreparedEdit: Sendable {
     return edit
   }
 
+  /// The contents after each of the ``steps`` but the last.
+  var intermediateContents: [[UInt8]] { steps.dropLast().map(\.bytes) }
+
   /// Removes the finding that `config_version` is not higher than that of the current file.
   ///
   /// The file of another node is copied with its `config_version` unchanged.

@@ -48,6 +48,24 @@ struct RuleAndHazardCheck: UsesEditContext {
       oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections)
   }
 
+  /// Returns the objections to a later change that follow from its files and from this machine.
+  func objectionsOfMachine(to candidate: Configuration, over former: Configuration) -> [Objection] {
+    let errors = options.rules.check(candidate, options: ruleOptions)
+      .separated(known: options.rules.check(former, options: ruleOptions)).new
+      .filter { isRefused($0) && !$0.isUnreadableForProxmox }
+    guard errors.isEmpty else { return errors.map { Objection($0) } }
+
+    func hazards(on host: HostFacts?) -> [Hazard] {
+      options.hazardRules.hazards(
+        of: HazardSubject(from: former, to: candidate, host: host, options: ruleOptions))
+    }
+    guard let facts = host?.facts(for: candidate, stateDirectory: { cluster?.stateDirectory })
+    else { return [] }
+    let ofAnyMachine = Set(hazards(on: nil))
+    return hazards(on: facts).filter { !ofAnyMachine.contains($0) && isRefused($0, nil) }
+      .map { Objection($0) }
+  }
+
   /// Returns the findings about lines that Proxmox VE can't read, even if the file has them already.
   ///
   /// Empty if the change repairs some of these lines and adds none, so that they can be repaired one

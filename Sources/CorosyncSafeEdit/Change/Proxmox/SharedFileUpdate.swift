@@ -31,7 +31,9 @@ struct SharedFileUpdate: UsesEditContext {
   ) throws(StoreError) -> Bool {
     guard content != .old, store.forNextStart.isOfProxmox else { return true }
     let known = try known(to: entry)
-    let isLaterStep = SeriesStepJournalCommand(entry.change.command)?.isFirst == false
+    let isLaterStep =
+      try store.hasChange(ofJob: entry.change.job, besides: entry.id)
+      || SeriesStepJournalCommand(entry.change.command)?.isFirst == false
     // The backup holds the content from before the command, or one that no node has taken.
     return try write(
       store.journal.content(content, of: entry), as: entry.id, waiting: limit,

@@ -108,8 +108,8 @@ struct SeriesRecordKeeper: UsesEditContext {
     return SeriesOutcome(
       held.series.plan, at: position, ending, of: context,
       warnings: unreached.map {
-        "\($0) may still have the steps on record; if so, run there: corosync-edit recover --keep "
-          + "(without the package, the program is in \(OwnExecutable.copyFolders[0]))"
+        "\($0) may still have the steps on record; if so, run there: "
+          + CommandPlace(name: $0, shell: nil).line("corosync-edit recover --keep")
       })
   }
 
@@ -177,7 +177,8 @@ struct SeriesRecordKeeper: UsesEditContext {
     {
       let views = group.ask(.look, within: .seconds(30))
       options.reach?.keep(group)
-      return views.first { $0.answer.view?.series?.isHeld == true }?.node.label
+      let holder = views.first { $0.answer.view?.series?.isHeld == true }
+      if holder != nil || views.allSatisfy({ $0.answer.view != nil }) { return holder?.node.label }
     }
     guard let name = series.process.node, name != store.journal.process.node else { return nil }
     let node = try liveConfiguration().nodes.first { $0.name?.value == name }

@@ -21,7 +21,8 @@ struct SeriesStarter: UsesEditContext {
     }
     var draft = try ChangePreparation(context: context, mode: mode).prepareAfterOpenChanges(request)
     guard draft.plan.isImpossibleInOneReload else { return nil }
-    draft.caveats = try ProxmoxFileChoice(context: context, mode: mode).choose().caveats
+    let choice = try ProxmoxFileChoice(context: context, mode: mode).choose()
+    draft.caveats = choice.caveats
     guard let planned = draft.plan.migration else { return nil }
     let migration = try rethrowing(planned.get(), as: SafeEditError.migration)
     guard migration.steps.count > 1 else { return nil }
@@ -37,12 +38,35 @@ struct SeriesStarter: UsesEditContext {
     if options.isDryRun {
       return SeriesOutcome(plan, at: 0, .dryRun, of: context)
     }
+    try checkOnAllNodes(migration.steps, of: edit, request, choice.context)
     let prepared = PreparedMigration(edit: edit, migration: migration)
     guard observer.confirm(prepared) else { throw .declined(edit) }
     let held = try records.begin(plan, from: edit.snapshot)
     var mode = mode.forcing(request.waivedChecks)
     mode.needsOwnCopies = plan.needsOwnCopies
     return SeriesStepLoop(context: context, mode: mode, held: held).run(from: 0, .onward)
+  }
+
+  /// Throws if a node objects to one of the steps.
+  private func checkOnAllNodes(
+    _ steps: [Migration.Step], of edit: PreparedEdit, _ request: EditRequest, _ context: EditContext
+  ) throws(SafeEditError) {
+    let mode = mode.forcing(request.waivedChecks)
+    var edit = edit
+    edit.steps = steps
+    let check = IntermediateFileCheck(context: context, mode: mode)
+    // Every node would repeat these.
+    try check.refuse(edit, asksMachine: false)
+    do {
+      if let files = try FilesOfAllNodes(for: edit, request, context, mode, isRepeated: true) {
+        return try files.checkSeries(edit)
+      }
+    } catch {
+      // The usual advice, to copy the new file by hand, would skip the steps.
+      if case .unreachable = error { throw .objected(error.reasons) }
+      throw error
+    }
+    try check.refuse(edit, asksMachine: true)
   }
 
   /// Continues a series, undoes it, or closes its record.

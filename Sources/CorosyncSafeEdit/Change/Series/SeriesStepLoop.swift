@@ -68,8 +68,8 @@ struct SeriesStepLoop: UsesEditContext {
     // The user confirms the series as a whole, and so only its last step.
     if step.isUndone || step.number < step.count { mode.confirmWithin = nil }
     if step.isUndone {
+      mode.forced.formUnion(EditOptions.checksWaivedForRollback)
       // A link that no longer works must not prevent the others from being restored.
-      mode.forced.insert(Preflight.Check.links.rawValue)
       mode.acceptsDeadLinks = true
     }
     if try lacksOnlyNodesThatComeOrGo() { mode.forced.insert(Preflight.Check.members.rawValue) }
@@ -94,7 +94,9 @@ struct SeriesStepLoop: UsesEditContext {
       // Only `verified` counts. At the stage before it, other nodes may not know the decision yet,
       // and the change can still be undone.
       if entry.stage == .verified { return true }
-      guard entry.isOpen, (try? store.liveContent(of: entry))?.content == .new else { return false }
+      guard entry.isOpen else { return false }
+      // A failed read says nothing about the decision, so the next round reads again.
+      if let live = try? store.liveContent(of: entry), live.content != .new { return false }
       if observer.interruption != nil, !isUndoRequested {
         isUndoRequested = true
         _ = try? ConfirmOrRejectSender(context: context).decide(.back)

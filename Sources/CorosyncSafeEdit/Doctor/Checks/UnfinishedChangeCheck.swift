@@ -7,7 +7,12 @@ enum UnfinishedChangeCheck: MachineCheck {
   static let subject = "changes"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard machine.state != nil else { return .skipped }
+    guard let state = machine.state else { return .skipped }
+    if let failure = state.unreadableRecords {
+      return .problem(
+        .changeUnfinished, printable(failure.message, asOneLine: true),
+        advice: failure.advice.isEmpty ? nil : printable(failure.advice, asOneLine: true))
+    }
     for open in machine.openChanges {
       guard let fault = open.diskFault else { continue }
       return .problem(

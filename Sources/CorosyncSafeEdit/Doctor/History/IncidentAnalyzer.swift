@@ -47,6 +47,7 @@ struct IncidentAnalyzer {
   // MARK: The origin
 
   var origin: Beginning {
+    if let origin = signs.first?.stoppedNode.flatMap(origin(on:)) { return origin }
     let suspects: [UInt32] =
       switch scope {
       case .node(let id): [id]
@@ -54,10 +55,7 @@ struct IncidentAnalyzer {
       case .everywhere, nil: names.keys.sorted()
       }
     let found = suspects.compactMap(origin(on:)).min { $0.time < $1.time }
-    // Nodes that are stopped one after the other look like a fault of the one that is left.
-    let stopped = Set(downs.flatMap(\.event.nodes)).sorted().compactMap(origin(on:))
-      .filter { [.stop, .shutdown].contains($0.origin) }.min { $0.time < $1.time }
-    return found ?? stopped ?? change ?? suspects.lazy.compactMap(unloggedEnd).first ?? ofNetwork
+    return found ?? change ?? suspects.lazy.compactMap(unloggedEnd).first ?? silence ?? ofNetwork
   }
 
   /// Returns the origin if a node's own log has one, or if the node has said that it stops.
@@ -89,7 +87,12 @@ struct IncidentAnalyzer {
       return found(.shutdown, entry, "\(who) was shut down or rebooted in order")
     }
     if let entry = first(.stop, .peerStop) {
-      return found(.stop, entry, "corosync on \(who) was stopped")
+      // The time of a planned stop has whole seconds, so it can seem older than `since`.
+      let plan = later.last {
+        $0.kind == .plannedStop && $0.node == node && (-1...10).contains(entry.time - $0.time)
+      }
+      let command = plan?.event.name.map { " by \"\(escaped($0))\"" } ?? ""
+      return found(.stop, entry, "corosync on \(who) was stopped\(command)")
     }
     if let entry = first(.pause) {
       let reason = memory ?? first(.kernelStall).map { _ in ", when its kernel hung" }
@@ -156,6 +159,16 @@ struct IncidentAnalyzer {
     }
   }
 
+  /// The origin if links were lost only to nodes whose logs were not read.
+  private var silence: Beginning? {
+    let lost = Set(downs.flatMap(\.event.nodes))
+    guard !lost.isEmpty, lost.isDisjoint(with: asked), departure != nil else { return nil }
+    return (
+      .silence, nil, start,
+      "\(names(lost)) fell silent: power or network may have failed, but no log from there was read"
+    )
+  }
+
   /// The origin if only the network has shown trouble.
   private var ofNetwork: Beginning {
     let hub: UInt32? = if case .node(let id) = scope { id } else { nil }
@@ -172,7 +185,7 @@ struct IncidentAnalyzer {
     if let entry = signs.first(where: { $0.kind == .bigFramesLost }) {
       return (
         .bigFrames, hub ?? entry.node, start,
-        "big frames from \(name(entry.node)) got lost: an MTU on the way is too small"
+        "big frames from \(name(entry.node)) got lost: an MTU on the way is probably too small"
       )
     }
     // After a cut, messages are sent again only for a moment.
@@ -188,7 +201,7 @@ struct IncidentAnalyzer {
       let part = hub == nil ? "a switch on the way" : "its cable, card or switch port"
       return (
         .linkDown, hub, start,
-        "\(place) went down while the nodes ran: \(part) failed, or it was full"
+        "\(place) went down while the nodes ran: probably \(part) failed, or it was full"
       )
     }
     if let entry = signs.first, entry.kind == .fenced {

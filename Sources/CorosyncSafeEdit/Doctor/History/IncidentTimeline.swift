@@ -22,8 +22,10 @@ struct IncidentTimeline {
     let entries = logs.sorted { $0.key < $1.key }
       .flatMap { node, events in events.map { Entry(node: node, event: $0) } }
       .sorted { $0.time < $1.time }
+    let (stops, others) = OrderlyStop.separate(from: entries)
+    let groups = Self.groups(in: others).filter(Self.isTrouble) + stops.map(\.signs)
     // Only the last incidents are looked at closely, because each needs a search in all events.
-    incidents = Self.groups(in: entries).filter(Self.isTrouble).suffix(200).map {
+    incidents = groups.sorted { $0[0].time < $1[0].time }.suffix(200).map {
       Incident(.init(signs: $0, entries: entries, names: names, asked: Set(logs.keys), idle: idle))
     }
   }

@@ -9,6 +9,9 @@ struct LogEvent: Codable, Sendable, Hashable {
     // The process of corosync.
     case start, stop, crash, pause
 
+    /// A job of this program is about to stop corosync.
+    case plannedStop
+
     /// Another node has said that it stops.
     case peerStop
 

@@ -35,10 +35,11 @@ extension MachineEventLog {
       ? lines(of: ["journalctl"] + filter + programs.flatMap { ["-t", $0] }) : lines(in: syslog)
     let path = settings.flatMap(DaemonLogReader.file)?.string
     let file = lines(in: files([path].compactMap(\.self), since: since))
-    var log = MachineEventLog(system: system, file: file, since: since, now: .now)
+    var log = MachineEventLog(system: system ?? [], file: file ?? [], since: since, now: .now)
     let usesSyslog = !["no", "off"].contains(settings?.toSyslog?.value)
     log.hasCorosync =
       path.map { access($0, R_OK) == 0 } == true || usesSyslog && (hasJournal || !syslog.isEmpty)
+    if system == nil || file == nil { log.hasCorosync = false }
     let boot = ProcessStatus(of: 1).map { $0.startTime / .seconds(1) }
     if let boot, boot > since.seconds { log.add([LogEvent(time: boot, kind: .boot)]) }
     return log
@@ -90,19 +91,19 @@ extension MachineEventLog {
     }.sorted { $0.time < $1.time }.map(\.path)
   }
 
-  private static func lines(in files: [String]) -> [String] {
+  private static func lines(in files: [String]) -> [String]? {
     files.isEmpty
       ? [] : lines(of: (isInstalled("gzip") ? ["gzip", "-cdf"] : ["cat"]) + ["--"] + files)
   }
 
-  /// Returns the last lines in the output of a command that may have an event.
-  private static func lines(of command: [String]) -> [String] {
+  /// Returns the last lines in the output of a command that may have an event; nil if it fails.
+  private static func lines(of command: [String]) -> [String]? {
     let search = ShellCommand(words: ["grep", "-aF"] + LogEvent.texts.flatMap { ["-e", $0] })
     let script: ShellCommand =
       "\(command) 2>/dev/null | LC_ALL=C \(search) | cut -b -300 | tail -n \(limit.lines)"
     var program = ExternalProgram("sh", ["-c", script.description], limit: 30)
     program.outputLimit = 301 * limit.lines
-    return (program.successfulRun()?.output ?? []).split(separator: 0x0A)
+    return program.successfulRun()?.output.split(separator: 0x0A)
       .map { String(decoding: $0, as: UTF8.self) }
   }
 }

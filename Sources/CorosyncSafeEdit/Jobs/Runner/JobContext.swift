@@ -20,6 +20,9 @@ final class JobContext {
   /// False while the job is undone or only goes forward.
   var isInterruptible = true
 
+  /// True while the job is rolled back.
+  var isRollingBack = false
+
   /// The changes of the file that this program has made or rolled back.
   var changes: [EditOutcome] = []
 
@@ -36,6 +39,9 @@ final class JobContext {
   lazy var newKey = runner.machine.randomBytes(RenewKeyJob.size)
 
   private var connections: [String: ReachedMachine] = [:]
+
+  /// The way to type a command on each machine that has been reached, even if it is lost by now.
+  private var shells: [String: ShellCommandPrefix] = [:]
 
   /// The machines that could not be reached, with the time before which they are not tried again.
   private var unreachable: [String: (node: UnreachableNode, until: Duration)] = [:]
@@ -77,6 +83,7 @@ final class JobContext {
     var options = runner.options
     (options.job, options.isDryRun, options.confirmWithin) = (run?.job, false, nil)
     options.forced.formUnion(forced)
+    if isRollingBack { options.forced.formUnion(EditOptions.checksWaivedForRollback) }
     adjust(&options)
     let observer = JobStepChangeObserver(base: runner.observer, isInterruptible: isInterruptible)
     let live = try refusing(rethrowing(runner.live()))
@@ -183,8 +190,12 @@ final class JobContext {
     let (reached, missing) = reach.machines(
       at: destinations, from: here.map { NodeID(rawValue: $0.id) }, state: runner.state.path)
     for machine in lost { connections[machine.name] = reached.first { $0.label == machine.name } }
+    for machine in reached { shells[machine.label] = machine.report.shell }
     return missing
   }
+
+  /// Returns a machine of the job as a place to run commands.
+  func place(_ name: String) -> CommandPlace { CommandPlace(name: name, shell: shells[name]) }
 
   /// Makes these the machines of the job, and connects to them; throws if one can't be reached.
   func reach(_ machines: [Participant]) throws(StepFailure) {

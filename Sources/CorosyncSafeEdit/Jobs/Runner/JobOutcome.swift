@@ -66,7 +66,7 @@ public struct JobOutcome: Sendable {
   package let isPastReturn: Bool
 
   /// The machine on which an unfinished job must be ended; nil if this one has its record.
-  package let place: String?
+  package let place: CommandPlace?
 
   /// The last change of the file, or its dry run; nil if there was none.
   package let change: EditOutcome?

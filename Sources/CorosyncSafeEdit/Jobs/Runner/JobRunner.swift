@@ -82,7 +82,8 @@ public struct JobRunner: Sendable {
       {
         try survey.refuseIfRunning()
         guard record.subject == job.subject else {
-          let place = context.here == nil ? record.machines.first?.name : nil
+          let place =
+            context.here == nil ? record.machines.first.map { context.place($0.name) } : nil
           throw StepFailure([UnfinishedJob(record, isRunning: false).objection(on: place)])
         }
         return try PreparedJob(resuming: record, .onward, context)

@@ -106,7 +106,8 @@ package struct PreparedJob {
     for other in survey.records where other.id != record.id && !survey.isOver(other) {
       let place = survey.reached.first { $0.state.record == other }?.machine
       let job = UnfinishedJob(other, isRunning: false)
-      throw StepFailure([job.objection(on: place == context.here ? nil : place?.name)])
+      let elsewhere = place == context.here ? nil : place?.name
+      throw StepFailure([job.objection(on: elsewhere.map(context.place))])
     }
     let own = survey.records.filter { $0.id == record.id }
     record.isPastReturn = record.isPastReturn || own.contains(where: \.isPastReturn)
@@ -143,8 +144,9 @@ package struct PreparedJob {
     if let member = context.members.first, context.here?.isMember != true {
       throw StepFailure(
         "only a member can end \"\(escaped(record.command))\"",
-        advice: "run on \(escaped(member.name)): corosync-edit recover"
-          + (direction == .back ? " --back" : ""))
+        advice: "run on \(escaped(member.name)): "
+          + context.place(member.name).line(
+            direction == .back ? "corosync-edit recover --back" : "corosync-edit recover"))
     }
     if !context.members.isEmpty, !job.stopsMembers { _ = try context.cluster() }
     // A machine that was installed anew, or another one, has not been checked.
@@ -156,22 +158,40 @@ package struct PreparedJob {
         "it has no record of the job", on: machine.name,
         advice: "undo the job: \(here: "corosync-edit recover --back")")
     }
-    if context.runner.options.forced.contains(Preflight.Check.members.rawValue), context.isResumed {
-      context.machines.removeAll { machine in
-        machine.isMember && survey.lost.contains { $0.machine == machine }
-      }
+    try leaveOutOrRequire(survey.lost)
+  }
+
+  /// Goes on without machines that don't answer if the user says so; throws if one is still needed.
+  private func leaveOutOrRequire(
+    _ lost: [(machine: Participant, reason: Objection)]
+  ) throws(StepFailure) {
+    // Without the machine that joins or leaves, a job can only be rolled back.
+    let dispensable = lost.map(\.machine).filter { $0.isMember || direction == .back }
+    if context.isResumed, context.runner.options.forced.contains(Preflight.Check.members.rawValue) {
+      context.machines.removeAll(where: dispensable.contains)
     }
-    let lost = survey.lost.filter { context.machines.contains($0.machine) }
-    // Only a machine that does not answer may know that the job has passed the point of no return.
-    let needed =
-      direction == .back && job.finalSteps.isEmpty ? lost.filter(\.machine.isMember) : lost
+    let needed = lost.filter { context.machines.contains($0.machine) }
     if needed.isEmpty { return }
-    let without = Objection(
-      id: Preflight.Check.members.rawValue, message: "the job needs all of its members",
-      advice: "bring them back; one that is left out needs \"corosync-edit sync\" before it starts",
-      isForcible: true)
-    let isForcible = context.isResumed && needed.allSatisfy(\.machine.isMember)
-    throw StepFailure(needed.map(\.reason) + (isForcible ? [without] : []))
+    guard context.isResumed else { throw StepFailure(needed.map(\.reason)) }
+    // Only a machine that does not answer may know that the job has passed the point of no return.
+    if direction == .back, job.finalSteps.isEmpty, !needed.contains(where: \.machine.isMember) {
+      return
+    }
+    let wayOut =
+      if needed.allSatisfy({ dispensable.contains($0.machine) }) {
+        Objection(
+          forcedBy: Preflight.Check.members, "the job needs all of its members",
+          advice:
+            "bring them back; one that is left out needs \"corosync-edit sync\" before it starts")
+      } else {
+        Objection(
+          id: Preflight.Check.members.rawValue, message: "the job can't be finished without it",
+          advice: record.isPastReturn
+            ? "bring it back, or close the job: \(here: "corosync-edit recover --keep")"
+            : "bring it back, or roll back: \(here: "corosync-edit recover --back --force members")"
+        )
+      }
+    throw StepFailure(needed.map(\.reason) + [wayOut])
   }
 
   /// Makes the steps that are not done, and checks that all are done in the end.
@@ -195,6 +215,7 @@ package struct PreparedJob {
   /// Undoes the first steps, the last of them first, as far as possible.
   private func undo(_ count: Int, for failure: StepFailure?) -> JobOutcome {
     context.isInterruptible = false
+    context.isRollingBack = true
     context.forgetUnreachable()
     var problems: [Objection] = []
     for (index, step) in job.steps.enumerated().prefix(count).reversed() {
@@ -243,7 +264,7 @@ package struct PreparedJob {
     let left = open.map {
       Objection(
         node: $0.node, message: "it still has the record of the job: \($0.message)",
-        advice: "run there: corosync-edit recover")
+        advice: "run there: \(context.place($0.node).line("corosync-edit recover"))")
     }
     return outcome(result, for: failure, warnings: warnings + left)
   }
@@ -275,7 +296,8 @@ package struct PreparedJob {
       warnings: ofChanges.map { Objection(message: $0) } + warnings,
       file: (try? context.runner.live())?.store.file.path.string ?? LocalDaemonProcess.defaultFile,
       isPastReturn: record.isPastReturn,
-      place: context.here == nil ? machines.first(where: \.isReached)?.name : nil,
+      place: context.here == nil
+        ? machines.first(where: \.isReached).map { context.place($0.name) } : nil,
       change: context.changes.last ?? plan.change,
       refusal: result == .rolledBack && context.changes.isEmpty && !context.isResumed
         ? failure?.refusal : nil)
@@ -291,7 +313,8 @@ package struct PreparedJob {
     case .unchanged: return "nothing to do: \(plan.whyUnchanged ?? "")"
     case .dryRun: return "dry run: nothing was changed"
     case .rolledBack where context.machines != record.machines:
-      return "rolled back: \(list(context.machines.map { escaped($0.name) })) are as before"
+      let names = context.machines.map { escaped($0.name) }
+      return "rolled back: \(list(names)) \(names.count == 1 ? "is" : "are") as before"
     case .rolledBack:
       return "rolled back: \(job.summaryOfUndoing(context) ?? "all machines are as before")"
     case .uncertain: return "uncertain: \(command) is not finished"

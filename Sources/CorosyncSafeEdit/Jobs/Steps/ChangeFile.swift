@@ -95,7 +95,7 @@ struct ChangeFile: JobStep {
   private func next(
     after live: Configuration, through contents: [Data]
   ) -> (operation: any EditOperation, isLast: Bool)? {
-    let documents = contents.map { Document(Array($0), release: live.document.release) }
+    let documents = contents.map { live.document.withContent(Array($0)) }
     guard let first = documents.first, let last = documents.last else { return nil }
     /// Returns the change to a content, with the `config_version` that the file has now.
     func change(to wanted: Document) -> MergeChanges {

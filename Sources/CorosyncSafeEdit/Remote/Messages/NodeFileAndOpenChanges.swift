@@ -41,6 +41,12 @@ struct NodeOpenChange: Codable, Hashable, Sendable {
 
   /// The process that holds the change; nil if the node has an older release of this program.
   let process: Int32?
+
+  /// The nodeids of the change's nodes that are offline; nil unless the guard waits only for them.
+  var offlineNodes: [UInt32]?
+
+  /// True if the shared file of Proxmox VE does not have the node's content yet; nil means false.
+  var isSharedFileDue: Bool?
 }
 
 /// An unfinished series of changes, as one node reports it.

@@ -36,6 +36,9 @@ indirect enum NodeTask: Codable, Hashable, Sendable {
   case awaitWord(seconds: Int)
   /// Close the change, whose result every node knows.
   case close
+  /// Record that the change with this entry will be closed although some of its nodes are offline.
+  case excuseOfflineNodes(entry: String)
+
   /// Close the record of a series of changes that has ended.
   case endSeries(String)
   /// Pass the user's decision to the guard of a change.
@@ -58,4 +61,10 @@ struct FilesForNewcomer: Codable, Hashable, Sendable {
 struct CandidateForNode: Codable, Hashable, Sendable {
   let bytes: Data
   let forced: [String]
+
+  /// The contents that lead to ``bytes`` in a series; nil or empty for a single change.
+  var intermediateContents: [Data]?
+
+  /// The addresses of new host names on the node that runs the command.
+  var hostNames: [String: String]?
 }

@@ -1,0 +1,49 @@
+import CorosyncConf
+import CorosyncStore
+
+/// The offline nodes that keep a change open although all members agree on its result.
+///
+/// The guards can't tell a dead node from one in another partition, which may still roll the change
+/// back. So they wait, until the user overrides the check `members`.
+struct OfflineNodesOfChange {
+  private let entry: String
+  private let nodes: Set<NodeID>
+
+  /// True if the change can't be closed yet, because the shared file of Proxmox VE lacks its result.
+  let isSharedFileDue: Bool
+
+  /// Returns nil unless the members have the same file, and their guards wait only for offline nodes.
+  init?(_ views: [NodeFileAndOpenChanges]) {
+    let open = views.compactMap(\.open)
+    guard let first = open.first, let nodes = first.offlineNodes,
+      views.allSatisfy({ $0.file == views.first?.file }),
+      open.allSatisfy({ $0.entry == first.entry && $0.isGuarded && $0.offlineNodes == nodes })
+    else { return nil }
+    entry = first.entry
+    self.nodes = Set(nodes.map { NodeID(rawValue: $0) })
+    isSharedFileDue = open.contains { $0.isSharedFileDue == true }
+  }
+
+  /// Closes the change on the members that have it open; throws if one can't record why.
+  func close(on group: [NodeConnection]) throws(SafeEditError) {
+    for (node, answer) in group.ask(.excuseOfflineNodes(entry: entry), within: .seconds(20))
+    where !answer.isDone {
+      throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
+    }
+    _ = group.refusals(of: .told, about: entry)
+  }
+
+  /// Returns the objection to other changes, with the commands that close this one.
+  func objection(in live: Configuration, _ state: ClusterState?) -> Objection {
+    let names = list(nodes.sorted().map(live.label(of:)))
+    let verb = nodes.count == 1 ? "is" : "are"
+    var commands: [ShellCommand] = ["corosync-edit recover --force members"]
+    if isSharedFileDue, let quorum = state?.quorum, !quorum.isQuorate {
+      commands.insert("corosync-edit quorum expected \(quorum.totalVotes.description)", at: 0)
+    }
+    return Objection(
+      id: Preflight.Check.members.rawValue,
+      message: "change \(entry) is still open, because \(names) \(verb) offline",
+      advice: "bring \(names) back, or continue without: \(here: ShellCommand(inOrder: commands))")
+  }
+}
