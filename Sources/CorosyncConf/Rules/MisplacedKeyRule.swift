@@ -12,20 +12,24 @@ enum MisplacedKeyRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     subject.unknownKeys.compactMap { key in
       guard let homes = homes(of: key) else { return nil }
+      // Moved out of a node, a value would apply to all nodes.
+      let isMovable = homes.count == 1 && key.path != nodeSection
       return finding(
         at: key.nameRange,
         "key \"\(subject.secrets.redacted(key.name))\" has no effect \(key.place(subject.secrets)); "
           + "it belongs to section \(quoted(homes))",
-        fixIts: homes.count == 1 ? subject.moving(key, to: "\(homes[0]).\(key.name)") : [])
+        fixIts: isMovable ? subject.moving(key, to: "\(homes[0]).\(key.name)") : [])
     }
   }
 
   /// Returns the sections that a key belongs to; nil if it belongs to none, or if more than two
   /// sections have a key with its name.
   static func homes(of key: KeyInSection) -> [String]? {
-    if key.home.isFree { return nil }
-    let known = key.path.isEmpty ? outermost[key.name] : sections[key.name]
-    guard let homes = known ?? (isAddress(key.name) ? ["nodelist.node"] : nil),
+    // Other programs may keep their own keys in a node, but not under corosync's names.
+    let isInNode = key.path == nodeSection
+    if key.home.isFree, !isInNode { return nil }
+    let known = key.path.isEmpty || isInNode ? outermost[key.name] : sections[key.name]
+    guard let homes = known ?? (isAddress(key.name) ? [nodeSection] : nil),
       !homes.contains(key.path)
     else { return nil }
     // If the name is the end of a longer key name in this section, that longer key was probably
@@ -34,15 +38,17 @@ enum MisplacedKeyRule: Rule {
     return isNear || key.longerNames.isEmpty ? homes : nil
   }
 
+  private static let nodeSection = "nodelist.node"
+
   private static func isAddress(_ name: String) -> Bool {
-    Catalogue.key(name, inSection: "nodelist.node")?.name == "ringX_addr"
+    Catalogue.key(name, inSection: nodeSection)?.name == "ringX_addr"
   }
 
   /// The sections that have a key, by the key's name; without names that more than two sections
   /// have.
   private static let sections = all.filter { $0.value.count <= 2 }
 
-  /// The outermost sections that have a key, by the key's name; used for keys at the top level.
+  /// The outermost sections that have a key, by the key's name; used at the top level and in nodes.
   static let outermost: [String: [String]] = all.mapValues { homes in
     let depth = { (home: String) in home.count { $0 == "." } }
     let least = homes.map(depth).min()

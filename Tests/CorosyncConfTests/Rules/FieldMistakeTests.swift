@@ -84,6 +84,12 @@ struct FieldMistakeTests {
     for name in names { #expect(messages.first?.contains("did you mean \"\(name)\"?") == true) }
   }
 
+  @Test(arguments: ["knet_link_priority: 20", "two_node: 1", "debug: on"])
+  func `a key of corosync is misplaced in a node`(line: String) {
+    let text = ExampleBuilder.with { $0.nodes[0] += [line, "rack: 7"] }
+    #expect(findings(text).map(\.rule) == ["misplaced-key"])
+  }
+
   @Test func aRetiredHomeIsNotProposed() {
     let text = ExampleBuilder.with { $0.tail = ["nodelist {", "nodeid: 1", "}"] }
     let message = findings(text).first { $0.rule == "misplaced-key" }?.message
