@@ -30,8 +30,11 @@ public struct Baseline: Sendable, Hashable {
 
   /// Reads the text of a baseline; throws ``ParsingError`` for the first faulty line.
   public init(parsing text: String) throws(ParsingError) {
-    for (index, line) in text.split(separator: "\n", omittingEmptySubsequences: false).enumerated()
-    {
+    // A checkout on Windows has other line ends.
+    let lines = text.drop { $0 == "\u{FEFF}" }.split(omittingEmptySubsequences: false) {
+      ["\n", "\r\n", "\r"].contains($0)
+    }
+    for (index, line) in lines.enumerated() {
       if index == 0, line != Self.header {
         throw ParsingError(line: 1, description: "a baseline starts with \"\(Self.header)\"")
       }

@@ -102,7 +102,7 @@ extension LintRequirement {
     comparison =
       Comparison.allCases.first { rest.has($0.rawValue) } ?? (rest.has("=") ? .equal : nil)
     rest = comparison == .among ? rest.dropFirst(2) : rest.drop { "=!<>".utf8.contains($0) }
-    values = LintSettings.items(String(decoding: rest, as: UTF8.self))
+    values = LintSettingsText.words(String(decoding: rest, as: UTF8.self))
     var isComplete =
       comparison == .among ? !values.isEmpty : values.count == (comparison == nil ? 0 : 1)
     if comparison == nil, subject == .nodeCount || subject == .linkCount { isComplete = false }

@@ -70,17 +70,15 @@ extension LintSettings {
   /// Reads the content of a settings file; throws ``LintSettingsError`` for the first line that
   /// can't be understood.
   ///
-  /// The items of a list are separated by blanks or commas. A list may have several lines, whose
-  /// items are joined; any other key may only have one line.
+  /// The items of a list are separated by blanks or commas, and may be quoted. A list may have
+  /// several lines, whose items are joined; any other key may only have one line.
   public init(parsing bytes: [UInt8]) throws(LintSettingsError) {
     try self.init(parsing: bytes, KnownRuleNames())
   }
 
   init(parsing bytes: [UInt8], _ names: KnownRuleNames) throws(LintSettingsError) {
     self.init()
-    let mark = "\u{FEFF}".utf8
-    let lines = bytes.dropFirst(bytes.starts(with: mark) ? mark.count : 0).split(
-      separator: .lineFeed, omittingEmptySubsequences: false)
+    let lines = LintSettingsText.lines(of: bytes)
     var seen: Set<String> = []
     for (index, line) in lines.enumerated() {
       do throws(InputError) {
@@ -92,20 +90,24 @@ extension LintSettings {
   }
 
   private mutating func read(
-    _ line: ArraySlice<UInt8>, _ seen: inout Set<String>, _ names: KnownRuleNames
+    _ content: ArraySlice<UInt8>, _ seen: inout Set<String>, _ names: KnownRuleNames
   ) throws(InputError) {
-    let content = line.trimmed
-    guard let first = content.first, first != .numberSign else { return }
+    guard let first = content.first, first != .numberSign, !content.equals("---") else { return }
     guard let colon = content.firstIndex(of: .colon) else {
       throw InputError("expected \"key: value\", but found \"\(escaped(content.prefix(40)))\"")
     }
-    let key = String(decoding: content[..<colon].trimmed, as: UTF8.self)
+    let key = LintSettingsText.unquoted(String(decoding: content[..<colon].trimmed, as: UTF8.self))
+      .lowercased().replacing("_", with: "-")
     let value = String(decoding: content[(colon + 1)...].trimmed, as: UTF8.self)
     let isList = ["select", "ignore", "files", "exclude", "require"].contains(key)
     guard seen.insert(key).inserted || isList else {
       throw InputError("\"\(escaped(key))\" is given twice")
     }
-    if value.isEmpty, Self.keys.contains(key) { throw InputError("\"\(key)\" has no value") }
+    // An empty `select` would hide every finding.
+    let isEmpty = value.isEmpty || key == "select" && LintSettingsText.words(value).isEmpty
+    if isEmpty, Self.keys.contains(key) {
+      throw InputError("\"\(key)\" has no value; write it on the same line")
+    }
     try set(key, value, names)
   }
 
@@ -115,14 +117,16 @@ extension LintSettings {
     switch key {
     case "select": selected = (selected ?? []).union(try Self.rules(value, names))
     case "ignore": ignored = (ignored ?? []).union(try Self.rules(value, names))
-    case "files": files += Self.items(value).map { GlobPattern($0) }
-    case "exclude": excluded += Self.items(value).map { GlobPattern($0) }
-    case "require": requirements.append(try LintRequirement(parsing: value))
+    case "files": files += try LintSettingsText.paths(value).map { GlobPattern($0) }
+    case "exclude": excluded += try LintSettingsText.paths(value).map { GlobPattern($0) }
+    case "require":
+      requirements.append(try LintRequirement(parsing: LintSettingsText.unquoted(value)))
     case "fail-on": failsOn = try Self.word(key, value, Diagnostic.Severity.self)
     case "severity": severity = try Self.word(key, value, Diagnostic.Severity.self)
     case "for": profile = try Self.word(key, value, Profile.self)
     case "corosync":
-      guard let release = Release(value) else {
+      let words = LintSettingsText.words(value)
+      guard words.count == 1, let release = Release(words[0]) else {
         throw InputError("\"\(escaped(value))\" is no release; write one such as \"3.1.7\"")
       }
       self.release = release
@@ -134,14 +138,16 @@ extension LintSettings {
   private static func rules(_ value: String, _ names: KnownRuleNames) throws(InputError)
     -> [RuleID]
   {
-    if let mistake = names.mistake(among: items(value)) { throw InputError(mistake) }
-    return items(value).map { RuleID(rawValue: $0) }
+    let words = LintSettingsText.words(value)
+    if let mistake = names.mistake(among: words) { throw InputError(mistake) }
+    return words.map { RuleID(rawValue: $0) }
   }
 
   private static func word<Word: RawRepresentable<String> & CaseIterable>(
     _ key: String, _ value: String, _ type: Word.Type
   ) throws(InputError) -> Word {
-    if case let items = items(value), items.count == 1, let word = Word(rawValue: items[0]) {
+    let words = LintSettingsText.words(value.lowercased())
+    if words.count == 1, let word = Word(rawValue: words[0]) {
       return word
     }
     throw wrongValue(value, of: key, taking: Word.allCases.map(\.rawValue))
@@ -149,11 +155,6 @@ extension LintSettings {
 
   static func wrongValue(_ value: String, of key: String, taking words: [String]) -> InputError {
     InputError("\"\(escaped(value))\" is no value of \"\(key)\", which takes \(list(words))")
-  }
-
-  /// The items of a list up to a comment, without the brackets and quotation marks of YAML.
-  static func items(_ value: String) -> [String] {
-    value.split { " \t,[]\"'".contains($0) }.prefix { !$0.hasPrefix("#") }.map(String.init)
   }
 
   private static func list(_ words: [String]) -> String {
