@@ -45,21 +45,21 @@ struct TemplateSample: CustomTestStringConvertible {
 extension TemplateSample {
   static let jinja = TemplateSample(
     testDescription: "Jinja", value: #"{{ a["}}"] | d({'b': {}}) }}"#,
-    loop: ("{%- for h in hosts %}{# it's all #}", "{%- endfor %}"),
+    loop: ("{%- for a in hosts %}{# it's all #}", "{%- endfor %}"),
     condition: ("{% if a %}", "{% elif b -%}", "{% endif %}"))
 
   static let all = [
     jinja,
     TemplateSample(
-      testDescription: "ERB", value: "<%= @a.map { |b| b.end } %>",
-      loop: ("<% @a.each do |b| next if b == 'end' -%>", "<% end -%>"),
+      testDescription: "ERB", value: "<%= a.map { |b| b.end } %>",
+      loop: ("<% @b.each do |a| next if a == 'end' -%>", "<% end -%>"),
       condition: ("<% if @a =~ /'{/ # do %>", "<% else %>", "<% end %>")),
     TemplateSample(
       testDescription: "ERB with braces and case", value: "<%= if a then 1 else 2 end %>",
-      loop: ("<% a.each { |b| %>", "<% } %>"),
+      loop: ("<% b.each { |a| %>", "<% } %>"),
       condition: ("<% case a %><% when 1 %>", "<% when 2 %>", "<% end %>")),
     TemplateSample(
-      testDescription: "EPP", value: "<%= $a %>", loop: ("<% $a.each |$b| { -%>", "<% } -%>"),
+      testDescription: "EPP", value: "<%= $a %>", loop: ("<% $b.each |$a| { -%>", "<% } -%>"),
       condition: ("<% if $a { -%>", "<% } elsif $b { -%>", "<% } -%>")),
     TemplateSample(
       testDescription: "Go", value: "{{ $a.Name }}",

@@ -36,7 +36,8 @@ public struct Linter: Sendable {
   ///
   /// - Parameters:
   ///   - paths: Files and folders; `-` is the standard input.
-  ///   - base: A revision of git, or a file, with the older content; the change is checked too.
+  ///   - base: A git revision, a directory or a file with the older content; the change is checked
+  ///     too.
   ///   - baselineFile: A file with known findings, instead of ``baseline``. If it does not exist, it
   ///     is created with all current findings.
   /// - Returns: The reports about all files.
@@ -76,8 +77,9 @@ public struct Linter: Sendable {
     let base = change?.versionBase
     let rules = options.daemonOnly ? RuleSet.daemonOnly : rules
     let asPlainFile = rules.check(configuration, replacing: base, options: options.rules)
-    let asTemplate = TemplateCheck(rules: rules, options: options)
-      .findings(in: configuration, named: source.name, asPlainFile: asPlainFile)
+    let templateCheck = TemplateCheck(rules: rules, options: options)
+    let asTemplate = templateCheck.findings(
+      in: configuration, named: source.name, asPlainFile: asPlainFile)
     let all = asTemplate ?? completed(asPlainFile, about: configuration)
     let isAboutWholeText = all.contains(where: \.rule.isAboutWholeText)
     let isDraft = asTemplate != nil || isAboutWholeText
@@ -94,6 +96,8 @@ public struct Linter: Sendable {
       kept += suppressions.complaints(idle: idleRules(hasBase: base != nil), ruleNames)
         .withRepairsThatFit(document).withAllowedRepairs(in: document)
       kept = kept.sortedByPosition()
+    } else if !options.daemonOnly, !isAboutWholeText, let change {
+      kept = (kept + change.findings(asTemplate: templateCheck, besides: all)).sortedByPosition()
     }
     var fingerprints = FingerprintMaker(document, identity: source.identity)
     let findings = kept.filter(options.shows).map {

@@ -95,7 +95,7 @@ struct TemplateTests {
 
   @Test(arguments: [
     "{% if a %}\ntoken: 4000\n{% endif %}\n{% if not a %}\ntoken: 5000\n{% endif %}",
-    "secauth: {% if a %}on{% endif %}{% if not a %}off{% endif %}",
+    "secauth: {% if a %}on{% endif %}{% if not a %}off{% endif %}\n",
     "token: {% if a -%}\n 4000\n{%- else -%}\n 5000\n{%- endif %}",
     "token: {% if a %}\n4000\n{% else %}\n5000\n{% endif %}",
     "{% for k, v in more %}\n{{ k }}: {{ v }}\n{% endfor %}\n{{ more }}\n{% include 'a' %}",
@@ -116,7 +116,7 @@ struct TemplateTests {
       "{% if a %}\nlink_mode: pasive\n{% endif %}\n{% if b %}\nlink_mode: active\n{% endif %}",
       "3 link-mode-unknown"
     ),
-    ("link_mode: {% if a %}active{% else %}pasive{% endif %}", "2 link-mode-unknown"),
+    ("link_mode: {% if a %}active{% else %}pasive{% endif %}\n", "2 link-mode-unknown"),
     ("token: \"{{ a }}\"", "2 quoted-value"), ("token: {{ a }} # slow", "2 inline-comment"),
     ("two_node: {{ a }}", "2 misplaced-key"), ("rrp_mode: passive", "2 retired-key"),
     ("consensus: 100", "2 consensus-too-low"),
@@ -145,7 +145,7 @@ struct TemplateTests {
     let nested = { (depth: Int) in
       totem(
         String(repeating: "{% if a %}", count: depth) + "tokne: 1"
-          + String(repeating: "{% endif %}", count: depth))
+          + String(repeating: "{% endif %}", count: depth) + "\n")
     }
     #expect(found(nested(32)) == ["2 unknown-key"])
     #expect(found(nested(33)) == ["2 template"])
@@ -179,9 +179,10 @@ struct TemplateTests {
     var random = SplitMix64(seed: seed)
     for _ in 0..<TestRun.rounds(100) {
       let language = random.pick(TemplateSample.all)
-      let text = goodFile.split(separator: "\n").map { line in
+      let text = goodFile.split(separator: "\n").enumerated().map { number, line in
         guard let colon = line.firstIndex(of: ":") else { return String(line) }
-        let pair = random.chance(40) ? "\(line[...colon]) \(language.value)" : String(line)
+        let value = language.value.replacing("a", with: "a\(number)", maxReplacements: 1)
+        let pair = random.chance(40) ? "\(line[...colon]) \(value)" : String(line)
         return random.chance(20)
           ? "\(language.condition.open)\n\(pair)\n\(language.condition.close)" : pair
       }.joined(separator: "\n")

@@ -34,7 +34,15 @@ struct ChangeFromLintBase {
   ///
   /// `faults` are the findings about the new file; a wrong value gets no second one.
   func findings(besides faults: [Diagnostic]) -> [Diagnostic] {
-    let found = allFindings(besides: faults)
+    withoutAccepted(allFindings(besides: faults))
+  }
+
+  /// Like ``findings(besides:)``, for a file that is a template.
+  func findings(asTemplate check: TemplateCheck, besides faults: [Diagnostic]) -> [Diagnostic] {
+    withoutAccepted(check.findings(from: old, to: new, named: name, besides: faults))
+  }
+
+  private func withoutAccepted(_ found: [Diagnostic]) -> [Diagnostic] {
     if found.isEmpty { return [] }
     // A comment accepts only the change that brings it, and not every later one at its line.
     var current = SuppressionList(new.document, addedSince: old.document)
@@ -62,12 +70,14 @@ struct ChangeFromLintBase {
     var hazards = HazardRuleSet.standard.hazards(of: subject)
     hazards += renamedAndRenumbered(besides: hazards)
     if !hazards.contains(where: { $0.id == "never-quorate" }) { hazards += lossOfQuorum }
+    let shifted = ShiftedNodeIDs(from: old, to: new)
     hazards = hazards.filter {
       LintHazardDescription[$0.id] != nil && $0.range.map(wrongValues.contains) != true
+        && !shifted.explains($0)
     }
     let advice = SafeChangeCommands(file: name, subject, hazards)
     let links = linksByAddress
-    var findings: [Diagnostic] = []
+    var findings = shifted.findings
     var moves: [LinkNumber: [Hazard]] = [:]
     for hazard in hazards {
       if hazard.id == "link-address-changed", let link = hazard.range.flatMap({ links[$0] }) {
@@ -80,7 +90,7 @@ struct ChangeFromLintBase {
   }
 
   /// The rules whose faults make it unclear which nodes a file has.
-  private static let rulesAboutNodes = RuleSet.standard.only([
+  static let rulesAboutNodes = RuleSet.standard.only([
     "duplicate-node-id", "duplicate-node-id-unseen", "duplicate-address", "address-invalid",
     "sections-grown-together", "node-list-missing",
   ])

@@ -8,6 +8,8 @@ struct KeysDependingOnVariables {
     case values(String)
     /// Only whether keys and sections are there.
     case presence(String)
+    /// Which sections `node` are written together, but not how often.
+    case kindsOfNodes
   }
 
   /// The paths of keys with a placeholder in their value.
@@ -18,6 +20,9 @@ struct KeysDependingOnVariables {
 
   /// The paths, with a dot at their end, of sections in which any key may be there or not.
   private var open: Set<String> = []
+
+  /// The branches that write a node.
+  private var nodeBranches: Set<Int> = []
 
   /// Adds what one variant of the template shows.
   mutating func add(_ variant: TemplateVariant, _ document: Document) {
@@ -31,6 +36,7 @@ struct KeysDependingOnVariables {
       if facts.unknown == .everything { open.insert(prefix) }
       if line.kind == .open, let parent = document.sections[line.section].parent {
         if facts.unknown == .sectionName { open.insert(prefixes[parent]) }
+        if prefix == "nodelist.node." { nodeBranches.insert(facts.branch) }
         guard facts.branch != branch(parent) else { continue }
         // A node in a loop always has the same keys.
         if prefix == "nodelist.node." { optional.insert(prefix) } else { open.insert(prefix) }
@@ -48,6 +54,7 @@ struct KeysDependingOnVariables {
   func areKnown(_ inputs: [PathReadByRule]) -> Bool {
     inputs.allSatisfy { input in
       switch input {
+      case .kindsOfNodes: nodeBranches.count <= 1
       case .presence(let path):
         !optional.contains { $0.hasPrefix(path) }
           && !open.contains { $0.hasPrefix(path) || path.hasPrefix($0) }

@@ -51,12 +51,13 @@ struct RubyTemplateBlocks {
     switch word {
     case "if" where startsStatement || isPuppet, "unless" where startsStatement || isPuppet:
       open(.optional, hasHead: isPuppet)
-    case "for" where startsStatement, "while" where startsStatement, "until" where startsStatement:
+    case "for" where startsStatement: open(.loop, hasHead: true)
+    case "while" where startsStatement, "until" where startsStatement:
       open(.optional, hasHead: true)
     case "case": open(isPuppet ? .plain : .choice, hasHead: isPuppet)
     case "begin": open(.optional)
     case "def": open(.captured)
-    case "do": if isInHead { isInHead = false } else { open(.optional) }
+    case "do": if isInHead { isInHead = false } else { open(.loop) }
     case "else", "elsif", "when", "rescue":
       guard word != "rescue" || startsStatement else { return }
       if !isInOwnBlock { kinds.append(.branch(isLast: word == "else")) }
@@ -70,7 +71,7 @@ struct RubyTemplateBlocks {
     switch Unicode.Scalar(sign) {
     case " ", "\t", "\r": return
     case "\n", ";": if !isPuppet { isInHead = false }
-    case "{": if isPuppet, isInHead { isInHead = false } else { open(.optional) }
+    case "{": if isPuppet, isInHead { isInHead = false } else { open(.loop) }
     case "}":
       // Puppet continues a condition with `} else {`.
       let next = rest.drop(while: \.isSpace).firstWord

@@ -14,6 +14,8 @@ enum RuleReach {
   case notedLines
   /// The line, and other keys.
   case inputs([KeysDependingOnVariables.PathReadByRule])
+  /// Like `inputs`, and the token timeout, which grows with each node after the second.
+  case timing([KeysDependingOnVariables.PathReadByRule])
 
   /// The reach of a rule; one that is not listed here depends on the whole file.
   init(_ rule: RuleID) { self = Self.known[rule.rawValue] ?? .inputs([.values("")]) }
@@ -24,12 +26,34 @@ enum RuleReach {
     transport + ["totem.crypto_", "totem.secauth", "totem.key"].map { .values($0) }
   static let nodeCount: [KeysDependingOnVariables.PathReadByRule] = [.presence("nodelist")]
   static let votes = nodeCount + [.values("quorum"), .values("nodelist.node.quorum_votes")]
-  static let timers =
-    nodeCount
-    + [
-      "token", "consensus", "join", "send_join", "hold", "merge", "downcheck", "max_network_delay",
-    ]
-    .map { .values("totem.\($0)") }
+  static let timers = nodeCount + timerKeys
+
+  private static let timerKeys = values(
+    "token consensus join send_join hold merge downcheck max_network_delay", in: "totem")
+  private static let provider = values("provider", in: "quorum")
+  private static let device = provider + [.values("quorum.device.model")]
+  static let tieBreaker = device + values("auto_tie_breaker two_node", in: "quorum")
+  private static let nodeVotes = values("quorum_votes", in: "nodelist.node")
+  private static let linkNumbers = values("linknumber ringnumber", in: "totem.interface")
+  static let links =
+    transport + linkNumbers + [.kindsOfNodes, .presence("nodelist.node.ring")]
+
+  private static func values(_ names: String, in section: String)
+    -> [KeysDependingOnVariables.PathReadByRule]
+  {
+    names.split(separator: " ").map { .values("\(section).\($0)") }
+  }
+
+  /// The inputs of `setting-unused`, which depend on the key that it is about.
+  static func inputs(ofUnusedKey key: String) -> [KeysDependingOnVariables.PathReadByRule] {
+    switch key {
+    case "to_logfile": [.presence("logging")]
+    case "last_man_standing_window": provider + values("last_man_standing", in: "quorum")
+    case "max_network_delay": values("heartbeat_failures_allowed", in: "totem")
+    case "mcastaddr", "ttl": transport + values("broadcast", in: "totem.interface")
+    default: transport + values("knet_compression_model", in: "totem")
+    }
+  }
 
   private static let known: [String: RuleReach] = Dictionary(
     keepingFirst: table.flatMap { reach, names in
@@ -58,7 +82,7 @@ enum RuleReach {
       address-notation cluster-name-unusable subsystem-unreachable netmtu-too-low
       node-name-unusable device-value-refused unknown-key misplaced-key unknown-section
       reserved-key dotted-key value-ignored value-cut config-version-signed load-test-start
-      address-invalid interface-address-invalid
+      address-invalid interface-address-invalid address-unusable value-ends-daemon
       """
     ),
     (.release, "retired-key retired-section member-section key-newer-than-release"),
@@ -74,7 +98,7 @@ enum RuleReach {
       .inputs(transport),
       """
       key-of-other-transport transport-deprecated ttl-without-multicast link-priority-without-knet
-      node-id-out-of-range netmtu-too-high unlisted-hosts-allowed
+      node-id-out-of-range netmtu-too-high unlisted-hosts-allowed pong-count-refused
       """
     ),
     (.inputs(families + [.presence("totem.interface.broadcast")]), "multicast-address-invalid"),
@@ -82,28 +106,73 @@ enum RuleReach {
       .inputs(crypto),
       """
       cipher-without-hash crypto-without-knet encryption-off hash-weak traffic-readable
-      key-without-crypto key-too-short key-in-file
+      key-without-crypto key-too-short key-in-file traffic-unprotected encryption-implicit
       """
     ),
-    (.inputs(crypto + nodeCount), "traffic-unprotected encryption-implicit"),
+    (.inputs(transport + values("link_mode", in: "totem")), "priority-without-passive"),
     (
-      .inputs(timers),
-      """
-      timer-too-low timer-too-high token-low token-too-high consensus-below-join consensus-too-low
-      fenced-while-forming
-      """
+      .inputs(transport + values("window_size max_messages netmtu", in: "totem")),
+      "window-too-large"
+    ),
+    (.inputs([.values("logging")]), "subsystem-refused"),
+    (.inputs([.values("resources")]), "resource-stops-host"),
+    (.inputs(transport + [.values("nozzle")]), "nozzle-unusable"),
+    (.inputs(linkNumbers), "interface-repeated"),
+    (
+      .inputs(links),
+      "link-0-missing udp-without-link-0 interface-without-address too-many-links link-without-interface"
+    ),
+    (.inputs(links + [.presence("nodelist.node.name")]), "node-name-missing node-list-ignored"),
+    (.inputs(nodeVotes + [.kindsOfNodes]), "votes-zero"),
+    (.inputs([.presence("totem.config_version")]), "config-version-missing"),
+    (.timing([]), "token-low"),
+    (.timing(values("token_warning", in: "totem")), "token-too-high"),
+    (.timing(values("token consensus", in: "totem")), "consensus-too-low fenced-while-forming"),
+    (.timing(timerKeys), "timer-too-low timer-too-high consensus-below-join"),
+    (
+      .timing(transport + linkNumbers + values("token interface.knet_p", in: "totem")),
+      "ping-timers ping-timeout-low"
+    ),
+    (.inputs([.presence("quorum.provider")]), "quorum-provider-missing"),
+    (
+      .inputs(
+        device + nodeVotes
+          + values("last_man_standing wait_for_all two_node auto_tie_breaker", in: "quorum")),
+      "last-man-standing"
     ),
     (
-      .inputs([.values("quorum")]),
+      .inputs(
+        device + nodeVotes + [.presence("quorum.expected_votes"), .values("quorum.device.votes")]),
+      "device-votes-missing"
+    ),
+    (
+      .inputs(device + nodeVotes + values("votes net.algorithm", in: "quorum.device")),
+      "device-votes-and-algorithm"
+    ),
+    (
+      .inputs(
+        device
+          + ["quorum.device.net.host", "totem.cluster_name", "nodelist.node.nodeid"].map {
+            .presence($0)
+          }),
+      "device-incomplete"
+    ),
+    (.inputs(device + values("timeout sync_timeout", in: "quorum.device")), "device-timers"),
+    (.inputs(device + [.values("quorum.device.heuristics")]), "heuristics-without-command"),
+    (
+      .inputs(
+        device
+          + values(
+            "two_node wait_for_all auto_tie_breaker last_man_standing allow_downscale expected_votes_tracking",
+            in: "quorum")),
       "two-node-without-wait two-node-with-tie-breaker incompatible-with-device vote-tracking"
     ),
     (
       .inputs(votes),
       """
       two-node-count two-node-missing two-node-on-proxmox expected-votes-differ
-      quorum-provider-missing tie-breaker-with-last-man-standing tie-breaker-odd-votes
-      last-man-standing even-votes-without-tie-breaker device-votes-missing device-votes-too-high
-      device-votes-and-algorithm device-votes-with-lms ffsplit-with-odd-nodes
+      tie-breaker-with-last-man-standing tie-breaker-odd-votes even-votes-without-tie-breaker
+      device-votes-too-high device-votes-with-lms ffsplit-with-odd-nodes
       """
     ),
   ]

@@ -10,7 +10,11 @@ struct Template {
 
   enum Part {
     case text(Range<Int>)
-    case placeholder(Range<Int>)
+    case placeholder(TemplatePlaceholder)
+    /// The variables may have other values from here on.
+    case assignment(Set<String>)
+    /// A newline that the tag at this range removes.
+    case trimmedNewline(Range<Int>)
     /// Branches that exclude each other; at least one.
     case block([Branch])
   }
@@ -28,10 +32,33 @@ struct Template {
 
     /// The number of sections that the text opens, less those that it closes.
     var openedSections = 0
+
+    /// Nil unless the branch is the body of a loop.
+    var loop: TemplateLoop?
+
+    /// The variables that decide whether the branch is written; nil if they are not known.
+    var inputs: Set<String>?
+
+    /// The tag that ends the branch's block.
+    var endTag = 0..<0
+
+    /// What the tags in this branch and in those within it do.
+    fileprivate var assignedVariables: Set<String> = []
+    fileprivate var skipsIteration = false
   }
 
   let bytes: [UInt8]
   private(set) var root = Branch(id: 0)
+  private(set) var hasLoop = false
+
+  /// True if a condition decides how many sections are open after it.
+  private(set) var hasUnevenCondition = false
+
+  /// The highest number of literals that a placeholder has.
+  private(set) var literalCount = 0
+
+  /// The number of places at which the text opens a section `node`.
+  private(set) var nodeSectionCount = 0
 
   /// True if sections may be opened under one condition and closed under another one.
   ///
@@ -49,6 +76,8 @@ struct Template {
     let kind: TemplateToken.BlockKind
     var branches: [Branch] = []
     var hasElse = false
+    /// The code of the tags that start the branches.
+    var conditions: [TemplateCode]
   }
 
   private var open: [OpenBlock] = []
@@ -63,7 +92,12 @@ struct Template {
   /// Builds the tree; throws if the blocks don't fit together, or exceed a limit.
   init(_ bytes: [UInt8], _ tokens: [TemplateToken]) throws(TemplateError) {
     self.bytes = bytes
-    for token in tokens { try add(token) }
+    for token in tokens {
+      // Code in a tag that opens or closes a block may run on either side of it.
+      addEffects(of: token.code)
+      try add(token)
+      addEffects(of: token.code)
+    }
     if let block = open.last {
       throw TemplateError(
         range: block.tag.range, message: "this block of the template is never ended; add its end")
@@ -77,22 +111,31 @@ struct Template {
     }
     switch token.kind {
     case .text: addText(token.range)
-    case .placeholder: root.parts.append(.placeholder(token.range))
+    case .placeholder:
+      let placeholder = TemplatePlaceholder(at: token.range, token.code)
+      literalCount = max(literalCount, placeholder.literals.count)
+      root.parts.append(.placeholder(placeholder))
+    case .trimmedNewline: root.parts.append(.trimmedNewline(token.range))
     case .silent: break
     case .inherits: throw fault("the template is part of another one; lint what they make")
     case .open(let kind):
       guard open.count < Self.depthLimit else {
         throw fault("more than \(Self.depthLimit) blocks are nested; lint what the template makes")
       }
-      open.append(OpenBlock(tag: token, kind: kind))
+      open.append(OpenBlock(tag: token, kind: kind, conditions: [token.code]))
       outerBranches.append(root)
       startBranch()
+      // A Ruby block that is no known loop still sets its parameters.
+      if kind == .loop, TemplateLoop(token.code) == nil {
+        addAssignment(to: TemplateCode.variables(in: token.code.lexemes[...]))
+      }
     case .branch(let isLast):
       guard !open.isEmpty else {
         throw fault("this branch is in no condition; remove it, or open one above")
       }
       open[open.count - 1].branches.append(root)
       open[open.count - 1].hasElse = isLast
+      open[open.count - 1].conditions.append(token.code)
       startBranch()
     case .close(let name):
       guard let block = open.popLast() else {
@@ -103,8 +146,19 @@ struct Template {
           "this tag does not end the open \"\(block.tag.name)\"; write \"end\(block.tag.name)\" first"
         )
       }
-      try close(block)
+      try close(block, at: token.range)
     }
+  }
+
+  private mutating func addEffects(of code: TemplateCode) {
+    addAssignment(to: code.assignedVariables)
+    if code.skipsIteration { root.skipsIteration = true }
+  }
+
+  private mutating func addAssignment(to variables: Set<String>) {
+    if variables.isEmpty { return }
+    root.parts.append(.assignment(variables))
+    root.assignedVariables.formUnion(variables)
   }
 
   private mutating func startBranch() {
@@ -114,6 +168,9 @@ struct Template {
 
   private mutating func addText(_ range: Range<Int>) {
     root.parts.append(.text(range))
+    nodeSectionCount += bytes[range].split(separator: .lineFeed).count { line in
+      line.trimmed.firstWord == "node" && line.contains(.openBrace)
+    }
     for byte in bytes[range] where !byte.isBlank {
       lineStart = byte == .lineFeed ? nil : lineStart ?? byte
       if lineStart == .numberSign { continue }
@@ -121,18 +178,43 @@ struct Template {
     }
   }
 
-  private mutating func close(_ block: OpenBlock) throws(TemplateError) {
+  /// Returns the branches of a block that ends now, with what its tags say about them.
+  private func branches(of block: OpenBlock, endingAt endTag: Range<Int>) -> [Branch] {
     var branches = block.branches + [root]
+    let known = block.conditions.compactMap(\.inputs)
+    let inputs = known.count == block.conditions.count ? Set(known.joined()) : nil
+    for index in branches.indices {
+      branches[index].inputs = inputs
+      branches[index].endTag = endTag
+    }
+    guard block.kind == .loop, var loop = TemplateLoop(block.tag.code) else { return branches }
+    let body = branches[0]
+    loop.isSelective = loop.isSelective || body.skipsIteration
+    loop.counters = loop.counters.filter {
+      !body.skipsIteration && !body.assignedVariables.contains($0.key)
+    }
+    branches[0].loop = loop
+    branches[0].skipsIteration = false
+    return branches
+  }
+
+  private mutating func close(_ block: OpenBlock, at endTag: Range<Int>) throws(TemplateError) {
+    var branches = branches(of: block, endingAt: endTag)
     let (tag, kind, hasElse) = (block.tag, block.kind, block.hasElse)
     root = outerBranches.removeLast()
+    // A variant takes the same branch in both iterations of a loop, but the template need not.
+    addAssignment(to: Set(branches.flatMap(\.assignedVariables)))
+    if branches.contains(where: \.skipsIteration) { root.skipsIteration = true }
+    if branches[0].loop != nil { hasLoop = true }
     if kind == .captured {
-      root.parts.append(.placeholder(tag.range))
+      root.parts.append(.placeholder(TemplatePlaceholder(at: tag.range)))
       return
     }
     if kind == .choice, branches.count > 1 { branches.removeFirst() }
     let counts = branches.map(\.openedSections) + (hasElse || kind == .plain ? [] : [0])
     if Set(counts).count > 1 {
       unevenBlocks.append(counts)
+      if branches[0].loop == nil { hasUnevenCondition = true }
     } else {
       root.openedSections += counts[0]
     }

@@ -42,7 +42,7 @@ package struct TemplateCheck {
         || !asPlainFile.isEmpty && file.document.hasAngle && bytes[...].includes("<%")
     else { return nil }
     do {
-      let scanner = try TemplateScanner(bytes, takesAngles: isNamed)
+      let scanner = try TemplateScanner(bytes, path: name)
       guard scanner.hasEffectiveTag || isRecognized else { return nil }
       return findings(in: try Template(bytes, scanner.tokens), file).sortedByPosition()
     } catch {
@@ -54,10 +54,37 @@ package struct TemplateCheck {
     }
   }
 
+  /// Returns the findings about the change from an older version of a template.
+  ///
+  /// `faults` are the findings about the new version.
+  func findings(
+    from old: Configuration, to new: Configuration, named name: String, besides faults: [Diagnostic]
+  ) -> [Diagnostic] {
+    func template(_ file: Configuration) -> Template? {
+      try? Template(file.document.bytes, TemplateScanner(file.document.bytes, path: name).tokens)
+    }
+    guard let before = template(old), let after = template(new) else { return [] }
+    let changes = TemplateChange(from: before, to: after).findings
+    if changes.isEmpty { return [] }
+    // No cluster runs a file with such an error, and its correction would look like a change.
+    let hasUnclearNodes = (faults + findings(in: before, old)).contains {
+      $0.severity == .error
+        && ($0.rule == "node-id-missing"
+          || ChangeFromLintBase.rulesAboutNodes.ids.contains($0.rule))
+    }
+    return hasUnclearNodes ? [] : changes
+  }
+
   /// A finding in the template, which is certain if its inputs are known.
   private struct PossibleFinding {
     let finding: Diagnostic
-    let inputs: [KeysDependingOnVariables.PathReadByRule]
+    var inputs: [KeysDependingOnVariables.PathReadByRule] = []
+
+    var key: FindingKey {
+      FindingKey(
+        rule: finding.rule, start: finding.range.lowerBound,
+        requirement: finding.rule == LintRequirement.id ? finding.message : nil)
+    }
   }
 
   private struct FindingKey: Hashable {
@@ -69,29 +96,78 @@ package struct TemplateCheck {
 
   private func findings(in template: Template, _ file: Configuration) -> [Diagnostic] {
     var unknowns = KeysDependingOnVariables()
-    var candidates: [FindingKey: PossibleFinding] = [:]
-    for variant in (0..<template.root.variantCount).lazy.flatMap(template.variants) {
-      let configuration = Configuration(Document(variant.bytes, release: options.release))
-      let judged = TemplateFindingFilter(variant, configuration.document, of: template, file)
-      let found = rules.check(configuration, options: options.rules)
-      if let whole = judged.findingAboutWholeText(among: found) { return [whole] }
-      unknowns.add(variant, configuration.document)
-      let required = options.checkedRequirements.flatMap { requirement in
-        requirement.findings(in: configuration).map { ($0, RuleReach.inputs(requirement.inputs)) }
-      }
-      let hidden = hiddenFindings(behind: found, in: configuration.document)
-      for (finding, reach) in (found + hidden).map({ ($0, RuleReach($0.rule)) }) + required {
-        guard let inputs = judged.inputs(of: finding, reach) else { continue }
-        let moved = judged.inTemplate(finding)
-        let place = FindingKey(
-          rule: moved.rule, start: moved.range.lowerBound,
-          requirement: moved.rule == LintRequirement.id ? moved.message : nil)
-        candidates[place] = candidates[place] ?? PossibleFinding(finding: moved, inputs: inputs)
+    var candidates: [PossibleFinding] = []
+    var hasBalancedBraces = true
+    for mode in template.modes where mode != .twoIterations || hasBalancedBraces {
+      for number in 0..<template.root.variantCount {
+        for variant in template.variants(number, mode: mode) {
+          let configuration = Configuration(Document(variant.bytes, release: options.release))
+          let document = configuration.document
+          let filter = TemplateFindingFilter(variant, configuration, of: template, file)
+          let found = rules.check(configuration, options: options.rules)
+          if mode == .onePass {
+            if let whole = filter.findingAboutWholeText(among: found) { return [whole] }
+            unknowns.add(variant, document)
+            hasBalancedBraces = hasBalancedBraces && document.hasBalancedBraces
+          }
+          candidates += possibleFindings(among: found, about: configuration, filter)
+          candidates += findingsAboutTags(in: variant, document, of: template)
+            .map { PossibleFinding(finding: $0) }
+        }
       }
     }
-    let known = Set(candidates.values.map(\.inputs)).filter(unknowns.areKnown)
-    return candidates.values.filter { known.contains($0.inputs) }.map(\.finding)
+    let known = Set(candidates.map(\.inputs)).filter(unknowns.areKnown)
+    let certain = candidates.filter { known.contains($0.inputs) }.uniqued(on: \.key).map(\.finding)
+    let isNodeCountKnown = unknowns.areKnown(RuleReach.nodeCount)
+    return (isNodeCountKnown ? certain : certain.map(Self.namingAssumedNodeCount))
       .sorted { $0.message < $1.message }
+  }
+
+  private func possibleFindings(
+    among found: [Diagnostic], about configuration: Configuration, _ filter: TemplateFindingFilter
+  ) -> [PossibleFinding] {
+    let required = options.checkedRequirements.flatMap { requirement in
+      requirement.findings(in: configuration).map { ($0, RuleReach.inputs(requirement.inputs)) }
+    }
+    let hidden = hiddenFindings(behind: found, in: configuration.document)
+    let all = (found + hidden).map { ($0, RuleReach($0.rule)) } + required
+    return all.compactMap { finding, reach in
+      filter.inputs(of: finding, reach).map {
+        PossibleFinding(finding: filter.inTemplate(finding), inputs: $0)
+      }
+    }
+  }
+
+  /// Returns the mistakes that the text of a variant does not show.
+  private func findingsAboutTags(
+    in variant: TemplateVariant, _ document: Document, of template: Template
+  ) -> [Diagnostic] {
+    if case .literals = variant.mode { return [] }
+    var found = variant.joiningTags.map { Self.finding(aboutJoiningTag: template.bytes[$0]) }
+    if document.hasBalancedBraces {
+      found +=
+        TemplateRepetitionCheck(template: template, variant: variant, document: document).findings
+    }
+    let enabled = Set(rules.ids)
+    return found.filter { enabled.contains($0.rule) }
+  }
+
+  private static func finding(aboutJoiningTag tag: ArraySlice<UInt8>) -> Diagnostic {
+    let hasMinus = tag.has("{") && tag.dropFirst(2).has("-") || tag.suffix(3).has("-")
+    let advice =
+      hasMinus
+      ? "remove the \"-\" from the tag"
+      : "put the tag on a line of its own (Ansible removes the newline after a tag)"
+    return Diagnostic(
+      "statements-on-one-line", .error, at: tag.indices,
+      "two lines are joined at this tag; \(advice)")
+  }
+
+  private static func namingAssumedNodeCount(_ finding: Diagnostic) -> Diagnostic {
+    guard case .timing = RuleReach(finding.rule) else { return finding }
+    return Diagnostic(
+      finding.rule, finding.severity, at: finding.range, "with two nodes, \(finding.message)",
+      notes: finding.notes)
   }
 
   /// Returns the findings about values that don't count, because a later line has the same key.

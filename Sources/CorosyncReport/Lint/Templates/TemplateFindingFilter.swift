@@ -4,21 +4,22 @@ import CorosyncConf
 struct TemplateFindingFilter {
   private let variant: TemplateVariant
   private let document: Document
+  private let nodeCount: Int
   private let file: Configuration
 
   /// False if the braces of the variant don't match, but those of the template may.
   private let hasTrueSections: Bool
 
-  /// `document` is the text of the variant, and `file` that of the template.
+  /// `configuration` is the text of the variant, and `file` that of the template.
   init(
-    _ variant: TemplateVariant, _ document: Document, of template: Template, _ file: Configuration
+    _ variant: TemplateVariant, _ configuration: Configuration, of template: Template,
+    _ file: Configuration
   ) {
     self.variant = variant
-    self.document = document
+    document = configuration.document
+    nodeCount = configuration.nodes.count
     self.file = file
-    hasTrueSections =
-      !document.problems.contains { $0.kind == .missingClose || $0.kind == .unexpectedClose }
-      || !template.hasConditionalBraces
+    hasTrueSections = document.hasBalancedBraces || !template.hasConditionalBraces
   }
 
   /// Returns the finding that makes all others useless, at its place in the template.
@@ -39,12 +40,19 @@ struct TemplateFindingFilter {
     .PathReadByRule]?
   {
     guard let line = line(at: finding.range) else { return nil }
+    guard isRevealedByMode(finding, reach) else { return nil }
     let facts = variant.facts(of: line)
     if case .layout = reach { return [] }
     guard hasTrueSections else { return nil }
     if case .braces = reach { return [] }
-    guard !touchesUnknown(finding.range), !quotesSecret(finding) else { return nil }
-    switch reach {
+    guard !quotesSecret(finding) else { return nil }
+    // These findings point at an address, but are about its link number.
+    let isAboutKey = ["link-0-missing", "udp-without-link-0", "too-many-links"].contains(
+      finding.rule)
+    if touchesUnknown(finding.range), !isAboutKey {
+      return hasInvalidLiteralPart(finding) ? [] : nil
+    }
+    switch narrowed(reach, of: finding, at: line) {
     case .layout, .braces: return []
     case .line:
       // A valid address is wrong only for a cluster with the other family.
@@ -60,6 +68,66 @@ struct TemplateFindingFilter {
       }
       return areTogether && !finding.notes.isEmpty ? [] : nil
     case .inputs(let inputs): return inputs
+    case .timing(let inputs): return nodeCount <= 2 ? inputs : inputs + RuleReach.timers
+    }
+  }
+
+  /// Returns false for findings that only the variants with one pass can decide.
+  private func isRevealedByMode(_ finding: Diagnostic, _ reach: RuleReach) -> Bool {
+    switch (variant.mode, reach) {
+    case (.onePass, _), (.twoIterations, .braces): true
+    case (_, .notedLines), (_, .release): false
+    case (.twoIterations, _): document.hasBalancedBraces
+    case (.literals, _): finding.range.contains(where: variant.isSample)
+    }
+  }
+
+  /// Returns the reach of one finding, for the rules that find several kinds of mistakes.
+  private func narrowed(_ reach: RuleReach, of finding: Diagnostic, at line: Line) -> RuleReach {
+    // If neither timer is written, the cause is the token timeout, which has its own finding.
+    if finding.rule == "consensus-below-join", finding.range.isEmpty {
+      return .inputs(RuleReach.timers)
+    }
+    if finding.rule == "node-list-missing", nodeCount > 0 {
+      return .inputs(
+        RuleReach.links + [.presence("nodelist.node.name"), .presence("totem.interface")])
+    }
+    guard line.kind == .pair else { return reach }
+    let (key, value) = (document.text(line.name), document.text(line.value))
+    switch finding.rule {
+    case "totem-version": return .line
+    case "hash-weak" where variant.isSample(at: line.value.lowerBound):
+      return .inputs(RuleReach.transport)
+    // Whether a nodeid exists depends on the nodes.
+    case "tie-breaker-node" where value.contains(",") || !value.contains(where: \.isNumber):
+      return .inputs(RuleReach.tieBreaker)
+    case "node-id-missing": return .inputs(RuleReach.transport)
+    case "setting-unused": return .inputs(RuleReach.inputs(ofUnusedKey: key))
+    case "timer-too-low" where !key.hasPrefix("token"): return .line
+    case "timer-too-low" where key == "token", "ping-timeout-low" where key == "token":
+      return Int(value).map { $0 < Self.lowestUsualToken } == true ? .timing([]) : reach
+    // The device's votes default to one less than there are nodes.
+    case "device-votes-and-algorithm" where !key.hasSuffix("votes"): return .inputs(RuleReach.votes)
+    default: return reach
+    }
+  }
+
+  /// A token timeout below this is a mistake whatever the other timers are; see `token-low`.
+  private static let lowestUsualToken = 1000
+
+  /// True if the text around a placeholder makes any value invalid, as in `{{ address }}/24`.
+  private func hasInvalidLiteralPart(_ finding: Diagnostic) -> Bool {
+    guard line(at: finding.range)?.value.contains(finding.range.lowerBound) == true else {
+      return false
+    }
+    let literal = finding.range.filter { !variant.isSample(at: $0) }.map { document.bytes[$0] }
+      .filter { !$0.isSpace }[...]
+    switch finding.rule {
+    case "address-invalid", "interface-address-invalid":
+      return literal.equals(":5405")
+        || literal.contains { !$0.isOfWord && !".:-%".utf8.contains($0) }
+    case "value-out-of-range": return literal.contains { !"+-0123456789".utf8.contains($0) }
+    default: return false
     }
   }
 
@@ -83,6 +151,17 @@ struct TemplateFindingFilter {
       "the line is no \"key: value\", no \"section {\" and no \"}\"; complete it, or make it a comment with \"#\""
     case "text-after-opening-brace": "\"{\" must be the last thing on its line"
     case "text-around-closing-brace": "\"}\" must stand alone on its line"
+    case "value-out-of-range" where touchesUnknown(finding.range):
+      "the value must be a plain number; remove the text around the placeholder"
+    case "address-invalid" where touchesUnknown(finding.range),
+      "interface-address-invalid" where touchesUnknown(finding.range):
+      "the value must be a plain address or host name, without a prefix length or port; remove the extra text"
+    case "node-id-missing" where line(at: finding.range)?.kind == .pair:
+      "a node gets nodeid 0, which counts as none; number the nodes from 1"
+    case "node-id-missing": "the node has no nodeid; give it a unique number from 1 to 65535"
+    case "votes-zero": "at least half of the nodes have no vote; remove \"quorum_votes\""
+    case "node-name-missing":
+      "the node has no name, which is required with several links; add \"name\" with its host name"
     default: finding.message
     }
   }
@@ -108,5 +187,11 @@ struct TemplateFindingFilter {
       let secret = file.secrets.start(inLine: file.document.lines[index].range), secret <= start
     else { return false }
     return line(at: finding.range).map { !Secrets.hides(document.text($0.name)) } ?? true
+  }
+}
+
+extension Document {
+  var hasBalancedBraces: Bool {
+    !problems.contains { $0.kind == .missingClose || $0.kind == .unexpectedClose }
   }
 }

@@ -13,6 +13,7 @@ struct TemplateScanner {
   private let bare: ScriptPlaceholderMatcher
   private let isMako: Bool
   private let isPuppet: Bool
+  private let trimsBlocks: Bool
 
   /// True if `{{` and `}}` stand for braces, as in the format strings of Python.
   private let doublesBraces: Bool
@@ -25,9 +26,11 @@ struct TemplateScanner {
   /// The first mark of each kind that is never closed; later ones are not followed again.
   private var unclosed: [String: Range<Int>] = [:]
 
-  /// Scans a template; `<name>` is a placeholder only if `takesAngles` is true.
-  init(_ bytes: [UInt8], takesAngles: Bool) throws(TemplateError) {
+  /// Scans a template; `<name>` is a placeholder only if the path has a template's extension.
+  init(_ bytes: [UInt8], path: String) throws(TemplateError) {
     self.bytes = bytes
+    trimsBlocks = JinjaWhitespace.trimsBlocks(in: bytes, path: path)
+    let takesAngles = TemplateCheck.withoutExtension(path) != nil
     let lines = bytes.split(separator: .lineFeed).map(\.trimmed)
     doublesBraces = lines.contains { $0.has("totem {{") } && lines.contains { $0.equals("}}") }
     let hasBraceTags = !doublesBraces && (bytes[...].includes("{{") || bytes[...].includes("{%"))
@@ -98,14 +101,14 @@ struct TemplateScanner {
     let line = rest.prefix { $0 != .lineFeed }
     let code = line.dropFirst().trimmed
     guard let kind = TemplateToken.Kind.ofStatement(code) else { return false }
-    add([kind], upTo: line.endIndex, name: code.firstWord)
+    add([kind], upTo: line.endIndex, code: code)
     return true
   }
 
   /// Reads a statement of Jinja.
   private mutating func readStatement() throws(TemplateError) -> Bool {
     guard try read("{%", "%}", { [.ofStatement($0) ?? .silent] }) else { return false }
-    guard let tag = tokens.last, tag.name == "raw" else { return true }
+    guard tokens.last(where: { $0.kind != .trimmedNewline })?.name == "raw" else { return true }
     let end = rest.firstRange(of: "endraw".utf8)?.lowerBound ?? bytes.count
     position = bytes[position..<end].lastIndex(of: .openBrace) ?? end
     return true
@@ -127,12 +130,35 @@ struct TemplateScanner {
     let content = bytes[start..<end]
     let code = content.trimming { $0.isSpace || "-+~".utf8.contains($0) }
     let found = kinds(code)
-    // A placeholder may bring its own line ends, so the ones around it are kept.
-    let trims = open.hasPrefix("{") && found != [.placeholder]
+    let tag = position..<end + close.utf8.count
+    let isComment = found == [.silent] && (open == "{#" || content.has("#"))
+    // A placeholder may begin with a newline of its own, so the one before it is kept.
+    let trimsBefore = open.hasPrefix("{") && content.has("-") && found != [.placeholder]
     add(
-      found, upTo: end + close.utf8.count, name: code.firstWord,
-      trimsBefore: trims && content.has("-"), trimsAfter: trims && content.suffix(1).has("-"))
+      found, upTo: tag.upperBound, code: isComment ? [] : code.dropFirst(code.has("=") ? 1 : 0),
+      trimsBefore: trimsBefore)
+    skip(trimmedText(afterTag: open, lastByte: content.suffix(1)), trimmedBy: tag)
     return true
+  }
+
+  /// Returns the white space at the position that the tag before it removes.
+  private func trimmedText(afterTag open: String, lastByte: ArraySlice<UInt8>) -> ArraySlice<UInt8>
+  {
+    if open.hasPrefix("{"), lastByte.has("-") { return rest.prefix(while: \.isSpace) }
+    let trimsNewline =
+      switch open {
+      case "<%": lastByte.has("-")
+      case "{%", "{#": trimsBlocks && !lastByte.has("+")
+      default: false
+      }
+    guard trimsNewline, let newline = ["\n", "\r\n"].first(where: rest.has) else { return [] }
+    return rest.prefix(newline.utf8.count)
+  }
+
+  private mutating func skip(_ space: ArraySlice<UInt8>, trimmedBy tag: Range<Int>) {
+    for _ in space { readByte() }
+    textStart = position
+    if space.contains(.lineFeed) { tokens.append(TemplateToken(kind: .trimmedNewline, range: tag)) }
   }
 
   private func place(of close: String, from start: Int, isCode: Bool) -> Int? {
@@ -161,18 +187,26 @@ struct TemplateScanner {
   }
 
   private mutating func add(
-    _ kinds: [TemplateToken.Kind], upTo end: Int, name: String = "", trimsBefore: Bool = false,
-    trimsAfter: Bool = false
+    _ kinds: [TemplateToken.Kind], upTo end: Int, code: ArraySlice<UInt8> = [],
+    trimsBefore: Bool = false
   ) {
     let range = position..<end
     let lastVisible = trimsBefore ? bytes[textStart..<position].lastIndex { !$0.isSpace } : nil
-    endText(at: trimsBefore ? lastVisible.map { $0 + 1 } ?? textStart : position)
-    tokens += kinds.map { TemplateToken(kind: $0, range: range, name: name) }
+    let textEnd = trimsBefore ? lastVisible.map { $0 + 1 } ?? textStart : position
+    endText(at: textEnd)
+    if bytes[textEnd..<position].contains(.lineFeed) {
+      tokens.append(TemplateToken(kind: .trimmedNewline, range: range))
+    }
+    let name = code.firstWord
+    let owner = kinds.lastIndex(of: .open(.loop)) ?? 0
+    for (index, kind) in kinds.enumerated() {
+      let ownCode = TemplateCode(index == owner ? code : [])
+      tokens.append(TemplateToken(kind: kind, range: range, name: name, code: ownCode))
+    }
     let hasBlock = kinds.contains { $0 != .placeholder && $0 != .silent }
     if !isInComment || hasBlock || bytes[range].contains(.lineFeed) { hasEffectiveTag = true }
     if kinds.contains(.placeholder) { isAtLineStart = false }
     position = end
-    while trimsAfter, position < bytes.count, bytes[position].isSpace { readByte() }
     textStart = position
   }
 

@@ -4,7 +4,8 @@ extension TemplateToken.Kind {
   static func ofStatement(_ code: ArraySlice<UInt8>) -> Self? {
     let word = code.firstWord
     switch word {
-    case "if", "for", "while", "block": return .open(.optional)
+    case "for": return .open(.loop)
+    case "if", "while", "block": return .open(.optional)
     case "elif", "elseif": return .branch(isLast: false)
     case "else": return .branch(isLast: true)
     case "with", "raw", "autoescape": return .open(.plain)
@@ -21,6 +22,7 @@ extension TemplateToken.Kind {
 
   /// The meaning of a tag in double braces: an expression of Jinja, or any tag of Go or Mustache.
   static func ofBraces(_ code: ArraySlice<UInt8>) -> Self {
+    if code.has("#each ") { return .open(.loop) }
     if code.has("#") || code.has("^") { return .open(.optional) }
     if code.has("/") || code.equals("end") { return .close() }
     let word = code.firstWord
@@ -33,7 +35,8 @@ extension TemplateToken.Kind {
     // In Jinja most of these words can be variables.
     guard rest.first?.isSpace == true, !rest.trimmed.has("|") else { return .placeholder }
     switch word {
-    case "if", "range", "with", "block": return .open(.optional)
+    case "range": return .open(.loop)
+    case "if", "with", "block": return .open(.optional)
     case "define": return .open(.captured)
     default: return .placeholder
     }

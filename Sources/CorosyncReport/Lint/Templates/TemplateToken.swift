@@ -7,6 +7,8 @@ struct TemplateToken {
     case placeholder
     /// A tag that writes nothing, such as a comment or an assignment.
     case silent
+    /// A newline that the tag at the token's range removes.
+    case trimmedNewline
     /// A tag by which the blocks of this template become parts of another one.
     case inherits
     case open(BlockKind)
@@ -17,8 +19,10 @@ struct TemplateToken {
   }
 
   enum BlockKind: Equatable {
-    /// A condition or a loop: the body may be written or not.
+    /// A condition: the body may be written or not.
     case optional
+    /// The body may be written any number of times.
+    case loop
     /// A `case`: the text before the first branch is never written.
     case choice
     /// The body is written once.
@@ -32,6 +36,9 @@ struct TemplateToken {
 
   /// The first word of a tag that opens a block.
   var name = ""
+
+  /// The code of the tag; if it makes several tokens, only one of them has it.
+  var code = TemplateCode()
 }
 
 /// The reason why a template can't be checked.

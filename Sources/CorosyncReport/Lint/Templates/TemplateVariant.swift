@@ -2,7 +2,7 @@ import CorosyncConf
 
 /// One text that a template can make: one branch of each block, and a sample for each placeholder.
 ///
-/// The body of a loop, and of a condition without `else`, is written once.
+/// The body of a condition without `else` is always written.
 struct TemplateVariant {
   /// The facts about a line that its text does not show.
   struct LineFacts {
@@ -18,8 +18,17 @@ struct TemplateVariant {
 
     /// The innermost branch that writes a part of the line.
     let branch: Int
+    /// See ``TemplateCell/condition``.
+    let condition: Int
     let unknown: UnknownPart
+    /// What follows the colon, without blanks.
+    let value: [TemplateCell.Content]
   }
+
+  let mode: TemplateExpansion.Mode
+
+  /// The tags that remove the only newline between two statements.
+  let joiningTags: [Range<Int>]
 
   private(set) var bytes: [UInt8] = []
 
@@ -32,33 +41,21 @@ struct TemplateVariant {
   /// For each byte, the bytes of the template that it stands for.
   private var origins: [Range<Int>] = []
 
-  /// A byte of the template's text, or a placeholder if `byte` is nil.
-  private struct ByteOrPlaceholder {
-    let byte: UInt8?
-    let origin: Range<Int>
-    let branch: Int
-
-    var isSpace: Bool { byte?.isSpace ?? false }
-  }
-
   private let source: [UInt8]
   private let transport: Transport
-
-  /// The line that is being written, and its first cell that is no blank.
-  private var cells: [ByteOrPlaceholder] = []
-  private var firstVisible: ByteOrPlaceholder?
-
-  /// True if the line so far ends with the colon of a key.
-  private var awaitsValue = false
 
   /// Makes the variant with a number below the template's count of variants.
   ///
   /// `transport` is written where the template has a placeholder for it.
-  init(_ number: Int, of template: Template, transport: Transport) {
+  init(
+    _ number: Int, of template: Template, mode: TemplateExpansion.Mode, transport: Transport = .knet
+  ) {
+    self.mode = mode
     self.transport = transport
     source = template.bytes
-    write(template.root, variant: number)
-    endLine()
+    let output = TemplateExpansion(number, of: template, mode: mode).output
+    joiningTags = output.joiningTags
+    for line in output.lines { add(line) }
   }
 
   /// Returns the place in the template of some bytes of the variant.
@@ -73,42 +70,9 @@ struct TemplateVariant {
 
   func facts(of line: Line) -> LineFacts { lines[line.number - 1] }
 
-  private mutating func write(_ branch: Template.Branch, variant: Int) {
-    for (index, part) in branch.parts.enumerated() {
-      switch part {
-      case .text(var range):
-        // Most engines can drop the line end behind a tag, and a value on the next line needs that.
-        if index == 0, awaitsValue {
-          range = source[range].drop(while: \.isSpace).indices
-        }
-        for place in range {
-          write(
-            ByteOrPlaceholder(byte: source[place], origin: place..<place + 1, branch: branch.id))
-        }
-      case .placeholder(let range):
-        write(ByteOrPlaceholder(byte: nil, origin: range, branch: branch.id))
-      case .block(let branches):
-        var number = variant % branches.reduce(0) { $0 + $1.variantCount }
-        for inner in branches {
-          if (0..<inner.variantCount).contains(number) { write(inner, variant: number) }
-          number -= inner.variantCount
-        }
-      }
-    }
-  }
-
-  private mutating func write(_ cell: ByteOrPlaceholder) {
-    cells.append(cell)
-    if !cell.isSpace {
-      firstVisible = firstVisible ?? cell
-      awaitsValue = cell.byte == .colon && firstVisible?.byte != .numberSign
-    }
-    if cell.byte == .lineFeed { endLine() }
-  }
-
-  private mutating func endLine() {
+  private mutating func add(_ cells: [TemplateCell]) {
     let visible = cells.filter { !$0.isSpace }
-    let (unknown, key) = classify(visible)
+    let (unknown, key) = classify(cells, visible: visible)
     if unknown == .value, key == "transport" { hasUnknownTransport = true }
     var isBehindName = false
     for cell in cells where unknown != .everything || cell.isSpace {
@@ -118,19 +82,25 @@ struct TemplateVariant {
       bytes += text
       origins += repeatElement(cell.origin, count: text.count)
     }
-    lines.append(LineFacts(branch: visible.map(\.branch).max() ?? 0, unknown: unknown))
-    (cells, awaitsValue, firstVisible) = ([], false, nil)
+    lines.append(
+      LineFacts(
+        branch: visible.map(\.branch).max() ?? 0, condition: visible.map(\.condition).max() ?? 0,
+        unknown: unknown, value: visible.drop { $0.byte != .colon }.dropFirst().map(\.content)))
   }
 
   /// Finds what is not known of a line, and the name of its key.
-  private func classify(_ visible: [ByteOrPlaceholder]) -> (LineFacts.UnknownPart, key: String) {
+  private func classify(_ cells: [TemplateCell], visible: [TemplateCell]) -> (
+    LineFacts.UnknownPart, key: String
+  ) {
     guard let first = visible.first, first.byte != .numberSign else { return (.nothing, "") }
-    let isFixed = { (cells: ArraySlice<ByteOrPlaceholder>) in
+    let isFixed = { (cells: ArraySlice<TemplateCell>) in
       cells.allSatisfy { $0.byte != nil && $0.branch == cells.first?.branch }
     }
     let name = visible.prefix { $0.byte != .colon && $0.byte != .openBrace }
     let key = String(decoding: name.map { $0.byte ?? UInt8(ascii: "0") }, as: UTF8.self)
-    if name.count == visible.count { return (unknown(inLineWithoutName: visible), "") }
+    if name.count == visible.count {
+      return (unknown(inLineWithoutName: cells, visible: visible), "")
+    }
     if visible[name.count].byte == .openBrace {
       return (isFixed(name) ? .nothing : .sectionName, "")
     }
@@ -143,7 +113,9 @@ struct TemplateVariant {
     return (isAddress ? .linkNumber : .everything, key)
   }
 
-  private func unknown(inLineWithoutName visible: [ByteOrPlaceholder]) -> LineFacts.UnknownPart {
+  private func unknown(inLineWithoutName cells: [TemplateCell], visible: [TemplateCell])
+    -> LineFacts.UnknownPart
+  {
     guard let place = cells.lastIndex(where: { $0.byte == nil }),
       !visible.contains(where: { $0.byte == .closeBrace })
     else { return .nothing }
@@ -188,9 +160,16 @@ struct TemplateVariant {
 extension Template {
   /// Returns the variant with a number; twice if the transport is not known, since the rules judge
   /// only the values that the transport uses.
-  func variants(_ number: Int) -> [TemplateVariant] {
-    let first = TemplateVariant(number, of: self, transport: .knet)
+  func variants(_ number: Int, mode: TemplateExpansion.Mode) -> [TemplateVariant] {
+    let first = TemplateVariant(number, of: self, mode: mode)
     return first.hasUnknownTransport
-      ? [first, TemplateVariant(number, of: self, transport: .udp)] : [first]
+      ? [first, TemplateVariant(number, of: self, mode: mode, transport: .udp)] : [first]
+  }
+
+  /// The modes that can reveal a mistake in this template, `onePass` first.
+  var modes: [TemplateExpansion.Mode] {
+    // Braces under conditions may be meant for only the first or last iteration.
+    let repeats = hasLoop && !hasUnevenCondition && !hasConditionalBraces
+    return [.onePass] + (repeats ? [.twoIterations] : []) + (0..<literalCount).map { .literals($0) }
   }
 }

@@ -1,0 +1,92 @@
+import CorosyncConf
+
+/// The code inside a tag, split into lexemes; it is never evaluated.
+struct TemplateCode {
+  /// Words, strings with their quotes, line feeds and single punctuation characters.
+  let lexemes: [String]
+
+  init(_ code: ArraySlice<UInt8> = []) {
+    var lexemes: [String] = []
+    var rest = code.trimmed
+    while let first = rest.first {
+      let end =
+        if first.isQuote {
+          rest.endOfString
+        } else if first.isOfWord || first == UInt8(ascii: "@") {
+          rest.dropFirst().prefix(while: \.isOfWord).endIndex
+        } else {
+          rest.startIndex + 1
+        }
+      lexemes.append(String(decoding: rest[..<end], as: UTF8.self))
+      rest = rest[end...].drop { $0.isBlank || $0 == .carriageReturn }
+    }
+    self.lexemes = lexemes
+  }
+
+  /// Methods and filters that modify their receiver, or whose result differs from call to call.
+  private static let impureWords: Set<String> = [
+    "add", "append", "clear", "concat", "delete", "delete_at", "extend", "include", "insert",
+    "next", "pop", "push", "rand", "random", "remove", "replace", "reverse", "sample", "setdefault",
+    "shift", "shuffle", "store", "unshift", "update", "SecureRandom", "`",
+  ]
+
+  /// The variables that determine the value; nil if anything else may affect it.
+  var inputs: Set<String>? {
+    // In Go a leading dot is the current element.
+    guard lexemes.first != ".", !hasSideEffect, !callsFunction, assignedVariables.isEmpty,
+      !lexemes.contains(where: { $0.contains("#{") || $0.hasPrefix("\"") && $0.contains("$") })
+    else { return nil }
+    if lexemes == ["loop", ".", "length"] { return [] }
+    return lexemes.isEmpty ? nil : Self.variables(in: lexemes[...])
+  }
+
+  /// The variables that the code may modify; if in doubt, a variable is included.
+  var assignedVariables: Set<String> {
+    let isDefinition = ["set", "def", "macro", "do", "import", "from"].contains(lexemes.first)
+    guard !hasSideEffect else { return Self.variables(in: lexemes[...]) }
+    guard let sign = lexemes.indices.last(where: isAssignment) else {
+      return isDefinition ? Self.variables(in: lexemes[...]) : []
+    }
+    return Self.variables(in: lexemes[..<sign])
+  }
+
+  /// True if the code may skip the rest of a loop's body.
+  var skipsIteration: Bool { lexemes.contains { ["next", "continue", "break"].contains($0) } }
+
+  /// Returns the variable names among some lexemes, without attributes and methods.
+  static func variables(in lexemes: ArraySlice<String>) -> Set<String> {
+    let indices = lexemes.indices.filter { index in
+      // Two dots are a range.
+      let before = lexemes[..<index].suffix(2)
+      return isName(lexemes[index]) && (before.last != "." || before == [".", "."])
+    }
+    return Set(indices.map { lexemes[$0] })
+  }
+
+  static func isName(_ lexeme: String) -> Bool {
+    lexeme.first.map { $0.isLetter || $0 == "_" || $0 == "@" } ?? false
+  }
+
+  private var hasSideEffect: Bool {
+    lexemes.contains(where: Self.impureWords.contains)
+      || lexemes.indices.contains { index in
+        let ahead = lexemes[index...].prefix(3)
+        return ahead.starts(with: ["<", "<"])
+          || ahead.first == "." && ahead.last == "!" && lexemes.dropFirst(index + 3).first != "="
+      }
+  }
+
+  /// True if a function or macro is called, as opposed to a filter or method.
+  private var callsFunction: Bool {
+    lexemes.indices.dropLast().contains { index in
+      lexemes[index + 1] == "(" && Self.isName(lexemes[index])
+        && !["Array", "Integer", "if", "and", "or", "not"].contains(lexemes[index])
+        && !["|", "."].contains(lexemes[..<index].last)
+    }
+  }
+
+  private func isAssignment(at index: Int) -> Bool {
+    lexemes[index] == "=" && !["=", "!", "<", ">"].contains(lexemes[..<index].last)
+      && !["=", "~", ">"].contains(lexemes.dropFirst(index + 1).first)
+  }
+}

@@ -1,0 +1,146 @@
+import CorosyncConf
+
+/// Walks one path through a template, and collects the lines that it writes.
+struct TemplateExpansion {
+  enum Mode: Equatable {
+    /// Each loop body is written once, and every placeholder is unknown.
+    case onePass
+    /// Each loop runs twice, and its counters have their values.
+    case twoIterations
+    /// Like `onePass`, but placeholders write their literal with this index, if they have one.
+    case literals(Int)
+  }
+
+  /// The deepest nesting of loops that run twice; each level doubles the text.
+  private static let repeatedDepth = 2
+
+  /// The position within the template's blocks.
+  private struct Scope {
+    var branch = 0
+    var condition = 0
+    var counters: [String: Int] = [:]
+    var loopDepth = 0
+    /// The time at which the current iteration of the innermost loop began.
+    var iterationStart = 0
+  }
+
+  /// Two visits of a branch with equal keys are both made, or neither is.
+  private struct ConditionKey: Hashable {
+    let branch: Int
+    let outer: Int
+    let lastChange: Int
+  }
+
+  private(set) var output: TemplateLineBuilder
+  private let mode: Mode
+
+  /// A logical clock, which advances with each assignment.
+  private var time = 0
+  private var assignmentTimes: [String: Int] = [:]
+  private var lastImplicitAssignment = 0
+  private var conditions: [ConditionKey: Int] = [:]
+
+  /// Expands the variant with a number below the template's count of variants.
+  init(_ number: Int, of template: Template, mode: Mode) {
+    self.mode = mode
+    output = TemplateLineBuilder(source: template.bytes)
+    write(template.root, variant: number, in: Scope())
+    output.endLine()
+  }
+
+  private mutating func write(_ branch: Template.Branch, variant: Int, in scope: Scope) {
+    for (index, part) in branch.parts.enumerated() {
+      switch part {
+      case .text(let range):
+        var text = output.source[range]
+        // Most engines can drop the line end behind a tag, and a value on the next line needs that.
+        if index == 0, output.awaitsValue { text = text.drop(while: \.isSpace) }
+        for place in text.indices { write(.byte(text[place]), from: place..<place + 1, in: scope) }
+      case .placeholder(let placeholder): write(placeholder, in: scope)
+      case .assignment(let variables): assign(variables)
+      case .trimmedNewline(let tag): output.noteTrimmedNewline(by: tag)
+      case .block(let branches):
+        var number = variant % branches.reduce(0) { $0 + $1.variantCount }
+        for inner in branches {
+          if (0..<inner.variantCount).contains(number) {
+            enter(inner, variant: number, from: scope)
+          }
+          number -= inner.variantCount
+        }
+      }
+    }
+  }
+
+  private mutating func enter(_ branch: Template.Branch, variant: Int, from outer: Scope) {
+    var scope = outer
+    scope.branch = branch.id
+    guard let loop = branch.loop else {
+      let lastChange = lastChange(of: branch.inputs)
+      // The condition may exclude the first iteration.
+      if lastChange >= scope.iterationStart { scope.counters = [:] }
+      return writeConditionally(branch, variant: variant, in: scope, lastChange: lastChange)
+    }
+    scope.loopDepth += 1
+    let repeats =
+      mode == .twoIterations && scope.loopDepth <= Self.repeatedDepth && !output.awaitsValue
+    for iteration in 0..<(repeats ? 2 : 1) {
+      if iteration > 0 { output.noteTrimmedNewline(by: branch.endTag) }
+      assign(loop.variables)
+      scope.iterationStart = time
+      scope.counters = repeats ? loop.counters.mapValues { $0 + iteration } : [:]
+      if loop.isSelective || !repeats {
+        writeConditionally(branch, variant: variant, in: scope, lastChange: time)
+      } else {
+        write(branch, variant: variant, in: scope)
+      }
+    }
+    assign(loop.variables)
+  }
+
+  private mutating func writeConditionally(
+    _ branch: Template.Branch, variant: Int, in outer: Scope, lastChange: Int
+  ) {
+    let key = ConditionKey(branch: branch.id, outer: outer.condition, lastChange: lastChange)
+    var scope = outer
+    scope.condition = conditions[key] ?? conditions.count + 1
+    conditions[key] = scope.condition
+    output.openConditions.append(scope.condition)
+    write(branch, variant: variant, in: scope)
+    output.openConditions.removeLast()
+  }
+
+  private mutating func write(_ placeholder: TemplatePlaceholder, in scope: Scope) {
+    var known = placeholder.value(counters: scope.counters).map { "\($0)" }
+    if case .literals(let index) = mode { known = placeholder.literals.dropFirst(index).first }
+    if let known, output.isInValue {
+      for byte in known.utf8 { write(.byte(byte), from: placeholder.range, in: scope) }
+    } else {
+      let lastChange = lastChange(of: placeholder.inputs)
+      write(.unknown(placeholder.expression, at: lastChange), from: placeholder.range, in: scope)
+    }
+  }
+
+  private mutating func write(
+    _ content: TemplateCell.Content, from origin: Range<Int>, in scope: Scope
+  ) {
+    output.append(
+      TemplateCell(
+        content: content, origin: origin, branch: scope.branch, condition: scope.condition))
+  }
+
+  /// Records an assignment; nil stands for all variables.
+  private mutating func assign(_ variables: Set<String>?) {
+    time += 1
+    if variables == nil { lastImplicitAssignment = time }
+    for variable in variables ?? [] { assignmentTimes[variable] = time }
+  }
+
+  /// Returns the time of the last assignment to one of the variables; a new time for nil.
+  private mutating func lastChange(of variables: Set<String>?) -> Int {
+    guard let variables else {
+      time += 1
+      return time
+    }
+    return variables.reduce(lastImplicitAssignment) { max($0, assignmentTimes[$1] ?? 0) }
+  }
+}

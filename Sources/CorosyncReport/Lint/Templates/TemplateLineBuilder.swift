@@ -1,0 +1,125 @@
+import CorosyncConf
+
+/// A byte or a placeholder in the output of a template.
+struct TemplateCell {
+  /// Equal contents stand for equal text.
+  enum Content: Hashable {
+    case byte(UInt8)
+    /// The value that an expression has from a point in the expansion on.
+    case unknown(String, at: Int)
+
+    var byte: UInt8? { if case .byte(let byte) = self { byte } else { nil } }
+  }
+
+  let content: Content
+  let origin: Range<Int>
+  let branch: Int
+
+  /// Cells with the same number are written under the same conditions; 0 if there are none.
+  let condition: Int
+
+  var byte: UInt8? { content.byte }
+  var isSpace: Bool { byte?.isSpace ?? false }
+}
+
+/// Splits the output of a template into lines, and finds the tags that join two statements.
+///
+/// Such statements still get a line each, so that the mistake causes only one finding.
+struct TemplateLineBuilder {
+  /// What the current line is so far.
+  private enum State {
+    case empty
+    /// A placeholder, which may stand for whole lines.
+    case unknown
+    case name
+    case pair
+    case brace
+    case comment
+  }
+
+  let source: [UInt8]
+  private(set) var lines: [[TemplateCell]] = []
+
+  /// The tags that remove the only newline between two statements.
+  private(set) var joiningTags: [Range<Int>] = []
+
+  /// The conditions around the next cell, the outermost first.
+  var openConditions: [Int] = []
+
+  private var cells: [TemplateCell] = []
+  private var state = State.empty
+  private var lastVisible: TemplateCell?
+  private var conditionsOfLastVisible: [Int] = []
+
+  /// The first tag after `lastVisible` that removed a newline.
+  private var trimmingTag: Range<Int>?
+
+  init(source: [UInt8]) { self.source = source }
+
+  /// True if the line so far ends with the colon of a key.
+  var awaitsValue: Bool { isInValue && lastVisible?.byte == .colon }
+
+  var isInValue: Bool { state == .pair }
+
+  mutating func noteTrimmedNewline(by tag: Range<Int>) { trimmingTag = trimmingTag ?? tag }
+
+  mutating func append(_ cell: TemplateCell) {
+    if !cell.isSpace {
+      if let tag = trimmingTag { restoreNewline(before: cell, trimmedBy: tag) }
+      trimmingTag = nil
+      state = state(after: cell)
+      lastVisible = cell
+      conditionsOfLastVisible = openConditions
+    }
+    cells.append(cell)
+    if cell.byte == .lineFeed { endLine() }
+  }
+
+  mutating func endLine() {
+    lines.append(cells)
+    cells = []
+    state = .empty
+  }
+
+  private func state(after cell: TemplateCell) -> State {
+    if state == .pair || state == .brace || state == .comment { return state }
+    if cell.byte == .colon { return .pair }
+    if cell.byte == .openBrace || cell.byte == .closeBrace { return .brace }
+    guard state == .empty else { return state }
+    if cell.byte == .numberSign { return .comment }
+    return cell.byte == nil ? .unknown : .name
+  }
+
+  /// Starts a new line, unless the cell continues the statement.
+  private mutating func restoreNewline(before cell: TemplateCell, trimmedBy tag: Range<Int>) {
+    switch state {
+    case .empty, .name: return
+    case .unknown: break
+    case .brace where cell.byte == nil: break
+    case .pair, .brace, .comment:
+      guard startsStatement(cell) else { return }
+      // Unrelated conditions may exclude each other.
+      let areBothWritten =
+        openConditions.starts(with: conditionsOfLastVisible)
+        || conditionsOfLastVisible.starts(with: openConditions)
+      // The output of a shell command ends with a newline of its own.
+      let isAfterCommand = lastVisible.map { source[$0.origin].includes("`") } ?? false
+      if areBothWritten, !isAfterCommand { joiningTags.append(tag) }
+    }
+    append(
+      TemplateCell(
+        content: .byte(.lineFeed), origin: tag, branch: cell.branch, condition: cell.condition))
+  }
+
+  private func startsStatement(_ cell: TemplateCell) -> Bool {
+    if cell.byte == .numberSign { return state != .comment }
+    if cell.byte == .closeBrace { return true }
+    let text = source[cell.origin.lowerBound...]
+    let name = text.prefix(while: \.isOfWord)
+    guard cell.byte != nil, !name.isEmpty else { return false }
+    let rest = text[name.endIndex...].drop(while: \.isBlank)
+    // `ring` is followed by a placeholder for the link number.
+    return name.equals("ring")
+      || (rest.has(":") || rest.has("{")) && rest.dropFirst().first?.isSpace == true
+  }
+}
