@@ -1,4 +1,5 @@
 # Hooks for other repositories, for https://pre-commit.com; see Examples/ci/pre-commit-config.yaml.
+# The lint hooks get all changed files, and the program picks those that "lint ." would.
 
 # These use the corosync-edit in PATH, or else download the release.
 - id: corosync-edit-lint
@@ -7,7 +8,8 @@
   entry: Packaging/hook lint
   require_serial: true
   language: script
-  files: (^|/)([^/]+\.)?corosync\.conf(\.[a-z0-9]+)?$
+  types: []
+  types_or: [file, symlink]
 
 - id: corosync-edit-fmt
   name: format corosync.conf
@@ -22,11 +24,12 @@
   name: lint corosync.conf
   description: Finds mistakes in corosync.conf files, and dangerous changes of them.
   entry: >-
-    sh -c 'exec corosync-edit lint --quiet
+    sh -c 'exec corosync-edit lint --quiet --discover
     --base "${PRE_COMMIT_FROM_REF:-HEAD}...${PRE_COMMIT_TO_REF:-HEAD}" "$@"' sh
   require_serial: true
   language: python
-  files: (^|/)([^/]+\.)?corosync\.conf(\.[a-z0-9]+)?$
+  types: []
+  types_or: [file, symlink]
 
 - id: corosync-edit-fmt-wheel
   name: format corosync.conf

@@ -45,6 +45,13 @@ import Testing
     expect(result, finds: "link-port-changed")
   }
 
+  @Test(arguments: Pipeline.System.installed)
+  func `a file is found by its content`(_ system: Pipeline.System) throws {
+    let pipeline = try Pipeline(system)
+    try pipeline.commit("sed s/aes256/aes265/ \(Pipeline.file) >ha_corosync.v2.erb")
+    expect(try pipeline.run(), finds: "unknown-word")
+  }
+
   @Test(arguments: systems)
   func `a push is compared with the commit before it`(_ system: Pipeline.System) throws {
     let pipeline = try Pipeline(system)

@@ -76,6 +76,23 @@ struct BaseTests {
     #expect(result.status == 0, "\(result)")
   }
 
+  @Test(.enabled(if: Repository.hasGit, "git is not installed"))
+  func `git does not run for each file, and files that it lacks are counted`() throws {
+    let bench = try LintBench()
+    try bench.git("init", "-q")
+    for number in 1...20 { try bench.write("\(number).corosync.conf", goodFile + "# \(number)\n") }
+    try bench.git("add", "-A")
+    try bench.git("commit", "-q", "-m", "x")
+    try bench.write("out/corosync.conf", goodFile)
+    let result = try CommandProcess.run([
+      "env", "GIT_TRACE=\(bench.folder["trace"])",
+      try CommandProcess.path(ofProduct: "corosync-edit"),
+      "lint", "--base", "main", bench.folder.path,
+    ])
+    #expect(result.errors.contains("; 1 file has no version in the base"), "\(result)")
+    #expect(try bench.text("trace").ranges(of: "cat-file").count == 1)
+  }
+
   @Test func aFileAsBaseIsForOneFile() throws {
     let bench = try LintBench()
     for name in ["old", "a.corosync.conf", "b.corosync.conf"] {

@@ -32,6 +32,9 @@ public struct FileReport: Sendable {
   /// True if the file is a template, so that only its fixed text was checked.
   public let isTemplate: Bool
 
+  /// True if the file had a former version to be compared with.
+  let hasBase: Bool
+
   private let failsOn: Diagnostic.Severity
 
   /// True if the file was checked, and has no finding as severe as ``LintOptions/failsOn``.
@@ -49,6 +52,7 @@ public struct FileReport: Sendable {
     suppressions = checked.suppressions
     knownCount = checked.knownCount
     isTemplate = checked.isTemplate
+    hasBase = source.base != nil
     self.failsOn = failsOn
     failure = nil
   }
@@ -63,6 +67,7 @@ public struct FileReport: Sendable {
     traits = nil
     content = 0
     isTemplate = false
+    hasBase = false
     failsOn = .warning
     suppressions = SuppressionList()
   }

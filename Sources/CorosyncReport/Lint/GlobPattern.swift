@@ -6,13 +6,23 @@
 public struct GlobPattern: Sendable, Hashable {
   private let parts: [[UInt8]]
 
+  /// The pattern as it was written.
+  let text: String
+
   /// Creates a pattern; any text is valid.
   public init(_ text: String) {
+    self.text = text
     let parts = text.utf8.split(separator: UInt8(ascii: "/")).map { Array($0) }
       .filter { $0 != [UInt8(ascii: ".")] }
     let isPath = text.isEmpty || text.utf8.contains(UInt8(ascii: "/"))
     self.parts = isPath ? parts : [Self.anyFolders] + parts
   }
+
+  /// Returns true if two patterns are the same, apart from redundant dots and slashes.
+  public static func == (left: Self, right: Self) -> Bool { left.parts == right.parts }
+
+  /// Hashes what `==` compares.
+  public func hash(into hasher: inout Hasher) { hasher.combine(parts) }
 
   private static let anyFolders = Array("**".utf8)
 

@@ -4,7 +4,9 @@ import Glibc
 import SystemPackage
 
 /// A repository of git with checked-out files.
-struct GitRepository: Sendable {
+struct GitRepository: Sendable, Hashable {
+  private static let largestOutput = 256 << 20
+
   /// The folder with the files.
   let top: FilePath
 
@@ -58,6 +60,24 @@ struct GitRepository: Sendable {
   /// Returns the content of the file with an id.
   func content(_ id: String) throws(InputError) -> [UInt8] { try read("cat-file", "blob", id) }
 
+  /// Returns the contents of many files by their ids, without those that git could not read.
+  func contents(_ ids: [String]) throws(InputError) -> [String: [UInt8]] {
+    if ids.isEmpty { return [:] }
+    let request = Array(Set(ids).map { "\($0)\n" }.joined().utf8)
+    var rest = try Self.run(["cat-file", "--batch"], in: top, input: .bytes(request)).output[...]
+    var contents: [String: [UInt8]] = [:]
+    // An answer is a line "ID blob SIZE", the content and a line feed; or a line "ID missing".
+    while let end = rest.firstIndex(of: .lineFeed) {
+      let header = rest[..<end].split(separator: .space).map(\.firstWord)
+      rest = rest[(end + 1)...]
+      guard header.count == 3, let size = Int(header[2]) else { continue }
+      guard size < rest.count else { break }
+      contents[header[0]] = Array(rest.prefix(size))
+      rest = rest.dropFirst(size + 1)
+    }
+    return contents
+  }
+
   /// Returns the output of a command that reads objects, which a partial clone may lack.
   private func read(_ arguments: String...) throws(InputError) -> [UInt8] {
     let answer = try Self.run(arguments, in: top)
@@ -93,16 +113,19 @@ struct GitRepository: Sendable {
   }
 
   private static func run(
-    _ arguments: [String], in folder: FilePath
+    _ arguments: [String], in folder: FilePath, input: ExternalProgram.Input = .none
   ) throws(InputError) -> ExternalProgram.Result {
     var git = ExternalProgram(
-      "git", ["-C", folder.isEmpty ? "." : folder.string] + arguments, limit: 60)
-    // The list of files can be long.
-    git.outputLimit = 256 << 20
-    do {
-      return try git.run()
-    } catch {
-      throw InputError("cannot run git: \(error)")
+      "git", ["-C", folder.isEmpty ? "." : folder.string] + arguments, input: input, limit: 60)
+    // The whole limit is allocated in advance, so it is raised only if the output needs that.
+    while true {
+      do {
+        return try git.run()
+      } catch .notRun where git.outputLimit < largestOutput {
+        git.outputLimit *= 16
+      } catch {
+        throw InputError("cannot run git: \(error)")
+      }
     }
   }
 }

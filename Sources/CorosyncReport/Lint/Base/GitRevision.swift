@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import Glibc
 import Synchronization
 import SystemPackage
 
@@ -9,6 +10,7 @@ import SystemPackage
 /// revision is `A...HEAD`. The new contents are always the files that are checked out.
 final class GitRevision: Sendable {
   private let repository: GitRepository
+  private let blobs: GitBlobReader
 
   /// The ids of the files at the start of the change, by their paths.
   private let files: [String: String]
@@ -19,11 +21,12 @@ final class GitRevision: Sendable {
   /// The ids of the symbolic links at the start of the change, by their paths.
   private let links: [String: String]
 
-  private let removed = Mutex<Result<FilesRemovedSinceCommit, InputError>?>(nil)
+  private let removed = Mutex<Result<RemovedFiles, InputError>?>(nil)
 
   /// Finds the commit; throws an error that says what to fetch if the repository lacks it.
   init(_ text: String, in repository: GitRepository) throws(InputError) {
     self.repository = repository
+    blobs = GitBlobReader(repository)
     let range = Self.sides(of: text)
     // Before the first commit HEAD names a branch that does not exist yet, and every file is new.
     if range.from == "HEAD", range.to == "HEAD", try repository.commit("HEAD") == nil {
@@ -43,6 +46,16 @@ final class GitRevision: Sendable {
     targetFiles = start == target ? [:] : try repository.tree(of: target).files
   }
 
+  /// Reads in advance what ``contents(of:named:now:)`` needs for the files at some absolute paths.
+  func load(_ paths: [FilePath]) {
+    let ids = paths.flatMap { path -> [String] in
+      var path = path
+      guard path.removePrefix(repository.top) else { return [] }
+      return [files, targetFiles, links].compactMap { $0[path.string] }
+    }
+    blobs.load(ids)
+  }
+
   /// Returns the former content of the file at an absolute path; nil if the file is new.
   ///
   /// `target` is the file's content in the branch into which the change goes, if it was changed both
@@ -52,9 +65,11 @@ final class GitRevision: Sendable {
   ) throws(InputError) -> (base: [UInt8], target: [UInt8]?)? {
     var former = try formerFile(at: name)
     if former == nil { former = try formerFile(at: path) }
-    if former == nil { former = try removedFiles().formerPath(of: bytes) }
+    let removed = former == nil ? try removedFiles() : nil
+    if let removed { former = removed.formerPath(of: bytes) }
     guard let former, let id = files[former] else { return nil }
-    let base = try content(id, of: former)
+    let base =
+      if let moved = removed?.contents[former] { moved } else { try content(id, of: former) }
     guard base != bytes, let other = targetFiles[former], other != id else { return (base, nil) }
     return (base, try content(other, of: former))
   }
@@ -64,28 +79,48 @@ final class GitRevision: Sendable {
     var path = path
     guard path.removePrefix(repository.top) else { return nil }
     if let id = links[path.string] {
-      let target = FilePath(String(decoding: try repository.content(id), as: UTF8.self))
+      let target = FilePath(String(decoding: try blobs.content(id), as: UTF8.self))
       path = path.removingLastComponent().pushing(target).lexicallyNormalized()
     }
     return files[path.string] == nil ? nil : path.string
   }
 
   private func content(_ id: String, of path: String) throws(InputError) -> [UInt8] {
-    let bytes = try repository.content(id)
+    let bytes = try blobs.content(id)
     guard FileSizeLimit.isExceeded(by: bytes) else { return bytes }
     throw InputError("\"\(escaped(path))\" has \(FileSizeLimit.excess) there")
   }
 
-  private func removedFiles() throws(InputError) -> FilesRemovedSinceCommit {
+  private func removedFiles() throws(InputError) -> RemovedFiles {
     try removed.withLock { known in
       let found =
         known
         ?? Result { () throws(InputError) in
-          try FilesRemovedSinceCommit(among: files, in: repository)
+          try readRemovedFiles()
         }
       known = found
       return found
     }.get()
+  }
+
+  private func readRemovedFiles() throws(InputError) -> RemovedFiles {
+    let candidates = files.filter { path, _ in
+      (path.contains("corosync") || FilePath(path).lastComponent?.string.contains(".conf") == true)
+        && !Self.isRegularFile("\(repository.top)/\(path)")
+    }.sorted { $0.key < $1.key }
+    let reader = GitBlobReader(repository)
+    var removed = RemovedFiles()
+    for start in stride(from: 0, to: candidates.count, by: LintRun.batch) {
+      let batch = candidates[start...].prefix(LintRun.batch)
+      reader.load(batch.map(\.value))
+      for (path, id) in batch { removed.add(path, try reader.content(id)) }
+    }
+    return removed
+  }
+
+  private static func isRegularFile(_ path: String) -> Bool {
+    var status = stat()
+    return lstat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
   }
 
   private static func sides(of text: String) -> (from: String, to: String, isDirect: Bool) {

@@ -1,64 +1,58 @@
 import CorosyncConf
-import CorosyncStore
 import Glibc
-import Synchronization
 import SystemPackage
 
-/// The former contents with which the linted files are compared: a file, or a revision of git.
-final class LintBase: Sendable {
-  private let name: String
+/// The former contents with which the linted files are compared.
+enum LintBase: Sendable {
+  case file([UInt8])
+  case directory(BaseDirectory)
+  case revision(BaseRevision)
 
-  /// The content of the file with that name; nil if the name is a revision.
-  private let fileContent: [UInt8]?
-
-  /// The revision in each repository that has linted files, by the repository's top folder.
-  private let revisions = Mutex<[FilePath: Result<GitRevision, InputError>]>([:])
-
-  /// Reads the text as the path of a file if there is one, or else as a revision.
-  init(_ text: String) throws {
-    name = text
-    // A branch may have the name of a folder.
-    let bytes = access("\(text)/", F_OK) == 0 ? nil : try InputReader.readIfPresent(text)
-    fileContent = try bytes.map { try InputReader.withinLimit($0, of: text) }
+  /// Reads the argument of `--base`; throws if it does not suit the files found at `paths`.
+  init(_ text: String, for files: [String], at paths: [String], settings: LintSettingsFinder) throws
+  {
+    let isDirectory = access("\(text)/", F_OK) == 0
+    if !isDirectory, let bytes = try InputReader.readIfPresent(text) {
+      self = .file(try InputReader.withinLimit(bytes, of: text))
+      guard files.count > 1 else { return }
+      throw InputError(
+        "--base with a file takes one file to lint; give a revision or a directory instead",
+        isWrongUsage: true)
+    }
+    if files.contains("-") {
+      throw InputError(
+        "--base with a revision or a directory does not go with -; give a file instead",
+        isWrongUsage: true)
+    }
+    if isDirectory, !Self.isRevision(text, around: settings.absolute(FilePath(files.first ?? text)))
+    {
+      self = .directory(try BaseDirectory(text, for: files, at: paths, settings: settings))
+    } else {
+      self = .revision(BaseRevision(text))
+    }
   }
 
-  /// Throws if some of the files can't be compared with this base.
-  func requireFitting(_ files: [String]) throws(InputError) {
-    if fileContent != nil, files.count > 1 {
-      throw InputError(
-        "--base with a file takes one file to lint; give a revision instead", isWrongUsage: true)
-    }
-    if fileContent == nil, files.contains("-") {
-      throw InputError(
-        "--base with a revision does not go with -; give a file instead", isWrongUsage: true)
-    }
+  /// True if the name of a directory is also that of a branch, which then takes precedence.
+  private static func isRevision(_ name: String, around file: FilePath) -> Bool {
+    // Without git or without a repository, the directory is all that can be meant.
+    guard !name.hasSuffix("/"), !name.hasPrefix("/"), !name.hasPrefix("."),
+      let repository = try? GitRepository(around: file)
+    else { return false }
+    return [name, "origin/\(name)"].contains { (try? repository.commit($0)) != nil }
   }
 
-  /// Returns the source of a file with its former content; it has none if the file is new.
-  func source(_ file: String, identity: String, bytes: [UInt8]) throws(InputError) -> LintSource {
-    if let fileContent {
-      return LintSource(name: file, identity: identity, bytes: bytes, base: fileContent)
+  /// Returns a source with its former content; it has none if the file is new.
+  func completing(_ source: LintSource) throws -> LintSource {
+    var former: (base: [UInt8], target: [UInt8]?)?
+    switch self {
+    case .file(let bytes): former = (bytes, nil)
+    case .directory(let directory):
+      former = try directory.content(of: source.name, now: source.bytes).map { ($0, nil) }
+    case .revision(let revision): former = try revision.contents(of: source.name, now: source.bytes)
     }
-    // For a symbolic link git has only the path to which it leads, and not the content there.
-    let path = (try? BoundedFileSystem().resolve(FilePath(file))) ?? FilePath(file)
-    let folder = try? BoundedFileSystem().resolve(
-      FilePath(".").pushing(FilePath(file)).removingLastComponent())
-    let named = folder?.appending(FilePath(file).lastComponent?.string ?? "") ?? path
-    do throws(InputError) {
-      let repository = try GitRepository(around: path)
-      let revision = try revisions.withLock { known in
-        let found =
-          known[repository.top]
-          ?? Result { () throws(InputError) in try GitRevision(name, in: repository) }
-        known[repository.top] = found
-        return found
-      }.get()
-      let former = try revision.contents(of: path, named: named, now: bytes)
-      var source = LintSource(name: file, identity: identity, bytes: bytes, base: former?.base)
-      source.target = former?.target
-      return source
-    } catch {
-      throw InputError("cannot read \"\(escaped(name))\" for \"\(escaped(file))\": \(error)")
-    }
+    var completed = LintSource(
+      name: source.name, identity: source.identity, bytes: source.bytes, base: former?.base)
+    completed.target = former?.target
+    return completed
   }
 }

@@ -4,6 +4,15 @@ import SystemPackage
 
 /// The configuration files at some paths, and in the folders among them.
 struct ConfigurationFileSearch {
+  enum Scope {
+    /// A file that is given directly, not through its directory, may have any name and content.
+    case named
+    /// Such a file is skipped unless a search of the working directory would find it.
+    case discovered
+    /// Like `named`, but the settings exclude nothing.
+    case everything
+  }
+
   /// The paths of the files without repetitions, with the standard input first.
   ///
   /// If several paths lead to one file, the list has the path without symbolic links, or else the
@@ -22,15 +31,19 @@ struct ConfigurationFileSearch {
 
   private let fileSystem = BoundedFileSystem()
   private let settings: LintSettingsFinder
+  private let scope: Scope
 
-  /// Finds the files at the paths; a file that is given directly, not through its folder, may have
-  /// any name.
-  init(_ paths: [String], settings: LintSettingsFinder) {
+  /// The settings of the searched directories and the working directory, by their directories.
+  private var usedSettings: [String: LintSettings] = [:]
+
+  /// Finds the files at the paths.
+  init(_ paths: [String], settings: LintSettingsFinder, scope: Scope) {
     self.settings = settings
+    self.scope = scope
     var found: Set<String> = []
-    for path in paths {
+    for path in paths where scope != .discovered || isDiscovered(path) {
       // Hooks name the changed files, so the settings apply to named files too.
-      if path != "-", settings.excludes(FilePath(path)) {
+      if path != "-", isExcluded(FilePath(path)) {
         excludedCount += 1
       } else if path != "-", kind(of: FilePath(path)) == .directory {
         let excludedBefore = excludedCount
@@ -51,6 +64,33 @@ struct ConfigurationFileSearch {
     emptyFolders.map {
       FileReport(file: $0, failure: "there is no configuration file in \"\(escaped($0))\"")
     } + failures
+  }
+
+  /// A warning for each pattern in the settings that matches nothing.
+  var patternWarnings: [String] {
+    usedSettings.sorted { $0.key < $1.key }.flatMap { home, settings in
+      UnmatchedPatternFinder.warnings(about: settings, in: FilePath(home))
+    }
+  }
+
+  private func isExcluded(_ path: FilePath) -> Bool {
+    scope != .everything && settings.excludes(path)
+  }
+
+  /// Returns false for a file that a search would pass over.
+  private func isDiscovered(_ text: String) -> Bool {
+    let path = FilePath(text)
+    guard text != "-", let name = path.lastComponent,
+      (try? fileSystem.status(at: path))?.kind != .directory
+    else { return true }
+    var directory = settings.absolute(path).removingLastComponent()
+    let entry = settings.entry(for: directory.string)
+    let isHidden =
+      directory.removePrefix(settings.absolute("."))
+      && directory.components.contains { $0.string.hasPrefix(".") }
+    // Settings that can't be read may ask for any file.
+    let isBrokenSettings = entry.failure != nil && name.string == LintSettings.fileName
+    return !isHidden && (isBrokenSettings || isWanted(path, name, entry))
   }
 
   /// The paths, with only one of those that lead to the same file.
@@ -98,13 +138,16 @@ struct ConfigurationFileSearch {
         continue
       }
       let entry = settings.entry(for: folder.string)
+      if let home = entry.home, [folder, "."].map(settings.absolute).contains(home) {
+        usedSettings[home.string] = entry.settings
+      }
       for name in names {
         let path = folder == "." ? FilePath(root: nil, components: name) : folder.appending(name)
         guard let status = try? fileSystem.status(at: path) else { continue }
         let isCandidate =
           status.kind == .directory ? !name.string.hasPrefix(".") : isWanted(path, name, entry)
         guard isCandidate else { continue }
-        if entry.home != nil, settings.excludes(path) {
+        if entry.home != nil, isExcluded(path) {
           excludedCount += 1
           continue
         }
@@ -123,18 +166,17 @@ struct ConfigurationFileSearch {
     return found
   }
 
-  /// The name of the file that a template makes: `corosync.conf` for `corosync.conf.j2` and
-  /// `corosync.j2`.
-  private static func made(of name: String) -> String {
-    guard let stem = TemplateCheck.withoutExtension(name) else { return name }
-    return stem == "corosync" ? "corosync.conf" : String(stem)
-  }
-
   private func isWanted(
     _ path: FilePath, _ name: FilePath.Component, _ entry: LintSettingsFinder.FolderSettings
   ) -> Bool {
-    let name = Self.made(of: name.string)
-    if name == "corosync.conf" || name.hasSuffix(".corosync.conf") { return true }
+    if ConfigurationFileRecognizer.isStandardName(name.string) || isListed(path, in: entry) {
+      return true
+    }
+    return ConfigurationFileRecognizer.isPossibleName(name.string) && kind(of: path) == .regular
+      && ConfigurationFileRecognizer.hasConfiguration(at: path)
+  }
+
+  private func isListed(_ path: FilePath, in entry: LintSettingsFinder.FolderSettings) -> Bool {
     guard let home = entry.home, !entry.settings.files.isEmpty else { return false }
     var relative = settings.absolute(path)
     return relative.removePrefix(home)

@@ -14,10 +14,13 @@ public struct LintResult: Sendable, Encodable {
   /// The number of files and folders that settings files exclude.
   package internal(set) var excludedCount = 0
 
+  /// The number of checked files that the base does not have; 0 if no base was given.
+  package internal(set) var uncomparedCount = 0
+
   /// The repairs of each file, if repairs were requested.
   package internal(set) var repairs: [FileRepairResult] = []
 
-  /// The problems with files that were written nevertheless.
+  /// The problems with settings files, and with files that were written nevertheless.
   package internal(set) var warnings: [String] = []
 
   /// The number of findings that were written to the baseline; nil if it was not written.

@@ -13,10 +13,13 @@ package struct LintRun: Sendable {
   package var overrides = LintSettings()
   package var repair: FileRepairResult.Request?
 
+  /// True if files that are named directly are skipped unless a search would find them.
+  package var discovers = false
+
   /// The linter whose options apply unless a settings file changes them.
   private var standard: Linter
   private let settings: LintSettingsFinder
-  private let base: LintBase?
+  private let baseName: String?
 
   /// The baseline that has to be written; nil if there is none, or if it stays.
   private var newBaselineFile: String?
@@ -24,7 +27,7 @@ package struct LintRun: Sendable {
   /// The folder to which the paths in fingerprints are relative.
   private let home: FilePath
 
-  /// Reads the base and the baseline; throws if they can't be used.
+  /// Reads the baseline; throws if it can't be used.
   ///
   /// A missing baseline is written, unless `needsBaseline` is true: it would hide all findings.
   package init(
@@ -44,25 +47,29 @@ package struct LintRun: Sendable {
       standard.baseline = updatesBaseline ? nil : stored
       if standard.baseline == nil { newBaselineFile = baselineFile }
     }
-    self.base = try base.map { try LintBase($0) }
+    baseName = base
   }
 
   /// Lints the files at the paths; calls `progress` with the numbers of finished and of all files.
   package func lint(
     _ paths: [String], progress: (_ done: Int, _ count: Int) -> Void = { _, _ in }
   ) throws -> LintResult {
-    let search = ConfigurationFileSearch(paths, settings: settings)
-    let files = search.files
-    try base?.requireFitting(files)
+    let search = ConfigurationFileSearch(
+      paths, settings: settings, scope: discovers ? .discovered : .named)
+    var files = search.files
+    let base = try baseName.map { try LintBase($0, for: files, at: paths, settings: settings) }
+    if case .directory(let directory) = base { files = directory.files }
     var result = LintResult()
     result.unsearched = search.unsearched
     result.excludedCount = search.excludedCount
     result.oldestRelease = files.compactMap { try? linter(for: $0).options.release }.min()
     for start in stride(from: 0, to: files.count, by: Self.batch) {
-      let count = min(Self.batch, files.count - start)
+      let batch = files[start...].prefix(Self.batch)
+      let count = batch.count
+      if case .revision(let revision) = base { revision.load(batch) }
       let slots = Mutex([(FileReport, FileRepairResult?)?](repeating: nil, count: count))
       DispatchQueue.concurrentPerform(iterations: count) { offset in
-        let checked = check(files[start + offset])
+        let checked = check(batch[start + offset], against: base)
         slots.withLock { $0[offset] = checked }
       }
       let checked = slots.withLock { $0.compactMap { $0 } }
@@ -70,7 +77,10 @@ package struct LintRun: Sendable {
       result.repairs += checked.compactMap(\.1)
       progress(start + count, files.count)
     }
-    result.warnings = result.repairs.flatMap(\.warnings)
+    if base != nil {
+      result.uncomparedCount = result.files.count { $0.failure == nil && !$0.hasBase }
+    }
+    result.warnings = search.patternWarnings + result.repairs.flatMap(\.warnings)
     completeAcrossFiles(&result.files)
     if let newBaselineFile, repair?.isWritten != false {
       let found = Baseline(result.files)
@@ -99,14 +109,14 @@ package struct LintRun: Sendable {
     var path = settings.absolute(FilePath(file))
     _ = path.removePrefix(home)
     let (identity, bytes) = (file == "-" ? file : path.string, try InputReader.content(of: file))
-    return try base?.source(file, identity: identity, bytes: bytes)
-      ?? LintSource(name: file, identity: identity, bytes: bytes)
+    return LintSource(name: file, identity: identity, bytes: bytes)
   }
 
-  private func check(_ file: String) -> (FileReport, FileRepairResult?) {
+  private func check(_ file: String, against base: LintBase?) -> (FileReport, FileRepairResult?) {
     do {
       let linter = try linter(for: file)
       var source = try source(file)
+      if let base { source = try base.completing(source) }
       let made = repair.map { FileRepairResult(&source, with: linter, $0) }
       return (linter.lint(source), made)
     } catch {

@@ -8,7 +8,7 @@ struct LintCommand: CommandWithConsole {
   static let configuration = CommandConfiguration(
     commandName: "lint", abstract: "Check files for mistakes; --fix repairs some.",
     discussion: """
-      In a folder, lint checks the files corosync.conf and *.corosync.conf, and templates of them. It \
+      In a directory, lint checks the configurations and templates with "corosync" in their name. It \
       fails if it finds a mistake. "man corosync-edit-lint" describes the settings file \
       .corosync-edit, and comments that hide a finding.
 
@@ -40,9 +40,9 @@ struct LintCommand: CommandWithConsole {
 
   @Option(
     help: ArgumentHelp(
-      "Also check the change since this revision of the repository, or since this file.",
+      "Also check the change since this git revision, directory or file.",
       discussion: "Finds changes that a reload refuses or that endanger the cluster.",
-      valueName: "rev-or-file"))
+      valueName: "rev-or-path"))
   var base: String?
 
   @Option(
@@ -54,6 +54,9 @@ struct LintCommand: CommandWithConsole {
 
   @Flag(help: "Write the current findings to the baseline.")
   var updateBaseline = false
+
+  @Flag(help: "Skip the named files that \"lint .\" would not pick; for hooks.")
+  var discover = false
 
   /// Has no effect; it is accepted because all options of earlier versions are.
   @Option(help: .hidden)
@@ -71,6 +74,7 @@ struct LintCommand: CommandWithConsole {
       Linter(options), base: base, baselineFile: baseline, updatesBaseline: updateBaseline,
       needsBaseline: Self.isInCI)
     run.overrides = selection.overrides
+    run.discovers = discover
     if fix || diff {
       let daemonFile = diff ? nil : LocalDaemonProcess.find()?.realPath
       run.repair = .init(isUnsafe: unsafe, isWritten: !diff, daemonFile: daemonFile)
@@ -128,7 +132,8 @@ struct LintCommand: CommandWithConsole {
       throw ValidationError("--diff prints a difference, and takes no --format")
     }
     if let base, base.isEmpty || base.hasPrefix("-") {
-      throw ValidationError("--base takes a revision or a file, not \"\(escaped(base))\"")
+      throw ValidationError(
+        "--base takes a revision, a directory or a file, not \"\(escaped(base))\"")
     }
     guard input.all.contains("-"), fix, !diff else { return }
     if input.all.count > 1 { throw ValidationError("--fix with - takes no other path") }

@@ -118,6 +118,10 @@ struct LintReporter {
     if templates > 0 {
       clauses.append("of \(counted(templates, "template")) only the fixed text was checked")
     }
+    if result.uncomparedCount > 0 {
+      let files = counted(result.uncomparedCount, "file has", "files have")
+      clauses.append("\(files) no version in the base to be compared with")
+    }
     if result.excludedCount > 0 {
       clauses.append("the settings exclude \(counted(result.excludedCount, "path"))")
     }

@@ -1,13 +1,11 @@
 import CorosyncConf
-import Glibc
-import SystemPackage
 
-/// The configurations of a commit that are gone from their paths, and may have been moved.
+/// The configurations of the base that are gone from their paths, and may have been moved.
 ///
 /// A moved file is recognized by its cluster's name, or else by the address of a node. git's own
 /// search for renames would not do: it takes the files of two clusters for one, because most of their
 /// lines are equal, and it does not see files that were moved without git.
-struct FilesRemovedSinceCommit: Sendable {
+struct RemovedFiles: Sendable {
   private struct File {
     let path: String
     let lines: Set<ArraySlice<UInt8>>
@@ -20,24 +18,20 @@ struct FilesRemovedSinceCommit: Sendable {
   private var filesByName: [String: [File]] = [:]
   private var filesByAddress: [String: [File]] = [:]
 
-  /// Reads the removed files; `files` has the ids of all files of the commit by their paths.
-  init(among files: [String: String], in repository: GitRepository) throws(InputError) {
-    let removed = files.filter { path, _ in
-      (path.contains("corosync") || FilePath(path).lastComponent?.string.contains(".conf") == true)
-        && !Self.isRegularFile("\(repository.top)/\(path)")
+  /// The content of each file, by its path.
+  private(set) var contents: [String: [UInt8]] = [:]
+
+  mutating func add(_ path: String, _ bytes: [UInt8]) {
+    guard !FileSizeLimit.isExceeded(by: bytes), pathsByContent[bytes] == nil else { return }
+    pathsByContent[bytes] = path
+    contents[path] = bytes
+    let configuration = Configuration(Document(bytes))
+    let file = File(path: path, lines: Self.lines(of: bytes))
+    if let name = configuration.totem.clusterName {
+      filesByName[name.value, default: []].append(file)
     }
-    for (path, id) in removed.sorted(by: { $0.key < $1.key }) {
-      let bytes = try repository.content(id)
-      guard !FileSizeLimit.isExceeded(by: bytes), pathsByContent[bytes] == nil else { continue }
-      pathsByContent[bytes] = path
-      let configuration = Configuration(Document(bytes))
-      let file = File(path: path, lines: Self.lines(of: bytes))
-      if let name = configuration.totem.clusterName {
-        filesByName[name.value, default: []].append(file)
-      }
-      for address in configuration.nodes.flatMap(\.addresses.texts) {
-        filesByAddress[address, default: []].append(file)
-      }
+    for address in configuration.nodes.flatMap(\.addresses.texts) {
+      filesByAddress[address, default: []].append(file)
     }
   }
 
@@ -56,13 +50,7 @@ struct FilesRemovedSinceCommit: Sendable {
       .max { $0.common < $1.common }?.path
   }
 
-  private static func isRegularFile(_ path: String) -> Bool {
-    var status = stat()
-    return lstat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
-  }
-
   private static func lines(of bytes: [UInt8]) -> Set<ArraySlice<UInt8>> {
     Set(bytes.split(separator: .lineFeed))
   }
-
 }
