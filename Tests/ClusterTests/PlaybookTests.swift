@@ -2,10 +2,11 @@ import TestSupport
 import Testing
 
 extension JobTests {
-  /// The Ansible module, built and installed as its page says, and run on a cluster.
+  /// The Ansible module, run on a cluster.
   struct PlaybookTests {
     private let cluster: LabCluster
-    private let folder: CommandFolder
+    private let ansible: AnsibleController
+    private var folder: CommandFolder { ansible.folder }
 
     private static let templatePlaybook = """
       - hosts: clusters
@@ -13,45 +14,24 @@ extension JobTests {
         tasks:
           - corosync_edit.cluster.config:
               content: "{{ lookup('ansible.builtin.template', 'corosync.conf.j2') }}"
+              ssh: "{{ ssh | default({}) }}"
 
       """
 
     init() throws {
       cluster = try LabCluster(["--ssh"])
-      folder = try CommandFolder()
-      try cluster.install()
-      let words = cluster.prefix("dos").map { "'\($0)'" }.joined(separator: " ")
-      let ssh = try folder.write("ssh", "#!/bin/sh\nexec \(words) ssh \"$@\"\n", mode: 0o755)
+      ansible = try AnsibleController(for: cluster)
       try folder.write(
         "inventory.yml",
         """
         clusters:
           hosts:
-            one: {ansible_host: 10.10.0.1, ansible_ssh_executable: \(ssh), ansible_user: root}
+            one: {ansible_host: 10.10.0.1}
           vars:
-            ansible_python_interpreter: /usr/bin/python3
             token: 5432
             corosync_keys: {totem.netmtu: 1400, logging.debug: off, totem.token: null}
 
         """)
-      let source = Repository.path("Packaging/ansible")
-      try ansible("ansible-galaxy", "collection", "build", source, "--output-path", folder.path)
-      try ansible("sh", "-c", "ansible-galaxy collection install ~/corosync_edit-cluster-*.tar.gz")
-    }
-
-    @discardableResult
-    private func ansible(_ words: String..., more: [String] = [], status: Int32 = 0) throws
-      -> String
-    {
-      let variables = [
-        "ANSIBLE_PIPELINING": "True", "ANSIBLE_SSH_ARGS": "-o ControlMaster=no",
-        "ANSIBLE_NOCOLOR": "1", "ANSIBLE_HOME": folder["ansible"], "HOME": folder.path,
-      ]
-      let result = try CommandProcess.run(
-        words + more, environment: CommandProcess.plainEnvironment.merging(variables) { $1 },
-        within: .seconds(300))
-      try #require(result.status == status, "\(result)")
-      return result.output
     }
 
     /// Runs a playbook, expects that it reports a change or none, and returns its output.
@@ -60,8 +40,7 @@ extension JobTests {
       _ playbook: String, _ options: String..., changes: Bool, status: Int32 = 0,
       sourceLocation: SourceLocation = #_sourceLocation
     ) throws -> String {
-      let output = try ansible(
-        "ansible-playbook", "-i", folder["inventory.yml"], playbook, more: options, status: status)
+      let output = try ansible.play(playbook, options, status: status)
       #expect(
         output.contains("changed=\(changes ? 1 : 0) "), "\(output)", sourceLocation: sourceLocation)
       return output
@@ -71,6 +50,34 @@ extension JobTests {
       defer { cluster.takeDown() }
       try followTemplate()
       try followKeysWithRestart()
+    }
+
+    @Test func `the module reports what blocks a change, also in check mode`() throws {
+      defer { cluster.takeDown() }
+      let playbook = try folder.write("template.yml", Self.templatePlaybook)
+      try #require(
+        try cluster.edit(
+          "node", "add", "cuatro", "--addr=10.10.0.4", "-o", folder["corosync.conf.j2"]
+        ).status == 0)
+      let closedPort = #"--extra-vars={"ssh": {"tres": "10.10.0.3:2"}}"#
+      for mode in ["--check", "--diff"] {
+        let refusal = try play(playbook, mode, closedPort, changes: false, status: 2)
+        #expect(
+          refusal.contains("tres can't be reached") && !refusal.contains("totem {"), "\(refusal)")
+      }
+      let file = "/etc/corosync/corosync.conf"
+      _ = try cluster.run(["sed", "-i", "1i # by hand", file], on: "tres")
+      #expect(
+        try play(playbook, "--check", changes: false, status: 2).contains("tres has another file"))
+      _ = try cluster.run(["sed", "-i", "1d", file], on: "tres")
+
+      let command = "corosync-edit node add cuatro"
+      #expect(try play(playbook, "--check", changes: true).contains(command))
+      #expect(try play(playbook, changes: true).contains(command))
+      #expect(try play(playbook, "-v", changes: false).contains(#""not_joined": ["cuatro"]"#))
+      let blocked = try play(
+        Repository.path("Examples/ansible/corosync.yml"), changes: false, status: 2)
+      #expect(blocked.contains("force: [members]") && blocked.contains(command), "\(blocked)")
     }
 
     private func followTemplate() throws {

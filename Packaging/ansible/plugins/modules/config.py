@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import json
+import re
+import shlex
+import tempfile
 from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
@@ -13,6 +16,11 @@ short_description: Change the configuration of a running corosync cluster
 description:
   - Run this module on one node of each cluster. It calls corosync-edit there, which changes the
     file of all nodes and checks that they run it. If they don't, the old file is restored.
+  - If the play has several nodes of a cluster, give the task C(run_once) or a C(throttle) of 1.
+  - The nodes need ssh access to each other, as root and without a password. Ansible's own
+    connection settings don't apply to that; see I(ssh).
+  - The module does not create clusters or start nodes. A node that I(content) adds is returned in
+    C(not_joined), and a warning names the command that starts it.
   - Supports check mode and diff mode.
 author: The authors of corosync-edit
 requirements: [corosync-edit, python >= 3.7]
@@ -45,6 +53,16 @@ options:
     type: list
     elements: str
     default: []
+  ssh:
+    description:
+      - How this node reaches the others, as C([user@]host[:port]) by node name or nodeid.
+      - The default is a node's name in corosync.conf, then its addresses.
+      - Keys and other ssh options come from the ssh configuration of root on this node.
+    type: dict
+    default: {}
+  timeout:
+    description: The seconds within which the cluster must load a file; by default 30.
+    type: int
   executable:
     description: The name or path of the program on the node.
     type: str
@@ -60,9 +78,12 @@ EXAMPLES = r"""
   corosync_edit.cluster.config:
     settings:
       totem.token: 5000
-      logging.debug: off
+      logging.debug: false
       totem.join: null
     restart: true
+    ssh:
+      dos: root@192.0.2.12:2222
+  run_once: true
 """
 
 RETURN = r"""
@@ -75,12 +96,33 @@ restart_needed:
   returned: success
   type: list
   elements: str
+not_joined:
+  description:
+    - The nodes in corosync.conf that are not members. Further changes are refused until they join.
+    - In check mode, the nodes that would be left after a real run.
+    - It is C(null) if the cluster can't be asked.
+  returned: success
+  type: list
+  elements: str
 reports:
   description: The result of each change and restart, as corosync-edit-json(8) describes it.
   returned: always
   type: list
   elements: dict
 """
+
+SSH_HINT = (
+    "hint: the nodes need ssh access to each other; "
+    "the option \"ssh: {NODE: 'USER@HOST:PORT'}\" sets the address of one"
+)
+
+# The program's options and the module's; group 1 is the word before them.
+OPTIONS_IN_ADVICE = [
+    (r"--in-steps", "in_steps: true"),
+    (r"--restart", "restart: true"),
+    (r"--force ([a-z][\w-]*)", r"force: [\2]"),
+    (r"--ssh '?([^\s=']+)=([^\s';]+)'?", r"ssh: {\2: '\3'}"),
+]
 
 
 class Answer(NamedTuple):
@@ -97,18 +139,20 @@ class Program:
     def __init__(self, module: AnsibleModule) -> None:
         self.module = module
         self.path: str = module.get_bin_path(module.params["executable"], required=True)
+        self.ssh = [f"--ssh={node}={target}" for node, target in module.params["ssh"].items()]
         self.reports: list[dict[str, Any]] = []
 
     @property
     def changed(self) -> bool:
         """True if a call has changed the cluster, or would do so outside of check mode."""
         untouched = (None, "unchanged", "refused", "failed")
-        return any(report.get("result") not in untouched for report in self.reports)
+        restarts = [report["job"] for report in self.reports if "job" in report]
+        return any(report.get("result") not in untouched for report in self.reports + restarts)
 
     def ask(self, command: str, *words: str, text: str | None = None) -> Answer:
         """Runs a command with a text as its input."""
         status, output, errors = self.module.run_command(
-            [self.path, command, "--format", "json", *words],
+            [self.path, *command.split(), "--format", "json", *words],
             data=text,
             binary_data=True,
             expand_user_and_vars=False,
@@ -118,28 +162,108 @@ class Program:
     def change(self, command: str, *words: str, text: str | None = None) -> None:
         """Runs a command that changes the cluster; the task fails if the command does."""
         mode = "--dry-run" if self.module.check_mode else "--yes"
-        answer = self.ask(command, mode, *words, text=text)
+        answer = self.ask(command, mode, *self.ssh, *words, text=text)
         self.reports.append(answer.report)
         if answer.status != 0:
-            self.module.fail_json(
-                msg=answer.errors, rc=answer.status, changed=self.changed, reports=self.reports
-            )
-        for warning in answer.report.get("warnings", []):
-            self.module.warn(warning)
+            if "members" in answer.report.get("forcible", []):
+                self.not_joined()
+            self.fail(answer.errors, answer.status)
+        for report in (answer.report, answer.report.get("job", {})):
+            for warning in report.get("warnings", []):
+                self.module.warn(in_module_terms(warning))
 
-    def restart_needed(self) -> list[str] | None:
+    def fail(self, errors: str, status: int) -> None:
+        """Ends the task."""
+        changed = self.changed and not self.module.check_mode
+        self.module.fail_json(
+            msg=in_module_terms(errors), rc=status, changed=changed, reports=self.reports
+        )
+
+    def check_other_nodes(self, verified: Answer) -> None:
+        """Fails if a real run would be refused because of another node, which a dry run skips."""
+        # Proxmox VE distributes the file itself.
+        if not verified.report or verified.report["file"].startswith("/etc/pve/"):
+            return
+        if verified.report["notAsked"]:
+            names = ", ".join(verified.report["notAsked"])
+            self.fail(f"{verified.errors}\nerror: {names} can't be reached\n{SSH_HINT}", 3)
+        if verified.report["verified"]:
+            return
+        members = [label(node) for node in verified.report["members"] if node["joined"]]
+        for node in self.ask("status", "--all", *self.ssh).report.get("nodes", []):
+            if node["name"] in members and node.get("hasSameFile") is False:
+                command = self.command_line("sync", "--from", "NODE")
+                self.fail(
+                    f"error: {node['name']} has another file than this node\n"
+                    f"to copy one node's file to all nodes: {command}",
+                    1,
+                )
+
+    def restart_needed(self, verified: Answer) -> list[str] | None:
         """The nodes that wait for a restart, or would after the changes of check mode."""
-        answer = self.ask("verify")
-        waiting = answer.report.get("restartNeeded")
+        waiting = verified.report.get("restartNeeded")
         if waiting is None:
-            self.module.warn(f"corosync can't be asked what it runs: {answer.errors}")
+            self.module.warn(f"corosync can't be asked what it runs: {verified.errors}")
             return None
-        for node in answer.report["notAsked"]:
-            self.module.warn(f"{node} can't be asked if it needs a restart")
-        for report in self.reports if self.module.check_mode else []:
+        for node in verified.report["notAsked"]:
+            self.module.warn(f"{node} can't be asked for its file and if it needs a restart")
+        for report in self.dry_runs:
             planned = report.get("plan", {}).get("restart") or {"nodes": []}
-            waiting += [node.get("name") or f"nodeid {node['nodeid']}" for node in planned["nodes"]]
+            waiting += [label(node) for node in planned["nodes"]]
         return [] if self.module.check_mode and self.module.params["restart"] else unique(waiting)
+
+    def not_joined(self) -> list[str] | None:
+        """Warns of the nodes that are not members, or would not be, and returns their names."""
+        current = self.ask("node list").report
+        if not current or "reason" in current:
+            return None
+        members = [node.get("nodeid") for node in current["nodes"] if node.get("joined")]
+        absent = [
+            node
+            for node in self.planned_nodes() or current["nodes"]
+            if node.get("nodeid") not in members
+        ]
+        for node in absent:
+            addresses = [f"--addr={each['link']}={each['address']}" for each in node["addresses"]]
+            start = self.command_line("node", "add", label(node), *addresses, "--start", "--if-needed")
+            self.module.warn(
+                f"{label(node)} has not joined the cluster, which blocks further changes. "
+                f"If it is a new node, run on a member: {start}"
+            )
+        return [label(node) for node in absent]
+
+    def planned_nodes(self) -> list[dict[str, Any]]:
+        """The nodes of the content that check mode did not write; empty if there is none."""
+        content = self.module.params["content"]
+        if content is None or not self.dry_runs:
+            return []
+        with tempfile.NamedTemporaryFile() as file:
+            file.write(content.encode(errors="surrogateescape"))
+            file.flush()
+            return list(self.ask("node list", "--file", file.name).report.get("nodes", []))
+
+    @property
+    def dry_runs(self) -> list[dict[str, Any]]:
+        """The reports of the changes that a real run would make."""
+        return [report for report in self.reports if report.get("result") == "dry-run"]
+
+    def command_line(self, *words: str) -> str:
+        """A command for the user to run on this node."""
+        return " ".join(map(shlex.quote, [self.module.params["executable"], *words, *self.ssh]))
+
+
+def in_module_terms(text: str) -> str:
+    """Names the module's options in a message; whole command lines keep theirs."""
+    # The recipe for a change by hand has the whole file, which does not belong in Ansible's log.
+    text = re.sub(r"(?ms)^without ssh:.*", SSH_HINT, text)
+    for pattern, option in OPTIONS_IN_ADVICE:
+        text = re.sub(rf"(add|give|override:|ssh:) {pattern}", rf'\1 "{option}"', text)
+    return text
+
+
+def label(node: dict[str, Any]) -> str:
+    """The name of a node in a report."""
+    return str(node.get("name") or f"nodeid {node.get('nodeid')}")
 
 
 def unique(names: list[str]) -> list[str]:
@@ -161,6 +285,8 @@ def main() -> None:
             "restart": {"type": "bool", "default": False},
             "in_steps": {"type": "bool", "default": False},
             "force": {"type": "list", "elements": "str", "default": []},
+            "ssh": {"type": "dict", "default": {}},
+            "timeout": {"type": "int"},
             "executable": {"type": "str", "default": "corosync-edit"},
         },
         mutually_exclusive=[("content", "settings")],
@@ -171,8 +297,11 @@ def main() -> None:
     for path, value in settings.items():
         if isinstance(value, (dict, list)):
             module.fail_json(msg=f"settings: {path} needs one value, as in totem.token: 5000")
-    forced = [f"--force={check}" for check in params["force"]]
-    options = [*forced, "--in-steps"] if params["in_steps"] else forced
+    common = [f"--force={check}" for check in params["force"]]
+    if params["timeout"] is not None:
+        common.append(f"--timeout={params['timeout']}")
+    flags = {"in_steps": "--in-steps", "restart": "--restart"}
+    options = common + [flag for name, flag in flags.items() if params[name]]
     given = [assignment(path, value) for path, value in settings.items() if value is not None]
     removed = [path for path, value in settings.items() if value is None]
 
@@ -182,13 +311,20 @@ def main() -> None:
         program.change("set", *options, "--booleans", "--", *given)
     if removed:
         program.change("unset", *options, "--", *removed)
-    if params["restart"]:
-        program.change("restart", *forced, "--if-needed")
+    if params["restart"] and not program.reports:
+        program.change("restart", *common, "--if-needed")
+
+    verified = program.ask("verify", *program.ssh)
+    if program.dry_runs:
+        program.check_other_nodes(verified)
+    for failure in verified.report.get("failures", []):
+        module.warn(in_module_terms(failure))
 
     lines = [line for report in program.reports for line in report.get("lines", [])]
     module.exit_json(
         changed=program.changed,
-        restart_needed=program.restart_needed(),
+        restart_needed=program.restart_needed(verified),
+        not_joined=program.not_joined(),
         reports=program.reports,
         diff={"prepared": "\n".join(lines)},
     )
