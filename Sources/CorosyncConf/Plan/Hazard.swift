@@ -109,6 +109,7 @@ public struct HazardRuleSet: Sendable {
     TransportChangedHazard.self, EncryptionSwitchedHazard.self, CryptoChangedHazard.self,
     LoadTestHazard.self, KeyNotReadHazard.self, VotesJumpHazard.self, WatchdogTooShortHazard.self,
     SBDNeedsTieBreakerHazard.self, AddressFloatsHazard.self, ProxmoxNodeInUseHazard.self,
+    DLMNetworkChangedHazard.self, WorkloadsUnknownHazard.self,
   ])
 
   /// Returns these rules without those that have any of the ids.

@@ -159,6 +159,12 @@ public struct HostFacts: Sendable, Hashable {
     /// The uses that Proxmox VE has for nodes, by their names.
     package var usesInProxmox: [String: NodeUsesInProxmox] = [:]
 
+    /// The machine's DLM; nil if it has no lockspaces.
+    package var dlm: DLMState?
+
+    /// The reads that failed while these facts were gathered, one clause each.
+    package var workloadReadFailures: [String] = []
+
     /// Creates a machine from its node id and the addresses of its interfaces.
     public init(node: NodeID, addresses: [IPAddress]) {
       self.node = node

@@ -25,9 +25,10 @@ enum RetiredKeyRule: Rule {
         case .defective: "without effect"
         }
       let use = retirement.replacement.map { "; use \"\($0)\"" } ?? "; remove it"
+      let warning = known.name == "rrp_mode" ? "; \(DLMState.rrpModeWarning)" : ""
       return finding(
         at: key.nameRange,
-        "key \"\(redacted(key.name))\" is \(what) (\(retirement.explanation))\(use)",
+        "key \"\(redacted(key.name))\" is \(what) (\(retirement.explanation))\(use)\(warning)",
         fixIts: fixIts(retirement, known, key, places, subject))
     }
   }

@@ -80,15 +80,16 @@ extension KnetConversionBuilder {
 
   private mutating func convert(ringMode line: Int, links: Int, hasLinkMode: Bool) {
     let mode = value(ofLine: line)
-    if hasLinkMode { return remove(line: line, "\"link_mode\" stands in its place") }
+    let warning = mode == "none" ? "" : "; \(DLMState.rrpModeWarning)"
+    if hasLinkMode { return remove(line: line, "\"link_mode\" stands in its place\(warning)") }
     guard links > 1, mode == "active" || mode == "passive" else {
-      return remove(line: line, "replaced by \"link_mode\", which is for several links")
+      return remove(line: line, "replaced by \"link_mode\", which is for several links\(warning)")
     }
     let how =
       mode == "active"
       ? "every packet goes over all links, as before"
       : "one link carries the traffic and the others stand by, where rings took turns"
-    rename(line: line, to: "link_mode", "its name with knet: \(how)")
+    rename(line: line, to: "link_mode", "its name with knet: \(how)\(warning)")
   }
 
   /// Writes the file's encryption settings as `crypto_cipher` and `crypto_hash`.

@@ -1,4 +1,4 @@
-/// Votes with which SBD without a disk resets both halves of a cluster, or neither.
+/// Votes with which SBD without a disk resets both halves of a cluster.
 ///
 /// Such an SBD resets the nodes that lose quorum, so exactly one half must keep it. The tie breaker
 /// is read only at a start, so it counts only if the daemons have it already. Source: sbd(8); the checks of pcs.
@@ -11,11 +11,12 @@ enum SBDNeedsTieBreakerHazard: HazardRule {
     let advice =
       "use a quorum device and no two_node, or first: corosync-edit quorum set auto_tie_breaker=1 "
       + "wait_for_all=1 --restart"
-    if new.twoNode, !old.twoNode, new.tieBreaker == .off {
+    // sbd reads the key itself, and doesn't care whether a tie breaker overrides it in votequorum.
+    if subject.new.quorum.twoNode?.value == true, subject.old.quorum.twoNode?.value != true {
       return [
         hazard(
-          "with two_node, both nodes keep quorum when they are cut apart, so SBD without a disk "
-            + "resets neither, and both run all resources", advice: advice)
+          "with two_node, diskless SBD resets a node that loses its peer, so one failure takes "
+            + "down both nodes", advice: advice)
       ]
     }
     if old.tieBreaker == .off || subject.cluster?.quorum?.hasTieBreaker == false {
