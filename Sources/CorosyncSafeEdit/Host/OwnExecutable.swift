@@ -14,12 +14,6 @@ package enum OwnExecutable {
 
   private static let packagedPath = "/usr/bin/corosync-edit"
 
-  /// Where to look if `PATH` lacks the program, as under cron; earlier builds are in `sbin`.
-  private static let installedPaths = [
-    "/usr/local/bin/corosync-edit", "/usr/local/sbin/corosync-edit", packagedPath,
-    "/usr/sbin/corosync-edit",
-  ]
-
   private static let isThisProcess = Atomic(false)
 
   /// Uses the executable of this process from now on.
@@ -29,8 +23,7 @@ package enum OwnExecutable {
 
   static var path: FilePath {
     if isThisProcess.load(ordering: .acquiring) { return "/proc/self/exe" }
-    let found = CorosyncStore.path(ofProgram: "corosync-edit")
-    return FilePath(found ?? installedPaths.first { access($0, X_OK) == 0 } ?? packagedPath)
+    return FilePath(CorosyncStore.path(ofProgram: "corosync-edit") ?? packagedPath)
   }
 
   /// The path of this program's executable if it is a sent copy; nil otherwise.

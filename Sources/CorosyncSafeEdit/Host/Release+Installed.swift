@@ -10,7 +10,7 @@ extension Release {
 
   /// Returns the release of a running daemon, else the installed one, else the newest.
   ///
-  /// The daemon's program may be outside `PATH`, as in a job of cron, or replaced by an upgrade.
+  /// The daemon's program may be outside `PATH`, or replaced by an upgrade.
   package static func ofThisMachine(running daemon: LocalDaemonProcess? = nil) -> Release {
     daemon.flatMap { of(program: "/proc/\($0.processID)/exe") } ?? installed() ?? .newest
   }

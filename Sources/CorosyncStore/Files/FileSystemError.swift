@@ -58,7 +58,7 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
 
 /// Makes a call; returns nil instead of throwing if it fails with this error.
 @discardableResult
-func tolerating<Value>(
+package func tolerating<Value>(
   _ code: Errno, _ call: @autoclosure () throws(FileSystemError) -> Value
 ) throws(FileSystemError) -> Value? {
   do {

@@ -61,6 +61,9 @@ package struct ExternalProgram: Sendable {
   /// The size limit of the standard output, in bytes.
   package var outputLimit = 1 << 20
 
+  /// The environment variables that the program gets besides those of this process.
+  package var variables: [String: String] = [:]
+
   package init(_ name: String, _ arguments: [String], input: Input = .none, limit: Int = 5) {
     (self.name, self.arguments, self.input, self.limit) = (name, arguments, input, limit)
   }
@@ -94,9 +97,12 @@ package struct ExternalProgram: Sendable {
   }
 
   private func start(_ file: String, _ input: some InputProtocol) async throws -> Result {
+    var added: [Environment.Key: String?] = [:]
+    for (name, value) in variables { added[Environment.Key(stringLiteral: name)] = value }
     let result = try await Subprocess.run(
       .path(FilePath(path(ofProgram: "timeout") ?? "/usr/bin/timeout")),
-      arguments: Arguments(["-k", "5", "\(limit)", file] + arguments), input: input,
+      arguments: Arguments(["-k", "5", "\(limit)", file] + arguments),
+      environment: added.isEmpty ? .inherit : .inherit.updating(added), input: input,
       output: .bytes(limit: outputLimit), error: .string(limit: 1 << 16))
     return Result(
       result.terminationStatus.code, output: result.standardOutput, errors: result.standardError)
@@ -137,14 +143,19 @@ extension String {
   }
 }
 
-/// True if a program with this name is in the `PATH`.
+/// True if ``path(ofProgram:)`` finds a program.
 package func isInstalled(_ program: String) -> Bool { path(ofProgram: program) != nil }
 
-/// The path of the first program with this name in the `PATH`; nil if there is none.
+/// The directories that cron's `PATH` lacks; corosync and Pacemaker's tools are installed there.
+private let systemDirectories: [Substring] = [
+  "/usr/local/bin", "/usr/local/sbin", "/usr/sbin", "/sbin",
+]
+
+/// The path of a program in the `PATH`, or else in the system directories; nil if there is none.
 package func path(ofProgram name: String) -> String? {
   // A relative entry would let the working directory decide what root runs.
   let folders = (variable("PATH") ?? "/usr/bin:/bin").split(separator: ":").filter {
     $0.first == "/"
   }
-  return folders.lazy.map { "\($0)/\(name)" }.first { access($0, X_OK) == 0 }
+  return (folders + systemDirectories).lazy.map { "\($0)/\(name)" }.first { access($0, X_OK) == 0 }
 }

@@ -69,8 +69,11 @@ extension DeviceTests {
       // The killed program leaves its socket behind.
       try lab.cluster.device("kill", "uno")
       #expect(try lab.shown().qdeviceReason == Self.absence)
+      let hiding = #"mount --bind /dev/null /usr/sbin/corosync-qdevice-tool && exec "$@""#
       let missing = try lab.cluster.run(
-        ["env", "PATH=/nowhere"] + LabCluster.program + ["qdevice", "show"], on: "dos")
+        ["unshare", "--mount", "sh", "-c", hiding, "sh"] + LabCluster.program + [
+          "qdevice", "show",
+        ], on: "dos")
       #expect(missing.status == 0, "\(missing)")
       #expect(
         missing.lines.last
