@@ -89,7 +89,13 @@ package struct MachineAgent {
     case .service(let service, let action): try perform(action, service)
     case .device(let task): return .output(Data(try machine.perform(task)))
     case .pacemaker(let task): return .output(Data(try machine.perform(task)))
+    case .putPacemakerSnapshot(let snapshot): try folder.write(snapshot)
+    case .readPacemakerSnapshot:
+      return .output(try JSONEncoder().encode(folder.pacemakerSnapshot()))
     case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
+    case .readDependents:
+      let units = try SystemService.runningDependents(state: machine.state(of:))
+      return .output(try JSONEncoder().encode(units))
     case .readPendingRestart:
       return .output(try JSONEncoder().encode(live().editor().pendingRestart()))
     case .checkFile(let file): try check(Array(file))
@@ -115,12 +121,27 @@ package struct MachineAgent {
 
   /// The path of `corosync.conf`, without symbolic links if the file exists.
   private var configurationPath: FilePath {
-    let path = FilePath(LocalDaemonProcess.defaultFile)
-    return (try? files.resolve(path)) ?? path
+    get throws {
+      let path = FilePath(LocalDaemonProcess.defaultFile)
+      return try resolveIfPresent(path) ?? path
+    }
   }
 
-  private var hasOpenChange: Bool {
-    (try? live().store.journal.list().openEntries.isEmpty) == false
+  /// Returns a path without symbolic links; nil only if the file does not exist.
+  private func resolveIfPresent(_ path: FilePath) throws -> FilePath? {
+    try tolerating(.noSuchFileOrDirectory, try files.resolve(path))
+  }
+
+  /// Returns true if a change of the file is unfinished; throws if the journal can't be read.
+  private func hasOpenChange() throws -> Bool {
+    let journal: Journal
+    do {
+      journal = try live().store.journal
+    } catch .call(let failure) where failure.errno == .noSuchFileOrDirectory {
+      // A new machine has no corosync.conf.
+      return false
+    }
+    return try !journal.list().openEntries.isEmpty
   }
 
   private func look(_ services: [SystemService], _ keys: [String]) throws -> JobMachineState {
@@ -130,11 +151,18 @@ package struct MachineAgent {
       checksums[path] = try files.contentIfPresent(of: FilePath(path)).map { Checksum($0).text }
     }
     // A change that ends between the two looks must not hide that the report is out of date.
-    let hadOpenChange = hasOpenChange
+    var hadOpenChange = true
+    var journalFault: String?
+    do {
+      hadOpenChange = try hasOpenChange()
+    } catch {
+      // Steps that don't depend on the journal, and their rollback, must still be able to look.
+      journalFault = "cannot tell whether a change is unfinished: \(error)"
+    }
     return JobMachineState(
       report: machine.report(), record: try folder.record(), hasRunner: folder.hasRunner,
       hasReplacedFiles: try folder.replacedFiles() != nil, hasOpenChange: hadOpenChange,
-      services: states, keys: checksums)
+      journalFault: journalFault, services: states, keys: checksums)
   }
 
   /// Carries out an action; if corosync does not start, throws the reason that it gives.
@@ -161,7 +189,7 @@ package struct MachineAgent {
       directory.appending(name.extension == "part" ? name.stem : name.string).string
     }.filter { TemporaryKeyFilePath(path: $0)?.place == place }
     if paths.isEmpty { return }
-    guard !hasOpenChange, machine.report().configuration?.namesNewKeyFile != true else {
+    guard try !hasOpenChange(), machine.report().configuration?.namesNewKeyFile != true else {
       throw NodeRefusal("it may still need the new key file")
     }
     for path in paths { try files.removeWhole(FilePath(path)) }
@@ -212,14 +240,14 @@ extension MachineAgent {
     if let path = keyPath, try Self.holds(Array(new.key ?? Data()), path, files) { keyPath = nil }
     return JobFolder.ReplacedFiles(
       configuration: try files.contentIfPresent(of: path).map { Data($0) },
-      permissions: (try? files.status(at: files.resolve(path)).permissions) ?? 0o644,
+      permissions: try resolveIfPresent(path).map { try files.status(at: $0).permissions } ?? 0o644,
       newKey: keyPath)
   }
 
   private func restoreFiles() throws {
     guard let replaced = try folder.replacedFiles() else { return }
     if machine.report().isRunning { try machine.perform(.stop, .corosync) }
-    let path = configurationPath
+    let path = try configurationPath
     if let bytes = replaced.configuration.map({ Array($0) }) {
       // A change that was cut short would otherwise be finished later.
       _ = try? live(path.string).editor().recover(isKeeping: true)
@@ -241,7 +269,7 @@ extension MachineAgent {
     let configuration = Configuration(Document(bytes))
     let hasKey = configuration.totem.crypto.key != nil
     if let key = new.key { try Self.put(key: Array(key), for: configuration, in: files) }
-    guard let path = try? files.resolve(FilePath(LocalDaemonProcess.defaultFile)) else {
+    guard let path = try resolveIfPresent(FilePath(LocalDaemonProcess.defaultFile)) else {
       try files.putWhole(
         bytes, at: FilePath(LocalDaemonProcess.defaultFile), permissions: hasKey ? 0o600 : 0o644)
       return []
@@ -267,7 +295,7 @@ extension MachineAgent {
   private func putFilesAside() throws -> [String] {
     let report = machine.report()
     guard !report.isRunning else { throw NodeRefusal("corosync runs there") }
-    guard let file = try? files.resolve(FilePath(report.path)) else { return [] }
+    guard let file = try resolveIfPresent(FilePath(report.path)) else { return [] }
     return try [report.configuration?.keyPath, file.string].compactMap(\.self).compactMap { path in
       try putAside(path) { name throws(FileSystemError) in try files.place(FilePath(path), at: name)
       }

@@ -80,6 +80,7 @@ package struct Cause: Sendable, Hashable {
     case deviceSilent = "device-silent"
     case waitsForAll = "waits-for-all"
     case notQuorate = "not-quorate"
+    case sbdMissing = "sbd-missing"
     case pacemakerStopped = "pacemaker-stopped"
     case pacemakerUnsettled = "pacemaker-unsettled"
 

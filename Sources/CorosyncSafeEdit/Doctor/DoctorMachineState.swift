@@ -131,6 +131,12 @@ package struct DoctorMachineState: Codable, Sendable {
   /// The cluster as Pacemaker sees it; nil if it does not run, or does not answer.
   var pacemaker: PacemakerStatus?
 
+  /// The programs on top of corosync; nil if corosync does not answer.
+  var workloads: Workloads?
+
+  /// True if `corosync -t` could not be run, so that ``refusal`` says nothing; nil means false.
+  var isFileUntested: Bool?
+
   /// The keys that corosync will use only after a restart; nil if there are none.
   var keysForRestart: [String]?
 
@@ -146,6 +152,7 @@ package struct DoctorMachineState: Codable, Sendable {
     case accessFault, process, isStopped, folderFaults, portHolders
     case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
     case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, pacemaker, keysForRestart
+    case workloads, isFileUntested
   }
 }
 
@@ -187,9 +194,6 @@ extension DoctorMachineState {
       report: machine, time: 0, release: Release.installed()?.description, manager: .here,
       installer: ["apt", "dnf", "zypper"].first { isInstalled($0) }, firewall: .here,
       services: services, interfaces: NetworkInterface.all(), names: names,
-      // The rules describe most errors better than corosync does.
-      refusal: machine.hasCorosync
-        ? file.flatMap { CorosyncTestModeRun.refusal(of: $0.document.bytes, in: "/run") } : nil,
       accessFault: file.flatMap { file in
         HostReader.system(beside: machine.path) { nil }.facts(for: file).uidgidFaults.first
       },
@@ -202,13 +206,22 @@ extension DoctorMachineState {
       openSeries: live.flatMap(Self.openSeries),
       hasEndedAbruptly: process == nil && access("/run/corosync.pid", F_OK) == 0,
       packetFilter: .here(lookingFor: file?.portsAndAddresses ?? []))
+    do {
+      // The rules describe most errors better than corosync does.
+      state.refusal = try file.flatMap {
+        try CorosyncTestModeRun.refusal(of: $0.document.bytes, in: "/run")
+      }
+    } catch {
+      state.isFileUntested = true
+    }
     state.watch = watch.value
     // corosync is asked last, because the members may have found each other meanwhile.
     if process != nil, !isStopped {
       if state.watch?.isHeldUp != true { state.report = .here() }
       if state.report.cluster != nil {
         state.readQuorum(file)
-        state.pacemaker = .here()
+        state.workloads = .here()
+        state.pacemaker = state.workloads?.pacemaker
         state.keysForRestart = try? live?.editor().pendingRestart()?.keys
       }
     }

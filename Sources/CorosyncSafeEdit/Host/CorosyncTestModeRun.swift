@@ -30,7 +30,15 @@ enum CorosyncTestModeRun {
   static func objection(
     to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
   ) -> Objection? {
-    guard let reason = refusal(of: bytes, in: folder) else { return nil }
+    let reason: String?
+    do {
+      reason = try refusal(of: bytes, in: folder)
+    } catch {
+      return Objection(
+        id: name, message: "cannot test the file with \"corosync -t\": \(error)",
+        advice: "fix that, and run the command again", isForcible: true)
+    }
+    guard let reason else { return nil }
     return Objection(
       id: name,
       message: "its own corosync refuses the file" + (reason.isEmpty ? "" : ": \(escaped(reason))"),
@@ -42,13 +50,15 @@ enum CorosyncTestModeRun {
   /// Returns the daemon's reason for refusing a content, empty if it gives none; nil if it accepts
   /// the content, or no corosync is installed.
   ///
-  /// Nobody else may write in `folder`.
-  static func refusal(of bytes: [UInt8], in folder: FilePath) -> String? {
-    guard let file = try? file(of: bytes + Array(logging.utf8), in: folder) else { return nil }
+  /// Throws if the test can't be run, or times out. Nobody else may write in `folder`.
+  static func refusal(of bytes: [UInt8], in folder: FilePath) throws -> String? {
+    guard isInstalled("corosync") else { return nil }
+    let file = try file(of: bytes + Array(logging.utf8), in: folder)
     defer { try? file.close() }
     let test = ExternalProgram(
       "corosync", ["-t", "-c", "/dev/stdin"], input: .file(file), limit: 60)
-    guard let result = try? test.run(), !result.isSuccess else { return nil }
+    let result = try test.run()
+    if result.isSuccess { return nil }
     return Secrets(in: bytes).hidden(in: reason(in: result.errors) ?? "")
   }
 

@@ -71,12 +71,15 @@ extension HostReader {
       machine: {
         guard let node = node() else { return nil }
         var machine = HostFacts.Machine(node: node, addresses: NetworkInterface.addresses())
-        let (pacemaker, files) = (PacemakerFacts.here(), WorkloadFileReader())
+        let files = WorkloadFileReader()
+        let pacemaker = PacemakerFacts.read(in: files)
         let ha = ProxmoxHAState(in: files)
         machine.namesInPacemaker = pacemaker?.runningNames
         machine.floatingAddresses = pacemaker?.floatingAddresses ?? []
         machine.watchdog = HAWatchdog(ha, SBDSettings(in: files))
         machine.usesInProxmox = NodeUsesInProxmox.all(in: files, ha)
+        machine.dlm = DLMState(in: files)
+        machine.workloadReadFailures = files.failures
         return machine
       },
       daemonStart: {

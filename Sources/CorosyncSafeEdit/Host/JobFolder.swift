@@ -33,9 +33,11 @@ struct JobFolder: Sendable {
 
   func record() throws -> JobRecord? { try read("record") }
   func replacedFiles() throws -> ReplacedFiles? { try read("replaced") }
+  func pacemakerSnapshot() throws -> PacemakerSnapshot? { try read("pacemaker") }
 
   func write(_ record: JobRecord) throws { try write(record, "record") }
   func write(_ replaced: ReplacedFiles) throws { try write(replaced, "replaced") }
+  func write(_ snapshot: PacemakerSnapshot) throws { try write(snapshot, "pacemaker") }
 
   func removeReplacedFiles() throws { try files.removeWhole(path.appending("replaced")) }
 
@@ -43,6 +45,7 @@ struct JobFolder: Sendable {
   func clear() throws {
     try files.removeWhole(path.appending("record"))
     try removeReplacedFiles()
+    try files.removeWhole(path.appending("pacemaker"))
   }
 
   /// Returns the job that the folder has, or that has left its mark in `configuration`.

@@ -1,7 +1,6 @@
 import CorosyncConf
 import CorosyncStore
 import Glibc
-import SystemPackage
 
 /// A service of this machine, such as corosync, with its state and the calls to start and stop it.
 ///
@@ -24,9 +23,12 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
 
     /// True if `systemctl mask` prevents the service from starting.
     package var isMasked = false
+
+    /// The units that systemd stops along with the service; nil for none.
+    var dependents: [SystemService]?
   }
 
-  /// The name without `.service`.
+  /// The name without `.service`; a systemd unit of another type keeps its suffix.
   package let name: String
 
   package static let corosync = SystemService("corosync")
@@ -46,13 +48,28 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
   /// The time limit for a machine to report that a call has ended.
   static let answerLimit = Duration.seconds(limit + 20)
 
+  /// Returns the seconds that an action may take beyond the usual limit.
+  ///
+  /// Pacemaker's start waits for sbd, which sleeps for `SBD_DELAY_START` at every start. systemd
+  /// applies the units' own timeouts meanwhile.
+  func extraSeconds(for action: Action) -> Int {
+    self == .pacemaker && action == .start ? 30 * 60 : 0
+  }
+
+  /// The full name of the systemd unit.
+  private var unit: String {
+    let otherTypes = [".target", ".socket", ".timer", ".path", ".mount", ".automount", ".scope"]
+    return otherTypes.contains(where: name.hasSuffix) ? name : "\(name).service"
+  }
+
   private static var hasSystemd: Bool { InitSystem.here == .systemd }
 
   /// Returns the current state; throws ``NodeRefusal`` if it can't be read.
   package func state() throws -> State {
     guard Self.hasSystemd else { return try stateOfScript() }
-    let properties = "--property=Id,LoadState,ActiveState,UnitFileState"
-    let result = try Self.run("systemctl", "show", properties, "\(name).service")
+    let properties =
+      "--property=Id,LoadState,ActiveState,UnitFileState,RequiredBy,BoundBy,ConsistsOf"
+    let result = try Self.run("systemctl", "show", properties, unit)
     guard result.isSuccess, let shown = SystemdUnitState.parse(result.text)[name] else {
       throw refusal("can't be queried", result)
     }
@@ -60,17 +77,17 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
       isInstalled: shown.load != "not-found",
       isRunning: ["active", "activating", "reloading"].contains(shown.active),
       isEnabled: ["enabled", "enabled-runtime", "alias"].contains(shown.file),
-      isMasked: shown.load == "masked")
+      isMasked: shown.load == "masked", dependents: shown.dependents?.map(SystemService.init))
   }
 
   private func stateOfScript() throws -> State {
     guard access("/etc/init.d/\(name)", X_OK) == 0 else { return State() }
-    let links = (2...5).flatMap { level in
-      (try? LocalFileSystem().names(in: FilePath("/etc/rc\(level).d"))) ?? []
-    }
+    let files = WorkloadFileReader()
+    let links = (2...5).flatMap { files.names(in: "/etc/rc\($0).d") }
+    if let failure = files.failures.first { throw NodeRefusal(failure) }
     return State(
       isInstalled: true, isRunning: try Self.run("service", name, "status").isSuccess,
-      isEnabled: links.contains { $0.string.hasPrefix("S") && $0.string.dropFirst(3) == name })
+      isEnabled: links.contains { $0.hasPrefix("S") && $0.dropFirst(3) == name })
   }
 
   /// Carries out an action on the service and waits until it ends; throws ``NodeRefusal`` if it
@@ -78,7 +95,7 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
   package func perform(_ action: Action) throws {
     let result =
       if Self.hasSystemd {
-        try Self.run("systemctl", action.rawValue, "\(name).service")
+        try Self.run("systemctl", action.rawValue, unit, extraSeconds: extraSeconds(for: action))
       } else if action == .enable || action == .disable {
         try Self.run("update-rc.d", name, action.rawValue)
       } else {
@@ -91,15 +108,34 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
     NodeRefusal("the service \(name) \(what)" + (result.lastError.map { ": \(escaped($0))" } ?? ""))
   }
 
-  private static func run(_ program: String, _ arguments: String...) throws
+  private static func run(_ program: String, _ arguments: String..., extraSeconds: Int = 0) throws
     -> ExternalProgram.Result
   {
     do {
-      return try ExternalProgram(program, arguments, limit: limit).run()
+      return try ExternalProgram(program, arguments, limit: limit + extraSeconds).run()
     } catch .notInstalled {
       throw NodeRefusal("there is no command \(program) that starts services")
     } catch {
       throw NodeRefusal(error.description)
     }
+  }
+}
+
+extension SystemService {
+  /// Returns the running units that stop with the ``stack``, directly or through other units.
+  ///
+  /// systemd does not start them again with it. `state` queries one unit.
+  static func runningDependents(state: (SystemService) throws -> State) rethrows -> [SystemService]
+  {
+    var queue = stack[...]
+    var visited: Set<SystemService> = []
+    var running: [SystemService] = []
+    while let service = queue.popFirst() {
+      guard visited.insert(service).inserted else { continue }
+      let current = try state(service)
+      if current.isRunning, !stack.contains(service) { running.append(service) }
+      queue += current.dependents ?? []
+    }
+    return running
   }
 }

@@ -101,12 +101,13 @@ extension JoinClusterJob {
   private static func formerNode(
     _ label: String, in live: Configuration, _ context: JobContext
   ) throws(StepFailure) -> Node {
+    func node(in file: Configuration) -> Node? { file.node(try? file.nodeID(of: label)) }
+    if let node = node(in: live) { return node }
     let store = try context.editor().store
-    let entries = ((try? store.entries()) ?? [])
-      .prefix { $0.change.command == context.runner.command }
-    let former = entries.compactMap { try? store.journal.oldBytes(of: $0.id) }
-    for file in [live] + former.map({ Configuration(Document($0)) }) {
-      if let id = try? file.nodeID(of: label), let node = file.nodes(in: [id]).first { return node }
+    let entries = try refusing(rethrowing(store.entries()))
+    for entry in entries.prefix(while: { $0.change.command == context.runner.command }) {
+      let bytes = try refusing(rethrowing(store.journal.oldBytes(of: entry.id)))
+      if let node = node(in: Configuration(Document(bytes))) { return node }
     }
     let names = live.nodes.map { escaped($0.label) }
     throw StepFailure(
@@ -146,7 +147,7 @@ extension JoinClusterJob {
     let states = try context.states(of: context.outsiders, services: SystemService.stack)
     var job = JoinClusterJob(
       contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
-      former: ServiceStatesBeforeJob(states))
+      former: try ServiceStatesBeforeJob(stopping: states, context))
     let key = try job.files(context).key
     var (objections, notes) = ([Objection](), [String]())
     for (participant, state) in states {
@@ -182,6 +183,7 @@ extension JoinClusterJob {
         notes.append("warning: the members run Pacemaker, and it is not installed on \(name)")
       }
     }
+    try context.requireSBD(on: job.pacemakerMachines(context))
     return JobPlan(job: job, notes: notes)
   }
 }

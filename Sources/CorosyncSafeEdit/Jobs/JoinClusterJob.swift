@@ -33,9 +33,26 @@ struct JoinClusterJob: Job {
   // Once Pacemaker runs on a machine, it may have resources there.
   var finalSteps: [any JobStep] {
     guard let names = pacemakers, !names.isEmpty else { return [] }
-    let machines = { (context: JobContext) in context.outsiders.filter { names.contains($0.name) } }
+    let machines = pacemakerMachines
     let enabling = EnableService(service: .pacemaker, machines: machines, former: former)
     return [StartPacemaker(machines: machines)] + (newcomer == nil ? [] : [enabling])
+  }
+
+  /// Returns the new machines on which Pacemaker is started.
+  func pacemakerMachines(_ context: JobContext) -> [Participant] {
+    context.outsiders.filter { pacemakers?.contains($0.name) == true }
+  }
+
+  func finish(_ context: JobContext) -> [Objection] {
+    // A unit may require Pacemaker, and must not start it where the job has left it stopped.
+    let stopped = former.machines(context.outsiders, where: .pacemaker, \.isRunning)
+      .filter { !pacemakerMachines(context).contains($0) }
+    former.startDependents(on: context.outsiders.filter { !stopped.contains($0) }, context)
+    return []
+  }
+
+  func leftovers(_ context: JobContext) -> [Objection] {
+    former.stoppedDependents(on: context.outsiders, context)
   }
 
   func summary(on names: [String]) -> String {
@@ -142,6 +159,7 @@ private struct StopServicesOnNewcomers: JobStep {
         of: job.former.machines(restored, where: service, \.isRunning),
         to: .service(service, .start))
     }
+    job.former.startDependents(on: restored, context)
     let failures = answers.failures() + starts.failures()
     if !failures.isEmpty { throw StepFailure(failures) }
   }
@@ -206,7 +224,17 @@ private struct StartPacemaker: JobStep {
       let others = states.filter { !$0.machine.isMember && $0.state.keys != source.state.keys }
       try context.perform(.putPacemakerKey(Data(key)), on: others.map(\.machine))
     }
-    try context.perform(.service(.pacemaker, .start), on: machines)
-    try context.awaitPacemakers(on: machines)
+    try context.requireSBD(on: machines)
+    do {
+      try context.perform(.service(.pacemaker, .start), on: machines)
+      try context.awaitPacemakers(on: machines)
+    } catch {
+      // A Pacemaker that has exited because it can't be fenced stays up at its second start.
+      let caution = Objection(
+        message:
+          "Pacemaker is not started a second time, in case it has exited to protect the cluster",
+        advice: "before you finish the job, run there: journalctl -u pacemaker")
+      throw StepFailure(error.reasons + [caution], allowsRetry: false)
+    }
   }
 }

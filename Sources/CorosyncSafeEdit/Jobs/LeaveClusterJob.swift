@@ -5,7 +5,8 @@ import FoundationEssentials
 extension ClusterJob {
   /// Stops members for good, and removes them from the file and from Pacemaker.
   ///
-  /// Pacemaker moves their resources to the other nodes first.
+  /// Pacemaker moves their resources to the other nodes first. The job is refused if a resource
+  /// could run on none of them.
   ///
   /// - Parameters:
   ///   - nodes: The names or nodeids of the members; this machine can't be one of them.
@@ -49,6 +50,11 @@ struct LeaveClusterJob: Job {
     }
   }
 
+  func summaryOfUndoing(_ context: JobContext) -> String? {
+    former.stoppedDependents(on: context.outsiders, context).first
+      .map { "the cluster is as before, but on \($0)" }
+  }
+
   func summary(on _: [String]) -> String {
     "\(nodes) \(names.count == 1 ? "is" : "are") stopped and removed"
   }
@@ -75,18 +81,15 @@ extension LeaveClusterJob {
     where seen.report.cluster?.node != machine.id || !seen.report.runs(live) {
       throw StepFailure("the machine that answers as \(escaped(machine.name)) is not that member")
     }
-    let carriers = try context.workloads(of: context.machines).filter { $0.value.pacemaker != nil }
-    let pacemaker = carriers.first?.value.pacemaker
-    guard pacemaker == nil || carriers.contains(where: \.machine.isMember) else {
-      throw StepFailure("Pacemaker runs on no node that stays, so all resources would stop")
-    }
-    try context.refuse(pacemaker.map { objections(of: $0, to: leaving) } ?? [])
+    let preflight = try LeavePreflight(context)
+    try preflight.checkWorkloads(live)
     let job = LeaveClusterJob(
       names: leaving.map(\.name), contents: [live.document, wanted].map { Data($0.bytes) },
-      former: ServiceStatesBeforeJob(states), putsFilesAside: puttingFilesAside,
-      hasPacemaker: pacemaker != nil)
+      former: try ServiceStatesBeforeJob(stopping: states, context),
+      putsFilesAside: puttingFilesAside,
+      hasPacemaker: preflight.hasPacemaker)
     let notes = [
-      pacemaker == nil
+      !job.hasPacemaker
         ? "corosync will be stopped on \(job.nodes), and won't start at boot any more"
         : "Pacemaker will move the resources of \(job.nodes) away; then it and corosync will be "
           + "stopped there, and won't start at boot any more",
@@ -115,32 +118,8 @@ extension LeaveClusterJob {
       }
       if !ids.contains(id) { ids.append(id) }
     }
-    var rest = QuorumCluster(loading: live, over: live, seen: state)
-    rest.leave(Set(ids))
-    guard rest.hasQuorum else {
-      let advice =
-        ids.count > 1
-        ? "remove one node after the other"
-        : "first give the other nodes enough votes to go on alone"
-      throw StepFailure("the other nodes would lose quorum when these stop", advice: advice)
-    }
+    try LeavePreflight.requireQuorum(without: Set(ids), live, state)
     return ids
-  }
-
-  /// Returns the reasons why Pacemaker would not move the resources of a node that stops.
-  private static func objections(
-    of status: PacemakerStatus, to leaving: [Participant]
-  ) -> [Objection] {
-    let holding = status.nodes.filter { node in
-      status.nodesWithUnmanaged.contains(node.name) && leaving.contains { $0.id == node.id }
-    }
-    return status.objections
-      + holding.map {
-        Objection(
-          node: $0.name,
-          message: "it has resources that Pacemaker does not manage now, and would leave running",
-          advice: "first end the maintenance mode, or stop them; to see them: crm_mon -1")
-      }
   }
 }
 
@@ -160,6 +139,7 @@ private struct StopAndDisableServices: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     let leaving = context.outsiders
+    if context.isResumed { try LeavePreflight(context).checkResumedJob() }
     try stopPacemaker(context)
     for service in SystemService.stack {
       let machines = former.machines(leaving, where: service, \.isInstalled)
@@ -203,6 +183,7 @@ private struct StopAndDisableServices: JobStep {
         .service(service, .start), on: former.machines(leaving, where: service, \.isRunning))
     }
     try context.awaitMembership(of: leaving)
+    former.startDependents(on: leaving, context)
     try context.awaitPacemakers(on: former.machines(leaving, where: .pacemaker, \.isRunning))
   }
 }
@@ -217,12 +198,11 @@ private struct RemoveNodesFromPacemaker: JobStep {
   func run(_ context: JobContext) throws(StepFailure) {
     try context.wait { () throws(StepFailure) in
       guard let (member, name) = try known(context).first else { return [] }
-      let request = PacemakerTask.forget(name)
-      try context.perform(.pacemaker(request), on: [member])
+      try context.perform(.pacemaker(.forget(name)), on: [member])
       return [
         Objection(
           node: member.name, message: "its Pacemaker still knows \(escaped(name))",
-          advice: "run there: \(request.command)")
+          advice: "run there: \(PacemakerTool.forget(name).command)")
       ]
     }
   }

@@ -11,8 +11,11 @@ struct JobMachineState: Codable, Hashable, Sendable {
   /// True if a job has replaced the machine's files, and can bring them back.
   let hasReplacedFiles: Bool
 
-  /// True if a change of the machine's file is unfinished.
+  /// True if a change of the machine's file is unfinished, or if the journal can't be read.
   let hasOpenChange: Bool
+
+  /// The reason why the journal can't be read; nil if it can.
+  var journalFault: String?
 
   /// The states of the services that were asked for, by their names.
   let services: [String: SystemService.State]

@@ -61,6 +61,9 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
   /// The job that has begun on the machine and has not ended; nil if there is none.
   var job: UnfinishedJob?
 
+  /// The reason why the record of a job can't be read, so that ``job`` says nothing.
+  var jobFault: Objection?
+
   /// The state of Pacemaker; nil if it neither runs nor has a configuration.
   package var pacemaker: PacemakerFacts?
 
@@ -82,7 +85,14 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
     let bytes = try? FileReader.read(path)
     let configuration = bytes.flatMap { Self.configuration(in: $0, .newest) }
     let keyPath = configuration?.keyPath
-    let jobs = try? JobFolder(in: StateDirectory(ofThisUserAt: nil), clock: SystemClock())
+    var job: UnfinishedJob?
+    var jobFault: Objection?
+    do {
+      job = try JobFolder(in: StateDirectory(ofThisUserAt: nil), clock: SystemClock())
+        .unfinishedJob(besides: configuration)
+    } catch {
+      jobFault = Objection(error)
+    }
     return JoinReadinessReport(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterface.addresses().map(\.description),
@@ -90,13 +100,11 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
       file: bytes.map { Data($0) },
       keyFile: keyPath.map { KeyFileReport($0) }
         ?? KeyFileReport(ifThere: Configuration.usualKeyPath),
-      // The PATH of cron and of users other than root has no sbin.
-      hasCorosync: daemon != nil || isInstalled("corosync")
-        || access("/usr/sbin/corosync", X_OK) == 0, isRunning: daemon != nil,
+      hasCorosync: daemon != nil || isInstalled("corosync"), isRunning: daemon != nil,
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
       needsSudo: ShellCommandPrefix.here.needsSudo,
-      job: try? jobs?.unfinishedJob(besides: configuration),
+      job: job, jobFault: jobFault,
       pacemaker: .here(), cannotAsk: !LocalDaemonProcess.canBeAsked,
       program: ShellCommandPrefix.here.program,
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID)

@@ -15,8 +15,15 @@ enum MachineTask: Codable, Hashable, Sendable {
   case device(DeviceTask)
   case pacemaker(PacemakerTask)
 
+  /// Store the state of Pacemaker until the record is closed.
+  case putPacemakerSnapshot(PacemakerSnapshot)
+  /// Return the stored ``PacemakerSnapshot``, or null, as JSON.
+  case readPacemakerSnapshot
+
   /// Return the ``Workloads`` as JSON.
   case readWorkloads
+  /// Return the running units that stop with corosync, as JSON of ``SystemService``s.
+  case readDependents
   /// Return the ``PendingRestart``, or null, as JSON.
   case readPendingRestart
   /// Refuse a content with which the machine's corosync would not start.

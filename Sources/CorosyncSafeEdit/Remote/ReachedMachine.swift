@@ -1,4 +1,5 @@
 import CorosyncConf
+import FoundationEssentials
 import SystemPackage
 
 /// A machine that carries out requests, whatever cluster it is in: this one or one that ssh has
@@ -22,6 +23,15 @@ package struct ReachedMachine: Sendable {
     connection.target?.line(report.line(command)) ?? report.line(command)
   }
 
+  /// Sends a request that returns JSON, and decodes the answer.
+  func value<Value: Decodable>(_ type: Value.Type, of task: MachineTask) throws(Objection) -> Value
+  {
+    guard case .output(let data) = try answer(to: .machine(task)),
+      let value = try? JSONDecoder().decode(type, from: data)
+    else { throw Objection(node: label, message: NodeAnswer.makesNoSense) }
+    return value
+  }
+
   /// Sends a request, and returns the answer; throws if it is refused.
   func answer(to task: NodeTask) throws(Objection) -> NodeAnswer {
     try [self].answers(to: task)[0].get()
@@ -42,8 +52,9 @@ extension NodeTask {
   /// The time limit for the answer of a machine.
   fileprivate var limit: Duration {
     switch self {
-    case .machine(.service, _), .machine(.restoreFiles, _), .machine(.device, _),
-      .machine(.pacemaker, _):
+    case .machine(.service(let service, let action), _):
+      SystemService.answerLimit + .seconds(service.extraSeconds(for: action))
+    case .machine(.restoreFiles, _), .machine(.device, _), .machine(.pacemaker, _):
       SystemService.answerLimit
     default: .seconds(60)
     }

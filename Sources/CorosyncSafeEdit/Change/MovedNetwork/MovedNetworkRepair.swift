@@ -1,6 +1,5 @@
 package import CorosyncConf
 import CorosyncStore
-import FoundationEssentials
 import SystemPackage
 
 extension SafeEditor {
@@ -135,13 +134,15 @@ struct MovedNetworkRepair: UsesEditContext {
       guard case .machine(let state) = try rethrowing(answer.get(), as: { .objected([$0]) }) else {
         throw .nodeRefused(node.node.label, reason: NodeAnswer.makesNoSense)
       }
+      let units = try rethrowing(
+        node.machine.value([SystemService].self, of: .readDependents), as: { .objected([$0]) })
       services.append(
         Self.dependents.filter { service in
           guard let own = state.services[service.name] else { return false }
           let isNeeded = service != .device || edit.candidate.quorum.device != nil
           // Without corosync they could not start, or an interrupted repair has stopped them.
           return own.isRunning || own.isEnabled && isNeeded
-        })
+        } + units)
       if let objection = objection(of: node, state, among: nodes, to: edit) {
         objections.append(objection.on(node.node.label))
       }
@@ -155,10 +156,13 @@ struct MovedNetworkRepair: UsesEditContext {
   private func objectionsOfWorkloads(on node: ReaddressedNode, _ state: JobMachineState)
     -> [Objection]
   {
-    guard state.report.cluster?.isQuorate == true,
-      case .output(let data)? = try? node.machine.answer(to: .machine(.readWorkloads)),
-      let workloads = try? JSONDecoder().decode(Workloads.self, from: data)
-    else { return [] }
+    guard state.report.isRunning, state.report.cluster?.isQuorate != false else { return [] }
+    let workloads: Workloads
+    do {
+      workloads = try node.machine.value(Workloads.self, of: .readWorkloads)
+    } catch {
+      workloads = Workloads(readFailures: [error.message])
+    }
     return workloads.objectionsToStop(costsQuorum: false)
       .filter { !$0.isOverridden(by: options.forced) }.map { $0.on(node.node.label) }
   }
@@ -207,7 +211,12 @@ struct MovedNetworkRepair: UsesEditContext {
     failures += perform(.service(.device, .start), on: machines(with: .device))
     if failures.isEmpty { failures = awaitCluster(of: nodes, running: edit.candidate) }
     let pacemakers = machines(with: .pacemaker)
-    if failures.isEmpty { return perform(.service(.pacemaker, .start), on: pacemakers) }
+    if failures.isEmpty {
+      let units = services.flatMap(\.self).uniqued().filter { !Self.dependents.contains($0) }
+      return ([.pacemaker] + units).flatMap {
+        perform(.service($0, .start), on: machines(with: $0))
+      }
+    }
     let held =
       "Pacemaker was not started, because it would fence a missing node; when all are members, "
       + "on each: systemctl start pacemaker"

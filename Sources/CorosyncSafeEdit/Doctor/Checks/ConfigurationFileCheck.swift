@@ -46,7 +46,10 @@ enum ConfigurationFileCheck: MachineCheck {
         .fileRefused, "corosync refuses \(machine.own) file\(reason)", commands: machine.ownEdit,
         advice: DaemonMessage.advice(for: refusal))
     }
-    if findings.isEmpty { return notLoaded(file, machine) }
+    if findings.isEmpty {
+      let result = notLoaded(file, machine)
+      return machine.state?.isFileUntested == true && !result.hasProblems ? .skipped : result
+    }
     let causes: [Cause] = findings.prefix(3).map { finding in
       if finding.rule == "local-node-missing" { return unlistedMachine(file, machine) }
       let line = file.document.position(of: finding.range.lowerBound).line

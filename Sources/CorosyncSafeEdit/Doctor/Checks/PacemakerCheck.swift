@@ -5,15 +5,29 @@ enum PacemakerCheck: MachineCheck {
   static let subject = "Pacemaker"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    if let cause = otherCluster(machine) { return .found([cause]) }
+    if let cause = otherCluster(machine) ?? missingSBD(machine) { return .found([cause]) }
     if let status = machine.state?.pacemaker { return .found(causes(in: status)) }
     guard machine.report.cluster != nil, let service = machine.state?.services?["pacemaker"],
       service.load == "loaded", service.file == "enabled" || service.active != "inactive"
     else { return .skipped }
-    if service.active == "active" || service.active == "activating" { return .sound }
+    // Pacemaker was started and has not answered, so nothing is known about it.
+    if service.active == "active" || service.active == "activating" { return .skipped }
     return .problem(
       .pacemakerStopped, "corosync runs, and Pacemaker does not",
       commands: ["systemctl start pacemaker"])
+  }
+
+  /// Returns the cause if Pacemaker runs, or could be started, without the other nodes' SBD.
+  private static func missingSBD(_ machine: MachineCheckInput) -> Cause? {
+    let others = machine.others.compactMap(\.state?.workloads)
+    guard let own = machine.state?.workloads, own.readObjections.isEmpty,
+      own.pacemaker != nil || machine.state?.services?["pacemaker"]?.load == "loaded",
+      let objection = own.missingSBD(comparedTo: others)
+    else { return nil }
+    return Cause(
+      kind: .sbdMissing, message: objection.message,
+      advice: "\(Workloads.sbdSetup) && \(machine.report.systemctl(.stop)) && "
+        + "systemctl start corosync pacemaker")
   }
 
   private static func causes(in status: PacemakerStatus) -> [Cause] {
@@ -27,7 +41,7 @@ enum PacemakerCheck: MachineCheck {
     let maintenance = Cause(
       kind: .pacemakerInMaintenance,
       message: "Pacemaker is in maintenance mode, and does not watch its resources",
-      advice: "when the work is done: \(PacemakerTask.setMaintenance(false).command)", isNote: true)
+      advice: "when the work is done: \(PacemakerTool.setMaintenance(false).command)", isNote: true)
     return unsettled + (status.isInMaintenance ? [maintenance] : [])
   }
 

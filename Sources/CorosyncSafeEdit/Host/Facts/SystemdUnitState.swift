@@ -29,6 +29,9 @@ package struct SystemdUnitState: Codable, Sendable, Hashable {
   /// True if the last run ended before the service was ready.
   var hasFailedToStart = false
 
+  /// The names of the units that stop with this one; nil if none was reported.
+  var dependents: [String]?
+
   /// Returns the states by the names of the services; nil if systemd does not run or answer.
   static func all() -> [String: SystemdUnitState]? {
     guard InitSystem.here == .systemd else { return nil }
@@ -57,13 +60,22 @@ package struct SystemdUnitState: Codable, Sendable, Hashable {
       func number(_ name: Substring) -> Int { values[name].flatMap { Int($0) } ?? 0 }
       // Before the first start, no condition has been checked.
       let isSkipped = values["ConditionResult"] == "no" && values["ConditionTimestamp"] ?? "" != ""
-      states[id.hasSuffix(".service") ? String(id.dropLast(8)) : id] = SystemdUnitState(
+      let dependents = [values["RequiredBy"], values["BoundBy"], values["ConsistsOf"]]
+        .flatMap { $0?.split(separator: " ") ?? [] }.map(name(ofUnit:))
+      states[name(ofUnit: id[...])] = SystemdUnitState(
         load: values["LoadState"] ?? "", active: values["ActiveState"] ?? "",
         file: values["UnitFileState"] ?? "", result: values["Result"] ?? "", isSkipped: isSkipped,
         run: values["InvocationID"] ?? "", status: number("ExecMainStatus"),
         hasFailedToStart: number("ActiveEnterTimestampMonotonic")
-          < number("ExecMainStartTimestampMonotonic"))
+          < number("ExecMainStartTimestampMonotonic"),
+        dependents: dependents.isEmpty ? nil : dependents)
     }
     return states
+  }
+
+  /// Returns the name of a unit without `.service`; systemctl quotes names that have a backslash.
+  private static func name(ofUnit unit: Substring) -> String {
+    let name = String(unit).replacing("\"", with: "").replacing(#"\\"#, with: #"\"#)
+    return name.hasSuffix(".service") ? String(name.dropLast(8)) : name
   }
 }

@@ -10,6 +10,7 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   /// When nodes meet, the configuration with the highest version wins, whatever cluster it is from.
   package static let folder = "/var/lib/pacemaker/cib"
 
+  /// True unless Pacemaker is known to be stopped.
   let isRunning: Bool
 
   /// The name of the cluster in which Pacemaker ran last; nil if its configuration has none.
@@ -21,17 +22,24 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   /// The addresses that Pacemaker moves between the nodes.
   private var addresses: [String]?
 
-  /// True if the part of Pacemaker that has the configuration listens on its socket.
-  package static var isRunning: Bool {
-    (try? FileReader.read("/proc/net/unix", limit: 1 << 24))?.contains("cib_rw".utf8) == true
+  /// True unless Pacemaker is known to be stopped on this machine.
+  package static var mayBeRunning: Bool { isRunning(in: WorkloadFileReader()) != false }
+
+  /// Returns true if the CIB manager listens on its socket; nil if the sockets can't be listed.
+  static func isRunning(in files: WorkloadFileReader) -> Bool? {
+    files.bytes(of: "/proc/net/unix", limit: 1 << 24)?.contains("cib_rw".utf8)
   }
 
   /// Returns the state on this machine; nil if Pacemaker neither runs nor has a configuration.
-  package static func here() -> PacemakerFacts? {
-    guard let files = try? LocalFileSystem().names(in: FilePath(folder)) else { return nil }
-    let isRunning = isRunning
-    guard isRunning || !files.isEmpty else { return nil }
-    let configuration = (try? FileReader.read("\(folder)/cib.xml", limit: 1 << 26)) ?? []
+  package static func here() -> PacemakerFacts? { read(in: WorkloadFileReader()) }
+
+  /// Returns the state of a machine; a CIB directory that can't be listed counts as a configuration.
+  static func read(in files: WorkloadFileReader) -> PacemakerFacts? {
+    let earlierFailures = files.failures
+    let isRunning = isRunning(in: files) != false
+    let hasFiles = !files.names(in: folder).isEmpty
+    guard isRunning || hasFiles || files.failures != earlierFailures else { return nil }
+    let configuration = files.bytes(of: "\(folder)/cib.xml", limit: 1 << 26) ?? []
     return PacemakerFacts(isRunning: isRunning, configuration: configuration)
   }
 

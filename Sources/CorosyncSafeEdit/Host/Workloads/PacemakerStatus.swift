@@ -25,11 +25,16 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   /// The names of the nodes that run a resource which Pacemaker would not stop or move.
   private(set) var nodesWithUnmanaged: Set<String> = []
 
+  /// The names of the remote and guest nodes that are not connected; nil for none.
+  ///
+  /// A connection ends with the Pacemaker that hosts it, and is not started in maintenance mode.
+  /// Its start then erases the node's transient attributes.
+  private(set) var offlineRemoteNodes: [String]?
+
   /// Asks the Pacemaker of this machine; returns nil if none answers.
   static func here() -> PacemakerStatus? {
-    guard PacemakerFacts.isRunning else { return nil }
     // Releases before 2.0.3 know only the second option, and those from 3.0 on only the first.
-    return ["--output-as=xml", "--as-xml"].lazy.compactMap { option in
+    ["--output-as=xml", "--as-xml"].lazy.compactMap { option in
       var program = ExternalProgram("crm_mon", [option], limit: 20)
       program.outputLimit = 1 << 26
       return program.successfulRun().map { PacemakerStatus(xml: $0.output) }
@@ -52,6 +57,8 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
             name: element["name"] ?? "", id: element["id"].flatMap { UInt32($0) },
             isOnline: element["online"] == "true" && element["pending"] != "true",
             isUnclean: element["unclean"] == "true"))
+      case "node" where element["type"] == "remote" && element["online"] == "false":
+        offlineRemoteNodes = (offlineRemoteNodes ?? []) + [element["name"] ?? ""]
       default: break
       }
     }

@@ -1,5 +1,4 @@
-import CorosyncConf
-import CorosyncStore
+import FoundationEssentials
 
 /// A request to the Pacemaker of a machine.
 enum PacemakerTask: Codable, Hashable, Sendable {
@@ -13,30 +12,33 @@ enum PacemakerTask: Codable, Hashable, Sendable {
   case forget(String)
   /// Print the nodes in the cache of the controller, in lines such as `3 tres lost`.
   case listNodes
+  /// Print the ``PacemakerNodeAttribute``s of all nodes as JSON.
+  case readAttributes
+  /// Set those of these transient attributes that have no value.
+  case restoreAttributes([PacemakerNodeAttribute])
+  /// Print the ``PacemakerForecast`` as JSON, assuming that these nodes are in standby.
+  case forecast(standby: [String])
 
-  /// The time limit of a request in seconds.
-  private static let limit = 90
-
-  private var words: [String] {
+  /// Carries the request out, and returns its output; throws if it fails.
+  func perform() throws -> [UInt8] {
     switch self {
     case .setMaintenance(let isOn):
-      ["crm_attribute", "-n", "maintenance-mode"] + (isOn ? ["-v", "true"] : ["-D"])
-    case .settle: ["crm_resource", "--wait", "--timeout=\(Self.limit - 10)s"]
-    case .forget(let name): ["crm_node", "--remove=\(name)", "--force"]
-    case .listNodes: ["crm_node", "--list"]
+      return try PacemakerTool.setMaintenance(isOn).run()
+    case .settle:
+      let timeout = "--timeout=\(PacemakerTool.limit - 10)s"
+      return try PacemakerTool("crm_resource", ["--wait", timeout]).run()
+    case .forget(let name):
+      return try PacemakerTool.forget(name).run()
+    case .listNodes:
+      return try PacemakerTool("crm_node", ["--list"]).run()
+    case .readAttributes:
+      let attributes = PacemakerNodeAttribute.all(inCIB: try PacemakerTool.queryCIB.run())
+      return Array(try JSONEncoder().encode(attributes))
+    case .restoreAttributes(let attributes):
+      try PacemakerNodeAttribute.restore(attributes)
+      return []
+    case .forecast(let standby):
+      return Array(try JSONEncoder().encode(PacemakerForecast.simulate(standby: standby)))
     }
-  }
-
-  /// The command with which a user does the same.
-  var command: ShellCommand { ShellCommand(words: words) }
-
-  /// Carries the request out, and returns its output; throws ``NodeRefusal`` if it fails.
-  func perform() throws -> [UInt8] {
-    let result = try ExternalProgram(words[0], Array(words.dropFirst()), limit: Self.limit).run()
-    guard result.isSuccess else {
-      throw NodeRefusal(
-        "\"\(command)\" failed" + (result.lastError.map { ": \(escaped($0))" } ?? ""))
-    }
-    return result.output
   }
 }

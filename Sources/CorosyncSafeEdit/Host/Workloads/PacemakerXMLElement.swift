@@ -11,10 +11,27 @@ struct PacemakerXMLElement {
     }
   }
 
+  /// True if the element has no children, and so no end tag.
+  var isEmpty: Bool { line.hasSuffix("/>") }
+
   /// The value of an attribute; nil if there is none.
   subscript(attribute: String) -> String? {
     line.firstRange(of: " \(attribute)=\"").map {
-      String(line[$0.upperBound...].prefix { $0 != "\"" })
+      Self.unescaped(String(line[$0.upperBound...].prefix { $0 != "\"" }))
+    }
+  }
+
+  private static let entities: [Substring: String] = [
+    "amp": "&", "lt": "<", "gt": ">", "quot": "\"", "apos": "'",
+  ]
+
+  private static func unescaped(_ text: String) -> String {
+    guard text.contains("&") else { return text }
+    return text.replacing(/&(#x?)?(\w+);/) { match -> String in
+      let (whole, marker, name) = match.output
+      guard let marker else { return entities[name] ?? String(whole) }
+      let scalar = UInt32(name, radix: marker == "#x" ? 16 : 10).flatMap { Unicode.Scalar($0) }
+      return scalar.map { String($0) } ?? String(whole)
     }
   }
 }

@@ -39,7 +39,14 @@ struct ProxmoxHAState {
     func read<Value: Decodable>(_ path: String, as type: Value.Type) -> Value? {
       let decoder = JSONDecoder()
       decoder.keyDecodingStrategy = .convertFromSnakeCase
-      return files.bytes(of: path).flatMap { try? decoder.decode(type, from: Data($0)) }
+      // The files are empty until their daemon first writes them.
+      guard let bytes = files.bytes(of: path), !bytes.isEmpty else { return nil }
+      do {
+        return try decoder.decode(type, from: Data(bytes))
+      } catch {
+        files.recordFailure(of: path, "unexpected content")
+        return nil
+      }
     }
     let manager = read("/etc/pve/ha/manager_status", as: ManagerStatus.self)
     nodesOfResources = manager?.serviceStatus?.compactMapValues(\.node) ?? [:]

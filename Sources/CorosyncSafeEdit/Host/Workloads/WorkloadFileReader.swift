@@ -1,23 +1,69 @@
+import CorosyncConf
 import CorosyncStore
 import SystemPackage
 
-/// Reads the files of other programs; one that can't be read in time counts as missing.
-struct WorkloadFileReader {
+/// Reads the files of other programs, and collects the reads that fail.
+///
+/// A missing file is no failure. An unreadable one looks like a missing one, so whoever bases a
+/// decision on the results must also look at ``failures``.
+final class WorkloadFileReader {
   /// The folder that stands for `/`.
-  var root = ""
+  private let root: String
 
-  func bytes(of path: String) -> [UInt8]? { try? FileReader.readInTime(root + path) }
+  /// The reads that have failed so far, one escaped clause each.
+  private(set) var failures: [String] = []
+
+  init(root: String = "") { self.root = root }
+
+  func bytes(of path: String) -> [UInt8]? { read(path, with: FileReader.readInTime) }
+
+  /// Reads a large file, which must not be on pmxcfs because there is no timeout.
+  func bytes(of path: String, limit: Int) -> [UInt8]? {
+    read(path) { try FileReader.read($0, limit: limit) }
+  }
 
   func lines(of path: String) -> [Substring] {
     String(decoding: bytes(of: path) ?? [], as: UTF8.self).split(whereSeparator: \.isNewline)
   }
 
+  /// Returns the `NAME=value` lines of files, without quotes; the last assignment wins.
+  func variables(in paths: String...) -> [String: String] {
+    var values: [String: String] = [:]
+    for line in paths.flatMap(lines(of:)) {
+      guard let match = line.wholeMatch(of: /\s*(?:export\s+)?(\w+)\s*=\s*(.*?)\s*/) else {
+        continue
+      }
+      let (_, name, value) = match.output
+      values[String(name)] = value.filter { $0 != "\"" && $0 != "'" }
+    }
+    return values
+  }
+
   func exists(_ path: String) -> Bool {
-    (try? BoundedFileSystem().status(at: FilePath(root + path))) != nil
+    read(path) { try BoundedFileSystem().status(at: FilePath($0)) } != nil
   }
 
   /// Returns the names in a folder, sorted.
   func names(in path: String) -> [String] {
-    ((try? BoundedFileSystem().names(in: FilePath(root + path))) ?? []).map(\.string).sorted()
+    let names = read(path) { try BoundedFileSystem().names(in: FilePath($0)) }
+    return (names ?? []).map(\.string).sorted()
+  }
+
+  /// Records that a file or a setting could not be read or parsed.
+  func recordFailure(of subject: String, _ reason: String) {
+    let failure = "cannot read \(escaped(subject)) (\(escaped(reason)))"
+    if !failures.contains(failure) { failures.append(failure) }
+  }
+
+  private func read<Value>(_ path: String, with call: (String) throws -> Value) -> Value? {
+    do {
+      return try call(root + path)
+    } catch {
+      let code = (error as? FileSystemError)?.errno ?? error as? Errno
+      if code != .noSuchFileOrDirectory, code != .notDirectory {
+        recordFailure(of: path, code?.description ?? "\(error)")
+      }
+      return nil
+    }
   }
 }

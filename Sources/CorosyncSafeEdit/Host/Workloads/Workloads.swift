@@ -17,20 +17,32 @@ package struct Workloads: Codable, Sendable, Hashable {
   /// The lockspaces of DLM, as GFS2 and lvmlockd use them; they don't survive a stop of corosync.
   var lockspaces: [String] = []
 
+  /// The reads that failed, one clause each; the other properties may then lack something.
+  var readFailures: [String]?
+
   /// Returns the workloads of this machine.
-  package static func here() -> Workloads {
-    let files = WorkloadFileReader()
+  package static func here() -> Workloads { read(in: WorkloadFileReader()) }
+
+  static func read(in files: WorkloadFileReader) -> Workloads {
     let sbd = SBDSettings(in: files)
-    return Workloads(
-      pacemaker: .here(), watchdog: HAWatchdog(ProxmoxHAState(in: files), sbd),
-      hasSBDDisk: sbd?.hasDisk == true,
-      lockspaces: files.names(in: "/sys/kernel/dlm"))
+    var workloads = Workloads(
+      watchdog: HAWatchdog(ProxmoxHAState(in: files), sbd), hasSBDDisk: sbd?.hasDisk == true,
+      lockspaces: DLMState.lockspaces(in: files))
+    if PacemakerFacts.isRunning(in: files) != false {
+      workloads.pacemaker = .here()
+      if workloads.pacemaker == nil {
+        files.recordFailure(of: "Pacemaker's status", "crm_mon failed")
+      }
+    }
+    workloads.readFailures = files.failures
+    return workloads
   }
 
   /// Returns the program that starts the workloads of lost nodes here; nil if there is none.
   static func manager(in files: WorkloadFileReader) -> String? {
-    if PacemakerFacts.isRunning { return "Pacemaker" }
-    return ProxmoxHAState(in: files).nodesOfResources.isEmpty ? nil : "the HA of Proxmox VE"
+    if PacemakerFacts.isRunning(in: files) == true { return "Pacemaker" }
+    if !ProxmoxHAState(in: files).nodesOfResources.isEmpty { return "the HA of Proxmox VE" }
+    return files.failures.first.map { "a resource manager, if there is one (\($0))," }
   }
 
   /// The workloads in a few words each; empty if there are none.
@@ -38,6 +50,7 @@ package struct Workloads: Codable, Sendable, Hashable {
     [
       pacemaker?.description, watchdog?.description, hasSBDDisk ? "SBD with a disk" : nil,
       lockspaces.isEmpty ? nil : "DLM (\(counted(lockspaces.count, "lockspace")))",
+      readFailures?.first.map { "unknown workloads: \($0)" },
     ].compactMap(\.self)
   }
 }
@@ -50,13 +63,22 @@ extension Workloads {
     case watchdogArmed = "watchdog-armed"
     case dlmRunning = "dlm-running"
     case pacemakerUnsettled = "pacemaker-unsettled"
+    case resourcesDisrupted = "resources-disrupted"
+    case sbdMissing = "sbd-missing"
+  }
+
+  /// The ``readFailures`` as objections.
+  var readObjections: [Objection] {
+    (readFailures ?? []).map { Objection(WorkloadsUnknownHazard.hazard(readFailure: $0)) }
   }
 
   /// Returns the objections of the watchdog and of DLM to stopping corosync for a moment.
   ///
   /// `costsQuorum` is true if the other nodes run on without quorum meanwhile.
-  func objectionsToStop(costsQuorum: Bool) -> [Objection] {
-    var objections: [Objection] = []
+  /// `leavesTwoNodePeer` is true if the other node of a `two_node` cluster keeps running.
+  func objectionsToStop(costsQuorum: Bool, leavesTwoNodePeer: Bool = false) -> [Objection] {
+    var objections = readObjections
+    let stopTogether = "stop all nodes together: corosync-edit restart --all"
     func object(_ check: CheckID, _ message: String, advice: String) {
       objections.append(Objection(forcedBy: check, message, advice: advice))
     }
@@ -68,7 +90,9 @@ extension Workloads {
     case .sbd where costsQuorum:
       object(
         .watchdogArmed, "the other nodes lose quorum meanwhile, and SBD without a disk resets them",
-        advice: "stop all nodes together: corosync-edit restart --all")
+        advice: stopTogether)
+    case .sbd where leavesTwoNodePeer:
+      object(.watchdogArmed, Self.twoNodeReset, advice: stopTogether)
     case .sbd, nil: break
     }
     if !lockspaces.isEmpty {
@@ -79,6 +103,47 @@ extension Workloads {
         advice: "first stop the resources that use them, such as GFS2 and shared volume groups")
     }
     return objections
+  }
+}
+
+// MARK: SBD
+
+extension Workloads {
+  static let twoNodeReset = "with two_node, diskless SBD resets a node when its peer stops"
+
+  /// The steps that give a machine the cluster's SBD, which then starts with corosync.
+  package static let sbdSetup =
+    "install sbd, copy /etc/default/sbd or /etc/sysconfig/sbd from a node that runs it, and run: "
+    + "systemctl enable sbd"
+
+  /// True if SBD runs, or starts with corosync.
+  package var hasSBD: Bool { hasSBDDisk || hasDisklessSBD }
+  var hasDisklessSBD: Bool { watchdog?.owner == .sbd }
+
+  /// Returns the objection to running Pacemaker here if other nodes rely on an SBD that it lacks.
+  func missingSBD(comparedTo others: [Workloads]) -> Objection? {
+    guard !hasSBD, others.contains(where: \.hasSBD) else { return nil }
+    return Self.sbdObjection("SBD is not enabled, though other nodes use it")
+  }
+
+  /// Returns the objection if SBD would not reset this machine when the members expect it to.
+  func unsuitableSBD(comparedTo members: [Workloads]) -> Objection? {
+    let fenced = members.filter(\.hasSBD)
+    guard hasSBD, !fenced.isEmpty else { return missingSBD(comparedTo: members) }
+    if fenced.allSatisfy({ $0.hasSBDDisk != hasSBDDisk }) {
+      return Self.sbdObjection(
+        "SBD_DEVICE is \(hasSBDDisk ? "set" : "unset"), unlike on the members")
+    }
+    guard let own = watchdog?.seconds, let longest = fenced.compactMap(\.watchdog?.seconds).max(),
+      own > longest
+    else { return nil }
+    return Self.sbdObjection("SBD_WATCHDOG_TIMEOUT is \(own) s, but \(longest) s on the members")
+  }
+
+  private static func sbdObjection(_ problem: String) -> Objection {
+    Objection(
+      forcedBy: CheckID.sbdMissing, "\(problem); if this node hangs, its resources could run twice",
+      advice: "on that node, \(sbdSetup)")
   }
 }
 

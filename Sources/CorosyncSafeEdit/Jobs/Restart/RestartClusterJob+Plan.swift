@@ -9,6 +9,9 @@ extension ClusterJob {
   /// meanwhile, so that its resources keep running. If a node does not start with the file, all nodes
   /// get back the values with which they ran.
   ///
+  /// Transient node attributes are restored. If Pacemaker would still stop, move or demote a
+  /// resource, it stays in maintenance mode, and the result is `uncertain`.
+  ///
   /// - Parameters:
   ///   - allAtOnce: True to stop all nodes before the first one starts.
   ///   - onlyIfNeeded: True to restart only the nodes that will use a value of the file after a
@@ -131,27 +134,16 @@ private struct RestartPlanner {
     _ groups: [[Participant]], file: Configuration, formerFile: Document?,
     votesChange: (old: Configuration, new: Configuration)
   ) throws(StepFailure) -> JobPlan {
-    let isAll = groups.count == 1 && groups[0] == context.members
-    let losers =
-      isAll
-      ? []
-      : Restart.losers(
-        among: live.nodes(in: state.joinedIDs), from: votesChange.old, to: votesChange.new,
-        cluster: state
-      )
-      .filter { node in groups.joined().contains { $0.name == node.label } }
-    let workloads = try context.workloads(of: context.members)
-    let pacemaker = workloads.lazy.compactMap(\.value.pacemaker).first
-    let ofWorkloads = workloads.flatMap { $0.value.objectionsToStop(costsQuorum: !losers.isEmpty) }
-    try context.refuse(
-      objectionsOfCluster(isAll: isAll, startingWith: votesChange.new)
-        + objectionsOfMachines(to: file)
-        + ofWorkloads.uniqued() + (pacemaker?.objections ?? [])
-        + objectionsOfPacemaker(workloads, isAll: isAll))
-    let holdsResources = pacemaker?.isInMaintenance == false
+    let preflight = RestartPreflight(
+      context: context, live: live, state: state,
+      workloads: try context.workloads(of: context.members), groups: groups,
+      votesChange: votesChange)
+    try context.refuse(preflight.objections(to: file))
+    let losers = preflight.losers
+    let holdsResources = preflight.pacemaker?.isInMaintenance == false
     let names = groups.joined().map { escaped($0.name) }
     let notes = [
-      isAll && names.count > 1
+      preflight.isAll && names.count > 1
         ? "corosync will be stopped on \(list(names)), and then started on all of them"
         : "corosync will be restarted on \(list(names))\(names.count > 1 ? ", one after the other" : "")",
       losers.isEmpty
@@ -177,85 +169,10 @@ private struct RestartPlanner {
       groups: groups.map { $0.map(\.name) }, file: Data(file.document.bytes),
       replacesFile: file.document.bytes != live.document.bytes,
       formerFile: formerFile.map { Data($0.bytes) },
-      starts: Dictionary(starts) { first, _ in first }, former: ServiceStatesBeforeJob(states),
+      starts: Dictionary(starts) { first, _ in first },
+      former: try ServiceStatesBeforeJob(stopping: states, context),
       wasQuorate: state.quorum?.isQuorate ?? true,
       nodesWithDeviceVote: devices.map(\.name).filter { !silent.contains($0) },
       holdsResources: holdsResources)
-  }
-}
-
-// MARK: The checks
-
-extension RestartPlanner {
-  /// Returns the checks of the running cluster that fail.
-  private func objectionsOfCluster(isAll: Bool, startingWith file: Configuration) -> [Objection] {
-    // Nodes that all start anew need not have loaded the file.
-    let checks = Preflight.findings(live: live, candidate: live, in: state, needsQuorum: false)
-      .filter { !isAll || $0.check != .version }.map(Objection.init)
-    let away = file.nodes(awayFrom: state).map { escaped($0.label) }
-    guard isAll, !away.isEmpty, state.quorum?.isQuorate == true else { return checks }
-    let verdicts = QuorumSettings(file).verdicts(
-      of: [state.joinedIDs], device: state.quorum?.device == .cast ? nil : [], after: .coldStart)
-    let waiting = Objection(
-      message: "after their start, the members would get no quorum without \(list(away))",
-      advice: "first bring all nodes back")
-    return checks + (verdicts.contains(where: \.isQuorate) ? [] : [waiting])
-  }
-
-  /// Returns the reasons why a member would not stop, or would not start with a file and join.
-  private func objectionsOfMachines(to file: Configuration) throws(StepFailure) -> [Objection] {
-    let states = try context.states(
-      of: context.members, services: [.corosync], keys: [file.keyPath].compactMap(\.self))
-    let ownKey = states.first { $0.machine == context.here }?.state.keys
-    var objections: [Objection] = []
-    for (machine, state) in states {
-      func object(_ message: String, _ advice: String) {
-        objections.append(Objection(node: machine.name, message: message, advice: advice))
-      }
-      let doctor = "to see what helps: \(here: "corosync-edit doctor \(machine.name)")"
-      if state.report.bytes != live.document.bytes {
-        object("it has another file than this node", doctor)
-      } else if state.keys != ownKey || file.keyPath != nil && state.keys.isEmpty {
-        object("its key file is missing, or is not that of this node", doctor)
-      }
-      if !state[.corosync].isRunning {
-        object("its corosync was not started as a service", "stop it there, and start the service")
-      }
-      let own = state.report.addresses.compactMap { IPAddress($0) }
-      let addresses = file.node(NodeID(rawValue: machine.id))?.addresses.texts ?? []
-      for address in addresses.compactMap({ IPAddress($0) }) where !own.contains(address) {
-        object("it does not have the address \(address)", "give it to one of its interfaces first")
-      }
-    }
-    let refusals = context.answers(of: context.members, to: .checkFile(Data(file.document.bytes)))
-    return objections
-      + refusals.failures().map {
-        Objection(
-          node: $0.node, id: CorosyncTestModeRun.name, message: $0.message, isForcible: true)
-      }
-  }
-
-  /// Returns the reasons why Pacemaker could stop resources or fence a node.
-  private func objectionsOfPacemaker(
-    _ workloads: [(machine: Participant, value: Workloads)], isAll: Bool
-  ) throws(StepFailure) -> [Objection] {
-    let states = try context.states(of: context.members, services: [.pacemaker])
-    let silent = zip(states, workloads).filter {
-      $0.state[.pacemaker].isRunning != ($1.value.pacemaker != nil)
-    }
-    let nodes = workloads.lazy.compactMap(\.value.pacemaker).first?.nodes ?? []
-    // After a stop of all nodes, Pacemaker does not know that a node has left in good order.
-    let offline = isAll ? nodes.filter { !$0.isOnline && !$0.isUnclean } : []
-    return silent.map {
-      Objection(
-        node: $0.0.machine.name, message: "its Pacemaker does not answer, or is no service",
-        advice: "to see its state there: crm_mon -1")
-    }
-      + offline.map {
-        Objection(
-          id: Workloads.CheckID.pacemakerUnsettled.rawValue,
-          message: "\(escaped($0.name)) is offline, and Pacemaker would fence it after the restart",
-          advice: "first start Pacemaker there", isForcible: true)
-      }
   }
 }

@@ -52,9 +52,22 @@ struct RestartClusterJob: Job {
 
   func summaryOfUndoing(_ context: JobContext) -> String? {
     if replacesFile { return nil }
-    return (try? hasFormerFile(context)) == true
+    guard let hasFormerFile = try? hasFormerFile(context) else {
+      return "all nodes were started again, but their files could not be read afterwards"
+    }
+    return hasFormerFile
       ? "all nodes run again, and the file has the values from before"
       : "all nodes run again, but not all were restarted"
+  }
+
+  /// Covers an earlier program that died just before it started the dependent units.
+  func finish(_ context: JobContext) -> [Objection] {
+    if context.isResumed { former.startDependents(on: context.members, context) }
+    return []
+  }
+
+  func leftovers(_ context: JobContext) -> [Objection] {
+    former.stoppedDependents(on: context.members, context) + leftoversOfPacemaker(context)
   }
 
   /// Returns those of the machines on which a service ran before the job.
@@ -88,8 +101,10 @@ extension RestartClusterJob {
     try context.wait { () throws(StepFailure) in try problemsOfCorosync(context) }
     let pacemakers = machines(members, running: .pacemaker)
     try context.perform(.service(.pacemaker, .start), on: pacemakers)
+    former.startDependents(on: members, context)
     try context.awaitPacemakers(on: pacemakers)
     try context.perform(.pacemaker(.settle), on: Array(pacemakers.prefix(1)))
+    try PacemakerStateKeeper(self, context)?.restore()
   }
 
   private func problemsOfCorosync(_ context: JobContext) throws(StepFailure) -> [Objection] {
@@ -109,7 +124,7 @@ extension RestartClusterJob {
   }
 
   /// True if the daemon from before the job still runs on a machine.
-  fileprivate func runsFormerDaemon(_ machine: Participant, _ state: JobMachineState) -> Bool {
+  func runsFormerDaemon(_ machine: Participant, _ state: JobMachineState) -> Bool {
     state.report.daemonStart == starts[machine.name]
   }
 
@@ -121,16 +136,45 @@ extension RestartClusterJob {
   }
 
   /// Throws if a stop has become dangerous since the job was planned, which may be long ago.
-  fileprivate func checkBeforeStop(_ context: JobContext) throws(StepFailure) {
+  ///
+  /// A resumed job passes all checks of a new one, unless it is in the middle of stopping all nodes.
+  fileprivate func checkBeforeStop(
+    of group: [Participant], _ context: JobContext
+  ) throws(StepFailure) {
     var objections = try otherFiles(context)
-    for (machine, workloads) in try context.workloads(of: context.members) {
-      objections += workloads.objectionsToStop(costsQuorum: false)
+    let workloads = try context.workloads(of: context.members)
+    if group == context.members, try hasStoppedService(context) {
+      objections += workloads.flatMap { $0.value.objectionsToStop(costsQuorum: false) }
+    } else {
+      let (live, state) = try context.cluster()
+      func parse(_ bytes: Data) -> Configuration {
+        Configuration(Document(Array(bytes), release: live.document.release))
+      }
+      let wanted = parse(file)
+      let preflight = RestartPreflight(
+        context: context, live: live, state: state, workloads: workloads, groups: [group],
+        votesChange: (formerFile.map(parse) ?? live, wanted))
+      objections +=
+        context.isResumed ? try preflight.objections(to: wanted) : preflight.objectionsOfWorkloads
+    }
+    for (machine, workloads) in workloads {
       if workloads.pacemaker?.isInMaintenance == false {
         objections.append(
           Objection(node: machine.name, message: "its Pacemaker is not in maintenance mode"))
       }
     }
-    try context.refuse(objections)
+    try context.refuse(objections.uniqued())
+  }
+
+  private func hasStoppedService(_ context: JobContext) throws(StepFailure) -> Bool {
+    try !context.states(of: context.members, services: SystemService.stack).allSatisfy(runsServices)
+  }
+
+  /// True if all services of the stack that ran on a machine before the job run now.
+  fileprivate func runsServices(_ machine: Participant, _ state: JobMachineState) -> Bool {
+    SystemService.stack.allSatisfy {
+      state[$0].isRunning || machines([machine], running: $0).isEmpty
+    }
   }
 }
 
@@ -142,7 +186,7 @@ extension RestartClusterJob {
     if replacesFile {
       let states = try context.states(of: context.members)
       if states.contains(where: { $0.state.report.file == file }) {
-        try stop(context.members, giving: formerFile, context)
+        try stopForRollback(context.members, giving: formerFile, context)
       }
       return try start(context)
     }
@@ -150,11 +194,19 @@ extension RestartClusterJob {
       try start(context)
     } catch {
       guard let formerFile, let failed = try failedGroup(context) else { throw error }
-      try stop(failed, giving: formerFile, context)
+      try stopForRollback(failed, giving: formerFile, context)
       try start(context)
       return try bringAll(to: formerFile, context)
     }
     if let formerFile, try hasFormerFile(context) { try bringAll(to: formerFile, context) }
+  }
+
+  private func stopForRollback(
+    _ machines: [Participant], giving file: Data? = nil, _ context: JobContext
+  ) throws(StepFailure) {
+    // Nothing may block a rollback. If attributes are lost, the forecast keeps maintenance mode on.
+    try? PacemakerStateKeeper(self, context)?.save()
+    try stop(machines, giving: file, context)
   }
 
   /// Gives all members the file that one of them has got, and restarts those that need it then.
@@ -167,7 +219,7 @@ extension RestartClusterJob {
     let request = context.runner.request(.candidate(Array(file), base: nil))
     try context.note(try refusing(editor.run(request)))
     for (machine, _) in try context.pendingRestarts() {
-      try stop([machine], context)
+      try stopForRollback([machine], context)
       try start(context)
     }
   }
@@ -218,10 +270,7 @@ private struct StopAndStartNodes: JobStep {
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try states(context).allSatisfy { machine, state in
-      !needsStop(machine, state)
-        && SystemService.stack.allSatisfy {
-          state[$0].isRunning || job.machines([machine], running: $0).isEmpty
-        }
+      !needsStop(machine, state) && job.runsServices(machine, state)
     }
   }
 
@@ -230,7 +279,8 @@ private struct StopAndStartNodes: JobStep {
     if states.contains(where: { needsStop($0.machine, $0.state) }) {
       // An earlier program may have died while it waited for the node before.
       if names.count < context.members.count, context.isResumed { try job.start(context) }
-      try job.checkBeforeStop(context)
+      try job.checkBeforeStop(of: states.map(\.machine), context)
+      try PacemakerStateKeeper(job, context)?.save()
       try job.stop(states.map(\.machine), giving: job.replacesFile ? job.file : nil, context)
     }
     try job.start(context)
@@ -247,7 +297,8 @@ private struct WaitForRestartedNodes: JobStep {
   let title = "wait until all nodes are back"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try (job.otherFiles(context) + job.problems(context)).isEmpty
+    guard try (job.otherFiles(context) + job.problems(context)).isEmpty else { return false }
+    return try PacemakerStateKeeper(job, context)?.snapshot()?.pending == nil
   }
 
   func run(_ context: JobContext) throws(StepFailure) {

@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The step that puts Pacemaker into maintenance mode, in which it stops without its resources.
 struct StartPacemakerMaintenance: JobStep {
   let job: RestartClusterJob
@@ -9,8 +11,10 @@ struct StartPacemakerMaintenance: JobStep {
   }
 
   func run(_ context: JobContext) throws(StepFailure) { try job.setMaintenance(true, context) }
+
+  /// The rollback is complete even if the mode has to stay on; the job's leftovers then say why.
   func undo(_ context: JobContext) throws(StepFailure) {
-    try EndPacemakerMaintenance(job: job).run(context)
+    _ = try EndPacemakerMaintenance(job: job).endUnlessDisruptive(context)
   }
 }
 
@@ -27,14 +31,31 @@ struct EndPacemakerMaintenance: JobStep {
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
+    let disruptions = try endUnlessDisruptive(context)
+    if disruptions.isEmpty { return }
+    let check = Workloads.CheckID.resourcesDisrupted.rawValue
+    let held = Objection(
+      message: RestartClusterJob.maintenanceLeft.message,
+      advice: "fix the cause and finish the job, or accept the disruption: "
+        + "\(here: "corosync-edit recover --force \(check)")")
+    throw StepFailure(disruptions + [held], allowsRetry: false)
+  }
+
+  /// Ends the mode unless Pacemaker would then disrupt resources; returns those disruptions.
+  fileprivate func endUnlessDisruptive(_ context: JobContext) throws(StepFailure) -> [Objection] {
     do throws(StepFailure) {
-      if try isDone(context) { return }
+      if try isDone(context) { return [] }
       // Pacemaker would fence a node that is missing, or start its resources a second time.
       try context.awaitPacemakers(on: job.machines(context.members, running: .pacemaker))
     } catch {
       throw StepFailure(error.reasons + [RestartClusterJob.maintenanceLeft])
     }
+    let keeper = PacemakerStateKeeper(job, context)
+    if let disruptions = keeper?.lastingDisruptions(), !disruptions.isEmpty { return disruptions }
     try job.setMaintenance(false, context)
+    // The job's leftovers name every attribute that is still missing.
+    try? keeper?.restoreRemoteNodes()
+    return []
   }
 }
 
@@ -42,12 +63,16 @@ extension RestartClusterJob {
   fileprivate static let maintenanceLeft = Objection(
     message: "Pacemaker stays in maintenance mode, and does not watch its resources",
     advice:
-      "when every node is online or switched off: \(PacemakerTask.setMaintenance(false).command)")
+      "when every node is online or switched off: \(PacemakerTool.setMaintenance(false).command)")
 
-  func leftovers(_ context: JobContext) -> [Objection] {
-    guard holdsResources else { return [] }
+  /// Returns warnings of lost attributes, and of a maintenance mode that is not seen to be off.
+  func leftoversOfPacemaker(_ context: JobContext) -> [Objection] {
+    let keeper = PacemakerStateKeeper(self, context)
+    let warnings = keeper?.warnings() ?? []
     let isOff = (try? maintenance(context)).map { !$0.isEmpty && !$0.contains(where: \.isOn) }
-    return isOff == true ? [] : [Self.maintenanceLeft]
+    if isOff == true { return warnings }
+    let disruptions = keeper?.disruptions() ?? []
+    return (warnings + disruptions).uniqued() + (holdsResources ? [Self.maintenanceLeft] : [])
   }
 
   /// True if the user lets the job go on without a node that does not answer.

@@ -94,6 +94,7 @@ package struct PreparedJob {
         return closing(.done, warnings: job.finish(context))
       } catch {
         failure = error
+        guard error.allowsRetry else { break }
         context.forgetUnreachable()
         context.runner.machine.clock.sleep(for: .seconds(3))
       }

@@ -5,7 +5,13 @@ struct StepFailure: Error {
   /// The error if the step was refused before it changed anything that corosync reads.
   private(set) var refusal: SafeEditError?
 
-  init(_ reasons: [Objection]) { self.reasons = reasons }
+  /// False if the runner must not try a final step again by itself.
+  let allowsRetry: Bool
+
+  init(_ reasons: [Objection], allowsRetry: Bool = true) {
+    self.reasons = reasons
+    self.allowsRetry = allowsRetry
+  }
 
   init(_ message: String, on node: String = "", advice: String = "") {
     self.init([Objection(node: node, message: message, advice: advice)])

@@ -126,7 +126,7 @@ struct ChangeFile: JobStep {
     return try context.states(of: context.members).compactMap { machine, state in
       let problem =
         if state.hasOpenChange, !allowsOpenChange {
-          "a change of its file is unfinished"
+          state.journalFault.map { printable($0) } ?? "a change of its file is unfinished"
         } else {
           state.report.runs(live) ? nil : "it does not run the file of this node"
         }

@@ -1,20 +1,3 @@
-/// The states of services on machines before a job, by the names of machine and service.
-struct ServiceStatesBeforeJob: Codable {
-  private let states: [String: [String: SystemService.State]]
-
-  init(_ machines: [ParticipantState]) {
-    states = Dictionary(machines.map { ($0.machine.name, $0.state.services) }) { first, _ in first }
-  }
-
-  /// Returns those of the machines on which a service met a condition.
-  func machines(
-    _ machines: [Participant], where service: SystemService,
-    _ condition: (SystemService.State) -> Bool
-  ) -> [Participant] {
-    machines.filter { states[$0.name]?[service.name].map(condition) ?? false }
-  }
-}
-
 /// The step that makes machines start a service when they boot.
 struct EnableService: JobStep {
   let service: SystemService

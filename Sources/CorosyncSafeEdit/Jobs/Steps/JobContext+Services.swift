@@ -46,6 +46,48 @@ extension JobContext {
     try values(Workloads.self, of: .readWorkloads, on: machines)
   }
 
+  /// Sends a request that returns JSON to the Pacemaker of the first of these machines.
+  func askPacemaker<Value: Decodable>(
+    _ task: PacemakerTask, on machines: [Participant]
+  ) throws(StepFailure) -> Value {
+    let answers = try values(Value.self, of: .pacemaker(task), on: Array(machines.prefix(1)))
+    guard let answer = answers.first else { throw StepFailure("Pacemaker answers on no member") }
+    return answer.value
+  }
+
+  /// Returns Pacemaker's forecast; if there is none, throws objections that can be forced.
+  func forecast(
+    standby nodes: [String] = [], on machines: [Participant]
+  ) throws(StepFailure) -> PacemakerForecast {
+    do {
+      return try askPacemaker(.forecast(standby: nodes), on: machines)
+    } catch {
+      throw StepFailure(
+        error.reasons.map {
+          Objection(
+            forcedBy: Workloads.CheckID.resourcesDisrupted,
+            "cannot forecast what Pacemaker will do: \($0)",
+            advice: "the forecast needs a working crm_simulate of Pacemaker 2.1 or later")
+        })
+    }
+  }
+
+  /// Throws unless new machines that will run Pacemaker have the SBD that the members rely on.
+  func requireSBD(on newcomers: [Participant]) throws(StepFailure) {
+    if newcomers.isEmpty || members.isEmpty { return }
+    let ofMembers = try workloads(of: members)
+    var objections = ofMembers.flatMap { machine, own in
+      own.readObjections.map { $0.on(machine.name) }
+    }
+    if ofMembers.contains(where: \.value.hasSBD) {
+      for (machine, own) in try workloads(of: newcomers) {
+        let unsuitable = own.unsuitableSBD(comparedTo: ofMembers.map(\.value))
+        objections += (own.readObjections + [unsuitable]).compactMap { $0?.on(machine.name) }
+      }
+    }
+    try refuse(objections)
+  }
+
   /// Returns the members whose files wait for a restart.
   func pendingRestarts() throws(StepFailure) -> [(machine: Participant, restart: PendingRestart)] {
     try values(PendingRestart?.self, of: .readPendingRestart, on: members)

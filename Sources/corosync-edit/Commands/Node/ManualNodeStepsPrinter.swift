@@ -79,8 +79,9 @@ struct ManualNodeStepsPrinter {
         "if Pacemaker ever ran there, its configuration could replace the cluster's; put it aside: "
           + "systemctl stop pacemaker && \(PacemakerFacts.commandToPutAside)")
     }
-    if PacemakerFacts.isRunning { steps.append("copy /etc/pacemaker/authkey from this node") }
-    let services = PacemakerFacts.isRunning ? "corosync pacemaker" : "corosync"
+    if PacemakerFacts.mayBeRunning { steps.append("copy /etc/pacemaker/authkey from this node") }
+    if workspace.cluster != nil, Workloads.here().hasSBD { steps.append(Workloads.sbdSetup) }
+    let services = PacemakerFacts.mayBeRunning ? "corosync pacemaker" : "corosync"
     print(steps + ["start it: systemctl enable --now \(services)"], at: " on \(escaped(node.name))")
   }
 
@@ -136,7 +137,7 @@ struct ManualNodeStepsPrinter {
       : [
         "keep corosync from starting there again: systemctl disable corosync"
           // An enabled Pacemaker starts corosync even if that is disabled.
-          + (PacemakerFacts.isRunning ? " pacemaker" : "")
+          + (PacemakerFacts.mayBeRunning ? " pacemaker" : "")
           + (hasFiles ? ", and remove its \(escaped(workspace.path)) and key" : ""),
         "with Pacemaker: \(removal), on a node that stays",
       ]

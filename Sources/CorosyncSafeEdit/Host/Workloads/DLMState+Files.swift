@@ -1,0 +1,26 @@
+import CorosyncConf
+
+extension DLMState {
+  /// Reads the state of a machine; nil if it has no lockspaces.
+  ///
+  /// Source: dlm.conf(5), dlm_controld(8).
+  init?(in files: WorkloadFileReader) {
+    let lockspaces = Self.lockspaces(in: files)
+    if lockspaces.isEmpty { return nil }
+    let options = files.variables(in: "/etc/sysconfig/dlm", "/etc/default/dlm")["DLM_CONTROLD_OPTS"]
+    let option = options?.firstMatch(of: /(?:^|\s)(?:-r|--protocol)[\s=]*(\w+)/).map { "\($0.1)" }
+    let configured: NetworkProtocol? =
+      switch option ?? files.variables(in: Self.settingsPath)["protocol"] {
+      case "tcp", "0": .tcp
+      case "sctp", "1": .sctp
+      default: nil
+      }
+    self.init(
+      lockspaces: lockspaces, configuredProtocol: configured,
+      kernel: files.lines(of: "/proc/sys/kernel/osrelease").joined())
+  }
+
+  static func lockspaces(in files: WorkloadFileReader) -> [String] {
+    files.names(in: "/sys/kernel/dlm")
+  }
+}

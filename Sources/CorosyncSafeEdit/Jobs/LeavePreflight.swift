@@ -1,0 +1,100 @@
+import CorosyncConf
+
+/// The checks before the ``JobContext/outsiders`` of a ``LeaveClusterJob`` are stopped.
+struct LeavePreflight {
+  private let context: JobContext
+  private let workloads: [(machine: Participant, value: Workloads)]
+
+  init(_ context: JobContext) throws(StepFailure) {
+    self.context = context
+    workloads = try context.workloads(of: context.machines)
+  }
+
+  var hasPacemaker: Bool { workloads.contains { $0.value.pacemaker != nil } }
+
+  /// Throws unless the other nodes keep quorum.
+  static func requireQuorum(
+    without ids: Set<NodeID>, _ live: Configuration, _ state: ClusterState
+  ) throws(StepFailure) {
+    var rest = QuorumCluster(loading: live, over: live, seen: state)
+    rest.leave(ids)
+    guard rest.hasQuorum else {
+      let advice =
+        ids.count > 1
+        ? "remove one node after the other"
+        : "first give the other nodes enough votes to go on alone"
+      throw StepFailure("the other nodes would lose quorum when these stop", advice: advice)
+    }
+  }
+
+  /// Repeats the checks of a new job, unless the nodes have left already.
+  func checkResumedJob() throws(StepFailure) {
+    let (live, state) = try context.cluster()
+    let ids = state.joinedIDs.intersection(context.outsiders.map { NodeID(rawValue: $0.id) })
+    if ids.isEmpty { return }
+    try Self.requireQuorum(without: ids, live, state)
+    try checkWorkloads(live)
+  }
+
+  /// Throws if the stop would leave a resource stopped or unmanaged, or get a node fenced.
+  func checkWorkloads(_ live: Configuration) throws(StepFailure) {
+    try context.refuse(workloads.flatMap { objections(of: $0.value, on: $0.machine, live) })
+    guard hasPacemaker else { return }
+    let staying = workloads.filter { $0.machine.isMember && $0.value.pacemaker != nil }
+    guard let status = staying.first?.value.pacemaker else {
+      throw StepFailure("Pacemaker runs on no node that stays, so all resources would stop")
+    }
+    try context.refuse(Self.objections(of: status, to: context.outsiders))
+    if context.isForced(Workloads.CheckID.resourcesDisrupted) { return }
+    try context.refuse(outages(status, asking: staying.map(\.machine)))
+  }
+
+  /// Returns the objections of a machine's SBD and DLM.
+  private func objections(
+    of own: Workloads, on machine: Participant, _ live: Configuration
+  ) -> [Objection] {
+    // Where Pacemaker runs, it stops the users of DLM in order.
+    let stopsUnmanaged = !machine.isMember && own.pacemaker == nil
+    var objections = stopsUnmanaged ? own.objectionsToStop(costsQuorum: false) : own.readObjections
+    if machine.isMember, own.hasDisklessSBD, live.quorum.twoNode?.value == true {
+      objections.append(
+        Objection(
+          forcedBy: Workloads.CheckID.watchdogArmed, Workloads.twoNodeReset,
+          advice: "first give SBD a disk, or disable it"))
+    }
+    return objections.map { $0.on(machine.name) }
+  }
+
+  /// Asks the scheduler which resources the remaining nodes can't take over.
+  private func outages(
+    _ status: PacemakerStatus, asking machines: [Participant]
+  ) throws(StepFailure) -> [Objection] {
+    let names = status.nodes.filter { node in context.outsiders.contains { $0.id == node.id } }
+      .map(\.name)
+    let usual = try context.forecast(on: machines)
+    let without = try context.forecast(standby: names, on: machines)
+    return without.outages(comparedTo: usual, leaving: names).map { outage in
+      Objection(
+        forcedBy: Workloads.CheckID.resourcesDisrupted,
+        "without \(list(names.map { escaped($0) })), \(outage)",
+        advice: "first allow it on another node, or disable it; to see the scores: crm_simulate -Ls"
+      )
+    }
+  }
+
+  /// Returns the reasons why Pacemaker would not move the resources of a node that stops.
+  private static func objections(
+    of status: PacemakerStatus, to leaving: [Participant]
+  ) -> [Objection] {
+    let holding = status.nodes.filter { node in
+      status.nodesWithUnmanaged.contains(node.name) && leaving.contains { $0.id == node.id }
+    }
+    return status.objections
+      + holding.map {
+        Objection(
+          node: $0.name,
+          message: "it has resources that Pacemaker does not manage now, and would leave running",
+          advice: "first end the maintenance mode, or stop them; to see them: crm_mon -1")
+      }
+  }
+}

@@ -1,0 +1,139 @@
+import CorosyncConf
+import FoundationEssentials
+
+/// The checks before members are restarted, for a new job and for a resumed one.
+struct RestartPreflight {
+  let context: JobContext
+  let live: Configuration
+  let state: ClusterState
+
+  /// The workloads of all members.
+  let workloads: [(machine: Participant, value: Workloads)]
+
+  /// The machines to restart; those of one group are stopped together.
+  let groups: [[Participant]]
+
+  /// The files with which the daemons have started, and which they have loaded.
+  let votesChange: (old: Configuration, new: Configuration)
+
+  /// True if all members are stopped together.
+  var isAll: Bool { groups == [context.members] }
+
+  var pacemaker: PacemakerStatus? { workloads.compactMap(\.value.pacemaker).first }
+
+  /// The nodes during whose restart the others have no quorum.
+  var losers: [Node] {
+    if isAll { return [] }
+    return Restart.losers(
+      among: live.nodes(in: state.joinedIDs), from: votesChange.old, to: votesChange.new,
+      cluster: state
+    )
+    .filter { node in groups.joined().contains { $0.name == node.label } }
+  }
+
+  /// Returns all objections to a restart with a file.
+  func objections(to file: Configuration) throws(StepFailure) -> [Objection] {
+    var objections = objectionsOfCluster(startingWith: votesChange.new)
+    objections += try objectionsOfMachines(to: file)
+    objections += objectionsOfWorkloads
+    objections += try objectionsOfPacemaker()
+    return objections + objectionsOfForecast()
+  }
+
+  /// The objections of watchdogs, SBD and DLM.
+  var objectionsOfWorkloads: [Objection] {
+    let costsQuorum = !losers.isEmpty
+    let leavesPeer = !isAll && votesChange.new.quorum.twoNode?.value == true
+    return workloads.flatMap { machine, own in
+      var objections = own.objectionsToStop(costsQuorum: costsQuorum, leavesTwoNodePeer: leavesPeer)
+        .map { own.readObjections.contains($0) ? $0.on(machine.name) : $0 }
+      if own.pacemaker != nil, let missing = own.missingSBD(comparedTo: workloads.map(\.value)) {
+        objections.append(missing.on(machine.name))
+      }
+      return objections
+    }.uniqued()
+  }
+
+  /// Returns the reason why there is no forecast, without which maintenance mode would not end.
+  private func objectionsOfForecast() -> [Objection] {
+    let machines = workloads.filter { $0.value.pacemaker != nil }.map(\.machine)
+    do {
+      if !machines.isEmpty { _ = try context.forecast(on: machines) }
+      return []
+    } catch {
+      return error.reasons
+    }
+  }
+
+  /// Returns the checks of the running cluster that fail.
+  private func objectionsOfCluster(startingWith file: Configuration) -> [Objection] {
+    // Nodes that all start anew need not have loaded the file.
+    let checks = Preflight.findings(live: live, candidate: live, in: state, needsQuorum: false)
+      .filter { !isAll || $0.check != .version }.map(Objection.init)
+    let away = file.nodes(awayFrom: state).map { escaped($0.label) }
+    guard isAll, !away.isEmpty, state.quorum?.isQuorate == true else { return checks }
+    let verdicts = QuorumSettings(file).verdicts(
+      of: [state.joinedIDs], device: state.quorum?.device == .cast ? nil : [], after: .coldStart)
+    let waiting = Objection(
+      message: "after their start, the members would get no quorum without \(list(away))",
+      advice: "first bring all nodes back")
+    return checks + (verdicts.contains(where: \.isQuorate) ? [] : [waiting])
+  }
+
+  /// Returns the reasons why a member would not stop, or would not start with a file and join.
+  private func objectionsOfMachines(to file: Configuration) throws(StepFailure) -> [Objection] {
+    let states = try context.states(
+      of: context.members, services: [.corosync], keys: [file.keyPath].compactMap(\.self))
+    let ownKey = states.first { $0.machine == context.here }?.state.keys
+    var objections: [Objection] = []
+    for (machine, state) in states {
+      func object(_ message: String, _ advice: String) {
+        objections.append(Objection(node: machine.name, message: message, advice: advice))
+      }
+      let doctor = "to see what helps: \(here: "corosync-edit doctor \(machine.name)")"
+      if state.report.bytes != live.document.bytes {
+        object("it has another file than this node", doctor)
+      } else if state.keys != ownKey || file.keyPath != nil && state.keys.isEmpty {
+        object("its key file is missing, or is not that of this node", doctor)
+      }
+      if !state[.corosync].isRunning {
+        object("its corosync was not started as a service", "stop it there, and start the service")
+      }
+      let own = state.report.addresses.compactMap { IPAddress($0) }
+      let addresses = file.node(NodeID(rawValue: machine.id))?.addresses.texts ?? []
+      for address in addresses.compactMap({ IPAddress($0) }) where !own.contains(address) {
+        object("it does not have the address \(address)", "give it to one of its interfaces first")
+      }
+    }
+    let refusals = context.answers(of: context.members, to: .checkFile(Data(file.document.bytes)))
+    return objections
+      + refusals.failures().map {
+        Objection(
+          node: $0.node, id: CorosyncTestModeRun.name, message: $0.message, isForcible: true)
+      }
+  }
+
+  /// Returns the reasons why Pacemaker could stop resources or fence a node.
+  private func objectionsOfPacemaker() throws(StepFailure) -> [Objection] {
+    let states = try context.states(of: context.members, services: [.pacemaker])
+    let silent = zip(states, workloads).filter {
+      $0.state[.pacemaker].isRunning != ($1.value.pacemaker != nil)
+    }
+    let nodes = pacemaker?.nodes ?? []
+    // After a stop of all nodes, Pacemaker does not know that a node has left in good order.
+    let offline = isAll ? nodes.filter { !$0.isOnline && !$0.isUnclean } : []
+    let unsettled = pacemaker?.objections ?? []
+    return unsettled
+      + silent.map {
+        Objection(
+          node: $0.0.machine.name, message: "its Pacemaker does not answer, or is no service",
+          advice: "to see its state there: crm_mon -1")
+      }
+      + offline.map {
+        Objection(
+          id: Workloads.CheckID.pacemakerUnsettled.rawValue,
+          message: "\(escaped($0.name)) is offline, and Pacemaker would fence it after the restart",
+          advice: "first start Pacemaker there", isForcible: true)
+      }
+  }
+}

@@ -1,0 +1,62 @@
+import CorosyncConf
+
+/// The states of services on machines before a job, by the names of machine and service.
+struct ServiceStatesBeforeJob: Codable {
+  private let states: [String: [String: SystemService.State]]
+
+  /// The running units that stop with corosync, by machine; nil if they were not recorded.
+  private var dependents: [String: [SystemService]]?
+
+  init(_ machines: [ParticipantState]) {
+    states = Dictionary(machines.map { ($0.machine.name, $0.state.services) }) { first, _ in first }
+  }
+
+  /// Also records the dependent units, for a job that stops corosync on the machines.
+  init(stopping machines: [ParticipantState], _ context: JobContext) throws(StepFailure) {
+    self.init(machines)
+    let units = try context.values(
+      [SystemService].self, of: .readDependents, on: machines.map(\.machine))
+    dependents = Dictionary(keepingFirst: units.map { ($0.machine.name, $0.value) })
+  }
+
+  /// Returns those of the machines on which a service met a condition.
+  func machines(
+    _ machines: [Participant], where service: SystemService,
+    _ condition: (SystemService.State) -> Bool
+  ) -> [Participant] {
+    machines.filter { states[$0.name]?[service.name].map(condition) ?? false }
+  }
+
+  /// Starts the units that have stopped with corosync.
+  ///
+  /// A unit that fails is no reason to fail the job; ``stoppedDependents(on:_:)`` reports it.
+  func startDependents(on machines: [Participant], _ context: JobContext) {
+    for machine in machines {
+      for unit in dependentsNotSeenRunning(on: machine, context) {
+        _ = context.answers(of: [machine], to: .service(unit, .start))
+      }
+    }
+  }
+
+  /// Returns a warning for each dependent unit that ran before the job, and is not seen to run now.
+  func stoppedDependents(on machines: [Participant], _ context: JobContext) -> [Objection] {
+    machines.flatMap { machine in
+      dependentsNotSeenRunning(on: machine, context).map { unit in
+        Objection(
+          node: machine.name,
+          message: "\(escaped(unit.name)) depends on corosync, and was not seen running again",
+          advice: "run there: \(InitSystem.systemd.start(unit.name))")
+      }
+    }
+  }
+
+  private func dependentsNotSeenRunning(
+    on machine: Participant, _ context: JobContext
+  ) -> [SystemService] {
+    guard let units = dependents?[machine.name], !units.isEmpty else { return [] }
+    guard case .success(let state)? = context.look(at: [machine], services: units).first else {
+      return units
+    }
+    return units.filter { !state[$0].isRunning }
+  }
+}
