@@ -94,7 +94,7 @@ package struct MachineAgent {
       return .output(try JSONEncoder().encode(folder.pacemakerSnapshot()))
     case .readWorkloads: return .output(try JSONEncoder().encode(machine.workloads()))
     case .readDependents:
-      let units = try SystemService.runningDependents(state: machine.state(of:))
+      let units = try DependentUnits(state: machine.state(of:))
       return .output(try JSONEncoder().encode(units))
     case .readPendingRestart:
       return .output(try JSONEncoder().encode(live().editor().pendingRestart()))

@@ -26,6 +26,9 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
 
     /// The units that systemd stops along with the service; nil for none.
     var dependents: [SystemService]?
+
+    /// True if the service runs as a resource of Pacemaker; nil means false.
+    var isResource: Bool?
   }
 
   /// The name without `.service`; a systemd unit of another type keeps its suffix.
@@ -68,7 +71,7 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
   package func state() throws -> State {
     guard Self.hasSystemd else { return try stateOfScript() }
     let properties =
-      "--property=Id,LoadState,ActiveState,UnitFileState,RequiredBy,BoundBy,ConsistsOf"
+      "--property=Id,LoadState,ActiveState,UnitFileState,RequiredBy,BoundBy,ConsistsOf,DropInPaths"
     let result = try Self.run("systemctl", "show", properties, unit)
     guard result.isSuccess, let shown = SystemdUnitState.parse(result.text)[name] else {
       throw refusal("can't be queried", result)
@@ -77,7 +80,8 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
       isInstalled: shown.load != "not-found",
       isRunning: ["active", "activating", "reloading"].contains(shown.active),
       isEnabled: ["enabled", "enabled-runtime", "alias"].contains(shown.file),
-      isMasked: shown.load == "masked", dependents: shown.dependents?.map(SystemService.init))
+      isMasked: shown.load == "masked", dependents: shown.dependents?.map(SystemService.init),
+      isResource: shown.isResource)
   }
 
   private func stateOfScript() throws -> State {
@@ -118,24 +122,5 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
     } catch {
       throw NodeRefusal(error.description)
     }
-  }
-}
-
-extension SystemService {
-  /// Returns the running units that stop with the ``stack``, directly or through other units.
-  ///
-  /// systemd does not start them again with it. `state` queries one unit.
-  static func runningDependents(state: (SystemService) throws -> State) rethrows -> [SystemService]
-  {
-    var queue = stack[...]
-    var visited: Set<SystemService> = []
-    var running: [SystemService] = []
-    while let service = queue.popFirst() {
-      guard visited.insert(service).inserted else { continue }
-      let current = try state(service)
-      if current.isRunning, !stack.contains(service) { running.append(service) }
-      queue += current.dependents ?? []
-    }
-    return running
   }
 }

@@ -61,9 +61,6 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
   /// The job that has begun on the machine and has not ended; nil if there is none.
   var job: UnfinishedJob?
 
-  /// The reason why the record of a job can't be read, so that ``job`` says nothing.
-  var jobFault: Objection?
-
   /// The state of Pacemaker; nil if it neither runs nor has a configuration.
   package var pacemaker: PacemakerFacts?
 
@@ -85,14 +82,7 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
     let bytes = try? FileReader.read(path)
     let configuration = bytes.flatMap { Self.configuration(in: $0, .newest) }
     let keyPath = configuration?.keyPath
-    var job: UnfinishedJob?
-    var jobFault: Objection?
-    do {
-      job = try JobFolder(in: StateDirectory(ofThisUserAt: nil), clock: SystemClock())
-        .unfinishedJob(besides: configuration)
-    } catch {
-      jobFault = Objection(error)
-    }
+    let jobs = try? JobFolder(in: StateDirectory(ofThisUserAt: nil), clock: SystemClock())
     return JoinReadinessReport(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterface.addresses().map(\.description),
@@ -104,7 +94,7 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
       needsSudo: ShellCommandPrefix.here.needsSudo,
-      job: job, jobFault: jobFault,
+      job: try? jobs?.unfinishedJob(besides: configuration),
       pacemaker: .here(), cannotAsk: !LocalDaemonProcess.canBeAsked,
       program: ShellCommandPrefix.here.program,
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID)

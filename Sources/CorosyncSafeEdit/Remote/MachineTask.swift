@@ -22,7 +22,7 @@ enum MachineTask: Codable, Hashable, Sendable {
 
   /// Return the ``Workloads`` as JSON.
   case readWorkloads
-  /// Return the running units that stop with corosync, as JSON of ``SystemService``s.
+  /// Return the ``DependentUnits`` as JSON.
   case readDependents
   /// Return the ``PendingRestart``, or null, as JSON.
   case readPendingRestart

@@ -135,14 +135,14 @@ struct MovedNetworkRepair: UsesEditContext {
         throw .nodeRefused(node.node.label, reason: NodeAnswer.makesNoSense)
       }
       let units = try rethrowing(
-        node.machine.value([SystemService].self, of: .readDependents), as: { .objected([$0]) })
+        node.machine.value(DependentUnits.self, of: .readDependents), as: { .objected([$0]) })
       services.append(
         Self.dependents.filter { service in
           guard let own = state.services[service.name] else { return false }
           let isNeeded = service != .device || edit.candidate.quorum.device != nil
           // Without corosync they could not start, or an interrupted repair has stopped them.
           return own.isRunning || own.isEnabled && isNeeded
-        } + units)
+        } + units.unmanaged)
       if let objection = objection(of: node, state, among: nodes, to: edit) {
         objections.append(objection.on(node.node.label))
       }

@@ -14,9 +14,6 @@ enum UnfinishedChangeCheck: MachineCheck {
         .changeUnfinished, "change \(open.id) can't end\(open.place): \(escaped(fault))",
         advice: "repair that disk, and the nodes end the change by themselves")
     }
-    if let fault = machine.report.jobFault {
-      return .problem(.changeUnfinished, printable(fault.message), advice: printable(fault.advice))
-    }
     if let cause = job(machine) ?? series(machine) { return .found([cause]) }
     guard let open = machine.openChanges.first(where: { !$0.isWorkedOn }) else { return .sound }
     return .problem(

@@ -32,6 +32,9 @@ package struct SystemdUnitState: Codable, Sendable, Hashable {
   /// The names of the units that stop with this one; nil if none was reported.
   var dependents: [String]?
 
+  /// True if Pacemaker has started the unit as a resource, for which it adds a drop-in.
+  var isResource: Bool?
+
   /// Returns the states by the names of the services; nil if systemd does not run or answer.
   static func all() -> [String: SystemdUnitState]? {
     guard InitSystem.here == .systemd else { return nil }
@@ -68,7 +71,8 @@ package struct SystemdUnitState: Codable, Sendable, Hashable {
         run: values["InvocationID"] ?? "", status: number("ExecMainStatus"),
         hasFailedToStart: number("ActiveEnterTimestampMonotonic")
           < number("ExecMainStartTimestampMonotonic"),
-        dependents: dependents.isEmpty ? nil : dependents)
+        dependents: dependents.isEmpty ? nil : dependents,
+        isResource: values["DropInPaths"]?.contains("/50-pacemaker.conf"))
     }
     return states
   }

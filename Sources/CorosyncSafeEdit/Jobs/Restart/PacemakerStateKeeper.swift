@@ -47,8 +47,10 @@ struct PacemakerStateKeeper {
   /// Saves the attributes on all members before a stop, so that any of them can resume the job.
   func save() throws(StepFailure) {
     var snapshot = try snapshot()
-    // After an interrupted stop, the CIB lacks what was saved before it.
-    if snapshot?.pending == nil, try context.offlinePacemakers(on: machines).isEmpty {
+    // An earlier version may have stopped Pacemaker without saving anything.
+    let stopped = context.isResumed ? try context.offlinePacemakers(on: machines) : []
+    // While a restore is pending, the CIB lacks what was saved.
+    if snapshot?.pending == nil, stopped.isEmpty {
       let attributes = try attributes()
       if snapshot == nil {
         snapshot = PacemakerSnapshot(forecast: try baseline(), attributes: attributes)
@@ -69,6 +71,7 @@ struct PacemakerStateKeeper {
   /// An attribute that is created before its agent creates it would lose its dampening. One that
   /// can't be restored is only a warning, because the forecast shows whether it matters.
   func restore() throws(StepFailure) {
+    awaitProbes()
     guard var snapshot = try snapshot(), let pending = snapshot.pending else { return }
     do throws(StepFailure) {
       try restore(pending)
@@ -88,8 +91,16 @@ struct PacemakerStateKeeper {
     guard let saved = try snapshot()?.attributes.filter(\.key.isRemote), !saved.isEmpty else {
       return
     }
-    try context.perform(.pacemaker(.settle), on: Array(machines.prefix(1)))
+    awaitProbes()
     try restore(saved)
+  }
+
+  /// Waits until Pacemaker is idle, or until that wait times out.
+  ///
+  /// A timeout fails neither the job nor its rollback: a recovery that maintenance mode blocks stays
+  /// pending forever, and the forecast reports it.
+  private func awaitProbes() {
+    _ = context.answers(of: Array(machines.prefix(1)), to: .pacemaker(.settle))
   }
 
   /// Restores the missing ones of these attributes, and waits until the CIB has all of them.

@@ -103,7 +103,6 @@ extension RestartClusterJob {
     try context.perform(.service(.pacemaker, .start), on: pacemakers)
     former.startDependents(on: members, context)
     try context.awaitPacemakers(on: pacemakers)
-    try context.perform(.pacemaker(.settle), on: Array(pacemakers.prefix(1)))
     try PacemakerStateKeeper(self, context)?.restore()
   }
 

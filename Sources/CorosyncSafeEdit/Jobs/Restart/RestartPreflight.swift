@@ -37,6 +37,7 @@ struct RestartPreflight {
     objections += try objectionsOfMachines(to: file)
     objections += objectionsOfWorkloads
     objections += try objectionsOfPacemaker()
+    objections += try objectionsOfDependentResources()
     return objections + objectionsOfForecast()
   }
 
@@ -52,6 +53,22 @@ struct RestartPreflight {
       }
       return objections
     }.uniqued()
+  }
+
+  /// Returns an objection for each resource that systemd would stop, maintenance mode or not.
+  private func objectionsOfDependentResources() throws(StepFailure) -> [Objection] {
+    if pacemaker == nil { return [] }
+    let answers = try context.values(
+      DependentUnits.self, of: .readDependents, on: Array(groups.joined()))
+    return answers.flatMap { machine, units in
+      units.resources.map { unit in
+        Objection(
+          forcedBy: Workloads.CheckID.resourcesDisrupted,
+          "Pacemaker's resource systemd:\(escaped(unit.name)) depends on corosync, and would stop with it",
+          advice: "first disable the resource, or remove the dependency from its unit"
+        ).on(machine.name)
+      }
+    }
   }
 
   /// Returns the reason why there is no forecast, without which maintenance mode would not end.

@@ -15,8 +15,8 @@ struct ServiceStatesBeforeJob: Codable {
   init(stopping machines: [ParticipantState], _ context: JobContext) throws(StepFailure) {
     self.init(machines)
     let units = try context.values(
-      [SystemService].self, of: .readDependents, on: machines.map(\.machine))
-    dependents = Dictionary(keepingFirst: units.map { ($0.machine.name, $0.value) })
+      DependentUnits.self, of: .readDependents, on: machines.map(\.machine))
+    dependents = Dictionary(keepingFirst: units.map { ($0.machine.name, $0.value.unmanaged) })
   }
 
   /// Returns those of the machines on which a service met a condition.
