@@ -85,6 +85,7 @@ import Testing
     let path = bench.folder["new.conf"]
     let result = try convert(Self.names, "--output", path)
     #expect(result.status == 0 && result.output.contains("renamed \"rrp_mode\""))
+    #expect(result.output.contains("with DLM first set protocol=sctp"))
     #expect(try CommandFile.text(path) == convert().output)
     #expect(try convert(Self.names, "--output", path).status == 2)
   }

@@ -1,10 +1,18 @@
 import CorosyncConf
+import CorosyncStore
+import SystemPackage
 import TestSupport
 import Testing
 
 @testable import CorosyncSafeEdit
 
 struct CorosyncTestModeRunTests {
+  @Test(.enabled(if: isInstalled("corosync"), "corosync is not installed"))
+  func aTestThatCannotRunIsAnObjection() {
+    let objection = CorosyncTestModeRun.objection(to: [], in: "/dev/null") { _ in nil }
+    #expect(objection?.message.hasPrefix("cannot test the file") == true)
+  }
+
   /// The output of corosync when it refuses a file, and the reason that is found in it.
   @Test(
     arguments: [

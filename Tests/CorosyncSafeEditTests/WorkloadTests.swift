@@ -28,6 +28,8 @@ struct WorkloadTests {
     arguments: [
       ("#SBD_DEVICE=\"/dev/sdb\"", 5), ("SBD_DEVICE=\"\"\n SBD_WATCHDOG_TIMEOUT='15'", 15),
       ("SBD_DEVICE=\"/dev/sdb;/dev/sdc\"", nil), ("SBD_OPTS=\"-d /dev/sdb\"", nil),
+      ("SBD_WATCHDOG_TIMEOUT=30s", 30), ("SBD_WATCHDOG_TIMEOUT=\"2min\"", 120),
+      ("SBD_WATCHDOG_TIMEOUT=15000ms", 15), ("SBD_WATCHDOG_TIMEOUT=9\nSBD_OPTS='-1 20'", 20),
     ] as [(String, UInt32?)])
   func onlySBDWithoutADiskNeedsQuorum(settings: String, seconds: UInt32?) throws {
     #expect(watchdog(in: try machine(with: ["/etc/default/sbd": settings])) == nil)
@@ -69,6 +71,51 @@ struct WorkloadTests {
     #expect(status.nodesWithUnmanaged == ["tres"])
     #expect([1, 2, 3].map(status.isOnline) == [true, false, false])
     #expect(PacemakerStatus(xml: [0xFF, 0x3C]).problems == ["Pacemaker has no DC"])
+  }
+
+  /// A directory in place of a file can't be read, even by root.
+  @Test(arguments: [
+    ["/run/sbd.pid": "7", "/etc/default/sbd/file": ""],
+    ["/run/sbd.pid": "7", "/etc/default/sbd": "SBD_WATCHDOG_TIMEOUT=long"],
+    ["/etc/pve/ha/manager_status": "{"],
+    ["/etc/pve/ha/manager_status": "{}", "/etc/pve/nodes/dos/lrm_status": "["],
+  ])
+  func aFailedReadIsNoAllClear(contents: [String: String]) throws {
+    #expect(Workloads.read(in: try machine(with: ["/proc/net/unix": ""])).readFailures == [])
+    let files = try machine(with: contents)
+    let objections = Workloads.read(in: files).objectionsToStop(costsQuorum: false)
+    #expect(objections.map(\.id) == ["workloads-unknown"])
+    let found = try hazards { $0.workloadReadFailures = files.failures }
+    #expect(found.map(\.id) == ["workloads-unknown"])
+  }
+
+  @Test func pacemakerMayRunIfTheSocketsCannotBeListed() throws {
+    let files = try machine(with: ["/proc/net/unix/file": ""])
+    #expect(PacemakerFacts.read(in: files)?.isRunning == true)
+    #expect(Workloads.manager(in: files) != nil)
+  }
+
+  @Test func unitsDependOnCorosyncThroughOtherUnits() {
+    let shown = SystemdUnitState.parse(
+      """
+      Id=corosync.service
+      RequiredBy=pacemaker.service idle.service
+      BoundBy=app.target
+
+      Id=app.target
+      ConsistsOf=app.service corosync.service db.service
+
+      Id=db.service
+      DropInPaths=/run/systemd/system/db.service.d/50-pacemaker.conf
+      """)
+    let units = DependentUnits {
+      SystemService.State(
+        isRunning: $0.name != "idle",
+        dependents: shown[$0.name]?.dependents?.map(SystemService.init),
+        isResource: shown[$0.name]?.isResource)
+    }
+    #expect(units.resources.map(\.name) == ["db"])
+    #expect(units.unmanaged.map(\.name) == ["app.target", "app"])
   }
 
   // MARK: Changes
@@ -129,6 +176,46 @@ struct WorkloadTests {
     #expect(try hazards(before: breaker, adding: true, on: Self.sbd) == [])
     #expect(try hazards(before: breaker, removing: 3, on: Self.sbd) == [])
     #expect(try hazards(nodes: 4, ["totem.token=4000"], on: Self.sbd) == [])
+  }
+
+  @Test func withTwoNodeDisklessSBDResetsTheSurvivor() throws {
+    #expect(try hazards(removing: 3, on: Self.sbd).first?.message.contains("its peer") == true)
+    let objections = Workloads(watchdog: HAWatchdog(.sbd, seconds: 5))
+      .objectionsToStop(costsQuorum: false, leavesTwoNodePeer: true)
+    #expect(objections.map(\.id) == ["watchdog-armed"])
+  }
+
+  @Test func aNewNodeNeedsTheSBDOfTheMembers() {
+    let member = Workloads(watchdog: HAWatchdog(.sbd, seconds: 5))
+    let slower = Workloads(watchdog: HAWatchdog(.sbd, seconds: 30))
+    let fits = [member, slower, Workloads(hasSBDDisk: true), Workloads()]
+      .map { $0.unsuitableSBD(comparedTo: [member]) == nil }
+    #expect(fits == [true, false, false, false])
+  }
+
+  @Test func dlmKeepsItsAddressesAndItsProtocol() throws {
+    func isRefused(
+      _ after: [String], before: [String] = [], kernel: String = "6.1.0-9", conf: String = ""
+    )
+      throws -> Bool
+    {
+      let files = try machine(with: [
+        "/sys/kernel/dlm/data/id": "", "/proc/sys/kernel/osrelease": kernel,
+        "/etc/dlm/dlm.conf": conf,
+      ])
+      return try !hazards(before: before, after) { $0.dlm = DLMState(in: files) }.isEmpty
+    }
+    func link(_ number: Int) -> [String] {
+      (1...3).map { "nodelist.node.\($0 - 1).ring\(number)_addr=10.1.0.\($0)" }
+    }
+    let (sctp, tcp) = (["totem.rrp_mode=passive"], ["totem.rrp_mode=none"])
+    let refused = try [isRefused(link(0)), isRefused(link(1)), isRefused(tcp, before: sctp)]
+    #expect(refused == [true, true, true])
+    let harmless = try [
+      isRefused(["totem.token=4000"]), isRefused(link(1), kernel: "6.15.2"),
+      isRefused(link(1), before: sctp), isRefused(tcp, before: sctp, conf: "protocol=sctp"),
+    ]
+    #expect(harmless == [false, false, false, false])
   }
 
   @Test func aNodeOfProxmoxIsNamedWithAllThatStillUsesIt() throws {
