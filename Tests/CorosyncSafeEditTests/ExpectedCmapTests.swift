@@ -31,6 +31,12 @@ import Testing
       Self.differences(Self.map(Bench.old), new: new) == ["totem.config_version", "totem.token"])
   }
 
+  /// With corosync 3.1.7, a reload does not bring the key back once a link move has removed it.
+  @Test func ignoresTheLeftoverOfRingnumber() {
+    let new = Bench.old + "totem {\ninterface {\nringnumber: 0\n}\n}\n"
+    #expect(Self.differences(Self.map(Bench.old), new: new).isEmpty)
+  }
+
   @Test func looksAtTheTypeToo() {
     var map = Self.map(Bench.old)
     map["totem.token"] = .text("3000")

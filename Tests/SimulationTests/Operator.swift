@@ -111,8 +111,12 @@ struct Operator: Sendable {
   private func runOverriding(_ command: Command, at node: Int) -> Refusal? {
     var forced: Set<String> = []
     while let refusal = run(command, forcing: forced, at: node) {
-      if forced.isSuperset(of: refusal.forcible) { return refusal }
-      forced.formUnion(refusal.forcible)
+      var offered = refusal.forcible
+      if command == .recover(.back), refusal.text.contains("recover --back --force members") {
+        offered.insert("members")
+      }
+      if forced.isSuperset(of: offered) { return refusal }
+      forced.formUnion(offered)
     }
     return nil
   }
@@ -176,11 +180,14 @@ struct Operator: Sendable {
   private func perform(_ command: Command, by program: SimulatedProgram, _ options: EditOptions)
     throws
   {
+    if case .recover(let direction) = command, nodes[program.node].hasJobRecord {
+      return try recoverJob(direction, by: program, options)
+    }
     let editor = try program.live(command: "\(command)").editor(options)
     let live = try editor.liveConfiguration()
     let content: EditRequest.Content
     switch command {
-    case .recover(let direction): return try recover(direction, editor, by: program)
+    case .recover(let direction): return try recover(direction, editor)
     case .set: content = .operations([SetKey("totem.merge", to: "300")])
     case .sync: content = .candidate(live.document.bytes, base: live.document.bytes)
     case .removeLostNode:
@@ -191,15 +198,17 @@ struct Operator: Sendable {
     guard result == .verified || result == .unchanged else { throw Refusal(text: "\(result)") }
   }
 
-  private func recover(
-    _ direction: SeriesDirection, _ editor: SafeEditor, by program: SimulatedProgram
+  private func recoverJob(
+    _ direction: SeriesDirection, by program: SimulatedProgram, _ options: EditOptions
   ) throws {
     let request = EditRequest(.operations([]), command: "recover", user: 0)
-    let runner = try JobRunner(on: program, for: request, editor.options, SilentObserver())
-    if nodes[program.node].hasJobRecord, let job = try runner.resume(direction) {
-      guard job.result == .uncertain else { return }
+    let runner = try JobRunner(on: program, for: request, options, SilentObserver())
+    if let job = try runner.resume(direction), job.result == .uncertain {
       throw Self.refusal(for: job.reasons, offersRecovery: true)
     }
+  }
+
+  private func recover(_ direction: SeriesDirection, _ editor: SafeEditor) throws {
     for recovery in try editor.recover(isKeeping: direction == .stay) where !recovery.result.isFinal
     {
       throw Refusal(text: "\(recovery.result)", offersRecovery: recovery.result != .inProgress)

@@ -14,6 +14,9 @@ struct ExpectedCmap {
     "logging.", "nodelist.", "nozzle.", "quorum.", "resources.", "system.", "totem.", "uidgid.",
   ]
 
+  /// The parser's leftover of the last `ringnumber`, which nothing reads and no reload updates.
+  static let lastRingNumber: CmapKey = "totem.interface.ringnumber"
+
   let present: [CmapKey: CmapValue]
 
   /// The keys that the daemon reads only when it starts, with their values in the file.
@@ -33,7 +36,7 @@ struct ExpectedCmap {
       new.links.map { link -> CmapKey in "totem.interface.\(link).bindnetaddr" })
     for entry in new.projection.entries
     where Self.sections.contains(where: { entry.key.hasPrefix($0) })
-      && !overwritten.contains(entry.key)
+      && !overwritten.contains(entry.key) && entry.key != Self.lastRingNumber
     {
       if Catalogue.key(for: entry.key)?.effect(in: release) == .restartWithNotice {
         atStart[entry.key] = entry.value
@@ -97,7 +100,7 @@ struct DaemonCreatedKeyFilter {
 
   /// True if the daemon or another program sets the key, whatever the file says.
   func isMade(_ key: CmapKey) -> Bool {
-    isOfInterface(key, ["bindnetaddr"])
+    isOfInterface(key, ["bindnetaddr"]) || key == ExpectedCmap.lastRingNumber
       || [.daemon, .map].contains(Catalogue.key(for: key)?.origin)
   }
 

@@ -64,7 +64,7 @@ struct JoinClusterJob: Job {
   }
 
   private var configuration: Configuration {
-    Configuration(Document(Array(contents.last ?? Data())))
+    Configuration(Document(ofClusterNode: Array(contents.last ?? Data())))
   }
 
   /// Returns the file and the key that the machines get; the key is nil if the file uses none.

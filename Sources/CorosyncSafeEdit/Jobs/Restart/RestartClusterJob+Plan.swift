@@ -90,7 +90,8 @@ private struct RestartPlanner {
     let chosen = onlyIfNeeded && !isOfProxmox ? pending.map(\.machine) : context.members
     let former = pending.first?.restart.formerFile.flatMap { bytes in
       // A node with a lower config_version than the others would stop at once.
-      try? SetConfigVersion(live.configVersion ?? 0).apply(to: Document(Array(bytes)))
+      try? SetConfigVersion(live.configVersion ?? 0).apply(
+        to: Document(ofClusterNode: Array(bytes)))
     }
     var plan = try checkedPlan(
       allAtOnce || needsAllStopped ? [context.members] : oneByOne(chosen), file: live,

@@ -147,7 +147,7 @@ extension RestartClusterJob {
     } else {
       let (live, state) = try context.cluster()
       func parse(_ bytes: Data) -> Configuration {
-        Configuration(Document(Array(bytes), release: live.document.release))
+        Configuration(Document(ofClusterNode: Array(bytes), release: live.document.release))
       }
       let wanted = parse(file)
       let preflight = RestartPreflight(

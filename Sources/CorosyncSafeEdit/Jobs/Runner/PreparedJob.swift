@@ -7,6 +7,10 @@ package struct PreparedJob {
   /// The number of times that a step is tried if the job can't be undone.
   private static let tries = 3
 
+  private static var forcedRollback: String {
+    "\(here: "corosync-edit recover --back --force members")"
+  }
+
   private let plan: JobPlan
   let context: JobContext
   private let direction: SeriesDirection
@@ -189,7 +193,7 @@ package struct PreparedJob {
           id: Preflight.Check.members.rawValue, message: "the job can't be finished without it",
           advice: record.isPastReturn
             ? "bring it back, or close the job: \(here: "corosync-edit recover --keep")"
-            : "bring it back, or roll back: \(here: "corosync-edit recover --back --force members")"
+            : "bring it back, or roll back: \(Self.forcedRollback)"
         )
       }
     throw StepFailure(needed.map(\.reason) + [wayOut])
@@ -228,6 +232,12 @@ package struct PreparedJob {
       }
     }
     if problems.isEmpty { return closing(.rolledBack, for: failure) }
+    if !context.connect(context.machines).isEmpty {
+      problems.append(
+        Objection(
+          id: Preflight.Check.members.rawValue, message: "the rollback did not reach all machines",
+          advice: "bring them back, or go on without: \(Self.forcedRollback)"))
+    }
     return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + problems))
   }
 
@@ -256,7 +266,9 @@ package struct PreparedJob {
     let warnings = warnings + job.leftovers(context)
     var open = context.answers(of: record.witnesses, to: .closeRecord(record.id)).failures()
     // If all witnesses keep the record, the next program would take the job up again.
-    guard open.count < record.witnesses.count else {
+    // Only the user can say that they are gone for good.
+    let isGivenUp = direction == .stay && !record.witnesses.contains { context[$0] != nil }
+    guard open.count < record.witnesses.count || isGivenUp else {
       return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + open))
     }
     let others = record.machines.filter { !record.witnesses.contains($0) }
