@@ -15,14 +15,18 @@ struct PacemakerSnapshot: Codable, Sendable, Hashable {
   var warnings: [Objection] = []
 
   /// Returns the likely causes of a changed forecast: changed attributes, and lost connections.
-  func causes(current: [PacemakerNodeAttribute], offlineRemoteNodes: [String]) -> [Objection] {
+  ///
+  /// `isRolling` is false if all nodes were stopped together.
+  func causes(current: [PacemakerNodeAttribute], offlineRemoteNodes: [String], isRolling: Bool)
+    -> [Objection]
+  {
     let before = Dictionary(keepingFirst: attributes.map { ($0.key, $0.value) })
     let after = Dictionary(keepingFirst: current.map { ($0.key, $0.value) })
     let changed = (attributes + current).map(\.key).uniqued().filter { before[$0] != after[$0] }
     let disconnected = offlineRemoteNodes.filter { node in
       forecast.current.contains { $0.node == node }
     }
-    return changed.map { Self.cause($0, from: before[$0], to: after[$0]) }
+    return changed.map { Self.cause($0, from: before[$0], to: after[$0], isRolling: isRolling) }
       + disconnected.map {
         Objection(
           message: "possible cause: remote node \(escaped($0)) is not reconnected and probed until "
@@ -31,7 +35,7 @@ struct PacemakerSnapshot: Codable, Sendable, Hashable {
   }
 
   private static func cause(
-    _ key: PacemakerNodeAttribute.Key, from old: String?, to new: String?
+    _ key: PacemakerNodeAttribute.Key, from old: String?, to new: String?, isRolling: Bool
   ) -> Objection {
     let change =
       "possible cause: attribute \(key) was \(escaped(old ?? "unset")), and is now "
@@ -39,9 +43,10 @@ struct PacemakerSnapshot: Codable, Sendable, Hashable {
     if key.isUtilization { return Objection(message: change) }
     let command = PacemakerTool.setAttribute(key.name, of: key.node, to: old).command
     if key.isRemote, new == nil {
+      // After a stop of all nodes, a permanent copy does not change the forecast.
       return Objection(
         message: "\(change), because a remote node loses transient attributes when it reconnects",
-        advice: "make it permanent until the job has ended: \(here: command)")
+        advice: isRolling ? "make it permanent until the job has ended: \(here: command)" : "")
     }
     if key.isTransient { return Objection(message: change) }
     let hint = key.name == "standby" ? " (see PCMK_node_start_state)" : ""

@@ -140,7 +140,8 @@ struct PacemakerStateKeeper {
         forcedBy: Workloads.CheckID.resourcesDisrupted,
         "if maintenance mode ended now, \(clauses.joined(separator: "; "))", advice: "")
       let causes = try snapshot?.causes(
-        current: attributes(), offlineRemoteNodes: offlineRemoteNodes())
+        current: attributes(), offlineRemoteNodes: offlineRemoteNodes(),
+        isRolling: job.groups.first?.count != job.starts.count)
       return [objection] + (causes ?? [])
     } catch {
       return error.reasons
