@@ -50,7 +50,9 @@ extension Simulation {
     let lines = state.nodes.first { !$0.isGone }.flatMap { state.load($0.content) }?.lines ?? []
     let answers = answers.withLock { $0 }
     var failures = untruths.withLock { $0 }
-    for answer in answers {
+    // Votes leave the file together with their node.
+    let hasLostNode = state.nodes.contains(where: \.isGone)
+    for answer in answers where !(hasLostNode && answer.line.hasPrefix("quorum_votes")) {
       let stands = lines.contains(answer.line)
       let isDecided = answers.contains {
         $0.line == answer.line && [.verified, .uncertain].contains($0.kind)

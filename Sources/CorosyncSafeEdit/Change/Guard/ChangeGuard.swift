@@ -92,11 +92,11 @@ package struct ChangeGuard: UsesEditContext {
   /// A guard waits for offline nodes without a limit. A command that does its work gives one.
   func run(within limit: Duration? = nil) -> Recovery.Result {
     let deadline = limit.map { clock.uptime() + $0 }
-    // This shows other programs who holds the change now.
-    try? held.advance(to: entry.stage)
     var idleSince: Duration?
     var checksAlone = 0
     while true {
+      // This shows other programs who holds the change now; a disk may refuse it for a while.
+      if entry.process != journal.process { try? held.advance(to: entry.stage) }
       guard let content = readContent() else {
         return close(.abandoned, "someone else changed the file", .overtaken)
       }
