@@ -18,7 +18,8 @@ struct TemplateCell {
   /// Cells with the same number are written under the same conditions; 0 if there are none.
   let condition: Int
 
-  var byte: UInt8? { content.byte }
+  // Inlined into a loop, this crashes the optimizer of Swift 6.3.
+  @inline(never) var byte: UInt8? { content.byte }
   var isSpace: Bool { byte?.isSpace ?? false }
 }
 
