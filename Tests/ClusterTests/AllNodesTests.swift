@@ -308,7 +308,8 @@ extension PlainClusterTests {
       let words = ["link", "move", "0", "--network", "10.10.1.0/24", "--yes"]
       let terminal = try lab.terminal(
         LabCluster.program + words + ["--confirm-within", "60s"], on: "uno")
-      try terminal.expect("all steps are undone in 60 s unless you run")
+      try terminal.expect(
+        "all steps are undone in 60 s unless you run", within: LabCluster.commandLimit)
       #expect(try lab.commonFile().contains("ring0_addr: 10.10.1.2"))
       terminal.hangUp()
       try endTimeToConfirm()

@@ -76,7 +76,8 @@ import Testing
     let unknown = SafeEditError.notSettled([("uno", change(nil, isGuarded: true))])
     #expect(
       unknown.description
-        == "uno: change 2026-01-02T03:04:05Z-7 is not finished yet; nothing was written")
+        == "uno: change 2026-01-02T03:04:05Z-7 is not finished yet; to see why: corosync-edit doctor; nothing was written"
+    )
   }
 
   /// Without the record of the last change it is unknown if the candidate lacks it.

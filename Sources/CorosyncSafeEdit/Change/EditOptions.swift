@@ -121,6 +121,7 @@ public struct EditOptions: Sendable {
   /// cluster, cut a node off, or never reach the nodes.
   static let checksWaivedForRollback = forcibleNames.subtracting([
     "quorum", "members", "version", "base", "quorum-lost", "member-removed", "local-node-removed",
-    "working-link-removed", "address-not-here", "config-version-shadowed",
+    "working-link-removed", "last-link-removed", "last-link-of-node-removed", "all-links-replaced",
+    "key-file-unusable", "address-not-here", "config-version-shadowed",
   ])
 }

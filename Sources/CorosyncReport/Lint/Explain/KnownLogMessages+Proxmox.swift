@@ -121,13 +121,12 @@ extension KnownLogMessages {
       warning: the curves of load in the web interface were not written; nothing else is touched
       do: if it goes on, look at the clock and at "df -h /var", then "systemctl restart rrdcached"
     == pve-guests pvesh
-    waiting for quorum
+    waiting for quorum ...
       warning: this node has no quorum yet, so its guests are not started; a short wait is normal
         at boot
       do: unless "got quorum" follows, run "corosync-edit doctor"
     ==
-    No route to host (595) | Connection refused (595) | Connection timed out (595)
-    Connection error 595
+    No route * (595) | Connection * (595)
       error: the web interface can't reach port 8006 of another node: that node is down, or has
         another address than /etc/pve/.members lists
       do: run "corosync-edit doctor"; after a change of address, correct /etc/hosts on that node
