@@ -5,9 +5,12 @@ import Testing
   /// The device's certificate has the old name, so the first node to restart loses its vote.
   @Test func theCheckThatWasForcedDoesNotRefuseTheRollback() throws {
     let nodes = ["uno", "dos"]
-    let lab = try LabCluster.withSSH(["--nodes", "2", "--qnetd"])
-    try #require(try lab.edit("qdevice", "add", "10.10.0.100", "--yes").status == 0)
-    for node in nodes { _ = try lab.run(["systemctl", "start", "corosync-qdevice"], on: node) }
+    let device =
+      "device {\nmodel: net\nvotes: 1\nnet {\nhost: 10.10.0.100\nalgorithm: ffsplit\n}\n}"
+    let file = try LabCluster.configuration(["--nodes", "2"])
+      .replacing("quorum {", with: "quorum {\n\(device)")
+    let lab = try LabCluster.withSSH(["--nodes", "2", "--qnetd"], file: file)
+    for node in nodes { try lab.device("start", node) }
     _ = try lab.run(["sleep", "5"])
     let before = try lab.commonFile(of: nodes)
     let result = try lab.edit(

@@ -41,11 +41,10 @@ extension ClusterShape {
     case "corosync-2":
       let network = network(0).prefix { $0 != "/" }
       lines += ["clear_node_high_bit: yes", "rrp_mode: none", "threads: 0"]
-      // corosync refuses a ttl on any other link.
-      let ttl = links[0] == "0" ? ["ttl: 1"] : []
+      // corosync 3 ignores ringnumber, so such a section is always that of link 0.
+      let number = links[0] == "0" ? "ringnumber: 0" : "linknumber: \(links[0])"
       lines += section(
-        "interface",
-        ["ringnumber: \(links[0])", "bindnetaddr: \(network)", "mcastport: 5505"] + ttl)
+        "interface", [number, "bindnetaddr: \(network)", "mcastport: 5505", "ttl: 1"])
     case "tuned":
       lines += ["token: 5000", "token_retransmits_before_loss_const: 10", "consensus: 9000"]
       lines += ["join: 60", "max_messages: 20"]
