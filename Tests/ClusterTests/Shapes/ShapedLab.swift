@@ -22,7 +22,7 @@ struct ShapedLab {
     try expectOnAllNodes("totem.token", toBe: "4000")
     if shape[.transport] == "knet" {
       for (verb, link, network) in [("move", shape.links[0], 2), ("add", "5", 3)] {
-        try followingAdvice(["link", verb, link, "--network", shape.network(network), "--yes"])
+        try followingAdvice(["link", verb, link, "--yes"], network: network)
         let address = shape[.addresses] == "ipv6" ? "fd00:10:\(network)::1" : "10.10.\(network).1"
         try expectOnAllNodes("nodelist.node.0.ring\(link)_addr", toBe: address)
       }
@@ -40,7 +40,8 @@ struct ShapedLab {
   }
 
   /// Runs a command; if it is refused, checks that nothing was written, and follows the advice.
-  private func followingAdvice(_ arguments: [String]) throws {
+  private func followingAdvice(_ command: [String], network: Int) throws {
+    var arguments = command + ["--network", shape.network(network)]
     let before = try lab.files(of: shape.hosts)
     let result = try edit(arguments)
     if result.status == 0 { return }
@@ -52,6 +53,10 @@ struct ShapedLab {
     if result.errors.contains("no name") {
       let names = shape.hosts.enumerated().map { "nodelist.node[\($0)].name=\($1)" }
       try succeed(["set", "--yes"] + names)
+    }
+    if result.errors.contains("--addr NAME=ADDRESS") {
+      let names = before[0].matches(of: /\sname: (\S+)/).map(\.1)
+      arguments += names.enumerated().flatMap { ["--addr", "\($1)=10.10.\(network).\($0 + 1)"] }
     }
     try succeed(arguments)
   }
