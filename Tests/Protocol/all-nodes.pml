@@ -45,6 +45,7 @@ bool late[3];           /* the deadline has passed, or the node was told to go b
 bool stop, done, fin;   /* the program is gone; it said "done" */
 bool refuses, undone;   /* a disk takes no new file; the program said "nothing was loaded" */
 bool taken;             /* a person was told that the change is taken back */
+byte taker;             /* ... by this node, with which the decision is lost if it never returns */
 byte pc, faults = FAULTS;
 
 #define sees(i,j)   (up[i] && up[j] && ((i) == (j) || (!cut[i] && !cut[j])))
@@ -172,7 +173,7 @@ inline act(i) {
   :: DIES(i) -> printf("node %d never returns\n", i); gone[i] = true \
   :: FORCE(i) -> d_step { printf("somebody forces the end on %d\n", i); excuse(i,0); excuse(i,1); excuse(i,2) } \
   :: closing[i] -> d_step { printf("guard %d is told to end\n", i); closing[i] = false; guard[i] = false; rec[i] = NONE } \
-  :: WORD(i) -> d_step { printf("guard %d: told to go back\n", i); rec[i] = PLACED; late[i] = true; taken = true } \
+  :: WORD(i) -> d_step { printf("guard %d: told to go back\n", i); rec[i] = PLACED; late[i] = true; taken = true; taker = i } \
   :: due[i] -> d_step { printf("reload on %d: %d to %d\n", i, ver[i], file[i]); ver[i] = file[i]; due[i] = false; meet() } \
   :: !late[i] -> late[i] = true \
   :: OPEN(i) -> act(i) \
@@ -190,7 +191,7 @@ inline act(i) {
 
 /* The end is good if all nodes run one file, can be changed again, and what people were told stays true. */
 #define same(i,j)  (gone[i] || gone[j] || file[i] == file[j])
-#define told(i)    ((!done || file[i] == 1) && (!undone || file[i] == 0) && (!taken || file[i] != 1))
+#define told(i)    ((!done || file[i] == 1) && (!undone || file[i] == 0) && (!taken || gone[taker] || file[i] != 1))
 #define sound(i)   (gone[i] || ver[i] == file[i] && !guard[i] && told(i))
 
 init {
