@@ -178,7 +178,7 @@ struct EditedAddressesCheck {
     for cell in changed { try checkText(cell) }
     let links = Set(changed.map(\.link)).sorted()
     for link in links { try checkFamilies(link) }
-
+    for link in links { try checkEdges(link) }
     try checkRepetition()
   }
 
@@ -260,6 +260,20 @@ struct EditedAddressesCheck {
       "on link \(link) node \(first.0) would have an \(first.1.rawValue) address and node "
         + "\(other.0) an \(other.1.rawValue) one, which corosync refuses",
       instead: "use one family for a link")
+  }
+
+  /// Throws if a new address ends in .0 or .255 and all IPv4 addresses of the link are in one /24
+  /// network.
+  private func checkEdges(_ link: LinkNumber) throws(EditError) {
+    let numbers = rows.compactMap { row -> UInt32? in
+      if case .v4(let number) = IPAddress(row.addresses[link] ?? "") { number } else { nil }
+    }
+    guard numbers.count > 1, Set(numbers.map { $0 >> 8 }).count == 1 else { return }
+    for cell in changed where cell.link == link {
+      guard case .v4(let number) = IPAddress(text(cell)) else { continue }
+      if number & 0xFF == 0 { throw unreachable(cell, "a network's") }
+      if number & 0xFF == 0xFF { throw unreachable(cell, "a broadcast") }
+    }
   }
 
   // MARK: All links

@@ -273,7 +273,11 @@ struct AddLinkTests {
     RefusalCase("unspecified", adding("::", "fd00::2"), SmallCluster.file(), "the unspecified"),
     RefusalCase(
       "broadcast", adding("255.255.255.255", "10.0.1.2"), SmallCluster.file(), "a broadcast"),
-
+    RefusalCase(
+      "network", adding("10.0.1.0", "10.0.1.2"), SmallCluster.file(), "a network's address"),
+    RefusalCase(
+      "the network's broadcast", adding("10.0.1.1", "10.0.1.255"), SmallCluster.file(),
+      "a broadcast address"),
     RefusalCase(
       "port 0", AddLink(.one, addresses: two, settings: LinkSettings(port: 0)), SmallCluster.file(),
       "0 is no port"),
