@@ -283,7 +283,7 @@ struct ChangeRunner {
     case .declined(let edit):
       let reason = console.isInteractive ? error.description : Self.notConfirmed
       return JSONObject("declined", edit, reasons: [reason])
-    default: return JSONObject(failed: workspace.path, [error.description])
+    default: return JSONObject(failed: workspace.path, error.objections + [error.description])
     }
   }
 

@@ -112,7 +112,8 @@ extension SafeEditError {
           + "\(command: "--theirs \(conflict.path)")"
       }
     case .unreachable(let nodes, let edit):
-      nodes.contains(where: \.isReached) ? [] : Self.byHand(edit)
+      // Copying the new file by hand would skip the steps.
+      nodes.contains(where: \.isReached) || !edit.steps.isEmpty ? [] : Self.byHand(edit)
     case .differentFiles:
       ["to copy one node's file to all nodes: \(here: "corosync-edit sync --from NODE")"]
     case .awaitsWord:

@@ -38,7 +38,7 @@ public struct PreparedEdit: Sendable {
   /// The objections to the change that were not overridden.
   public internal(set) var objections: Objections
 
-  /// The steps that a change of votes takes by itself; empty if the change takes one reload.
+  /// The steps that the change takes; empty if it takes one reload.
   package internal(set) var steps: [Migration.Step] = []
 
   /// The things that the user must know about the way in which the change is made, one clause each.

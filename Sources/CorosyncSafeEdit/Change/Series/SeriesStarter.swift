@@ -57,14 +57,8 @@ struct SeriesStarter: UsesEditContext {
     let check = IntermediateFileCheck(context: context, mode: mode)
     // Every node would repeat these.
     try check.refuse(edit, asksMachine: false)
-    do {
-      if let files = try FilesOfAllNodes(for: edit, request, context, mode, isRepeated: true) {
-        return try files.checkSeries(edit)
-      }
-    } catch {
-      // The usual advice, to copy the new file by hand, would skip the steps.
-      if case .unreachable = error { throw .objected(error.reasons) }
-      throw error
+    if let files = try FilesOfAllNodes(for: edit, request, context, mode, isRepeated: true) {
+      return try files.checkSeries(edit)
     }
     try check.refuse(edit, asksMachine: true)
   }
