@@ -36,6 +36,9 @@ public struct ClusterPage: Sendable {
   let drawing: Drawing
   let change: Change?
 
+  /// The nodes that are offline and the links that are down, one clause each.
+  private let outages: [String]
+
   /// The time at which the page was made, in words.
   let time: String
 
@@ -51,6 +54,7 @@ public struct ClusterPage: Sendable {
     self.change = change
     self.time = time
     drawing = Drawing(configuration, state: state)
+    outages = Self.outages(in: drawing)
   }
 
   /// The page as HTML; making it takes as long as making a `QuorumSurvey`.
@@ -98,8 +102,7 @@ public struct ClusterPage: Sendable {
     ].compactMap(\.self)
   }
 
-  /// The nodes that are offline and the links that are down, one clause each.
-  private var outages: [String] {
+  private static func outages(in drawing: Drawing) -> [String] {
     drawing.nodes.flatMap { node -> [String] in
       if node.presence == .away { return ["\(node.label) is offline"] }
       return zip(drawing.links, node.stations).compactMap { link, station in

@@ -24,6 +24,11 @@ struct OfflineNodesOfChange {
     isSharedFileDue = open.contains { $0.isSharedFileDue == true }
   }
 
+  /// Returns true if the shared file is due, and can't be written for lack of quorum.
+  func awaitsQuorum(_ state: ClusterState?) -> Bool {
+    isSharedFileDue && state?.quorum?.isQuorate == false
+  }
+
   /// Closes the change on the members that have it open; throws if one can't record why.
   func close(on group: [NodeConnection]) throws(SafeEditError) {
     for (node, answer) in group.ask(.excuseOfflineNodes(entry: entry), within: .seconds(20))
@@ -38,7 +43,7 @@ struct OfflineNodesOfChange {
     let names = list(nodes.sorted().map(live.label(of:)))
     let verb = nodes.count == 1 ? "is" : "are"
     var commands: [ShellCommand] = ["corosync-edit recover --force members"]
-    if isSharedFileDue, let quorum = state?.quorum, !quorum.isQuorate {
+    if awaitsQuorum(state), let quorum = state?.quorum {
       commands.insert("corosync-edit quorum expected \(quorum.totalVotes.description)", at: 0)
     }
     return Objection(

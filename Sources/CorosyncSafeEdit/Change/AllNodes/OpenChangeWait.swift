@@ -52,7 +52,6 @@ struct OpenChangeWait: UsesEditContext {
       }
       if isAtRest(views) {
         // The guards have nothing left to do, and can end as soon as all nodes know this.
-
         if !open.isNew || guarded.refusals(of: .stands, about: open.entry).isEmpty {
           _ = guarded.refusals(of: .told, about: open.entry)
         }
@@ -74,8 +73,8 @@ struct OpenChangeWait: UsesEditContext {
     // A node that the change has cut off needs this long to roll back and rejoin.
     guard time >= ChangeGuard.margin else { return }
     let state = try clusterState()
-    let lacksQuorum = offline.isSharedFileDue && state?.quorum?.isQuorate == false
-    guard options.forced.contains(Preflight.Check.members.rawValue), !lacksQuorum else {
+    guard options.forced.contains(Preflight.Check.members.rawValue), !offline.awaitsQuorum(state)
+    else {
       throw .objected([offline.objection(in: try liveConfiguration(), state)])
     }
     if !offline.isSharedFileDue { try offline.close(on: group) }
@@ -95,8 +94,7 @@ struct OpenChangeWait: UsesEditContext {
     let limit = options.lockLimit + options.proofLimit + .seconds(10)
     for (node, answer) in group.ask(.look, within: limit) {
       guard case .view(let view) = answer else {
-        let reason = answer.refusal ?? "another program is working on its file"
-        throw .nodeRefused(node.label, reason: reason)
+        throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.busyMessage)
       }
       views.append((node, view))
     }

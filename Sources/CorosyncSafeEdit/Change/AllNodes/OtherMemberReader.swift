@@ -53,7 +53,7 @@ struct OtherMemberReader: UsesEditContext {
     }
     let silent = views.filter { $0.answer.view == nil }.map { node, answer in
       UnreachableNode(
-        label: node.label, reason: answer.refusal ?? "another program is working on its file",
+        label: node.label, reason: answer.refusal ?? NodeAnswer.busyMessage,
         advice: nil, isReached: true)
     }
     return (nodes, missing + silent)

@@ -147,7 +147,7 @@ extension RestartClusterJob {
     } else {
       let (live, state) = try context.cluster()
       func parse(_ bytes: Data) -> Configuration {
-        Configuration(Document(ofClusterNode: Array(bytes), release: live.document.release))
+        Configuration(live.document.withContent(Array(bytes)))
       }
       let wanted = parse(file)
       let preflight = RestartPreflight(

@@ -29,6 +29,9 @@ indirect enum NodeAnswer: Codable, Hashable, Sendable {
   /// True if the request was carried out.
   var isDone: Bool { if case .done = self { true } else { false } }
 
+  /// The message for ``busy``.
+  static let busyMessage = "another program is working on its file"
+
   /// The message for an answer that does not fit the request.
   static let makesNoSense = "it gave an unexpected answer"
 }
