@@ -6,7 +6,9 @@ import Testing
 /// The folders of the module use each other in one direction.
 struct LayerTests {
   /// A folder may use only the types of those before it.
-  private static let layers = ["Host", "Cluster", "Remote", "Change", "Doctor", "Jobs", "Agent"]
+  private static let layers = [
+    "Host", "Cluster", "Remote", "Change", "Doctor", "Jobs", "Agent", "EntryPoints",
+  ]
   private static let module = "Sources/CorosyncSafeEdit"
 
   @Test func `every folder is a layer`() throws {

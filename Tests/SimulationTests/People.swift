@@ -160,7 +160,7 @@ struct Person: EditObserver {
 
   /// Declines a harmful change after the warning that it can't be rolled back.
   func confirm(_ edit: PreparedEdit) -> Bool {
-    edit.caveats.isEmpty || world.state.withLock { $0.harm == nil }
+    edit.delivery.promisesRollback || world.state.withLock { $0.harm == nil }
   }
 
   func confirm(_ migration: PreparedMigration) -> Bool { true }

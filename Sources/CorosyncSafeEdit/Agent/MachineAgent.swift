@@ -49,6 +49,7 @@ package struct MachineAgent {
       _ = try machine.putPacemakerAside()
       return .done(doubts: try take(new))
     case .leave: return .done(doubts: try putFilesAside())
+    case .machine(.look(_, _, onlyTurn: true), _): return TurnLock.isHeld(in: state) ? .busy : nil
     case .machine(let task, let run):
       let isRecord = if case .record = task { true } else { false }
       return try folder.exclusively(makingFolder: isRecord) {
@@ -75,7 +76,7 @@ package struct MachineAgent {
 
   private func perform(_ task: MachineTask) throws -> NodeAnswer? {
     switch task {
-    case .look(let services, let keys): return .machine(try look(services, keys))
+    case .look(let services, let keys, _): return .machine(try look(services, keys))
     case .record(let record, let replaced):
       if let own = try folder.record(), own.id != replaced || own.id == record.id {
         try require(record.run)
@@ -137,14 +138,14 @@ package struct MachineAgent {
 
   /// Returns true if a change of the file is unfinished; throws if the journal can't be read.
   private func hasOpenChange() throws -> Bool {
-    let journal: Journal
+    let store: ConfigurationStore
     do {
-      journal = try live().store.journal
+      store = try live().store
     } catch .call(let failure) where failure.errno == .noSuchFileOrDirectory {
       // A new machine has no corosync.conf.
       return false
     }
-    return try !journal.list().openEntries.isEmpty
+    return try !store.openEntries().isEmpty
   }
 
   private func look(_ services: [SystemService], _ keys: [String]) throws -> JobMachineState {

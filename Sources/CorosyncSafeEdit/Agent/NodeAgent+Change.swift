@@ -20,7 +20,7 @@ extension NodeAgent {
       command: staging.command, oldVersion: old.versionText, newVersion: new.versionText,
       wayBackVersion: wayBack.versionText, user: staging.user, login: staging.login,
       members: staging.members
-    ).inJob(staging.job)
+    ).inJob(staging.job, step: staging.step)
     let lock = try store.lock(waiting: editor.options.lockLimit)
     defer { lock.release() }
     if let open = try editor.openEntries().first { throw SafeEditError.busy(open) }

@@ -153,7 +153,7 @@ package final class NodeAgent {
 
   private func answer(to task: NodeTask) throws -> NodeAnswer {
     switch task {
-    case .look: return .view(try look())
+    case .look(let isDryRun): return .view(try look(isDryRun: isDryRun == true))
     case .sendKey:
       guard let path = Configuration(Document(try store.read().bytes)).keyPath else {
         throw NodeRefusal("its configuration uses no key file")
@@ -217,12 +217,12 @@ package final class NodeAgent {
 // MARK: Before anything is written
 
 extension NodeAgent {
-  private func look() throws -> NodeFileAndOpenChanges {
+  private func look(isDryRun: Bool) throws -> NodeFileAndOpenChanges {
     let editor = editor(proof: .seconds(30))
     let open = try editor.openEntries().first(where: \.isOfAllNodes)
-    if let open {
+    if let open, !isDryRun {
       try watch(over: open.id)
-    } else {
+    } else if !isDryRun {
       try ChangeRecovery(context: editor.context, mode: editor.mode)
         .finishOpenChanges()
     }

@@ -45,8 +45,9 @@ package struct ChangesOfOneCommand {
     if let job = entry.change.job ?? first.change.job {
       return entry.change.job == job && first.change.job == job
     }
-    if let next = SeriesStepJournalCommand(entry.change.command) {
-      return step?.purpose == next.purpose && !next.isFirst
+    if let next = entry.change.seriesStep {
+      guard step?.purpose == next.purpose else { return false }
+      return !next.isFirst || journal.ends(entry, rest.last ?? first)
     }
     guard entry.change.command == command else { return false }
     // Earlier builds recorded no jobs.
@@ -57,7 +58,7 @@ package struct ChangesOfOneCommand {
   package var entries: [JournalEntry] { [first] + rest }
 
   /// The step that the first entry has made; nil if it is no step of a series.
-  private var step: SeriesStepJournalCommand? { .init(first.change.command) }
+  private var step: Change.Step? { first.change.seriesStep }
 
   /// The command, without the number of a step.
   package var command: String { step?.purpose ?? first.change.command }
@@ -87,35 +88,4 @@ package struct ChangesOfOneCommand {
     else { return true }
     return Document(old).unversionedBytes != Document(new).unversionedBytes
   }
-}
-
-/// The command that the journal records for a step of a series.
-struct SeriesStepJournalCommand {
-  private static let mark = " (step "
-  private static let undo = "undo \""
-
-  /// The command that began the series.
-  let purpose: String
-
-  /// True if the command makes the first step.
-  let isFirst: Bool
-
-  static func text(for step: SeriesStep, of purpose: String) -> String {
-    let title = step.isUndone ? "\(undo)\(step.title)\"" : step.title
-    return "\(purpose)\(mark)\(step.number) of \(step.count): \(title))"
-  }
-
-  /// Returns nil if the command is not that of a step.
-  init?(_ text: String) {
-    guard text.hasSuffix(")"), let mark = text.ranges(of: Self.mark).last else { return nil }
-    let words = text[mark.upperBound...].split(separator: " ", maxSplits: 3)
-    guard words.count == 4, let number = Int(words[0]), words[1] == "of" else { return nil }
-    purpose = String(text[..<mark.lowerBound])
-    isFirst = number == 1 && !words[3].hasPrefix(Self.undo)
-  }
-}
-
-extension Document {
-  /// The content with `config_version` 0, so that contents can be compared without that number.
-  var unversionedBytes: [UInt8] { (try? SetConfigVersion(0).apply(to: self).bytes) ?? bytes }
 }

@@ -91,6 +91,16 @@ extension UsesEditContext {
       && (state?.joined.count ?? 0) > 1
   }
 
+  var jobFolder: JobFolder { JobFolder(in: store.journal.directory, clock: clock) }
+
+  /// Throws if a job is on record to which the changes of this editor don't belong.
+  func refuseDuringJob() throws(SafeEditError) {
+    guard context.daemon != nil else { return }
+    let record = try rethrowing(jobFolder.record()) { .objected([Objection($0)]) }
+    guard let record, record.id != options.job else { return }
+    throw .objected([UnfinishedJob(record, isRunning: jobFolder.hasRunner).objection])
+  }
+
   /// Throws if a running daemon uses the file, and this program can't ask it.
   ///
   /// A change would reach only this node, and the others would stop at their next start.

@@ -13,6 +13,12 @@ public protocol EditObserver: Sendable {
   /// Returns true to start a change in steps that passes all checks.
   func confirm(_ migration: PreparedMigration) -> Bool
 
+  /// Returns true to make a restart that was not announced in ``PreparedEdit/restartNotes``.
+  ///
+  /// By default, it asks ``confirm(_:)-(PreparedEdit)`` if the restart changes the file, and
+  /// otherwise agrees. A dry run calls it too.
+  func confirmRestart(_ restart: PreparedRestart) -> Bool
+
   /// Returns true to make the next step, after the cluster has been seen to run all previous ones.
   func goOn(with step: SeriesStep) -> Bool
 
@@ -24,6 +30,12 @@ public protocol EditObserver: Sendable {
   /// If the program ends after this call, it leaves an unfinished change.
   func willWrite()
 
+  /// Called when the file is as requested, before the nodes are asked if they need a restart.
+  func willRestart(after outcome: FileOutcome)
+
+  /// Called before the change waits for the end of another command, which runs on `machine`.
+  func willWait(forCommandOn machine: String)
+
   /// The reason to give up the change, as one clause; nil to continue.
   ///
   /// The editor reads this before it writes the file, while the cluster loads the new content, and
@@ -33,7 +45,15 @@ public protocol EditObserver: Sendable {
 
 extension EditObserver {
   public func confirm(_ edit: PreparedEdit, on nodes: [String]) -> Bool { confirm(edit) }
+  public func confirmRestart(_ restart: PreparedRestart) -> Bool {
+    restart.edit.map(confirm) ?? true
+  }
+
   public func willWrite() {}
+
+  public func willRestart(after outcome: FileOutcome) {}
+
+  public func willWait(forCommandOn machine: String) {}
   public var interruption: String? { nil }
 }
 
@@ -111,7 +131,7 @@ struct AutoConfirmingObserver: EditObserver {
 
   func report(_ event: EditEvent) {
     switch event {
-    case .reached where isPartOfChange, .written where isPartOfChange: break
+    case .written where isPartOfChange: break
     default: base.report(event)
     }
   }

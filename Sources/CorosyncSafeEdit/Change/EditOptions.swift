@@ -11,8 +11,14 @@ public struct EditOptions: Sendable {
   /// An unfinished earlier change is loaded and verified in any case.
   public var isLoaded = true
 
-  /// True to make all checks and write nothing.
+  /// True to make all checks, on all nodes, and write nothing.
   public var isDryRun = false
+
+  /// True if a dry run only makes the new content, and checks it on this node.
+  package var isPreview = false
+
+  /// False if the contents of a job add and remove ``ShortTimers`` themselves.
+  var managesShortTimers = true
 
   /// The time limit to wait for a lock, and for another program's change to end.
   public var lockLimit: Duration = .seconds(30)

@@ -59,10 +59,10 @@ extension EditOutcome {
       nodes: nodes, state: state, warnings: warnings)
   }
 
-  /// Returns the same outcome with more warnings.
+  /// Returns the same outcome with more warnings, each of them once.
   func adding(_ more: [String]) -> EditOutcome {
     var outcome = self
-    outcome.warnings += more
+    outcome.warnings = (warnings + more).uniqued()
     return outcome
   }
 }

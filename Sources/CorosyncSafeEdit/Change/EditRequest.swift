@@ -31,6 +31,9 @@ public struct EditRequest: Sendable {
   /// The meaning of the `config_version` in the content of ``Content/candidate(_:base:)``.
   package var versionRole = ConfigVersionTreatment.content
 
+  /// The link that the operations move, with its new addresses; nil for other changes.
+  package var movedLink: (link: LinkNumber, addresses: LinkAddresses)?
+
   /// True if the user sets `config_version`.
   var setsVersion: Bool {
     guard case .operations(let operations) = content else { return false }

@@ -5,12 +5,11 @@ protocol FilesToChange {
   /// The names of the nodes that have one of the files each; empty for a single file.
   var nodes: [String] { get }
 
-  /// Returns the change as it must be made for all files, of which `draft` has seen only one.
-  ///
-  /// `isNeeded` is false if all files have its content already.
-  func compare(
-    with draft: PreparedEdit
-  ) throws(SafeEditError) -> (edit: PreparedEdit, isNeeded: Bool)
+  /// Compares all files with a change that was prepared from only one of them.
+  func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison
+
+  /// Tells the observer which nodes were reached.
+  func announce(_ edit: PreparedEdit)
 
   /// Throws the objections of the other nodes; returns a warning for each that could not be asked.
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String]
@@ -23,6 +22,18 @@ protocol FilesToChange {
   /// Waits until the program that was faster has finished, and keeps the connections for the next
   /// attempt.
   func waitForOtherChange() throws(SafeEditError)
+}
+
+/// What the other nodes' files and records mean for a change.
+indirect enum FileComparison {
+  /// The change can be made as it was prepared.
+  case asExpected
+
+  /// All files have the content already.
+  case unchanged(PreparedEdit)
+
+  /// The change had to be prepared again, and may have objections now.
+  case revised(PreparedEdit)
 }
 
 /// A change that has replaced files; it must be kept or rolled back.

@@ -13,6 +13,9 @@ struct PerChangeOptions: Sendable {
   /// The series of which the change is a step; nil for a single change.
   var series: ChangeSeries?
 
+  /// The place of the change in that series.
+  var step: Change.Step?
+
   /// True if links that don't connect are only a warning.
   var acceptsDeadLinks = false
 

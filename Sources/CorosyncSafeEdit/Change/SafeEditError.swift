@@ -134,6 +134,13 @@ extension SafeEditError {
     .edit(.refused(reason, instead: instead))
   }
 
+  /// Returns the error for a complete content that another program's change has made outdated.
+  static func changedMeanwhile(base: [UInt8], live: Snapshot) -> SafeEditError {
+    .staleCandidate(
+      base: base, live: live,
+      reason: "the file was changed by someone else while this change was made")
+  }
+
   /// The reasons of the error, without its result; never empty.
   package var reasons: [Objection] {
     switch self {

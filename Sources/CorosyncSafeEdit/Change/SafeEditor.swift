@@ -56,19 +56,17 @@ extension SafeEditor {
     return try run(EditRequest(.operations(operations), command: command, user: geteuid()))
   }
 
-  /// Makes a change.
+  /// Makes a change, like ``apply(_:allowing:)`` without ``ChangeMethods``.
   ///
   /// - Parameter request: The change.
   /// - Returns: The result, which includes problems after the file was replaced.
   /// - Throws: ``SafeEditError`` if the file was not replaced.
   public func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
-    // A node that missed steps of a series gets its file from the others, even if the series is
-    // unfinished.
-    if !options.isDryRun, !options.unifiesFiles {
-      try refuseDuringJob()
-      try refuseDuringSeries()
+    guard case .single(let outcome) = try RouteRunner(context: context, methods: []).run(request)
+    else {
+      preconditionFailure("only a change that may take steps ends as a series")
     }
-    return try EncryptionChangeRunner(context: context, mode: mode).run(request)
+    return outcome
   }
 
   /// Makes the new content from the current file, and checks it without writing anything.
@@ -91,8 +89,13 @@ extension SafeEditor {
   /// An unfinished series with the same result is continued. Throws ``SafeEditError`` if nothing
   /// was written.
   public func runInSteps(_ request: EditRequest) throws(SafeEditError) -> SeriesOutcome? {
-    if !options.isDryRun { try refuseDuringJob() }
-    return try SeriesStarter(context: context, mode: mode).run(request)
+    try refuseDuringJob()
+    if !options.isDryRun { try ChangeRecovery(context: context, mode: mode).finishOpenChanges() }
+    if try openSeries().isEmpty, try Route.linkSteps(of: prepare(request)) == nil { return nil }
+    guard
+      case .series(let outcome) = try RouteRunner(context: context, methods: .steps).run(request)
+    else { return nil }
+    return outcome
   }
 
   /// Makes all members load their current files, and waits until the cluster runs them.
@@ -159,7 +162,7 @@ extension SafeEditor {
   public func resume(
     _ series: ChangeSeries, _ direction: SeriesDirection
   ) throws(SafeEditError) -> SeriesOutcome {
-    try SeriesStarter(context: context, mode: mode).resume(series, direction)
+    try SeriesDriver(context: context, mode: mode).resume(series, direction)
   }
 
   /// Throws if a series of changes is unfinished.
@@ -180,16 +183,6 @@ extension SafeEditor {
     } catch {
       throw error as? SafeEditError ?? .objected([Objection(error)])
     }
-  }
-
-  private var jobFolder: JobFolder { JobFolder(in: store.journal.directory, clock: clock) }
-
-  /// Throws if a job is on record to which the changes of this editor don't belong.
-  private func refuseDuringJob() throws(SafeEditError) {
-    guard context.daemon != nil else { return }
-    let record = try rethrowing(jobFolder.record()) { .objected([Objection($0)]) }
-    guard let record, record.id != options.job else { return }
-    throw .objected([UnfinishedJob(record, isRunning: jobFolder.hasRunner).objection])
   }
 
   /// Returns the change of this file that waits for the user's confirmation; nil if there is none.
@@ -310,18 +303,6 @@ extension SafeEditor {
 
   /// Throws if a running daemon uses the file, and this program can't ask it.
   package func refuseIfDaemonCannotBeAsked() throws(SafeEditError) { try requireAskableDaemon() }
-
-  /// Makes a change that the user has confirmed, without the timers of ``ShortTimers``.
-  func runOnce(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
-    try SingleChange(context: context, mode: mode).run(request)
-  }
-
-  /// Returns the change of the encryption that left its short timers in the file; nil if there is none.
-  func interruptedEncryptionChange(leaving live: Configuration) -> (
-    command: String, before: Configuration
-  )? {
-    EncryptionChangeRunner(context: context, mode: mode).interrupted(leaving: live)
-  }
 
   /// Returns a function that gives the identity of a node of the live file.
   func identities() -> (Node) -> ExpectedNodeIdentity {

@@ -74,15 +74,7 @@ struct JobFolder: Sendable {
   // MARK: Locks
 
   /// True if a program on this machine runs a job, or if its lock can't be tested.
-  var hasRunner: Bool {
-    do {
-      let file = try files.open(path.appending("runner"), for: .reading)
-      defer { files.close(file) }
-      return try !files.tryLock(file, shared: true)
-    } catch {
-      return error.errno != .noSuchFileOrDirectory
-    }
-  }
+  var hasRunner: Bool { (try? files.isLocked(path.appending("runner"))) ?? true }
 
   /// Runs `body` as the only runner of jobs on this machine; returns nil if there is another one.
   func asRunner<Value>(_ body: () throws -> Value) throws -> Value? {

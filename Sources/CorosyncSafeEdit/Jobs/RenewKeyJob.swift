@@ -140,7 +140,7 @@ extension RenewKeyJob {
   private static func contents(
     of live: Configuration, _ key: TemporaryKeyFilePath, _ editor: SafeEditor
   ) throws(EditError) -> [Data] {
-    let before = editor.interruptedEncryptionChange(leaving: live)?.before
+    let before = InterruptedEncryptionChange(leaving: live, in: editor.store)?.before
     let protection = ShortTimers(insteadOf: before ?? live)
     let former = live.totem.crypto.keyFile?.value
     let during =

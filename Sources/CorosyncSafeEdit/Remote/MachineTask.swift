@@ -3,7 +3,9 @@ import FoundationEssentials
 /// A request that any machine can carry out, even if it is not a node; keys are never printed.
 enum MachineTask: Codable, Hashable, Sendable {
   /// Return the ``JobMachineState``, with these services and key files.
-  case look(services: [SystemService] = [], keys: [String] = [])
+  ///
+  /// With `onlyTurn`, answer at once: `busy` if a command has the ``TurnLock``, and otherwise `done`.
+  case look(services: [SystemService] = [], keys: [String] = [], onlyTurn: Bool? = nil)
 
   /// Write the record of a job, if the machine has none, an older one of it, or that of `replaced`.
   case record(JobRecord, replaced: String?)

@@ -82,8 +82,15 @@ extension NodeReach {
   /// The user is not asked for passwords.
   func reports(of destinations: [MachineToReach]) -> [Result<JoinReadinessReport, UnreachableNode>]
   {
+    machinesWithoutPassword(at: destinations).map { $0.map(\.report) }
+  }
+
+  /// Connects to other machines without asking the user for passwords.
+  func machinesWithoutPassword(at destinations: [MachineToReach]) -> [Result<
+    ReachedMachine, UnreachableNode
+  >] {
     let connections = answers(of: destinations.map { $0.asked(as: .machine) })
-    return zip(destinations, connections).map(reachedMachine).map { $0.map(\.report) }
+    return zip(destinations, connections).map(reachedMachine)
   }
 
   private func reachedMachine(

@@ -65,6 +65,7 @@ extension JournalEntry {
     text.append("login", change.login?.utf8)
     text.append("undoes", change.undoes?.description.utf8)
     text.append("job", change.job?.utf8)
+    change.step?.append(to: &text)
     text.append("members", change.members?.map { String($0) }.joined(separator: " ").utf8)
     text.append("deadline", deadline?.description.utf8)
     process.append(to: &text)
@@ -116,6 +117,7 @@ extension Change {
         return ids.count == words.count ? ids : nil
       })
     job = text.text("job")
+    step = try Step(text)
   }
 }
 
@@ -157,10 +159,14 @@ public struct Change: Hashable, Sendable {
   /// The id of the job to which the change belongs; nil for none.
   package var job: String?
 
-  /// Returns this change as a part of a job, or of none.
-  package func inJob(_ job: String?) -> Change {
+  /// The place of the change in a series; nil for other changes, and in entries of earlier releases.
+  package var step: Step?
+
+  /// Returns this change as a part of a job and of a series, or of none.
+  package func inJob(_ job: String?, step: Step? = nil) -> Change {
     var change = self
     change.job = job
+    change.step = step
     return change
   }
 

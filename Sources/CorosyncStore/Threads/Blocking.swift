@@ -6,6 +6,7 @@ import Synchronization
 /// The program's main function is synchronous because an asynchronous one starts more slowly.
 /// The work needs a free thread of Swift's pool, so not all of these may wait here at once.
 /// Another executor would not help, because Subprocess starts tasks of its own in that pool.
+/// So the `async` entry points of the libraries leave the pool before they get here.
 package func blocking<Value: Sendable, Failure>(
   _ work: @Sendable @escaping () async throws(Failure) -> Value
 ) throws(Failure) -> Value {

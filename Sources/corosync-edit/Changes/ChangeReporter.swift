@@ -22,9 +22,27 @@ struct ChangeReporter: EditObserver {
   /// The signals that can interrupt the change; nil if none are handled.
   var signals: StopSignals?
 
+  /// Prints the result of a change before the restart that follows it.
+  var showFileOutcome: @Sendable (FileOutcome) -> Void = { _ in }
+
   var interruption: String? { signals?.reason }
 
   func willWrite() { signals?.willWrite() }
+
+  func willWait(forCommandOn machine: String) {
+    console.note("waiting for another corosync-edit command on \(escaped(machine)) to finish")
+  }
+
+  func willRestart(after outcome: FileOutcome) {
+    showFileOutcome(outcome)
+    signals?.mayEnd(saying: [ChangeOutcomePrinter.stateBeforeRestart])
+  }
+
+  func confirmRestart(_ restart: PreparedRestart) -> Bool {
+    let question = restart.edit == nil ? "Restart?" : "Stop all nodes for this?"
+    return JobPrinter(path: path, console: console)
+      .confirm(restart.edit, notes: restart.notes, asking: isConfirmed ? nil : question)
+  }
 
   func confirm(_ migration: PreparedMigration) -> Bool {
     console.note(notes(before: migration.edit) + connectionAdvice(migration.edit))
@@ -43,8 +61,18 @@ struct ChangeReporter: EditObserver {
   }
 
   private func notes(before edit: PreparedEdit) -> [String] {
-    (edit.state == nil ? [] : Workloads.here().note) + beforehand
-      + edit.caveats.map { "warning: \($0)" }
+    var notes: [String] = []
+    if edit.state != nil { notes += Workloads.here().note }
+    // These are about a cluster that keeps running.
+    if edit.delivery != .whileStopped { notes += beforehand }
+    notes += edit.restartNotes.map { "then: \($0)" }
+    notes += edit.delivery.warnings.map { "warning: \($0)" }
+    if edit.usesShortTimers {
+      notes.append(
+        "note: short timers keep slow nodes in the cluster while the encryption changes; they are "
+          + "removed afterwards")
+    }
+    return notes
   }
 
   func goOn(with step: SeriesStep) -> Bool {
@@ -57,11 +85,7 @@ struct ChangeReporter: EditObserver {
 
   private func ask(_ edit: PreparedEdit, _ question: String) -> Bool {
     console.note(notes(before: edit))
-    if edit.addsShortTimers {
-      console.note(
-        "note: short timers keep slow nodes in the cluster while the encryption changes; they are "
-          + "removed afterwards")
-    }
+
     let text = PreparedChangeText(edit: edit, path: path)
     if isConfirmed {
       guard console.format == .text else { return true }

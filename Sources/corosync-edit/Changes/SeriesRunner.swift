@@ -23,8 +23,8 @@ struct SeriesRunner {
     }
   }
 
-  /// Shows the result of a series as text; throws the exit code unless it succeeded.
-  func show(_ outcome: SeriesOutcome) throws {
+  /// Shows the result of a series as text.
+  func show(_ outcome: SeriesOutcome) {
     let text = SeriesText(
       outcome: outcome, path: workspace.path, forced: editor.options.forced)
     if console.format == .text {
@@ -44,7 +44,7 @@ struct SeriesRunner {
     default: console.complain(outcome.reasons.map { "error: \($0)" })
     }
     console.complain(text.advice)
-    try outcome.exitStatus.throwUnlessDone()
+
   }
 
   /// Shows the remaining steps, with the lines that each one changes.

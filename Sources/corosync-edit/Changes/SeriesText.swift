@@ -67,7 +67,8 @@ struct SeriesText {
   }
 
   var advice: [String] {
-    switch outcome.ending {
+    if outcome.wasDiscarded { return [] }
+    return switch outcome.ending {
     case .completed, .unconfirmed, .dryRun, .dropped, .overtaken: []
     case .stopped(let error): Self.advice(overriding: forced.union(error.forcible))
     case .paused, .failed: Self.advice(overriding: forced)

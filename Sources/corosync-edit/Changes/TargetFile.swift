@@ -6,7 +6,7 @@ import CorosyncStore
 import SystemPackage
 
 /// The configuration file that a command works on, with its store and the cluster that runs it.
-final class TargetFile {
+final class TargetFile: Sendable {
   private let live: StoreAndDaemon
   let release: Release
 
@@ -53,6 +53,17 @@ final class TargetFile {
       .files, "only root can read the history of \(escaped(path)); run the command with sudo")
   }
 
+  /// Throws unless the command can reach all members of a running cluster, as a job must.
+  func requireAllNodes(isHere: Bool = false) throws {
+    if let reason = reasonForNoCluster {
+      throw CommandError(.daemon, "\(reason); run this on a member of the cluster")
+    }
+    if isHere || NodeReach.isSwitchedOff, try configuration().nodes.count > 1 {
+      throw CommandError(
+        .refused, "this command needs all nodes; leave out --here and COROSYNC_EDIT_HERE")
+    }
+  }
+
   /// The recorded change with this id; throws if there is none.
   func entry(_ id: EntryID) throws -> JournalEntry {
     let listing = try store.journal.list()
@@ -63,18 +74,17 @@ final class TargetFile {
   }
 
   /// Returns the editor that changes the file, with the rules of the corosync release in use.
-  func editor(
-    _ options: EditOptions = EditOptions(), isConfirmed: Bool = false, asksAtEachStep: Bool = false,
-    beforehand: [String] = [], signals: StopSignals? = nil
-  ) -> SafeEditor {
+  func editor(_ options: EditOptions, observer: ChangeReporter) -> SafeEditor {
     var options = options
     options.release = release
-    return live.editor(
+    return live.editor(options, observer: observer)
+  }
+
+  /// Returns an editor that shows its progress.
+  func editor(_ options: EditOptions = EditOptions(), signals: StopSignals? = nil) -> SafeEditor {
+    editor(
       options,
-      observer: ChangeReporter(
-        path: path, isConfirmed: isConfirmed, console: console, asksAtEachStep: asksAtEachStep,
-        beforehand: beforehand, mayWait: options.reach != nil && options.confirmWithin == nil,
-        signals: signals))
+      observer: ChangeReporter(path: path, isConfirmed: false, console: console, signals: signals))
   }
 }
 

@@ -133,10 +133,10 @@ struct CreateCommand: CommandWithConsole {
       reach: ssh.reach(for: console), forced: force, limit: proof.limit, isDryRun: dryRun)
     let reporter = try JobReporter(options, nil, console, isConfirmed: yes)
     let job = try reporter.prepare(.createCluster(new), asking: "Start the cluster?")
-    if dryRun { return try reporter.show(try reporter.run(job), adding: [json(new)]) }
+    if dryRun { return try reporter.printer.show(try reporter.run(job), adding: [json(new)]) }
     guard let bytes = job.clusterKey else { throw CommandError(.files, "the key can't be read") }
     let outcome = try writingFiles(of: new, key: bytes) { try reporter.run(job) }
-    try reporter.show(outcome, adding: [json(new)])
+    try reporter.printer.show(outcome, adding: [json(new)])
   }
 
   func validate() throws {

@@ -68,7 +68,10 @@ struct RecoverCommand: CommandWithOutputOptions {
     let outcome = try worst == 0 ? series.map { try runner.resume($0, direction) } : nil
     let json: JSONObject = ["changes": recoveries, "series": outcome, "keptCopies": copies]
     try console.printIfJSON(json)
-    if let outcome { try runner.show(outcome) }
+    if let outcome {
+      runner.show(outcome)
+      try outcome.exitStatus.throwUnlessDone()
+    }
     if worst != 0 {
       if series != nil { console.complain(SeriesText.advice) }
       throw ExitCode(worst)
@@ -86,14 +89,17 @@ struct RecoverCommand: CommandWithOutputOptions {
     let json: JSONObject = ["changes": [String](), "keptCopies": [String](), "job": outcome]
     try console.printIfJSON(json)
     guard let outcome else { return }
-    reporter.showText(outcome)
+    reporter.printer.showText(outcome)
     if !successes.contains(outcome.exitStatus) { throw outcome.exitStatus.code }
   }
 
   /// With `--back`, what was rolled back counts as a success.
   private var successes: [ExitStatus] { back ? [.done, .rolledBack] : [.done] }
 
-  private var direction: SeriesDirection { back ? .back : keep ? .stay : .onward }
+  private var direction: SeriesDirection {
+    if back { return .back }
+    return keep ? .stay : .onward
+  }
 
   private func show(_ recovery: Recovery) {
     console.output("change \(recovery.entry.id): \(recovery.summary)")

@@ -215,7 +215,7 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
       }
     }
     return runsOld
-      && group.ask(.look, within: Self.stepLimit).allSatisfy {
+      && group.ask(.look(), within: Self.stepLimit).allSatisfy {
         $0.answer.view?.file.elementsEqual(edit.snapshot.bytes) == true
       }
   }
@@ -249,7 +249,7 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
 
   /// Returns the file and record of each node; a lost node is asked again with a new connection.
   private func views() -> [(node: NodeConnection, view: NodeFileAndOpenChanges?, isLost: Bool)] {
-    let views = group.ask(.look, within: .seconds(5)).map {
+    let views = group.ask(.look(), within: .seconds(5)).map {
       (node: $0.node, view: $0.answer.view, isLost: $0.answer.view == nil)
     }
     let lost = Set(views.filter(\.isLost).map(\.node.node))
@@ -258,7 +258,7 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
     }
     let again = reach.connect(
       to: edit.live.nodes(in: lost), from: local, state: store.journal.directory.path
-    ).group.ask(.look, within: .seconds(15))
+    ).group.ask(.look(), within: .seconds(15))
     return views.map { node, seen, isLost in
       (node, seen ?? again.first { $0.node.node == node.node }?.answer.view, isLost)
     }

@@ -11,9 +11,6 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   private let request: EditRequest
   private let group: [NodeConnection]
 
-  /// True if an earlier attempt has reported the nodes.
-  private let isRepeated: Bool
-
   /// The number of the change, which no node has used yet.
   private var number = 1
 
@@ -23,8 +20,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   /// Starts the agents; returns nil if the change replaces only this node's file.
   init?(
     for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext,
-    _ mode: PerChangeOptions,
-    isRepeated: Bool
+    _ mode: PerChangeOptions
   ) throws(SafeEditError) {
     let members = OtherMemberReader(context: context)
     let nodes = members.nodes(changedBy: draft)
@@ -34,7 +30,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     guard missing.isEmpty else { throw .unreachable(missing, draft) }
     if let reason = context.observer.interruption { throw .interrupted(reason) }
     (self.context, self.mode, self.request, self.group) = (context, mode, request, group)
-    self.isRepeated = isRepeated
+
   }
 
   private var preparation: ChangePreparation { ChangePreparation(context: context, mode: mode) }
@@ -42,9 +38,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
 
   var nodes: [String] { group.map(\.label) }
 
-  func compare(
-    with draft: PreparedEdit
-  ) throws(SafeEditError) -> (edit: PreparedEdit, isNeeded: Bool) {
+  func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison {
     let views = try wait.states(of: group)
     try SeriesRecordKeeper(context: context)
       .refuseDuringOtherSeries(than: mode.series, on: Array(zip(group, views)))
@@ -55,19 +49,17 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       try clusterState() == draft.state
       && views.allSatisfy { $0.file.elementsEqual(draft.snapshot.bytes) }
       && (draft.candidate.configVersion ?? 0) > usedVersion
-    var edit = isCurrent ? draft : try preparation.prepare(request, above: usedVersion)
-    if edit.isUnchanged {
-      if views.allSatisfy({ $0.file.elementsEqual(edit.bytes) }) { return (edit, false) }
-      edit = try preparation.prepare(
-        raisingVersion(of: edit, above: usedVersion), above: usedVersion)
-    }
-    guard edit.objections.isEmpty else { throw .refused(edit) }
-    if !isRepeated {
-      let haveOneFile = views.allSatisfy { $0.file == views.first?.file }
-      observer.report(
-        .reached(nodes, version: edit.live.configVersion, haveOneFile: haveOneFile))
-    }
-    return (edit, true)
+    if isCurrent { return draft.isUnchanged ? .unchanged(draft) : .asExpected }
+    let edit = try preparation.prepare(request, above: usedVersion)
+    guard edit.isUnchanged else { return .revised(edit) }
+    if contents == [Data(edit.bytes)] { return .unchanged(edit) }
+    let raise = try raisingVersion(of: edit, above: usedVersion)
+    return .revised(try preparation.prepare(raise, above: usedVersion))
+  }
+
+  func announce(_ edit: PreparedEdit) {
+    observer.report(
+      .reached(nodes, version: edit.live.configVersion, haveOneFile: contents.count == 1))
   }
 
   /// Returns a change of only `config_version`, for nodes whose files differ from this one's.
@@ -82,6 +74,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   }
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
+    // Every node would repeat these objections.
+    try IntermediateFileCheck(context: context, mode: mode).refuse(edit, asksMachine: false)
     // These hazards don't apply if all nodes change at the same time and use the same key file.
     let forced = mode.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
     let candidate = CandidateForNode(
@@ -103,13 +97,6 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     }
     if !all.isEmpty { throw .objected(all) }
     return []
-  }
-
-  /// Checks all steps of a series on all nodes, and keeps the connections for the first one.
-  func checkSeries(_ edit: PreparedEdit) throws(SafeEditError) {
-    _ = try wait.states(of: group)
-    _ = try check(edit)
-    options.reach?.keep(group)
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {
@@ -154,7 +141,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
       needsWord: mode.confirmWithin != nil,
       series: store.backend.distributes ? nil : mode.series.map { SeriesRecordMessage($0) },
-      job: options.job)
+      job: options.job, step: mode.step)
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {
       for (node, answer) in Array(part).ask(.stage(staging), within: limit) where !answer.isDone {
@@ -164,7 +151,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       }
     }
     // If this program was stopped meanwhile, a node may have given the change up.
-    let isComplete = group.ask(.look, within: limit).allSatisfy {
+    let isComplete = group.ask(.look(), within: limit).allSatisfy {
       $0.answer.view?.open?.entry == id.description
     }
     if !isComplete { closeRecords() }

@@ -37,6 +37,10 @@ struct OpenChangeWait: UsesEditContext {
       if let seconds = open.secondsForWord, seconds > 0, !isUndone {
         throw .awaitsWord(open.entry, secondsLeft: seconds)
       }
+      if options.isDryRun {
+        if let offline = OfflineNodesOfChange(views) { try refuseUnlessForced(offline) }
+        return views
+      }
       if !isTold { observer.report(.settling(open.entry)) }
       isTold = true
       if let reason = observer.interruption { throw .interrupted(reason) }
@@ -66,17 +70,22 @@ struct OpenChangeWait: UsesEditContext {
     }
   }
 
+  /// Throws unless a change can be closed without its offline nodes.
+  private func refuseUnlessForced(_ offline: OfflineNodesOfChange) throws(SafeEditError) {
+    let state = try clusterState()
+    guard options.forced.contains(Preflight.Check.members.rawValue), !offline.awaitsQuorum(state)
+    else {
+      throw .objected([offline.objection(in: try liveConfiguration(), state)])
+    }
+  }
+
   /// Closes a change without its offline nodes if the user says so; throws if they stay offline.
   private func closeIfForced(
     _ offline: OfflineNodesOfChange, on group: [NodeConnection], after time: Duration
   ) throws(SafeEditError) {
     // A node that the change has cut off needs this long to roll back and rejoin.
     guard time >= ChangeGuard.margin else { return }
-    let state = try clusterState()
-    guard options.forced.contains(Preflight.Check.members.rawValue), !offline.awaitsQuorum(state)
-    else {
-      throw .objected([offline.objection(in: try liveConfiguration(), state)])
-    }
+    try refuseUnlessForced(offline)
     if !offline.isSharedFileDue { try offline.close(on: group) }
   }
 
@@ -92,7 +101,7 @@ struct OpenChangeWait: UsesEditContext {
   private func look(at group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
     var views: [(node: NodeConnection, view: NodeFileAndOpenChanges)] = []
     let limit = options.lockLimit + options.proofLimit + .seconds(10)
-    for (node, answer) in group.ask(.look, within: limit) {
+    for (node, answer) in group.ask(.look(isDryRun: options.isDryRun), within: limit) {
       guard case .view(let view) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.busyMessage)
       }

@@ -36,7 +36,7 @@ struct OtherMemberReader: UsesEditContext {
       return ([], [])
     }
     let own = try liveConfiguration()
-    let views = group.ask(.look, within: .seconds(30))
+    let views = group.ask(.look(isDryRun: !seesCluster), within: .seconds(30))
     let sights = seesCluster ? group.ask(.verify, within: .seconds(30)).map(\.answer) : []
     let nodes = views.enumerated().compactMap { index, view -> OtherNode? in
       guard case .view(let seen) = view.answer else { return nil }
@@ -128,7 +128,7 @@ struct OtherMemberReader: UsesEditContext {
       if let reason = answer.refusal { throw .nodeRefused(name, reason: reason) }
       return answer
     }
-    guard case .view(let view) = try ask(.look) else {
+    guard case .view(let view) = try ask(.look(isDryRun: options.isDryRun)) else {
       throw .nodeRefused(name, reason: NodeAnswer.makesNoSense)
     }
     guard withKey, case .key(let key) = try ask(.sendKey) else { return (Array(view.file), nil) }

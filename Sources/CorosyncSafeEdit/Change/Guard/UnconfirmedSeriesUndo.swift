@@ -22,7 +22,7 @@ struct UnconfirmedSeriesUndo {
     case .rolledBack, .notWritten: break
     default: return nil
     }
-    guard change.deadline != nil, let step = SeriesStepJournalCommand(change.change.command) else {
+    guard change.deadline != nil, let step = change.change.seriesStep else {
       return nil
     }
     var options = EditOptions(reachingFrom: live.machine)

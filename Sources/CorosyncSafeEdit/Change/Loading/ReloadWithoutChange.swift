@@ -20,7 +20,16 @@ struct ReloadWithoutChange: UsesEditContext {
 
   /// Reloads and verifies; returns nil if no running daemon uses the file.
   func run() throws(SafeEditError) -> ReloadOutcome? {
-    guard let cluster, let before = try clusterState() else { return nil }
+    guard let cluster, let edit = try check() else { return nil }
+    let result = ContentLoader(context: context, mode: mode, cluster: cluster)
+      .loadAndVerify(edit.candidate, over: edit.live, before: edit.state)
+    return ReloadOutcome(
+      configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state)
+  }
+
+  /// Returns the change from the running configuration to the file; throws if it is refused.
+  func check() throws(SafeEditError) -> PreparedEdit? {
+    guard let before = try clusterState() else { return nil }
     if let (group, _) = try OtherMemberReader(context: context).connect(in: before) {
       _ = try OpenChangeWait(context: context).states(of: group)
     }
@@ -40,9 +49,6 @@ struct ReloadWithoutChange: UsesEditContext {
       configuration, over: running, snapshot, before, addedLine: nil, accepting: [.version],
       isWritten: false)
     guard edit.objections.isEmpty else { throw .refused(edit) }
-    let result = ContentLoader(context: context, mode: mode, cluster: cluster)
-      .loadAndVerify(configuration, over: running, before: before)
-    return ReloadOutcome(
-      configuration: configuration, reasons: result.reasons + result.warnings, state: result.state)
+    return edit
   }
 }

@@ -1,19 +1,6 @@
-package import CorosyncConf
+import CorosyncConf
 import CorosyncStore
 import SystemPackage
-
-extension SafeEditor {
-  /// Gives a link the addresses that the machines have already, if the cluster has fallen apart
-  /// because they lost their old ones.
-  ///
-  /// Returns nil if that is not the case, and the link can be moved in steps. Throws if nothing was
-  /// changed.
-  package func followMovedNetwork(
-    of link: LinkNumber, to addresses: LinkAddresses, for request: EditRequest
-  ) throws(SafeEditError) -> EditOutcome? {
-    try MovedNetworkRepair(context: context, link: link, request: request).run(addresses)
-  }
-}
 
 /// The repair of a cluster whose machines have got other addresses before its file did.
 ///
@@ -28,6 +15,7 @@ struct MovedNetworkRepair: UsesEditContext {
   /// The services that end with corosync, in the order in which they start.
   private static let dependents = Array(SystemService.stack.dropLast().reversed())
 
+  /// Returns nil unless the cluster has fallen apart because its machines lost their old addresses.
   func run(_ addresses: LinkAddresses) throws(SafeEditError) -> EditOutcome? {
     guard let nodes = try find(addresses), let own = nodes.first else { return nil }
     guard options.confirmWithin == nil else {
@@ -38,7 +26,7 @@ struct MovedNetworkRepair: UsesEditContext {
     let edit = try prepare(for: nodes, from: own.file)
     guard edit.objections.isEmpty else { throw .refused(edit) }
     let services = try check(nodes, for: edit)
-    if options.isDryRun { return EditOutcome(.dryRun, edit, warnings: edit.caveats) }
+    if options.isDryRun { return EditOutcome(.dryRun, edit, warnings: edit.delivery.warnings) }
     let labels = nodes.map(\.node.label)
     guard observer.confirm(edit, on: labels) else { throw .declined(edit) }
     if let reason = observer.interruption { throw .interrupted(reason) }
@@ -57,7 +45,7 @@ struct MovedNetworkRepair: UsesEditContext {
     return EditOutcome(
       reasons.isEmpty ? .verified : .uncertain(reasons: reasons + [advice]), edit,
       version: edit.candidate.configVersion, nodes: labels,
-      state: try? cluster?.state(within: .seconds(5)), warnings: edit.caveats)
+      state: try? cluster?.state(within: .seconds(5)), warnings: edit.delivery.warnings)
   }
 
   // MARK: Before anything is changed
@@ -112,10 +100,7 @@ struct MovedNetworkRepair: UsesEditContext {
     // The daemons start with the content, so nothing that a reload would do applies.
     var edit = RuleAndHazardCheck(context: context.loaded(by: nil), mode: PerChangeOptions(options))
       .check(candidate, over: live, snapshot, nil, addedLine: nil, running: candidate)
-    edit.caveats = [
-      "the nodes have lost their old addresses, so corosync restarts on all of them, and with it "
-        + "Pacemaker if it runs or is enabled"
-    ]
+    edit.delivery = .whileStopped
     return edit
   }
 

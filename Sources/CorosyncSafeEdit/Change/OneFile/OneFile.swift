@@ -20,20 +20,20 @@ struct OneFile: FilesToChange, UsesEditContext {
 
   var nodes: [String] { [] }
 
-  func compare(with draft: PreparedEdit) throws(SafeEditError) -> (
-    edit: PreparedEdit, isNeeded: Bool
-  ) {
+  func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison {
     // An offline node may have rolled back an earlier change, and its version must stay unique.
     guard let state = draft.state, !draft.live.nodes(awayFrom: state).isEmpty,
       case let used = try rethrowing(store.highestRollbackVersion(among: store.entries())),
       draft.candidate.configVersion ?? 0 <= used
-    else { return (draft, true) }
-    let edit = try ChangePreparation(context: context, mode: mode).prepare(request, above: used)
-    guard edit.objections.isEmpty else { throw .refused(edit) }
-    return (edit, true)
+    else { return .asExpected }
+    return .revised(
+      try ChangePreparation(context: context, mode: mode).prepare(request, above: used))
   }
 
+  func announce(_ edit: PreparedEdit) {}
+
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
+    try IntermediateFileCheck(context: context, mode: mode).refuse(edit, asksMachine: true)
     // The check takes seconds, in which other programs would be faster again.
     if isRepeated { return [] }
     let warnings = try OtherNodesPreflight(context: context).check(edit)
@@ -47,7 +47,7 @@ struct OneFile: FilesToChange, UsesEditContext {
       command: request.command, oldVersion: edit.live.versionText,
       newVersion: edit.candidate.versionText, user: request.user, login: request.login,
       members: edit.state?.joined.map(\.id.rawValue).sorted()
-    ).inJob(options.job)
+    ).inJob(options.job, step: mode.step)
     do throws(StoreError) {
       let lock = try store.lock(waiting: options.lockLimit)
       defer { lock.release() }
@@ -63,9 +63,7 @@ struct OneFile: FilesToChange, UsesEditContext {
     } catch {
       guard case .changedMeanwhile(let now) = error else { throw .store(error) }
       if case .candidate(_, let base) = request.content {
-        throw .staleCandidate(
-          base: base ?? edit.snapshot.bytes, live: now,
-          reason: "the file was changed by someone else while this change was made")
+        throw .changedMeanwhile(base: base ?? edit.snapshot.bytes, live: now)
       }
       return nil
     }

@@ -10,18 +10,24 @@ struct OtherNodesPreflight: UsesEditContext {
 
   private var keys: KeyFileComparer { KeyFileComparer(context: context) }
 
-  /// Returns the newer copies that other nodes would keep in place of the shared file.
-  ///
-  /// - Returns: The copies, and a warning for each node that could not be asked.
-  func newerCopies() throws(SafeEditError) -> (copies: [ProxmoxCopyFault], warnings: [String]) {
+  /// The newer copies that other nodes would keep in place of the shared file.
+  struct NewerCopies {
+    var copies: [ProxmoxCopyFault] = []
+
+    /// A warning for each node that could not be asked.
+    var warnings: [String] = []
+  }
+
+  func newerCopies() throws(SafeEditError) -> NewerCopies {
     guard store.backend.distributes, options.reach != nil, let state = try clusterState() else {
-      return ([], [])
+      return NewerCopies()
     }
     let live = try liveConfiguration()
     let (faults, missing) = ProxmoxFileCopies(context: context).faultsOfOthers(
       besides: live, of: state.joinedIDs.subtracting([state.localNode]))
-    return (
-      faults.filter(\.isNewer), missing.map { warning($0, about: "its own copy of the file") }
+    return NewerCopies(
+      copies: faults.filter(\.isNewer),
+      warnings: missing.map { warning($0, about: "its own copy of the file") }
     )
   }
 

@@ -70,11 +70,11 @@ struct ChangePreparation: UsesEditContext {
   /// look like a problem of the cluster. Objections are therefore checked twice.
   func prepareAfterOpenChanges(_ request: EditRequest) throws(SafeEditError) -> PreparedEdit {
     let recovery = ChangeRecovery(context: context, mode: mode)
-    if !options.isDryRun {
+    if !options.isPreview {
       if let objection = store.objection { throw .store(objection) }
       if options.isLoaded || !options.leavesOthers { try requireAskableDaemon() }
-      try recovery.finishOpenChanges()
     }
+    if !options.isDryRun { try recovery.finishOpenChanges() }
     let edit = try prepare(request)
     guard edit.objections.concernCluster else { return edit }
     if !options.isDryRun { try recovery.finishOpenChanges() }

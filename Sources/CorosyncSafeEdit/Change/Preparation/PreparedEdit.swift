@@ -41,8 +41,17 @@ public struct PreparedEdit: Sendable {
   /// The steps that the change takes; empty if it takes one reload.
   package internal(set) var steps: [Migration.Step] = []
 
-  /// The things that the user must know about the way in which the change is made, one clause each.
-  package internal(set) var caveats: [String] = []
+  /// True if the ``steps`` are those that ``ChangeMethods/steps`` allows.
+  package var takesLinkSteps: Bool { !steps.isEmpty && plan.isImpossibleInOneReload }
+
+  /// The way in which the content reaches the nodes.
+  package internal(set) var delivery = Delivery.oneFile
+
+  /// True if ``ShortTimers`` are in effect while the change is made.
+  package internal(set) var usesShortTimers = false
+
+  /// The effects of the restart that will follow the change, one clause each; empty if none will.
+  public internal(set) var restartNotes: [String] = []
 
   /// True if the change gives a cluster with several members another encryption.
   var changesEncryptionOfMembers: Bool {
@@ -84,4 +93,25 @@ public struct PreparedMigration: Sendable {
 
   /// The steps that lead to the wanted file.
   public let migration: Migration
+}
+
+extension PreparedEdit {
+  /// True if no reloads can make the change, but a stop of all nodes can.
+  package var needsAllStopped: Bool {
+    let ids = Set(plan.hazards.map(\.id))
+    if ids.contains("transport-changed") { return true }
+    if case .success? = plan.migration { return false }
+    return !ids.isDisjoint(with: [
+      "link-address-changed", "link-transport-changed", "link-port-changed",
+    ])
+  }
+}
+
+/// A restart of corosync that has passed its checks.
+public struct PreparedRestart: Sendable {
+  /// The change that is written while all nodes are stopped; nil if the file stays as it is.
+  public let edit: PreparedEdit?
+
+  /// The effects of the restart, one clause each.
+  public let notes: [String]
 }

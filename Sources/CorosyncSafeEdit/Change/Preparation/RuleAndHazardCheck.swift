@@ -48,6 +48,13 @@ struct RuleAndHazardCheck: UsesEditContext {
       oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections)
   }
 
+  /// Returns a change with the content of its last step, which has a higher `config_version`.
+  func check(_ edit: PreparedEdit, endingWith last: Configuration) -> PreparedEdit {
+    var whole = check(last, over: edit.live, edit.snapshot, edit.state, addedLine: edit.addedLine)
+    whole.delivery = edit.delivery
+    return whole
+  }
+
   /// Returns the objections to a later change that follow from its files and from this machine.
   func objectionsOfMachine(to candidate: Configuration, over former: Configuration) -> [Objection] {
     let errors = options.rules.check(candidate, options: ruleOptions)

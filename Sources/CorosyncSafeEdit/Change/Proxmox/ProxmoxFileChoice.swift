@@ -13,13 +13,11 @@ struct ProxmoxFileChoice: UsesEditContext {
   /// The overridden checks after which the shared file could not follow the copies.
   private static let needSharedFile: Set = ["quorum-lost", "config-version-shadowed"]
 
-  /// Returns the context for the change, and the promise that it can't keep if it lacks the copies.
+  /// Returns the reason why the change goes through the shared file; nil if it does not.
   ///
-  /// Throws if the change needs that promise. Other kinds of clusters keep their context.
-  func choose() throws(SafeEditError) -> (context: EditContext, caveats: [String]) {
-    guard store.backend.distributes, !options.isDryRun, let obstacle = try obstacle() else {
-      return (context, [])
-    }
+  /// Throws if the change depends on the rollback that only the copies can promise.
+  func acceptedObstacle() throws(SafeEditError) -> Objection? {
+    guard let obstacle = try obstacle() else { return nil }
     // A job overrides checks because it changes all nodes at the same time.
     guard mode.confirmWithin == nil, options.job == nil, !mode.needsOwnCopies else {
       throw .impossible(
@@ -28,14 +26,11 @@ struct ProxmoxFileChoice: UsesEditContext {
     }
     // The copies also differ from the shared file during a step of somebody's series.
     try SeriesRecordKeeper(context: context).refuseDuringOtherSeries(than: mode.series, on: [])
-    var options = options
-    options.changesOwnCopies = false
-    let caveat = "if this change costs the quorum, it can't be rolled back: \(obstacle)"
-    return (context.with(options: options), [caveat])
+    return obstacle
   }
 
-  /// Returns the reason why the copies can't be changed, as one clause; nil if nothing is in the way.
-  private func obstacle() throws(SafeEditError) -> String? {
+  /// Returns the reason why the copies can't be changed; nil if nothing is in the way.
+  private func obstacle() throws(SafeEditError) -> Objection? {
     let state = try clusterState()
     guard let (group, missing) = try OtherMemberReader(context: context).connect(in: state)
     else { return nil }
@@ -43,19 +38,21 @@ struct ProxmoxFileChoice: UsesEditContext {
       // A node whose corosync has just died counts as a member for some more seconds. After these,
       // the checks of the change name it.
       let hasLeft = node.isReached && hasLostMember(since: state)
-      return hasLeft ? nil : node.description
+      return hasLeft ? nil : Objection(message: node.description)
     }
     let views = try OpenChangeWait(context: context).states(of: group)
     options.reach?.keep(group)
     if let name = mode.forced.intersection(Self.needSharedFile).min() {
-      return "the check \(name) is overridden"
+      return Objection(id: name, message: "the check \(name) is overridden")
     }
     let live = try liveConfiguration()
     guard ProxmoxVersion(firstIn: live.document.bytes)?.value == live.configVersion else {
-      return "Proxmox VE reads another config_version in the file than corosync"
+      return Objection(message: "Proxmox VE reads another config_version in the file than corosync")
     }
-    return zip(group, views).first { !$1.file.elementsEqual(live.document.bytes) }
-      .map { node, _ in "the own copy of \(escaped(node.label)) is not the shared file" }
+    for (node, view) in zip(group, views) where !view.file.elementsEqual(live.document.bytes) {
+      return Objection(message: "the own copy of \(escaped(node.label)) is not the shared file")
+    }
+    return nil
   }
 
   /// Waits for at most ten seconds until a member has left; returns true if one has.

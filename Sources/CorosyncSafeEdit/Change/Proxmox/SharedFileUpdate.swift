@@ -33,7 +33,7 @@ struct SharedFileUpdate: UsesEditContext {
     let known = try known(to: entry)
     let isLaterStep =
       try store.hasChange(ofJob: entry.change.job, besides: entry.id)
-      || SeriesStepJournalCommand(entry.change.command)?.isFirst == false
+      || entry.change.seriesStep?.isFirst == false
     // The backup holds the content from before the command, or one that no node has taken.
     return try write(
       store.journal.content(content, of: entry), as: entry.id, waiting: limit,

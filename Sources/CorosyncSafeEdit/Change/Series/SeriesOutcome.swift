@@ -62,7 +62,18 @@ public struct SeriesOutcome: Sendable {
   public internal(set) var ending: Ending
 
   /// The problems that did not change the result, one clause each.
-  public let warnings: [String]
+  public internal(set) var warnings: [String]
+
+  /// True if the series ended before it wrote anything, and has left no record to resume.
+  package internal(set) var wasDiscarded = false
+
+  /// True if the first step was refused or called off.
+  var hasNotBegun: Bool {
+    switch ending {
+    case .stopped, .paused: position == 0
+    case .completed, .dryRun, .unconfirmed, .dropped, .failed, .overtaken: false
+    }
+  }
 
   /// The path of the file, and the release for which its contents are read.
   let file: (path: String, release: Release)

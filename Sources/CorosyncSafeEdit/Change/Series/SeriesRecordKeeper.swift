@@ -35,8 +35,10 @@ struct SeriesRecordKeeper: UsesEditContext {
       guard try rethrowing(store.openEntries()).isEmpty else { return false }
       return try !rethrowing(store.journal.isHeldByLivingProcess(series))
     }
-    let own = store.journal.process.node
-    return series.process.node ?? own != own && (position ?? 0) == 0
+    guard let starter = series.process.node else { return false }
+    let startedElsewhere = starter != store.journal.process.node
+    let hasNoStepHere = position == nil || position == 0
+    return startedElsewhere && hasNoStepHere
   }
 
   /// True if this node's last change is the last step of a series, and all nodes have verified it.
@@ -46,7 +48,8 @@ struct SeriesRecordKeeper: UsesEditContext {
     guard let entry = try? store.entries().first, entry.isOfAllNodes, entry.stage == .verified,
       let bytes = try? store.journal.newBytes(of: entry.id)
     else { return false }
-    return unversioned(bytes) == series.plan.contents.last.map(unversioned)
+    return ContentPosition(of: document(bytes), in: series.plan.contents)?.index
+      == series.plan.titles.count
   }
 
   /// Closes the record of a series, unless a program is working on the series or the file.
@@ -69,13 +72,8 @@ struct SeriesRecordKeeper: UsesEditContext {
 
   /// Returns the number of steps that the file contains; nil if it has none of the series' contents.
   func position(in series: ChangeSeries) throws(SafeEditError) -> Int? {
-    let live = unversioned(try rethrowing(store.read()).bytes)
-    return series.plan.contents.lastIndex { unversioned($0) == live }
-  }
-
-  /// True if the file has the content after this number of steps.
-  func isFile(at position: Int, of plan: ChangeSeries.Plan) throws(SafeEditError) -> Bool {
-    unversioned(try rethrowing(store.read()).bytes) == unversioned(plan.contents[position])
+    let live = document(try rethrowing(store.read()).bytes)
+    return ContentPosition(of: live, in: series.plan.contents)?.index
   }
 
   func begin(
@@ -175,7 +173,7 @@ struct SeriesRecordKeeper: UsesEditContext {
     if let (group, missing) = try members.connect(in: state, besides: state.localNode),
       missing.isEmpty
     {
-      let views = group.ask(.look, within: .seconds(30))
+      let views = group.ask(.look(isDryRun: options.isDryRun), within: .seconds(30))
       options.reach?.keep(group)
       let holder = views.first { $0.answer.view?.series?.isHeld == true }
       if holder != nil || views.allSatisfy({ $0.answer.view != nil }) { return holder?.node.label }

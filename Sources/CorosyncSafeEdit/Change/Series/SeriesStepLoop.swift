@@ -25,19 +25,18 @@ struct SeriesStepLoop: UsesEditContext {
     }
     let goal = direction == .back ? 0 : plan.titles.count
     while position != goal {
-      let next = position + (goal > position ? 1 : -1)
+      let next = direction == .back ? position - 1 : position + 1
+      let number = max(position, next)
       let step = SeriesStep(
-        number: max(position, next), count: plan.titles.count,
-        title: plan.titles[max(position, next) - 1], isUndone: next < position)
+        number: number, count: plan.titles.count, title: plan.titles[number - 1],
+        isUndone: direction == .back)
       guard observer.interruption == nil, observer.goOn(with: step) else { return outcome(.paused) }
       observer.report(.step(step))
       do throws(SafeEditError) {
-        try OpenChangeWait(context: context).awaitSharedFile()
-        guard try records.isFile(at: position, of: plan) else {
+        guard let result = try make(step, from: plan.contents[position], to: plan.contents[next])
+        else {
           return outcome(.overtaken, records.close(held))
         }
-        let result = try SingleChange(context: context, mode: mode(of: step))
-          .run(request(for: step, leadingTo: plan.contents[next], plan))
         switch result.result {
         case .verified, .written, .unchanged: outcomes.append(result)
         case .unconfirmed where !waitsForConfirmation:
@@ -47,9 +46,9 @@ struct SeriesStepLoop: UsesEditContext {
         case .unconfirmed(let seconds):
           observer.report(.waitingForWord(seconds: seconds))
           switch decision(about: result.entry) {
-          case true?: outcomes.append(result)
-          case false?: return undoUnconfirmed(from: position)
-          case nil: return outcome(.failed(result))
+          case .confirmed: outcomes.append(result)
+          case .rolledBack: return undoUnconfirmed(from: position)
+          case .unknown: return outcome(.failed(result))
           }
         case .rolledBack, .uncertain, .dryRun: return outcome(.failed(result))
         }
@@ -62,9 +61,25 @@ struct SeriesStepLoop: UsesEditContext {
     return outcome(.completed, records.close(held))
   }
 
+  /// Returns nil if someone else has changed the file, so that it does not have the `old` content.
+  private func make(_ step: SeriesStep, from old: [UInt8], to new: [UInt8]) throws(SafeEditError)
+    -> EditOutcome?
+  {
+    try OpenChangeWait(context: context).awaitSharedFile()
+    let live = try rethrowing(store.read()).bytes
+    guard ContentPosition(of: document(live), in: [old]) != nil else { return nil }
+    let plan = held.series.plan
+    let command = SeriesStepJournalCommand.text(for: step, of: plan.purpose)
+    let origin = EditRequest(.operations([]), command: command, user: plan.user, login: plan.login)
+    return try SeriesStepWriter(context: context, mode: mode(of: step)).write(
+      new, over: live, by: origin)
+  }
+
   private func mode(of step: SeriesStep) throws(SafeEditError) -> PerChangeOptions {
     var mode = mode
     mode.series = held.series
+    mode.step = Change.Step(
+      purpose: held.series.plan.purpose, number: step.number, isUndone: step.isUndone)
     // The user confirms the series as a whole, and so only its last step.
     if step.isUndone || step.number < step.count { mode.confirmWithin = nil }
     if step.isUndone {
@@ -79,34 +94,35 @@ struct SeriesStepLoop: UsesEditContext {
   /// True if the series adds or removes nodes, and all other nodes are members.
   private func lacksOnlyNodesThatComeOrGo() throws(SafeEditError) -> Bool {
     let plan = held.series.plan
-    let ends = [0, plan.titles.count].map { QuorumSettings(configuration(plan.contents[$0])).ids }
-    guard ends[0] != ends[1], let members = try clusterState()?.joinedIDs else { return false }
-    return members.isSuperset(of: ends[0].intersection(ends[1]))
+    let before = QuorumSettings(configuration(plan.contents[0])).ids
+    let after = QuorumSettings(configuration(plan.contents[plan.titles.count])).ids
+    guard before != after, let members = try clusterState()?.joinedIDs else { return false }
+    return members.isSuperset(of: before.intersection(after))
   }
 
+  private enum Decision { case confirmed, rolledBack, unknown }
+
   /// Waits until the user has decided about a change, or until the time is over.
-  ///
-  /// Returns true if the change is final, false if it was undone, and nil if the result is unknown.
-  private func decision(about id: EntryID?) -> Bool? {
-    guard let id else { return nil }
+  private func decision(about id: EntryID?) -> Decision {
+    guard let id else { return .unknown }
     var isUndoRequested = false
     while let entry = try? store.journal.entry(id) {
       // Only `verified` counts. At the stage before it, other nodes may not know the decision yet,
       // and the change can still be undone.
-      if entry.stage == .verified { return true }
-      guard entry.isOpen else { return false }
+      if entry.stage == .verified { return .confirmed }
+      guard entry.isOpen else { return .rolledBack }
       // A failed read says nothing about the decision, so the next round reads again.
-      if let live = try? store.liveContent(of: entry), live.content != .new { return false }
+      if let live = try? store.liveContent(of: entry), live.content != .new { return .rolledBack }
       if observer.interruption != nil, !isUndoRequested {
         isUndoRequested = true
         _ = try? ConfirmOrRejectSender(context: context).decide(.back)
       }
       // The guards act within seconds after the time is over.
       let end = (entry.deadline ?? UTCTime(secondsSince1970: 0)).adding(seconds: 90)
-      guard clock.now() < end else { return nil }
+      guard clock.now() < end else { return .unknown }
       cluster?.rest(for: .milliseconds(200))
     }
-    return nil
+    return .unknown
   }
 
   /// Undoes the earlier steps after the guards have undone a last step that nobody confirmed.
@@ -128,13 +144,4 @@ struct SeriesStepLoop: UsesEditContext {
     return .milliseconds(min(2 * Int(interval), 10_000))
   }
 
-  private func request(
-    for step: SeriesStep, leadingTo bytes: [UInt8], _ plan: ChangeSeries.Plan
-  ) throws(SafeEditError) -> EditRequest {
-    let live = try rethrowing(store.read())
-    return EditRequest(
-      .candidate(bytes, base: live.bytes),
-      command: SeriesStepJournalCommand.text(for: step, of: plan.purpose),
-      user: plan.user, login: plan.login)
-  }
 }

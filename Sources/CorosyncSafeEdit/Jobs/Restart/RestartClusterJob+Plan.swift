@@ -42,18 +42,6 @@ extension ClusterJob {
   }
 }
 
-extension PreparedEdit {
-  /// True if no reloads can make the change, but a stop of all nodes can.
-  package var needsAllStopped: Bool {
-    let ids = Set(plan.hazards.map(\.id))
-    if ids.contains("transport-changed") { return true }
-    if case .success? = plan.migration { return false }
-    return !ids.isDisjoint(with: [
-      "link-address-changed", "link-transport-changed", "link-port-changed",
-    ])
-  }
-}
-
 /// Checks that the members can be restarted, and plans their restart.
 private struct RestartPlanner {
   /// The hazards of a reload, which don't concern nodes that all start with the new file.

@@ -109,12 +109,13 @@ final class JobContext {
     return try cluster()
   }
 
-  /// Checks a change of the file without making it.
+  /// Checks a change of the file on this node, without making it.
   func dryRun(
     _ operations: [any EditOperation], _ adjust: (inout EditOptions) -> Void = { _ in }
   ) throws(StepFailure) -> EditOutcome {
     let editor = try editor { options in
       options.isDryRun = true
+      options.isPreview = true
       adjust(&options)
     }
     return try refusing(editor.run(runner.request(.operations(operations))))

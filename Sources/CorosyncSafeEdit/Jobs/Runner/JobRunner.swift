@@ -12,7 +12,7 @@ public struct JobRunner: Sendable {
   let machine: any JobMachineEnvironment
   let state: StateDirectory
   let options: EditOptions
-  let observer: any EditObserver
+  var observer: any EditObserver
   let reach: NodeReach
 
   /// The path of the file; nil for the one that the running corosync uses.

@@ -37,10 +37,11 @@ struct ChangeFile: JobStep {
       let editor = try context.editor { options in
         options.forced.formUnion(forced)
         options.confirmWithin = waits ? Self.patience(context) : nil
+        // The contents on the way forward have the short timers that a new encryption needs.
+        options.managesShortTimers = isUndo
       }
-      // The contents on the way forward have the short timers that a new encryption needs.
       let request = context.runner.request(.operations([operation]))
-      try context.note(try refusing(isUndo ? editor.run(request) : editor.runOnce(request)))
+      try context.note(try refusing(editor.run(request)))
     }
     guard next(after: try context.cluster().live, through: contents) == nil else {
       throw StepFailure("the file has not got the content of this step: \(title)")
@@ -102,20 +103,17 @@ struct ChangeFile: JobStep {
       let numbered = live.configVersion.flatMap { try? SetConfigVersion($0).apply(to: wanted) }
       return MergeChanges(from: live.document, to: numbered ?? wanted)
     }
-    let own = live.document.unversionedBytes
-    if let index = documents.lastIndex(where: { $0.unversionedBytes == own }) {
-      guard index + 1 < documents.count else { return nil }
-      return (change(to: documents[index + 1]), index + 2 == documents.count)
-    }
-    // A change of the encryption that was rolled back leaves its short timers.
-    if documents.contains(where: {
-      ShortTimers(insteadOf: Configuration($0)).isOnlyDifference(in: live)
-    }) {
-      return (change(to: last), true)
+    if let position = ContentPosition(of: live.document, in: documents.map(\.bytes)) {
+      if position.hasLeftoverTimers { return (change(to: last), true) }
+      let remaining = documents.dropFirst(position.index + 1)
+      guard let next = remaining.first else { return nil }
+      return (change(to: next), remaining.count == 1)
     }
     // Somebody has edited the file meanwhile, and that is kept.
     let merge = MergeChanges(from: first, to: last)
-    return (try? merge.apply(to: live.document))?.unversionedBytes == own ? nil : (merge, true)
+    let merged = try? merge.apply(to: live.document)
+    if merged?.unversionedBytes == live.document.unversionedBytes { return nil }
+    return (merge, true)
   }
 
   /// Returns the reasons why not all members run this node's file.

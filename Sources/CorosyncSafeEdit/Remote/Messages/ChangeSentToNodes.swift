@@ -27,6 +27,9 @@ struct ChangeSentToNodes: Codable, Hashable, Sendable {
 
   /// The id of the job to which the change belongs; nil for none.
   var job: String?
+
+  /// The place of the change in its series; nil for a single change, or from an older program.
+  var step: Change.Step?
 }
 
 /// A series of changes as a node sends it to the others, which all record it until it ends.

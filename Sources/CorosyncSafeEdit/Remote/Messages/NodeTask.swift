@@ -6,7 +6,9 @@ import FoundationEssentials
 /// The names of the cases and of their values are part of the protocol.
 indirect enum NodeTask: Codable, Hashable, Sendable {
   /// Send the node's file, with its record of changes.
-  case look
+  ///
+  /// Unless `isDryRun` is true, the node first takes care of changes that dead programs have left.
+  case look(isDryRun: Bool? = nil)
   /// Send the key file that the node's configuration uses.
   case sendKey
   /// Compare the running cluster, as the node sees it, with the node's file.

@@ -168,7 +168,7 @@ struct DeviceRemoveCommand: ChangingCommand {
     }
     // The host is known only while the device is in the file.
     let steps = ManualDeviceStepsText(workspace)
-    let services = withService && !change.dryRun ? try DeviceServiceStopper(workspace, change) : nil
+    let services = withService && !change.dryRun ? try reachServices(workspace) : nil
     // An interrupted run may have removed the device from the file, but not stopped the services.
     let isGone = try withService && workspace.configuration().quorum.device == nil
     let removal = isGone ? [] : [operation]
@@ -176,10 +176,36 @@ struct DeviceRemoveCommand: ChangingCommand {
       after: removal, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
     try ChangeRunner(workspace, change, beforehand: left?.notes ?? []).run(.operations(removal))
     if let services {
-      try services.remove()
+      try stop(services)
     } else if change.output == nil, !withService {
       console.note(steps.afterRemoving(twoNode: left == .getTwoNode, isDone: !change.dryRun))
     }
+  }
+
+  private func reachServices(_ workspace: TargetFile) throws -> DeviceServiceStopper {
+    guard workspace.cluster != nil, let reach = change.nodes.reach(for: console) else {
+      throw CommandError(
+        .daemon,
+        workspace.reasonForNoCluster ?? "other nodes are out of reach: COROSYNC_EDIT_HERE is set")
+    }
+    return try DeviceServiceStopper(workspace.editor(), by: reach)
+  }
+
+  /// Throws an exit code if a service was not stopped.
+  private func stop(_ services: DeviceServiceStopper) throws {
+    let (stopped, failures) = services.stop()
+    if !stopped.isEmpty {
+      console.note(
+        "corosync-qdevice stopped, and its certificates removed: "
+          + list(stopped.map { escaped($0) }))
+    }
+    if failures.isEmpty, services.unreachable.isEmpty { return }
+    console.complain(failures.map { "error: \($0)" })
+    for node in services.unreachable {
+      console.complain("error: \(escaped(node.label)) \(node.problem): \(escaped(node.reason))")
+    }
+    console.complain("the same command tries these again")
+    throw ExitStatus.refused.code
   }
 }
 

@@ -47,6 +47,6 @@ struct DeviceSetupCommand: CommandWithOutputOptions {
       "hasNewCertificates": prepared.makesCertificates,
     ]
     let json: JSONObject = job.dryRun ? [:] : ["device": device]
-    try reporter.show(outcome, adding: [change, json])
+    try reporter.printer.show(outcome, adding: [change, json])
   }
 }

@@ -53,9 +53,10 @@ struct AddressOptions: ParsableArguments {
       if let reach = nodes.reach(for: workspace.console), workspace.cluster != nil {
         let configuration = try workspace.configuration()
         let ids = given.keys.compactMap { try? configuration.nodeID(of: $0) }
-        for (id, address) in try Self.addresses(in: network, workspace, reach)
-        where !ids.contains(id) {
-          given["\(id)"] = address
+        let found = try AddressesInNetwork(network, workspace.editor(EditOptions(reach: reach)))
+        workspace.console.note(Self.note(about: found, in: network))
+        for (id, address) in found.addresses where !ids.contains(id) {
+          given["\(id)"] = "\(address)"
         }
       } else {
         notes = [
@@ -67,44 +68,13 @@ struct AddressOptions: ParsableArguments {
     return (LinkAddresses(given: given, network: network, hostPartLink: hostPartOf), notes)
   }
 
-  /// The addresses of machines in a network, by node id.
-  ///
-  /// A machine is left out unless it has exactly one address in the network; the checks of the
-  /// change report such machines later.
-  private static func addresses(
-    in network: IPNetwork, _ workspace: TargetFile, _ reach: NodeReach
-  ) throws -> [NodeID: String] {
-    guard let state = try workspace.clusterState(), state.joined.count > 1 else { return [:] }
-    let others = try workspace.editor(EditOptions(reach: reach))
-      .otherNodes(seesCluster: false).nodes
-    let machines =
-      others.map { ($0.id, $0.addresses) } + [(state.localNode, NetworkInterface.addresses())]
-    let floating = PacemakerFacts.here()?.floatingAddresses ?? []
-    let live = try workspace.configuration()
-    workspace.console.note(note(ifMissing: network, on: machines, of: live))
-    return machines.reduce(into: [:]) { found, machine in
-      let fitting = machine.1.filter { network.contains($0) && !floating.contains($0) }
-      if fitting.count == 1 { found[machine.0] = "\(fitting[0])" }
-    }
-  }
-
   /// Names the machines without an address in a network, and the unused networks that all have.
-  private static func note(
-    ifMissing network: IPNetwork, on machines: [(NodeID, [IPAddress])], of live: Configuration
-  ) -> [String] {
-    let lacking = machines.filter { !$0.1.contains(where: network.contains) }
-      .compactMap { live.node($0.0).map { escaped($0.label) } }.sorted()
-    if lacking.isEmpty { return [] }
-    let used = live.nodes.flatMap(\.addresses.values).compactMap { IPAddress($0.value) }
-    let others = (machines.last?.1 ?? [])
-      .filter { $0.family == network.address.family && !$0.isLoopback && !$0.isLinkLocal }
-      .compactMap { IPNetwork(containing: $0, prefixLength: network.prefixLength) }
-      .filter { other in
-        !used.contains(where: other.contains)
-          && machines.allSatisfy { $0.1.contains(where: other.contains) }
-      }
-    return ["note: no address in \(network) was found on \(list(lacking))"]
-      + others.map { "  all machines have one in another network: --network \($0)" }
+  private static func note(about found: AddressesInNetwork, in network: IPNetwork) -> [String] {
+    if found.lacking.isEmpty { return [] }
+    return [
+      "note: no address in \(network) was found on \(list(found.lacking.map { escaped($0) }))"
+    ]
+      + found.alternatives.map { "  all machines have one in another network: --network \($0)" }
   }
 
   /// Parses a network, whose host part must be zero: `10.20.20.0/24`, not `10.20.20.5/24`.

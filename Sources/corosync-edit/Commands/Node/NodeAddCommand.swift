@@ -82,16 +82,40 @@ struct NodeAddCommand: ChangingCommand {
     }
     if workspace.cluster != nil { try refuseKnown(addition, in: workspace.configuration()) }
     var runner = ChangeRunner(workspace, change, beforehand: steps.beforeAdding(addition))
-    let files = try runner.explainingErrors(
-      of: NewcomerFileSender(addition, workspace, change, withKey: withKey), workspace.path)
-    if files?.report.pacemaker != nil {
+    let sender = try fileSender(for: addition, runner)
+    let report = try sender?.report.get()
+    if report?.pacemaker != nil {
       runner.beforehand.append(PacemakerFacts.announcement(for: name))
     }
     try runner.run(.operations([addition]))
-    let isGiven = change.dryRun ? nil : files?.give()
+    let isGiven = change.dryRun ? nil : sender.map(sendFiles)
     steps.printAfterAdding(
-      addition, files?.report, hasFile: isGiven ?? false, getsKey: withKey && isGiven != false)
+      addition, report, hasFile: isGiven ?? false, getsKey: withKey && isGiven != false)
     if isGiven == false { throw ExitStatus.refused.code }
+  }
+
+  /// Returns nil if the new machine gets no files, because all nodes share one or it can't be reached.
+  private func fileSender(for node: AddNode, _ runner: ChangeRunner) throws -> NewcomerFileSender? {
+    guard let reach = change.reachOutside(runner.workspace) else { return nil }
+    let sender = try runner.explainingErrors(
+      of: NewcomerFileSender(node, withKey: withKey, runner.editor, by: reach),
+      runner.workspace.path)
+    guard case .failure(let failure) = sender.report else { return sender }
+    console.note(
+      "note: \(escaped(node.name)) \(failure.problem), so it gets no file: \(escaped(failure.reason))"
+    )
+    return nil
+  }
+
+  /// Returns false, and shows the error, if the machine did not get its files.
+  private func sendFiles(with sender: NewcomerFileSender) -> Bool {
+    do {
+      try sender.send()
+      return true
+    } catch {
+      console.complain("error: the new machine did not get the file: \(error)")
+      return false
+    }
   }
 
   /// True if the file has the node, and the node is a member if it was to be started.

@@ -82,10 +82,39 @@ struct NodeRemoveCommand: ChangingCommand {
     let effect = try TwoNodeEffectOfRemoval(
       after: removals, from: workspace.configuration(), isOfProxmox: workspace.store.isOfProxmox)
     runner.beforehand += effect?.notes ?? []
-    let machines = withFiles ? RemovedNodeFileArchiver(node, workspace, change) : nil
+    let archiver = try fileArchiver(workspace)
     try runner.run(.operations(removals))
-    let withoutFiles = machines?.putFilesAside() ?? []
+    let withoutFiles = archiver.map(putFilesAside) ?? []
     for label in labels { steps.printAfterRemoving(label, hasFiles: !withoutFiles.contains(label)) }
+  }
+
+  /// Returns nil if the removed machines keep their files, or have none of their own.
+  private func fileArchiver(_ workspace: TargetFile) throws -> RemovedNodeFileArchiver? {
+    guard withFiles, !change.dryRun, let reach = change.reachOutside(workspace) else { return nil }
+    let archiver = try RemovedNodeFileArchiver(node, workspace.editor(), by: reach)
+    for node in archiver.unreachable {
+      console.note(
+        "note: \(escaped(node.label)) \(node.problem), so it keeps its files: \(escaped(node.reason))"
+      )
+    }
+    return archiver
+  }
+
+  /// Returns the names of the nodes whose files are out of the way.
+  private func putFilesAside(with archiver: RemovedNodeFileArchiver) -> Set<String> {
+    var done: Set<String> = []
+    for (node, result) in archiver.putFilesAside() {
+      switch result {
+      case .success(let paths):
+        if !paths.isEmpty {
+          console.note("put aside on \(escaped(node)): \(escaped(paths.joined(separator: ", ")))")
+        }
+        done.insert(node)
+      case .failure(let error):
+        console.complain("warning: a removed node keeps its files: \(error)")
+      }
+    }
+    return done
   }
 
   /// Advice for several dead nodes, which can't be removed one by one without losing quorum.

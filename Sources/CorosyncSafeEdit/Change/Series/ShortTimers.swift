@@ -115,9 +115,15 @@ extension Configuration {
   }
 }
 
-extension PreparedEdit {
-  /// True if the new content has short timers that a second change will remove.
-  package var addsShortTimers: Bool { ShortTimers.isAdded(from: live, to: candidate) }
+extension ShortTimers {
+  /// Creates the timers for a change of a cluster; returns nil if it needs none, or has them already.
+  ///
+  /// A change that waits for confirmation gets none: its program may be gone when it is confirmed.
+  init?(from old: Configuration, to new: Configuration, confirmWithin: Int?) {
+    guard confirmWithin == nil, old.encryptsDifferently(than: new) else { return nil }
+    self.init(insteadOf: new)
+    if settings.isEmpty { return nil }
+  }
 }
 
 extension Journal {

@@ -1,0 +1,16 @@
+/// The means that a change may use if a single reload can't bring it into effect.
+public struct ChangeMethods: OptionSet, Sendable {
+  /// The bits of the options.
+  public let rawValue: UInt8
+
+  /// Creates options from their bits.
+  public init(rawValue: UInt8) { self.rawValue = rawValue }
+
+  /// Several reloads, such as those that move a link while another one carries the traffic.
+  ///
+  /// Changes of votes and of the encryption take the steps that they need without this option.
+  public static let steps = ChangeMethods(rawValue: 1 << 0)
+
+  /// A rolling restart of corosync, or a stop of all nodes if the change needs that.
+  public static let restart = ChangeMethods(rawValue: 1 << 1)
+}

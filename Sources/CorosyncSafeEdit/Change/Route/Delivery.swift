@@ -1,0 +1,36 @@
+/// The way in which a new content reaches the nodes.
+package enum Delivery: Sendable, Equatable {
+  /// This program replaces ``OneFile``.
+  case oneFile
+
+  /// The agent of each member replaces its file; on Proxmox VE its local copy.
+  case allNodes
+
+  /// This program replaces the shared file of Proxmox VE, so a rollback needs quorum.
+  case sharedFileOnly(because: Objection)
+
+  /// The nodes get the file while corosync is stopped, and there is no rollback.
+  case whileStopped
+
+  /// False if the user is told that the change may be impossible to roll back.
+  var promisesRollback: Bool {
+    switch self {
+    case .oneFile, .allNodes: true
+    case .sharedFileOnly, .whileStopped: false
+    }
+  }
+
+  /// What the user must know before agreeing to the change, one clause each.
+  package var warnings: [String] {
+    switch self {
+    case .oneFile, .allNodes: []
+    case .sharedFileOnly(let obstacle):
+      ["if this change costs the quorum, it can't be rolled back: \(obstacle)"]
+    case .whileStopped:
+      [
+        "the nodes have lost their old addresses, so corosync restarts on all of them, and with it "
+          + "Pacemaker if it runs or is enabled"
+      ]
+    }
+  }
+}

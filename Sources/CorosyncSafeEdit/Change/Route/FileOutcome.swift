@@ -1,0 +1,34 @@
+/// The result of changing the file, with one reload or in steps.
+public indirect enum FileOutcome: Sendable {
+  /// The change was made, or rolled back, as a whole.
+  case single(EditOutcome)
+
+  /// The change took ``ChangeMethods/steps``, and may have stopped between two of them.
+  case series(SeriesOutcome)
+
+  /// True if the file has the requested content, or if a dry run has passed.
+  public var isSuccess: Bool {
+    switch self {
+    case .single(let outcome):
+      switch outcome.result {
+      case .unchanged, .dryRun, .written, .verified, .unconfirmed: true
+      case .rolledBack, .uncertain: false
+      }
+    case .series(let outcome):
+      switch outcome.ending {
+      case .completed, .dryRun: true
+      case .unconfirmed, .paused, .dropped, .stopped, .failed, .overtaken: false
+      }
+    }
+  }
+}
+
+extension FileOutcome: Encodable {
+  /// Encodes the outcome as the commands print it with `--format json`.
+  public func encode(to encoder: any Encoder) throws {
+    switch self {
+    case .single(let outcome): try outcome.encode(to: encoder)
+    case .series(let outcome): try outcome.encode(to: encoder)
+    }
+  }
+}

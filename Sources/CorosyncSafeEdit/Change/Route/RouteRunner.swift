@@ -1,0 +1,163 @@
+import CorosyncConf
+import CorosyncStore
+
+/// Takes a change of the file from the request to its outcome: look, choose, check, ask, run.
+struct RouteRunner: UsesEditContext {
+  let context: EditContext
+  let methods: ChangeMethods
+
+  /// The effects of a restart that will follow, to which the user agrees along with the change.
+  var restartNotes: [String] = []
+
+  /// A route that writes, after all nodes have checked it.
+  private struct CheckedRoute {
+    let route: Route
+    let edit: PreparedEdit
+    let request: EditRequest
+    let files: any FilesToChange
+  }
+
+  func run(_ request: EditRequest) throws(SafeEditError) -> FileOutcome {
+    let mode = PerChangeOptions(options).forcing(request.waivedChecks)
+    if let series = try unfinishedSeries(of: request, mode) {
+      return .series(try SeriesDriver(context: context, mode: mode).resumeOrPreview(series))
+    }
+    let change = try SingleChange(context: context, mode: mode)
+    var warnings: [String] = []
+    switch try run(request, by: change, &warnings) {
+    case .single(let outcome): return .single(change.finish(outcome.adding(warnings)))
+    case .series(let outcome): return .series(outcome)
+    }
+  }
+
+  private func run(
+    _ request: EditRequest, by change: SingleChange, _ warnings: inout [String]
+  ) throws(SafeEditError) -> FileOutcome {
+    var confirmedNodes: [String]?
+    for attempt in 1...SingleChange.tries {
+      // 1. Look at this node, and choose. What is refused here needs no ssh.
+      var survey = try ChangeSurveyor(change: change).survey(request)
+      var route = try Route(survey, allowing: methods, options)
+      switch route {
+      case .unchanged(let edit): return .single(EditOutcome(.unchanged, edit, state: edit.state))
+      case .reloadOnly(let edit): return .single(try reload(edit, by: change))
+      // Only a caller above the jobs can stop the nodes, and has not expected this.
+      case .stopAll(let edit): throw .refused(edit)
+      case .single, .series: break
+      }
+      if options.isPreview { return try dryRun(of: route, route.edit, request) }
+
+      // 2. Look at the other nodes, and choose again if they know more.
+      let files = try change.reachFiles(for: route.edit, survey.request, isRepeated: attempt > 1)
+      switch try files.compare(with: survey.edit) {
+      case .asExpected: break
+      case .unchanged(let edit): return .single(EditOutcome(.unchanged, edit, state: edit.state))
+      case .revised(let edit):
+        survey.edit = edit
+        route = try Route(survey, allowing: methods.subtracting(.restart), options)
+      }
+      var edit = route.edit
+      edit.delivery = change.delivery(of: edit)
+      edit.restartNotes = restartNotes
+      if attempt == 1 { files.announce(edit) }
+
+      // 3. Let every node check every content that it will get.
+      warnings += try files.check(edit)
+      if options.isDryRun { return try dryRun(of: route, edit, request) }
+
+      // 4. Ask. Operations mean the same for any content, so one answer is enough for them.
+      let checked = CheckedRoute(route: route, edit: edit, request: survey.request, files: files)
+      guard confirmedNodes == files.nodes || confirm(checked) else { throw .declined(edit) }
+      if case .operations = request.content { confirmedNodes = files.nodes }
+      if let reason = observer.interruption { throw .interrupted(reason) }
+
+      // 5. Run, unless another program was faster.
+      if let outcome = try write(checked, by: change) { return outcome }
+    }
+    throw .outrun(tries: SingleChange.tries)
+  }
+
+  /// Returns the unfinished series that a request continues; throws if other work is unfinished.
+  private func unfinishedSeries(of request: EditRequest, _ mode: PerChangeOptions)
+    throws(SafeEditError) -> ChangeSeries?
+  {
+    // A node that missed steps gets its file from the others, even if they have not finished.
+    if options.isPreview || options.unifiesFiles { return nil }
+    try refuseDuringJob()
+    let records = SeriesRecordKeeper(context: context)
+    guard methods.contains(.steps) else {
+      try records.refuseDuringSeries()
+      return nil
+    }
+    if !options.isDryRun { try ChangeRecovery(context: context, mode: mode).finishOpenChanges() }
+    guard let series = try records.open().first else { return nil }
+    guard try records.series(series, leadsToResultOf: request) else {
+      throw try records.refusal(for: series)
+    }
+    return series
+  }
+
+  private func dryRun(of route: Route, _ edit: PreparedEdit, _ request: EditRequest)
+    throws(SafeEditError) -> FileOutcome
+  {
+    guard case .series(_, .links) = route else {
+      return .single(EditOutcome(.dryRun, edit, state: edit.state))
+    }
+    let plan = try ChangeSeries.Plan(edit, request, options)
+    return .series(
+      SeriesOutcome(plan, at: 0, .dryRun, of: context, warnings: edit.delivery.warnings))
+  }
+
+  private func confirm(_ checked: CheckedRoute) -> Bool {
+    if case .series(_, .links(let migration)) = checked.route {
+      return observer.confirm(PreparedMigration(edit: checked.edit, migration: migration))
+    }
+    let nodes = checked.files.nodes
+    return nodes.isEmpty
+      ? observer.confirm(checked.edit) : observer.confirm(checked.edit, on: nodes)
+  }
+
+  /// Returns nil if another program changed the file first.
+  private func write(_ checked: CheckedRoute, by change: SingleChange) throws(SafeEditError)
+    -> FileOutcome?
+  {
+    guard case .series(_, let kind) = checked.route else {
+      return try change.write(checked.edit, to: checked.files, checked.request).map(
+        FileOutcome.single)
+    }
+    // This also leaves the connections to the nodes for the first step.
+    try checked.files.waitForOtherChange()
+    do {
+      return try SeriesDriver(context: context, mode: change.mode).run(
+        checked.edit, kind, checked.request)
+    } catch .staleCandidate, .store(.changedMeanwhile) {
+      // A complete content would overwrite the other program's change.
+      guard case .operations = checked.request.content else {
+        throw .changedMeanwhile(
+          base: checked.edit.snapshot.bytes, live: try rethrowing(store.read()))
+      }
+      observer.report(.startingOver)
+      return nil
+    }
+  }
+
+  private func reload(_ edit: PreparedEdit, by change: SingleChange) throws(SafeEditError)
+    -> EditOutcome
+  {
+    let reload = ReloadWithoutChange(context: change.context, mode: change.mode)
+    if options.isDryRun {
+      if !options.isPreview { _ = try reload.check() }
+      return EditOutcome(.dryRun, edit, state: edit.state)
+    }
+    guard observer.confirm(edit) else { throw .declined(edit) }
+    if let reason = observer.interruption { throw .interrupted(reason) }
+    guard let reloaded = try reload.run() else {
+      return EditOutcome(.unchanged, edit, state: edit.state)
+    }
+    let warning =
+      "the file already had this change, but the cluster did not run it; it is loaded now"
+    return EditOutcome(
+      reloaded.reasons.isEmpty ? .verified : .uncertain(reasons: reloaded.reasons), edit,
+      state: reloaded.state, warnings: [warning])
+  }
+}

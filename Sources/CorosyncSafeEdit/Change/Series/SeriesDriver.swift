@@ -1,0 +1,145 @@
+import CorosyncConf
+import CorosyncStore
+
+/// Begins and resumes changes that take steps, and decides what happens if a step fails.
+struct SeriesDriver: UsesEditContext {
+  let context: EditContext
+  let mode: PerChangeOptions
+
+  private var records: SeriesRecordKeeper { SeriesRecordKeeper(context: context) }
+
+  /// Makes the steps of a change that all nodes have checked, and that the user has confirmed.
+  func run(_ edit: PreparedEdit, _ kind: Route.SeriesKind, _ request: EditRequest)
+    throws(SafeEditError) -> FileOutcome
+  {
+    var mode = mode
+    // Nobody is asked about the steps, so they must be as safe as the user was told.
+    mode.needsOwnCopies = edit.delivery.promisesRollback
+    func begin() throws(SafeEditError) -> SeriesStepLoop {
+      let held = try records.begin(ChangeSeries.Plan(edit, request, options), from: edit.snapshot)
+      return SeriesStepLoop(context: context, mode: mode, held: held)
+    }
+    switch kind {
+    case .links: return .series(runOrPause(try begin()))
+    case .votes: return .single(try runOrRollBack(begin(), edit))
+    case .encryption:
+      // Its journal entries are record enough. That of a series would block other changes.
+      let writer = SeriesStepWriter(context: context, mode: mode)
+      return .single(try writer.write(edit.bytes, over: edit.snapshot.bytes, by: request))
+    }
+  }
+
+  /// Continues a series whose command was given again; a dry run only says how far it has got.
+  func resumeOrPreview(_ series: ChangeSeries) throws(SafeEditError) -> SeriesOutcome {
+    guard options.isDryRun else { return try resume(series, .onward) }
+    return SeriesOutcome(
+      series.plan, at: try records.position(in: series) ?? 0, .dryRun, of: context)
+  }
+
+  /// Continues a series, undoes it, or closes its record.
+  func resume(
+    _ series: ChangeSeries, _ direction: SeriesDirection
+  ) throws(SafeEditError) -> SeriesOutcome {
+    if let node = try records.nodeAtWork(on: series) { throw .seriesElsewhere(series, node: node) }
+    guard let held = try rethrowing(store.journal.hold(series)) else { throw .seriesBusy(series) }
+    defer { held.release() }
+    if direction != .stay { try OpenChangeWait(context: context).awaitSharedFile() }
+    guard let position = try records.position(in: series) else {
+      return try records.end(held, at: 0, .overtaken)
+    }
+    if direction == .stay { return try records.end(held, at: position, .dropped) }
+    guard cluster != nil else { throw .seriesNeedsCluster(series) }
+    var mode = mode
+    // Nobody is asked about the remaining steps, so they must be as safe as the user was told.
+    mode.needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
+    return SeriesStepLoop(context: context, mode: mode, held: held).run(from: position, direction)
+  }
+
+  // MARK: After a failure
+
+  /// Makes the steps; if one fails, the record stays, unless nothing was written yet.
+  private func runOrPause(_ loop: SeriesStepLoop) -> SeriesOutcome {
+    defer { loop.held.release() }
+    var outcome = loop.run(from: 0, .onward)
+    if outcome.hasNotBegun {
+      let failures = records.close(loop.held)
+      outcome.warnings += failures
+      outcome.wasDiscarded = failures.isEmpty
+    }
+    return outcome
+  }
+
+  /// Makes all steps or none, so that they are one change for the caller.
+  private func runOrRollBack(_ loop: SeriesStepLoop, _ edit: PreparedEdit) throws(SafeEditError)
+    -> EditOutcome
+  {
+    defer { loop.held.release() }
+    let forward = loop.run(from: 0, .onward, waitsForConfirmation: false)
+    guard let last = forward.lastStep else {
+      _ = records.close(loop.held)
+      if case .stopped(let error) = forward.ending { throw error }
+      throw .interrupted(reason(for: forward.ending))
+    }
+    switch (forward.ending, last.result) {
+    case (.failed, .rolledBack) where forward.position == 0:
+      return last.adding(records.close(loop.held))
+    case (.failed, .rolledBack(let reasons)): return rollBack(forward, of: loop, edit, for: reasons)
+    case (.failed, _), (.completed, _): return whole(edit, last.result, ending: last, of: forward)
+    default: return rollBack(forward, of: loop, edit, for: [reason(for: forward.ending)])
+    }
+  }
+
+  private func rollBack(
+    _ forward: SeriesOutcome, of loop: SeriesStepLoop, _ edit: PreparedEdit, for reasons: [String]
+  ) -> EditOutcome {
+    let undoing = context.with(observer: AutoConfirmingObserver(base: observer))
+    let back = SeriesStepLoop(context: undoing, mode: loop.mode, held: loop.held)
+      .run(from: forward.position, .back)
+    if case .completed = back.ending, let last = back.steps.last {
+      return whole(edit, .rolledBack(reasons: reasons), ending: last, of: forward)
+    }
+    let progress = SafeEditError.unfinishedSeries(loop.held.series, back.position).seriesProgress
+    return EditOutcome(
+      .uncertain(reasons: reasons + [progress]), edit, entry: forward.steps.first?.entry,
+      version: (try? liveConfiguration())?.configVersion,
+      state: try? clusterState())
+  }
+
+  private func reason(for ending: SeriesOutcome.Ending) -> String {
+    switch ending {
+    case .stopped(let error): error.objections.first ?? error.description
+    case .overtaken: "the file was changed by someone else"
+    default: observer.interruption ?? "the next step was not confirmed"
+    }
+  }
+
+  /// Returns the outcome of the whole change, after the step that was made or undone last.
+  private func whole(
+    _ edit: PreparedEdit, _ result: EditOutcome.Result, ending last: EditOutcome,
+    of series: SeriesOutcome
+  ) -> EditOutcome {
+    var edit = edit
+    if case .completed = series.ending {
+      edit = RuleAndHazardCheck(context: context, mode: mode).check(
+        edit, endingWith: last.edit.candidate)
+    }
+    return EditOutcome(
+      result: result, edit: edit, entry: series.steps.first?.entry ?? last.entry,
+      version: last.version, nodes: last.nodes, state: last.state,
+      warnings: series.warnings + last.warnings)
+  }
+}
+
+extension ChangeSeries.Plan {
+  init(_ edit: PreparedEdit, _ request: EditRequest, _ options: EditOptions) throws(SafeEditError) {
+    let steps = edit.steps
+    guard steps.count <= ChangeSeries.limit else {
+      throw .migration(.tooManySteps(steps.count, limit: ChangeSeries.limit))
+    }
+    self.init(
+      purpose: request.command, titles: steps.map(\.title),
+      contents: [edit.snapshot.bytes] + steps.map(\.bytes), user: request.user,
+      login: request.login)
+    needsOwnCopies = edit.delivery.promisesRollback && !options.leavesOthers
+  }
+}

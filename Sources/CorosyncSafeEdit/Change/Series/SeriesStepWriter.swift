@@ -1,0 +1,60 @@
+import CorosyncConf
+import CorosyncStore
+
+/// Takes the file from one content of a series to the next, forward or back.
+///
+/// If the encryption differs, the content is written with ``ShortTimers``, and then without them.
+struct SeriesStepWriter: UsesEditContext {
+  let context: EditContext
+  let mode: PerChangeOptions
+
+  /// Replaces `base`, which the file must still have; `origin` has the command and the user.
+  func write(_ content: [UInt8], over base: [UInt8], by origin: EditRequest) throws(SafeEditError)
+    -> EditOutcome
+  {
+    let change = try SingleChange(context: context, mode: mode)
+    let new = configuration(content)
+    guard options.managesShortTimers,
+      let timers = ShortTimers(
+        from: configuration(base), to: new, confirmWithin: mode.confirmWithin),
+      let state = try clusterState(), state.joined.count > 1
+    else {
+      return try change.run(origin.with(.candidate(content, base: base)))
+    }
+    let protected = try rethrowing(new.document.applying(timers.beginning), as: SafeEditError.edit)
+    let first = try change.run(origin.with(.candidate(protected.bytes, base: base)))
+    if case .uncertain = first.result { return first }
+    // A rollback changes the encryption too, and so leaves the timers as well.
+    return remove(timers, after: first, origin)
+  }
+
+  /// Returns the outcome of both changes together; a failure of the second one is a warning.
+  private func remove(_ timers: ShortTimers, after first: EditOutcome, _ origin: EditRequest)
+    -> EditOutcome
+  {
+    var live = first.edit.candidate
+    do throws(SafeEditError) {
+      live = try liveConfiguration()
+      let operations = timers.ending(in: live)
+      if operations.isEmpty { return first }
+      let context = context.with(
+        observer: AutoConfirmingObserver(base: observer, isPartOfChange: true))
+      let last = try SingleChange(context: context, mode: mode).run(
+        origin.with(.operations(operations)))
+      if last.result == .unchanged { return first }
+      guard last.result == .verified else { return first.adding([timers.warning(about: live)]) }
+      var edit = first.edit
+      if first.result == .verified {
+        edit = RuleAndHazardCheck(context: context, mode: mode).check(
+          edit, endingWith: last.edit.candidate)
+      }
+      return EditOutcome(
+        result: first.result, edit: edit, entry: first.entry, version: last.version,
+        nodes: last.nodes, state: last.state, warnings: first.warnings + last.warnings)
+    } catch {
+      return first.adding([
+        "the short timers could not be removed: \(error)", timers.warning(about: live),
+      ])
+    }
+  }
+}

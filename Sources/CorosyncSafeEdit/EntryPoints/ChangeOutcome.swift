@@ -1,0 +1,35 @@
+/// The result of ``SafeEditor/apply(_:allowing:)``.
+public struct ChangeOutcome: Sendable {
+  /// What became of the restart that a change was allowed to make.
+  public indirect enum Restart: Sendable {
+    /// The job has run; its result is `unchanged` if no node needed a restart.
+    case ran(JobOutcome)
+
+    /// No node was restarted, for this reason.
+    case refused(SafeEditError)
+
+    /// The observer did not agree to the restart.
+    case declined
+  }
+
+  /// The result of changing the file.
+  ///
+  /// Nil if the restart was refused before anything was written, or if it was to write the file
+  /// while all nodes are stopped.
+  public internal(set) var file: FileOutcome?
+
+  /// The restart; nil if none was allowed, or if changing the file has failed.
+  public internal(set) var restart: Restart?
+
+  /// The effects that the restart was announced to have, one clause each.
+  package internal(set) var restartNotes: [String] = []
+
+  /// True if all that was requested is done, or if a dry run has passed.
+  public var isSuccess: Bool {
+    switch restart {
+    case nil: file?.isSuccess == true
+    case .ran(let job): [.done, .unchanged, .dryRun].contains(job.result)
+    case .refused, .declined: false
+    }
+  }
+}

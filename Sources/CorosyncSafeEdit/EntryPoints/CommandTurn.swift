@@ -1,0 +1,102 @@
+import CorosyncConf
+import CorosyncStore
+
+/// The time in which a command is the only one in the cluster that takes steps or restarts nodes.
+///
+/// A command takes the ``TurnLock`` of its machine, and goes on when it then sees no other machine
+/// with that lock. Of two that see each other, the one with the higher nodeid lets go. This is the
+/// one-bit algorithm of Burns and Lamport.
+///
+/// The turn only makes commands wait instead of failing. Safety comes from the records of changes,
+/// series and jobs, so a machine that can't be asked is left out.
+final class CommandTurn {
+  /// The longest wait, which has room for a rolling restart of a large cluster.
+  private static let limit = Duration.seconds(3600)
+
+  private struct Rival {
+    let machine: ReachedMachine
+    let hasPriority: Bool
+  }
+
+  private let state: StateDirectory
+  private let rivals: [Rival]
+  private var lock: TurnLock?
+
+  /// Waits for the turn; returns nil if the editor changes no cluster.
+  init?(for editor: SafeEditor) throws(SafeEditError) {
+    let options = editor.options
+    guard let reach = options.reach, !options.lacksProgram,
+      editor.cluster != nil || options.isFileOfStoppedDaemon
+    else { return nil }
+    state = editor.store.journal.directory
+    rivals = try Self.rivals(of: editor, by: reach)
+    try wait(editor.clock, editor.observer)
+  }
+
+  func end() { lock = nil }
+
+  /// Connects to the other members, and to the machines of a job, which may have stopped some.
+  private static func rivals(of editor: SafeEditor, by reach: NodeReach) throws(SafeEditError)
+    -> [Rival]
+  {
+    // The checks of the change report it if these reads fail again.
+    let cluster = try? editor.clusterState()
+    let job = try? editor.jobFolder.record()
+    let ofJob = job?.machines.map { NodeID(rawValue: $0.id) } ?? []
+    let live = try editor.liveConfiguration()
+    guard let own = cluster?.localNode ?? editor.ownNode(in: live, at: \.addresses.texts)?.id?.value
+    else { return [] }
+    let others = Set(ofJob).union(cluster?.joinedIDs ?? []).subtracting([own])
+    let destinations = live.nodes(in: others).map { reach.destination(of: $0) }
+    var rivals: [Rival] = []
+    for case (let destination, .success(let machine)) in zip(
+      destinations, reach.machinesWithoutPassword(at: destinations))
+    {
+      // With an address that leads back to this machine, the command would wait for itself.
+      guard let id = destination.id, machine.report.cluster?.node != own.rawValue else { continue }
+      rivals.append(Rival(machine: machine, hasPriority: id < own))
+    }
+    return rivals
+  }
+
+  private func wait(_ clock: any StoreClock, _ observer: any EditObserver) throws(SafeEditError) {
+    let deadline = clock.uptime() + Self.limit
+    var attempts = 0
+    while let machine = attempt() {
+      if let reason = observer.interruption { throw .interrupted(reason) }
+      guard clock.uptime() < deadline else {
+        throw .nodeRefused(machine, reason: "another command there has not ended for an hour")
+      }
+      attempts += 1
+      // In the first attempts, the other command may just be about to let go.
+      if attempts == 3 { observer.willWait(forCommandOn: machine) }
+      clock.sleep(for: .milliseconds(500))
+    }
+  }
+
+  /// Returns the name of a machine for whose command this one has to wait; nil if it has the turn.
+  private func attempt() -> String? {
+    if lock == nil {
+      if let rival = contenders(among: rivals.filter(\.hasPriority)).first {
+        return rival.machine.label
+      }
+      do {
+        lock = try TurnLock(in: state)
+      } catch {
+        // The change needs the same directory, and will say what is wrong with it.
+        return nil
+      }
+      if lock == nil { return "this node" }
+    }
+    let contenders = contenders(among: rivals)
+    if contenders.contains(where: \.hasPriority) { lock = nil }
+    return contenders.first?.machine.label
+  }
+
+  private func contenders(among rivals: [Rival]) -> [Rival] {
+    let answers = rivals.map(\.machine).answers(to: .machine(.look(onlyTurn: true)))
+    return zip(rivals, answers).compactMap { rival, answer in
+      if case .success(.busy) = answer { rival } else { nil }
+    }
+  }
+}

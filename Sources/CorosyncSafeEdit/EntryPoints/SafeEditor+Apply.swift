@@ -1,0 +1,81 @@
+import CorosyncConf
+import CorosyncStore
+
+extension SafeEditor {
+  /// Brings a change into effect in whichever way it needs, as the commands do.
+  ///
+  /// A change that may take steps or a restart first waits for others like it, on any node. So if
+  /// all nodes make the same call at once, one does the work, and the others find nothing to do.
+  /// An unfinished series with the same result is continued.
+  ///
+  /// This blocks the thread. In asynchronous code, call ``applyAsync(_:allowing:)``.
+  ///
+  /// - Parameters:
+  ///   - request: The change.
+  ///   - methods: The means that may be used besides a reload.
+  /// - Returns: The result, which includes problems of the restart, and those after the file was replaced.
+  /// - Throws: ``SafeEditError`` if the change of the file is refused, and nothing was written.
+  public func apply(_ request: EditRequest, allowing methods: ChangeMethods = [])
+    throws(SafeEditError) -> ChangeOutcome
+  {
+    guard !methods.isEmpty, !options.isDryRun, let turn = try CommandTurn(for: self) else {
+      return try applyNow(request, methods)
+    }
+    defer { turn.end() }
+    return try withRestartedDaemon().applyNow(request, methods)
+  }
+
+  private func applyNow(_ request: EditRequest, _ methods: ChangeMethods) throws(SafeEditError)
+    -> ChangeOutcome
+  {
+    // Without a daemon, nothing would load the steps.
+    let methods = cluster == nil || options.isPreview ? methods.subtracting(.steps) : methods
+    guard methods.contains(.restart) else {
+      return ChangeOutcome(file: try changeFile(request, methods))
+    }
+    let restarter = try ChangeRestarter(self, request)
+    let survey = ChangeSurvey(request: request, edit: try prepare(request))
+    // If the change is refused, `changeFile` says so after it has waited for open changes.
+    if case .stopAll? = try? Route(survey, allowing: methods, options) {
+      return ChangeOutcome(restart: restarter.run(.restart(with: request.content), asks: true))
+    }
+    var outcome = ChangeOutcome()
+    do {
+      // Nothing may be written if the restart would be refused.
+      outcome.restartNotes = try restarter.check(after: survey.edit)
+    } catch {
+      return ChangeOutcome(restart: .refused(error))
+    }
+    let file = try changeFile(request, methods, restartNotes: outcome.restartNotes)
+    outcome.file = file
+    guard file.isSuccess else { return outcome }
+    if !options.isDryRun { observer.willRestart(after: file) }
+    // Only now can the nodes tell which of them need a restart.
+    outcome.restart = restarter.run(
+      .restart(onlyIfNeeded: true), asks: outcome.restartNotes.isEmpty)
+    return outcome
+  }
+
+  private func changeFile(
+    _ request: EditRequest, _ methods: ChangeMethods, restartNotes: [String] = []
+  ) throws(SafeEditError) -> FileOutcome {
+    // A cluster that has lost its network needs a repair, because no reload reaches its nodes.
+    if let (link, addresses) = request.movedLink, !options.isPreview,
+      let outcome = try MovedNetworkRepair(context: context, link: link, request: request).run(
+        addresses)
+    {
+      return .single(outcome)
+    }
+    return try RouteRunner(context: context, methods: methods, restartNotes: restartNotes).run(
+      request)
+  }
+
+  /// Returns an editor with this node's daemon, if another command was just restarting that.
+  private func withRestartedDaemon() throws(SafeEditError) -> SafeEditor {
+    guard options.isFileOfStoppedDaemon else { return self }
+    let journal = store.journal
+    let live = try rethrowing(
+      StoreAndDaemon(path: nil, state: journal.directory.path, command: journal.process.command))
+    return live.cluster == nil ? self : live.editor(options, observer: observer)
+  }
+}

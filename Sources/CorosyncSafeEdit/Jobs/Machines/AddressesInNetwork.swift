@@ -1,0 +1,44 @@
+package import CorosyncConf
+
+/// The addresses that the machines of the members have in a network.
+package struct AddressesInNetwork {
+  /// The address of each machine that has exactly one, besides those that Pacemaker moves around.
+  ///
+  /// The checks of the change report the other machines.
+  package private(set) var addresses: [NodeID: IPAddress] = [:]
+
+  /// The names of the nodes without any address in the network, sorted.
+  package private(set) var lacking: [String] = []
+
+  /// The networks of the same size in which all machines have an address, and which no link uses.
+  package private(set) var alternatives: [IPNetwork] = []
+
+  /// Asks the members; finds nothing if this node is the only one.
+  package init(_ network: IPNetwork, _ editor: SafeEditor) throws(SafeEditError) {
+    guard let state = try editor.clusterState(), state.joined.count > 1 else { return }
+    let own = NetworkInterface.addresses()
+    var machines = [state.localNode: own]
+    for node in try editor.otherNodes(seesCluster: false).nodes {
+      machines[node.id] = node.addresses
+    }
+
+    let live = try editor.liveConfiguration()
+    let floating = PacemakerFacts.here()?.floatingAddresses ?? []
+    for (id, all) in machines {
+      let inside = all.filter(network.contains)
+      if inside.isEmpty, let node = live.node(id) { lacking.append(node.label) }
+      let fixed = inside.filter { !floating.contains($0) }
+      if fixed.count == 1 { addresses[id] = fixed[0] }
+    }
+    lacking.sort()
+
+    let used = live.nodes.flatMap(\.addresses.texts).compactMap { IPAddress($0) }
+    for address in own where address.family == network.address.family {
+      guard !address.isLoopback, !address.isLinkLocal,
+        let other = IPNetwork(containing: address, prefixLength: network.prefixLength)
+      else { continue }
+      let reachesAll = machines.values.allSatisfy { $0.contains(where: other.contains) }
+      if reachesAll, !used.contains(where: other.contains) { alternatives.append(other) }
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+
+/// Copies the configuration, and the key file if that is requested, to the machine of a new node.
+package struct NewcomerFileSender {
+  private let machine: Result<ReachedMachine, UnreachableNode>
+  private let editor: SafeEditor
+  private let withKey: Bool
+
+  /// The report of the machine before it was given any file, or the reason why it gets none.
+  package var report: Result<JoinReadinessReport, UnreachableNode> { machine.map(\.report) }
+
+  /// Connects to the machine, and checks it before its vote counts.
+  ///
+  /// Throws ``SafeEditError/objected(_:)`` if it can't join, or if it can't be reached for the key.
+  package init(_ node: AddNode, withKey: Bool, _ editor: SafeEditor, by reach: NodeReach)
+    throws(SafeEditError)
+  {
+    self.editor = editor
+    self.withKey = withKey
+    let addresses = node.addresses.sorted { $0.key < $1.key }.map(\.value)
+    let destination = reach.destination(
+      label: node.name, id: nil, name: node.name, addresses: addresses)
+    let found = reach.machines(
+      at: [destination], from: nil, state: editor.store.journal.directory.path)
+    guard let newcomer = found.machines.first else {
+      if withKey { throw .objected(found.missing.map(NewcomerPreflight.finding)) }
+      machine = .failure(found.missing[0])
+      return
+    }
+    let check = try NewcomerPreflight(
+      newcomer, name: node.name, addresses: addresses,
+      key: withKey ? editor.ownKeyFile() : nil, forced: editor.options.forced)
+    guard check.findings.isEmpty else { throw .objected(check.findings) }
+    machine = .success(newcomer)
+  }
+
+  /// Sends the files that this node has now.
+  package func send() throws {
+    let live = try editor.liveConfiguration()
+    var key: Data?
+    if withKey, let path = live.keyPath { key = Data(try FileReader.read(path)) }
+    let files = FilesForNewcomer(
+      configuration: Data(live.document.bytes), key: key,
+      command: editor.store.journal.process.command)
+    _ = try machine.get().answer(to: .join(files))
+  }
+}

@@ -1,0 +1,127 @@
+import ArgumentParser
+import CorosyncConf
+import CorosyncSafeEdit
+import CorosyncStore
+import SystemPackage
+
+/// Prints the result of a command that changes a file.
+struct ChangeOutcomePrinter: Sendable {
+  /// The last words if the program ends between a change and its restart.
+  static var stateBeforeRestart: String {
+    "the file is in place, but no node was restarted; to do that: "
+      + "\(here: "corosync-edit restart --if-needed")"
+  }
+
+  let workspace: TargetFile
+  let options: ChangeOptions
+  let editor: SafeEditor
+
+  /// The file whose lines the findings name.
+  let source: String
+
+  /// The notes that come before the question, which a dry run does not ask.
+  let beforehand: [String]
+
+  private var console: Console { workspace.console }
+
+  /// Prints an outcome, in JSON as one value; throws the exit code unless it is a success.
+  func show(_ outcome: ChangeOutcome) throws {
+    if let file = outcome.file {
+      if file.showsNotesOfDryRun {
+        console.note(beforehand + outcome.restartNotes.map { "then: \($0)" })
+      }
+      if let path = options.output, case .single(let change) = file {
+        return try write(change, to: path)
+      }
+      let wasShownBeforeRestart = outcome.restart != nil && !options.dryRun
+      if !wasShownBeforeRestart { showText(file) }
+      if outcome.restart == nil { try console.printIfJSON(file) }
+      try file.exitStatus.throwUnlessDone()
+    }
+    if let restart = outcome.restart { try show(restart, after: outcome.file) }
+  }
+
+  /// Prints the outcome for people; if the output is JSON, only the errors and advice of a series.
+  func showText(_ file: FileOutcome) {
+    switch file {
+    case .single(let outcome): if console.format == .text { show(outcome) }
+    case .series(let outcome): SeriesRunner(workspace: workspace, editor: editor).show(outcome)
+    }
+  }
+
+  private func show(_ restart: ChangeOutcome.Restart, after file: FileOutcome?) throws {
+    var printer = JobPrinter(path: workspace.path, console: console)
+    if file != nil, !options.dryRun { printer.stateIfRefused = Self.stateBeforeRestart }
+    switch restart {
+    case .refused(let error): try printer.refuse(error)
+    case .declined: try printer.decline()
+    case .ran(let job):
+      guard let file, job.exitStatus == .done else {
+        try printer.show(job)
+        return try job.exitStatus.throwUnlessDone()
+      }
+      try console.printIfJSON(CombinedJSONObject(parts: [file, ["job": job] as JSONObject]))
+      if job.result != .unchanged { printer.showText(job) }
+    }
+  }
+
+  /// Writes the new content to the file of `--output`.
+  private func write(_ outcome: EditOutcome, to path: String) throws {
+    try NewFileWriter.write(
+      outcome.edit.bytes, to: path, console, note: "; the live file is as it was",
+      permissions: .init(rawValue: CModeT(outcome.edit.snapshot.status.permissions)))
+    try console.printIfJSON(outcome)
+    guard console.format == .text else { return }
+    // The file is not in place yet, so its warnings are shown now.
+    let text = PreparedChangeText(edit: outcome.edit, path: path == "-" ? "<stdout>" : path)
+    console.note(text.warnings + outcome.warnings.map { "warning: \($0)" })
+  }
+
+  private func show(_ outcome: EditOutcome) {
+    let text = PreparedChangeText(
+      edit: outcome.edit, path: source, isOwnText: source != workspace.path)
+    let ending = OutcomeText(
+      outcome: outcome, path: workspace.path,
+      reasonForNoCluster: options.noReload ? nil : workspace.reasonForNoCluster)
+    // For every other outcome the differences were shown before the change was made.
+    let isDryRun = outcome.result == .dryRun
+    if isDryRun { console.output(text.difference + text.plan) }
+    console.output(ending.memberLines)
+    console.note(isDryRun ? text.warnings : text.warningsOnFile)
+    let shown = isDryRun ? [] : outcome.edit.delivery.warnings
+    console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })
+    if let id = outcome.entry, outcome.result.exitStatus != .done {
+      console.note(
+        "to see the change and the content from before: \(here: "corosync-edit history \(id.description)")"
+      )
+    }
+    console.output(ending.summary)
+    if !options.restart { console.note(ending.restartAdvice) }
+    if options.nodes.reach(for: console) != nil {
+      let away = ending.awayNodes
+      console.note(ending.advice(for: away, editor.reports(of: away)))
+    }
+    if case .uncertain(let reasons) = outcome.result {
+      console.complain(reasons.map { "error: \($0)" })
+      console.complain(
+        "to see every node: \(here: "corosync-edit status --all"); to try again: \(here: "corosync-edit recover")"
+      )
+    }
+  }
+}
+
+extension FileOutcome {
+  fileprivate var exitStatus: ExitStatus {
+    switch self {
+    case .single(let outcome): outcome.result.exitStatus
+    case .series(let outcome): outcome.exitStatus
+    }
+  }
+
+  fileprivate var showsNotesOfDryRun: Bool {
+    switch self {
+    case .single(let outcome): outcome.result == .dryRun && outcome.edit.delivery != .whileStopped
+    case .series(let outcome): if case .dryRun = outcome.ending { true } else { false }
+    }
+  }
+}

@@ -1,0 +1,85 @@
+import ArgumentParser
+import CorosyncConf
+import CorosyncSafeEdit
+import CorosyncStore
+
+/// Prints the question before a job, its refusal and its result.
+struct JobPrinter {
+  let path: String
+  let console: Console
+
+  /// The last words if the job does not begin; nil to say that nothing was changed.
+  var stateIfRefused: String?
+
+  /// Shows what a job will do; returns true if the user agrees, or if `question` is nil.
+  func confirm(_ edit: PreparedEdit?, notes: [String], asking question: String?) -> Bool {
+    var lines: [String] = []
+    if let edit {
+      let text = PreparedChangeText(edit: edit, path: path)
+      lines = text.difference + text.plan + text.warnings
+    }
+    lines += Workloads.here().note + notes
+    guard let question else {
+      console.note(lines)
+      return true
+    }
+    console.complain(lines)
+    return console.isInteractive && console.agrees(to: question)
+  }
+
+  /// Ends the command because the user has not agreed.
+  func decline() throws -> Never {
+    if console.isInteractive {
+      throw CommandError(.refused, stateIfRefused ?? "nothing was changed")
+    }
+    let reason = "not confirmed; give --yes to begin without being asked"
+    try console.printIfJSON(JSONObject(failed: path, [reason]))
+    throw CommandError(.refused, reason)
+  }
+
+  /// Ends the command because the job is refused.
+  func refuse(_ error: SafeEditError) throws -> Never {
+    if case .refused(let edit) = error {
+      try console.printIfJSON(JSONObject("refused", edit))
+    } else {
+      try console.printIfJSON(JSONObject(failed: path, error.reasons.map(\.description)))
+    }
+    console.complain(error.lines(for: path, state: stateIfRefused))
+    // A job is more than its file, so copying that by hand does not help.
+    if case .unreachable = error {} else { console.complain(error.advice) }
+    throw error.exitStatus.code
+  }
+
+  /// Prints a result; in JSON, `more` adds fields to it or replaces them.
+  func show(_ outcome: JobOutcome, adding more: [any Encodable] = []) throws {
+    try console.printIfJSON(CombinedJSONObject(parts: [outcome] + more))
+    showText(outcome)
+  }
+
+  /// Prints a result for people; if the output is JSON, only its errors and advice.
+  func showText(_ outcome: JobOutcome) {
+    if console.format == .text { console.output(Self.steps(of: outcome) + [outcome.summary]) }
+    console.note(
+      outcome.warnings.flatMap {
+        ["warning: \($0)"] + ($0.advice.isEmpty ? [] : ["  \($0.advice)"])
+      })
+    console.complain(outcome.reasons.flatMap(\.lines))
+    guard outcome.result == .uncertain else { return }
+    let ways = [("finish it", []), ("undo it", ["--back"]), ("leave all as it is", ["--keep"])]
+    for (way, options) in ways where options != ["--back"] || !outcome.isPastReturn {
+      let command = ShellCommand(words: ["corosync-edit", "recover"] + options)
+      console.complain(
+        outcome.place.map { "to \(way), on \(escaped($0.name)): \($0.line(command))" }
+          ?? "to \(way): \(here: command)")
+    }
+  }
+
+  private static func steps(of outcome: JobOutcome) -> [String] {
+    if outcome.result == .done || outcome.result == .rolledBack { return [] }
+    return outcome.steps.enumerated().map { index, step in
+      let state = step.isDone.map { $0 ? " (done)" : " (not done)" } ?? " (unknown)"
+      return "step \(index + 1) of \(outcome.steps.count): \(step.title)"
+        + (outcome.result == .dryRun ? "" : state)
+    }
+  }
+}
