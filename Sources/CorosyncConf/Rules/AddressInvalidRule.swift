@@ -14,9 +14,11 @@ enum AddressInvalidRule: Rule {
     let links = subject.links
     // Even if the daemon ignores the node list, it binds to its own node's addresses.
     let addresses =
-      links.hasAddresses
-      ? links.configured.flatMap(links.addresses)
-      : links.readers.flatMap { $0.linkAddresses + $0.strayAddresses }
+      if links.hasAddresses {
+        links.configured.flatMap(links.addresses)
+      } else {
+        links.readers.flatMap { $0.linkAddresses + $0.strayAddresses }
+      }
     return addresses.compactMap { address in
       guard address.meaning.isUsable(links.families, subject.options.resolver) == false else {
         return nil

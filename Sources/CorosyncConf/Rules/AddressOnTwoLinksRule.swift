@@ -4,9 +4,9 @@ enum AddressOnTwoLinksRule: Rule {
     finds: "A node that has one address on two links.",
     why: "The second link is not a second path: both fail together. With equal ports the daemon "
       + "can't bind both, and from 3.1.8 on does not start.",
-    example: ExampleBuilder.with {
-      $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
-      $0.nodes[2][3] = "ring1_addr: 10.0.0.3"
+    example: ExampleBuilder.with { file in
+      file.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
+      file.nodes[2][3] = "ring1_addr: 10.0.0.3"
     },
     fix: "Write the address of another network interface, or remove the link.",
     source: "totemknet.c totemknet_member_add")

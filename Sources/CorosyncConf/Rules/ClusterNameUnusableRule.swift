@@ -32,9 +32,9 @@ enum ClusterNameUnusableRule: Rule {
         + "\(limit)"
     }
     let isPlain = name.utf8.allSatisfy { $0.isAlphanumeric || "-_".utf8.contains($0) }
-    return isPlain
-      ? nil
-      : "has other characters than letters, digits, \"-\" and \"_\", which the file systems and lock "
-        + "managers of clusters don't take"
+    if isPlain { return nil }
+    return
+      "has other characters than letters, digits, \"-\" and \"_\", which the file systems and lock "
+      + "managers of clusters don't take"
   }
 }

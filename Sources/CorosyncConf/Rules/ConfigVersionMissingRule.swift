@@ -13,7 +13,7 @@ enum ConfigVersionMissingRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     // Tools other than Proxmox VE write no `config_version`. If the old file had one and the new
     // file lost it, another rule reports that.
-    guard subject.options.profile == .proxmox, subject.base?.totem.configVersion?.value ?? 0 == 0
+    guard subject.options.profile == .proxmox, (subject.base?.totem.configVersion?.value ?? 0) == 0
     else { return [] }
     guard let version = subject.totem.configVersion else {
       if subject.hasValue(at: .configVersion) { return [] }

@@ -12,7 +12,8 @@ enum ConsensusTooLowRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let timers = subject.timers
-    let (token, consensus) = (UInt64(timers.token.rawValue), UInt64(timers.consensus.rawValue))
+    let token = UInt64(timers.token.rawValue)
+    let consensus = UInt64(timers.consensus.rawValue)
     guard let written = subject.totem.consensus, written.value.rawValue != 0,
       consensus * 10 < token * 12, timers.consensus >= timers.join
     else { return [] }

@@ -4,9 +4,9 @@ enum DeviceHostInClusterRule: Rule {
     finds: "A quorum.device.net.host that is a name or an address of a node of the cluster.",
     why: "If that machine fails, the cluster loses the votes of a node and those of the device at "
       + "once. So the cluster is weaker with the device than without it.",
-    example: ExampleBuilder.with {
-      $0.device = ["model: net"]
-      $0.net = ["host: 10.0.0.1", "algorithm: lms"]
+    example: ExampleBuilder.with { file in
+      file.device = ["model: net"]
+      file.net = ["host: 10.0.0.1", "algorithm: lms"]
     },
     fix: "Run corosync-qnetd on a machine outside of the cluster, and write its address.",
     source: "corosync-qnetd(8)")

@@ -4,9 +4,9 @@ enum DeviceIncompleteRule: Rule {
     finds: "A quorum device without quorum.device.net.host or without totem.cluster_name, and "
       + "nodes that have a name but neither nodeid nor ring0_addr.",
     why: "corosync-qdevice does not start, and the votes of the device are missing.",
-    example: ExampleBuilder.with {
-      $0.device = ["model: net"]
-      $0.net = ["algorithm: lms"]
+    example: ExampleBuilder.with { file in
+      file.device = ["model: net"]
+      file.net = ["algorithm: lms"]
     },
     fix: "Write the key that the message names.",
     source: "corosync-qdevice(8)")

@@ -7,9 +7,9 @@ enum DeviceTimersRule: Rule {
     why: "The device does not answer in time while commands run or a connection is made, and its "
       + "votes are lost. The heartbeat is 0.8 times the timeout and kept within 1000 and "
       + "120000 ms.",
-    example: ExampleBuilder.with {
-      $0.addDevice("lms", "timeout: 10000")
-      $0.heuristics = ["mode: on", "timeout: 10000", "exec_ping: /bin/true"]
+    example: ExampleBuilder.with { file in
+      file.addDevice("lms", "timeout: 10000")
+      file.heuristics = ["mode: on", "timeout: 10000", "exec_ping: /bin/true"]
     },
     fix: "Keep the defaults, which fit together, or lower the timeout of the heuristics or of the "
       + "connection.",

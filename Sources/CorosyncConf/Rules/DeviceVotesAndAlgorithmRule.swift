@@ -6,9 +6,9 @@ enum DeviceVotesAndAlgorithmRule: Rule {
       + "one vote, and 2nodelms without exactly two nodes.",
     why: "corosync-qdevice does not start, or corosync-qnetd refuses it: the votes of the device "
       + "are missing.",
-    example: ExampleBuilder.with {
-      $0.nodes.append(ExampleBuilder.node(4))
-      $0.addDevice("ffsplit")
+    example: ExampleBuilder.with { file in
+      file.nodes.append(ExampleBuilder.node(4))
+      file.addDevice("ffsplit")
     },
     fix: "Write votes: 1 for ffsplit; use lms without votes for other clusters.",
     source: "corosync-qdevice(8)")

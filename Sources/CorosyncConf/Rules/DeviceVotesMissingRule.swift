@@ -6,9 +6,9 @@ enum DeviceVotesMissingRule: Rule {
       + "one vote each.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
       + "goes on without the device.",
-    example: ExampleBuilder.with {
-      $0.nodes[0].append("quorum_votes: 2")
-      $0.addDevice("lms")
+    example: ExampleBuilder.with { file in
+      file.nodes[0].append("quorum_votes: 2")
+      file.addDevice("lms")
     },
     fix: "Write quorum.device.votes, or remove expected_votes and quorum_votes.",
     source: "votequorum.c votequorum_readconfig")

@@ -5,9 +5,9 @@ enum DeviceVotesTooHighRule: Rule {
     finds: "A quorum device whose votes leave fewer than two of expected_votes for the nodes.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
       + "goes on without the device.",
-    example: ExampleBuilder.with {
-      $0.quorum.append("expected_votes: 4")
-      $0.addDevice("lms", "votes: 3")
+    example: ExampleBuilder.with { file in
+      file.quorum.append("expected_votes: 4")
+      file.addDevice("lms", "votes: 3")
     },
     fix: "Remove expected_votes: the daemon adds the votes up.",
     source: "votequorum.c votequorum_readconfig")

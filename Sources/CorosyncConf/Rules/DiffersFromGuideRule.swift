@@ -24,8 +24,8 @@ enum DiffersFromGuideRule: Rule {
   private static func token(_ guide: PlatformGuide, _ subject: RuleSubject) -> Diagnostic? {
     let wanted = guide.token.upperBound
     if let token = subject.number("totem.token") {
-      return guide.token.contains(UInt32(clamping: token.value))
-        ? nil : finding("token", "\(token.value)", at: token.range, wanted, guide, subject)
+      if guide.token.contains(UInt32(clamping: token.value)) { return nil }
+      return finding("token", "\(token.value)", at: token.range, wanted, guide, subject)
     }
     guard !subject.hasValue(at: "totem.token"),
       case .literal(let value) = Catalogue.key("token", inSection: "totem")?

@@ -6,9 +6,9 @@ enum DuplicateNodeIDUnseenRule: Rule {
       + "does not notice the repetition.",
     why: "The daemon compares the nodes in the order of their numbers as text and stops too early. "
       + "It starts, and knows only one of the two nodes.",
-    example: ExampleBuilder.with {
-      $0.nodes = (1...13).map { ExampleBuilder.node($0) }
-      $0.nodes[6][1] = "nodeid: 4"
+    example: ExampleBuilder.with { file in
+      file.nodes = (1...13).map { ExampleBuilder.node($0) }
+      file.nodes[6][1] = "nodeid: 4"
     },
     fix: "Give the node a number that no other node has or had.",
     source: "totemconfig.c check_for_duplicate_nodeids")

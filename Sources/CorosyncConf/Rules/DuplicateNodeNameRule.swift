@@ -19,9 +19,11 @@ enum DuplicateNodeNameRule: Rule {
         return nil
       }
       let what =
-        name.value == other.value
-        ? "is already that of another node; give each its own"
-        : "differs from that of another node in capitals only, which Pacemaker and DNS do not see"
+        if name.value == other.value {
+          "is already that of another node; give each its own"
+        } else {
+          "differs from that of another node in capitals only, which Pacemaker and DNS do not see"
+        }
       return finding(
         at: name.range, "name \"\(redacted(name.value))\" \(what)",
         notes: [Diagnostic.Note(at: other.range, "first used here")])

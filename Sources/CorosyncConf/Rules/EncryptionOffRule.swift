@@ -6,9 +6,9 @@ enum EncryptionOffRule: Rule {
       + "of them.",
     why: "The daemon refuses the file, at start and at a reload, unless it was built with "
       + "--enable-unencrypted.",
-    example: ExampleBuilder.with {
-      $0.setTotem("crypto_cipher", "none")
-      $0.setTotem("crypto_hash", "none")
+    example: ExampleBuilder.with { file in
+      file.setTotem("crypto_cipher", "none")
+      file.setTotem("crypto_hash", "none")
     },
     fix:
       "Write crypto_cipher: aes256 and crypto_hash: sha256, on all nodes and before the upgrade.",

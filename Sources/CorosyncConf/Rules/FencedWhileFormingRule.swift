@@ -14,23 +14,27 @@ enum FencedWhileFormingRule: Rule {
   static let limit = 45_000.0
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    let (totem, timers) = (subject.totem, subject.timers)
-    let (token, consensus) = (Double(timers.token.rawValue), Double(timers.consensus.rawValue))
+    let totem = subject.totem
+    let timers = subject.timers
+    let token = Double(timers.token.rawValue)
+    let consensus = Double(timers.consensus.rawValue)
     guard subject.options.profile == .proxmox, token + consensus >= limit else { return [] }
     // The token timeout with a coefficient of 125.
     let least = token - Double(timers.tokenSurcharge.rawValue) + 125 * Double(subject.nodes.count)
     let isForMany = totem.consensus == nil && least * 2.2 < limit
     let cause = isForMany ? totem.tokenCoefficient : totem.token ?? totem.consensus
+    var advice = "write lower timeouts, or leave them out"
+    var fixIts: [Diagnostic.FixIt] = []
+    if isForMany {
+      advice = "write \"token_coefficient: 125\""
+      fixIts = subject.setting(
+        "totem.token_coefficient", to: "125", "use a token_coefficient of 125")
+    }
     return oneFinding(
       at: cause?.range ?? subject.place(ofSection: "nodelist"),
       "when a node fails, the others need \(seconds(token + consensus)) to form the cluster anew, "
-        + "and Proxmox VE fences nodes after 60 s without quorum; "
-        + (isForMany
-          ? "write \"token_coefficient: 125\"" : "write lower timeouts, or leave them out"),
-      fixIts: isForMany
-        ? subject.setting(
-          "totem.token_coefficient", to: "125", "use a token_coefficient of 125")
-        : [])
+        + "and Proxmox VE fences nodes after 60 s without quorum; \(advice)",
+      fixIts: fixIts)
   }
 
   private static func seconds(_ milliseconds: Double) -> String {

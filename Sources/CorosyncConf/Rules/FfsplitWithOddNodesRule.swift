@@ -13,9 +13,9 @@ enum FfsplitWithOddNodesRule: Rule {
     guard let device = subject.quorum.device, subject.votequorum.device?.algorithm == .ffsplit,
       count % 2 == 1, DeviceVotesAndAlgorithmRule.check(subject).isEmpty
     else { return [] }
+    let actual = count == 1 ? "there is one" : "there are \(count)"
     return oneFinding(
       at: device.net.algorithm?.range ?? device.model.range,
-      "algorithm ffsplit is for an even number of nodes, and there "
-        + (count == 1 ? "is one" : "are \(count)"))
+      "algorithm ffsplit is for an even number of nodes, and \(actual)")
   }
 }

@@ -6,9 +6,9 @@ enum HeuristicsWithoutCommandRule: Rule {
       + "differently than a shell: it does not support ' or PATH.",
     why: "The device votes without looking at the results of the commands, or always as if they "
       + "had failed.",
-    example: ExampleBuilder.with {
-      $0.addDevice("lms")
-      $0.heuristics = ["mode: on"]
+    example: ExampleBuilder.with { file in
+      file.addDevice("lms")
+      file.heuristics = ["mode: on"]
     },
     fix: "Write a key exec_NAME with a command.",
     source: "corosync-qdevice qdevice-instance.c")
@@ -33,11 +33,12 @@ enum HeuristicsWithoutCommandRule: Rule {
     }
     let count = commands.count { !$0.name.contains(".") }
     if (1...limit).contains(count) { return findings }
-    return findings
-      + oneFinding(
-        at: mode.range,
-        count == 0
-          ? "there is no command \"exec_NAME\" to run"
-          : "\(counted(count, "command")) are more than \(limit), so none is run")
+    let message =
+      if count == 0 {
+        "there is no command \"exec_NAME\" to run"
+      } else {
+        "\(counted(count, "command")) are more than \(limit), so none is run"
+      }
+    return findings + oneFinding(at: mode.range, message)
   }
 }

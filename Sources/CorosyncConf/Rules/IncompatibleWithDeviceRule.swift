@@ -7,10 +7,10 @@ enum IncompatibleWithDeviceRule: Rule {
       + "quorum device.",
     why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
       + "goes on without the device or without the option.",
-    example: ExampleBuilder.with {
-      $0.nodes.removeLast()
-      $0.quorum.append("two_node: 1")
-      $0.addDevice("ffsplit", "votes: 1")
+    example: ExampleBuilder.with { file in
+      file.nodes.removeLast()
+      file.quorum.append("two_node: 1")
+      file.addDevice("ffsplit", "votes: 1")
     },
     fix: "Remove the option: the device serves the same purpose.",
     source: "votequorum.c votequorum_readconfig")

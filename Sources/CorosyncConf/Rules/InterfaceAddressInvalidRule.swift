@@ -18,11 +18,12 @@ enum InterfaceAddressInvalidRule: Rule {
       // A daemon may bind to `bindnetaddr` instead of its node's address.
       let isBound =
         !links.ignoresBindAddress || links.readers.contains { $0.address(on: link) == nil }
-      let members: [CmapKey?] =
-        subject.projection["nodelist.node.0.ring0_addr"] == nil
-        ? subject.projection.entries(prefix: "\(prefix).member.").map { $0.key } : []
-      return [CmapKey("\(prefix).mcastaddr"), isBound ? CmapKey("\(prefix).bindnetaddr") : nil]
-        + members
+      var keys: [CmapKey?] = [CmapKey("\(prefix).mcastaddr")]
+      if isBound { keys.append(CmapKey("\(prefix).bindnetaddr")) }
+      if subject.projection["nodelist.node.0.ring0_addr"] == nil {
+        keys += subject.projection.entries(prefix: "\(prefix).member.").map { $0.key }
+      }
+      return keys
     }.compactMap { key in
       guard let written = key.flatMap({ subject.text($0) }) else { return nil }
       let address = IPOrHostName(written.value)

@@ -11,12 +11,9 @@ enum KeyOpensSectionRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let document = subject.document
     return document.sections.dropFirst().compactMap { section in
-      document.lostKey(openedBy: section).map {
-        finding(
-          at: $0,
-          "\"\(subject.secrets.redacted(document[$0].prefix(40)))\" is taken for the name of a section, not for "
-            + "a key")
-      }
+      guard let range = document.lostKey(openedBy: section) else { return nil }
+      let key = subject.secrets.redacted(document[range].prefix(40))
+      return finding(at: range, "\"\(key)\" is taken for the name of a section, not for a key")
     }
   }
 }

@@ -4,9 +4,9 @@ enum KeyWithoutCryptoRule: Rule {
     finds: "A keyfile, key or crypto_model if traffic is neither encrypted nor authenticated.",
     why: "The encryption key is not even read: the traffic is unprotected, though the file makes "
       + "it look protected.",
-    example: ExampleBuilder.with {
-      $0.removeCrypto()
-      $0.totem.append("keyfile: /etc/corosync/authkey")
+    example: ExampleBuilder.with { file in
+      file.removeCrypto()
+      file.totem.append("keyfile: /etc/corosync/authkey")
     },
     fix: "Write crypto_cipher: aes256 and crypto_hash: sha256, or remove the setting.",
     source: "totemconfig.c totem_config_keyread")

@@ -51,16 +51,18 @@ enum LayoutRule: Rule {
   private static func finding(
     _ faults: [CorrectedLayout.Fault], _ severity: Diagnostic.Severity
   ) -> Diagnostic {
-    let (fault, others) = (faults[0], faults.count - 1)
+    let fault = faults[0]
+    let others = faults.count - 1
     let more = others == 0 ? "" : " (\(counted(others, "more line")))"
     let edits = faults.flatMap(\.edits)
+    var fixIts: [Diagnostic.FixIt] = []
+    if let title = title(fault.kind), !edits.isEmpty {
+      fixIts.append(
+        Diagnostic.FixIt(title, isSafe: severity == .error, changesMap: true, edits: edits))
+    }
     return Diagnostic(
       RuleID(rawValue: fault.kind.rawValue), severity, at: fault.range, fault.message + more,
-      fixIts: title(fault.kind).flatMap { title in
-        edits.isEmpty
-          ? nil
-          : [Diagnostic.FixIt(title, isSafe: severity == .error, changesMap: true, edits: edits)]
-      } ?? [])
+      fixIts: fixIts)
   }
 
   private static func title(_ kind: CorrectedLayout.Fault.RuleName) -> String? {

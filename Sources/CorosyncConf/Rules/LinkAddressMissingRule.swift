@@ -5,8 +5,8 @@ enum LinkAddressMissingRule: Rule {
     finds: "A link on which fewer nodes have an address than on another link.",
     why: "The daemon refuses the file, at start and at a reload: every node needs an address for "
       + "every link.",
-    example: ExampleBuilder.with {
-      $0.nodes = [
+    example: ExampleBuilder.with { file in
+      file.nodes = [
         ExampleBuilder.node(1, links: 0...1), ExampleBuilder.node(2),
         ExampleBuilder.node(3, links: 0...1),
       ]

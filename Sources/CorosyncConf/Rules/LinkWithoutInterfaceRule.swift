@@ -4,9 +4,9 @@ enum LinkWithoutInterfaceRule: Rule {
     finds: "With --for proxmox, a link without a section interface while another link has one.",
     why: "corosync needs no such section. Proxmox VE checks the file before a node joins, and "
       + "refuses every join (\"there is no interface number 1 configured\").",
-    example: ExampleBuilder.with {
-      $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
-      $0.interfaces = [["linknumber: 0"]]
+    example: ExampleBuilder.with { file in
+      file.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
+      file.interfaces = [["linknumber: 0"]]
     },
     fix: "Write a section interface with its linknumber for every link, or for none.",
     source: "PVE::Corosync verify_conf")

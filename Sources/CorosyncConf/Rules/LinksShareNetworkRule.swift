@@ -5,10 +5,10 @@ enum LinksShareNetworkRule: Rule {
       + "addresses or one IPv6 network of 64 bits.",
     why: "Both links go through the same network and fail together; the host may also send both "
       + "through one interface.",
-    example: ExampleBuilder.with {
-      $0.nodes = (1...3).map { ExampleBuilder.node($0) }
-      for index in 0..<3 { $0.nodes[index].append("ring1_addr: 10.0.0.\(5 - index)") }
-      $0.nodes[2][2] = "ring0_addr: 10.0.0.6"
+    example: ExampleBuilder.with { file in
+      file.nodes = (1...3).map { ExampleBuilder.node($0) }
+      for index in 0..<3 { file.nodes[index].append("ring1_addr: 10.0.0.\(5 - index)") }
+      file.nodes[2][2] = "ring0_addr: 10.0.0.6"
     },
     fix: "Use another network for the second link.",
     source: "corosync.conf(5)")
@@ -42,12 +42,14 @@ enum LinksShareNetworkRule: Rule {
         return nil
       }
       isV4 = first.family == .v4
-      var (low, high) = (first.number, first.number)
+      var low = first.number
+      var high = first.number
       for text in addresses {
         guard let address = text.meaning.address(subject.links.families, nil),
           address.family == first.family
         else { return nil }
-        (low, high) = (min(low, address.number), max(high, address.number))
+        low = min(low, address.number)
+        high = max(high, address.number)
       }
       let bits: UInt128 = isV4 ? 8 : 64
       guard low >> bits == high >> bits else { return nil }

@@ -6,9 +6,9 @@ enum LocalNodeWithoutLinkRule: Rule {
       + "machine's node has none. Checked only if this machine's node is known.",
     why: "The section gives the link a port, so corosync -t passes. The daemon starts without an "
       + "address to send from, never forms a cluster, and answers no program.",
-    example: ExampleBuilder.with {
-      $0.interfaces = [["linknumber: 0", "mcastport: 5405"]]
-      $0.nodes[0].removeLast()
+    example: ExampleBuilder.with { file in
+      file.interfaces = [["linknumber: 0", "mcastport: 5405"]]
+      file.nodes[0].removeLast()
     },
     fix: "Give every node an address for the same links.",
     source: "totemknet.c totemknet_member_add; totemsrp.c")

@@ -15,8 +15,8 @@ enum MulticastAddressMissingRule: Rule {
     let lacking = links.configured.filter { link in
       if link == 0, subject.usesBroadcast { return false }
       let interface = subject.interfaces[LinkNumber(rawValue: UInt8(link))]
-      let isRead = links.readsUDP(link)
-      return !isRead || interface?.multicastAddress == nil && subject.totem.clusterName == nil
+      let hasAddress = interface?.multicastAddress != nil || subject.totem.clusterName != nil
+      return !links.readsUDP(link) || !hasAddress
     }
     return lacking.prefix(1).map {
       finding(

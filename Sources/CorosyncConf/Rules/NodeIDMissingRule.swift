@@ -62,6 +62,7 @@ enum NodeIDMissingRule: Rule {
     let links = subject.links
     guard let local = links.local else { return true }
     guard subject.usesNodeList else { return false }
-    return node === local || checksAll(subject) && node.hasAddress
+    if node === local { return true }
+    return checksAll(subject) && node.hasAddress
   }
 }

@@ -5,9 +5,9 @@ enum NodeIDNeedsIPv4Rule: Rule {
     finds: "Nodes without nodeid and without an IPv4 address, with udp or udpu.",
     why: "Without nodeid the daemon derives the id from the IPv4 address; without such an address "
       + "it refuses the file, at start and at a reload.",
-    example: ExampleBuilder.udp("udpu") {
-      $0.nodes = (1...3).map { ExampleBuilder.node($0).dropLast() + ["ring0_addr: fd00::\($0)"] }
-      $0.nodes[2].remove(at: 1)
+    example: ExampleBuilder.udp("udpu") { file in
+      file.nodes = (1...3).map { ExampleBuilder.node($0).dropLast() + ["ring0_addr: fd00::\($0)"] }
+      file.nodes[2].remove(at: 1)
     },
     fix: "Give every node a nodeid.",
     source: "totemconfig.c generate_nodeid")

@@ -6,9 +6,9 @@ enum NodeListIgnoredRule: Rule {
     why: "The daemon looks for these two keys to tell whether there is a node list, and without "
       + "them goes on without node ids. corosync -t passes on the other nodes, and their daemons "
       + "abort at the start.",
-    example: ExampleBuilder.with {
-      $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 1...1) }
-      $0.nodes[0].removeFirst()
+    example: ExampleBuilder.with { file in
+      file.nodes = (1...3).map { ExampleBuilder.node($0, links: 1...1) }
+      file.nodes[0].removeFirst()
     },
     fix: "Give every node its name.",
     source: "totemconfig.c totem_config_read")

@@ -6,9 +6,9 @@ enum NodeNameMissingRule: Rule {
       + "nodes, which count as nodes without a name.",
     why: "The daemon refuses such a file, at start and at a reload. It checks only the first "
       + "nodes: as many as there are addresses on the lowest link.",
-    example: ExampleBuilder.with {
-      $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
-      $0.nodes[2].removeFirst()
+    example: ExampleBuilder.with { file in
+      file.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
+      file.nodes[2].removeFirst()
     },
     fix: "Add the machine's host name as name; remove sections node without any key.",
     source: "totemconfig.c totem_volatile_config_validate")

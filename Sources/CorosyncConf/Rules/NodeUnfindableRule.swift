@@ -15,11 +15,11 @@ enum NodeUnfindableRule: Rule {
     guard !nodes.isEmpty, subject.options.localNode == nil,
       NodeListMissingRule.check(subject).isEmpty, NodeNameMissingRule.check(subject).isEmpty
     else { return [] }
-    return nodes.map {
+    return nodes.map { node in
       finding(
-        at: subject.place(of: $0),
-        "node '\(escaped($0.label))' has neither a name nor \"ring0_addr\", so its daemon does not "
-          + "find itself; add its host name as \"name\"")
+        at: subject.place(of: node),
+        "node '\(escaped(node.label))' has neither a name nor \"ring0_addr\", so its daemon does "
+          + "not find itself; add its host name as \"name\"")
     }
   }
 }

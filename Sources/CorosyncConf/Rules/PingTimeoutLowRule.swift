@@ -17,10 +17,11 @@ enum PingTimeoutLowRule: Rule {
       let interface = subject.interfaces[link]
       let place = interface?.pingTimeout?.range ?? interface?.pongCount?.range
       let token = place == nil ? subject.totem.token?.range : nil
+      let advice = token == nil ? "" : "; write a token of 1000 or more"
       return finding(
         at: place ?? token ?? subject.place(ofSection: "totem"),
         "the ping timeout of link \(link) is \(ping.timeout), and libknet 1.27 refuses less than "
-          + "200 ms" + (token == nil ? "" : "; write a token of 1000 or more"))
+          + "200 ms" + advice)
     }
   }
 }

@@ -5,8 +5,8 @@ enum PongCountRefusedRule: Rule {
     finds: "From 3.1.8 on, a knet_pong_count that is a multiple of 256.",
     why: "libknet keeps eight bits of the number and refuses 0. corosync -t passes, and the "
       + "daemon ends right after its start. Before 3.1.8 only the log shows it.",
-    example: ExampleBuilder.with {
-      $0.interfaces = [
+    example: ExampleBuilder.with { file in
+      file.interfaces = [
         ["knet_pong_count: 256", "knet_ping_interval: 500", "knet_ping_timeout: 1500"]
       ]
     },

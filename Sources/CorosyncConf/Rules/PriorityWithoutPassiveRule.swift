@@ -3,9 +3,9 @@ enum PriorityWithoutPassiveRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A knet_link_priority with link_mode active or rr.",
     why: "Only the mode passive chooses a link by its priority; the others use all links.",
-    example: ExampleBuilder.with {
-      $0.totem.append("link_mode: active")
-      $0.interfaces = [["knet_link_priority: 5"]]
+    example: ExampleBuilder.with { file in
+      file.totem.append("link_mode: active")
+      file.interfaces = [["knet_link_priority: 5"]]
     },
     fix: "Remove the priorities, or use link_mode: passive.",
     source: "corosync.conf(5)")

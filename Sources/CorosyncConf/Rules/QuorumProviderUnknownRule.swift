@@ -14,10 +14,11 @@ enum QuorumProviderUnknownRule: Rule {
     guard let provider = subject.quorum.provider,
       subject.allowedValues(insteadOf: provider.value, of: "provider", in: "quorum") != nil
     else { return [] }
+    let fixIts =
+      provider.range.isEmpty ? [] : subject.replacing(provider.range, with: "corosync_votequorum")
     return oneFinding(
       at: provider.range,
       "quorum provider \"\(redacted(provider.value))\" is unknown; write \"corosync_votequorum\"",
-      fixIts: provider.range.isEmpty
-        ? [] : subject.replacing(provider.range, with: "corosync_votequorum"))
+      fixIts: fixIts)
   }
 }

@@ -92,8 +92,8 @@ struct SectionsSharingBraces {
       // A single repeated key was probably meant to replace the first one, unless each node has
       // nothing but an address.
       let isWhole = first.count == 1 && second.count == 1 && first[0].name.hasSuffix("_addr")
-      return (shared.count > 1 || isWhole)
-        && shared.contains { kind.marks.contains($0) && differ($0, [first, second]) }
+      guard shared.count > 1 || isWhole else { return false }
+      return shared.contains { kind.marks.contains($0) && differ($0, [first, second]) }
     }
     guard areSeveral else { return nil }
     self.section = section

@@ -52,7 +52,7 @@ enum SettingUnusedRule: Rule {
   }
 
   private static func delay(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.number("totem.heartbeat_failures_allowed")?.value ?? 0 == 0,
+    guard (subject.number("totem.heartbeat_failures_allowed")?.value ?? 0) == 0,
       let delay = subject.number("totem.max_network_delay")
     else { return [] }
     return oneFinding(

@@ -10,11 +10,11 @@ enum SubsystemUnreachableRule: Rule {
     source: "logconfig.c corosync_main_config_read_logging")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    subject.logSubsystems.filter { !$0.isReachable }.map {
+    subject.logSubsystems.filter { !$0.isReachable }.map { subsystem in
       finding(
-        at: $0.range,
-        "settings of subsystem \"\(redacted($0.name))\" are not read: the name must not be empty or "
-          + "have a dot")
+        at: subsystem.range,
+        "settings of subsystem \"\(redacted(subsystem.name))\" are not read: the name must not be "
+          + "empty or have a dot")
     }
   }
 }

@@ -170,7 +170,14 @@ package enum SyntaxRule: Rule {
     let bytes = document[range].prefix(max(0, (secret ?? range.upperBound) - range.lowerBound))
     // A line without a secret of its own can have one from another version of the file.
     let text = secret == nil ? secrets.redacted(bytes.prefix(40)) : escaped(bytes.prefix(40))
-    let end = bytes.count > 40 ? "…" : bytes.count < range.count ? Secrets.replacement : ""
+    let end =
+      if bytes.count > 40 {
+        "…"
+      } else if bytes.count < range.count {
+        Secrets.replacement
+      } else {
+        ""
+      }
     return "\"\(text)\(end)\""
   }
 }

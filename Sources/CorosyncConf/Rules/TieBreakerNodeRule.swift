@@ -9,9 +9,9 @@ enum TieBreakerNodeRule: Rule {
     why: "The daemon switches the tie breaker off, or reads the numbers up to the first comma "
       + "only; if no node has the number, no half ever wins a tie, and corosync-qnetd gives its "
       + "vote to an arbitrary half.",
-    example: ExampleBuilder.with {
-      $0.nodes.append(ExampleBuilder.node(4))
-      $0.quorum += ["auto_tie_breaker: 1", "auto_tie_breaker_node: 1,2"]
+    example: ExampleBuilder.with { file in
+      file.nodes.append(ExampleBuilder.node(4))
+      file.quorum += ["auto_tie_breaker: 1", "auto_tie_breaker_node: 1,2"]
     },
     fix: "Write lowest, highest, or numbers of nodes with blanks between them.",
     source: "votequorum.c parse_atb_string; qnetd-algo-ffsplit.c "

@@ -25,12 +25,14 @@ enum TimerTooLowRule: Rule {
       let own = subject.projection["totem.\(name)"]
       let isOwn = own != nil && own?.value.unsigned != 0
       let place = isOwn ? own?.origin.range : causeOfDefaults
-      return finding(
-        at: place ?? subject.place(ofSection: "totem"),
-        isOwn
-          ? "\(name) is \(value), and corosync takes \(limit) ms or more"
-          : "\(name), which corosync makes of \"token\", is \(value), and must be \(limit) ms or "
-            + "more; write a higher \"token\"")
+      let message =
+        if isOwn {
+          "\(name) is \(value), and corosync takes \(limit) ms or more"
+        } else {
+          "\(name), which corosync makes of \"token\", is \(value), and must be \(limit) ms or "
+            + "more; write a higher \"token\""
+        }
+      return finding(at: place ?? subject.place(ofSection: "totem"), message)
     }
   }
 

@@ -5,12 +5,10 @@ enum TooManyNodesRule: Rule {
     finds: "More than \(Node.highestCount) addresses on a link.",
     why: "The daemon writes past the end of its list: it dies, or refuses the file with a message "
       + "about something else.",
-    example: ExampleBuilder.with {
-      $0.nodes = (1...(Node.highestCount + 1)).map {
-        [
-          "name: \($0 == 1 ? "uno" : "n\($0)")", "nodeid: \($0)",
-          "ring0_addr: 10.0.\($0 / 200).\($0 % 200 + 1)",
-        ]
+    example: ExampleBuilder.with { file in
+      file.nodes = (1...(Node.highestCount + 1)).map { id in
+        let name = id == 1 ? "uno" : "n\(id)"
+        return ["name: \(name)", "nodeid: \(id)", "ring0_addr: 10.0.\(id / 200).\(id % 200 + 1)"]
       }
     },
     fix: "Divide the cluster; corosync is made for up to some 50 nodes.",
@@ -21,9 +19,9 @@ enum TooManyNodesRule: Rule {
     // Links with too high numbers can have too many addresses as well.
     let strays = Dictionary(grouping: subject.links.strays, by: \.link)
     let links =
-      ConfiguredLinks.numbers.map { ($0, subject.links.addresses(on: $0)) }
-      + strays.map { ($0, $1) }
-    return links.filter { $0.1.count > Node.highestCount }.map { link, addresses in
+      ConfiguredLinks.numbers.map { (link: $0, addresses: subject.links.addresses(on: $0)) }
+      + strays.map { (link: $0.key, addresses: $0.value) }
+    return links.filter { $0.addresses.count > Node.highestCount }.map { link, addresses in
       finding(
         at: addresses.map(\.range).max { $0.lowerBound < $1.lowerBound } ?? 0..<0,
         "link \(link) has \(counted(addresses.count, "address", "addresses")), and corosync has room for "

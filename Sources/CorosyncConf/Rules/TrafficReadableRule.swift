@@ -15,10 +15,8 @@ enum TrafficReadableRule: Rule {
     else { return [] }
     // A cipher that the parser refuses has its own finding.
     if crypto.cipher == nil, subject.hasValue(at: "totem.crypto_cipher") { return [] }
+    let refusal = crypto.cipher == nil ? "" : ", which the next corosync refuses"
     return oneFinding(
-      at: place.range,
-      "the traffic is not encrypted"
-        + (crypto.cipher == nil ? "" : ", which the next corosync refuses")
-        + "; write \"crypto_cipher: aes256\"")
+      at: place.range, "the traffic is not encrypted\(refusal); write \"crypto_cipher: aes256\"")
   }
 }

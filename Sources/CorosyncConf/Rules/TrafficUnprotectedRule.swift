@@ -18,11 +18,12 @@ enum TrafficUnprotectedRule: Rule {
       subject.configuration.taskBeforeUpgrade != nil
     else { return [] }
     let isWritten = [crypto.cipher, crypto.hash, crypto.secauth].contains { $0 != nil }
+    let effect =
+      isWritten ? "which the next corosync refuses" : "and the next corosync can't join it"
     return oneFinding(
       at: (crypto.cipher ?? crypto.hash ?? crypto.secauth)?.range
         ?? subject.place(ofSection: "totem"),
-      "nothing protects the traffic, "
-        + (isWritten ? "which the next corosync refuses" : "and the next corosync can't join it")
+      "nothing protects the traffic, \(effect)"
         + "; copy one key to all nodes, write \"crypto_cipher: aes256\", \"crypto_hash: sha256\"")
   }
 

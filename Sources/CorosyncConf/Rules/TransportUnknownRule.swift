@@ -16,10 +16,10 @@ enum TransportUnknownRule: Rule {
     else { return [] }
     let known = Catalogue.key("transport", inSection: "totem")
     let words = known?.meantValues(in: subject.release).words ?? []
+    let choices = words.count > 1 ? "one of \(quoted(words))" : quoted(words)
     return oneFinding(
       at: name.range,
-      "transport \"\(redacted(name.value))\" is unknown to this release; write "
-        + (words.count > 1 ? "one of " : "") + quoted(words),
+      "transport \"\(redacted(name.value))\" is unknown to this release; write \(choices)",
       fixIts: Catalogue.nearest(to: name.value, in: words).prefix(1).flatMap {
         subject.replacing(name.range, with: $0)
       })

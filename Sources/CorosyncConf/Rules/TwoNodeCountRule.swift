@@ -11,7 +11,8 @@ enum TwoNodeCountRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let quorum = subject.votequorum
-    let (nodes, votes) = (quorum.members.count, quorum.votesOfNodes)
+    let nodes = quorum.members.count
+    let votes = quorum.votesOfNodes
     guard quorum.isVoting, quorum.twoNode, nodes != 2 || votes != 2, quorum.hasNodeList,
       let place = subject.quorum.twoNode
     else { return [] }

@@ -13,9 +13,11 @@ enum TwoNodeMissingRule: Rule {
       let place = subject.quorum.provider
     else { return [] }
     let remedy =
-      subject.options.profile == .proxmox
-      ? "add a QDevice: pvecm qdevice setup ADDRESS"
-      : "add a quorum device, or write \"two_node: 1\" if fencing works"
+      if subject.options.profile == .proxmox {
+        "add a QDevice: pvecm qdevice setup ADDRESS"
+      } else {
+        "add a quorum device, or write \"two_node: 1\" if fencing works"
+      }
     return oneFinding(
       at: place.range, "neither of two nodes has quorum alone; \(remedy)")
   }

@@ -4,9 +4,9 @@ enum TwoNodeOnProxmoxRule: Rule {
     finds: "With --for proxmox, two_node in a cluster of two nodes.",
     why: "If the nodes lose sight of each other, both keep quorum. Proxmox VE fences only a node "
       + "without quorum, so both write to /etc/pve, and both may start the same guest.",
-    example: ExampleBuilder.with {
-      $0.nodes.removeLast()
-      $0.quorum.append("two_node: 1")
+    example: ExampleBuilder.with { file in
+      file.nodes.removeLast()
+      file.quorum.append("two_node: 1")
     },
     fix: "Remove the key, and add a third vote: pvecm qdevice setup ADDRESS.",
     source: "votequorum(5); pmxcfs, which is writable wherever there is quorum")

@@ -4,9 +4,9 @@ enum TwoNodeWithTieBreakerRule: Rule {
     finds: "two_node together with auto_tie_breaker.",
     why: "The daemon switches two_node off, with a critical message in the log; wait_for_all, "
       + "which two_node switched on, stays on.",
-    example: ExampleBuilder.with {
-      $0.nodes.removeLast()
-      $0.quorum += ["two_node: 1", "auto_tie_breaker: 1"]
+    example: ExampleBuilder.with { file in
+      file.nodes.removeLast()
+      file.quorum += ["two_node: 1", "auto_tie_breaker: 1"]
     },
     fix: "Keep one of the two.",
     source: "votequorum.c votequorum_readconfig")

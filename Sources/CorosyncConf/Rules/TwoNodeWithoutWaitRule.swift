@@ -4,9 +4,9 @@ enum TwoNodeWithoutWaitRule: Rule {
   static let explanation = RuleExplanation(
     finds: "two_node together with wait_for_all: 0.",
     why: "After a power cut with a broken connection both nodes start alone, each with quorum.",
-    example: ExampleBuilder.with {
-      $0.nodes.removeLast()
-      $0.quorum += ["two_node: 1", "wait_for_all: 0"]
+    example: ExampleBuilder.with { file in
+      file.nodes.removeLast()
+      file.quorum += ["two_node: 1", "wait_for_all: 0"]
     },
     fix: "Remove wait_for_all: two_node switches it on.",
     source: "votequorum(5)")

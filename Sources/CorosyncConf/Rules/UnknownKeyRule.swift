@@ -98,9 +98,10 @@ extension KeyInSection {
   /// `quorum_votes`.
   var longerNames: [String] {
     guard name.utf8.count > 3, let section = home.known else { return [] }
-    return section.keys.filter {
-      ($0.name.hasSuffix("_\(name)") || $0.name.hasSuffix("_\(name)s")) && $0.retirement == nil
-        && $0.origin == .file
-    }.map { $0.name == "ringX_addr" ? "ring0_addr" : $0.name }
+    return section.keys.compactMap { key in
+      let endsWithName = key.name.hasSuffix("_\(name)") || key.name.hasSuffix("_\(name)s")
+      guard endsWithName, key.retirement == nil, key.origin == .file else { return nil }
+      return key.name == "ringX_addr" ? "ring0_addr" : key.name
+    }
   }
 }

@@ -24,13 +24,14 @@ enum UnknownSectionRule: Rule {
     if unknown.isEmpty { return [] }
     let taken = takenPaths(subject)
     return unknown.map { index in
-      let (name, path) = (document.sections[index].name, sections[index].path)
+      let name = document.sections[index].name
+      let path = sections[index].path
       let near = proposals(for: path)
       let proposal = near.isEmpty ? "remove it" : "did you mean \(quoted(near))?"
+      let meant = taken.contains(path) ? nil : near.first
       return finding(
         at: name, "section \"\(subject.secrets.redacted(path))\" is unknown; \(proposal)",
-        fixIts: taken.contains(path)
-          ? [] : near.first.map { fixIts($0, path, name, subject) } ?? [])
+        fixIts: meant.map { fixIts($0, path, name, subject) } ?? [])
     }
   }
 
@@ -69,7 +70,8 @@ enum UnknownSectionRule: Rule {
   private static func fixIts(
     _ near: String, _ path: String, _ range: Range<Int>, _ subject: RuleSubject
   ) -> [Diagnostic.FixIt] {
-    let (right, wrong) = (near.split(separator: "."), path.split(separator: "."))
+    let right = near.split(separator: ".")
+    let wrong = path.split(separator: ".")
     guard right.dropLast() == wrong.dropLast(), let name = right.last else { return [] }
     return subject.replacing(range, with: String(name), "rename the section to \"\(name)\"")
   }

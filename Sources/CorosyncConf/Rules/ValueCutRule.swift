@@ -17,9 +17,8 @@ enum ValueCutRule: Rule {
       let isCut =
         end < document.lines[key.line].contentEnd && document.bytes[end] == 0xA0
         && end > key.valueRange.lowerBound && document.bytes[end - 1] >= 0xC2
-      guard document[key.valueRange].last == 0xA0 && key.valueRange.count > 1 || isCut else {
-        return nil
-      }
+      let endsWithA0 = document[key.valueRange].last == 0xA0 && key.valueRange.count > 1
+      guard endsWithA0 || isCut else { return nil }
       return finding(
         at: key.valueRange,
         "corosync 3.1.8 and later cut off the last character of this value; end it with another")

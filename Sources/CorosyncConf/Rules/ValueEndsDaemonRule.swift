@@ -35,9 +35,9 @@ enum ValueEndsDaemonRule: Rule {
 
   private static func packet(_ subject: RuleSubject) -> Diagnostic? {
     let isYKD = subject.quorum.provider?.value == "corosync_ykd"
-    guard let size = subject.totem.netMTU,
-      isFatal(netMTU: size.value) || isYKD && (1...largestFatalToYKD).contains(size.value)
-    else { return nil }
+    guard let size = subject.totem.netMTU else { return nil }
+    let isFatalToYKD = isYKD && (1...largestFatalToYKD).contains(size.value)
+    guard isFatal(netMTU: size.value) || isFatalToYKD else { return nil }
     return finding(
       at: size.range, "netmtu \"\(size.value)\" ends the daemon at its start; remove it",
       fixIts: subject.unsetting("totem.netmtu"))

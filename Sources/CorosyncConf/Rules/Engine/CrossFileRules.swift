@@ -109,16 +109,17 @@ public enum CrossFileRules {
       for address in cluster.traits.addresses {
         guard let known = owners[address.meaning], known.count > 1, let owner = known.first,
           owner.cluster.file < cluster.file, !cluster.isCopy(of: owner.cluster),
-          address.isOnlyOneEverywhere || known.count == 2 && cluster.isApart(from: owner.cluster),
+          address.isOnlyOneEverywhere || (known.count == 2 && cluster.isApart(from: owner.cluster)),
           others.insert(owner.cluster.file).inserted
         else { continue }
         let port = cluster.traits.port(of: address)
         let isSamePort = port == owner.cluster.traits.port(of: owner.address)
+        let samePort = isSamePort ? ", with the same port \(port)" : ""
         findings.append(
           finding(
             "address-shared", cluster, at: address.range,
             "address \"\(redacted(address.value))\" is also that of a node of "
-              + "\(owner.cluster.label)\(isSamePort ? ", with the same port \(port)" : "")",
+              + "\(owner.cluster.label)\(samePort)",
             owner.cluster, at: owner.address.range))
       }
     }
@@ -229,9 +230,9 @@ public final class ClusterTraits: Sendable {
       }
     }
     group = configuration.totem.transport == .udp ? MulticastGroup(configuration) : nil
-    let entries = version?.value ?? 0 > 0 ? configuration.projection.entries : []
-    contents = entries.indices.reduce(0) {
-      $0.mixed(with: entries[$1].key.description.code()).mixed(with: entries[$1].value.code)
+    let entries = (version?.value ?? 0) > 0 ? configuration.projection.entries : []
+    contents = entries.indices.reduce(0) { code, index in
+      code.mixed(with: entries[index].key.description.code()).mixed(with: entries[index].value.code)
     }
   }
 

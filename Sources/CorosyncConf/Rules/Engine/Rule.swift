@@ -147,10 +147,10 @@ package struct ExampleBuilder {
   /// Returns the valid configuration with transport udp or udpu, and so without encryption, after a
   /// change.
   package static func udp(_ transport: String, _ change: (inout ExampleBuilder) -> Void) -> String {
-    with {
-      $0.setTotem("transport", transport)
-      $0.removeCrypto()
-      change(&$0)
+    with { file in
+      file.setTotem("transport", transport)
+      file.removeCrypto()
+      change(&file)
     }
   }
 
@@ -162,9 +162,9 @@ package struct ExampleBuilder {
 
   /// Returns the valid configuration with a quorum device, and a line in its section `net`.
   package static func device(_ line: String) -> String {
-    with {
-      $0.addDevice("lms")
-      $0.net.append(line)
+    with { file in
+      file.addDevice("lms")
+      file.net.append(line)
     }
   }
 
@@ -201,7 +201,9 @@ package struct ExampleBuilder {
     var device = device
     if !net.isEmpty { device += Self.section("net", net) }
     if !heuristics.isEmpty { device += Self.section("heuristics", heuristics) }
-    lines += Self.section("quorum", quorum + (device.isEmpty ? [] : Self.section("device", device)))
+    var quorum = quorum
+    if !device.isEmpty { quorum += Self.section("device", device) }
+    lines += Self.section("quorum", quorum)
     return (lines + tail).map { $0 + "\n" }.joined()
   }
 

@@ -48,10 +48,13 @@ public struct RuleSet: Sendable {
   /// for another repair or for a decision. If corosync reads some lines differently than they were
   /// meant, the rest of the file is checked as if those lines were corrected.
   public func check(_ subject: RuleSubject) -> [Diagnostic] {
+    let checksLayout = rules.contains { $0 is LayoutRule.Type }
     let findings =
-      rules.contains { $0 is LayoutRule.Type }
-      ? findings(about: subject, CorrectedLayout.PassKind.allCases[...])
-      : findings(about: subject)
+      if checksLayout {
+        self.findings(about: subject, CorrectedLayout.PassKind.allCases[...])
+      } else {
+        self.findings(about: subject)
+      }
     return findings.withAllowedRepairs(in: subject.document)
   }
 
@@ -117,7 +120,8 @@ extension RuleSet {
     let others = asMeant.filter {
       !LayoutRule.ids.contains($0.rule) || !places.contains(line($0.range))
     }
-    return (errors + warnings(areAllTaken ? [] : taken) + others).sortedByPosition()
+    let remaining = warnings(areAllTaken ? [] : taken)
+    return (errors + remaining + others).sortedByPosition()
   }
 
   /// Returns warnings about faults; none if this set only has rules for what the daemon refuses.

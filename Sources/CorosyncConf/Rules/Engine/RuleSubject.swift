@@ -96,7 +96,8 @@ public struct RuleSubject: Sendable {
   private static func surveyKeys(
     of configuration: Configuration
   ) -> (RulePrefilterFlags, unknown: [KeyInSection], hasRepetition: Bool) {
-    let (document, sections) = (configuration.document, configuration.projection.sections)
+    let document = configuration.document
+    let sections = configuration.projection.sections
     let bytes = document.bytes
     var marks: RulePrefilterFlags = []
     var unknown: [KeyInSection] = []
@@ -119,7 +120,8 @@ public struct RuleSubject: Sendable {
 
   /// Returns the keys of some sections, line by line.
   func keys(in isWanted: (SectionPathWithFacts) -> Bool) -> [KeyInSection] {
-    let (lines, wanted) = (configuration.document.lines, sections.map(isWanted))
+    let lines = configuration.document.lines
+    let wanted = sections.map(isWanted)
     return lines.indices.filter { lines[$0].kind == .pair && wanted[lines[$0].section] }
       .map { KeyInSection(line: $0, of: configuration) }
   }

@@ -156,7 +156,8 @@ extension [Node] {
   ///
   /// It is the number with zeros appended up to 19 digits, and the count of its original digits.
   private static func order(_ number: Int) -> (UInt64, Int) {
-    var (scaled, digits) = (UInt64(clamping: number), 19)
+    var scaled = UInt64(clamping: number)
+    var digits = 19
     while scaled > 0, scaled < 1_000_000_000_000_000_000 {
       scaled *= 10
       digits -= 1

@@ -92,8 +92,8 @@ extension CorrectedLayout {
   ///
   /// Their repairs are removed, since the edits would only fit the corrected file.
   func inPlace(_ findings: [Diagnostic]) -> [Diagnostic] {
-    findings.map {
-      var finding = $0.withoutFixIts
+    findings.map { original in
+      var finding = original.withoutFixIts
       finding.range = inPlace(finding.range)
       finding.notes = finding.notes.map { Diagnostic.Note(at: inPlace($0.range), $0.message) }
       return finding
@@ -122,13 +122,14 @@ extension CorrectedLayout.Fault {
     // Commands of the heuristics may have both.
     guard line.kind == .pair, !document[line.name].starts(with: "exec_".utf8) else { return nil }
     if let start = Self.comment(in: line.value, of: document) {
+      let comment = start..<line.value.upperBound
+      // The text behind a secret may be part of it and must not be shown.
+      let isSecret = Secrets.hides(document.text(line.name))
       self.init(
-        kind: .inlineComment, range: start..<line.value.upperBound,
+        kind: .inlineComment, range: comment,
         message: "\"#\" starts no comment here: the text is part of the value; write it on its own "
           + "line",
-        // The text behind a secret may be part of it and must not be shown.
-        edits: Secrets.hides(document.text(line.name))
-          ? [] : Self.moving(start..<line.value.upperBound, above: line, document))
+        edits: isSecret ? [] : Self.moving(comment, above: line, document))
       return
     }
     guard let (start, end) = Self.marks(around: document[line.value]) else { return nil }
@@ -146,7 +147,8 @@ extension CorrectedLayout.Fault {
   private static func marks(around value: ArraySlice<UInt8>) -> (start: Int, end: Int)? {
     guard let first = value.first, let last = value.last else { return nil }
     if first < 0x80 {
-      let isQuoted = value.count >= 2 && first == last && (first == 0x22 || first == 0x27)
+      let startsWithQuote = first == 0x22 || first == 0x27
+      let isQuoted = startsWithQuote && value.count >= 2 && first == last
       return isQuoted ? (1, 1) : nil
     }
     guard last >= 0x80 else { return nil }

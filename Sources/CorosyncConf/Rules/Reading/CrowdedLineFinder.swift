@@ -46,14 +46,17 @@ struct CrowdedLineFinder {
     }
     let edits = edits(parts, scanner.end, line)
     guard !edits.isEmpty, let first = parts.first, let last = parts.last else { return }
+    let message =
+      if parts.count > 1 {
+        "\"name {\", \"key: value\", \"}\" and a comment each need a line of their own"
+      } else {
+        "\";\" ends no line for corosync, but is part of it; remove it"
+      }
     faults.append(
       CorrectedLayout.Fault(
         kind: parts.count > 1 ? .statementsOnOneLine : .semicolon,
         range: first.range.lowerBound..<last.range.upperBound,
-        message: parts.count > 1
-          ? "\"name {\", \"key: value\", \"}\" and a comment each need a line of their own"
-          : "\";\" ends no line for corosync, but is part of it; remove it",
-        edits: edits))
+        message: message, edits: edits))
   }
 
   /// Returns true if a line can have more than one statement.
@@ -90,9 +93,11 @@ struct CrowdedLineFinder {
       if next.kind == .close { depth -= 1 }
       // A limit to the indentation: deeply nested sections must not make long lines.
       let blanks =
-        depth < 0
-        ? Array(indent.dropLast(step.count * -depth))
-        : indent + [UInt8](repeatElement(step, count: min(depth, 4)).joined())
+        if depth < 0 {
+          Array(indent.dropLast(step.count * -depth))
+        } else {
+          indent + [UInt8](repeatElement(step, count: min(depth, 4)).joined())
+        }
       edits.append(
         SourceEdit(
           range: part.range.upperBound..<next.range.lowerBound,
@@ -206,7 +211,7 @@ struct LineStatementSplitter {
 
   /// Returns true if a byte at the end of a word does not belong to the value.
   private func isEnd(_ byte: UInt8) -> Bool {
-    byte == .semicolon || isBroken && byte == .closeBrace
+    byte == .semicolon || (isBroken && byte == .closeBrace)
   }
 
   private func nextWord() -> Range<Int>? {
@@ -221,7 +226,7 @@ struct LineStatementSplitter {
 
   /// True if some section of corosync has a key with this name.
   static func isKey(_ name: String) -> Bool {
-    names.contains(name) || name.hasPrefix("ring") && name.hasSuffix("_addr")
+    names.contains(name) || (name.hasPrefix("ring") && name.hasSuffix("_addr"))
   }
 
   private func startsSection(_ word: Range<Int>) -> Bool {
@@ -242,7 +247,7 @@ struct LineStatementSplitter {
   }
 
   private mutating func skipSeparators() {
-    while place < end, bytes[place].isBlank || bytes[place] == .semicolon && !parts.isEmpty {
+    while place < end, bytes[place].isBlank || (bytes[place] == .semicolon && !parts.isEmpty) {
       place += 1
     }
   }

@@ -27,7 +27,8 @@ struct KeyInSection: Sendable {
 extension KeyInSection {
   /// Reads the line with this index, which must have a key.
   init(line index: Int, of configuration: Configuration) {
-    let (line, bytes) = (configuration.document.lines[index], configuration.document.bytes)
+    let line = configuration.document.lines[index]
+    let bytes = configuration.document.bytes
     let home = configuration.projection.sections[line.section]
     self.init(
       line: index, section: line.section, home: home, name: configuration.document.text(line.name),

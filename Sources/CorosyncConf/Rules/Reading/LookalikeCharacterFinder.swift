@@ -37,7 +37,7 @@ struct LookalikeCharacterFinder {
     for line in document.lines where !line.isBlankOrComment {
       guard line.range.count <= FileSizeLimit.correctedLine,
         document[line.content].contains(where: isSuspicious)
-          || hasEqualsSign && document[beforeValue(line)].contains(equalsSign)
+          || (hasEqualsSign && document[beforeValue(line)].contains(equalsSign))
       else { continue }
       let characters = LookalikeCharacterFinder(in: line, of: document)
       count += characters.found.count
@@ -127,10 +127,10 @@ extension LookalikeCharacterFinder {
           "the file starts with a byte order mark, which makes the first line another one for "
             + "corosync; save it without")
       } else {
+        let advice = isSpace ? "write a blank" : "remove it"
         add(
           .invisibleCharacter, range, isSpace ? " " : "",
-          "\(Self.name(of: character)) stands here, which is a letter to corosync; "
-            + (isSpace ? "write a blank" : "remove it"))
+          "\(Self.name(of: character)) stands here, which is a letter to corosync; \(advice)")
       }
     } else if let text = meant(by: character, at: range.lowerBound) {
       let name = character.properties.name?.lowercased() ?? "another character"
@@ -285,10 +285,16 @@ extension LookalikeCharacterFinder {
     guard let end = document.bytes.firstIndex(of: sign, in: place..<limit) else { return }
     let code = String(decoding: document.bytes[place + 1..<end], as: UTF8.self).lowercased()
     guard let text = isTag ? Self.text(ofTag: code) : Self.text(ofReference: code) else { return }
+    let advice =
+      switch text {
+      case "": "remove it"
+      case " ": "write a blank"
+      default: "write \"\(text)\""
+      }
     add(
       .htmlCode, place..<end + 1, text,
       "\"\(redacted(document[place..<end + 1]))\" is code of HTML, which corosync does not read; "
-        + (text.isEmpty ? "remove it" : text == " " ? "write a blank" : "write \"\(text)\""))
+        + advice)
   }
 
   private static func text(ofReference code: String) -> String? {

@@ -33,7 +33,8 @@ struct NonCorosyncFilePart {
     }
     let decoded = TextFormatFaultFinder.decoding(document)
     if let remaining = decoded.remaining {
-      (kind, reason) = (.otherFormat, remaining.message)
+      kind = .otherFormat
+      reason = remaining.message
       return
     }
     var meant = decoded.text
@@ -46,16 +47,17 @@ struct NonCorosyncFilePart {
     }
     let others = Self.otherLines(in: meant, isReadable: isReadable)
     if let lack = Self.lack(of: meant) {
-      (kind, reason) = (.otherProgram, Self.otherProgram(lack))
+      kind = .otherProgram
+      reason = Self.otherProgram(lack)
     } else if !meant.hasMainSection, meant.misopenedSection == nil, Self.hasOtherKeys(meant) {
-      (kind, reason) = (.otherKeys, Self.otherProgram("it has other keys, and no \"totem {\""))
+      kind = .otherKeys
+      reason = Self.otherProgram("it has other keys, and no \"totem {\"")
     } else if others.isEmpty, mark == nil {
       return nil
     } else if isScript || meant.lines.contains(where: { Self.opensTextOfYAML($0, in: meant) }) {
       let host = isScript ? "a script" : "YAML"
-      (kind, reason) = (
-        .otherProgram, Self.otherProgram("it is \(host) with a configuration in it")
-      )
+      kind = .otherProgram
+      reason = Self.otherProgram("it is \(host) with a configuration in it")
     } else {
       let line = mark ?? others.first.map { Self.number(of: $0, in: meant, as: document) }
       let place = line.map { ", as in line \($0)" } ?? ""
@@ -80,8 +82,8 @@ struct NonCorosyncFilePart {
     if document.hasMainSection || document.misopenedSection != nil { return nil }
     if document.hasOnlyOtherLines { return noSections }
     let names = Set(document.sections.lazy.filter { $0.depth == 1 }.map { document[$0.name] })
-    return names.allSatisfy { Document.isNameOfSection($0) }
-      ? nil : "it has sections of another program, and no \"totem {\""
+    let areAllKnown = names.allSatisfy { Document.isNameOfSection($0) }
+    return areAllKnown ? nil : "it has sections of another program, and no \"totem {\""
   }
 
   /// True if at least half of the statements in sections are no keys of corosync there.
@@ -133,8 +135,10 @@ struct NonCorosyncFilePart {
   /// True for a line such as `content: |`, below which YAML has the text of a file.
   private static func opensTextOfYAML(_ line: Line, in document: Document) -> Bool {
     let value = document[line.value]
-    return line.section == 0 && value.first.map("|>".utf8.contains) ?? false
-      && value.dropFirst().allSatisfy { $0.isDigit || "+-".utf8.contains($0) }
+    guard line.section == 0, let first = value.first, "|>".utf8.contains(first) else {
+      return false
+    }
+    return value.dropFirst().allSatisfy { $0.isDigit || "+-".utf8.contains($0) }
   }
 }
 
@@ -152,7 +156,7 @@ extension Document {
   /// The reason why this text must not be written in some way; nil if it may be.
   package func objection(to writing: WritingCommandKind) -> EditError? {
     // A cluster may be running with any file that corosync can read, and has to stay changeable.
-    let isStrict = writing == .rewrite || writing == .edit && !isWellFormed
+    let isStrict = writing == .rewrite || (writing == .edit && !isWellFormed)
     if let content = NonCorosyncFilePart(self) {
       switch content.kind {
       case .otherProgram, .otherFormat: return .refused(content.reason)

@@ -63,16 +63,18 @@ struct ProxmoxMisreadLineFinder {
   }
 
   private func fault(ofKey line: Line, _ words: [ArraySlice<UInt8>]) -> Fault? {
-    let (name, value) = (document[line.name], document[line.value])
+    let name = document[line.name]
+    let value = document[line.value]
     guard words.first == name + [.colon] else {
       let between = document[line.name.upperBound..<line.value.lowerBound]
       if let fault = Self.fault(ofName: name) { return fault }
       if between.first?.isBlank == true {
         return .unreadable("a blank before the colon", instead: "remove it")
       }
-      return between.count == 1 && !value.isEmpty
-        ? .unreadable("a colon without a blank behind it", instead: "add one")
-        : Self.hiddenCharacter
+      if between.count == 1 && !value.isEmpty {
+        return .unreadable("a colon without a blank behind it", instead: "add one")
+      }
+      return Self.hiddenCharacter
     }
     switch words.count {
     case 1: return .unreadable("a key without a value", instead: "write one, or remove the key")
@@ -81,30 +83,34 @@ struct ProxmoxMisreadLineFinder {
     case 2: return .misread("reads another value, because of an invisible character")
     default:
       let isCommand = name.starts(with: "exec_".utf8)
-      return .unreadable(
-        "a value of several words",
-        instead: isCommand
-          ? "put the command into a script, and write only its path"
-          : "write one word, or remove the key")
+      let advice =
+        if isCommand {
+          "put the command into a script, and write only its path"
+        } else {
+          "write one word, or remove the key"
+        }
+      return .unreadable("a value of several words", instead: advice)
     }
   }
 
   private func fault(ofSection line: Line, _ words: [ArraySlice<UInt8>]) -> Fault? {
     let name = document[line.name]
     if words == [name, [.openBrace]] {
-      return name.contains(UInt8(ascii: "."))
-        ? .misread("takes a section whose name has a dot for another one") : nil
+      guard name.contains(UInt8(ascii: ".")) else { return nil }
+      return .misread("takes a section whose name has a dot for another one")
     }
     if let fault = Self.fault(ofName: name) { return fault }
     let behind = document[line.name.upperBound..<line.contentEnd]
     if behind.contains(.colon) { return .unreadable("a colon before \"{\"", instead: "remove it") }
-    return behind.first == .openBrace
-      ? .unreadable("a \"{\" without a blank before it", instead: "add one") : Self.hiddenCharacter
+    if behind.first == .openBrace {
+      return .unreadable("a \"{\" without a blank before it", instead: "add one")
+    }
+    return Self.hiddenCharacter
   }
 
   private static func fault(ofName name: ArraySlice<UInt8>) -> Fault? {
-    name.contains { $0.isBlank || $0 == .numberSign }
-      ? .unreadable("a name with a blank or \"#\" in it", instead: "write one word") : nil
+    guard name.contains(where: { $0.isBlank || $0 == .numberSign }) else { return nil }
+    return .unreadable("a name with a blank or \"#\" in it", instead: "write one word")
   }
 
   private static let hiddenCharacter = Fault.unreadable(

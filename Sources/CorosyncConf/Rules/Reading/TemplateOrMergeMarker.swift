@@ -21,13 +21,15 @@ struct TemplateOrMergeMarker {
     for line in document.lines where !line.isBlankOrComment {
       let text = document[line.content].drop(while: \.isBlank)
       if Self.isMergeMarker(text) {
-        (kind, range) = (.merge, text.indices)
+        kind = .merge
+        range = text.indices
         return
       }
       template = template ?? Self.tag(in: text) ?? Self.placeholder(in: text)
     }
     guard let template else { return nil }
-    (kind, range) = (.template, template)
+    kind = .template
+    range = template
   }
 
   /// Returns true if a line separates two versions of a merged file: the same character seven
@@ -44,7 +46,7 @@ struct TemplateOrMergeMarker {
   /// The opening and closing marks of template tags, as in ERB, Jinja, Terraform and Ruby.
   private static let tags = [
     ("<%", "%>"), ("{{", "}}"), ("{%", "%}"), ("{#", "#}"), ("${", "}"), ("%{", "}"), ("#{", "}"),
-  ].map { (open: Array($0.0.utf8), close: Array($0.1.utf8)) }
+  ].map { open, close in (open: Array(open.utf8), close: Array(close.utf8)) }
 
   private static func tag(in line: ArraySlice<UInt8>) -> Range<Int>? {
     // Commands of the heuristics may have variables of a shell.

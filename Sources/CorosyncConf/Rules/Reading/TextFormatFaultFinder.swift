@@ -16,16 +16,19 @@ enum TextFormatFaultFinder {
   ///
   /// Takes time in proportion to the text, but hardly any time if corosync can read the text.
   static func finding(in document: Document) -> Diagnostic? {
-    let found =
-      otherFormat(document) ?? encoding(document) ?? lineEnds(document)
-      ?? (document.isWellFormed
-        ? capitals(document)
-        : mailCoding(document) ?? patch(document) ?? prefix(document) ?? lineNumbers(document))
-    guard let found else { return nil }
+    guard let found = firstFault(in: document) else { return nil }
     let isTooLarge =
       found.fixIts.contains { $0.edits.count > FileSizeLimit.edits }
       || document.lines.contains { $0.range.count > FileSizeLimit.correctedLine }
     return isTooLarge ? found.withoutFixIts : found
+  }
+
+  private static func firstFault(in document: Document) -> Diagnostic? {
+    if let fault = otherFormat(document) ?? encoding(document) ?? lineEnds(document) {
+      return fault
+    }
+    if document.isWellFormed { return capitals(document) }
+    return mailCoding(document) ?? patch(document) ?? prefix(document) ?? lineNumbers(document)
   }
 
   /// Returns a text after the repairs of its form, and the fault that has no repair, if any.
@@ -246,7 +249,8 @@ extension TextFormatFaultFinder {
     guard var index = bytes.firstIndex(of: .carriageReturn, in: 0..<bytes.count),
       index + 1 < bytes.count, bytes[index + 1] != .lineFeed
     else { return nil }
-    var (alone, several): ([SourceEdit], [SourceEdit]) = ([], [])
+    var alone: [SourceEdit] = []
+    var several: [SourceEdit] = []
     while true {
       let end = (index..<bytes.count).first { bytes[$0] != .carriageReturn } ?? bytes.count
       if end < bytes.count, bytes[end] == .lineFeed {
@@ -350,11 +354,13 @@ extension TextFormatFaultFinder {
   private static func patch(_ document: Document) -> Diagnostic? {
     let lines = document.lines.lazy.map { document[$0.content] }
     guard let first = lines.first(where: { $0.starts(with: "@@ -".utf8) }) else { return nil }
-    return finding(
-      .format, at: first.indices,
-      first.starts(with: "@@ -0,0 ".utf8)
-        ? "this is a patch that makes the file; remove its headers and the \"+\" before each line"
-        : "this is a patch; apply it to the file that it changes: patch corosync.conf THIS-FILE")
+    let message =
+      if first.starts(with: "@@ -0,0 ".utf8) {
+        "this is a patch that makes the file; remove its headers and the \"+\" before each line"
+      } else {
+        "this is a patch; apply it to the file that it changes: patch corosync.conf THIS-FILE"
+      }
+    return finding(.format, at: first.indices, message)
   }
 }
 
@@ -378,9 +384,10 @@ private struct CopiedLinePrefix {
     for line in document.lines where line.kind == .open {
       let name = document[line.name]
       let section = sections.first { section in
-        name.count > section.count && name.suffix(section.count).elementsEqual(section)
-          && (!name[name.endIndex - section.count - 1].isAlphanumeric
-            || name.dropLast(section.count).allSatisfy(\.isDigit))
+        guard name.suffix(section.count).elementsEqual(section) else { return false }
+        let before = name.dropLast(section.count)
+        guard let last = before.last else { return false }
+        return !last.isAlphanumeric || before.allSatisfy(\.isDigit)
       }
       guard let section else { continue }
       let place = line.range.lowerBound..<line.name.upperBound - section.count
@@ -416,7 +423,13 @@ private struct CopiedLinePrefix {
     let isNumber = sign.first?.isDigit == true && String(decoding: sign, as: UTF8.self).count < 8
     let isQuote = sign.elementsEqual([UInt8(ascii: "\"")])
     name =
-      isNumber ? "a number" : isQuote ? "a quotation mark" : "\"\(redacted(sign.prefix(40)))\""
+      if isNumber {
+        "a number"
+      } else if isQuote {
+        "a quotation mark"
+      } else {
+        "\"\(redacted(sign.prefix(40)))\""
+      }
     // Numbers are aligned at their ends, so the blanks before them differ.
     if case .blanks = parts.first { parts.removeFirst() }
     self.parts = parts

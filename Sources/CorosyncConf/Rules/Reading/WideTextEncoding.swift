@@ -26,7 +26,9 @@ struct WideTextEncoding {
     // Without a mark, UTF-32 has three zeros beside each of the first letters.
     for place in [0, 3] where bytes.count >= 16 {
       guard (0..<16).allSatisfy({ (bytes[$0] != 0) == ($0 % 4 == place) }) else { continue }
-      (width, isBigEndian, markLength) = (4, place == 3, 0)
+      width = 4
+      isBigEndian = place == 3
+      markLength = 0
       return
     }
     var zeros = [0, 0]
@@ -57,8 +59,11 @@ struct WideTextEncoding {
     let bytes = Array(text.utf8)
     let secrets = Secrets(in: bytes)
     var edits: [SourceEdit] = []
-    var (start, run): (Int, [UInt8]) = (0, [])
-    var (source, place, lineEnd) = (markLength, 0, -1)
+    var start: Int = 0
+    var run: [UInt8] = []
+    var source = markLength
+    var place = 0
+    var lineEnd = -1
     var secret: Int?
     for character in text.unicodeScalars {
       if place > lineEnd {
@@ -70,7 +75,8 @@ struct WideTextEncoding {
         if source > start { edits.append(SourceEdit(range: start..<source, replacement: run)) }
         let kept = isBigEndian ? source + length - 1 : source
         edits.append(.remove(isBigEndian ? source..<kept : kept + 1..<source + length))
-        (start, run) = (source + length, [])
+        start = source + length
+        run = []
       } else {
         run += String(character).utf8
       }
