@@ -57,11 +57,10 @@ extension Catalogue {
       entry("subsys", .string, "Subsystem of the program.")
         .takesEffect(.none, map: .inert, "live for the name corosync")
     }
-    + destinations("logging.logging_daemon", prefix: "logging.logging_daemon.D.S").map {
-      $0.retirement?.kind == .removed
-        ? $0
-        : $0.unchecked().undocumented()
-          .takesEffect(.none, map: .inert, "live for the name corosync")
+    + destinations("logging.logging_daemon", prefix: "logging.logging_daemon.D.S").map { row in
+      if row.retirement?.kind == .removed { return row }
+      return row.unchecked().undocumented()
+        .takesEffect(.none, map: .inert, "live for the name corosync")
     }
 
   /// The keys that `logging` and its subsections share.

@@ -124,11 +124,14 @@ public enum Catalogue {
   ///
   /// Names of six or more letters can have one different letter instead.
   package static func areClose(_ left: String, _ right: String) -> Bool {
-    let (one, other) = (Array(left.lowercased().utf8), Array(right.lowercased().utf8))
+    let one = Array(left.lowercased().utf8)
+    let other = Array(right.lowercased().utf8)
     if one == other { return true }
     if one.count == other.count {
       let wrong = zip(one, other).count { $0 != $1 }
-      return one.sorted() == other.sorted() && one.count > 3 || wrong == 1 && one.count > 5
+      let hasSwappedLetters = one.sorted() == other.sorted() && one.count > 3
+      let hasOneWrongLetter = wrong == 1 && one.count > 5
+      return hasSwappedLetters || hasOneWrongLetter
     }
     guard abs(one.count - other.count) == 1, min(one.count, other.count) > 3 else { return false }
     let (short, long) = one.count < other.count ? (one, other) : (other, one)
@@ -158,7 +161,8 @@ enum EditDistance {
         current.append(cost)
       }
       guard current.contains(where: { $0 <= limit }) else { return nil }
-      (beforeLast, last) = (last, current)
+      beforeLast = last
+      last = current
     }
     return last[right.count] <= limit ? last[right.count] : nil
   }

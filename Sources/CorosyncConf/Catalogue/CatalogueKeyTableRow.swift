@@ -68,8 +68,8 @@ extension CatalogueKeyTableRow {
     _ values: ValueSet, of list: KnetLibrary.List? = nil, on transports: [Transport]? = nil,
     since: Release? = nil, before: Release? = nil, else otherwise: CatalogueKey.Outcome
   ) -> Self {
-    with {
-      $0.constraints.append(
+    with { row in
+      row.constraints.append(
         CatalogueKey.Constraint(
           values: values, list: list, concerned: transports, since: since, before: before,
           otherwise: otherwise))
@@ -78,11 +78,11 @@ extension CatalogueKeyTableRow {
 
   /// Keeps the limits as a description, but marks them as checked by nobody.
   consuming func unchecked() -> Self {
-    with {
-      $0.constraints = $0.constraints.map {
+    with { row in
+      row.constraints = row.constraints.map { constraint in
         CatalogueKey.Constraint(
-          values: $0.values, list: $0.list, concerned: $0.concerned, since: $0.since,
-          before: $0.before, otherwise: .unchecked)
+          values: constraint.values, list: constraint.list, concerned: constraint.concerned,
+          since: constraint.since, before: constraint.before, otherwise: .unchecked)
       }
     }
   }
@@ -93,9 +93,9 @@ extension CatalogueKeyTableRow {
     _ value: String, _ changes: ValueSinceRelease<CatalogueKey.DefaultValue>...,
     in unit: CatalogueKey.Unit? = nil
   ) -> Self {
-    with {
-      $0.defaults = ByRelease(.literal(value), changes)
-      $0.unit = unit ?? $0.unit
+    with { row in
+      row.defaults = ByRelease(.literal(value), changes)
+      row.unit = unit ?? row.unit
     }
   }
 
@@ -106,9 +106,9 @@ extension CatalogueKeyTableRow {
   }
 
   consuming func computed(_ words: String, in unit: CatalogueKey.Unit? = nil) -> Self {
-    with {
-      $0.defaults = ByRelease(.computed(words))
-      $0.unit = unit ?? $0.unit
+    with { row in
+      row.defaults = ByRelease(.computed(words))
+      row.unit = unit ?? row.unit
     }
   }
 
@@ -121,9 +121,9 @@ extension CatalogueKeyTableRow {
   // MARK: History
 
   consuming func since(_ major: Int, _ minor: Int, _ patch: Int, _ note: String? = nil) -> Self {
-    with {
-      $0.since.append(Release(major, minor, patch))
-      if let note { $0.sinceNote = note }
+    with { row in
+      row.since.append(Release(major, minor, patch))
+      if let note { row.sinceNote = note }
     }
   }
 
@@ -166,9 +166,9 @@ extension CatalogueKeyTableRow {
   consuming func takesEffect(
     _ effect: CatalogueKey.ReloadEffect, map access: CatalogueKey.MapAccess, _ note: String? = nil
   ) -> Self {
-    with {
-      $0.effect = ReloadAndMapEffect(effect, map: access)
-      if let note { $0.effectNote = note }
+    with { row in
+      row.effect = ReloadAndMapEffect(effect, map: access)
+      if let note { row.effectNote = note }
     }
   }
 

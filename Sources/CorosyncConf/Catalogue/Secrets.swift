@@ -42,7 +42,7 @@ public struct Secrets: Sendable {
       let secret = Self.start(in: line) ?? (isOpen ? Self.startOfRest(in: line) : nil)
       if let secret, secret < end { ranges.append(secret..<end) }
       // Between a key and its value there may be blank lines and comments.
-      isOpen = secret != nil || isOpen && Self.isBlankOrComment(line)
+      isOpen = secret != nil || (isOpen && Self.isBlankOrComment(line))
       start = end + 1
     }
     self.ranges = ranges
@@ -181,7 +181,8 @@ extension Secrets {
   /// program's own text. It is still replaced if it is in quotes or follows the name of a secret.
   public func hidden(in message: String) -> String {
     let bytes = Array(message.utf8)
-    var (seen, isQuoted) = (0, false)
+    var seen = 0
+    var isQuoted = false
     let places = Self.places(of: pieces, in: bytes).filter { range in
       for byte in bytes[seen..<range.lowerBound] where byte == UInt8(ascii: "\"") {
         isQuoted.toggle()
@@ -284,8 +285,9 @@ extension Secrets {
     guard let word = words.first, word.contains(where: isLetter) else { return nil }
     if !isPlain(word.prefix { $0 != .colon }) { return word.startIndex }
     let isAlone = words.count == 1 && !isBlankOrComment(line)
-    return isAlone && !word.contains { [.colon, .openBrace, .closeBrace].contains($0) }
-      ? word.startIndex : nil
+    guard isAlone else { return nil }
+    let hasSyntax = word.contains { [.colon, .openBrace, .closeBrace].contains($0) }
+    return hasSyntax ? nil : word.startIndex
   }
 
   private static func isBlankOrComment(_ line: ArraySlice<UInt8>) -> Bool {

@@ -87,9 +87,13 @@ private final class KnownKeysOfSection: Sendable {
 
   func key(_ name: Span<UInt8>, isOfNode: Bool) -> CatalogueKey? {
     if let number = names.number(of: name) { return keys[number] }
-    guard isOfNode else { return name.has("exec_") && name.count > 5 ? varying ?? any : any }
+    guard isOfNode else {
+      let isCommand = name.has("exec_") && name.count > 5
+      return isCommand ? (varying ?? any) : any
+    }
     guard let ring = RingNumber(name), ring.magnitude <= UInt32.max else { return any }
-    return !ring.isNegative || ring.magnitude == 0 ? varying ?? any : any
+    if ring.isNegative, ring.magnitude != 0 { return any }
+    return varying ?? any
   }
 }
 

@@ -50,8 +50,11 @@ public indirect enum ValueSet: Sendable, Hashable {
       ParsedCInteger(anyBase: text.utf8).map { $0.isWithin(min, max) } ?? false
     case .fraction: Double(text) != nil
     case .words(let words, let ignoringCase):
-      ignoringCase
-        ? words.contains { $0.lowercased() == text.lowercased() } : words.contains(text)
+      if ignoringCase {
+        words.contains { $0.lowercased() == text.lowercased() }
+      } else {
+        words.contains(text)
+      }
     case .nodeIDs: Self.areNodeIDs(text)
     case .hardwareAddress: Self.isHardwareAddress(text)
     case .path, .command, .address, .multicastAddress, .networkAddress, .user, .group:

@@ -156,9 +156,8 @@ extension ClusterState {
   /// The address of a node on a link, also of the local node; nil if it is unknown.
   public func address(of node: NodeID, on number: LinkNumber) -> IPAddress? {
     let links = links.filter { $0.number == number }
-    return node == localNode
-      ? links.lazy.compactMap(\.localAddress).first
-      : links.first { $0.peer == node }?.remoteAddress
+    if node == localNode { return links.lazy.compactMap(\.localAddress).first }
+    return links.first { $0.peer == node }?.remoteAddress
   }
 
   /// The address that a node uses on a link, if the file has a different one.

@@ -70,8 +70,9 @@ public final class Configuration: Sendable {
     nodeListCounts = counts
     timers = Timers(
       totem: totem, interfaces: interfaces,
-      links: LinkNumber.all.filter {
-        counts && used & 1 << $0.rawValue != 0 || interfaces[$0]?.hasKeys ?? false
+      links: LinkNumber.all.filter { link in
+        let hasAddresses = counts && used & (1 << link.rawValue) != 0
+        return hasAddresses || interfaces[link]?.hasKeys == true
       },
       membersOfLink0: counts ? addresses.count { $0.link == 0 } : 0)
   }
@@ -194,8 +195,9 @@ extension Configuration {
     if crypto.effectiveCipher != "none", crypto.effectiveHash != "none" { return nil }
     let isOff = [crypto.cipher, crypto.hash].contains { $0?.value == "none" }
     let isRefused = isOff || crypto.secauth.map { $0.value != "on" } ?? false
-    return "before a node is upgraded to the next corosync, which "
-      + (isRefused ? "does not start with this file" : "always encrypts and would leave it alone")
+    let effect =
+      isRefused ? "does not start with this file" : "always encrypts and would leave it alone"
+    return "before a node is upgraded to the next corosync, which \(effect)"
       + ", copy one key to all nodes (corosync-keygen), and write \"crypto_cipher: aes256\" and "
       + "\"crypto_hash: sha256\""
   }

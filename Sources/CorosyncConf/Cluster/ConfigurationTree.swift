@@ -232,8 +232,9 @@ struct CmapKeyTreeBuilder {
 
   /// Sorts elements by their numbers; elements with names stay in the order of the map.
   private static func inOrder(_ children: [(name: String, place: Int)]) -> [(String, Int)] {
-    let numbered = children.compactMap { child in Int(child.name).map { ($0, child) } }
+    let numbered = children.compactMap { child in Int(child.name).map { (number: $0, child: child) }
+    }
     guard numbered.count == children.count else { return children }
-    return numbered.sorted { $0.0 < $1.0 }.map(\.1)
+    return numbered.sorted { $0.number < $1.number }.map(\.child)
   }
 }

@@ -16,7 +16,8 @@ package struct TemporaryKeyFilePath: Sendable {
     guard rest.hasSuffix(Self.mark), path.suffix(8).allSatisfy("0123456789abcdef".contains) else {
       return nil
     }
-    (place, self.path) = (String(rest.dropLast(Self.mark.count)), path)
+    place = String(rest.dropLast(Self.mark.count))
+    self.path = path
   }
 
   private static let mark = ".new-"

@@ -58,10 +58,9 @@ public struct Timers: Sendable, Hashable {
     totem: Totem, interfaces: [LinkNumber: Interface], links: [LinkNumber], membersOfLink0: Int
   ) {
     let base = totem.token.orDefault(3000)
-    let surcharge =
-      membersOfLink0 > 2
-      ? UInt32(truncatingIfNeeded: membersOfLink0 - 2)
-        &* (totem.tokenCoefficient?.value.rawValue ?? 650) : 0
+    let coefficient = totem.tokenCoefficient?.value.rawValue ?? 650
+    let nodesAboveTwo = UInt32(truncatingIfNeeded: max(0, membersOfLink0 - 2))
+    let surcharge = nodesAboveTwo &* coefficient
     let token = base &+ surcharge
     let retransmits = totem.tokenRetransmitsBeforeLoss.map(\.value).nonZero ?? 4
     let retransmit = totem.tokenRetransmit.orDefault(
@@ -153,8 +152,11 @@ public struct RuntimeSettings: Sendable, Hashable {
       }
       let value = configuration.projection.value(CmapKey(stringLiteral: "totem." + name))
       values[name] =
-        Self.switches.contains(name)
-        ? Self.flag(value, key, release) : Self.plain(value, key, release)
+        if Self.switches.contains(name) {
+          Self.flag(value, key, release)
+        } else {
+          Self.plain(value, key, release)
+        }
     }
     settings = values.map { Setting(key: CmapKey(stringLiteral: Self.prefix + $0), value: $1) }
       .sorted { $0.key < $1.key }

@@ -225,13 +225,13 @@ public final class Interface: Sendable {
     pongCount = keys["knet_pong_count"].uint32
     transport = keys["knet_transport"].text
     let ofMembers = "\(prefix)member."
-    var numbered: [(Int, Sourced<String>)] = []
+    var numbered: [(number: Int, address: Sourced<String>)] = []
     for entry in keys.entries where entry.key.hasPrefix(ofMembers) {
       guard let number = Int(entry.key.description.split(separator: ".").last ?? "") else {
         continue
       }
       numbered.append((number, Sourced(entry.value.text, range: entry.origin.range)))
     }
-    members = numbered.sorted { $0.0 < $1.0 }.map(\.1)
+    members = numbered.sorted { $0.number < $1.number }.map(\.address)
   }
 }

@@ -36,8 +36,8 @@ package struct ShellCommand: Hashable, Sendable, CustomStringConvertible {
 
   private static func needsNoQuotes(_ word: some StringProtocol) -> Bool {
     // zsh replaces "=name" with the path of a program.
-    !word.isEmpty && !word.hasPrefix("=")
-      && word.utf8.allSatisfy { $0.isAlphanumeric || "/._-:=,+@".utf8.contains($0) }
+    if word.isEmpty || word.hasPrefix("=") { return false }
+    return word.utf8.allSatisfy { $0.isAlphanumeric || "/._-:=,+@".utf8.contains($0) }
   }
 
   private static func quoted(_ word: String) -> String {

@@ -32,7 +32,9 @@ package struct WrappedLinesBuilder {
   /// Begins a new line, even if the current one has room left.
   package mutating func beginLine(indentation: String) {
     finished.append(line)
-    (line, columns, hasWords) = (indentation, measure(indentation), false)
+    line = indentation
+    columns = measure(indentation)
+    hasWords = false
   }
 }
 

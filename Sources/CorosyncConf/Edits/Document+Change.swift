@@ -31,7 +31,7 @@ extension Document {
     let old = Configuration(self)
     try changed.refuseMistakes(newSince: old)
     let version = old.totem.configVersion?.value ?? 0
-    if changed.totem.configVersion?.value ?? 0 <= version {
+    if (changed.totem.configVersion?.value ?? 0) <= version {
       document = try SetConfigVersion.after([version]).apply(to: document)
     }
     self = document

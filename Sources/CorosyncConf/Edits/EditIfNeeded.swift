@@ -40,8 +40,10 @@ extension RemoveLink: NonRepeatableOperation {
 extension AddNode: NonRepeatableOperation {
   package func isMade(in index: DocumentIndex) -> Bool {
     Configuration(index.document).nodes.contains { node in
-      node.name?.value == name && (id == nil || node.id?.value == id)
-        && (votes == nil || node.voteCount == votes) && node.addresses.all.count == addresses.count
+      guard node.name?.value == name else { return false }
+      if let id, node.id?.value != id { return false }
+      if let votes, node.voteCount != votes { return false }
+      return node.addresses.all.count == addresses.count
         && addresses.allSatisfy { node.has($0.value, on: $0.key) }
     }
   }

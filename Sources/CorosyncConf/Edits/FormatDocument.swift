@@ -33,7 +33,8 @@ public struct FormatDocument: EditOperation {
 
   private func keepsMeaning(of old: Document, as new: Document) -> Bool {
     guard new.isWellFormed else { return false }
-    let (before, after) = (Projection(old), Projection(new))
+    let before = Projection(old)
+    let after = Projection(new)
     return before.entries.elementsEqual(after.entries) { $0.key == $1.key && $0.value == $1.value }
       && before.problems.elementsEqual(after.problems) {
         ($0.kind, $0.key, $0.value) == ($1.kind, $1.key, $1.value)

@@ -186,8 +186,8 @@ struct SectionLayoutToCopy {
   ) throws(EditError) -> SourceEdit {
     let before = line.map { document.lines[$0].kind }
     let isSetOff = before == nil || before == .blank || before == .open
-    return InsertionPoint(behind: line, in: document)
-      .insert((isSetOff ? [] : gap) + (try lines(pairs)))
+    let separator = isSetOff ? [] : gap
+    return InsertionPoint(behind: line, in: document).insert(try separator + lines(pairs))
   }
 
   private func inOrder(_ pairs: [KeyValue]) -> [KeyValue] {
@@ -206,7 +206,8 @@ struct SectionLayoutToCopy {
   private static func brace(of section: Int, in document: Document) -> [UInt8] {
     let plain: [UInt8] = [.space, .openBrace]
     guard let open = document.sections[section].openLine else { return plain }
-    let (name, line) = (document.sections[section].name, document.lines[open])
+    let name = document.sections[section].name
+    let line = document.lines[open]
     let blanks = document[name.upperBound..<line.contentEnd].prefix { $0 != .openBrace }
     return blanks.allSatisfy(\.isBlank) ? Array(blanks) + [.openBrace] : plain
   }
@@ -219,10 +220,14 @@ extension Document {
   /// it.
   fileprivate func areSpaced(_ section: Int, among siblings: [Int]) -> Bool {
     guard let place = siblings.firstIndex(of: section) else { return false }
-    let pair =
-      place > 0
-      ? (siblings[place - 1], section)
-      : place + 1 < siblings.count ? (section, siblings[place + 1]) : nil
+    let pair: (Int, Int)? =
+      if place > 0 {
+        (siblings[place - 1], section)
+      } else if place + 1 < siblings.count {
+        (section, siblings[place + 1])
+      } else {
+        nil
+      }
     guard let (first, second) = pair, let close = sections[first].closeLine,
       let open = sections[second].openLine, close < open
     else { return isSetOff(section) || isFollowedByBlank(section) }

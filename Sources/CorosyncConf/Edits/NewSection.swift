@@ -107,7 +107,8 @@ struct LineAndSectionRemover {
   /// the other lines may be about all the sections.
   mutating func add(section: Int, withComments: Bool = false) {
     guard let lines = document.sections[section].lineIndices else { return }
-    var (first, last) = (lines.lowerBound, lines.upperBound)
+    var first = lines.lowerBound
+    var last = lines.upperBound
     if withComments, let isFirst = isFirst(ofCommented: section) {
       repeat { first -= 1 } while !isFirst && isOwnComment(first - 1)
     }
@@ -171,10 +172,13 @@ extension DocumentIndex {
     var end = key
     while document.lines[end - 1].isBlankOrComment { end -= 1 }
     let start = (end...key).first { document.lines[$0].kind != .blank } ?? key
-    let places = (document.lines[end].range.lowerBound, document.lines[start].range.lowerBound)
+    let closingPlace = document.lines[end].range.lowerBound
+    let openingPlace = document.lines[start].range.lowerBound
     if start > end {
-      return [.insert(template.closing, at: places.0), .insert(template.opening, at: places.1)]
+      return [
+        .insert(template.closing, at: closingPlace), .insert(template.opening, at: openingPlace),
+      ]
     }
-    return [.insert(template.closing + template.gap + template.opening, at: places.0)]
+    return [.insert(template.closing + template.gap + template.opening, at: closingPlace)]
   }
 }

@@ -216,7 +216,7 @@ extension Document {
   /// blank behind its colon.
   func replacement(ofValueOf line: Line, by value: some Sequence<UInt8>) -> [UInt8] {
     let isTight = line.value.isEmpty && line.value.lowerBound == line.name.upperBound + 1
-    return (isTight ? [.space] : []) + Array(value)
+    return isTight ? [.space] + Array(value) : Array(value)
   }
 
   /// Returns the edit that replaces the value at `range`; empty if the value is the same.

@@ -9,7 +9,8 @@ package struct UseKeyFile: EditOperation {
 
   /// Creates the change from one path to another.
   package init(_ path: String?, insteadOf former: String?) {
-    (self.path, self.former) = (path, former)
+    self.path = path
+    self.former = former
   }
 
   /// Returns the edits; a change to the default key file also removes the secret in `totem.key`.

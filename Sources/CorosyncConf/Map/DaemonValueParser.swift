@@ -215,8 +215,11 @@ public enum Refusal: Sendable, Hashable {
     guard let syntax = document.problems.first else { return values.first.map { .value($0) } }
     guard let value = values.first else { return .syntax(syntax, source) }
     let readsFirst =
-      syntax.kind == .missingClose
-      ? syntax.daemonLine < value.daemonLine : syntax.daemonLine <= value.daemonLine
+      if syntax.kind == .missingClose {
+        syntax.daemonLine < value.daemonLine
+      } else {
+        syntax.daemonLine <= value.daemonLine
+      }
     return readsFirst ? .syntax(syntax, source) : .value(value)
   }
 }

@@ -146,10 +146,10 @@ struct ProjectionInProgress {
 
   /// The last entry of each key, sorted by key.
   func sortedEntries() -> [Projection.Entry] {
-    let starts = entries.indices.map { KeyPrefixForSorting(of: entries[$0].key, index: $0) }.sorted
-    {
-      let order = order($0, $1)
-      return order == 0 ? $0.index < $1.index : order < 0
+    var starts = entries.indices.map { KeyPrefixForSorting(of: entries[$0].key, index: $0) }
+    starts.sort { left, right in
+      let order = order(left, right)
+      return order == 0 ? left.index < right.index : order < 0
     }
     var counting: [Projection.Entry] = []
     counting.reserveCapacity(starts.count)

@@ -94,7 +94,8 @@ public struct Projection: Sendable {
 
   /// The entries whose keys start with `prefix`, such as `nodelist.node.0.`; all if it is empty.
   public func entries(prefix: String) -> ArraySlice<Entry> {
-    let (start, text) = (start(of: prefix), prefix.utf8)
+    let start = start(of: prefix)
+    let text = prefix.utf8
     func fits(_ index: Int) -> Bool {
       entries[index].key.order(to: text.span, length: text.count) == 0
     }

@@ -73,7 +73,8 @@ struct ProjectionBuilder {
   }
 
   private mutating func read(_ line: Line, _ index: Int) {
-    if frame.handler == nil || line.name.isEmpty && release.refusesEmptyKeys { return }
+    if frame.handler == nil { return }
+    if line.name.isEmpty, release.refusesEmptyKeys { return }
     guard let home = frame.home, fits(line.name, in: home) else { return }
     read(KeyValueLine(prefix: home.prefix, line: line, index: index, bytes: document.bytes))
   }
@@ -231,12 +232,9 @@ extension ProjectionBuilder {
       return
     }
     let isDropped = field.isSigned && (value.unsigned ?? 0) > UInt64(Int32.max)
-    link.take(
-      field,
-      isDropped
-        ? nil
-        : InterfaceSectionBeingParsed.PendingValue(
-          field: field, name: name, value: value, origin: item.origin))
+    let pending = InterfaceSectionBeingParsed.PendingValue(
+      field: field, name: name, value: value, origin: item.origin)
+    link.take(field, isDropped ? nil : pending)
   }
 
   private mutating func readMember(_ item: KeyValueLine) {

@@ -70,7 +70,8 @@ extension KeyValueLine {
     }
     // A number is used as it is, even if no user or group has it. Anything else is a name.
     let number = ParsedCInteger(value)?.signed.flatMap { UInt32(exactly: $0) }
-    switch number.map({ .id($0) }) ?? (isUser ? users.user : users.group)(Array(value)) {
+    let lookUp = isUser ? users.user : users.group
+    switch number.map({ .id($0) }) ?? lookUp(Array(value)) {
     case .id(UInt32.max):
       store.report(problem(isUser ? .reservedUserID : .reservedGroupID, key: path))
     case .id(let id):
@@ -79,9 +80,11 @@ extension KeyValueLine {
         .uint8(1), origin)
     case .missing,
       .unchecked where value.isEmpty || value.count > Self.longestName:
-      let isLong = value.count > Self.longestName
-      store.report(
-        problem(isLong ? .longName : isUser ? .unknownUser : .unknownGroup, key: path))
+      if value.count > Self.longestName {
+        store.report(problem(.longName, key: path))
+      } else {
+        store.report(problem(isUser ? .unknownUser : .unknownGroup, key: path))
+      }
     case .unchecked: break
     }
   }

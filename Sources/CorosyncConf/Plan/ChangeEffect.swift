@@ -76,7 +76,8 @@ struct ReloadEffectPredictor {
     case .dangerous:
       // A `nodeid` that is added or removed together with its node does no harm.
       let isNode = key.section == "nodelist.node"
-      return isNode && (change.old == nil || change.new == nil) ? .live : .harmful
+      let isAddedOrRemoved = change.old == nil || change.new == nil
+      return isNode && isAddedOrRemoved ? .live : .harmful
     case .restartWithNotice:
       let isKept = change.new != nil || staysInMap(change)
       return isKept ? .restart : .restartShownAsNew

@@ -26,7 +26,10 @@ public struct ConfigurationDifference: Sendable {
     fileprivate init(
       name: String, key: CmapKey, old: CmapValue?, new: CmapValue?, _ secrets: Secrets
     ) {
-      (self.name, self.key, self.old, self.new) = (name, key, old, new)
+      self.name = name
+      self.key = key
+      self.old = old
+      self.new = new
       label = secrets.redacted(name)
       secretValues = [old, new].compactMap(\.self).filter {
         secrets.hides($0.stringBytes ?? [], ofKey: key.description)
@@ -55,7 +58,8 @@ public struct ConfigurationDifference: Sendable {
     lazy var secrets = new.secrets.including(old.secrets)
     var changes: [Change] = []
     for (name, entry) in before.merging(after, uniquingKeysWith: { $1 }) {
-      let (former, value) = (before[name]?.value, after[name]?.value)
+      let former = before[name]?.value
+      let value = after[name]?.value
       if former == value { continue }
       changes.append(Change(name: name, key: entry.key, old: former, new: value, secrets))
     }
@@ -118,7 +122,8 @@ struct DifferenceGrouper {
     from old: Configuration, _ before: KeyPathByNodeIDBuilder, to new: Configuration,
     _ after: KeyPathByNodeIDBuilder
   ) {
-    (self.before, self.after) = (before, after)
+    self.before = before
+    self.after = after
     findNodes(former: NodeMatcher(old.nodes))
     findLinks(from: old, to: new)
   }
@@ -146,7 +151,8 @@ struct DifferenceGrouper {
   }
 
   private mutating func findLinks(from old: Configuration, to new: Configuration) {
-    let (formerLinks, links) = (Set(old.links), Set(new.links))
+    let formerLinks = Set(old.links)
+    let links = Set(new.links)
     for link in links.subtracting(formerLinks) {
       let staying = new.nodes.filter { $0.addresses[link] != nil && isInBoth($0) }
       if !staying.isEmpty { kinds[.link(link)] = .linkAdded(link, staying) }

@@ -13,7 +13,10 @@ package struct HAWatchdog: Sendable, Hashable, Codable, CustomStringConvertible 
 
   package static let proxmoxHA = HAWatchdog(.proxmoxHA, seconds: 60)
 
-  package init(_ owner: Owner, seconds: UInt32) { (self.owner, self.seconds) = (owner, seconds) }
+  package init(_ owner: Owner, seconds: UInt32) {
+    self.owner = owner
+    self.seconds = seconds
+  }
 
   package var description: String {
     "\(owner == .sbd ? "SBD without a disk" : "armed HA") (watchdog: \(seconds) s)"

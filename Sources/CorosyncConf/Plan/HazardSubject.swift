@@ -198,7 +198,8 @@ struct ConnectionsLostByChange {
   private(set) var remaining: Set<LinkNumber> = []
 
   init(_ subject: HazardSubject) {
-    let (before, after) = (subject.old.nodesByID, subject.new.nodesByID)
+    let before = subject.old.nodesByID
+    let after = subject.new.nodesByID
     guard let cluster = subject.cluster, let own = after[cluster.localNode] else { return }
     for (id, connected) in cluster.connectedLinks where before[id] != nil {
       guard let node = after[id] else { continue }

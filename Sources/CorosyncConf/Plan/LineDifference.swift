@@ -21,12 +21,21 @@ package struct LineDifference {
 
   package init(from old: [UInt8], to new: [UInt8]) {
     secrets = (Secrets(in: old), Secrets(in: new))
-    let (old, new) = (Self.lines(of: old), Self.lines(of: new))
+    let old = Self.lines(of: old)
+    let new = Self.lines(of: new)
     let (removed, added) = Self.changes(old, new)
     var rows: [Row] = []
-    var (left, right) = (0, 0)
+    var left = 0
+    var right = 0
     while left < old.count || right < new.count {
-      let sign: Character = removed.contains(left) ? "-" : added.contains(right) ? "+" : " "
+      let sign: Character =
+        if removed.contains(left) {
+          "-"
+        } else if added.contains(right) {
+          "+"
+        } else {
+          " "
+        }
       let line = sign == "+" ? new[right] : old[left]
       rows.append(Row(sign: sign, old: left + 1, new: right + 1, line: line))
       if sign != "+" { left += 1 }
@@ -54,7 +63,8 @@ package struct LineDifference {
     guard max(before.count, after.count) <= searchLimit else {
       return (Set(before.indices), Set(after.indices))
     }
-    var (removed, added): (Set<Int>, Set<Int>) = ([], [])
+    var removed: Set<Int> = []
+    var added: Set<Int> = []
     for change in after.difference(from: before) {
       switch change {
       case .remove(let offset, _, _): removed.insert(start + offset)
@@ -100,8 +110,9 @@ package struct LineDifference {
   private func hunk(_ rows: ArraySlice<Row>) -> [String] {
     let old = rows.count { $0.sign != "+" }
     let new = rows.count { $0.sign != "-" }
-    let (oldStart, newStart) = (rows.first?.old ?? 0, rows.first?.new ?? 0)
-    return ["@@ -\(old == 0 ? 0 : oldStart),\(old) +\(new == 0 ? 0 : newStart),\(new) @@"]
+    let oldStart = old == 0 ? 0 : rows[rows.startIndex].old
+    let newStart = new == 0 ? 0 : rows[rows.startIndex].new
+    return ["@@ -\(oldStart),\(old) +\(newStart),\(new) @@"]
       + rows.map { "\($0.sign)\(text(of: $0))" }
   }
 }

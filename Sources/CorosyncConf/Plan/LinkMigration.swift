@@ -30,7 +30,8 @@ struct LinkMigration {
   private var fallback: (link: LinkNumber, addresses: [NodeID: String])?
 
   init(_ subject: HazardSubject) throws(MigrationError) {
-    let (old, new) = (subject.old, subject.new)
+    let old = subject.old
+    let new = subject.new
     guard old.totem.transport == .knet, new.totem.transport == .knet else { throw .notKnet }
     self.old = old
     self.new = new

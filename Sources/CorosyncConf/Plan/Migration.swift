@@ -43,7 +43,8 @@ public struct Migration: Sendable, Hashable {
       changes = try LinkMigration(subject).steps()
       try Self.check(changes, of: subject, rules)
     }
-    var (steps, before) = ([Step](), subject.old)
+    var steps: [Step] = []
+    var before = subject.old
     for change in changes {
       let after = Configuration(before.document.withContent(change.bytes))
       if hazards.contains(where: { $0.id == .votesJump }) {

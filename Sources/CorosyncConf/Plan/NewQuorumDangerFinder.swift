@@ -57,7 +57,9 @@ struct NewQuorumDangerFinder {
     init(
       _ advice: String, _ key: CmapKey? = nil, _ change: @escaping (inout QuorumSettings) -> Void
     ) {
-      (self.advice, self.key, self.change) = (advice, key, change)
+      self.advice = advice
+      self.key = key
+      self.change = change
     }
 
     func helps(_ settings: QuorumSettings) -> Bool {

@@ -84,7 +84,8 @@ public final class Plan: Sendable {
   public init(
     _ subject: HazardSubject, rules: HazardRuleSet = .standard, in sections: Set<String>? = nil
   ) {
-    let (old, new) = (subject.old, subject.new)
+    let old = subject.old
+    let new = subject.new
     let difference = ConfigurationDifference(from: old, to: new, in: sections)
     let judge = ReloadEffectPredictor(subject)
     let items = difference.items.map { Item($0, judge) }
@@ -97,8 +98,9 @@ public final class Plan: Sendable {
     refusals = view.refusals
     startFaults = view.startFaults
     hazards = rules.hazards(of: subject)
+    let stepsHelp = hazards.contains { $0.isRemovedBySteps || $0.id == .votesJump }
     let needsSteps =
-      refusals.isEmpty && hazards.contains { $0.isRemovedBySteps || $0.id == .votesJump }
+      refusals.isEmpty && stepsHelp
       && view.newStartFaults(over: old, options: subject.options).isEmpty
     migration = needsSteps ? Self.migration(subject, rules) : nil
     restart = Restart(for: steps, from: old, to: new, cluster: subject.cluster)
@@ -185,8 +187,11 @@ public struct Restart: Sendable {
     let isLocal = { (node: Node) in node.id != nil && node.id?.value == cluster?.localNode }
     nodes = staying.filter { !isLocal($0) } + staying.filter(isLocal)
     losingQuorum =
-      manner == .allStopped
-      ? nodes : Self.losers(among: nodes, from: old, to: new, cluster: cluster)
+      if manner == .allStopped {
+        nodes
+      } else {
+        Self.losers(among: nodes, from: old, to: new, cluster: cluster)
+      }
   }
 
   /// Returns the nodes whose restart leaves the others without quorum, after the reload.

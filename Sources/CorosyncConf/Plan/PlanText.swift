@@ -138,8 +138,8 @@ extension PlanText {
 
   private func shortened(_ words: [String]) -> String {
     let rest = words.count - Self.listLimit
-    return words.prefix(Self.listLimit).joined(separator: ", ")
-      + (rest > 0 ? " and \(rest) more" : "")
+    let shown = words.prefix(Self.listLimit).joined(separator: ", ")
+    return rest > 0 ? "\(shown) and \(rest) more" : shown
   }
 
   /// Returns a changed key in words: `totem.token: none -> 5000`.
@@ -158,7 +158,8 @@ extension PlanText {
 
   /// A line about the token timeout in effect, which the daemon computes; empty if it stays.
   private var derived: [String] {
-    let (before, after) = (old.timers, new.timers)
+    let before = old.timers
+    let after = new.timers
     guard before.token != after.token else { return [] }
     let surcharge = after.tokenSurcharge.rawValue
     let reason = surcharge == 0 ? "" : ": \(surcharge) ms are added for the nodes above two"
@@ -179,30 +180,31 @@ extension PlanText {
     case .oneAtATime where restart.nodes.isEmpty: return "restart corosync on all nodes"
     case .oneAtATime:
       let losers = restart.losingQuorum.map { escaped($0.label) }
-      return "restart corosync on all nodes, one at a time: \(names); "
-        + (losers.isEmpty
-          ? "quorum is kept" : "quorum is lost while \(list(losers, "or")) restarts")
+      let effect =
+        losers.isEmpty ? "quorum is kept" : "quorum is lost while \(list(losers, "or")) restarts"
+      return "restart corosync on all nodes, one at a time: \(names); \(effect)"
     }
   }
 
   private var deviceRestart: String? {
-    plan.deviceRestart.isEmpty
-      ? nil
-      : (old.quorum.device == nil
-        ? "start corosync-qdevice on all nodes: "
-        : "restart corosync-qdevice on all nodes, one at a time: ")
-        + list(plan.deviceRestart.map { escaped($0.label) })
+    if plan.deviceRestart.isEmpty { return nil }
+    let names = list(plan.deviceRestart.map { escaped($0.label) })
+    if old.quorum.device == nil { return "start corosync-qdevice on all nodes: \(names)" }
+    return "restart corosync-qdevice on all nodes, one at a time: \(names)"
   }
 
   private var quorum: [String] {
     guard !plan.quorum.isEmpty else { return [] }
     let members = plan.memberVotes.map { votes in
-      votes.before == votes.after
-        ? "; the members have \(votes.after)"
-        : "; the members had \(votes.before), have \(votes.after)"
+      if votes.before == votes.after {
+        "; the members have \(votes.after)"
+      } else {
+        "; the members had \(votes.before), have \(votes.after)"
+      }
     }
-    return [plan.quorum.description + (members ?? "")]
-      + (plan.quorum.warning.map { ["warning: \($0)"] } ?? [])
+    var lines = [plan.quorum.description + (members ?? "")]
+    if let warning = plan.quorum.warning { lines.append("warning: \(warning)") }
+    return lines
   }
 }
 

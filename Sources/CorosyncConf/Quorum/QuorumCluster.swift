@@ -113,7 +113,8 @@ extension QuorumCluster {
       let kinds = nodes.kinds(of: group)
       for place in group {
         guard let old = before[place], let now = nodes[place] else { continue }
-        let (votes, expected) = (now.peers[place].votes, now.rules.expected)
+        let votes = now.peers[place].votes
+        let expected = now.rules.expected
         if votes != old.peers[place].votes {
           nodes.change(kinds) { $0.receiveVotes(votes, of: place) }
         }
@@ -279,7 +280,8 @@ extension QuorumCluster {
   /// Before the change the cluster ran with `old`. `state` is the report of one node from that
   /// time; nil means that all nodes ran.
   package init(loading new: Configuration, over old: Configuration, seen state: ClusterState?) {
-    let (before, after) = (QuorumSettings(old), QuorumSettings(new))
+    let before = QuorumSettings(old)
+    let after = QuorumSettings(new)
     self = state.map { QuorumCluster(before, seen: $0) } ?? .running(before)
     let wereQuorate = before.members.indices.map { nodes[$0]?.isQuorate ?? false }
     reload(after)
@@ -323,7 +325,8 @@ extension Votequorum {
     if seen.isQuorate {
       // The group is quorate, so treat it as the winner of any tie, whichever nodes it lost before.
       previousMembers = members
-      (lowest, highest) = (members.first, members.last)
+      lowest = members.first
+      highest = members.last
     }
     if rules.waitsForAll { setWaiting(!seen.isQuorate) }
     expectOfMembers(seen.expectedVotes)

@@ -67,10 +67,12 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     cluster.reload(new)
     let isQuorate = cluster.hasQuorum || !old.isVoting
     isQuorateAfterReload = isQuorate
-    warning =
-      wasQuorate && !isQuorate
-      ? "the running nodes lose their quorum at the reload: "
-        + (cluster.verdicts.first.map(Self.need) ?? "") : nil
+    if wasQuorate && !isQuorate {
+      let need = cluster.verdicts.first.map(Self.need) ?? ""
+      warning = "the running nodes lose their quorum at the reload: \(need)"
+    } else {
+      warning = nil
+    }
   }
 
   private static func need(_ verdict: QuorumVerdict) -> String {
@@ -97,7 +99,9 @@ extension QuorumEffect.State: CustomStringConvertible {
     expectedVotes = count.expectedVotes
     quorum = count.quorum
     guard isFollowed else {
-      (survivedFailures, survivesSomeNode, isExact) = (nil, false, false)
+      survivedFailures = nil
+      survivesSomeNode = false
+      isExact = false
       return
     }
     var surveyor = QuorumSurveyor(settings)

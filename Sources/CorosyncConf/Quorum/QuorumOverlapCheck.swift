@@ -32,7 +32,8 @@ struct QuorumOverlapCheck {
         $0.isVoting && $0.hasNodeList && !$0.isTwoNodeInEffect && !$0.count.isCut
       })
     else { return nil }
-    (self.old, self.new) = (before, after)
+    self.old = before
+    self.new = after
     let staying = before.ids.intersection(after.ids)
     let members = cluster?.joinedIDs ?? staying
     // A removed node is off unless it is a member. A single new node is started after the change,
@@ -40,10 +41,12 @@ struct QuorumOverlapCheck {
     let added = after.ids.subtracting(before.ids)
     let nodes = staying.union(members).union(added.count > 1 ? added : [])
     let vote = cluster?.quorum?.device ?? (before.device == nil ? .missing : .cast)
-    present = Set(members.map(NodeOrDevice.node) + (vote == .cast ? [.device] : []))
-    possible =
-      nodes.sorted().map(NodeOrDevice.node)
-      + (before.device != nil || vote != .missing ? [.device] : [])
+    var present = Set(members.map(NodeOrDevice.node))
+    if vote == .cast { present.insert(.device) }
+    self.present = present
+    var possible = nodes.sorted().map(NodeOrDevice.node)
+    if before.device != nil || vote != .missing { possible.append(.device) }
+    self.possible = possible
   }
 
   /// Nodes that have quorum with the new file while others have it with the old one; nil if there
@@ -98,23 +101,27 @@ extension QuorumOverlapCheck {
   private static func jump(
     from old: QuorumSettings, to new: QuorumSettings, among voters: [NodeOrDevice]
   ) -> [NodeID]? {
-    let (old, new) = (VotesWithTieBreak(old), VotesWithTieBreak(new))
+    let old = VotesWithTieBreak(old)
+    let new = VotesWithTieBreak(new)
     let candidates = voters.filter { new[$0] > 0 }
     // For each new weight, the least old weight of a part that reaches it.
     var least: [Int?] = [0] + Array(repeating: nil, count: new.needed)
     var isTaken: [[Bool]] = []
     for voter in candidates {
-      let (gain, cost) = (new[voter], old[voter])
+      let gain = new[voter]
+      let cost = old[voter]
       var row = Array(repeating: false, count: least.count)
       for weight in least.indices.reversed() {
         guard let rest = least[max(weight - gain, 0)], rest + cost < least[weight] ?? .max
         else { continue }
-        (least[weight], row[weight]) = (rest + cost, true)
+        least[weight] = rest + cost
+        row[weight] = true
       }
       isTaken.append(row)
     }
     guard least[new.needed] != nil else { return nil }
-    var (part, weight) = (Set<NodeOrDevice>(), new.needed)
+    var part = Set<NodeOrDevice>()
+    var weight = new.needed
     for (voter, row) in zip(candidates, isTaken).reversed() where row[weight] {
       part.insert(voter)
       weight = max(weight - new[voter], 0)
@@ -133,7 +140,8 @@ extension QuorumOverlapCheck {
   /// They have the nodes and the device of the old file. The votes of new nodes are only expected.
   var stages: [QuorumSettings]? {
     guard VotesWithTieBreak(old).hasQuorum(present) else { return nil }
-    var (stages, rest) = ([QuorumSettings](), path[...])
+    var stages: [QuorumSettings] = []
+    var rest = path[...]
     while true {
       let from = stages.last ?? old
       if Self.jump(from: from, to: new, among: possible) == nil { return stages }

@@ -61,7 +61,7 @@ extension AutoTieBreaker {
     var rest = Substring(text)
     var numbers: [UInt32] = []
     while true {
-      rest = rest.drop { $0 == " " || $0.isASCII && $0.isWhitespace }
+      rest = rest.drop { $0 == " " || ($0.isASCII && $0.isWhitespace) }
       let isNegative = rest.first == "-"
       if isNegative || rest.first == "+" { rest = rest.dropFirst() }
       let digits = rest.prefix { ("0"..."9").contains($0) }
@@ -111,8 +111,9 @@ extension QuorumSettings {
 
   /// True if each of two nodes needs the other one, because no option keeps one of them quorate.
   public var needsTwoNode: Bool {
-    isVoting && hasNodeList && members.count == 2 && members.allSatisfy { $0.votes == 1 }
-      && !twoNode && tieBreaker == .off && device == nil && expectedVotes ?? 2 == 2
+    let isPair = hasNodeList && members.count == 2 && members.allSatisfy { $0.votes == 1 }
+    let decidesTies = twoNode || tieBreaker != .off || device != nil
+    return isVoting && isPair && !decidesTies && (expectedVotes ?? 2) == 2
   }
 }
 
@@ -212,7 +213,7 @@ extension QuorumSettings {
       ("two_node", twoNode), ("last_man_standing", lastManStanding),
       ("auto_tie_breaker", effectiveTieBreaker != .off), ("allow_downscale", allowDownscale),
     ]
-    faults += options.filter(\.1).map { .optionWithDevice($0.0) }
+    for (name, isOn) in options where isOn { faults.append(.optionWithDevice(name)) }
     if device.votes == nil, expectedVotes != nil || !hasOneVotePerNode {
       faults.append(.deviceVotesMissing)
     }

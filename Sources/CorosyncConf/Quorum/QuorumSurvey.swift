@@ -142,7 +142,8 @@ extension QuorumSettings {
   }
 
   private var tieBreakers: Set<NodeID> {
-    let (lowest, highest) = (members.prefix(1).map(\.id), members.suffix(1).map(\.id))
+    let lowest = members.prefix(1).map(\.id)
+    let highest = members.suffix(1).map(\.id)
     let ids =
       switch effectiveTieBreaker {
       case .off: [] as [NodeID]

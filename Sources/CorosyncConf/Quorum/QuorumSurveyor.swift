@@ -106,7 +106,8 @@ struct QuorumSurveyor {
   ///
   /// This works because further failures never bring quorum back.
   private func survivedOfEqualNodes() -> Int {
-    var (survived, lost) = (0, count)
+    var survived = 0
+    var lost = count
     while lost - survived > 1 {
       let middle = (survived + lost) / 2
       if failure(NodeCountsByRole(counts: [middle]), losesDevice: false).isSurvived {

@@ -52,8 +52,11 @@ struct SimulatedQnetd: Sendable {
       // if all others are gone.
       for place in asking.sorted() {
         let answer =
-          view.settings.algorithm == .lms
-          ? lmsAnswer(to: place, in: view) : twoNodeAnswer(to: place, in: view)
+          if view.settings.algorithm == .lms {
+            lmsAnswer(to: place, in: view)
+          } else {
+            twoNodeAnswer(to: place, in: view)
+          }
         if answer == true { casting.insert(place) } else { casting.remove(place) }
         if let answer { answers[place] = answer }
       }

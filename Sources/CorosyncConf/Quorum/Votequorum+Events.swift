@@ -13,8 +13,8 @@ extension Votequorum {
   }
 
   private func startsLastManTimer(count: Int, lost: Bool) -> Bool {
-    count >= Int(quorum) && lost
-      || count <= Int(quorum) && rules.tieBreaker != .off && isMember(lowest)
+    if lost, count >= Int(quorum) { return true }
+    return count <= Int(quorum) && rules.tieBreaker != .off && isMember(lowest)
   }
 
   mutating func finishMembership() { recalculate(allowDecrease: false, byCurrentNodes: false) }
@@ -24,10 +24,10 @@ extension Votequorum {
     let index = info.node
     let before = peers[index]
     let isLeaving = info.flags.contains(.leaving)
-    update(index) {
-      $0.flags = info.flags
-      $0.votes = info.votes
-      $0.state = isLeaving ? .leaving : .member
+    update(index) { peer in
+      peer.flags = info.flags
+      peer.votes = info.votes
+      peer.state = isLeaving ? .leaving : .member
     }
     let followsSender = !isQuorate && info.flags.contains(.quorate)
     if followsSender { expected = info.expected }
@@ -97,7 +97,8 @@ extension Votequorum {
     if new.twoNode && new.device != nil && peers[own].flags.contains(.deviceVotes) {
       new.twoNode = false
     }
-    (new.waitForAll, new.tieBreaker) = (start.waitForAll, start.tieBreaker)
+    new.waitForAll = start.waitForAll
+    new.tieBreaker = start.tieBreaker
     new.allowDownscale = start.allowDownscale
     new.expectedVotesTracking = start.expectedVotesTracking
     rules = VotequorumSettingsOfNode(new, places: start.members, running: self)
@@ -119,7 +120,8 @@ extension Votequorum {
     let all = present.votes &+ deviceVotes
     if all > expected { expected = all }
     if rules.tracksExpectedVotes { trackingBarrier = max(trackingBarrier, expected) }
-    let limit = byCurrentNodes ? present.count + (deviceVotes > 0 ? 1 : 0) : 0
+    let deviceCount: UInt32 = deviceVotes > 0 ? 1 : 0
+    let limit = byCurrentNodes ? present.count + deviceCount : 0
     quorum = UInt8(
       truncatingIfNeeded: neededVotes(allowDecrease: allowDecrease, expectingAtMost: limit))
     if limit > 0 { expectOfMembers(limit) }

@@ -13,7 +13,8 @@ package struct WayToRegainQuorum {
   private let uncastVotes: UInt32
 
   package init(votes: UInt32, uncastVotes: UInt32) {
-    (self.votes, self.uncastVotes) = (votes, uncastVotes)
+    self.votes = votes
+    self.uncastVotes = uncastVotes
   }
 
   /// The lowest number of votes that the daemon can be made to expect.

@@ -60,7 +60,8 @@ extension Span<UInt8> {
   /// True if the bytes from `start` on begin with a word; inlined, so that the word is a constant.
   @inline(__always)
   func has(_ word: StaticString, at start: Int = 0) -> Bool {
-    let (letters, length) = (word.utf8Start, word.utf8CodeUnitCount)
+    let letters = word.utf8Start
+    let length = word.utf8CodeUnitCount
     guard start >= 0, start + length <= count else { return false }
     return withUnsafeBytes { $0.baseAddress.map { memcmp($0 + start, letters, length) } ?? 0 } == 0
   }
@@ -133,7 +134,8 @@ extension RandomAccessCollection where Index == Int {
   ///
   /// The elements for which `isBefore` is true must come before all others.
   package func prefixCount(where isBefore: (Element) -> Bool) -> Int {
-    var (low, high) = (startIndex, endIndex)
+    var low = startIndex
+    var high = endIndex
     while low < high {
       let middle = (low + high) / 2
       if isBefore(self[middle]) { low = middle + 1 } else { high = middle }

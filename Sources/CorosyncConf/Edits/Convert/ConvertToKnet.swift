@@ -213,7 +213,8 @@ private enum OldReleaseDetector {
         if path == "totem", name == "transport" { return true }
         if path == "totem", name == "crypto_cipher", value == "3des" { return true }
         guard let key = Catalogue.key(name, inSection: path), !key.isWildcard else { return false }
-        return key.isLegacy || key.isUsed && !key.isUsed(by: .knet)
+        let isForOtherTransports = key.isUsed && !key.isUsed(by: .knet)
+        return key.isLegacy || isForOtherTransports
       }
     }
   }

@@ -172,7 +172,8 @@ extension KnetConversionBuilder {
         given([("name", node.name), ("nodeid", node.id.map { "\($0)" })]) + addresses
       do {
         let lines = try NewSection("node", keys).lines(step, step: step, end)
-        list += (list.isEmpty ? [] : end) + lines
+        if !list.isEmpty { list += end }
+        list += lines
       } catch {
         miss("\(error)")
       }

@@ -86,9 +86,11 @@ extension KnetConversionBuilder {
       return remove(line: line, "replaced by \"link_mode\", which is for several links\(warning)")
     }
     let how =
-      mode == "active"
-      ? "every packet goes over all links, as before"
-      : "one link carries the traffic and the others stand by, where rings took turns"
+      if mode == "active" {
+        "every packet goes over all links, as before"
+      } else {
+        "one link carries the traffic and the others stand by, where rings took turns"
+      }
     rename(line: line, to: "link_mode", "its name with knet: \(how)\(warning)")
   }
 
@@ -105,9 +107,11 @@ extension KnetConversionBuilder {
     let ciphers = lines(of: "crypto_cipher", in: sections)
     let hashes = lines(of: "crypto_hash", in: sections)
     let wasOn =
-      isForKnet
-      ? configuration.totem.crypto.secauth?.value == "on"
-      : switches.last.map { value(ofLine: $0) } != "off"
+      if isForKnet {
+        configuration.totem.crypto.secauth?.value == "on"
+      } else {
+        switches.last.map { value(ofLine: $0) } != "off"
+      }
     var cipher = ciphers.last.map { value(ofLine: $0) } ?? (wasOn ? "aes256" : "none")
     var hash = hashes.last.map { value(ofLine: $0) } ?? (wasOn ? "sha256" : "none")
     if cipher == "3des", let line = ciphers.last {
@@ -202,12 +206,12 @@ extension KnetConversionBuilder {
     if nodeCount == 2, configuration.quorum.twoNode == nil, configuration.quorum.device == nil {
       keys.append(("two_node", "1"))
     }
-    note(
-      "added " + keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and ")
-        + " to quorum", at: nil,
-      "without a provider every partition acts as quorate"
-        + (keys.count > 1
-          ? "; two_node lets either of two nodes go on alone and needs fencing" : ""))
+    let added = keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and ")
+    var reason = "without a provider every partition acts as quorate"
+    if keys.count > 1 {
+      reason += "; two_node lets either of two nodes go on alone and needs fencing"
+    }
+    note("added \(added) to quorum", at: nil, reason)
     if let section = sections.last { return insert(keys, inSection: section) }
     let end = document.lineEnd
     let lines = try? NewSection("quorum", keys).lines([], step: document.indentationStep, end)

@@ -234,8 +234,10 @@ extension KnetConversionBuilder {
   /// Returns true if a section has comments, also behind values.
   func hasComments(_ section: Int) -> Bool {
     document.sections[section].lineIndices?.contains { line in
-      let (kind, value) = (document.lines[line].kind, document.lines[line].value)
-      return kind == .comment || kind == .pair && self.value(ofLine: line) != document.text(value)
+      let kind = document.lines[line].kind
+      let value = document.lines[line].value
+      let hasInlineComment = kind == .pair && self.value(ofLine: line) != document.text(value)
+      return kind == .comment || hasInlineComment
     } ?? false
   }
 

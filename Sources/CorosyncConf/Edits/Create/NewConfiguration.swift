@@ -86,15 +86,17 @@ public struct NewConfiguration: Sendable, Hashable {
       }
       for (link, text) in zip(LinkNumber.all, node.addresses) {
         let address = IPAddress(text)
-        guard address != nil || allowsHostNames && HostNameValidator.isPlausible(text) else {
+        guard address != nil || (allowsHostNames && HostNameValidator.isPlausible(text)) else {
           throw .refused(
             "\"\(text)\" of node \"\(node.name)\" is neither an IPv4 nor an IPv6 address")
         }
         if let other = owners.updateValue(node.name, forKey: IPOrHostName(text).identity) {
-          throw .refused(
-            other == node.name
-              ? "node \"\(other)\" has the address \"\(text)\" twice; links need networks of their own"
-              : "nodes \"\(other)\" and \"\(node.name)\" have one address, \"\(text)\"")
+          if other == node.name {
+            throw .refused(
+              "node \"\(other)\" has the address \"\(text)\" twice; links need networks of their own"
+            )
+          }
+          throw .refused("nodes \"\(other)\" and \"\(node.name)\" have one address, \"\(text)\"")
         }
         guard let family = address?.family else { continue }
         let known = families[link] ?? (family, text)
@@ -112,10 +114,10 @@ public struct NewConfiguration: Sendable, Hashable {
     var seen: Set<LinkNumber> = []
     for link in links {
       if link.number.rawValue >= count {
+        let present = count == 1 ? "link 0" : "links 0 to \(count - 1)"
         throw .refused(
           "link \(link.number) has settings and no addresses",
-          instead: "the nodes' addresses are for "
-            + (count == 1 ? "link 0" : "links 0 to \(count - 1)"))
+          instead: "the nodes' addresses are for \(present)")
       }
       if !seen.insert(link.number).inserted {
         throw .refused("link \(link.number) is given twice")

@@ -190,7 +190,7 @@ private struct DeviceRequirementsCheck {
   func votes(for algorithm: DeviceAlgorithm, asked: UInt32?) throws(EditError) -> UInt32? {
     let quorum = QuorumSettings(configuration)
     let all = algorithm == .ffsplit ? 1 : max(quorum.votesOfNodes, 1) - 1
-    if asked ?? all == 0 {
+    if (asked ?? all) == 0 {
       throw .refused(
         "the device would have 0 votes, with which it decides nothing",
         instead: "give it votes (with algorithm lms it has those of all nodes but one)")

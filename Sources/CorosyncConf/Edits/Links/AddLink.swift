@@ -70,10 +70,13 @@ public struct AddLink: EditOperation {
         "transport \(nodes.configuration.totem.transportName?.value ?? "") has link 0 only",
         instead: "convert the cluster to knet first")
     }
-    try nodes.requireNames(
-      because: present.isEmpty
-        ? "without link 0 its daemon finds it by that alone"
-        : "corosync refuses a second link without one")
+    let reason =
+      if present.isEmpty {
+        "without link 0 its daemon finds it by that alone"
+      } else {
+        "corosync refuses a second link without one"
+      }
+    try nodes.requireNames(because: reason)
   }
 
   private func checkAddresses(in nodes: EditableNodes) throws(EditError) {

@@ -251,14 +251,15 @@ struct EditedAddressesCheck {
 
   private func checkFamilies(_ link: LinkNumber) throws(EditError) {
     let known = rows.compactMap { row in
-      IPAddress(row.addresses[link] ?? "").map { (row.label, $0.family) }
+      IPAddress(row.addresses[link] ?? "").map { (label: row.label, family: $0.family) }
     }
-    guard let first = known.first, let other = known.first(where: { $0.1 != first.1 }) else {
+    guard let first = known.first, let other = known.first(where: { $0.family != first.family })
+    else {
       return
     }
     throw .refused(
-      "on link \(link) node \(first.0) would have an \(first.1.rawValue) address and node "
-        + "\(other.0) an \(other.1.rawValue) one, which corosync refuses",
+      "on link \(link) node \(first.label) would have an \(first.family.rawValue) address and node "
+        + "\(other.label) an \(other.family.rawValue) one, which corosync refuses",
       instead: "use one family for a link")
   }
 

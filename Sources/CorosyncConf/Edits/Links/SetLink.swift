@@ -22,11 +22,11 @@ public struct SetLink: EditOperation {
     let links = InterfaceSectionIndex(configuration)
     let present = Set(configuration.links + configuration.interfaces.keys).sorted()
     guard present.contains(link) else {
+      let advice =
+        present.isEmpty ? "list the nodes with their addresses first" : "it has \(present.phrase)"
       throw .refused(
         "the file has no link \(link), and corosync refuses settings of a link without addresses",
-        instead: present.isEmpty
-          ? "list the nodes with their addresses first"
-          : "it has \(present.phrase)")
+        instead: advice)
     }
     try settings.check(with: configuration.totem.transport)
     try settings.checkPings()
@@ -113,7 +113,7 @@ extension LinkSettings {
       throw .refused(
         "\(other.key) works with transport knet only", instead: "convert the cluster to knet first")
     }
-    for (key, value) in pairs where UInt32(value) ?? 0 > UInt32(Int32.max) {
+    for (key, value) in pairs where (UInt32(value) ?? 0) > UInt32(Int32.max) {
       throw .refused(
         "corosync drops a \(key) of \(value)", instead: "give \(Int32.max) at most")
     }

@@ -24,7 +24,9 @@ public struct MergeChanges: EditOperation {
 
   /// Creates a merge of the changes from `base` to `mine`.
   public init(from base: Document, to mine: Document, choices: [ConfigurationPath: Side] = [:]) {
-    (self.base, self.mine, self.choices) = (base, mine, choices)
+    self.base = base
+    self.mine = mine
+    self.choices = choices
   }
 
   /// Returns the edits that merge the changes.
@@ -44,7 +46,8 @@ public struct MergeChanges: EditOperation {
     where !document.isWellFormed {
       throw .notMergeable("\(name) has lines that corosync can't read")
     }
-    let (base, mine) = (DocumentIndexForMerge(self.base), DocumentIndexForMerge(self.mine))
+    let base = DocumentIndexForMerge(self.base)
+    let mine = DocumentIndexForMerge(self.mine)
     let theirs = DocumentIndexForMerge(document)
     let plan = MergePlan(base: base, theirs: theirs, mine: mine, choices: choices)
     guard plan.conflicts.isEmpty else { throw .conflicts(plan.conflicts) }
@@ -167,7 +170,8 @@ struct DocumentIndexForMerge {
   }
 
   private mutating func addKeys(of section: Int) {
-    let (around, document) = (paths[section], document)
+    let around = paths[section]
+    let document = document
     func path(_ line: Line) -> ConfigurationPath {
       let path = ConfigurationPath(document.text(line.name), in: around)
       return RepeatableKey(names: path.names)?.path(of: document.text(line.value), path) ?? path

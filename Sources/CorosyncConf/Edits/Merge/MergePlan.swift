@@ -24,7 +24,10 @@ struct MergePlan {
     base: DocumentIndexForMerge, theirs: DocumentIndexForMerge, mine: DocumentIndexForMerge,
     choices: [ConfigurationPath: MergeChanges.Side]
   ) {
-    (self.base, self.theirs, self.mine, self.choices) = (base, theirs, mine, choices)
+    self.base = base
+    self.theirs = theirs
+    self.mine = mine
+    self.choices = choices
     let changed = (theirs: base.changedSections(in: theirs), mine: base.changedSections(in: mine))
     for path in (base.sectionOrder + mine.sectionOrder).uniqued() { decide(section: path, changed) }
     for path in (base.keyOrder + mine.keyOrder).uniqued() { decide(key: path) }
@@ -84,7 +87,8 @@ struct MergePlan {
 
   /// The values of all keys in the merged file.
   var values: [ConfigurationPath: [UInt8]] {
-    let (removed, added) = (Set(removed), Set(added))
+    let removed = Set(removed)
+    let added = Set(added)
     func isIn(_ sections: Set<ConfigurationPath>, _ section: ConfigurationPath?) -> Bool {
       !sections.isEmpty
         && DocumentIndexForMerge.chain(from: section).contains(where: sections.contains)
@@ -133,7 +137,9 @@ struct CommentsToMerge {
     func counts(_ line: Line, in table: DocumentIndexForMerge) -> Bool {
       line.kind == .comment && !(table.paths[line.section].map(settled.contains) ?? false)
     }
-    let (old, others, own) = (Self.count(base), Self.count(theirs), Self.count(mine))
+    let old = Self.count(base)
+    let others = Self.count(theirs)
+    let own = Self.count(mine)
     var known = old.merging(others) { max($0, $1) }
     var waiting: [ConfigurationPath?: [[UInt8]]] = [:]
     for line in mine.document.lines {
@@ -229,7 +235,8 @@ struct MergeWriter {
     }
     for path in plan.added {
       let parent = path.parent.flatMap { theirs.sections[$0]?.last } ?? 0
-      let new = (isSetOff(path) ? lineEnd : []) + lines(before: path) + section(path, lineEnd)
+      let gap = isSetOff(path) ? lineEnd : []
+      let new = gap + lines(before: path) + section(path, lineEnd)
       edits.append(InsertionPoint(atEndOfSection: parent, of: theirs.document).insert(new))
     }
     for place in comments.places {
@@ -255,7 +262,8 @@ struct MergeWriter {
     let document = mine.document
     return (mine.sections[path] ?? []).flatMap { section -> [UInt8] in
       guard let lines = document.sections[section].lineIndices else { return [] }
-      let (open, close) = (document.lines[lines.lowerBound], document.lines[lines.upperBound])
+      let open = document.lines[lines.lowerBound]
+      let close = document.lines[lines.upperBound]
       return document[open.range.lowerBound..<close.contentEnd] + lineEnd
     }
   }

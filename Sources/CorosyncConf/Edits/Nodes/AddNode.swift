@@ -120,11 +120,10 @@ public struct AddNode: EditOperation {
     let (last, model) = try nodes.lastSections()
     let isWritten = nodes.nodes.allSatisfy { $0.votes != nil }
     let addresses: [KeyValue] = addresses.sorted { $0.key < $1.key }.map { ($0.addressKey, $1) }
+    let defaultVotes = isWritten ? "1" : nil
+    let writtenVotes = votes.map { "\($0)" } ?? defaultVotes
     let pairs =
-      given([
-        ("name", name), ("nodeid", "\(id)"),
-        ("quorum_votes", votes.map { "\($0)" } ?? (isWritten ? "1" : nil)),
-      ]) + addresses
+      given([("name", name), ("nodeid", "\(id)"), ("quorum_votes", writtenVotes)]) + addresses
     let parent = nodes.document.sections[last].parent ?? 0
     let siblings = nodes.index.sections("nodelist.node").filter {
       nodes.document.sections[$0].parent == parent

@@ -151,13 +151,15 @@ extension Configuration {
     let node = named ?? nodes.first { $0.id.map { "\($0.value)" == text } ?? false }
     guard let node else {
       let known = nodes.filter { $0.name != nil || $0.id != nil }.map(\.label)
-      throw .refused(
-        "no node has the name or nodeid \"\(redacted(text))\"",
-        instead: nodes.isEmpty
-          ? "the file has no nodes"
-          : known.isEmpty
-            ? "give every node a nodeid first"
-            : "the nodes are \(known.joined(separator: ", "))")
+      let advice =
+        if nodes.isEmpty {
+          "the file has no nodes"
+        } else if known.isEmpty {
+          "give every node a nodeid first"
+        } else {
+          "the nodes are \(known.joined(separator: ", "))"
+        }
+      throw .refused("no node has the name or nodeid \"\(redacted(text))\"", instead: advice)
     }
     guard let id = node.id?.value else {
       throw .refused("node \(text) has no nodeid", instead: "give every node one first")

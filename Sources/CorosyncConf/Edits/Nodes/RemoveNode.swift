@@ -14,7 +14,10 @@ public struct RemoveNode: EditOperation {
   public init(_ id: NodeID) { self.init(id, settingTwoNode: true) }
 
   /// Creates the removal of a node; pass false if more nodes are added or removed right after it.
-  package init(_ id: NodeID, settingTwoNode: Bool) { (self.id, setsTwoNode) = (id, settingTwoNode) }
+  package init(_ id: NodeID, settingTwoNode: Bool) {
+    self.id = id
+    setsTwoNode = settingTwoNode
+  }
 
   /// Returns the edits that remove the node.
   ///

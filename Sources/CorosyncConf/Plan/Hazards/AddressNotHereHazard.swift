@@ -11,7 +11,8 @@ enum AddressNotHereHazard: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let machine = subject.host?.machine, !machine.addresses.isEmpty else { return [] }
     let own = Set(machine.addresses)
-    let (before, former) = (subject.old.nodesByID, NodeMatcher(subject.old.nodes))
+    let before = subject.old.nodesByID
+    let former = NodeMatcher(subject.old.nodes)
     return subject.new.nodes.flatMap { node -> [Hazard] in
       guard let id = node.id?.value else { return [] }
       let old = before[id] ?? former.first(like: node)
@@ -24,9 +25,10 @@ enum AddressNotHereHazard: HazardRule {
           return isName && subject.new.nodes.count > 1 ? loopback(address, found, machine) : nil
         }
         guard own.contains(found) != (id == machine.node) else { return nil }
-        return id == machine.node
-          ? missing(address, link, of: old ?? node, machine, subject.new)
-          : foreign(address, link, of: node)
+        if id == machine.node {
+          return missing(address, link, of: old ?? node, machine, subject.new)
+        }
+        return foreign(address, link, of: node)
       }
     }
   }
@@ -48,14 +50,12 @@ enum AddressNotHereHazard: HazardRule {
     let used = Set(new.nodes.flatMap(\.addresses.values).compactMap { IPAddress($0.value) })
     let free = usable.filter { !used.contains($0) }
     let have = usable.isEmpty ? "no address" : list(usable.map(\.description))
+    var advice = "give an interface of this machine the address first"
+    if !free.isEmpty { advice = "give \(list(free.map(\.description), "or")), or \(advice)" }
     return hazard(
       "link \(link) of this node, '\(escaped(node.label))', gets the address "
         + "\"\(redacted(address.value))\", which this machine does not have: its interfaces have \(have)",
-      advice: free.isEmpty
-        ? "give an interface of this machine the address first"
-        : "give \(list(free.map(\.description), "or")), or give an interface of this machine the "
-          + "address first",
-      at: address.range)
+      advice: advice, at: address.range)
   }
 
   private static func foreign(

@@ -6,12 +6,15 @@ enum CryptoChangedHazard: HazardRule {
   static let ids: [Hazard.ID] = ["crypto-changed"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let (before, after) = (subject.old.totem.crypto, subject.new.totem.crypto)
-    guard before.isOn, after.isOn,
+    let before = subject.old.totem.crypto
+    let after = subject.new.totem.crypto
+    guard before.isOn, after.isOn else { return [] }
+    let changesAlgorithm =
       before.effectiveCipher != after.effectiveCipher || before.effectiveHash != after.effectiveHash
-        || before.model?.value ?? "nss" != after.model?.value ?? "nss"
-        || before.keyFile?.value != after.keyFile?.value || before.key?.value != after.key?.value
-    else { return [] }
+    let changesModel = (before.model?.value ?? "nss") != (after.model?.value ?? "nss")
+    let changesKey =
+      before.keyFile?.value != after.keyFile?.value || before.key?.value != after.key?.value
+    guard changesAlgorithm || changesModel || changesKey else { return [] }
     return [
       hazard(
         "encryption changes; a node that is away now or has another key is cut off from the others",

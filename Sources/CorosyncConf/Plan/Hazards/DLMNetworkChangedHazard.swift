@@ -7,10 +7,12 @@ enum DLMNetworkChangedHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let dlm = subject.host?.machine?.dlm else { return [] }
-    let (old, new) = (subject.old, subject.new)
+    let old = subject.old
+    let new = subject.new
     let lockspaces = list(dlm.lockspaces.map { escaped($0) })
     let stopping = "first stop dlm_controld and the users of \(lockspaces) on all nodes"
-    let (before, after) = (dlm.networkProtocol(with: old), dlm.networkProtocol(with: new))
+    let before = dlm.networkProtocol(with: old)
+    let after = dlm.networkProtocol(with: new)
     var hazards: [Hazard] = []
     if let first = old.links.first, new.links.first != first || subject.replaces(first) {
       hazards.append(

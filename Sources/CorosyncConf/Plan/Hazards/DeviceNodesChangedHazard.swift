@@ -14,11 +14,16 @@ enum DeviceNodesChangedHazard: HazardRule {
     let added = subject.new.nodes(notIn: subject.old.nodeIDs)
     let removed = subject.removedNodes
     if added.isEmpty, removed.isEmpty { return [] }
-    let coming =
-      "\(labels(added)) \(added.count == 1 ? "has" : "have") no vote of the device until "
-      + "corosync-qdevice has certificates and runs there"
-    let going = "stop corosync-qdevice for good on \(labels(removed))"
-    let sentences = (added.isEmpty ? [] : [coming]) + (removed.isEmpty ? [] : [going])
+    var sentences: [String] = []
+    if !added.isEmpty {
+      let have = added.count == 1 ? "has" : "have"
+      sentences.append(
+        "\(labels(added)) \(have) no vote of the device until "
+          + "corosync-qdevice has certificates and runs there")
+    }
+    if !removed.isEmpty {
+      sentences.append("stop corosync-qdevice for good on \(labels(removed))")
+    }
     return [
       hazard(
         sentences.joined(separator: "; "),

@@ -7,7 +7,8 @@ enum EncryptionSwitchedHazard: HazardRule {
   static let ids: [Hazard.ID] = ["encryption-switched-on", "encryption-switched-off"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let (before, after) = (subject.old.totem.crypto, subject.new.totem.crypto)
+    let before = subject.old.totem.crypto
+    let after = subject.new.totem.crypto
     guard before.isOn != after.isOn else { return [] }
     let range = (after.cipher ?? after.hash ?? after.secauth)?.range
     if after.isOn {

@@ -47,7 +47,8 @@ package struct MisnamedKey: Sendable {
   private init?(_ key: KeyInSection, _ secrets: Secrets) {
     meant = key.home.known == nil ? Self.meant(inUnknownSection: key) : Self.meant(by: key)
     if meant.isEmpty { return nil }
-    (names, range) = (key.fullPath, key.nameRange)
+    names = key.fullPath
+    range = key.nameRange
     message = "nothing reads a key \"\(secrets.redacted(key.name))\" \(key.place(secrets))"
   }
 

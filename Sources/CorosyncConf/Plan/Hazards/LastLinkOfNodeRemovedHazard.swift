@@ -12,9 +12,9 @@ enum LastLinkOfNodeRemovedHazard: HazardRule {
     return subject.new.nodes.compactMap { node in
       guard let id = node.id?.value, loss.cutOff.contains(id) else { return nil }
       let links = connected[id] ?? []
-      let isOne = links.count == 1
+      let areOnlyOnes = links.count == 1 ? "is the only one" : "are the only ones"
       return hazard(
-        "\(text(of: links)) \(isOne ? "is the only one" : "are the only ones") connected to node "
+        "\(text(of: links)) \(areOnlyOnes) connected to node "
           + "'\(escaped(node.label))', which would be cut off",
         advice: "mend the links of '\(escaped(node.label))' that stay first (\"corosync-edit "
           + "status\" shows them), then remove \(text(of: links))")

@@ -11,10 +11,11 @@ enum LastLinkRemovedHazard: HazardRule {
     let loss = ConnectionsLostByChange(subject)
     guard !loss.peers.isEmpty, loss.cutOff == loss.peers else { return [] }
     let isOne = loss.links.count == 1
+    let areOnlyOnes = isOne ? "is the only one" : "are the only ones"
+    let them = isOne ? "it" : "them"
     return [
       hazard(
-        "\(text(of: loss.links)) \(isOne ? "is the only one" : "are the only ones") connected; "
-          + "without \(isOne ? "it" : "them") every node is alone",
+        "\(text(of: loss.links)) \(areOnlyOnes) connected; without \(them) every node is alone",
         advice: "mend the links that stay first (\"corosync-edit status\" shows them), then remove "
           + "\(text(of: loss.links))")
     ]

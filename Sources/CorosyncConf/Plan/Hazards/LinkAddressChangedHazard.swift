@@ -15,9 +15,11 @@ enum LinkAddressChangedHazard: HazardRule {
           subject.isAddress(address.value, otherThan: old, of: id, on: link)
         else { return nil }
         let change =
-          old == address.value
-          ? "host name \"\(redacted(old))\" has another address now"
-          : "\"\(redacted(old))\" to \"\(redacted(address.value))\""
+          if old == address.value {
+            "host name \"\(redacted(old))\" has another address now"
+          } else {
+            "\"\(redacted(old))\" to \"\(redacted(address.value))\""
+          }
         return hazard(
           "link \(link) of node '\(escaped(node.label))' gets another address (\(change)), which a "
             + "reload refuses",

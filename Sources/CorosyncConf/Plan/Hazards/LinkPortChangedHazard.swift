@@ -9,9 +9,11 @@ enum LinkPortChangedHazard: HazardRule {
   static let ids: [Hazard.ID] = ["link-port-changed"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let (old, new) = (subject.old, subject.new)
+    let old = subject.old
+    let new = subject.new
     return subject.keptLinks.filter(subject.changesPort).map { link in
-      let (oldPort, newPort) = (old.port(of: link), new.port(of: link))
+      let oldPort = old.port(of: link)
+      let newPort = new.port(of: link)
       return hazard(
         "link \(link) gets port \(newPort) instead of \(oldPort); \(effect(in: old))",
         advice: advice(in: old), at: new.interfaces[link]?.port?.range)

@@ -6,9 +6,11 @@ enum LinkTransportChangedHazard: HazardRule {
   static let kind = Hazard.Kind.refusedByReload
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let (old, new) = (subject.old, subject.new)
+    let old = subject.old
+    let new = subject.new
     return subject.keptLinks.filter(subject.changesTransport).map { link in
-      let (before, after) = (old.transportName(of: link), new.transportName(of: link))
+      let before = old.transportName(of: link)
+      let after = new.transportName(of: link)
       return hazard(
         "link \(link) gets another knet_transport (\"\(redacted(before))\" to "
           + "\"\(redacted(after))\"), which a reload refuses",

@@ -13,13 +13,12 @@ enum MemberRemovedHazard: HazardRule {
       guard let id = node.id?.value, id != cluster.localNode, joined.contains(id) else {
         return nil
       }
+      var advice = "stop corosync on '\(escaped(node.label))' first, then remove it"
+      if subject.options.profile != .proxmox { advice += "; \"node remove --stop\" does both" }
       return hazard(
         "node '\(escaped(node.label))' is removed while corosync runs there, and goes on as a cluster "
           + "of its own",
-        advice:
-          "stop corosync on '\(escaped(node.label))' first, then remove it"
-          + (subject.options.profile == .proxmox ? "" : "; \"node remove --stop\" does both")
-      )
+        advice: advice)
     }
   }
 }

@@ -12,11 +12,15 @@ enum NeverQuorateHazard: HazardRule {
       QuorumLostHazard.hazards(of: subject).isEmpty
     else { return [] }
     let need =
-      verdict.votes >= verdict.quorum && verdict.waitsForAll
-      ? "they wait for \(verdict.expectedVotes)" : "\(verdict.quorum) are needed"
+      if verdict.votes >= verdict.quorum && verdict.waitsForAll {
+        "they wait for \(verdict.expectedVotes)"
+      } else {
+        "\(verdict.quorum) are needed"
+      }
+    let are = verdict.votes == 1 ? "is" : "are"
     return [
       hazard(
-        "there is never a quorum: with all nodes there \(verdict.votes == 1 ? "is" : "are") "
+        "there is never a quorum: with all nodes there \(are) "
           + "\(counted(verdict.votes, "vote")), and \(need)",
         advice: change.advice, at: change.place)
     ]

@@ -6,7 +6,8 @@ enum NodeIDChangedHazard: HazardRule {
   static let ids: [Hazard.ID] = ["node-id-changed"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let (old, new) = (subject.old, subject.new)
+    let old = subject.old
+    let new = subject.new
     let remaining = new.nodeIDs
     let formerNodes = NodeMatcher(old.nodes)
     let unique = new.nodesByID

@@ -14,13 +14,16 @@ enum NodeRenamedHazard: HazardRule {
         let former = known[id] ?? before[id]?.name?.value, let name = node.name,
         name.value != former
       else { return nil }
+      let advice =
+        if before[id] == nil {
+          "first let it forget that node: \(command: "crm_node --remove \(former) --force")"
+        } else {
+          order
+        }
       return hazard(
         "Pacemaker knows nodeid \(id) as '\(escaped(former))'; with the second name "
           + "'\(redacted(name.value))' it stops managing resources on all nodes",
-        advice: before[id] == nil
-          ? "first let it forget that node: \(command: "crm_node --remove \(former) --force")"
-          : order,
-        at: name.range)
+        advice: advice, at: name.range)
     }
   }
 

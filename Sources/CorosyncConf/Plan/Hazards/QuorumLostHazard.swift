@@ -12,8 +12,11 @@ enum QuorumLostHazard: HazardRule {
     let cluster = QuorumCluster(loading: subject.new, over: subject.old, seen: state)
     guard let verdict = cluster.verdicts.first, !verdict.isQuorate else { return [] }
     let need =
-      verdict.waitsForAll
-      ? "they wait for all \(verdict.expectedVotes)" : "\(verdict.quorum) are needed"
+      if verdict.waitsForAll {
+        "they wait for all \(verdict.expectedVotes)"
+      } else {
+        "\(verdict.quorum) are needed"
+      }
     return [
       hazard(
         "the cluster loses its quorum: the members have \(counted(verdict.votes, "vote")), and "

@@ -8,10 +8,10 @@ enum RefusedWithRunningValueHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     FaultsAtReloadAndStart(of: subject.new, over: subject.old, options: subject.options).additions
-      .map {
+      .map { fault in
         hazard(
           "running daemons read the file with the transport and ip_version that they have, and refuse "
-            + "it: " + $0.message,
+            + "it: " + fault.message,
           advice: "stop corosync on all nodes for the change")
       }
   }

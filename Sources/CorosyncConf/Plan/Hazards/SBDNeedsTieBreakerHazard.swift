@@ -7,7 +7,8 @@ enum SBDNeedsTieBreakerHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard subject.host?.machine?.watchdog?.owner == .sbd else { return [] }
-    var (old, new) = (QuorumSettings(subject.old), QuorumSettings(subject.new))
+    var old = QuorumSettings(subject.old)
+    var new = QuorumSettings(subject.new)
     let advice =
       "use a quorum device and no two_node, or first: corosync-edit quorum set auto_tie_breaker=1 "
       + "wait_for_all=1 --restart"
@@ -20,7 +21,8 @@ enum SBDNeedsTieBreakerHazard: HazardRule {
       ]
     }
     if old.tieBreaker == .off || subject.cluster?.quorum?.hasTieBreaker == false {
-      (old.tieBreaker, new.tieBreaker) = (.off, .off)
+      old.tieBreaker = .off
+      new.tieBreaker = .off
     }
     guard canTie(new), !canTie(old) else { return [] }
     return [

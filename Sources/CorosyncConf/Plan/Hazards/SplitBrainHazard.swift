@@ -10,12 +10,19 @@ enum SplitBrainHazard: HazardRule {
     guard case .splitBrain(let split)? = change.newDanger else { return [] }
     let isAlone = split.part.count == 1
     let verb =
-      split.history == .coldStart
-      ? "start\(isAlone ? "s" : "") without" : "\(isAlone ? "is" : "are") cut off from"
-    let (part, others) = (change.name(split.part), change.others(than: split.part))
+      if split.history == .coldStart {
+        isAlone ? "starts without" : "start without"
+      } else {
+        isAlone ? "is cut off from" : "are cut off from"
+      }
+    let part = change.name(split.part)
+    let others = change.others(than: split.part)
     let cause =
-      split.isInARow
-      ? "\(others) fail one after another and start without \(part)" : "\(part) \(verb) \(others)"
+      if split.isInARow {
+        "\(others) fail one after another and start without \(part)"
+      } else {
+        "\(part) \(verb) \(others)"
+      }
     return [
       hazard(
         "split brain: if \(cause), both parts are quorate and write to the same data",

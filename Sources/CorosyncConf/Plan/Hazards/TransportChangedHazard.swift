@@ -6,7 +6,8 @@ enum TransportChangedHazard: HazardRule {
   static let ids: [Hazard.ID] = ["transport-changed"]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let (old, new) = (subject.old, subject.new)
+    let old = subject.old
+    let new = subject.new
     let before = old.totem.transportName?.value ?? "knet"
     let after = new.totem.transportName?.value ?? "knet"
     guard before != after else { return [] }

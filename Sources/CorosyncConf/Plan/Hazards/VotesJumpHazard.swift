@@ -25,13 +25,11 @@ enum VotesJumpHazard: HazardRule {
     }
     // A device that ends at the reload gives its new votes to no part.
     guard DeviceEndedHazard.hazards(of: subject).isEmpty else { return [] }
-    return [
-      votes.dividesMembers
-        ? Hazard(
-          .votesJump, .accepted, message,
-          advice: "stop corosync on all nodes for the change, since no steps avoid this")
-        : hazard(message, advice: "make sure that the nodes that are not members are off")
-    ]
+    if votes.dividesMembers {
+      let advice = "stop corosync on all nodes for the change, since no steps avoid this"
+      return [Hazard(.votesJump, .accepted, message, advice: advice)]
+    }
+    return [hazard(message, advice: "make sure that the nodes that are not members are off")]
   }
 }
 

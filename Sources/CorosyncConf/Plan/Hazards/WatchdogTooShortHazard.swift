@@ -7,15 +7,19 @@ enum WatchdogTooShortHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let watchdog = subject.host?.machine?.watchdog else { return [] }
-    let (old, new) = (subject.old, subject.new)
+    let old = subject.old
+    let new = subject.new
     let timeout = UInt64(watchdog.seconds) * 1000
     func found(
       _ name: String, _ time: (Configuration) -> UInt64, from limit: UInt64, at range: Range<Int>?
     ) -> [Hazard] {
       guard time(new) >= limit, time(new) > time(old) else { return [] }
       let raising =
-        watchdog.owner == .sbd
-        ? ", or first raise SBD_WATCHDOG_TIMEOUT and stonith-watchdog-timeout" : ""
+        if watchdog.owner == .sbd {
+          ", or first raise SBD_WATCHDOG_TIMEOUT and stonith-watchdog-timeout"
+        } else {
+          ""
+        }
       return [
         hazard(
           "\(name) would be \(time(new)) ms, too long for \(watchdog): one lost node can reset all "

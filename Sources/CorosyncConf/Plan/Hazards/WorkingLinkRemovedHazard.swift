@@ -6,10 +6,12 @@ enum WorkingLinkRemovedHazard: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let loss = ConnectionsLostByChange(subject)
     guard loss.cutOff.isEmpty, !loss.links.isEmpty else { return [] }
+    let workAndAre = loss.links.count == 1 ? "works and is" : "work and are"
+    let stay = loss.remaining.count == 1 ? "stays" : "stay"
     return [
       hazard(
-        "\(text(of: loss.links)) \(loss.links.count == 1 ? "works and is" : "work and are") removed; "
-          + "\(text(of: loss.remaining)) \(loss.remaining.count == 1 ? "stays" : "stay") connected",
+        "\(text(of: loss.links)) \(workAndAre) removed; "
+          + "\(text(of: loss.remaining)) \(stay) connected",
         advice: "look at the remaining links with \"corosync-edit status\" before and after")
     ]
   }
