@@ -170,11 +170,13 @@ struct SVGLegend {
 
   init(_ drawing: Drawing, _ layout: SVGLayout) {
     var elements: [String] = []
-    var (x, y) = (SVGLayout.margin, layout.legendY + 14)
+    var x = SVGLayout.margin
+    var y = layout.legendY + 14
     for (sign, text) in Self.entries(drawing) {
       let width = Self.signWidth + text.width + 22
       if x > SVGLayout.margin, x + width > layout.width - SVGLayout.margin + 22 {
-        (x, y) = (SVGLayout.margin, y + Self.lineHeight)
+        x = SVGLayout.margin
+        y += Self.lineHeight
       }
       elements += sign(x, y) + [text.element(x: x + Self.signWidth, y: y + 4)]
       x += width
@@ -189,7 +191,8 @@ struct SVGLegend {
     guard let first = drawing.links.first(where: \.isFirstChoice) else { return [] }
     let next = drawing.links.first { !$0.isFirstChoice }
     var entries: [(Sign, SVGLabel)] = drawing.legendEntries.map { state, meaning in
-      let link = state == .next || state == .standby ? next ?? first : first
+      let isSpare = state == .next || state == .standby
+      let link = isSpare ? (next ?? first) : first
       let sign: Sign = { x, y in
         [SVGStyle.rail(link, x, y, to: "h34")] + SVGLinkEndpoint.sign(state, x: x + 17, y: y, link)
       }

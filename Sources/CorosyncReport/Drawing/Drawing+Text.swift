@@ -115,10 +115,12 @@ struct TextPictureBlock {
 
   /// The lines, with blanks at their ends.
   var lines: [String] {
-    heading
-      + drawing.nodes.enumerated().flatMap { number, node in
-        (isLoose && number > 0 ? [row(name: "", cells: rails)] : []) + rows(node)
-      }
+    var lines = heading
+    for (number, node) in drawing.nodes.enumerated() {
+      if isLoose && number > 0 { lines.append(row(name: "", cells: rails)) }
+      lines += rows(node)
+    }
+    return lines
   }
 
   private var heading: [String] {
@@ -161,10 +163,13 @@ struct TextPictureBlock {
       "\(name) ", to: nameWidth + Self.wireWidth, with: last == nil ? " " : style.wire)
     for (column, link) in links.enumerated() {
       let state = node.stations[link].state
+      let gap = link == last ? "" : " "
       let text =
-        state == .absent
-        ? style.rail(drawing.links[link])
-        : "\(style.sign(state))\(style.wire) \(cells[column][0])\(link == last ? "" : " ")"
+        if state == .absent {
+          style.rail(drawing.links[link])
+        } else {
+          "\(style.sign(state))\(style.wire) \(cells[column][0])\(gap)"
+        }
       let isCrossed = last.map { link < $0 } ?? false
       line += LineWrapping.padded(text, to: widths[column], with: isCrossed ? style.wire : " ")
     }

@@ -171,13 +171,19 @@ public struct DrawnQuorum: Sendable, Hashable {
   init?(_ settings: QuorumSettings, _ state: ClusterState?) {
     guard settings.isVoting else { return nil }
     if let votes = state?.quorum {
-      (expected, needed) = (votes.expectedVotes, votes.quorum)
-      (present, isQuorate, isStartable) = (votes.totalVotes, votes.isQuorate, true)
+      expected = votes.expectedVotes
+      needed = votes.quorum
+      present = votes.totalVotes
+      isQuorate = votes.isQuorate
+      isStartable = true
       return
     }
     let count = settings.count
-    (expected, needed) = (count.expectedVotes, count.quorum)
-    (present, isQuorate, isStartable) = (nil, nil, settings.startFaults.isEmpty)
+    expected = count.expectedVotes
+    needed = count.quorum
+    present = nil
+    isQuorate = nil
+    isStartable = settings.startFaults.isEmpty
   }
 }
 

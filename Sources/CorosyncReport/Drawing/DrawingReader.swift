@@ -68,8 +68,14 @@ struct DrawnLinkList {
     let isKnet = configuration.totem.transport == .knet
     let numbers = Self.numbers(configuration)
     let written = configuration.totem.linkMode?.value
-    let mode =
-      isKnet && numbers.count > 1 ? written.map { LinkMode(rawValue: $0) } ?? .passive : nil
+    let mode: LinkMode? =
+      if !isKnet || numbers.count <= 1 {
+        nil
+      } else if let written {
+        LinkMode(rawValue: written)
+      } else {
+        .passive
+      }
     let ranks = mode == .passive ? Self.ranks(of: numbers, configuration) : [:]
     links = numbers.map { number in
       DrawnLink(

@@ -7,7 +7,7 @@ import CorosyncConf
 enum SVGStyle {
   /// The color of each link on a light and on a dark page; people with color blindness can tell
   /// them apart.
-  private static let links = [
+  private static let links: [(light: String, dark: String)] = [
     ("#0b62b0", "#6cb6ff"), ("#b35c00", "#ffa94d"), ("#00795c", "#4fd1ab"),
     ("#a3246d", "#ff8cc6"), ("#6a4bc4", "#b9a3ff"), ("#7a6200", "#e3c64a"),
     ("#9c2b1f", "#ff9a8c"), ("#3d5a6c", "#9cc3d8"),
@@ -31,7 +31,7 @@ enum SVGStyle {
       .sign { stroke-width: 2.5; }
       .hollow { fill: #ffffff; }
       .down { stroke: #b3261e; }
-    \(links.enumerated().map { colors(of: $0, $1.0) }.joined(separator: "\n"))
+    \(links.enumerated().map { colors(of: $0.offset, $0.element.light) }.joined(separator: "\n"))
       @media (prefers-color-scheme: dark) {
         text { fill: #e6eaf0; }
         .small { fill: #a3adbb; }
@@ -44,7 +44,7 @@ enum SVGStyle {
         .votes { stroke: #a3adbb; }
         .hollow { fill: #12161c; }
         .down { stroke: #ff8a80; }
-    \(links.enumerated().map { "  " + colors(of: $0, $1.1) }.joined(separator: "\n"))
+    \(links.enumerated().map { "  " + colors(of: $0.offset, $0.element.dark) }.joined(separator: "\n"))
       }
 
     """
@@ -120,8 +120,9 @@ struct SVGLabel {
 /// Returns a number for an attribute, with one decimal at most.
 func number(_ value: Double) -> String {
   let tenths = Int((value * 10).rounded())
-  return tenths % 10 == 0
-    ? String(tenths / 10) : "\(tenths < 0 ? "-" : "")\(abs(tenths) / 10).\(abs(tenths) % 10)"
+  if tenths % 10 == 0 { return String(tenths / 10) }
+  let sign = tenths < 0 ? "-" : ""
+  return "\(sign)\(abs(tenths) / 10).\(abs(tenths) % 10)"
 }
 
 /// A node's place on a link: its sign and its address.
@@ -199,7 +200,14 @@ struct SVGNodeBox {
       SVGLabel(escaped(node.label), .name, limit: 28),
       SVGLabel(facts.joined(separator: " · "), node.presence == .away ? .alarm : .small),
     ]
-    look = node.presence == .away ? "card away" : node.isLocal ? "card own" : "card"
+    look =
+      if node.presence == .away {
+        "card away"
+      } else if node.isLocal {
+        "card own"
+      } else {
+        "card"
+      }
   }
 
   init(deviceOf drawing: Drawing) {

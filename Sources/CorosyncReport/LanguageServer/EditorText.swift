@@ -104,17 +104,24 @@ struct EditorText: Sendable {
 
   /// Returns the number of bytes in a character, by its first byte.
   private static func length(ofCharacter byte: UInt8) -> Int {
-    byte < 0x80 ? 1 : byte < 0xE0 ? 2 : byte < 0xF0 ? 3 : 4
+    switch byte {
+    case ..<0x80: 1
+    case ..<0xE0: 2
+    case ..<0xF0: 3
+    default: 4
+    }
   }
 
   func position(of offset: Int) -> LSPPosition {
     let line = line(at: offset)
     let before = bytes[starts[line]..<offset]
-    let count =
-      encoding == .utf8
-      // All bytes of a character but the first start with the bits 10; a character of four bytes is
-      // two UTF-16 units.
-      ? before.count : before.reduce(0) { $0 + ($1 & 0xC0 == 0x80 ? 0 : $1 >= 0xF0 ? 2 : 1) }
+    if encoding == .utf8 { return LSPPosition(line: line, character: before.count) }
+    // All bytes of a character but the first start with the bits 10; a character of four bytes is
+    // two UTF-16 units.
+    var count = 0
+    for byte in before where byte & 0xC0 != 0x80 {
+      count += byte >= 0xF0 ? 2 : 1
+    }
     return LSPPosition(line: line, character: count)
   }
 
@@ -165,7 +172,8 @@ struct LSPMessageBuffer {
     guard let length, bytes.count >= length else { return nil }
     let message = bytes.prefix(length)
     bytes = bytes.dropFirst(length)
-    (self.length, isInMessage) = (nil, false)
+    self.length = nil
+    isInMessage = false
     return .success(message)
   }
 

@@ -94,14 +94,17 @@ extension FileOpenInEditor {
   ) -> [LSPCompletionItem] {
     let path = path(ofSection: section)
     return Catalogue.sections.filter { inner in
-      inner.parent == path
-        && (inner.repetition != .merged || configuration.index.sections(inner.name).isEmpty)
-        && Catalogue.keys.contains {
-          "\($0.section).".hasPrefix("\(inner.name).") && isOffered($0)
-        }
+      guard inner.parent == path else { return false }
+      let canBeAdded =
+        inner.repetition != .merged || configuration.index.sections(inner.name).isEmpty
+      guard canBeAdded else { return false }
+      return Catalogue.keys.contains {
+        "\($0.section).".hasPrefix("\(inner.name).") && isOffered($0)
+      }
     }.map { inner in
       let name = String(inner.name.split(separator: ".").last ?? "")
-      let end = isNamed ? "" : hasCursor ? " {\n\t$0\n}" : " {"
+      let opening = hasCursor ? " {\n\t$0\n}" : " {"
+      let end = isNamed ? "" : opening
       return LSPCompletionItem(
         label: name, kind: .section, detail: inner.summary,
         textEdit: LSPTextEdit(range: range, newText: name + end),

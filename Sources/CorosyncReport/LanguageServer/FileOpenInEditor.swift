@@ -155,9 +155,10 @@ extension FileOpenInEditor {
     guard key.section == "totem", key.name == "token" else {
       return configuration.computedValue(of: key, link: link)
     }
-    let (token, surcharge) = (configuration.timers.token, configuration.timers.tokenSurcharge)
-    return "\(token)"
-      + (surcharge.rawValue == 0 ? "" : ", \(surcharge) of it for the nodes above two")
+    let token = configuration.timers.token
+    let surcharge = configuration.timers.tokenSurcharge
+    if surcharge.rawValue == 0 { return "\(token)" }
+    return "\(token), \(surcharge) of it for the nodes above two"
   }
 
   // MARK: Outline

@@ -85,7 +85,7 @@ extension Configuration {
     let settings = runtimeSettings.settings.filter { !$0.name.hasPrefix("interface.") }
     let members =
       settings.map { ConfigurationTree.Member(String($0.name), .value($0.value)) }
-      + words.map { ConfigurationTree.Member($0.0, .value(.text($0.1))) }
+      + words.map { name, word in ConfigurationTree.Member(name, .value(.text(word))) }
     let links = timers.pings.keys.sorted().map { effectiveSettings(of: $0) }
     let all = links.isEmpty ? members : members + [.init("interface", .list(links))]
     return .section(all.sorted { $0.name < $1.name })

@@ -41,7 +41,8 @@ public struct GlobPattern: Sendable, Hashable {
   private static func matches<Item>(
     _ items: [Item], _ pattern: [Item], isStar: (Item) -> Bool, fits: (Item, Item) -> Bool
   ) -> Bool {
-    var (item, part) = (0, 0)
+    var item = 0
+    var part = 0
     var lastStar: (part: Int, item: Int)?
     while item < items.count {
       if part < pattern.count, isStar(pattern[part]) {

@@ -96,9 +96,13 @@ extension LintFinding {
     notes = finding.notes.map { Note($0, in: document, secrets, file: file) } + otherNotes
     fixes = finding.fixIts.map { Fix($0, in: document, secrets) }
     // The daemon accepts a file that only has warnings.
-    stage =
-      finding.severity == .error
-      ? LintRules.stage(of: finding.rule).flatMap { $0.isDaemonRefusal ? $0 : nil } : nil
+    if finding.severity == .error, let stage = LintRules.stage(of: finding.rule),
+      stage.isDaemonRefusal
+    {
+      self.stage = stage
+    } else {
+      stage = nil
+    }
     excerpt = Excerpt(finding.range, in: document, secrets)
     self.fingerprint = fingerprint
     unmadeCount = finding.unmadeCount
@@ -110,22 +114,20 @@ extension LintFinding.Fix {
     title = fixIt.title
     isSafe = fixIt.isSafe
     changesMap = fixIt.changesMap
-    edits =
-      secrets.areTold(by: fixIt.edits)
-      ? []
-      : fixIt.edits.map {
-        LintFinding.Edit(
-          span: SourceSpan($0.range, in: document),
-          text: String(decoding: $0.replacement, as: UTF8.self))
-      }
+    let shown = secrets.areTold(by: fixIt.edits) ? [] : fixIt.edits
+    edits = shown.map { edit in
+      LintFinding.Edit(
+        span: SourceSpan(edit.range, in: document),
+        text: String(decoding: edit.replacement, as: UTF8.self))
+    }
   }
 }
 
 extension Secrets {
   /// Returns true if the text of an edit contains a part of a secret.
   func areTold(by edits: [SourceEdit]) -> Bool {
-    edits.contains {
-      let text = String(decoding: $0.replacement, as: UTF8.self)
+    edits.contains { edit in
+      let text = String(decoding: edit.replacement, as: UTF8.self)
       return hidden(in: text) != text
     }
   }

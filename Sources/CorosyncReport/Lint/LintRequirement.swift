@@ -38,10 +38,9 @@ struct LintRequirement: Sendable, Hashable {
   func findings(in configuration: Configuration) -> [Diagnostic] {
     actualValues(in: configuration).filter { !isMet(by: $0.value) }.map { actual in
       let wanted = comparison.map { "\($0.rawValue) \(escaped(values.joined(separator: ", ")))" }
-      return Diagnostic(
-        Self.id, .error, at: actual.range,
-        "\(actual.description), and the settings require \(wanted ?? "it")"
-          + (reason.isEmpty ? "" : ": \(escaped(reason))"))
+      var message = "\(actual.description), and the settings require \(wanted ?? "it")"
+      if !reason.isEmpty { message += ": \(escaped(reason))" }
+      return Diagnostic(Self.id, .error, at: actual.range, message)
     }
   }
 
@@ -61,7 +60,7 @@ struct LintRequirement: Sendable, Hashable {
   private func isMet(by value: String?) -> Bool {
     guard let value else { return comparison == .unequal }
     let number = Int128(value)
-    let isListed = values.contains { $0 == value || number != nil && Int128($0) == number }
+    let isListed = values.contains { $0 == value || (number != nil && Int128($0) == number) }
     guard let comparison else { return true }
     guard comparison.needsNumbers else { return isListed == (comparison != .unequal) }
     guard let number, let limit = values.first.flatMap({ Int128($0) }) else { return false }
@@ -75,9 +74,8 @@ struct LintRequirement: Sendable, Hashable {
 
   private func actualValues(in configuration: Configuration) -> [Configuration.ValueInEffect] {
     guard case .key(let key, let name) = subject else {
-      let (count, noun) =
-        subject == .nodeCount
-        ? (configuration.nodes.count, "node") : (configuration.links.count, "link")
+      let count = subject == .nodeCount ? configuration.nodes.count : configuration.links.count
+      let noun = subject == .nodeCount ? "node" : "link"
       return [
         Configuration.ValueInEffect(
           value: "\(count)", range: configuration.place(ofSection: "nodelist"),
@@ -103,9 +101,12 @@ extension LintRequirement {
       Comparison.allCases.first { rest.has($0.rawValue) } ?? (rest.has("=") ? .equal : nil)
     rest = comparison == .among ? rest.dropFirst(2) : rest.drop { "=!<>".utf8.contains($0) }
     values = LintSettingsText.words(String(decoding: rest, as: UTF8.self))
-    var isComplete =
-      comparison == .among ? !values.isEmpty : values.count == (comparison == nil ? 0 : 1)
-    if comparison == nil, subject == .nodeCount || subject == .linkCount { isComplete = false }
+    let isComplete =
+      switch comparison {
+      case nil: values.isEmpty && subject != .nodeCount && subject != .linkCount
+      case .among: !values.isEmpty
+      default: values.count == 1
+      }
     guard isComplete, !parts[0].includes("=>"), !parts[0].includes("=<"), !parts[0].includes("<>")
     else {
       throw InputError("\"\(redacted(parts[0].trimmed))\" is no requirement; \(Self.form)")

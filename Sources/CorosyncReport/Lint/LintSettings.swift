@@ -104,8 +104,8 @@ extension LintSettings {
       throw InputError("\"\(escaped(key))\" is given twice")
     }
     // An empty `select` would hide every finding.
-    let isEmpty = value.isEmpty || key == "select" && LintSettingsText.words(value).isEmpty
-    if isEmpty, Self.keys.contains(key) {
+    let selectsNothing = key == "select" && LintSettingsText.words(value).isEmpty
+    if value.isEmpty || selectsNothing, Self.keys.contains(key) {
       throw InputError("\"\(key)\" has no value; write it on the same line")
     }
     try set(key, value, names)

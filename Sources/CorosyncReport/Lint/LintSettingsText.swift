@@ -46,14 +46,17 @@ enum LintSettingsText {
       var path = ""
       while let character = rest.popFirst(), !separators.contains(character) {
         // Within a name, a single quote is an apostrophe.
-        if character == "\"" || character == "'" && (path.isEmpty || path.last == "/") {
+        let startsName = path.isEmpty || path.last == "/"
+        if character == "\"" || (character == "'" && startsName) {
           guard let end = rest.firstIndex(of: character) else {
             throw InputError("the closing \(character) is missing")
           }
           path += rest[..<end]
           rest = rest[end...].dropFirst()
+        } else if character == "\\", rest.first == " " {
+          path.append(rest.removeFirst())
         } else {
-          path.append(character == "\\" && rest.first == " " ? rest.removeFirst() : character)
+          path.append(character)
         }
       }
       paths.append(path)

@@ -51,7 +51,8 @@ public struct Linter: Sendable {
   /// Returns the report about a file.
   public func lint(_ source: LintSource) -> FileReport {
     let checked = check(source)
-    let (document, secrets) = (checked.configuration.document, checked.configuration.secrets)
+    let document = checked.configuration.document
+    let secrets = checked.configuration.secrets
     let findings = checked.findings.map {
       LintFinding(
         $0.diagnostic, in: document, secrets, file: source.name, fingerprint: $0.fingerprint)

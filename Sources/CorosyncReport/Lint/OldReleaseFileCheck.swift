@@ -31,10 +31,10 @@ enum OldReleaseFileCheck {
       ConvertToKnet.isForOldRelease(configuration.index)
     else { return findings }
     let isRefused = own.contains { $0.severity == .error }
+    let effect = isRefused ? "does not start with it" : "ignores parts of it"
     let joined = Diagnostic(
       id, isRefused ? .error : .warning, at: first.range,
-      "the file is for corosync 1 or 2, and corosync 3 "
-        + (isRefused ? "does not start with it" : "ignores parts of it")
+      "the file is for corosync 1 or 2, and corosync 3 \(effect)"
         + "; \"corosync-edit convert FILE\" makes a new one",
       fixIts: repair(own.compactMap(\.fixIts.first)))
     return (findings.filter { !followers.contains($0.rule) } + [joined]).sortedByPosition()

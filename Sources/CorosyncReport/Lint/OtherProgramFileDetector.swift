@@ -15,20 +15,20 @@ struct OtherProgramFileDetector {
     let lines = document.lines.filter { $0.kind != .blank && $0.kind != .comment }
     let text = OtherProgramFileDetector(
       document: document, lines: lines.map { document[$0.content].trimmed })
-    return text.hasSections
-      ? text.configMap ?? text.script ?? text.page ?? text.nodesOfYAML
-      : text.cmapctl ?? text.status ?? text.log ?? text.nodesOfYAML
+    if text.hasSections { return text.configMap ?? text.script ?? text.page ?? text.nodesOfYAML }
+    return text.cmapctl ?? text.status ?? text.log ?? text.nodesOfYAML
   }
 
   /// True if corosync can read a text, and no line is outside of the sections or like one of YAML.
   private static func isPlainConfiguration(_ document: Document) -> Bool {
     let bytes = document.bytes
-    return document.isWellFormed && !document.hasAngle
-      && document.lines.allSatisfy { line in
-        line.name.isEmpty
-          || line.section > 0 && bytes[line.name.lowerBound] != UInt8(ascii: "-")
-            && !(line.name.count == 4 && bytes[line.name].equals("kind"))
-      }
+    guard document.isWellFormed, !document.hasAngle else { return false }
+    return document.lines.allSatisfy { line in
+      if line.name.isEmpty { return true }
+      let isListItem = bytes[line.name.lowerBound] == UInt8(ascii: "-")
+      let isKubernetesKind = line.name.count == 4 && bytes[line.name].equals("kind")
+      return line.section > 0 && !isListItem && !isKubernetesKind
+    }
   }
 
   private var hasSections: Bool {

@@ -114,36 +114,48 @@ public struct ClusterPage: Sendable {
   private var findings: HTML {
     let ofFile = HTMLFindingList(report.findings).html
     if outages.isEmpty { return ofFile }
-    let ofCluster = outages.map { outage -> HTML in "<p class=\"bad\">\(outage)</p>" }
-    return "\(ofCluster + (report.findings.isEmpty ? [] : [ofFile]))"
+    var parts = outages.map { outage -> HTML in "<p class=\"bad\">\(outage)</p>" }
+    if !report.findings.isEmpty { parts.append(ofFile) }
+    return "\(parts)"
   }
 
   /// The most important answers, each with a link to its section.
   private func summary(_ failures: FailuresPageSection) -> HTML {
-    let (settings, isRefused) = (failures.settings, failures.isRefused)
+    let settings = failures.settings
+    let isRefused = failures.isRefused
     let quorum =
-      isRefused
-      ? "corosync refuses the file" : QuorumEffect(from: settings, to: settings).after.description
+      if isRefused {
+        "corosync refuses the file"
+      } else {
+        QuorumEffect(from: settings, to: settings).after.description
+      }
     let worst = outages.isEmpty ? report.findings.map(\.severity).min() : .error
     let running = drawing.isLive ? drawing.quorumText : nil
-    let facts: [HTML?] = [
-      change.map { change in
-        let isDangerous = change.plan.hazards.contains { $0.kind == .accepted }
-        return fact(
-          "change", "The change",
-          change.plan.isRefused
-            ? "a reload refuses it"
-            : "a reload takes it" + (isDangerous ? ", and it does harm" : ""),
-          change.plan.isRefused || isDangerous ? "bad" : "good")
-      },
-      fact(
-        "survives", "Quorum", running ?? quorum,
-        drawing.quorum?.isQuorate == false || isRefused ? "bad" : ""),
-      fact(
-        "findings", "Findings", counts,
-        worst == nil ? "good" : worst == .error ? "bad" : "doubtful"),
-    ]
-    return "<ul class=\"facts\">\n\(facts.compactMap(\.self))\n</ul>"
+    let lacksQuorum = drawing.quorum?.isQuorate == false || isRefused
+    let lookOfFindings =
+      switch worst {
+      case nil: "good"
+      case .error: "bad"
+      default: "doubtful"
+      }
+    var facts: [HTML] = []
+    if let change { facts.append(fact(about: change.plan)) }
+    facts.append(fact("survives", "Quorum", running ?? quorum, lacksQuorum ? "bad" : ""))
+    facts.append(fact("findings", "Findings", counts, lookOfFindings))
+    return "<ul class=\"facts\">\n\(facts)\n</ul>"
+  }
+
+  private func fact(about plan: Plan) -> HTML {
+    let isDangerous = plan.hazards.contains { $0.kind == .accepted }
+    let text =
+      if plan.isRefused {
+        "a reload refuses it"
+      } else if isDangerous {
+        "a reload takes it, and it does harm"
+      } else {
+        "a reload takes it"
+      }
+    return fact("change", "The change", text, plan.isRefused || isDangerous ? "bad" : "good")
   }
 
   private var counts: String {

@@ -28,17 +28,20 @@ struct FailuresPageSection {
       return "<p>Corosync does not take so many nodes.</p>"
     }
     let table = SurvivedFailuresTable(QuorumSurvey(settings))
-    let groups: [(String, [SurvivedFailuresTable.Row])] = [
+    let groups: [(title: String, rows: [SurvivedFailuresTable.Row])] = [
       ("nodes that fail at once", table.failures),
       ("the quorum device is lost", table.deviceFailures),
       ("a link fails", configuration.links.map(row(losing:))),
       ("the cluster splits in two", table.splits),
     ]
+    let bodies = groups.filter { !$0.rows.isEmpty }.map { title, rows in
+      group(title, SurvivedFailuresTable.merged(rows))
+    }
     return """
       <table>
       <thead><tr><th scope="col">What happens</th><th scope="col">Votes left/needed</th>\
       <th scope="col">Still quorate?</th></tr></thead>
-      \(groups.filter { !$0.1.isEmpty }.map { group($0, SurvivedFailuresTable.merged($1)) })
+      \(bodies)
       </table>
       <ul>
       \((table.sums + QuorumOptionsText(settings).explanations).map { "<li>\($0)</li>" })

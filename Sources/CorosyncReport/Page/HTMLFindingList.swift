@@ -33,8 +33,8 @@ struct HTMLFindingList {
   }
 
   private func notes(_ finding: LintFinding) -> HTML? {
-    finding.notes.isEmpty
-      ? nil : "\(finding.notes.map { "<p>\($0.message)</p>\n\(excerpt($0.excerpt, $0.span))" })"
+    if finding.notes.isEmpty { return nil }
+    return "\(finding.notes.map { "<p>\($0.message)</p>\n\(excerpt($0.excerpt, $0.span))" })"
   }
 
   private func excerpt(_ excerpt: Excerpt, _ span: SourceSpan) -> HTML {
@@ -61,8 +61,11 @@ struct ChangePageSection {
 
   var html: HTML {
     let new: HTML =
-      change.findings.isEmpty
-      ? "" : "<h3>Findings that come with it</h3>\n\(HTMLFindingList(change.findings).html)"
+      if change.findings.isEmpty {
+        ""
+      } else {
+        "<h3>Findings that come with it</h3>\n\(HTMLFindingList(change.findings).html)"
+      }
     return section(
       "change", "What the change would do",
       """

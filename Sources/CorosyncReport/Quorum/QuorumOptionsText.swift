@@ -13,7 +13,9 @@ package struct QuorumOptionsText {
   /// Returns the lines `nodes:`, `votes:` and `device:`.
   func head(_ whole: QuorumVerdict) -> [String] {
     let expected = "\(whole.expectedVotes) expected, \(whole.quorum) needed"
-    return nodes + ["votes:   \(expected)"] + (settings.device == nil ? [] : [device])
+    var lines = nodes + ["votes:   \(expected)"]
+    if settings.device != nil { lines.append(device) }
+    return lines
   }
 
   /// The number of nodes and their votes, in several lines if needed.
@@ -68,10 +70,10 @@ package struct QuorumOptionsText {
           + "nodes that are left are expected, so that more can fail one after another.")
     }
     if settings.allowDownscale || settings.expectedVotesTracking {
+      let option = settings.allowDownscale ? "allow_downscale" : "expected_votes_tracking"
       texts.append(
-        "\(settings.allowDownscale ? "allow_downscale" : "expected_votes_tracking"): corosync "
-          + "then ignores expected_votes of the file, and never expects less than the sum of the "
-          + "node list.")
+        "\(option): corosync then ignores expected_votes of the file, and never expects less than "
+          + "the sum of the node list.")
     }
     return texts + algorithm
   }

@@ -6,8 +6,11 @@ package enum QuorumSimulationText {
   package static func lines(_ survey: QuorumSurvey, warnings: [String], path: String) -> [String] {
     let options = QuorumOptionsText(survey.settings)
     let explanations = options.explanations.flatMap { $0.wrapped() }
-    return ["file:    \(path)"] + options.head(survey.whole) + lines(of: warnings) + tables(survey)
-      + (explanations.isEmpty ? [] : [""] + explanations)
+    var text = ["file:    \(path)"] + options.head(survey.whole)
+    text += lines(of: warnings)
+    text += tables(survey)
+    if !explanations.isEmpty { text += [""] + explanations }
+    return text
   }
 
   /// Returns the effect of a change on quorum, with the results before and after side by side.
@@ -31,8 +34,8 @@ package enum QuorumSimulationText {
   }
 
   private static func titled(_ title: String, _ rows: [SurvivedFailuresTable.Row]) -> [String] {
-    rows.isEmpty
-      ? [] : ["", title] + SurvivedFailuresTable.lines(SurvivedFailuresTable.merged(rows))
+    if rows.isEmpty { return [] }
+    return ["", title] + SurvivedFailuresTable.lines(SurvivedFailuresTable.merged(rows))
   }
 
   private static func comparison(_ before: QuorumSurvey, _ after: QuorumSurvey) -> [String] {

@@ -192,8 +192,9 @@ struct SurvivedFailuresTable {
     ) { rest in
       let acting = rest.count { $0.result != .neitherPart }
       let both = rest.count { $0.result == .splitBrain }
-      return "a part is quorate in \(acting)"
-        + (both == 0 ? "" : "; \(Outcome.splitBrain) in \(both)")
+      var text = "a part is quorate in \(acting)"
+      if both > 0 { text += "; \(Outcome.splitBrain) in \(both)" }
+      return text
     }
   }
 
@@ -201,9 +202,8 @@ struct SurvivedFailuresTable {
     if split.isSplitBrain { return .splitBrain }
     if let winner = split.quorate.first {
       let isHalf = split.groups[0].count == split.groups[1].count
-      return isHalf
-        ? .part("the half with \(mark(of: winner, in: split))")
-        : .largerPart(size: split.groups[winner].count)
+      if isHalf { return .part("the half with \(mark(of: winner, in: split))") }
+      return .largerPart(size: split.groups[winner].count)
     }
     // A device may vote for only some nodes of a part.
     let quorate = split.verdicts.flatMap(\.quorate)

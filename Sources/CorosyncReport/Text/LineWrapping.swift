@@ -26,7 +26,8 @@ package enum LineWrapping {
       let own = displayWidth(String(scalar))
       if taken + own > width {
         pieces.append(piece)
-        (piece, taken) = ("", 0)
+        piece = ""
+        taken = 0
       }
       piece.unicodeScalars.append(scalar)
       taken += own

@@ -12,7 +12,8 @@ package struct ShortenedList<Element> {
   /// and `kind` returns the kind of an element in words.
   package init(_ elements: [Element], limit: Int?, kind: (Element) -> String) {
     guard let limit else {
-      (shown, rest) = (elements, [])
+      shown = elements
+      rest = []
       return
     }
     let kinds = elements.map(kind)

@@ -25,7 +25,8 @@ struct ChangeFromLintBase {
     subject = HazardSubject(from: old, to: new, options: options)
     // git merges two changes that raise the version to the same number without a conflict.
     let target = source.target.map(read)
-    let isRaised = target?.totem.configVersion?.value ?? 0 > old.totem.configVersion?.value ?? 0
+    let targetVersion = target?.totem.configVersion?.value ?? 0
+    let isRaised = targetVersion > (old.totem.configVersion?.value ?? 0)
     versionBase = isRaised ? target ?? old : old
   }
 
@@ -122,7 +123,8 @@ struct ChangeFromLintBase {
 
   /// Returns the hazards of nodes that get both another name and another nodeid at their address.
   private func renamedAndRenumbered(besides known: [Hazard]) -> [Hazard] {
-    let (places, staying) = (Set(known.map(\.range)), Set(new.nodes.map(\.id?.value)))
+    let places = Set(known.map(\.range))
+    let staying = Set(new.nodes.map(\.id?.value))
     var removed: [String: Node] = [:]
     for node in old.nodes where !staying.contains(node.id?.value) {
       for address in node.addresses { removed[address.value.value] = node }

@@ -30,7 +30,9 @@ final class GitRevision: Sendable {
     let range = Self.sides(of: text)
     // Before the first commit HEAD names a branch that does not exist yet, and every file is new.
     if range.from == "HEAD", range.to == "HEAD", try repository.commit("HEAD") == nil {
-      (files, targetFiles, links) = ([:], [:], [:])
+      files = [:]
+      targetFiles = [:]
+      links = [:]
       return
     }
     let target = try Self.commit(range.from, in: repository)
@@ -139,9 +141,11 @@ final class GitRevision: Sendable {
       throw InputError("there is no such branch here; write \"\(escaped("\(remote)/\(name)"))\"")
     }
     let reason =
-      try repository.isShallow()
-      ? "this shallow clone has no revision \"\(escaped(name))\""
-      : "there is no such revision and no such file"
+      if try repository.isShallow() {
+        "this shallow clone has no revision \"\(escaped(name))\""
+      } else {
+        "there is no such revision and no such file"
+      }
     throw InputError(reason + (try repository.adviceToFetch(name)))
   }
 

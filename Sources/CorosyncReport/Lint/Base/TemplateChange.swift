@@ -14,7 +14,8 @@ struct TemplateChange {
 
     /// Returns true if no variables can make the two values equal.
     func certainlyDiffers(from other: Value) -> Bool {
-      let (own, others) = (literalPrefix.lowercased(), other.literalPrefix.lowercased())
+      let own = literalPrefix.lowercased()
+      let others = other.literalPrefix.lowercased()
       guard isLiteral, other.isLiteral else {
         return !own.hasPrefix(others) && !others.hasPrefix(own)
       }

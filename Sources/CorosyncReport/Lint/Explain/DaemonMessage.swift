@@ -72,8 +72,9 @@ extension DaemonMessage: Encodable {
 
   /// The meaning and the advice as lines of text, without the message.
   var explanation: [String] {
-    ["  means:  \(meaning)", "  do:     \(advice)"]
-      + (rules.isEmpty ? [] : ["  rules:  \(rules.map(\.rawValue).joined(separator: ", "))"])
+    var lines = ["  means:  \(meaning)", "  do:     \(advice)"]
+    if !rules.isEmpty { lines.append("  rules:  \(rules.map(\.rawValue).joined(separator: ", "))") }
+    return lines
   }
 }
 

@@ -91,22 +91,29 @@ public struct RuleDescription: Sendable, Encodable {
       severity = found.severity.rawValue
       daemon = found.stage.daemonField
       finds = explanation.finds
-      (why, example, fix) = (explanation.why, explanation.example, explanation.fix)
+      why = explanation.why
+      example = explanation.example
+      fix = explanation.fix
       source = explanation.source
       repair = (RuleSet.repair(of: id) ?? .byHand).rawValue
     } else if id == OldReleaseFileCheck.id {
       let explanation = RuleExplanation.oldReleaseFile
       severity = "error"
       finds = explanation.finds
-      (why, example, fix) = (explanation.why, explanation.example, explanation.fix)
-      (daemon, source) = (nil, explanation.source)
+      why = explanation.why
+      example = explanation.example
+      fix = explanation.fix
+      daemon = nil
+      source = explanation.source
       repair = RuleRepair.changesMap.rawValue
     } else if id == LintRequirement.id {
       severity = "error"
       finds = "A value in effect that does not meet a line \"require:\" of the settings file."
       why = "Your team has asked for it in .corosync-edit; corosync itself accepts the file."
       fix = "Write a value that meets the requirement, or suppress the finding with your reason."
-      (daemon, example, source) = (nil, nil, nil)
+      daemon = nil
+      example = nil
+      source = nil
       repair = RuleRepair.byHand.rawValue
     } else if id == LintRules.unusedSuppression {
       severity = "warning"
@@ -115,16 +122,27 @@ public struct RuleDescription: Sendable, Encodable {
         "The fault is gone, or the comment is at the wrong line or names a rule that does not "
         + "exist; the next fault of that kind would go unseen."
       fix = "Remove the comment, or put it right above the line of the finding."
-      (daemon, example, source) = (nil, nil, nil)
+      daemon = nil
+      example = nil
+      source = nil
       repair = RuleRepair.keepsMap.rawValue
     } else if let change = LintHazardDescription[id] {
-      (severity, finds, fix) = (change.severity.rawValue, change.finds, change.fix)
-      (daemon, why, example, source) = (nil, nil, nil, nil)
+      severity = change.severity.rawValue
+      finds = change.finds
+      fix = change.fix
+      daemon = nil
+      why = nil
+      example = nil
+      source = nil
       repair = RuleRepair.byHand.rawValue
     } else if let text = CrossFileRules.explanation(of: id) {
       severity = "warning"
       finds = text
-      (daemon, why, example, fix, source) = (nil, nil, nil, nil, nil)
+      daemon = nil
+      why = nil
+      example = nil
+      fix = nil
+      source = nil
       repair = RuleRepair.byHand.rawValue
     } else {
       return nil

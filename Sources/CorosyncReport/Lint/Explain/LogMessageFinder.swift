@@ -146,8 +146,9 @@ private struct LogMessagePattern {
   func weight(in text: [UInt8], at place: Int) -> Int? {
     guard Self.has(start, in: text, at: place) else {
       let left = text.count - place
-      return left >= 16 && left < start.count && Self.has(start[..<left], in: text, at: place)
-        ? left - 1 : nil
+      let isCutOff =
+        left >= 16 && left < start.count && Self.has(start[..<left], in: text, at: place)
+      return isCutOff ? left - 1 : nil
     }
     var position = place + start.count
     var weight = start.count

@@ -125,7 +125,8 @@ extension [Int: LogSummary.Entry] {
       self[entry.message.cause] = entry
       return
     }
-    (known.count, known.last) = (known.count + entry.count, entry.last)
+    known.count += entry.count
+    known.last = entry.last
     self[entry.message.cause] = known
   }
 }

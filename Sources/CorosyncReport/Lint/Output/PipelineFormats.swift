@@ -104,9 +104,11 @@ public struct JUnitReport: Sendable {
     let name = XMLText.escape(escaped(report.file))
     let errors = report.failure == nil ? 0 : 1
     let cases =
-      report.findings.isEmpty
-      ? [testCase("lint", name, report.failure.map { element("error", "unreadable", $0, "") })]
-      : report.findings.map { testCase(title($0), name, failure($0)) }
+      if report.findings.isEmpty {
+        [testCase("lint", name, report.failure.map { element("error", "unreadable", $0, "") })]
+      } else {
+        report.findings.map { testCase(title($0), name, failure($0)) }
+      }
     return "  <testsuite name=\"\(name)\" tests=\"\(tests(report))\" "
       + "failures=\"\(report.findings.count)\" errors=\"\(errors)\">\n"
       + cases.joined() + "  </testsuite>\n"

@@ -13,7 +13,8 @@ public struct SarifLog: Encodable, Sendable {
   ///   - reports: The reports, by path.
   ///   - version: The version of this program.
   public init(_ reports: [FileReport], version: String) {
-    (self.reports, self.version) = (reports, version)
+    self.reports = reports
+    self.version = version
   }
 
   public func encode(to encoder: any Encoder) throws {

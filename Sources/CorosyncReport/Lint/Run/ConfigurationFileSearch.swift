@@ -111,7 +111,8 @@ struct ConfigurationFileSearch {
   /// Slashes come before all other bytes, so that the files of a folder stay together.
   private static func isBefore(_ left: String, _ right: String) -> Bool {
     func rank(_ byte: UInt8) -> UInt8 { byte == UInt8(ascii: "/") ? 0 : byte }
-    let (leftText, rightText) = (left.utf8, right.utf8)
+    let leftText = left.utf8
+    let rightText = right.utf8
     let left = leftText.span
     let right = rightText.span
     for index in 0..<min(left.count, right.count) where left[index] != right[index] {
@@ -158,7 +159,7 @@ struct ConfigurationFileSearch {
         // A link that leads nowhere is reported as a file that can't be read.
         case .symbolicLink:
           hasLinks = true
-          if kind(of: path) ?? .regular == .regular { found.append(path.string) }
+          if (kind(of: path) ?? .regular) == .regular { found.append(path.string) }
         default: break
         }
       }

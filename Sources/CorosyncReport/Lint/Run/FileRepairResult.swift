@@ -13,7 +13,9 @@ package struct FileRepairResult: Sendable {
     let daemonFile: FilePath?
 
     package init(isUnsafe: Bool, isWritten: Bool, daemonFile: FilePath?) {
-      (self.isUnsafe, self.isWritten, self.daemonFile) = (isUnsafe, isWritten, daemonFile)
+      self.isUnsafe = isUnsafe
+      self.isWritten = isWritten
+      self.daemonFile = daemonFile
     }
   }
 

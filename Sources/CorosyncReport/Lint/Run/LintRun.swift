@@ -108,7 +108,8 @@ package struct LintRun: Sendable {
   private func source(_ file: String) throws -> LintSource {
     var path = settings.absolute(FilePath(file))
     _ = path.removePrefix(home)
-    let (identity, bytes) = (file == "-" ? file : path.string, try InputReader.content(of: file))
+    let identity = file == "-" ? file : path.string
+    let bytes = try InputReader.content(of: file)
     return LintSource(name: file, identity: identity, bytes: bytes)
   }
 

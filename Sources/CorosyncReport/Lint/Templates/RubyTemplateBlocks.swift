@@ -24,7 +24,7 @@ struct RubyTemplateBlocks {
     while let byte = rest.first {
       if byte.isOfWord {
         readWord()
-      } else if byte.isQuote || byte == UInt8(ascii: "/") && expectsValue {
+      } else if byte.isQuote || (byte == UInt8(ascii: "/") && expectsValue) {
         rest = rest[rest.endOfString...]
         expectsValue = false
       } else if byte == .numberSign {
@@ -75,7 +75,8 @@ struct RubyTemplateBlocks {
     case "}":
       // Puppet continues a condition with `} else {`.
       let next = rest.drop(while: \.isSpace).firstWord
-      if !isPuppet || next != "elsif" && next != "else" { close() }
+      let continuesCondition = isPuppet && (next == "elsif" || next == "else")
+      if !continuesCondition { close() }
     case ".", ":", "@", "$":
       // Keywords are plain names behind these signs.
       guard rest.first?.isOfWord == true else { break }
@@ -84,7 +85,7 @@ struct RubyTemplateBlocks {
       return
     default: break
     }
-    expectsValue = !")]}?".utf8.contains(sign) || isPuppet && sign == .closeBrace
+    expectsValue = !")]}?".utf8.contains(sign) || (isPuppet && sign == .closeBrace)
   }
 
   private mutating func open(_ block: TemplateToken.BlockKind, hasHead: Bool = false) {

@@ -48,7 +48,7 @@ struct ScriptPlaceholderMatcher {
   private func endBetweenSigns(_ text: ArraySlice<UInt8>) -> Int? {
     let signs = text.prefix { $0 == text.first }
     let name = text[signs.endIndex...].prefix { $0.isOfWord || ".-".utf8.contains($0) }
-    return !name.isEmpty && text[name.endIndex...].starts(with: signs)
-      ? name.endIndex + signs.count : nil
+    guard !name.isEmpty && text[name.endIndex...].starts(with: signs) else { return nil }
+    return name.endIndex + signs.count
   }
 }

@@ -174,7 +174,8 @@ struct Template {
     for byte in bytes[range] where !byte.isBlank {
       lineStart = byte == .lineFeed ? nil : lineStart ?? byte
       if lineStart == .numberSign { continue }
-      root.openedSections += byte == .openBrace ? 1 : byte == .closeBrace ? -1 : 0
+      if byte == .openBrace { root.openedSections += 1 }
+      if byte == .closeBrace { root.openedSections -= 1 }
     }
   }
 
@@ -200,7 +201,9 @@ struct Template {
 
   private mutating func close(_ block: OpenBlock, at endTag: Range<Int>) throws(TemplateError) {
     var branches = branches(of: block, endingAt: endTag)
-    let (tag, kind, hasElse) = (block.tag, block.kind, block.hasElse)
+    let tag = block.tag
+    let kind = block.kind
+    let hasElse = block.hasElse
     root = outerBranches.removeLast()
     // A variant takes the same branch in both iterations of a loop, but the template need not.
     addAssignment(to: Set(branches.flatMap(\.assignedVariables)))
@@ -211,7 +214,8 @@ struct Template {
       return
     }
     if kind == .choice, branches.count > 1 { branches.removeFirst() }
-    let counts = branches.map(\.openedSections) + (hasElse || kind == .plain ? [] : [0])
+    var counts = branches.map(\.openedSections)
+    if !hasElse, kind != .plain { counts.append(0) }
     if Set(counts).count > 1 {
       unevenBlocks.append(counts)
       if branches[0].loop == nil { hasUnevenCondition = true }

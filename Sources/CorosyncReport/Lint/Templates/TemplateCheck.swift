@@ -35,11 +35,11 @@ package struct TemplateCheck {
     let bytes = file.document.bytes
     let isNamed = Self.withoutExtension(name) != nil
     let isRecognized = asPlainFile.first?.rule == Self.id
+    lazy var hasRubyTag = file.document.hasAngle && bytes[...].includes("<%")
     // corosync itself reads the file of this machine, and fills nothing in.
     guard options.rules.machine == nil,
       isRecognized || !asPlainFile.contains(where: SyntaxRule.isAboutWholeText),
-      isNamed || isRecognized
-        || !asPlainFile.isEmpty && file.document.hasAngle && bytes[...].includes("<%")
+      isNamed || isRecognized || (!asPlainFile.isEmpty && hasRubyTag)
     else { return nil }
     do {
       let scanner = try TemplateScanner(bytes, path: name)
@@ -153,11 +153,14 @@ package struct TemplateCheck {
   }
 
   private static func finding(aboutJoiningTag tag: ArraySlice<UInt8>) -> Diagnostic {
-    let hasMinus = tag.has("{") && tag.dropFirst(2).has("-") || tag.suffix(3).has("-")
+    let startsWithMinus = tag.has("{") && tag.dropFirst(2).has("-")
+    let hasMinus = startsWithMinus || tag.suffix(3).has("-")
     let advice =
-      hasMinus
-      ? "remove the \"-\" from the tag"
-      : "put the tag on a line of its own (Ansible removes the newline after a tag)"
+      if hasMinus {
+        "remove the \"-\" from the tag"
+      } else {
+        "put the tag on a line of its own (Ansible removes the newline after a tag)"
+      }
     return Diagnostic(
       "statements-on-one-line", .error, at: tag.indices,
       "two lines are joined at this tag; \(advice)")

@@ -32,9 +32,12 @@ struct TemplateCode {
 
   /// The variables that determine the value; nil if anything else may affect it.
   var inputs: Set<String>? {
+    let hasInterpolation = lexemes.contains { lexeme in
+      lexeme.contains("#{") || (lexeme.hasPrefix("\"") && lexeme.contains("$"))
+    }
     // In Go a leading dot is the current element.
     guard lexemes.first != ".", !hasSideEffect, !callsFunction, assignedVariables.isEmpty,
-      !lexemes.contains(where: { $0.contains("#{") || $0.hasPrefix("\"") && $0.contains("$") })
+      !hasInterpolation
     else { return nil }
     if lexemes == ["loop", ".", "length"] { return [] }
     return lexemes.isEmpty ? nil : Self.variables(in: lexemes[...])
@@ -68,12 +71,14 @@ struct TemplateCode {
   }
 
   private var hasSideEffect: Bool {
-    lexemes.contains(where: Self.impureWords.contains)
-      || lexemes.indices.contains { index in
-        let ahead = lexemes[index...].prefix(3)
-        return ahead.starts(with: ["<", "<"])
-          || ahead.first == "." && ahead.last == "!" && lexemes.dropFirst(index + 3).first != "="
-      }
+    if lexemes.contains(where: Self.impureWords.contains) { return true }
+    return lexemes.indices.contains { index in
+      let ahead = lexemes[index...].prefix(3)
+      let appends = ahead.starts(with: ["<", "<"])
+      let callsMutatingMethod =
+        ahead.first == "." && ahead.last == "!" && lexemes.dropFirst(index + 3).first != "="
+      return appends || callsMutatingMethod
+    }
   }
 
   /// True if a function or macro is called, as opposed to a filter or method.

@@ -93,7 +93,8 @@ struct TemplateFindingFilter {
         RuleReach.links + [.presence("nodelist.node.name"), .presence("totem.interface")])
     }
     guard line.kind == .pair else { return reach }
-    let (key, value) = (document.text(line.name), document.text(line.value))
+    let key = document.text(line.name)
+    let value = document.text(line.value)
     switch finding.rule {
     case "totem-version": return .line
     case "hash-weak" where variant.isSample(at: line.value.lowerBound):

@@ -120,7 +120,8 @@ struct TemplateLineBuilder {
     guard cell.byte != nil, !name.isEmpty else { return false }
     let rest = text[name.endIndex...].drop(while: \.isBlank)
     // `ring` is followed by a placeholder for the link number.
-    return name.equals("ring")
-      || (rest.has(":") || rest.has("{")) && rest.dropFirst().first?.isSpace == true
+    if name.equals("ring") { return true }
+    let endsName = rest.has(":") || rest.has("{")
+    return endsName && rest.dropFirst().first?.isSpace == true
   }
 }

@@ -84,11 +84,14 @@ struct TemplateRepetitionCheck {
         "address-on-two-links", at: place,
         "two links of the node get the same address; give each link its own", notes: notes)
     }
-    let (owner, noun) = (sectionName(of: line), identifier.rawValue)
+    let owner = sectionName(of: line)
+    let noun = identifier.rawValue
     let message =
-      place == firstPlace
-      ? "the loop gives more than one \(owner) the same \(noun); derive it from the loop variable"
-      : "another \(owner) gets the same \(noun); give each \(owner) its own"
+      if place == firstPlace {
+        "the loop gives more than one \(owner) the same \(noun); derive it from the loop variable"
+      } else {
+        "another \(owner) gets the same \(noun); give each \(owner) its own"
+      }
     return finding(identifier.rule, at: place, message, notes: notes)
   }
 

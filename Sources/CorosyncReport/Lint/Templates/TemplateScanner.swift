@@ -57,9 +57,11 @@ struct TemplateScanner {
     let byte = bytes[position]
     position += 1
     if byte == .lineFeed {
-      (isAtLineStart, isInComment) = (true, false)
+      isAtLineStart = true
+      isInComment = false
     } else if isAtLineStart, !byte.isBlank {
-      (isAtLineStart, isInComment) = (false, byte == .numberSign)
+      isAtLineStart = false
+      isInComment = byte == .numberSign
     }
   }
 
@@ -134,9 +136,8 @@ struct TemplateScanner {
     let isComment = found == [.silent] && (open == "{#" || content.has("#"))
     // A placeholder may begin with a newline of its own, so the one before it is kept.
     let trimsBefore = open.hasPrefix("{") && content.has("-") && found != [.placeholder]
-    add(
-      found, upTo: tag.upperBound, code: isComment ? [] : code.dropFirst(code.has("=") ? 1 : 0),
-      trimsBefore: trimsBefore)
+    let expression = code.dropFirst(code.has("=") ? 1 : 0)
+    add(found, upTo: tag.upperBound, code: isComment ? [] : expression, trimsBefore: trimsBefore)
     skip(trimmedText(afterTag: open, lastByte: content.suffix(1)), trimmedBy: tag)
     return true
   }
@@ -162,7 +163,8 @@ struct TemplateScanner {
   }
 
   private func place(of close: String, from start: Int, isCode: Bool) -> Int? {
-    var (index, depth) = (start, 0)
+    var index = start
+    var depth = 0
     while index < bytes.count {
       if depth == 0, bytes[index...].has(close) { return index }
       // The end of a later tag is not the end of this one.

@@ -107,9 +107,9 @@ struct TemplateVariant {
     if isFixed(name) { return (isFixed(visible[(name.count + 1)...]) ? .nothing : .value, key) }
     // `ring{{ n }}_addr`, also with a typo on one side of the number.
     let number = name.firstIndex { $0.byte == nil } ?? 0
-    let isAddress =
+    let hasOneInnerPlaceholder =
       number > 0 && number + 1 < name.count && isFixed(name[(number + 1)...])
-      && (key.hasPrefix("ring0") || key.hasSuffix("0_addr"))
+    let isAddress = hasOneInnerPlaceholder && (key.hasPrefix("ring0") || key.hasSuffix("0_addr"))
     return (isAddress ? .linkNumber : .everything, key)
   }
 
@@ -162,14 +162,18 @@ extension Template {
   /// only the values that the transport uses.
   func variants(_ number: Int, mode: TemplateExpansion.Mode) -> [TemplateVariant] {
     let first = TemplateVariant(number, of: self, mode: mode)
-    return first.hasUnknownTransport
-      ? [first, TemplateVariant(number, of: self, mode: mode, transport: .udp)] : [first]
+    if first.hasUnknownTransport {
+      return [first, TemplateVariant(number, of: self, mode: mode, transport: .udp)]
+    }
+    return [first]
   }
 
   /// The modes that can reveal a mistake in this template, `onePass` first.
   var modes: [TemplateExpansion.Mode] {
     // Braces under conditions may be meant for only the first or last iteration.
     let repeats = hasLoop && !hasUnevenCondition && !hasConditionalBraces
-    return [.onePass] + (repeats ? [.twoIterations] : []) + (0..<literalCount).map { .literals($0) }
+    var modes: [TemplateExpansion.Mode] = [.onePass]
+    if repeats { modes.append(.twoIterations) }
+    return modes + (0..<literalCount).map { .literals($0) }
   }
 }
