@@ -15,7 +15,8 @@ struct ExistingFileWriter {
     _ file: ConfigurationFile, on backend: ConfigurationBackend, ifStill snapshot: Snapshot,
     allowingHardLinks: Bool = false
   ) throws(StoreError) {
-    (self.file, self.backend) = (file, backend)
+    self.file = file
+    self.backend = backend
     live = try file.readLive(with: backend.distributes ? [] : ExtendedAttribute.allCases)
     guard live.snapshot.bytes == snapshot.bytes else { throw .changedMeanwhile(now: live.snapshot) }
     let linkCount = live.snapshot.status.linkCount

@@ -15,7 +15,8 @@ package struct SharedFile: Sendable {
   /// Throws if pmxcfs does not run.
   package init?(of store: ConfigurationStore) throws(StoreError) {
     if let pmxcfs = store.backend.pmxcfs {
-      (self.store, self.pmxcfs) = (store, pmxcfs)
+      self.store = store
+      self.pmxcfs = pmxcfs
       return
     }
     guard let path = store.forNextStart.sharedFile else { return nil }
@@ -54,7 +55,8 @@ package struct SharedFile: Sendable {
   ) throws(StoreError) {
     let path = store.file.realPath
     let backup = pmxcfs.backup(of: path) ?? path
-    let (name, backupName) = (try id.temporaryName(for: path), try id.temporaryName(for: backup))
+    let name = try id.temporaryName(for: path)
+    let backupName = try id.temporaryName(for: backup)
     try store.file.inHeldFolder { (file) throws(StoreError) in
       // A program on any node may have died here.
       for name in [name, backupName] {

@@ -123,7 +123,8 @@ struct FileAttributeCopier {
   /// The list has the kernel's format (`linux/posix_acl_xattr.h`): a version of 4 bytes, and then
   /// entries of 8 bytes with the kind of entry, its permissions and an id.
   static func restrictingGroup(inList list: [UInt8]) -> [UInt8] {
-    let (owningGroup, others): (UInt8, UInt8) = (0x04, 0x20)
+    let owningGroup: UInt8 = 0x04
+    let others: UInt8 = 0x20
     let entries = stride(from: 4, to: list.count - 7, by: 8)
     let allowed = entries.first { list[$0] == others }.map { list[$0 + 2] } ?? 0
     var list = list
@@ -187,8 +188,11 @@ extension FileSystemError {
   /// True if the user is not allowed to make the call, or if an id does not exist in the user's
   /// namespace.
   fileprivate var isRefusal: Bool {
-    errno == .notPermitted || errno == .permissionDenied && call == "fsetxattr"
-      || errno == .invalidArgument
+    switch errno {
+    case .notPermitted, .invalidArgument: true
+    case .permissionDenied: call == "fsetxattr"
+    default: false
+    }
   }
 }
 

@@ -25,7 +25,8 @@ public struct BoundedFileSystem: FileSystem {
     _ base: any FileSystem, root: FilePath = Pmxcfs().root, looking: Duration = .seconds(5),
     changing: Duration = .seconds(60)
   ) {
-    (self.base, policy) = (base, .giveUp(root: root, looking: looking, changing: changing))
+    self.base = base
+    policy = .giveUp(root: root, looking: looking, changing: changing)
   }
 
   /// Makes a file system that repeats the calls for which `base` is too busy; each try keeps the
@@ -34,7 +35,8 @@ public struct BoundedFileSystem: FileSystem {
   /// That is safe for a write too: a call that reports "busy" has written nothing, and a call that
   /// has written a part does not report "busy".
   init(_ base: any FileSystem, repeatingFor limit: Duration, clock: any StoreClock) {
-    (self.base, policy) = (base, .repeatWhileBusy(limit: limit, clock: clock))
+    self.base = base
+    policy = .repeatWhileBusy(limit: limit, clock: clock)
   }
 
   /// Makes a call as the policy says.

@@ -43,19 +43,33 @@ package struct Checksum: Hashable {
         bigEndian: bytes.loadUnaligned(fromByteOffset: 4 * index, as: UInt32.self))
     }
     for index in 16..<64 {
-      let (near, far) = (words[index - 2], words[index - 15])
+      let near = words[index - 2]
+      let far = words[index - 15]
       words[index] =
         words[index - 16] &+ words[index - 7] &+ (turned(far, 7, 18) ^ far >> 3)
         &+ (turned(near, 17, 19) ^ near >> 10)
     }
-    var (a, b, c, d) = (state[0], state[1], state[2], state[3])
-    var (e, f, g, h) = (state[4], state[5], state[6], state[7])
+    var a = state[0]
+    var b = state[1]
+    var c = state[2]
+    var d = state[3]
+    var e = state[4]
+    var f = state[5]
+    var g = state[6]
+    var h = state[7]
     for index in 0..<64 {
       let sixth = turned(e, 6, 11) ^ (e >> 25 | e << 7)
       let second = turned(a, 2, 13) ^ (a >> 22 | a << 10)
       let sum = h &+ sixth &+ (e & f ^ ~e & g) &+ constants[index] &+ words[index]
-      (h, g, f, e) = (g, f, e, d &+ sum)
-      (d, c, b, a) = (c, b, a, sum &+ second &+ (a & b ^ a & c ^ b & c))
+      let majority = a & b ^ a & c ^ b & c
+      h = g
+      g = f
+      f = e
+      e = d &+ sum
+      d = c
+      c = b
+      b = a
+      a = sum &+ second &+ majority
     }
     let mixed: State = [a, b, c, d, e, f, g, h]
     for index in 0..<8 { state[index] &+= mixed[index] }

@@ -32,8 +32,8 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
     }
     // `realpath` is the first call for every file, so a missing file is reported here.
     if call == "realpath" {
-      return errno == .noSuchFileOrDirectory
-        ? "no such file: \(quoted(path))" : "cannot find \(quoted(path)): \(errno.explained)"
+      if errno == .noSuchFileOrDirectory { return "no such file: \(quoted(path))" }
+      return "cannot find \(quoted(path)): \(errno.explained)"
     }
     let target = destination.map { " to \(quoted($0))" } ?? ""
     return "cannot \(call) \(quoted(path))\(target): \(errno.explained)\(advice)"

@@ -18,7 +18,8 @@ public struct LocalFileSystem: FileSystem {
 
   public func open(_ path: FilePath, for purpose: OpenPurpose) throws(FileSystemError) -> OpenFile {
     if purpose == .folder { return try openFolder(path) }
-    let (flags, permissions) = (purpose.flags | O_CLOEXEC, purpose.permissions)
+    let flags = purpose.flags | O_CLOEXEC
+    let permissions = purpose.permissions
     let number = try check("open", path) {
       locate(path) { openat($0, $1, flags, permissions) }
     }

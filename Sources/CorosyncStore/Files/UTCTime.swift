@@ -49,7 +49,8 @@ public struct UTCTime: Hashable, Sendable, Comparable, CustomStringConvertible {
     let digits = text.utf8.filter { (0x30...0x39).contains($0) }.map { Int($0) - 0x30 }
     guard digits.count == 14 else { return nil }
     let number = digits.reduce(0) { $0 * 10 + $1 }
-    let (date, clock) = (number / 1_000_000, number % 1_000_000)
+    let date = number / 1_000_000
+    let clock = number % 1_000_000
     let days = Self.days(year: date / 10000, month: date / 100 % 100, day: date % 100)
     let seconds = clock / 10000 * 3600 + clock / 100 % 100 * 60 + clock % 100
     self.init(secondsSince1970: Int64(days * 86400 + seconds))

@@ -31,7 +31,9 @@ public struct StateDirectory: Sendable {
 
   /// Makes a value for a state directory of the user of this process; nil is the default path.
   package init(ofThisUserAt path: FilePath?) throws(StoreError) {
-    let (user, stateHome, home) = (geteuid(), variable("XDG_STATE_HOME"), variable("HOME"))
+    let user = geteuid()
+    let stateHome = variable("XDG_STATE_HOME")
+    let home = variable("HOME")
     if let path {
       self.init(path: path, user: user)
     } else {
@@ -83,8 +85,8 @@ public struct StateDirectory: Sendable {
 
   private func statusBehindLink() throws(FileSystemError) -> FileStatus {
     let status = try fileSystem.status(at: path)
-    return status.kind == .symbolicLink
-      ? try fileSystem.status(at: fileSystem.resolve(path)) : status
+    if status.kind == .symbolicLink { return try fileSystem.status(at: fileSystem.resolve(path)) }
+    return status
   }
 
   /// Makes the directory and its missing parents, each on disk before the next.

@@ -24,7 +24,9 @@ package struct ExternalProgram: Sendable {
     package let errors: String
 
     package init(_ status: Int32, output: [UInt8] = [], errors: String) {
-      (self.status, self.output, self.errors) = (status, output, errors)
+      self.status = status
+      self.output = output
+      self.errors = errors
     }
 
     package var isSuccess: Bool { status == 0 }
@@ -65,7 +67,10 @@ package struct ExternalProgram: Sendable {
   package var variables: [String: String] = [:]
 
   package init(_ name: String, _ arguments: [String], input: Input = .none, limit: Int = 5) {
-    (self.name, self.arguments, self.input, self.limit) = (name, arguments, input, limit)
+    self.name = name
+    self.arguments = arguments
+    self.input = input
+    self.limit = limit
   }
 
   /// Runs the program and waits for its end.

@@ -44,7 +44,8 @@ package enum DetachedThread {
   }
 
   private static let run: @convention(c) (UnsafeMutableRawPointer?) -> UnsafeMutableRawPointer? = {
-    guard let pointer = $0 else { return nil }
+    pointer in
+    guard let pointer else { return nil }
     Unmanaged<ThreadBody>.fromOpaque(pointer).takeRetainedValue().body()
     return nil
   }
