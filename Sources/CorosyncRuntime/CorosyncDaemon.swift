@@ -56,7 +56,8 @@ public final class CorosyncDaemon: Sendable {
       guard value.stringBytes?.contains(0) != true else {
         throw .callFailed(site, .invalidParameter)
       }
-      let (handle, bytes) = (map.handle, value.storage)
+      let handle = map.handle
+      let bytes = value.storage
       let type = cmap_value_types_t(rawValue: value.type.rawValue)
       try policy.run(site) { cmap_set(handle, key.description, bytes, bytes.count, type) }
     }

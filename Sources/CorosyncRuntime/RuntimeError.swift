@@ -47,8 +47,8 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
     case .deadlinePassed(let site, let wasSent):
       wasSent && site?.call.changesDaemon == true
     case .callFailed(let site, let code):
-      site.call == .cfgReload && code != .tryAgain
-        || code == .library && site.call.changesDaemon
+      (site.call == .cfgReload && code != .tryAgain)
+        || (code == .library && site.call.changesDaemon)
     case .noQuorumProvider, .unexpectedAnswer, .noLibrary, .outOfResources:
       false
     }
@@ -64,9 +64,10 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
       "corosync did not answer earlier calls within the deadline"
     case .deadlinePassed(let site?, false):
       "\(site): the deadline passed before corosync took the request, try again later"
+    case .deadlinePassed(let site?, true) where outcomeIsUnknown:
+      "\(site): no answer from corosync within the deadline, the request may still be carried out"
     case .deadlinePassed(let site?, true):
       "\(site): no answer from corosync within the deadline"
-        + (outcomeIsUnknown ? ", the request may still be carried out" : "")
     case .noQuorumProvider:
       "no quorum provider: corosync runs without 'quorum.provider: corosync_votequorum'"
     case .unexpectedAnswer(let site):

@@ -24,7 +24,8 @@ struct CfgOrVotequorumHandle: DaemonHandle, ~Copyable {
   }
 
   deinit {
-    let (number, close) = (self.number, self.close)
+    let number = self.number
+    let close = self.close
     _ = LibqbHandleTableLock.pass { close(number) }
   }
 

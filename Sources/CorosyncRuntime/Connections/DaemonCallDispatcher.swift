@@ -86,9 +86,9 @@ final class DaemonCallWorker: Sendable {
 
   /// Adds a job; returns false if the worker is closed.
   func submit(_ job: QueuedCall) -> Bool {
-    let isTaken = inbox.withLock {
-      guard !$0.isClosed else { return false }
-      $0.jobs.append(job)
+    let isTaken = inbox.withLock { inbox in
+      guard !inbox.isClosed else { return false }
+      inbox.jobs.append(job)
       return true
     }
     if isTaken { hasMail.raise() }
@@ -100,9 +100,9 @@ final class DaemonCallWorker: Sendable {
   /// The thread closes its connections when the current job returns, however late that is.
   @discardableResult
   func close() -> [QueuedCall] {
-    let unbegun = inbox.withLock {
-      let jobs = $0.jobs
-      $0 = Inbox(isClosed: true)
+    let unbegun = inbox.withLock { inbox in
+      let jobs = inbox.jobs
+      inbox = Inbox(isClosed: true)
       return jobs
     }
     hasMail.raise()
@@ -120,8 +120,9 @@ final class DaemonCallWorker: Sendable {
   private func nextJob() -> QueuedCall? {
     while true {
       hasMail.wait()
-      let (job, isClosed): (QueuedCall?, Bool) = inbox.withLock {
-        ($0.jobs.isEmpty ? nil : $0.jobs.removeFirst(), $0.isClosed)
+      let (job, isClosed): (QueuedCall?, Bool) = inbox.withLock { inbox in
+        let first = inbox.jobs.isEmpty ? nil : inbox.jobs.removeFirst()
+        return (first, inbox.isClosed)
       }
       if let job { return job }
       if isClosed { return nil }
@@ -148,10 +149,10 @@ final class DaemonCallProgress: Sendable {
 
   /// Records that `site` is about to be called; returns false if the caller has given up.
   func begin(_ site: CallSite) -> Bool {
-    progress.withLock {
-      guard !$0.isAbandoned else { return false }
-      $0.site = site
-      $0.wasSent = true
+    progress.withLock { progress in
+      guard !progress.isAbandoned else { return false }
+      progress.site = site
+      progress.wasSent = true
       return true
     }
   }
@@ -163,9 +164,9 @@ final class DaemonCallProgress: Sendable {
 
   /// Gives up: no call is started from now on.
   func abandon() -> CallSiteAndFlags {
-    progress.withLock {
-      $0.isAbandoned = true
-      return $0
+    progress.withLock { progress in
+      progress.isAbandoned = true
+      return progress
     }
   }
 }
