@@ -45,10 +45,10 @@ package enum DevicePreflight {
         let path = words.words.first.map({ String(decoding: $0, as: UTF8.self) }),
         access(path, X_OK) != 0
       else { return nil }
+      let problem = access(path, F_OK) == 0 ? "can't be run" : "is not there"
       return Objection(
         forcedBy: CheckID.program,
-        "the program \"\(escaped(path))\" of exec_\(escaped(command.name)) "
-          + (access(path, F_OK) == 0 ? "can't be run" : "is not there")
+        "the program \"\(escaped(path))\" of exec_\(escaped(command.name)) \(problem)"
           + " on this machine, and a command that fails counts against its node",
         advice: "install it on every node first, or give its right path")
     }
@@ -74,11 +74,13 @@ package enum DevicePreflight {
     -> Objection?
   {
     guard let status = try cluster.runningQuorum() else { return nil }
-    let options: [(QuorumStatus.Flags, String)] = [
+    let options: [(flag: QuorumStatus.Flags, name: String)] = [
       (.autoTieBreaker, "auto_tie_breaker"), (.lastManStanding, "last_man_standing"),
       (.allowDownscale, "allow_downscale"),
     ]
-    guard let option = options.first(where: { status.flags.contains($0.0) })?.1 else { return nil }
+    guard let option = options.first(where: { status.flags.contains($0.flag) })?.name else {
+      return nil
+    }
     return Objection(
       forcedBy: CheckID.runningOption,
       "corosync runs with \(option), which excludes a quorum device, and keeps it until it "

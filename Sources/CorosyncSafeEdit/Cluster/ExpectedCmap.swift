@@ -44,7 +44,8 @@ struct ExpectedCmap {
         present[entry.key] = entry.value
       }
     }
-    (self.present, self.atStart) = (present, atStart)
+    self.present = present
+    self.atStart = atStart
     let gone = Set(old.projection.entries.map(\.key)).subtracting(new.projection.entries.map(\.key))
     absent = gone.filter { key in Self.cleared.contains { key.hasPrefix($0) } }
   }

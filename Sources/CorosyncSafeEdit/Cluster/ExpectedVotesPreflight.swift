@@ -32,6 +32,7 @@ package struct ExpectedVotesPreflight {
     let isBlocked = !status.isQuorate && status.rescue.isBlockedByDevice(isWaiting: isWaiting)
     advice = isBlocked ? Self.adviceOnDevice(status.rescue, names.list(members.sorted())) : []
     let total = status.totalVotes
+    let effectOfTooMany = status.isQuorate ? "quorum would be lost" : "that changes nothing"
     let refusal: String? =
       if isBlocked {
         "corosync always expects the \(counted(status.deviceVotes, "vote")) of the quorum "
@@ -43,7 +44,7 @@ package struct ExpectedVotesPreflight {
         "the running members have \(counted(total, "vote")); expect at least as many"
       } else if needed > total {
         "\(counted(needed, "vote")) would be needed, and the running members have \(total): "
-          + (status.isQuorate ? "quorum would be lost" : "that changes nothing")
+          + effectOfTooMany
       } else { nil }
     var objections = refusal.map { [Objection(message: $0)] } ?? []
     if let other = Self.competingPartition(of: members, away: away, settings) {

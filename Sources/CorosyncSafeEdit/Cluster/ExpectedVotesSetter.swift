@@ -27,7 +27,8 @@ package struct ExpectedVotesSetter {
     to votes: UInt32, configuration: Configuration, on runtime: any QuorumRuntime & ClusterRuntime
   ) throws(RuntimeError) {
     guard let status = try runtime.quorumStatus(within: Self.limit) else { return nil }
-    (self.runtime, before) = (runtime, status)
+    self.runtime = runtime
+    before = status
     self.votes = votes < status.totalVotes ? votes : max(votes, status.rescue.leastExpected)
     let members = try runtime.state(within: Self.limit).joinedIDs
     check = ExpectedVotesPreflight(

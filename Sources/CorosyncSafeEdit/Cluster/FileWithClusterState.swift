@@ -18,8 +18,11 @@ package struct FileWithClusterState {
     path: String, configuration: Configuration, state: ClusterState?, reason: String?,
     linkCounters: [LinkCounters] = []
   ) {
-    (self.path, self.configuration, self.reason) = (path, configuration, reason)
-    (self.state, self.linkCounters) = (state?.addingLinks(of: linkCounters), linkCounters)
+    self.path = path
+    self.configuration = configuration
+    self.reason = reason
+    self.state = state?.addingLinks(of: linkCounters)
+    self.linkCounters = linkCounters
   }
 
   /// The links on which this node has an address that no interface of this machine has, sorted.

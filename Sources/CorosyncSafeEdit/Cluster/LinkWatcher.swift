@@ -79,7 +79,8 @@ final class LinkWatcher {
   func watch(
     where matter: (PathSample) -> Bool = { _ in true }, hadTrouble: () -> Bool = { false }
   ) -> LinkMeasurement {
-    let (start, traffic) = (ContinuousClock.now, NetworkInterface.traffic())
+    let start = ContinuousClock.now
+    let traffic = NetworkInterface.traffic()
     let before = retransmits
     func resent() -> Int {
       before.flatMap { before in retransmits.map { max(0, $0 - before) } } ?? 0
@@ -149,7 +150,8 @@ final class LinkWatcher {
       path.echo = probes[index]?.result
       let senders = listener(of: path)?.senders ?? [:]
       let remote = path.remote.flatMap { senders[$0] }
-      (path.remoteDevices, path.arpQuestions) = (remote?.devices ?? [], remote?.questions ?? 0)
+      path.remoteDevices = remote?.devices ?? []
+      path.arpQuestions = remote?.questions ?? 0
       path.localDevices = path.local.flatMap { senders[$0] }?.devices ?? []
       path.isToldByDaemon = true
       if let new = current.first(where: path.isCounted) {
@@ -249,10 +251,11 @@ extension PathSample {
     }
     isConnected = new.link.isConnected
     averageLatency = new.latency.map { Double($0) / 1000 }
-    (pingsSent, pongsReceived) = (growth(\.pingsSent), growth(\.pongsReceived))
+    pingsSent = growth(\.pingsSent)
+    pongsReceived = growth(\.pongsReceived)
     pingsReceived = growth(\.pingsReceived)
     // On a slow path the last pong may still be on its way.
-    let pending = echo?.latency ?? 0 > 20 ? 1 : 0
+    let pending = (echo?.latency ?? 0) > 20 ? 1 : 0
     if old.link.isConnected, pongsReceived > 0 {
       pingsLost += max(0, pingsSent - pongsReceived - pending)
     }

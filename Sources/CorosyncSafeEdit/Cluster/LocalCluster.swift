@@ -22,16 +22,17 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
       links += try self.links(to: member.id, until: deadline)
     }
     let loaded = try daemon.value(of: "totem.config_version", within: deadline.remaining)
+    let quorum = try quorumStatus(within: deadline.remaining).map { status in
+      var state = ClusterState.QuorumState(
+        isQuorate: status.isQuorate, totalVotes: status.totalVotes,
+        expectedVotes: status.highestExpectedVotes, quorum: status.quorum,
+        device: ClusterState.DeviceVote(status.flags))
+      state.hasTieBreaker = status.flags.contains(.autoTieBreaker)
+      return state
+    }
     return ClusterState(
       localNode: local, loadedVersion: loaded?.unsigned, members: members, links: links,
-      quorum: try quorumStatus(within: deadline.remaining).map {
-        var quorum = ClusterState.QuorumState(
-          isQuorate: $0.isQuorate, totalVotes: $0.totalVotes,
-          expectedVotes: $0.highestExpectedVotes, quorum: $0.quorum,
-          device: ClusterState.DeviceVote($0.flags))
-        quorum.hasTieBreaker = $0.flags.contains(.autoTieBreaker)
-        return quorum
-      })
+      quorum: quorum)
   }
 
   public func configuration(within limit: Duration) throws(RuntimeError) -> [CmapKey: CmapValue] {
@@ -95,9 +96,9 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
     return status.links.compactMap { link in
       // With udp and udpu, corosync reports only the peer's address, and as the source.
       let isDatagram = link.remoteAddress.isEmpty
-      return UInt8(exactly: link.number).map {
+      return UInt8(exactly: link.number).map { number in
         ClusterState.Link(
-          peer: id, number: LinkNumber(rawValue: $0),
+          peer: id, number: LinkNumber(rawValue: number),
           isConnected: link.isEnabled && link.isConnected,
           localAddress: isDatagram ? nil : IPAddress(link.localAddress),
           remoteAddress: IPAddress(isDatagram ? link.localAddress : link.remoteAddress))
@@ -123,8 +124,13 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
 extension ClusterState.DeviceVote {
   init(_ flags: QuorumStatus.Flags) {
     self =
-      !flags.isSuperset(of: [.deviceRegistered, .deviceAlive])
-      ? .missing : flags.contains(.deviceCastsVote) ? .cast : .withheld
+      if !flags.isSuperset(of: [.deviceRegistered, .deviceAlive]) {
+        .missing
+      } else if flags.contains(.deviceCastsVote) {
+        .cast
+      } else {
+        .withheld
+      }
   }
 }
 #endif

@@ -99,7 +99,9 @@ extension ClusterState {
 
   /// True if a link leads to a member at an address that none of its present links has.
   fileprivate func isNew(_ peer: NodeID, _ number: LinkNumber, at address: IPAddress?) -> Bool {
-    joinedIDs.contains(peer)
-      && !links.contains { $0.peer == peer && ($0.number == number || $0.remoteAddress == address) }
+    let isKnown = links.contains { link in
+      link.peer == peer && (link.number == number || link.remoteAddress == address)
+    }
+    return joinedIDs.contains(peer) && !isKnown
   }
 }

@@ -56,28 +56,34 @@ extension PathSample {
   var latency: Double? { echo?.latency ?? averageLatency.flatMap { $0 > 50 ? $0 : nil } }
 
   /// True if the other machine answers packets that are not corosync's.
-  var isAnswered: Bool { answersTCP || echo?.answered ?? 0 > 0 }
+  var isAnswered: Bool { answersTCP || (echo?.answered ?? 0) > 0 }
 
   /// True if packets of the other node arrive here.
   ///
   /// A node that gets no answer from this one soon stops sending, and keeps asking for its address.
-  var isHeard: Bool { works || pingsReceived > 0 || !isAnswered && arpQuestions >= 3 }
+  var isHeard: Bool {
+    let keepsAsking = !isAnswered && arpQuestions >= 3
+    return works || pingsReceived > 0 || keepsAsking
+  }
 
   /// The share of this program's pings that got lost here and there, in percent; nil for no loss.
   ///
   /// Many firewalls limit the rate of pings. So a high loss counts only if corosync has one too.
   var scatteredLoss: Int? {
-    guard let echo, echo.gaps >= 3 || echo.gaps == 2 && echo.lost >= 10,
-      echo.lost * 2 <= echo.sent || pingsLost > 0 || !works
-    else { return nil }
+    guard let echo else { return nil }
+    let isScattered = echo.gaps >= 3 || (echo.gaps == 2 && echo.lost >= 10)
+    let isCredible = echo.lost * 2 <= echo.sent || pingsLost > 0 || !works
+    guard isScattered, isCredible else { return nil }
     return max(1, echo.lost * 100 / max(1, echo.sent))
   }
 
   /// True if the path was dead for a moment, and works again.
   var wasInterrupted: Bool {
     guard let echo else { return false }
-    return (1...2).contains(echo.gaps) && echo.lost >= 10
-      && (echo.lost * 2 <= echo.sent || pingsLost > 0 || pongsReceived < pingsSent)
+    let hasLongGap = (1...2).contains(echo.gaps) && echo.lost >= 10
+    guard hasLongGap else { return false }
+    let daemonLostPings = pingsLost > 0 || pongsReceived < pingsSent
+    return echo.lost * 2 <= echo.sent || daemonLostPings
   }
 }
 

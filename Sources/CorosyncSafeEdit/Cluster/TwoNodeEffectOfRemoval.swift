@@ -28,9 +28,10 @@ package enum TwoNodeEffectOfRemoval: Equatable {
     guard case .needThirdVote(let isOfProxmox) = self else {
       return ["note: two_node is switched on, since two nodes are left", Self.meaning]
     }
+    let program = isOfProxmox ? "pvecm" : "corosync-edit"
     return [
       "note: neither of the two nodes that are left has quorum alone; a third vote helps: "
-        + "\(isOfProxmox ? "pvecm" : "corosync-edit") qdevice setup ADDRESS"
+        + "\(program) qdevice setup ADDRESS"
     ]
   }
 }

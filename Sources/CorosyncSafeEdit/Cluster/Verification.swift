@@ -58,10 +58,11 @@ public struct Verification: Sendable, Hashable {
     }
     let quorate = state.quorum?.isQuorate ?? true
     let wasQuorate = before?.quorum?.isQuorate ?? true
-    return versions + lostMembers(configuration, state, before: before)
-      + brokenLinks(configuration, state, before: before)
-      + (quorate || !wasQuorate ? [] : [.notQuorate])
-      + (before == nil ? silentDevice(configuration, state) : [])
+    var found = versions + lostMembers(configuration, state, before: before)
+    found += brokenLinks(configuration, state, before: before)
+    if wasQuorate && !quorate { found.append(.notQuorate) }
+    if before == nil { found += silentDevice(configuration, state) }
+    return found
   }
 
   /// Returns a failure if the quorum device does not vote.

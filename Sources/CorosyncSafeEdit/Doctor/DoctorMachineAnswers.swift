@@ -112,13 +112,13 @@ struct DoctorMachineAnswers {
   /// Returns the network between the machines at these positions.
   func network(of positions: [Int], incidents: [Incident]) -> NetworkMeasurements {
     let nodes = positions.compactMap { index -> NetworkMeasurements.Node? in
-      let (machine, state) = (machines[index], machines[index].state)
-      return machine.id.map {
-        NetworkMeasurements.Node(
-          id: $0, label: machine.label, isHere: index == 0, watch: state?.watch,
-          members: state?.report.cluster?.members, interfaces: state?.interfaces ?? [],
-          packetFilter: state?.packetFilter ?? PacketFilterEvidence(), firewall: state?.firewall)
-      }
+      let machine = machines[index]
+      guard let id = machine.id else { return nil }
+      let state = machine.state
+      return NetworkMeasurements.Node(
+        id: id, label: machine.label, isHere: index == 0, watch: state?.watch,
+        members: state?.report.cluster?.members, interfaces: state?.interfaces ?? [],
+        packetFilter: state?.packetFilter ?? PacketFilterEvidence(), firewall: state?.firewall)
     }
     var picture = NetworkMeasurements(
       nodes: nodes, incidents: incidents, now: machines[0].state?.time ?? 0)

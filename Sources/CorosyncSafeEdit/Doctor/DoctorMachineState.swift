@@ -187,13 +187,14 @@ extension DoctorMachineState {
     let names = names(in: file, besides: machine.hostName)
     let own = file.flatMap { machine.facts(names: names).node(in: $0) }
     let ownID = own?.id?.value
+    let isRunning = process != nil && !isStopped
     let watch = BackgroundResult(onThread: true) {
-      process == nil || isStopped ? nil : file.flatMap { Self.watch($0, from: ownID, names ?? [:]) }
+      isRunning ? file.flatMap { Self.watch($0, from: ownID, names ?? [:]) } : nil
     }
-    let (services, proxmox) = (SystemdUnitState.all(), PmxcfsState.here())
-    let live =
-      proxmox?.isDead == true
-      ? nil : try? StoreAndDaemon(path: nil, command: "corosync-edit doctor")
+    let services = SystemdUnitState.all()
+    let proxmox = PmxcfsState.here()
+    let isPmxcfsDead = proxmox?.isDead == true
+    let live = isPmxcfsDead ? nil : try? StoreAndDaemon(path: nil, command: "corosync-edit doctor")
     var state = DoctorMachineState(
       report: machine, time: 0, release: Release.installed()?.description, manager: .here,
       installer: ["apt", "dnf", "zypper"].first { isInstalled($0) }, firewall: .here,

@@ -23,15 +23,20 @@ public struct DoctorReport: Sendable, Encodable {
     /// The machine on which to run the commands; nil for this one.
     public var commandsOn: String? { cause.place ?? node }
 
-    private var severity: String { cause.isNote ? "note" : isBlocking ? "error" : "warning" }
+    private var severity: String {
+      if cause.isNote { return "note" }
+      return isBlocking ? "error" : "warning"
+    }
 
     /// The problem and what to do about it, as one line.
     public var description: String {
       let place = commandsOn.map { " on \(escaped($0))" } ?? ""
       let step =
-        commands.isEmpty
-        ? cause.advice.map { "; \($0)" } ?? ""
-        : "; type\(place): \(ShellCommand(inOrder: cause.commands))"
+        if commands.isEmpty {
+          cause.advice.map { "; \($0)" } ?? ""
+        } else {
+          "; type\(place): \(ShellCommand(inOrder: cause.commands))"
+        }
       // The message of a problem of the network names its nodes.
       let subject = concerned.isEmpty ? node.map { "\(escaped($0)): " } : nil
       return "\(severity): \(subject ?? "")\(cause.message)\(step)"
@@ -77,7 +82,9 @@ public struct DoctorReport: Sendable, Encodable {
     notes = findings.filter(\.cause.isNote)
     let away = Set(findings.filter { $0.cause.kind == .machineAway }.map(\.node))
     self.notAsked = notAsked.filter { !away.contains($0.label) }
-    (self.soundSubjects, self.machineCount, self.history) = (soundSubjects, machineCount, history)
+    self.soundSubjects = soundSubjects
+    self.machineCount = machineCount
+    self.history = history
   }
 
   /// Encodes the report with the fields `healthy`, `causes`, `notes`, `right` and `notAsked`.

@@ -82,7 +82,8 @@ struct DoctorReportBuilder {
     let paths = states.flatMap { $0?.watch?.paths ?? [] }
     let isQuiet = network.findings.isEmpty && paths.allSatisfy(\.works)
     // Equal settings say nothing about the switches, which only an answered ping of that size does.
-    if !isQuiet || paths.contains(where: { $0.echo?.answered ?? 0 == 0 }) || paths.isEmpty {
+    let hasUnansweredPath = paths.contains { ($0.echo?.answered ?? 0) == 0 }
+    if !isQuiet || hasUnansweredPath || paths.isEmpty {
       subjects.removeAll { $0 == MTUCheck.subject }
     }
     if isQuiet, !paths.isEmpty, states.allSatisfy({ $0?.watch != nil }) { subjects.append("links") }

@@ -41,11 +41,15 @@ struct MachineCheckInput {
     _ machine: JoinReadinessReport, state: DoctorMachineState? = nil, others: [OtherMachine],
     isHere: Bool
   ) {
-    (self.report, self.state, self.others, self.isHere) = (machine, state, others, isHere)
+    self.report = machine
+    self.state = state
+    self.others = others
+    self.isHere = isHere
     let running = others.filter { $0.report.cluster != nil && $0.report.file != nil }
     // If one member has another file or key file than the rest, the files of the rest count as
     // correct; in a tie, the later content does.
-    let reports = running.map(\.report) + (machine.cluster == nil ? [] : [machine])
+    var reports = running.map(\.report)
+    if machine.cluster != nil { reports.append(machine) }
     func weight(_ report: JoinReadinessReport) -> (Int, Int, UInt64) {
       let alike = reports.count {
         $0.file == report.file && $0.keyFile?.checksum == report.keyFile?.checksum

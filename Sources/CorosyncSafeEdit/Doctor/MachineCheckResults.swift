@@ -49,7 +49,8 @@ package struct MachineCheckResults: Sendable {
       && causes[index - 1].commands.suffix(causes[index].commands.count)
         .elementsEqual(causes[index].commands)
     {
-      (causes[index].commands, causes[index].isMendedAbove) = ([], true)
+      causes[index].commands = []
+      causes[index].isMendedAbove = true
     }
     start(machine)
     for index in causes.indices { causes[index].commands = machine.lines(for: causes[index]) }
@@ -57,7 +58,8 @@ package struct MachineCheckResults: Sendable {
 
   /// Adds the command that starts corosync, after all commands that must run before the start.
   private mutating func start(_ machine: MachineCheckInput) {
-    let (manager, report) = (machine.state?.manager ?? .systemd, machine.report)
+    let manager = machine.state?.manager ?? .systemd
+    let report = machine.report
     let start = manager == .systemd ? report.systemctl(.start) : manager.start("corosync")
     let blocking = causes.indices.filter {
       causes[$0].kind.isBlocking && !causes[$0].isMendedAbove
@@ -67,9 +69,12 @@ package struct MachineCheckResults: Sendable {
       if machine.isWorkingMember { return }
       let restarting = blocking.filter { causes[$0].needsRestart }
       guard let first = restarting.first, let last = restarting.last else { return }
-      let stop =
-        manager == .systemd
-        ? report.systemctl(.stop) : manager.stop("corosync", machine.state?.process)
+      let stop: ShellCommand? =
+        if manager == .systemd {
+          report.systemctl(.stop)
+        } else {
+          manager.stop("corosync", machine.state?.process)
+        }
       guard let stop else { return }
       causes[first].commands.insert(stop, at: 0)
       causes[last].commands.append(start)
@@ -81,9 +86,10 @@ package struct MachineCheckResults: Sendable {
         causes.insert(cause, at: 0)
         return
       }
-      let canStart = blocking.allSatisfy {
-        [.corosyncFailed, .corosyncCrashed].contains(causes[$0].kind)
-          || !causes[$0].commands.isEmpty && causes[$0].place == nil
+      let canStart = blocking.allSatisfy { index in
+        let cause = causes[index]
+        let hasLocalRemedy = !cause.commands.isEmpty && cause.place == nil
+        return [.corosyncFailed, .corosyncCrashed].contains(cause.kind) || hasLocalRemedy
       }
       if canStart { causes[last].commands.append(start) }
     }

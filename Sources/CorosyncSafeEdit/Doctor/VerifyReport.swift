@@ -54,9 +54,10 @@ public struct VerifyReport: Sendable, Encodable {
 
   /// The members that were asked, and whose corosync needs a restart to use the file.
   public var restartNeeded: [String] {
+    let labels = others.filter { $0.sight?.needsRestart == true }.map(\.label)
+    guard running.needsRestart else { return labels }
     let own = running.configuration.node(running.state.localNode)?.label
-    return (running.needsRestart ? [own ?? "nodeid \(running.state.localNode)"] : [])
-      + others.filter { $0.sight?.needsRestart == true }.map(\.label)
+    return [own ?? "nodeid \(running.state.localNode)"] + labels
   }
 
   /// True if the cluster has no quorum or a node is away.
@@ -141,7 +142,8 @@ extension SafeEditor {
       $0.map { JoinFailureReasons($0, besides: here, in: running.configuration) }
     }
     return nodes.indices.map { index in
-      let (label, check) = (nodes[index].label, checks.isEmpty ? nil : checks[index])
+      let label = nodes[index].label
+      let check = checks.isEmpty ? nil : checks[index]
       let reason =
         switch check {
         case .success(let check): ": " + check.problems.joined(separator: "; ")

@@ -26,7 +26,8 @@ struct JobFolder: Sendable {
   private var path: FilePath { state.path.appending("job") }
 
   init(in state: StateDirectory, clock: any StoreClock) {
-    (self.state, self.clock) = (state, clock)
+    self.state = state
+    self.clock = clock
   }
 
   // MARK: Contents

@@ -17,7 +17,9 @@ struct JobRecord: Codable, Hashable, Sendable {
     let isMember: Bool
 
     init(_ node: Node, isMember: Bool) {
-      (name, id, self.isMember) = (node.label, node.id?.value.rawValue ?? 0, isMember)
+      name = node.label
+      id = node.id?.value.rawValue ?? 0
+      self.isMember = isMember
       addresses = node.addresses.texts
     }
   }

@@ -27,7 +27,10 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
     node: String = "", id: String = "", message: String, advice: String = "",
     isForcible: Bool = false
   ) {
-    (self.node, self.id, self.message, self.advice) = (node, id, message, advice)
+    self.node = node
+    self.id = id
+    self.message = message
+    self.advice = advice
     self.isForcible = isForcible
   }
 

@@ -27,7 +27,9 @@ struct ProcessStatus {
     else { return nil }
     let fields = String(decoding: rest, as: UTF8.self).split(separator: " ")
     guard fields.count > 19, let ticks = Int(fields[19]) else { return nil }
-    (self.process, self.ticks, halt) = (process, ticks, fields[0].first.flatMap(HaltReason.init))
+    self.process = process
+    self.ticks = ticks
+    halt = fields[0].first.flatMap(HaltReason.init)
   }
 
   /// The time of the start since 1970, as the clock is set now.

@@ -37,12 +37,14 @@ public struct SSHTarget: Hashable, Sendable, CustomStringConvertible {
     guard Self.isPlain(rest, besides: ".-_:%"),
       user.map({ Self.isPlain($0, besides: ".-_") }) ?? true
     else { return nil }
-    (self.user, self.host, self.port) = (user, String(rest), port)
+    self.user = user
+    self.host = String(rest)
+    self.port = port
   }
 
   private static func isPlain(_ text: some StringProtocol, besides others: String) -> Bool {
-    !text.isEmpty && !text.hasPrefix("-")
-      && text.utf8.allSatisfy { $0.isAlphanumeric || others.utf8.contains($0) }
+    if text.isEmpty || text.hasPrefix("-") { return false }
+    return text.utf8.allSatisfy { $0.isAlphanumeric || others.utf8.contains($0) }
   }
 
   public var description: String {
@@ -52,7 +54,10 @@ public struct SSHTarget: Hashable, Sendable, CustomStringConvertible {
 
   /// The arguments for ssh that name the target, to be placed after all options.
   package var arguments: [String] {
-    (user.map { ["-l", $0] } ?? []) + (port.map { ["-p", "\($0)"] } ?? []) + ["--", host]
+    var arguments: [String] = []
+    if let user { arguments += ["-l", user] }
+    if let port { arguments += ["-p", "\(port)"] }
+    return arguments + ["--", host]
   }
 
   /// Returns the command that runs a command on the machine, with this program's ssh keys.
@@ -68,7 +73,9 @@ public struct SSHTarget: Hashable, Sendable, CustomStringConvertible {
   var lineToCopyKey: ShellCommand { ShellCommandPrefix.here.line("ssh-copy-id \(place)") }
 
   private var place: [String] {
-    (port.map { ["-p", "\($0)"] } ?? []) + [(user.map { "\($0)@" } ?? "") + host]
+    let destination = user.map { "\($0)@\(host)" } ?? host
+    guard let port else { return [destination] }
+    return ["-p", "\(port)", destination]
   }
 
   /// Returns the targets of a machine: its name, then its addresses.

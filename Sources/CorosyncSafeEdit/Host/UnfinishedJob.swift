@@ -33,9 +33,8 @@ public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertibl
       machine.map { "\(verb) it on \(escaped($0.name)): \($0.line(command))" }
         ?? "\(verb) it: \(here: command)"
     }
-    let ways =
-      way("finish", "corosync-edit recover")
-      + (canBeUndone ? "; or \(way("undo", "corosync-edit recover --back"))" : "")
+    var ways = way("finish", "corosync-edit recover")
+    if canBeUndone { ways += "; or \(way("undo", "corosync-edit recover --back"))" }
     return Objection(
       id: Self.objectionID, message: description,
       advice: process != nil ? "wait until it has ended" : "unless it still runs, \(ways)")

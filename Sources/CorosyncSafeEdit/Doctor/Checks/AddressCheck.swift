@@ -15,11 +15,13 @@ enum AddressCheck: MachineCheck {
       if cause.kind == .addressMissing {
         // corosync has not loaded this file, so its addresses are no reason to change the machine.
         if machine.hasOtherVersion { return nil }
-        let move = "; if all nodes have moved: corosync-edit link move \(link) --network NETWORK"
-        cause.advice =
-          "add the address to an interface in the machine's network settings"
-          + (machine.others.isEmpty ? move : "")
-        (cause.commands, cause.needsRestart) = (addition(of: address, to: machine), needsRestart)
+        var advice = "add the address to an interface in the machine's network settings"
+        if machine.others.isEmpty {
+          advice += "; if all nodes have moved: corosync-edit link move \(link) --network NETWORK"
+        }
+        cause.advice = advice
+        cause.commands = addition(of: address, to: machine)
+        cause.needsRestart = needsRestart
         return cause
       }
       guard let interface = machine.state?.interfaces.first(with: address) else { return cause }

@@ -14,10 +14,11 @@ enum ClockCheck: MachineCheck {
     let wrong = differences.filter { abs($0) > tolerance }
     if differences.isEmpty { return .skipped }
     guard wrong.count * 2 > differences.count, let difference = wrong.first else { return .sound }
+    let seconds = Int(min(abs(difference), 1e12))
+    let direction = difference > 0 ? "ahead of" : "behind"
     return .problem(
       .clockWrong,
-      "the clock is \(Int(min(abs(difference), 1e12))) s \(difference > 0 ? "ahead of" : "behind") "
-        + "those of other nodes",
+      "the clock is \(seconds) s \(direction) those of other nodes",
       commands: own.manager == .systemd ? ["timedatectl set-ntp true"] : [],
       advice: "set it, and have a service such as chrony keep it right")
   }

@@ -53,11 +53,12 @@ enum ConfigurationFileCheck: MachineCheck {
     let causes: [Cause] = findings.prefix(3).map { finding in
       if finding.rule == "local-node-missing" { return unlistedMachine(file, machine) }
       let line = file.document.position(of: finding.range.lowerBound).line
+      let canBeFixed = finding.fixIts.contains(where: \.isSafe)
+      let fix: ShellCommand = "corosync-edit lint --fix \(machine.report.path)"
       return Cause(
         kind: .fileRefused,
         message: "line \(line) of \(escaped(machine.report.path)): \(finding.message)",
-        commands: finding.fixIts.contains(where: \.isSafe)
-          ? ["corosync-edit lint --fix \(machine.report.path)"] : machine.ownEdit)
+        commands: canBeFixed ? [fix] : machine.ownEdit)
     }
     return .found(causes)
   }
@@ -102,12 +103,16 @@ enum ConfigurationFileCheck: MachineCheck {
         kind: .fileNotLoaded, message: "\(machine.own) file differs from that of \(label)",
         commands: machine.bringFiles(withKey: false))
     }
+    let message =
+      if isOther {
+        "\(machine.own) file differs from that of \(label), but has the same config_version"
+      } else {
+        "\(label) runs config_version \(versionText(running)), "
+          + "\(machine.own) file has \(versionText(version))"
+      }
     return Cause(
       kind: isOther ? .fileDiffers : .fileOutdated,
-      message: isOther
-        ? "\(machine.own) file differs from that of \(label), but has the same config_version"
-        : "\(label) runs config_version \(versionText(running)), "
-          + "\(machine.own) file has \(versionText(version))",
+      message: message,
       commands: machine.isWorkingMember ? machine.bringFiles(withKey: false) : machine.bringFiles(),
       needsRestart: true)
   }
@@ -136,10 +141,12 @@ enum ConfigurationFileCheck: MachineCheck {
       })
     else { return nil }
     let name = node.name?.value ?? machine.report.hostName
-    let options =
-      node.addresses.flatMap { link, address in
-        ["--addr", (link.rawValue == 0 ? "" : "\(link)=") + address.value]
-      } + (machine.configuration?.keyPath == nil ? [] : ["--with-key"])
+    var options: [String] = []
+    for (link, address) in node.addresses {
+      let prefix = link.rawValue == 0 ? "" : "\(link)="
+      options += ["--addr", prefix + address.value]
+    }
+    if machine.configuration?.keyPath != nil { options.append("--with-key") }
     return Cause(
       kind: .nodeRemoved,
       message: "the cluster of \(escaped(member.label)) has no node \"\(escaped(name))\" any more",

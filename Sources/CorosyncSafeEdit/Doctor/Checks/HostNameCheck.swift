@@ -30,11 +30,15 @@ enum HostNameCheck: MachineCheck {
       }
       // Debian's installer writes this line.
       let isUsual = address == IPAddress("127.0.1.1")
+      var commands: [ShellCommand] = []
+      if isUsual, let elsewhere {
+        let script = "s/^127.0.1.1[[:space:]]/\(elsewhere) /"
+        commands.append("sed -i \(script) /etc/hosts")
+      }
       return Cause(
         kind: .nameIsLoopback,
         message: "the host name \(quoted) stands for \(address), which no other node can reach",
-        commands: isUsual
-          ? elsewhere.map { ["sed -i \("s/^127.0.1.1[[:space:]]/\($0) /") /etc/hosts"] } ?? [] : [],
+        commands: commands,
         advice: "give it the machine's own address in /etc/hosts", needsRestart: true)
     }
     return .found(causes)
@@ -58,13 +62,15 @@ enum HostNameCheck: MachineCheck {
     let isOwner =
       own.contains(where: machine.report.addresses.contains) && own.contains(where: isInUse)
     let isOutvoted = !own.contains(where: isInUse) && differing.count * 2 > answers.count
-    guard !isOwner || differing.count > 1 && byOwner != nil,
+    let isOwnerDisputed = differing.count > 1 && byOwner != nil
+    guard !isOwner || isOwnerDisputed,
       let right = byOwner ?? (isOutvoted ? differing.first : nil), let wrong = own.first
     else { return nil }
+    let place = machine.isHere ? "this machine" : "it"
     return Cause(
       kind: .nameDiffers,
       message: "the host name \"\(redacted(name))\" stands for \(escaped(wrong)) on "
-        + "\(machine.isHere ? "this machine" : "it"), and for \(escaped(right.address)) on "
+        + "\(place), and for \(escaped(right.address)) on "
         + escaped(right.other.label),
       advice: "give it one address in /etc/hosts or DNS, then restart corosync where it was wrong")
   }

@@ -10,18 +10,20 @@ enum LeftClusterCheck {
     let isProxmox = machine.state?.proxmox != nil
     let listed = machine.member?.report.configuration.flatMap { machine.facts.node(in: $0) }
     guard let listed, let member = machine.member else {
-      return Cause(
-        kind: .nodeSeparated, message: sign,
-        advice: isProxmox
-          ? "to join a cluster, run here: pvecm add ADDRESS"
-          : "to join a cluster, run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
-      )
+      let advice =
+        if isProxmox {
+          "to join a cluster, run here: pvecm add ADDRESS"
+        } else {
+          "to join a cluster, run on one of its nodes: corosync-edit node add NAME --addr ADDRESS"
+        }
+      return Cause(kind: .nodeSeparated, message: sign, advice: advice)
     }
     let name = listed.nameOrID ?? listed.label
+    let removal: ShellCommand =
+      isProxmox ? "pvecm delnode \(name)" : "corosync-edit node remove \(name)"
     return Cause(
       kind: .nodeSeparated, message: "\(sign), and \(escaped(member.label)) still has it as a node",
-      advice: "if it has left on purpose, run on \(escaped(member.label)): "
-        + "\(command: isProxmox ? "pvecm delnode \(name)" : "corosync-edit node remove \(name)")")
+      advice: "if it has left on purpose, run on \(escaped(member.label)): \(command: removal)")
   }
 
   private static func sign(_ machine: MachineCheckInput) -> String? {
@@ -32,8 +34,8 @@ enum LeftClusterCheck {
       {
         return "\(subject) is in no cluster: /etc/pve has no corosync.conf"
       }
-      return machine.state?.hasRemovedFile == true
-        ? "\(subject) is in no cluster: corosync.conf was put aside" : nil
+      guard machine.state?.hasRemovedFile == true else { return nil }
+      return "\(subject) is in no cluster: corosync.conf was put aside"
     }
     // An empty or damaged file has no nodes, and the example of the package has its own cause.
     guard let other = machine.member?.report.configuration, !machine.isMember,

@@ -32,17 +32,20 @@ enum PacemakerCheck: MachineCheck {
 
   private static func causes(in status: PacemakerStatus) -> [Cause] {
     let advice =
-      status.controller == nil
-      ? "if that lasts more than a minute, look for the reason in Pacemaker's log"
-      : "its resources stay down until it is fenced, or comes back"
+      if status.controller == nil {
+        "if that lasts more than a minute, look for the reason in Pacemaker's log"
+      } else {
+        "its resources stay down until it is fenced, or comes back"
+      }
     let unsettled = status.problems.prefix(1).map {
       Cause(kind: .pacemakerUnsettled, message: $0, advice: advice)
     }
+    guard status.isInMaintenance else { return unsettled }
     let maintenance = Cause(
       kind: .pacemakerInMaintenance,
       message: "Pacemaker is in maintenance mode, and does not watch its resources",
       advice: "when the work is done: \(PacemakerTool.setMaintenance(false).command)", isNote: true)
-    return unsettled + (status.isInMaintenance ? [maintenance] : [])
+    return unsettled + [maintenance]
   }
 
   /// Returns the cause if Pacemaker would start with another cluster's configuration; nil if not.
@@ -51,7 +54,7 @@ enum PacemakerCheck: MachineCheck {
   private static func otherCluster(_ machine: MachineCheckInput) -> Cause? {
     guard let own = machine.report.pacemaker, !own.isRunning, let name = own.clusterName,
       let other = machine.member?.report.pacemaker, other.isRunning,
-      other.clusterName ?? name != name
+      let otherName = other.clusterName, otherName != name
     else { return nil }
     return Cause(
       kind: .pacemakerOfOtherCluster,

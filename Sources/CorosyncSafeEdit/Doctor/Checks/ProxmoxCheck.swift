@@ -10,13 +10,14 @@ enum ProxmoxCheck: MachineCheck {
     let start: ShellCommand =
       isService ? "systemctl start pve-cluster" : state.manager.start("pmxcfs")
     if proxmox.isDead ?? false {
+      let restart: ShellCommand =
+        if isService {
+          "systemctl restart pve-cluster"
+        } else {
+          "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
+        }
       return .problem(
-        .pmxcfsDead, "pmxcfs gives no answer, and nothing can use /etc/pve",
-        commands: [
-          isService
-            ? "systemctl restart pve-cluster"
-            : "kill -KILL $(cat /run/pve-cluster.pid); umount -l /etc/pve && \(start)"
-        ])
+        .pmxcfsDead, "pmxcfs gives no answer, and nothing can use /etc/pve", commands: [restart])
     }
     if !proxmox.isMounted {
       return .problem(

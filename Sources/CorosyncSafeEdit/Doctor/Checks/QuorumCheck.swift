@@ -32,8 +32,11 @@ enum QuorumCheck: MachineCheck {
     let rescue = WayToRegainQuorum(
       votes: quorum.votes, uncastVotes: quorum.device == "cast" ? 0 : device)
     let preparation =
-      rescue.isBlockedByDevice(isWaiting: false)
-      ? "on each node that is left: \(WayToRegainQuorum.silencingDevice); then: " : ""
+      if rescue.isBlockedByDevice(isWaiting: false) {
+        "on each node that is left: \(WayToRegainQuorum.silencingDevice); then: "
+      } else {
+        ""
+      }
     return .problem(
       .notQuorate, "the cluster has \(votes)\(ending)",
       advice: reunion
@@ -41,17 +44,20 @@ enum QuorumCheck: MachineCheck {
   }
 
   private static func missingProvider(_ machine: MachineCheckInput) -> Cause {
-    let (name, written) = ("corosync_votequorum", machine.configuration?.quorum.provider?.value)
+    let name = "corosync_votequorum"
+    let written = machine.configuration?.quorum.provider?.value
     let problem =
-      written == nil
-      ? "the file has no quorum provider, or misspells \"quorum\" or \"provider\""
-      : "corosync was started without a quorum provider"
+      if written == nil {
+        "the file has no quorum provider, or misspells \"quorum\" or \"provider\""
+      } else {
+        "corosync was started without a quorum provider"
+      }
     let setting = machine.report.line("corosync-edit set quorum.provider \(name)")
+    let preparation = written == name ? "" : "type \"\(setting)\", then "
     return Cause(
       kind: .noQuorumProvider,
       message: "\(problem), so any part of the cluster acts alone, and Pacemaker does not start",
-      advice: (written == name ? "" : "type \"\(setting)\", then ")
-        + "restart corosync on all nodes")
+      advice: preparation + "restart corosync on all nodes")
   }
 }
 
@@ -59,9 +65,11 @@ extension MachineCheckInput {
   /// True if the machine of a node that is not a member has answered, or is heard on a link.
   fileprivate var isAnsweredByAbsentNode: Bool {
     guard let members = report.cluster?.members else { return false }
-    return others.contains { $0.report.cluster.map { members.contains($0.node) } != true }
-      || state?.watch?.paths.contains {
-        !members.contains($0.peer) && ($0.isHeard || $0.isAnswered)
-      } == true
+    let hasReportOfAbsentNode = others.contains { other in
+      guard let cluster = other.report.cluster else { return true }
+      return !members.contains(cluster.node)
+    }
+    let pathsToAbsentNodes = state?.watch?.paths.filter { !members.contains($0.peer) } ?? []
+    return hasReportOfAbsentNode || pathsToAbsentNodes.contains { $0.isHeard || $0.isAnswered }
   }
 }

@@ -36,9 +36,12 @@ struct Incident: Sendable {
   let missingNode: UInt32?
 
   init(_ reader: IncidentAnalyzer) {
-    (signs, missingNode) = (reader.signs, reader.missingNode)
+    signs = reader.signs
+    missingNode = reader.missingNode
     let first = reader.origin
-    (origin, time, message) = (first.origin, first.time, first.message)
+    origin = first.origin
+    time = first.time
+    message = first.message
     node = first.node.flatMap { reader.names[$0] }
     end = signs.last?.time ?? first.time
     results = reader.results.filter { $0.text != first.message }

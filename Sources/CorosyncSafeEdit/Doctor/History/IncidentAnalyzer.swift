@@ -28,7 +28,10 @@ struct IncidentAnalyzer {
   init(
     signs: [Entry], entries: [Entry], names: [UInt32: String], asked: Set<UInt32>, idle: Set<UInt32>
   ) {
-    (self.signs, self.names, self.asked, self.idle) = (signs, names, asked, idle)
+    self.signs = signs
+    self.names = names
+    self.asked = asked
+    self.idle = idle
     let start = signs.first?.time ?? 0
     self.start = start
     later = Array(
@@ -174,7 +177,11 @@ struct IncidentAnalyzer {
     let hub: UInt32? = if case .node(let id) = scope { id } else { nil }
     let numbers = Set(downs.compactMap(\.event.link)).sorted().map { "\($0)" }
     let link =
-      numbers.isEmpty ? "the link" : (numbers.count == 1 ? "link " : "links ") + list(numbers)
+      switch numbers.count {
+      case 0: "the link"
+      case 1: "link \(list(numbers))"
+      default: "links \(list(numbers))"
+      }
     let place: String? =
       switch scope {
       case .node(let id): "\(link) of \(name(id))"

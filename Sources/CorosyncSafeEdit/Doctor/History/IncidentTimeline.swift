@@ -39,7 +39,8 @@ struct IncidentTimeline {
     for entry in entries {
       let path = [entry.node] + entry.event.nodes + [UInt32(entry.event.link ?? 0)]
       if entry.kind == .linkUp, down.remove(path) != nil, down.isEmpty {
-        (hasRecovered, last) = (true, entry.time)
+        hasRecovered = true
+        last = entry.time
       }
       guard let role = entry.kind.role else { continue }
       // A watchdog or a fence device acts about a minute after the loss of a node.
@@ -47,7 +48,8 @@ struct IncidentTimeline {
       let isNew = role == .onset && hasRecovered && entry.time - last > 1
       if isNew || entry.time - last > patience {
         groups.append([])
-        (down, hasRecovered) = ([], false)
+        down = []
+        hasRecovered = false
       }
       if entry.kind == .linkDown {
         down.insert(path)

@@ -21,30 +21,40 @@ package struct PastIncidentsReport: Sendable, Encodable {
     }
     // What somebody did on purpose comes after what went wrong.
     let ordered = kinds.filter { !$0[0].isIntended } + kinds.filter { $0[0].isIntended }
-    let told = ordered.prefix(Self.limit).flatMap { same -> [String] in
-      let last = LocalDateTime(seconds: same[same.count - 1].time)
-      return [same[0].headline]
-        + same[0].results.prefix(8).map {
-          "  \(LocalDateTime(seconds: $0.time).timeOfDay) \($0.text)"
-        }
-        + (same.count > 1 ? ["  this happened \(same.count) times, last at \(last)"] : [])
+    var lines: [String] = []
+    for same in ordered.prefix(Self.limit) {
+      lines.append(same[0].headline)
+      for result in same[0].results.prefix(8) {
+        lines.append("  \(LocalDateTime(seconds: result.time).timeOfDay) \(result.text)")
+      }
+      if same.count > 1 {
+        let last = LocalDateTime(seconds: same[same.count - 1].time)
+        lines.append("  this happened \(same.count) times, last at \(last)")
+      }
+    }
+    if lines.isEmpty {
+      let logs = gaps.isEmpty ? "the logs" : "the logs that were read"
+      lines.append("\(logs) show no trouble since \(since)")
     }
     let rest = ordered.dropFirst(Self.limit).joined().count
-    let nothing = "the logs \(gaps.isEmpty ? "" : "that were read ")show no trouble since \(since)"
-    return (told.isEmpty ? [nothing] : told)
-      + (rest > 0 ? ["and \(counted(rest, "more incident")); --format json has all"] : [])
-      + gaps.map { "note: \($0)" }
+    if rest > 0 { lines.append("and \(counted(rest, "more incident")); --format json has all") }
+    return lines + gaps.map { "note: \($0)" }
   }
 
   /// A note about the links and members that were lost against everybody's will; nil if none were.
   var note: Cause? {
     let losses = incidents.filter { $0.isLoss && !$0.isIntended }
     guard let last = losses.last else { return nil }
+    let time = LocalDateTime(seconds: last.time).timeOfDay
+    let when =
+      if losses.count == 1 {
+        "once in the last hour, at \(time)"
+      } else {
+        "\(losses.count) times in the last hour, last at \(time)"
+      }
     return Cause(
       kind: .pastLoss,
-      message:
-        "links or members were lost \(losses.count == 1 ? "once" : "\(losses.count) times") in the last "
-        + "hour\(losses.count == 1 ? "," : ", last") at \(LocalDateTime(seconds: last.time).timeOfDay): \(last.message)",
+      message: "links or members were lost \(when): \(last.message)",
       advice: "to see more: \(here: "corosync-edit doctor --since 1h")", isNote: true)
   }
 

@@ -68,10 +68,10 @@ struct LinkFault {
   ) -> Kind? {
     let samples = pair.samples
     let trustsPings = ![pair.first, pair.second].contains(where: \.packetFilter.limitsPings)
-    let isSlow = samples.contains { $0.latency ?? 0 > picture.latencyLimit }
+    let isSlow = samples.contains { ($0.latency ?? 0) > picture.latencyLimit }
     if isSlow, samples.contains(where: { $0.traffic >= busyTraffic }) { return .full }
     let scattered = samples.filter { trustsPings && $0.scatteredLoss != nil }
-    if scattered.contains(where: { $0.echo?.gaps ?? 0 >= 5 }) { return .loss }
+    if scattered.contains(where: { ($0.echo?.gaps ?? 0) >= 5 }) { return .loss }
     if picture.flaps(between: pair.ids, on: link) >= 2 {
       // A link also goes down if only corosync's own packets get lost now and then.
       let isSteady = samples.allSatisfy { $0.echo?.lost == 0 }

@@ -84,7 +84,7 @@ struct LinkFaultText {
 
   /// The senders and the receivers, if packets get lost only in this direction.
   private var oneWay: (from: [UInt32], to: [UInt32])? {
-    let sides: ([UInt32], [UInt32])
+    let sides: (near: [UInt32], far: [UInt32])
     switch fault.scope {
     case .node(let id): sides = ([id], ends.map(\.id).filter { $0 != id })
     case .between(let near, let far): sides = (near, far)
@@ -94,17 +94,18 @@ struct LinkFaultText {
     func deliveries(from ids: [UInt32]) -> [Bool?] {
       fault.pairs.flatMap { pair in pair.ids.intersection(ids).map(pair.delivers) }
     }
-    return [sides, (sides.1, sides.0)].first { from, to in
+    let directions = [(from: sides.near, to: sides.far), (from: sides.far, to: sides.near)]
+    return directions.first { from, to in
       !deliveries(from: from).contains(true) && deliveries(from: to).contains(true)
     }
   }
 
   private var cutMessage: String {
     switch (fault.scope, oneWay) {
-    case (.node(let id), let way?):
-      return way.from == [id]
-        ? "nothing that \(hubName) sends on \(linkText) arrives, though it hears the other nodes"
-        : "\(hubName) receives nothing on \(linkText), though the other nodes hear it"
+    case (.node(let id), let way?) where way.from == [id]:
+      return "nothing that \(hubName) sends on \(linkText) arrives, though it hears the other nodes"
+    case (.node, .some):
+      return "\(hubName) receives nothing on \(linkText), though the other nodes hear it"
     case (.node, nil): return "\(hubName) reaches no other node on \(linkText)"
     case (.between, let way?):
       return
@@ -142,8 +143,8 @@ struct LinkFaultText {
         }
       }
     }
-    return partsToCheck
-      + (hub?.packetFilter.drops == true ? "; its firewall drops packets, too" : "")
+    guard hub?.packetFilter.drops == true else { return partsToCheck }
+    return partsToCheck + "; its firewall drops packets, too"
   }
 
   private var blockedPort: Cause {
@@ -164,19 +165,22 @@ struct LinkFaultText {
       naming.isEmpty ? candidates.filter { $0.firewall != nil || $0.packetFilter.drops } : naming
     let numbers = list(ports.map { "\($0)" })
     let single = walled.count == 1 ? walled.first : nil
-    let elsewhere =
-      candidates.allSatisfy { $0.watch != nil }
-      ? "no rule of a node's firewall was found: look for a filter on the way"
-      : "open it in the firewalls; \"nft list ruleset\" shows their rules"
+    let advice =
+      if !walled.isEmpty {
+        "open it in the firewall of \(list(walled.map(\.name))); \"nft list ruleset\" shows its rules"
+      } else if candidates.allSatisfy({ $0.watch != nil }) {
+        "no rule of a node's firewall was found: look for a filter on the way"
+      } else {
+        "open it in the firewalls; \"nft list ruleset\" shows their rules"
+      }
+    let portsAre = ports.count == 1 ? "UDP port \(numbers) is" : "UDP ports \(numbers) are"
+    var place: String?
+    if let single, single.firewall != nil, !single.isHere || hub == nil { place = single.label }
     return Cause(
       kind: .portFiltered,
-      message: (ports.count == 1 ? "UDP port \(numbers) is" : "UDP ports \(numbers) are")
-        + " blocked \(way), while other packets pass",
+      message: "\(portsAre) blocked \(way), while other packets pass",
       commands: single?.firewall.map { ports.flatMap($0.opening) } ?? [],
-      advice: walled.isEmpty
-        ? elsewhere
-        : "open it in the firewall of \(list(walled.map(\.name))); \"nft list ruleset\" shows its rules",
-      place: single.flatMap { $0.firewall == nil || $0.isHere && hub != nil ? nil : $0.label })
+      advice: advice, place: place)
   }
 
   // MARK: Packets pass badly
@@ -218,9 +222,8 @@ struct LinkFaultText {
 
   private var bigFrames: Cause {
     let echoes = samples.compactMap(\.echo).filter { $0.lostSize != nil }
-    let (lost, passed) = (
-      echoes.compactMap(\.lostSize).min() ?? 0, echoes.map(\.passedSize).min() ?? 0
-    )
+    let lost = echoes.compactMap(\.lostSize).min() ?? 0
+    let passed = echoes.map(\.passedSize).min() ?? 0
     return Cause(
       kind: .bigFramesLost,
       message:

@@ -59,12 +59,19 @@ struct NetworkDiagnosis {
       other.interfaces.contains { $0.hardwareAddress.map(devices.contains) == true }
     }
     let hardware = list(devices.sorted().map { escaped($0) })
+    let owner = node.isHere ? "this machine" : node.name
+    let evidence =
+      if let holder {
+        "\(holder.name) has it too"
+      } else if own.isEmpty {
+        "\(hardware) answer"
+      } else {
+        "\(hardware) answers too"
+      }
     return Cause(
       kind: .addressTaken,
       message: "two devices have \(escaped(address ?? "")), the address of "
-        + "\(node.isHere ? "this machine" : node.name) on link \(path.link): "
-        + (holder.map { "\($0.name) has it too" }
-          ?? "\(hardware) \(own.isEmpty ? "answer" : "answers too")"),
+        + "\(owner) on link \(path.link): \(evidence)",
       advice: "give the other device another address")
   }
 
@@ -74,13 +81,16 @@ struct NetworkDiagnosis {
     guard let last = pauses.min(by: { $0.age < $1.age }), last.age < (pauses.count > 1 ? 120 : 30)
     else { return nil }
     let longest = secondsText(pauses.map(\.seconds).max() ?? 0)
+    let subject = node.isHere ? "this machine" : node.name
+    let when =
+      if pauses.count > 1 {
+        "\(pauses.count) times in the last 10 minutes, for up to \(longest)"
+      } else {
+        "for \(longest), until \(secondsText(last.age)) ago"
+      }
     return Cause(
       kind: .nodePaused,
-      message:
-        "\(node.isHere ? "this machine" : node.name) is paused or starved: corosync did not run "
-        + (pauses.count > 1
-          ? "\(pauses.count) times in the last 10 minutes, for up to \(longest)"
-          : "for \(longest), until \(secondsText(last.age)) ago"),
+      message: "\(subject) is paused or starved: corosync did not run \(when)",
       advice: "look for a backup, snapshot or migration of the machine, for swapping, and for a "
         + "limit on its processor")
   }
@@ -117,9 +127,9 @@ struct NetworkDiagnosis {
       switch refusal {
       case .noRoute: "it has no route to them: check \"ip addr\" and \"ip route\""
       case .firewall: "its firewall drops the packets: \"nft list ruleset\" shows the rules"
-      case nil:
-        "unless they are all off, check its card, cable, switch port and VLAN"
-          + (own.packetFilter.drops ? ", and its firewall" : "")
+      case nil where own.packetFilter.drops:
+        "unless they are all off, check its card, cable, switch port and VLAN, and its firewall"
+      case nil: "unless they are all off, check its card, cable, switch port and VLAN"
       }
     let cause = Cause(
       kind: .networkCut,
@@ -135,7 +145,8 @@ struct NetworkDiagnosis {
     let watches = picture.nodes.compactMap(\.watch)
     let count = watches.map(\.retransmits).reduce(0, +)
     let incident = picture.incidents.last { $0.isOfNetwork && picture.now - $0.end < 20 }
-    guard count >= 5 || count > 0 && incident?.retransmits ?? 0 >= 10 else { return nil }
+    let isLogged = (incident?.retransmits ?? 0) >= 10
+    guard count >= 5 || (count > 0 && isLogged) else { return nil }
     let suspect = incident?.missingNode.flatMap(picture.node)
     return Cause(
       kind: .messagesLost,

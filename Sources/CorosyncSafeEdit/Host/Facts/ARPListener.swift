@@ -67,7 +67,7 @@ final class ARPListener {
     for _ in 0..<1000 {
       guard recv(socket, &packet, packet.count, 0) == packet.count else { return }
       let sender = IPAddress.v4(number(at: 14))
-      guard addresses.contains(sender), senders[sender]?.devices.count ?? 0 < 8 else { continue }
+      guard addresses.contains(sender), (senders[sender]?.devices.count ?? 0) < 8 else { continue }
       senders[sender, default: SenderStatistics()].devices.insert(
         hardwareAddressText(packet[8..<14]))
       if packet[7] == 1, number(at: 24) == own { senders[sender]?.questions += 1 }

@@ -116,12 +116,14 @@ final class ICMPPingProbe {
   private func send(size: Int) {
     guard pings.count < Int(UInt16.max) else { return }
     var packet = [UInt8](repeating: 0, count: size - (isIPv6 ? 40 : 20))
-    let (type, index) = (UInt16(isIPv6 ? 128 : 8) << 8, UInt16(pings.count))
+    let type = UInt16(isIPv6 ? 128 : 8) << 8
+    let index = UInt16(pings.count)
     // All other bytes are 0. For IPv6 the kernel replaces the checksum.
     var sum = UInt32(type) + UInt32(id) + UInt32(index)
     while sum > 0xFFFF { sum = sum & 0xFFFF + sum >> 16 }
     for (place, word) in [type, ~UInt16(sum), id, index].enumerated() {
-      (packet[2 * place], packet[2 * place + 1]) = (UInt8(word >> 8), UInt8(word & 0xFF))
+      packet[2 * place] = UInt8(word >> 8)
+      packet[2 * place + 1] = UInt8(word & 0xFF)
     }
     let time = LocalDateTime.now.seconds
     if Glibc.send(socket, packet, packet.count, 0) < 0 {

@@ -33,12 +33,14 @@ extension IPAddress {
     switch self {
     case .v4(let number):
       var address = sockaddr_in()
-      (address.sin_family, address.sin_port) = (sa_family_t(AF_INET), port.bigEndian)
+      address.sin_family = sa_family_t(AF_INET)
+      address.sin_port = port.bigEndian
       address.sin_addr.s_addr = number.bigEndian
       return pass(address)
     case .v6(let number):
       var address = sockaddr_in6()
-      (address.sin6_family, address.sin6_port) = (sa_family_t(AF_INET6), port.bigEndian)
+      address.sin6_family = sa_family_t(AF_INET6)
+      address.sin6_port = port.bigEndian
       withUnsafeMutableBytes(of: &address.sin6_addr) {
         $0.storeBytes(of: number.bigEndian, as: UInt128.self)
       }

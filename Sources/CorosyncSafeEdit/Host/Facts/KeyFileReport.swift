@@ -25,9 +25,13 @@ extension KeyFileReport {
     permissions = isThere ? status.st_mode & 0o777 : 0
     do {
       let bytes = try FileReader.read(path)
-      (checksum, size, fault) = (Checksum(bytes).text, bytes.count, nil)
+      checksum = Checksum(bytes).text
+      size = bytes.count
+      fault = nil
     } catch {
-      (checksum, size, fault) = (nil, 0, "\(error)")
+      checksum = nil
+      size = 0
+      fault = "\(error)"
     }
   }
 

@@ -22,7 +22,11 @@ enum ReachabilityProbe {
   /// Returns the addresses that answer within the limit; all are tested at the same time.
   static func answering(_ addresses: [IPAddress], within limit: Duration) -> Set<IPAddress> {
     let answers = answers(of: addresses.map { ($0, port) }, within: limit)
-    return Set(zip(addresses, answers).filter { $0.1 != .none }.map(\.0))
+    var answering: Set<IPAddress> = []
+    for (address, answer) in zip(addresses, answers) where answer != .none {
+      answering.insert(address)
+    }
+    return answering
   }
 
   /// Returns the results of connections to ports, in their order.
@@ -40,7 +44,12 @@ enum ReachabilityProbe {
         var error: Int32 = 0
         var size = socklen_t(MemoryLayout<Int32>.size)
         getsockopt(waiting[index].fd, SOL_SOCKET, SO_ERROR, &error, &size)
-        answers[index] = error == 0 ? .accepted : error == ECONNREFUSED ? .refused : .none
+        answers[index] =
+          switch error {
+          case 0: .accepted
+          case ECONNREFUSED: .refused
+          default: .none
+          }
         close(waiting[index].fd)
         waiting[index].fd = -1
         open.remove(index)

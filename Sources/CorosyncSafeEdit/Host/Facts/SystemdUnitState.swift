@@ -62,7 +62,8 @@ package struct SystemdUnitState: Codable, Sendable, Hashable {
       guard let id = values["Id"] else { continue }
       func number(_ name: Substring) -> Int { values[name].flatMap { Int($0) } ?? 0 }
       // Before the first start, no condition has been checked.
-      let isSkipped = values["ConditionResult"] == "no" && values["ConditionTimestamp"] ?? "" != ""
+      let wasChecked = values["ConditionTimestamp"]?.isEmpty == false
+      let isSkipped = wasChecked && values["ConditionResult"] == "no"
       let dependents = [values["RequiredBy"], values["BoundBy"], values["ConsistsOf"]]
         .flatMap { $0?.split(separator: " ") ?? [] }.map(name(ofUnit:))
       states[name(ofUnit: id[...])] = SystemdUnitState(

@@ -16,7 +16,9 @@ struct DaemonLogLine {
       line[place] == "[" && line[line.index(after: place)...].first?.isUppercase == true
     }
     guard let opening, let closing = line[opening...].firstIndex(of: "]") else {
-      (level, isOfLinks, text) = (nil, false, line)
+      level = nil
+      isOfLinks = false
+      text = line
       return
     }
     level = line[..<opening].split(separator: " ").last

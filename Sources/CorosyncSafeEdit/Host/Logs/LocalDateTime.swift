@@ -23,7 +23,8 @@ package struct LocalDateTime: Sendable, Hashable, Comparable, CustomStringConver
   package var timeOfDay: String { text("%H:%M:%S") }
 
   private var parts: tm {
-    var (time, parts) = (time_t(seconds), tm())
+    var time = time_t(seconds)
+    var parts = tm()
     localtime_r(&time, &parts)
     return parts
   }
@@ -77,7 +78,8 @@ extension LocalDateTime {
     }
     var parts = now.parts
     if (Int32(month), day &- 1) > (parts.tm_mon, parts.tm_mday) { parts.tm_year -= 1 }
-    (parts.tm_mon, parts.tm_mday) = (Int32(month), day)
+    parts.tm_mon = Int32(month)
+    parts.tm_mday = day
     self.init(day: parts, time: words[2])
   }
 
@@ -89,11 +91,11 @@ extension LocalDateTime {
     let text = text.replacing(" ago", with: "").drop { $0 == "-" }
     let digits = text.prefix(while: \.isNumber)
     let unit = text.dropFirst(digits.count).drop { $0 == " " }
-    let units = [
+    let units: [(name: String, seconds: Double)] = [
       ("seconds", 1.0), ("minutes", 60), ("hours", 3600), ("days", 86400), ("weeks", 604_800),
     ]
     guard let count = UInt32(digits), !unit.isEmpty else { return nil }
-    return units.first { $0.0.hasPrefix(unit) }.map { $0.1 * Double(count) }
+    return units.first { $0.name.hasPrefix(unit) }.map { $0.seconds * Double(count) }
   }
 
   /// Reads `2026-11-21`, with or without a time behind it.
@@ -101,7 +103,9 @@ extension LocalDateTime {
     let numbers = text.prefix(10).split(separator: "-").compactMap { UInt16($0) }.map { Int32($0) }
     guard numbers.count == 3, numbers[0] >= 1970, (1...12).contains(numbers[1]) else { return nil }
     var day = tm()
-    (day.tm_year, day.tm_mon, day.tm_mday) = (numbers[0] - 1900, numbers[1] - 1, numbers[2])
+    day.tm_year = numbers[0] - 1900
+    day.tm_mon = numbers[1] - 1
+    day.tm_mday = numbers[2]
     self.init(day: day, time: text.count > 10 ? text.dropFirst(11) : "0:0")
   }
 
@@ -113,9 +117,10 @@ extension LocalDateTime {
       let second = fields.count == 3 ? Double(fields[2]) : 0, (0..<61).contains(second)
     else { return nil }
     var parts = day
-    (parts.tm_hour, parts.tm_min, parts.tm_sec, parts.tm_isdst) = (
-      Int32(hour), Int32(minute), 0, -1
-    )
+    parts.tm_hour = Int32(hour)
+    parts.tm_min = Int32(minute)
+    parts.tm_sec = 0
+    parts.tm_isdst = -1
     self.init(seconds: Double(mktime(&parts)) + second)
   }
 }

@@ -80,7 +80,8 @@ extension LogEvent {
     switch kind {
     case .linkDown, .linkUp:
       guard let node = UInt32(line.word(after: "host: ")) else { return nil }
-      (nodes, link) = ([node], UInt8(line.word(after: " \(node) link: ")))
+      nodes = [node]
+      link = UInt8(line.word(after: " \(node) link: "))
     case .membersLeft, .membersJoined:
       nodes = line.text(after: sign.text).split(separator: " ").compactMap { UInt32($0) }
     case .peerStop: nodes = [UInt32(line.word(after: "Node "))].compactMap(\.self)

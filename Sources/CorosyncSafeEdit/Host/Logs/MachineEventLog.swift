@@ -31,14 +31,18 @@ extension MachineEventLog {
       ExternalProgram("journalctl", ["-q", "-n", "1"]).successfulRun()?.output.isEmpty == false
     let syslog = hasJournal ? [] : files(["/var/log/syslog", "/var/log/messages"], since: since)
     let system =
-      hasJournal
-      ? lines(of: ["journalctl"] + filter + programs.flatMap { ["-t", $0] }) : lines(in: syslog)
+      if hasJournal {
+        lines(of: ["journalctl"] + filter + programs.flatMap { ["-t", $0] })
+      } else {
+        lines(in: syslog)
+      }
     let path = settings.flatMap(DaemonLogReader.file)?.string
     let file = lines(in: files([path].compactMap(\.self), since: since))
     var log = MachineEventLog(system: system ?? [], file: file ?? [], since: since, now: .now)
     let usesSyslog = !["no", "off"].contains(settings?.toSyslog?.value)
-    log.hasCorosync =
-      path.map { access($0, R_OK) == 0 } == true || usesSyslog && (hasJournal || !syslog.isEmpty)
+    let canReadFile = path.map { access($0, R_OK) == 0 } ?? false
+    let hasSystemLog = hasJournal || !syslog.isEmpty
+    log.hasCorosync = canReadFile || (usesSyslog && hasSystemLog)
     if system == nil || file == nil { log.hasCorosync = false }
     let boot = ProcessStatus(of: 1).map { $0.startTime / .seconds(1) }
     if let boot, boot > since.seconds { log.add([LogEvent(time: boot, kind: .boot)]) }
@@ -52,7 +56,8 @@ extension MachineEventLog {
     }
     // corosync may write each line to both.
     let both = events(in: system.filter { $0.contains(" corosync[") }).map(\.time)
-    let (first, last) = (both.min() ?? .infinity, both.max() ?? .infinity)
+    let first = both.min() ?? .infinity
+    let last = both.max() ?? .infinity
     let own = events(in: file).filter { $0.time < first - 1 || $0.time > last + 1 }
     self.init(isCut: max(system.count, file.count) >= Self.limit.lines)
     add((events(in: system) + own).filter { $0.time + $0.amount >= since.seconds })
@@ -92,8 +97,9 @@ extension MachineEventLog {
   }
 
   private static func lines(in files: [String]) -> [String]? {
-    files.isEmpty
-      ? [] : lines(of: (isInstalled("gzip") ? ["gzip", "-cdf"] : ["cat"]) + ["--"] + files)
+    if files.isEmpty { return [] }
+    let reader = isInstalled("gzip") ? ["gzip", "-cdf"] : ["cat"]
+    return lines(of: reader + ["--"] + files)
   }
 
   /// Returns the last lines in the output of a command that may have an event; nil if it fails.

@@ -8,7 +8,8 @@ extension DLMState {
     let lockspaces = Self.lockspaces(in: files)
     if lockspaces.isEmpty { return nil }
     let options = files.variables(in: "/etc/sysconfig/dlm", "/etc/default/dlm")["DLM_CONTROLD_OPTS"]
-    let option = options?.firstMatch(of: /(?:^|\s)(?:-r|--protocol)[\s=]*(\w+)/).map { "\($0.1)" }
+    let match = options?.firstMatch(of: /(?:^|\s)(?:-r|--protocol)[\s=]*(?<name>\w+)/)
+    let option = match.map { String($0.name) }
     let configured: NetworkProtocol? =
       switch option ?? files.variables(in: Self.settingsPath)["protocol"] {
       case "tcp", "0": .tcp

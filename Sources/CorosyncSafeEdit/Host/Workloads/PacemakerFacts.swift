@@ -115,7 +115,9 @@ extension PacemakerFacts {
   /// Reads the content of `cib.xml`.
   init(isRunning: Bool, configuration: [UInt8]) {
     self.isRunning = isRunning
-    var (isHead, isAddress, addresses) = (true, false, [String]())
+    var isHead = true
+    var isAddress = false
+    var addresses: [String] = []
     for element in PacemakerXMLElement.all(in: configuration) {
       switch element.name {
       case "/nodes": isHead = false

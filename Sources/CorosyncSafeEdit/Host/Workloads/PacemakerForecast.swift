@@ -128,8 +128,9 @@ extension PacemakerForecast {
       $0.resource == instance.resource && $0.isPromoted == instance.isPromoted
     }.map { escaped($0.node) }
     let role = instance.isPromoted ? "promoted" : "active"
+    let places = nodes.isEmpty ? "no node" : list(nodes)
     return "\(escaped(instance.resource)) was \(role) on \(escaped(instance.node)), and would be "
-      + "\(role) on \(nodes.isEmpty ? "no node" : list(nodes))"
+      + "\(role) on \(places)"
   }
 
   /// Returns a clause for each resource that `usual` runs or promotes, and that this forecast has

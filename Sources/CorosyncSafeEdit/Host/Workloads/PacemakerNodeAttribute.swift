@@ -70,9 +70,10 @@ struct PacemakerNodeAttribute: Codable, Sendable, Hashable {
   /// The call that sets this transient attribute.
   var setter: PacemakerTool {
     // Unlike attrd_updater, crm_attribute looks up whether the node is a remote one.
-    let options = [
+    var options = [
       "--node", key.node, "--name", key.name, "--lifetime", "reboot", "--update", value,
     ]
-    return PacemakerTool("crm_attribute", options + (key.isUtilization ? ["--utilization"] : []))
+    if key.isUtilization { options.append("--utilization") }
+    return PacemakerTool("crm_attribute", options)
   }
 }

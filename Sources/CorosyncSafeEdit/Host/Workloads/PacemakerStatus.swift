@@ -82,10 +82,9 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   func isOnline(_ id: UInt32) -> Bool { nodes.contains { $0.id == id && $0.isOnline } }
 
   var description: String {
-    let facts =
-      (controller.map { ["DC: \(escaped($0))"] } ?? ["no DC"])
-      + nodes.filter(\.isUnclean).map { "unclean: \(escaped($0.name))" }
-      + (isInMaintenance ? ["maintenance mode"] : [])
+    var facts = [controller.map { "DC: \(escaped($0))" } ?? "no DC"]
+    facts += nodes.filter(\.isUnclean).map { "unclean: \(escaped($0.name))" }
+    if isInMaintenance { facts.append("maintenance mode") }
     return "Pacemaker (\(facts.joined(separator: ", ")))"
   }
 }

@@ -50,11 +50,14 @@ struct ProxmoxHAState {
     }
     let manager = read("/etc/pve/ha/manager_status", as: ManagerStatus.self)
     nodesOfResources = manager?.serviceStatus?.compactMapValues(\.node) ?? [:]
-    isArmed =
-      files.exists("/run/watchdog-mux.active")
-      || manager != nil && manager?.disarm?.state != "disarmed"
-        && files.names(in: "/etc/pve/nodes").contains {
-          read("/etc/pve/nodes/\($0)/lrm_status", as: LRMStatus.self)?.hasWatchdog == true
-        }
+    if files.exists("/run/watchdog-mux.active") {
+      isArmed = true
+    } else if let manager, manager.disarm?.state != "disarmed" {
+      isArmed = files.names(in: "/etc/pve/nodes").contains { node in
+        read("/etc/pve/nodes/\(node)/lrm_status", as: LRMStatus.self)?.hasWatchdog == true
+      }
+    } else {
+      isArmed = false
+    }
   }
 }

@@ -14,7 +14,7 @@ struct SBDSettings {
     let values = files.variables(in: "/etc/sysconfig/sbd", "/etc/default/sbd")
     let options = values["SBD_OPTS"] ?? ""
     hasDisk = values["SBD_DEVICE"]?.contains("/") == true || options.contains(/-d\s*\//)
-    let option = options.firstMatch(of: /(?:^|\s)-1\s*(\d+)/).map { "\($0.1)" }
+    let option = options.firstMatch(of: /(?:^|\s)-1\s*(?<seconds>\d+)/).map { String($0.seconds) }
     let timeout = option ?? values["SBD_WATCHDOG_TIMEOUT"] ?? ""
     let seconds = Self.seconds(in: timeout)
     if seconds == nil, !timeout.isEmpty, !hasDisk {
