@@ -200,16 +200,17 @@ private struct ConversionReport {
     let configuration = Configuration(new)
     let ports = configuration.links.map { String(configuration.port(of: $0)) }
     let key = configuration.totem.crypto.keyFile?.value ?? Configuration.usualKeyPath
-    let keys =
-      conversion.needsKey && configuration.totem.crypto.key == nil
-      ? [
-        "have one key of 128 bytes or more in \(redacted(key)) on every node (corosync-keygen makes "
-          + "one)"
-      ] : []
-    return [
-      "have corosync 3 on every node, and UDP \(ports.count == 1 ? "port" : "ports") "
+    let noun = ports.count == 1 ? "port" : "ports"
+    var preparations = [
+      "have corosync 3 on every node, and UDP \(noun) "
         + "\(ports.joined(separator: ", ")) open between all nodes"
-    ] + keys + [
+    ]
+    if conversion.needsKey, configuration.totem.crypto.key == nil {
+      preparations.append(
+        "have one key of 128 bytes or more in \(redacted(key)) on every node "
+          + "(corosync-keygen makes one)")
+    }
+    return preparations + [
       "stop the resources and Pacemaker, or what else uses corosync, on all nodes",
       "stop corosync on all nodes: nodes with the old transport and the new one don't see each other",
       "put the new file in place on every node, and check it with \"corosync -t\"",
@@ -230,9 +231,11 @@ private struct ConversionReport {
   var lines: [String] {
     if conversion.changes.isEmpty { return changeLines }
     let head =
-      wasForKnet
-      ? "the file already used knet, so the cluster need not be stopped; next steps:"
-      : "the cluster has to be stopped for this, in this order:"
+      if wasForKnet {
+        "the file already used knet, so the cluster need not be stopped; next steps:"
+      } else {
+        "the cluster has to be stopped for this, in this order:"
+      }
     return changeLines + [head] + SeriesText.numbered(steps)
   }
 }

@@ -108,7 +108,8 @@ struct CreateCommand: CommandWithConsole {
         try NewFileWriter.make(key, of: bytes, .ownerRead)
         made.append(key)
       }
-      if let path = output ?? (console.format == .text && !start ? "-" : nil) {
+      let defaultOutput = console.format == .text && !start ? "-" : nil
+      if let path = output ?? defaultOutput {
         try NewFileWriter.write(new.bytes, to: path, console)
         if path != "-" { made.append(path) }
       }
@@ -194,7 +195,8 @@ struct CreateCommand: CommandWithConsole {
       console.complain("\(finding.severity.rawValue): \(finding.message) [\(finding.rule)]")
     }
     // Two nodes of Proxmox VE can get their quorum device only when the cluster runs.
-    let accepted = force + (profile == .proxmox ? ["two-node-missing"] : [])
+    var accepted = force
+    if profile == .proxmox { accepted.append("two-node-missing") }
     let refused = findings.map(\.rule.rawValue).filter { !accepted.contains($0) }
     guard let first = refused.first else { return }
     console.complain(

@@ -102,8 +102,8 @@ struct DiffReport {
     case .meaning:
       let text = text
       let steps = text.steps
-      return refusals + text.risks + version + text.changes + nothingTaken + startFaults
-        + (steps.isEmpty ? text.advice : SeriesText.offer(steps))
+      let advice = steps.isEmpty ? text.advice : SeriesText.offer(steps)
+      return refusals + text.risks + version + text.changes + nothingTaken + startFaults + advice
     }
   }
 
@@ -115,14 +115,14 @@ struct DiffReport {
   }
 
   private var version: [String] {
-    let (before, after) = (plan.oldVersion, plan.newVersion)
+    let before = plan.oldVersion
+    let after = plan.newVersion
     let texts = [before, after].map(versionText)
     if before != after {
-      let isLower = before ?? 0 > after ?? 0
-      let rest =
-        (isLower ? "; it must rise" : "")
-        + (plan.items.isEmpty ? "; nothing else differs in meaning" : "")
-      return ["config_version: \(texts[0]) -> \(texts[1])\(rest)"]
+      var line = "config_version: \(texts[0]) -> \(texts[1])"
+      if (before ?? 0) > (after ?? 0) { line += "; it must rise" }
+      if plan.items.isEmpty { line += "; nothing else differs in meaning" }
+      return [line]
     }
     let place = after == nil ? "in neither file" : "\(texts[1]) in both files"
     return ["config_version: \(place); raise it, or nodes with the old file can join"]
@@ -134,8 +134,8 @@ struct DiffReport {
 
   /// A note that a refused reload also drops the changes that would take effect on their own.
   private var nothingTaken: [String] {
-    plan.isRefused && plan.items.count > 1
-      ? ["the reload is refused as a whole: none of these changes takes effect"] : []
+    guard plan.isRefused && plan.items.count > 1 else { return [] }
+    return ["the reload is refused as a whole: none of these changes takes effect"]
   }
 
   private var startFaults: [String] {

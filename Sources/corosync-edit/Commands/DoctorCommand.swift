@@ -63,13 +63,18 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
 extension DoctorReport {
   fileprivate var lines: [String] {
-    let subjects =
-      soundSubjects.isEmpty ? [] : ["no problem with: \(soundSubjects.joined(separator: ", "))"]
-    let present =
-      causes.isEmpty
-      ? ["nothing is wrong \(history == nil ? "" : "now ")on \(counted(machineCount, "machine"))"]
-      : causes.map(\.description)
-    return (history.map { $0.lines + [""] } ?? []) + present + notes.map(\.description) + subjects
+    var lines: [String] = []
+    if let history { lines += history.lines + [""] }
+    if causes.isEmpty {
+      let verdict = history == nil ? "nothing is wrong" : "nothing is wrong now"
+      lines.append("\(verdict) on \(counted(machineCount, "machine"))")
+    }
+    lines += causes.map(\.description)
+    lines += notes.map(\.description)
+    if !soundSubjects.isEmpty {
+      lines.append("no problem with: \(soundSubjects.joined(separator: ", "))")
+    }
+    return lines
   }
 }
 

@@ -33,12 +33,14 @@ struct ExplainCommand: CommandWithOutputOptions {
     if text == "-" { return try explainLog() }
     guard let explanation = Explanation(text, release: corosync ?? .newest) else {
       let nearest = Explanation.nearest(to: text).prefix(3).map { "\"\($0)\"" }
+      let hint =
+        if nearest.isEmpty {
+          "give the whole line of a log, or a path such as totem.token"
+        } else {
+          "did you mean \(CorosyncConf.list(nearest, "or"))?"
+        }
       throw CommandError(
-        .refused,
-        "\"\(redacted(text))\" is not a known rule, key or message"
-          + (nearest.isEmpty
-            ? "; give the whole line of a log, or a path such as totem.token"
-            : "; did you mean \(CorosyncConf.list(nearest, "or"))?"))
+        .refused, "\"\(redacted(text))\" is not a known rule, key or message; \(hint)")
     }
     switch explanation {
     case .rule(let rule): try console.print(rule, Self.blocks([rule.lines]))

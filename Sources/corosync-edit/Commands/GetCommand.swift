@@ -38,8 +38,11 @@ struct GetCommand: CommandWithOutputOptions {
       let json = values.map { found -> JSONObject in
         // A secret is null, not missing.
         let value: any Encodable =
-          isHidden(found)
-          ? ConfigurationTree.secret : String(decoding: found.value, as: UTF8.self)
+          if isHidden(found) {
+            ConfigurationTree.secret
+          } else {
+            String(decoding: found.value, as: UTF8.self)
+          }
         return ["path": name(of: found), "value": value]
       }
       try console.output(json: json)

@@ -48,7 +48,8 @@ struct HistoryCommand: CommandWithOutputOptions {
 extension ChangesOfOneCommand {
   /// The id of the first entry, the stage of the last one, and the versions before and after all.
   fileprivate var line: String {
-    let (begin, end) = (first.change, entries.last ?? first)
+    let begin = first.change
+    let end = entries.last ?? first
     let versions = [begin.oldVersion, end.change.newVersion]
       .map { versionText($0.flatMap { UInt64($0) }) }.joined(separator: " -> ")
     let user = begin.login.map { escaped($0) } ?? "uid \(begin.user)"

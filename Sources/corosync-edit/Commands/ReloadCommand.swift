@@ -35,7 +35,8 @@ struct ReloadCommand: CommandWithOutputOptions {
       throw CommandError(
         .daemon, "nothing to reload: \(workspace.reasonForNoCluster ?? "no cluster")")
     }
-    let (reasons, version) = (outcome.reasons, outcome.configuration.totem.configVersion?.value)
+    let reasons = outcome.reasons
+    let version = outcome.configuration.totem.configVersion?.value
     if console.format == .json {
       let members = outcome.state?.members.map { MemberJSON($0, in: outcome.configuration) }
       let json: JSONObject = [

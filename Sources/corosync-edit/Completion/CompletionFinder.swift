@@ -25,9 +25,10 @@ enum CompletionResponder {
     case .folders: lines = ["\tfolders"]
     case .choices(let choices):
       // Choices with control characters are left out, because nobody can type them.
-      lines = choices.filter { $0.text.hasPrefix(typed) && escaped($0.text) == $0.text }.map {
-        if part != nil { return String($0.text.dropFirst(kept)) }
-        return $0.summary.isEmpty ? $0.text : "\($0.text)\t\(escaped($0.summary))"
+      let matches = choices.filter { $0.text.hasPrefix(typed) && escaped($0.text) == $0.text }
+      lines = matches.map { choice in
+        if part != nil { return String(choice.text.dropFirst(kept)) }
+        return choice.summary.isEmpty ? choice.text : "\(choice.text)\t\(escaped(choice.summary))"
       }
     }
     StandardOutput.write(lines.flatMap { Array("\($0)\n".utf8) })

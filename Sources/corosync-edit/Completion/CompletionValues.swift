@@ -41,8 +41,11 @@ struct CompletionValues {
     case "path=value": assignments(typed)
     case "key=value":
       QuorumOption.allCases.map(\.rawValue).flatMap { option in
-        typed.contains("=")
-          ? values(of: "quorum.\(option)", "\(option)=") : [CompletionChoice(text: "\(option)=")]
+        if typed.contains("=") {
+          values(of: "quorum.\(option)", "\(option)=")
+        } else {
+          [CompletionChoice(text: "\(option)=")]
+        }
       }
     case "link=address": configuration.links.map { CompletionChoice(text: "\($0)=") }
     case _ where valueName.hasPrefix("node="):
@@ -67,9 +70,10 @@ struct CompletionValues {
 extension CompletionValues {
   /// The file; empty if it can't be read.
   private var configuration: Configuration {
-    let bytes =
-      isElsewhere
-      ? nil : try? Self.read { try FileReader.readConfiguration(file ?? LocalDaemonProcess.file()) }
+    if isElsewhere { return Configuration(Document([])) }
+    let bytes = try? Self.read {
+      try FileReader.readConfiguration(file ?? LocalDaemonProcess.file())
+    }
     return Configuration(Document(bytes ?? []))
   }
 
@@ -122,9 +126,11 @@ extension CompletionValues {
         let isSection = step.last == "."
         let path = try? ConfigurationPath(parsing: String(isSection ? step.dropLast() : step))
         let summary =
-          isSection
-          ? path.flatMap { Catalogue.section($0.names)?.summary }
-          : path.flatMap(Catalogue.key(at:))?.summary
+          if isSection {
+            path.flatMap { Catalogue.section($0.names)?.summary }
+          } else {
+            path.flatMap(Catalogue.key(at:))?.summary
+          }
         return CompletionChoice(text: String(step), summary: summary ?? "")
       }
   }

@@ -40,7 +40,8 @@ enum CommonSignalSetup {
   /// Ignores some signals during `work`.
   static func ignoring<Value>(_ numbers: [Int32], _ work: () throws -> Value) rethrows -> Value {
     let former = numbers.map { number in
-      var (ignoring, former) = (sigaction(), sigaction())
+      var ignoring = sigaction()
+      var former = sigaction()
       ignoring.__sigaction_handler.sa_handler = SIG_IGN
       sigaction(number, &ignoring, &former)
       return (number, former)

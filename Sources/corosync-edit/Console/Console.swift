@@ -126,7 +126,9 @@ struct Console {
 
   /// The code of the color for a line, chosen by its words; nil for none.
   private static func color(of line: String) -> Int? {
-    let (red, green, yellow) = (31, 32, 33)
+    let red = 31
+    let green = 32
+    let yellow = 33
     // A key such as token_warning is no warning.
     let words = line.prefix { $0 != "[" }.split(separator: " ")
     if line.hasPrefix("- ") || line.hasPrefix("critical: ") || words.contains("error:") {

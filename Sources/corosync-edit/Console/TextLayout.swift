@@ -55,8 +55,8 @@ struct WrappedLine {
       if !isTyped, quotes.isMultiple(of: 2), let end = word.last, "\";,)".contains(end) {
         isCommand = false
       }
-      isTyped =
-        isTyped || word == "type:" || (word.hasSuffix(":") && before.suffix(2) == ["type", "on"])
+      let namesMachine = word.hasSuffix(":") && before.suffix(2) == ["type", "on"]
+      if word == "type:" || namesMachine { isTyped = true }
       before.append(word)
     }
     return parts

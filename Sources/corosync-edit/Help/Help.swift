@@ -79,7 +79,9 @@ enum Help {
     let text = text.replacing(option) { $0.range == last ? " [<options>]" : "" }
     guard let start = text.firstRange(of: "\nOPTIONS:\n"), !text.contains("\nSUBCOMMANDS:\n")
     else { return text }
-    var (usual, rare, isRare) = ("", "", false)
+    var usual = ""
+    var rare = ""
+    var isRare = false
     var names = WrappedLinesBuilder(width: 79, start: "  ") { $0.count }
     for line in text[start.upperBound...].split(separator: "\n") {
       if line.hasPrefix("  -"), let name = line.firstMatch(of: /--[a-z-]+/)?.output {
@@ -90,7 +92,7 @@ enum Help {
     }
     let brief =
       " (\"corosync-edit help COMMAND\" explains them)\n\(names.lines.joined(separator: "\n"))"
-    return "\(text[..<start.upperBound])\(usual)\nRARELY NEEDED:"
-      + (arguments.first == "help" ? rare : brief)
+    let ending = arguments.first == "help" ? rare : brief
+    return "\(text[..<start.upperBound])\(usual)\nRARELY NEEDED:\(ending)"
   }
 }

@@ -30,7 +30,8 @@ enum UsageHint {
       guard let next = commands.first(where: { $0._commandName == word }) else {
         return "there is no command \"\(path)\(redacted(word))\"; \(hint(for: word, command, path))"
       }
-      (command, path) = (next, "\(path)\(word) ")
+      command = next
+      path += "\(word) "
     }
     let own = arguments.prefix { $0 != "--" }
     guard let option = own.first(where: ["--json", "--check"].contains) else {
@@ -44,9 +45,8 @@ enum UsageHint {
     -> String?
   {
     guard command.configuration.subcommands.isEmpty else {
-      return option == "--check"
-        ? check
-        : "write --format json after a command: corosync-edit status --format json"
+      if option == "--check" { return check }
+      return "write --format json after a command: corosync-edit status --format json"
     }
     let names = CommandArgument.all(of: command).filter(\.shouldDisplay).map(\.name)
     if option == "--json" { return names.contains("format") ? "write --format json" : nil }
@@ -68,9 +68,8 @@ enum UsageHint {
     var meant = inGroups.map { "\($0._commandName) \(word)" }
     if meant.isEmpty { meant = Catalogue.nearest(to: word, in: names(in: group)) }
     if meant.isEmpty, !path.isEmpty { meant = names(in: group) }
-    return meant.isEmpty
-      ? "to list all: corosync-edit --help"
-      : "did you mean \(list(meant.map { "\"\(path)\($0)\"" }, "or"))?"
+    if meant.isEmpty { return "to list all: corosync-edit --help" }
+    return "did you mean \(list(meant.map { "\"\(path)\($0)\"" }, "or"))?"
   }
 
   private static func names(in group: any ParsableCommand.Type) -> [String] {

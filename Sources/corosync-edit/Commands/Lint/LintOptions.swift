@@ -48,7 +48,9 @@ struct FindingFilterOptions: ParsableArguments {
     var settings = LintSettings()
     if !select.isEmpty { settings.selected = Set(names(select).map { RuleID(rawValue: $0) }) }
     if !ignore.isEmpty { settings.ignored = Set(names(ignore).map { RuleID(rawValue: $0) }) }
-    (settings.severity, settings.release, settings.profile) = (severity, target.corosync, profile)
+    settings.severity = severity
+    settings.release = target.corosync
+    settings.profile = profile
     settings.failsOn = failOn
     return settings
   }

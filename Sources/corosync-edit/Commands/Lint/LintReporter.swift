@@ -43,7 +43,8 @@ struct LintReporter {
   /// Only the first findings of each file are printed; the number of the others goes to the error
   /// output.
   private func printFindings(_ result: LintResult) throws {
-    let (all, unsearched) = (result.files, result.unsearched)
+    let all = result.files
+    let unsearched = result.unsearched
     let reports = all.map { $0.first(LintResult.shownLimit) }
     let findings = reports.lazy.flatMap(\.findings)
     switch format {
@@ -83,12 +84,14 @@ struct LintReporter {
     }
     let repairs = files.flatMap(\.applied)
     let changes = repairs.count { $0.changesMap }
-    let effect =
-      changes == 0
-      ? "" : "; \(changes) of them \(changes == 1 ? "changes" : "change") what the daemon loads"
-    console.note(
-      "\(counted(repairs.count, "repair")) \(isDiff ? "possible" : "made") in "
-        + counted(files.count { !$0.applied.isEmpty }, "file") + effect)
+    let state = isDiff ? "possible" : "made"
+    let repaired = counted(files.count { !$0.applied.isEmpty }, "file")
+    var text = "\(counted(repairs.count, "repair")) \(state) in \(repaired)"
+    if changes > 0 {
+      let verb = changes == 1 ? "changes" : "change"
+      text += "; \(changes) of them \(verb) what the daemon loads"
+    }
+    console.note(text)
   }
 
   /// The totals in one line: `2 errors, 1 warning in 2 of 5 files`.
@@ -98,17 +101,20 @@ struct LintReporter {
     let faulty = reports.count { !$0.findings.isEmpty }
     let unread = reports.count { $0.failure != nil }
     let files = counted(reports.count, "file")
-    let clean =
-      unread == reports.count
-      ? "no file was checked"
-      : "nothing found in \(unread == 0 ? "" : "\(reports.count - unread) of ")\(files)"
-    let text =
-      errors + warnings == 0
-      ? clean
-      : "\(counted(errors, "error")), \(counted(warnings, "warning")) in \(faulty) of \(files)"
+    var text =
+      if errors + warnings > 0 {
+        "\(counted(errors, "error")), \(counted(warnings, "warning")) in \(faulty) of \(files)"
+      } else if unread == reports.count {
+        "no file was checked"
+      } else if unread > 0 {
+        "nothing found in \(reports.count - unread) of \(files)"
+      } else {
+        "nothing found in \(files)"
+      }
     let known = reports.reduce(0) { $0 + $1.knownCount }
-    return text + (known == 0 ? "" : "; \(known) known from the baseline")
-      + (unread == 0 ? "" : "; \(unread) not read")
+    if known > 0 { text += "; \(known) known from the baseline" }
+    if unread > 0 { text += "; \(unread) not read" }
+    return text
   }
 
   /// The end of the summary: what was not checked, and what does not fail.

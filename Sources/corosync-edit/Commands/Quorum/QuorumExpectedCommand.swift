@@ -80,10 +80,8 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     }
     guard yes || isConfirmed(change.votes, risks) else {
       try console.printIfJSON(json("declined"))
-      throw CommandError(
-        .refused,
-        console.isInteractive
-          ? "nothing was changed" : "not confirmed; give --yes to set it without being asked")
+      if console.isInteractive { throw CommandError(.refused, "nothing was changed") }
+      throw CommandError(.refused, "not confirmed; give --yes to set it without being asked")
     }
     if yes, console.format == .text { console.note(risks.dropFirst().map { "note: \($0)" }) }
     switch try carryOut(change) {
@@ -95,9 +93,8 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
         "corosync refused \(counted(change.votes, "expected vote")); "
           + "\"corosync-edit quorum show\" tells what is there now")
     case .uncertain(let after):
-      let reason =
-        "corosync took the number, but after 10 seconds this node "
-        + (after == nil ? "still expects another one" : "has no quorum")
+      let symptom = after == nil ? "still expects another one" : "has no quorum"
+      let reason = "corosync took the number, but after 10 seconds this node \(symptom)"
       if console.format == .text { throw CommandError(.uncertain, reason) }
       try console.output(json: json("uncertain", [reason], after: after))
       throw ExitStatus.uncertain.code

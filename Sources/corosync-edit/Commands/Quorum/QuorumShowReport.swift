@@ -20,7 +20,9 @@ struct QuorumShowReport {
   ) {
     settings = QuorumSettings(configuration)
     warnings = configuration.quorumWarnings
-    (self.file, self.running, self.reason) = (file, running, running == nil ? reason : nil)
+    self.file = file
+    self.running = running
+    self.reason = running == nil ? reason : nil
   }
 
   var json: JSONObject {
@@ -45,14 +47,16 @@ struct QuorumShowReport {
     let list = nodes.shown.map { node in
       "  \(node.id)  \(LineWrapping.padded(escaped(node.label), to: width))  \(votes(node.votes))"
     }
-    let (count, options) = (settings.count, settings.optionsInEffect)
-    return ["file:    \(file)", "nodes:"] + list + nodes.rest.map { "  \($0)" }
-      + [
-        "votes:   \(count.votes), \(count.expectedVotes) expected, \(count.quorum) needed",
-        "options: \(options.isEmpty ? "none" : options.joined(separator: ", "))",
-      ] + (settings.device == nil ? [] : [QuorumOptionsText(settings).device])
-      + warnings.flatMap { "warning: \($0)".wrapped() }
-      + (running?.lines ?? ["running: unknown: \(reason ?? "no cluster")"])
+    let count = settings.count
+    let options = settings.optionsInEffect
+    var lines = ["file:    \(file)", "nodes:"] + list
+    lines += nodes.rest.map { "  \($0)" }
+    lines.append("votes:   \(count.votes), \(count.expectedVotes) expected, \(count.quorum) needed")
+    lines.append("options: \(options.isEmpty ? "none" : options.joined(separator: ", "))")
+    if settings.device != nil { lines.append(QuorumOptionsText(settings).device) }
+    lines += warnings.flatMap { "warning: \($0)".wrapped() }
+    lines += running?.lines ?? ["running: unknown: \(reason ?? "no cluster")"]
+    return lines
   }
 }
 
@@ -67,18 +71,18 @@ extension QuorumStatus {
 
   /// The quorum of this node and its votes, in words.
   var summary: String {
-    "\(isQuorate ? "quorate" : "NOT quorate"), \(totalVotes) of "
-      + "\(counted(highestExpectedVotes, "vote")), \(quorum) needed"
+    let state = isQuorate ? "quorate" : "NOT quorate"
+    return "\(state), \(totalVotes) of \(counted(highestExpectedVotes, "vote")), \(quorum) needed"
   }
 
   fileprivate var lines: [String] {
-    let states = deviceStates.isEmpty ? "not registered" : deviceStates.joined(separator: ", ")
-    return [
-      "running: \(summary)",
-      "  options: \(options.isEmpty ? "none" : options.joined(separator: ", "))",
-    ]
-      + (deviceName.map { ["  device \(escaped($0)), \(counted(deviceVotes, "vote")): \(states)"] }
-        ?? [])
+    let optionNames = options.isEmpty ? "none" : options.joined(separator: ", ")
+    var lines = ["running: \(summary)", "  options: \(optionNames)"]
+    if let deviceName {
+      let states = deviceStates.isEmpty ? "not registered" : deviceStates.joined(separator: ", ")
+      lines.append("  device \(escaped(deviceName)), \(counted(deviceVotes, "vote")): \(states)")
+    }
+    return lines
   }
 
   private var options: [String] {
@@ -96,7 +100,7 @@ extension QuorumStatus {
     ])
   }
 
-  private func names(_ names: [(Flags, String)]) -> [String] {
-    names.filter { flags.contains($0.0) }.map(\.1)
+  private func names(_ names: [(flag: Flags, name: String)]) -> [String] {
+    names.filter { flags.contains($0.flag) }.map(\.name)
   }
 }

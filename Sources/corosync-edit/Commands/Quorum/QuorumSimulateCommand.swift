@@ -86,7 +86,8 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     let effect = QuorumEffect(from: old.configuration, to: new.configuration)
     let before = QuorumSurvey(QuorumSettings(old.configuration))
     let after = QuorumSurvey(QuorumSettings(new.configuration))
-    let (known, found) = (old.configuration.quorumWarnings, new.configuration.quorumWarnings)
+    let known = old.configuration.quorumWarnings
+    let found = new.configuration.quorumWarnings
     let warnings = [effect.warning].compactMap(\.self) + found.filter { !known.contains($0) }
     let json: JSONObject = [
       "summary": effect.description, "quorateAfterReload": effect.isQuorateAfterReload,

@@ -9,7 +9,7 @@ extension ClusterStatus {
   func lines(_ limit: Int?, keptCopies: [UnfinishedEditCopy]) -> [String] {
     let totem = cluster.configuration.totem
     let crypto = totem.crypto
-    let head = [
+    var lines = [
       "file:      \(cluster.path)",
       "cluster:   \(totem.clusterName.map { redacted($0.value) } ?? "without a name")",
       "transport: \(redacted(transport)), cipher \(redacted(crypto.effectiveCipher)), "
@@ -17,43 +17,61 @@ extension ClusterStatus {
       "version:   \(versionText(totem.configVersion?.value)) in the file"
         + (running.map { ", \(versionText($0.state.loadedVersion)) running" } ?? ""),
     ]
+    if let running { lines += lists(running, limit) }
     let reports = ShortenedList((nodes ?? []).map(\.cells), limit: limit) { $0[2] }
-    let table = TextTable(rows: reports.shown).lines + reports.rest.map { "  \($0)" }
-    return head + (running.map { lists($0, limit) } ?? [])
-      + (reports.shown.isEmpty ? [] : ["as each node sees it:"] + table)
-      + (running.map(sums) ?? ["running:   unknown: \(cluster.reason ?? "no cluster")"])
-      + (joinCheck?.lines ?? [])
-      + keptCopies.flatMap(\.lines)
-      + (cluster.configuration.taskBeforeUpgrade.map { ["warning: \($0)"] } ?? [])
+    if !reports.shown.isEmpty {
+      lines.append("as each node sees it:")
+      lines += TextTable(rows: reports.shown).lines
+      lines += reports.rest.map { "  \($0)" }
+    }
+    if let running {
+      lines += sums(running)
+    } else {
+      lines.append("running:   unknown: \(cluster.reason ?? "no cluster")")
+    }
+    if let joinCheck { lines += joinCheck.lines }
+    lines += keptCopies.flatMap(\.lines)
+    if let task = cluster.configuration.taskBeforeUpgrade { lines.append("warning: \(task)") }
+    return lines
   }
 
   private func lists(_ running: RunningCluster, _ limit: Int?) -> [String] {
     let members = ShortenedList(running.members, limit: limit, kind: Self.state(of:))
     let links = ShortenedList(running.links, limit: limit, kind: \.status)
-    return ["members:"] + (members.shown.map(line) + members.rest).map { "  \($0)" }
-      + (links.shown.isEmpty ? [] : ["links from this node:"])
-      + (links.shown.map(\.line) + links.rest).map { "  \($0)" }
+    var lines = ["members:"]
+    lines += (members.shown.map(line) + members.rest).map { "  \($0)" }
+    if !links.shown.isEmpty { lines.append("links from this node:") }
+    lines += (links.shown.map(\.line) + links.rest).map { "  \($0)" }
+    return lines
   }
 
   private func sums(_ running: RunningCluster) -> [String] {
-    let doctorCommand = cluster.configuration.doctorCommand(for: running.state)
-    let quorum =
-      running.state.quorum.map {
-        "\($0.isQuorate ? "quorate" : "NOT quorate"), \($0.totalVotes) of "
-          + "\(counted($0.expectedVotes, "vote")), \($0.quorum) needed"
-      } ?? "no provider; every partition acts as quorate"
-    let vote = running.device.map { $0 == .cast ? "votes" : "does NOT vote" }
-    return ["quorum:    \(quorum)"] + (vote.map { ["device:    \($0) for this node"] } ?? [])
-      + (workloads.isEmpty ? [] : ["carries:   \(list(workloads))"])
-      + (restartNeeded.isEmpty
-        ? []
-        : [
-          "warning: the file waits for a restart of \(list(restartNeeded.map { escaped($0) })): "
-            + "\(here: "corosync-edit restart --if-needed")"
-        ])
-      + cluster.linksWithoutAddress.map {
-        "warning: no interface of this machine has its address on link \($0) in the file"
-      } + (doctorCommand.map { ["to find out what is wrong: \($0)"] } ?? [])
+    var lines: [String] = []
+    if let quorum = running.state.quorum {
+      let state = quorum.isQuorate ? "quorate" : "NOT quorate"
+      let votes = "\(quorum.totalVotes) of \(counted(quorum.expectedVotes, "vote"))"
+      lines.append("quorum:    \(state), \(votes), \(quorum.quorum) needed")
+    } else {
+      lines.append("quorum:    no provider; every partition acts as quorate")
+    }
+    if let device = running.device {
+      let vote = device == .cast ? "votes" : "does NOT vote"
+      lines.append("device:    \(vote) for this node")
+    }
+    if !workloads.isEmpty { lines.append("carries:   \(list(workloads))") }
+    if !restartNeeded.isEmpty {
+      lines.append(
+        "warning: the file waits for a restart of \(list(restartNeeded.map { escaped($0) })): "
+          + "\(here: "corosync-edit restart --if-needed")")
+    }
+    for link in cluster.linksWithoutAddress {
+      lines.append(
+        "warning: no interface of this machine has its address on link \(link) in the file")
+    }
+    if let command = cluster.configuration.doctorCommand(for: running.state) {
+      lines.append("to find out what is wrong: \(command)")
+    }
+    return lines
   }
 
   private static func state(of member: MemberJSON) -> String {
@@ -64,9 +82,10 @@ extension ClusterStatus {
   private func line(_ member: MemberJSON) -> String {
     let id = NodeID(rawValue: member.nodeid)
     let name = member.name ?? removedNames[id]
-    return "\(member.nodeid)  \(name.map { escaped($0) } ?? "-")  \(Self.state(of: member))"
-      + (cluster.configuration.node(id) != nil ? "" : ", no longer in the file")
-      + (id == cluster.state?.localNode ? " (this node)" : "")
+    var line = "\(member.nodeid)  \(name.map { escaped($0) } ?? "-")  \(Self.state(of: member))"
+    if cluster.configuration.node(id) == nil { line += ", no longer in the file" }
+    if id == cluster.state?.localNode { line += " (this node)" }
+    return line
   }
 }
 

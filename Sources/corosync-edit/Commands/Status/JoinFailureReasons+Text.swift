@@ -10,8 +10,10 @@ extension JoinFailureReasons {
   /// The commands that help, one line for each way; `node` is nil for this machine.
   func steps(on node: String?) -> [String] {
     let place = node.map { "on \(escaped($0))" } ?? "here"
-    return (commands.isEmpty ? [] : ["  \(place): \(ShellCommand(inOrder: commands))"])
-      + (node == nil ? [Self.moreChecks()] : [])
+    var lines: [String] = []
+    if !commands.isEmpty { lines.append("  \(place): \(ShellCommand(inOrder: commands))") }
+    if node == nil { lines.append(Self.moreChecks()) }
+    return lines
   }
 
   /// Returns the line with the command that makes more checks.

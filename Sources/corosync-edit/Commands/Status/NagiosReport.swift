@@ -6,15 +6,38 @@ import CorosyncSafeEdit
 /// This is one line with performance data. Source: the guidelines of the Monitoring Plugins
 /// project.
 struct NagiosReport {
+  /// The state of a service; the raw value is the exit code of the plugin.
+  private enum Level: Int32 {
+    case ok = 0
+    case warning = 1
+    case critical = 2
+
+    var word: String {
+      switch self {
+      case .ok: "OK"
+      case .warning: "WARNING"
+      case .critical: "CRITICAL"
+      }
+    }
+  }
+
   let line: String
 
   /// 0 for OK, 1 for WARNING, 2 for CRITICAL.
   let status: Int32
 
   init(_ result: VerifyReport) {
-    let (state, messages) = (result.running.state, result.problems.map(\.description))
-    let words = ["OK", "WARNING", "CRITICAL"]
-    status = messages.isEmpty ? 0 : result.isCritical ? 2 : 1
+    let state = result.running.state
+    let messages = result.problems.map(\.description)
+    let level: Level =
+      if messages.isEmpty {
+        .ok
+      } else if result.isCritical {
+        .critical
+      } else {
+        .warning
+      }
+    status = level.rawValue
     let shown = messages.prefix(4).joined(separator: "; ")
     let rest = messages.count > 4 ? "; and \(messages.count - 4) more" : ""
     let links = state.links
@@ -24,9 +47,8 @@ struct NagiosReport {
     }
     data.append("links=\(links.count(where: \.isConnected));;;0;\(links.count)")
     data.append("problems=\(messages.count);;;0")
-    line =
-      Self.line(words[Int(status)], messages.isEmpty ? result.summary : shown + rest)
-      + " | " + data.joined(separator: " ")
+    let text = messages.isEmpty ? result.summary : shown + rest
+    line = Self.line(level.word, text) + " | " + data.joined(separator: " ")
   }
 
   /// A line without performance data.

@@ -80,17 +80,20 @@ struct VerifyCommand: ReadOnlyCommand {
 extension VerifyReport {
   /// The steps that help against the problems, as text.
   fileprivate var steps: [String] {
-    problems.flatMap { $0.joinCheck?.steps(on: $0.node) ?? [] }
-      + (isForDoctor
-        ? [JoinFailureReasons.moreChecks(running.configuration.doctorCommand(for: running.state))]
-        : [])
+    var steps = problems.flatMap { $0.joinCheck?.steps(on: $0.node) ?? [] }
+    if isForDoctor {
+      let command = running.configuration.doctorCommand(for: running.state)
+      steps.append(JoinFailureReasons.moreChecks(command))
+    }
+    return steps
   }
 
   var summary: String {
     let names = list(notAsked.map { escaped($0.label) })
     let files = notAsked.count == 1 ? "its file" : "their files"
     let members = counted(running.state.joined.count, "member runs", "members run")
-    return "\(members) config_version \(running.verification.version)"
-      + (notAsked.isEmpty ? "" : "; \(names) could not be asked for \(files)")
+    var text = "\(members) config_version \(running.verification.version)"
+    if !notAsked.isEmpty { text += "; \(names) could not be asked for \(files)" }
+    return text
   }
 }

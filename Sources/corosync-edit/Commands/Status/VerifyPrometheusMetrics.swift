@@ -47,9 +47,9 @@ struct VerifyPrometheusMetrics {
       })
     add(
       "link_connected", "Whether the link from this node is connected.",
-      running.links.map {
-        let labels = ["link": "\($0.link)", "node": $0.name ?? "", "nodeid": "\($0.nodeid)"]
-        return (labels, $0.connected ? 1 : 0)
+      running.links.map { link in
+        let labels = ["link": "\(link.link)", "node": link.name ?? "", "nodeid": "\(link.nodeid)"]
+        return (labels, link.connected ? 1 : 0)
       })
     add(result.linkCounters, of: result.running.configuration)
   }
@@ -57,7 +57,8 @@ struct VerifyPrometheusMetrics {
   private mutating func add(_ counters: [LinkCounters], of configuration: Configuration) {
     func samples(_ value: (LinkCounters) -> UInt64?) -> [([String: String], UInt64)] {
       counters.compactMap { counters in
-        let (link, peer) = (counters.link.number, counters.link.peer)
+        let link = counters.link.number
+        let peer = counters.link.peer
         let name = configuration.node(peer)?.name?.value ?? ""
         return value(counters).map { (["link": "\(link)", "node": name, "nodeid": "\(peer)"], $0) }
       }
