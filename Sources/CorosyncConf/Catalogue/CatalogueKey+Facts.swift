@@ -116,7 +116,7 @@ extension CatalogueKey {
     case inert
   }
 
-  /// The place where a key is set.
+  /// The place where a key is set: the file, a client of the cmap, or the daemon.
   public enum Origin: Sendable, Hashable {
     /// The configuration file.
     case file

@@ -1,6 +1,8 @@
 /// A section that a corosync configuration can have.
 public struct CatalogueSection: Sendable, Hashable {
   /// The way in which the daemon combines several sections with the same path.
+  ///
+  /// For example, it merges or numbers them.
   public enum Repetition: Sendable, Hashable {
     /// The sections are merged; the last value of a key counts.
     case merged

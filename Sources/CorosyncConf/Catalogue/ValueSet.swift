@@ -1,4 +1,6 @@
 /// The values that make sense for a key, as far as a single value can be judged.
+///
+/// Examples are a range and a list of words.
 public indirect enum ValueSet: Sendable, Hashable {
   /// Any text, even an empty one.
   case anything

@@ -1,4 +1,4 @@
-/// The settings in the section `logging`.
+/// The settings in the section `logging`, as written and without defaults.
 ///
 /// Source: corosync.conf(5).
 public final class Logging: Sendable {

@@ -1,4 +1,6 @@
 /// A section `nodelist.node`: one machine of the cluster.
+///
+/// The values are as written, without defaults.
 public final class Node: Sendable {
   /// The most nodes that a cluster can have, since corosync has room for no more addresses on a
   /// link.

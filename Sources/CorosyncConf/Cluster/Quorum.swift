@@ -1,4 +1,4 @@
-/// The settings in the section `quorum`.
+/// The settings in the section `quorum`, as written and without defaults.
 ///
 /// Source: votequorum(5).
 public final class Quorum: Sendable {
@@ -144,6 +144,7 @@ public final class QuorumDeviceNet: Sendable {
 
 /// The section `quorum.device.heuristics`: commands that check the health of a node.
 ///
+/// The values are as written, without defaults.
 /// All values are text, as in the daemon; corosync-qdevice reads them when it starts. Source:
 /// corosync-qdevice(8).
 public final class Heuristics: Sendable {

@@ -108,6 +108,8 @@ public final class Totem: Sendable {
 }
 
 /// The encryption and authentication of the cluster's traffic, from the section `totem`.
+///
+/// The values of the keys are as written, without defaults.
 public final class Crypto: Sendable {
   /// `secauth` as written; only `on` turns on encryption and authentication.
   public let secauth: Sourced<String>?
@@ -162,6 +164,7 @@ public final class Crypto: Sendable {
 /// A section `totem.interface`: the settings of one link.
 ///
 /// The daemon merges several sections for the same link.
+/// The values are as written, without defaults.
 public final class Interface: Sendable {
   /// The number of the link.
   public let link: LinkNumber

@@ -43,7 +43,7 @@ public struct FormatDocument: EditOperation {
   }
 }
 
-/// The layout of a formatted file.
+/// The indentation that a formatted file gets.
 public struct Layout: Sendable, Hashable {
   /// The indentation of a line for each section around it.
   public enum Indentation: Sendable, Hashable {

@@ -68,7 +68,7 @@ struct DaemonValueParser: Sendable {
 ///
 /// The daemon asks libknet for them while it reads the file.
 public struct KnetLibrary: Sendable, Hashable {
-  /// The two lists of libraries.
+  /// One of knet's two lists of libraries: the crypto models or the compression models.
   public enum List: Sendable, Hashable {
     /// Libraries for encryption and for compression.
     case cryptoModels, compressionModels

@@ -3,7 +3,7 @@ public struct Hazard: Sendable, Hashable {
   /// The name of a kind of hazard, such as `link-address-changed`; `--force` accepts it.
   public typealias ID = RuleID
 
-  /// The reaction of the daemons to a change.
+  /// The reaction of the daemons to a change, such as refusing the reload.
   public enum Kind: String, Sendable, Hashable {
     /// The daemons refuse the reload, after they have deleted keys from their maps.
     case refusedByReload = "refused-by-reload"
@@ -64,6 +64,8 @@ extension Hazard.ID {
 }
 
 /// A check for one kind of danger in the replacement of a configuration by another.
+///
+/// Most are named for their id: `QuorumLostHazard` finds `quorum-lost`.
 public protocol HazardRule: Sendable {
   /// The names of the rule's hazards, such as `link-address-changed`; at least one.
   static var ids: [Hazard.ID] { get }

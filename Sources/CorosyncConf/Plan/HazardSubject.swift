@@ -139,7 +139,7 @@ public struct HostFacts: Sendable, Hashable {
   /// The host as a node of the cluster; nil if the host is no node, or if its node is unknown.
   public let machine: Machine?
 
-  /// A machine that is a node of the running cluster.
+  /// This machine as a node of the running cluster.
   public struct Machine: Sendable, Hashable {
     /// The id of the node.
     public let node: NodeID

@@ -1,4 +1,4 @@
-/// A danger for the cluster that comes from its quorum settings.
+/// A danger that the quorum settings of one file allow: split brain, or never having quorum.
 public enum QuorumDanger: Sendable, Hashable {
   /// Two parts of the cluster that don't see each other are quorate at the same time.
   case splitBrain(Split)

@@ -119,7 +119,7 @@ extension QuorumSettings {
 
 // MARK: Votes
 
-/// The votes that votequorum counts if all nodes and the device are present.
+/// The votes and the quorum that votequorum counts if all nodes and the device are present.
 public struct QuorumCount: Sendable, Hashable {
   /// The votes of the nodes and the device.
   public let votes: UInt32

@@ -1,5 +1,6 @@
 /// The quorum settings of a cluster, as votequorum and the quorum device read them.
 ///
+/// These are the values in effect, from the file and the defaults; no daemon is asked.
 /// They can also be made without a file, to try out a cluster. Source: the daemon's
 /// `votequorum_readconfig`, corosync-qdevice(8).
 public struct QuorumSettings: Sendable, Hashable {
@@ -77,6 +78,8 @@ public enum AutoTieBreaker: Sendable, Hashable {
 }
 
 /// A quorum device: the votes of a program outside of the cluster.
+///
+/// These are the values in effect, from the file and the defaults; no daemon is asked.
 public struct QuorumDeviceSettings: Sendable, Hashable {
   /// The algorithm by which corosync-qnetd gives its vote.
   public enum Algorithm: String, Sendable, Hashable, CaseIterable {
@@ -118,7 +121,7 @@ public struct QuorumDeviceSettings: Sendable, Hashable {
 
 /// Simple questions about a cluster with these settings.
 extension QuorumSettings {
-  /// The state of a cluster before a split.
+  /// The state of a simulated cluster before a split: running, or about to start cold.
   public enum History: Sendable, Hashable {
     /// All nodes ran and saw each other.
     case running

@@ -1,6 +1,6 @@
 public import CorosyncConf
 
-/// The repair of a file, in rounds until nothing is left to repair.
+/// The result of repairing a file, in rounds until nothing is left to repair.
 public struct FixRun: Sendable {
   /// A repair that was made.
   public struct Applied: Sendable, Hashable {

@@ -196,7 +196,7 @@ struct ConfigurationWithFindings {
   let isTemplate: Bool
 }
 
-/// The options for linting.
+/// The options of a ``Linter``.
 public struct LintOptions: Sendable {
   /// The rules whose findings are shown; nil for all.
   public var selected: Set<RuleID>?
@@ -237,7 +237,7 @@ public struct LintOptions: Sendable {
   }
 }
 
-/// The names of everything that linting can find.
+/// The ids of everything that linting can find.
 public enum LintRules {
   /// The name of findings about a suppression that suppresses nothing.
   public static let unusedSuppression: RuleID = "unused-suppression"

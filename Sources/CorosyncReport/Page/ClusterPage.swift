@@ -7,7 +7,7 @@ public import CorosyncConf
 /// follows the reader's choice of a light or a dark page, has no secrets, and escapes all text of
 /// the file.
 public struct ClusterPage: Sendable {
-  /// The effects of replacing the file by another one.
+  /// The predicted effects of replacing the file by another one.
   public struct Change: Sendable {
     /// The name of the new file, as it was given.
     public let file: String

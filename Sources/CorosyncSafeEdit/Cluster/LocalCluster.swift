@@ -4,6 +4,9 @@ public import CorosyncRuntime
 import CorosyncStore
 
 /// The cluster as the corosync of this machine sees it.
+///
+/// It implements protocols such as ``ClusterRuntime`` with `CorosyncDaemon`, the client of
+/// corosync's C libraries.
 public struct LocalCluster: ClusterRuntime, QuorumRuntime {
   private static let members = "runtime.members."
 

@@ -1,7 +1,7 @@
 public import CorosyncConf
 import CorosyncRuntime
 
-/// The result of checking that a cluster runs a configuration.
+/// The result of checking that a cluster runs a configuration: the differences between them.
 public struct Verification: Sendable, Hashable {
   /// A difference between the cluster and the configuration.
   public enum Failure: Sendable, Hashable {

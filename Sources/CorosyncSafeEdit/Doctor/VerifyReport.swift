@@ -3,6 +3,8 @@ import CorosyncStore
 import SystemPackage
 
 /// A comparison of all members with the file; encodes as the JSON of `corosync-edit verify`.
+///
+/// It has all that the command prints, including the ``RunningProof`` of this node.
 public struct VerifyReport: Sendable, Encodable {
   /// A reason why the cluster does not run the file.
   public struct Problem: Sendable, CustomStringConvertible {

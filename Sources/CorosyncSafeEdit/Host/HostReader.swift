@@ -4,6 +4,8 @@ import Glibc
 import SystemPackage
 
 /// A reader of the files and names on a machine that a daemon reads along with its configuration.
+///
+/// These are the key file, `uidgid.d`, users and host names.
 public struct HostReader: Sendable {
   /// The lookup of users and groups.
   public var users: UserLookup

@@ -3,6 +3,8 @@ import Glibc
 public import SystemPackage
 
 /// A protection that keeps a file from being replaced, even if files can be made beside it.
+///
+/// The file is immutable, append-only or a mount point.
 public enum FileProtection: Hashable, Sendable, CaseIterable {
   /// `chattr +i`: the file can't be changed, and neither can the names in a folder.
   case immutable

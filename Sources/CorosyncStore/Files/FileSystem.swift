@@ -205,6 +205,8 @@ public enum OpenPurpose: Hashable, Sendable {
 }
 
 /// An extended attribute that must survive the replacement of a file (xattr(7)).
+///
+/// It is the file's ACL or its SELinux label.
 public enum ExtendedAttribute: String, Hashable, Sendable, CaseIterable {
   /// The POSIX access control list.
   case accessControlList = "system.posix_acl_access"

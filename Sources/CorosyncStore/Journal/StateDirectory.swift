@@ -205,7 +205,7 @@ public final class WriteLock: Sendable {
   }
 }
 
-/// A program that holds a lock or makes a change.
+/// The process that holds a lock or makes a change: its id, command and machine.
 public struct ProcessFacts: Hashable, Sendable {
   /// The id of the process.
   public var id: Int32

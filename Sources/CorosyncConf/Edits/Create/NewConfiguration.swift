@@ -129,7 +129,7 @@ public struct NewConfiguration: Sendable, Hashable {
   }
 }
 
-/// A node that is not in any file yet.
+/// The values to write for a node that is not in any file yet.
 public struct NewNode: Sendable, Hashable {
   /// The host name of the node.
   public let name: String
@@ -174,7 +174,7 @@ struct NodeIDAllocator {
   }
 }
 
-/// Settings of a link that is not in any file yet.
+/// The settings to write for a link that is not in any file yet.
 public struct NewLink: Sendable, Hashable {
   /// The number of the link.
   public let number: LinkNumber

@@ -1,5 +1,6 @@
-/// Settings of a quorum device; nil leaves a setting as it is, or at the daemon's default in a new
-/// device.
+/// The settings to write for a quorum device.
+///
+/// Nil leaves a setting as it is, or at the daemon's default in a new device.
 public struct DeviceSettings: Sendable, Hashable {
   /// The name or address of the host that runs corosync-qnetd.
   public var host: String?
@@ -75,8 +76,9 @@ public enum DeviceEncryption: String, Sendable, Hashable, CaseIterable {
   case required
 }
 
-/// The settings for the commands whose results tell corosync-qnetd which nodes are healthy:
-/// `quorum.device.heuristics`.
+/// The settings to write to `quorum.device.heuristics`.
+///
+/// The results of its commands tell corosync-qnetd which nodes are healthy.
 public struct DeviceHeuristics: Sendable, Hashable {
   /// The occasions on which the commands run.
   public enum Mode: String, Sendable, Hashable, CaseIterable {

@@ -35,7 +35,7 @@ public struct SetLink: EditOperation {
   }
 }
 
-/// The settings of a link, as in a section `totem.interface`; nil leaves a setting as it is.
+/// The settings to write to a link's section `totem.interface`; nil leaves a setting as it is.
 public struct LinkSettings: Sendable, Hashable {
   /// `mcastport`: the UDP port.
   public var port: UInt16?

@@ -71,7 +71,7 @@ public struct MergeChanges: EditOperation {
 
 /// A key or section that the two sides of a merge changed in different ways.
 public struct MergeConflict: Sendable, Hashable {
-  /// The state of the key or section on one side.
+  /// The state in which one side of a merge has left the key or section.
   public enum Remains: Sendable, Hashable {
     /// The value of a key.
     case value(String)

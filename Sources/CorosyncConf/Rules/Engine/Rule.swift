@@ -1,4 +1,6 @@
 /// A check for one kind of fault in a configuration.
+///
+/// Most are named for their id: `TwoNodeMissingRule` finds `two-node-missing`.
 public protocol Rule: Sendable {
   /// The names of the rule's findings, such as `duplicate-node-id`; at least one.
   ///
