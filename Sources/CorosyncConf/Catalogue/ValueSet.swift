@@ -1,4 +1,6 @@
 /// The values that make sense for a key, as far as a single value can be judged.
+///
+/// Examples are a range and a list of words.
 public indirect enum ValueSet: Sendable, Hashable {
   /// Any text, even an empty one.
   case anything
@@ -50,8 +52,11 @@ public indirect enum ValueSet: Sendable, Hashable {
       ParsedCInteger(anyBase: text.utf8).map { $0.isWithin(min, max) } ?? false
     case .fraction: Double(text) != nil
     case .words(let words, let ignoringCase):
-      ignoringCase
-        ? words.contains { $0.lowercased() == text.lowercased() } : words.contains(text)
+      if ignoringCase {
+        words.contains { $0.lowercased() == text.lowercased() }
+      } else {
+        words.contains(text)
+      }
     case .nodeIDs: Self.areNodeIDs(text)
     case .hardwareAddress: Self.isHardwareAddress(text)
     case .path, .command, .address, .multicastAddress, .networkAddress, .user, .group:

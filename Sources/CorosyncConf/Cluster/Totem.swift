@@ -108,6 +108,8 @@ public final class Totem: Sendable {
 }
 
 /// The encryption and authentication of the cluster's traffic, from the section `totem`.
+///
+/// The values of the keys are as written, without defaults.
 public final class Crypto: Sendable {
   /// `secauth` as written; only `on` turns on encryption and authentication.
   public let secauth: Sourced<String>?
@@ -162,6 +164,7 @@ public final class Crypto: Sendable {
 /// A section `totem.interface`: the settings of one link.
 ///
 /// The daemon merges several sections for the same link.
+/// The values are as written, without defaults.
 public final class Interface: Sendable {
   /// The number of the link.
   public let link: LinkNumber
@@ -225,13 +228,13 @@ public final class Interface: Sendable {
     pongCount = keys["knet_pong_count"].uint32
     transport = keys["knet_transport"].text
     let ofMembers = "\(prefix)member."
-    var numbered: [(Int, Sourced<String>)] = []
+    var numbered: [(number: Int, address: Sourced<String>)] = []
     for entry in keys.entries where entry.key.hasPrefix(ofMembers) {
       guard let number = Int(entry.key.description.split(separator: ".").last ?? "") else {
         continue
       }
       numbered.append((number, Sourced(entry.value.text, range: entry.origin.range)))
     }
-    members = numbered.sorted { $0.0 < $1.0 }.map(\.1)
+    members = numbered.sorted { $0.number < $1.number }.map(\.address)
   }
 }

@@ -68,7 +68,7 @@ struct DaemonValueParser: Sendable {
 ///
 /// The daemon asks libknet for them while it reads the file.
 public struct KnetLibrary: Sendable, Hashable {
-  /// The two lists of libraries.
+  /// One of knet's two lists of libraries: the crypto models or the compression models.
   public enum List: Sendable, Hashable {
     /// Libraries for encryption and for compression.
     case cryptoModels, compressionModels
@@ -215,8 +215,11 @@ public enum Refusal: Sendable, Hashable {
     guard let syntax = document.problems.first else { return values.first.map { .value($0) } }
     guard let value = values.first else { return .syntax(syntax, source) }
     let readsFirst =
-      syntax.kind == .missingClose
-      ? syntax.daemonLine < value.daemonLine : syntax.daemonLine <= value.daemonLine
+      if syntax.kind == .missingClose {
+        syntax.daemonLine < value.daemonLine
+      } else {
+        syntax.daemonLine <= value.daemonLine
+      }
     return readsFirst ? .syntax(syntax, source) : .value(value)
   }
 }

@@ -139,7 +139,7 @@ public struct HostFacts: Sendable, Hashable {
   /// The host as a node of the cluster; nil if the host is no node, or if its node is unknown.
   public let machine: Machine?
 
-  /// A machine that is a node of the running cluster.
+  /// This machine as a node of the running cluster.
   public struct Machine: Sendable, Hashable {
     /// The id of the node.
     public let node: NodeID
@@ -198,7 +198,8 @@ struct ConnectionsLostByChange {
   private(set) var remaining: Set<LinkNumber> = []
 
   init(_ subject: HazardSubject) {
-    let (before, after) = (subject.old.nodesByID, subject.new.nodesByID)
+    let before = subject.old.nodesByID
+    let after = subject.new.nodesByID
     guard let cluster = subject.cluster, let own = after[cluster.localNode] else { return }
     for (id, connected) in cluster.connectedLinks where before[id] != nil {
       guard let node = after[id] else { continue }

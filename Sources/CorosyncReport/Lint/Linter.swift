@@ -51,7 +51,8 @@ public struct Linter: Sendable {
   /// Returns the report about a file.
   public func lint(_ source: LintSource) -> FileReport {
     let checked = check(source)
-    let (document, secrets) = (checked.configuration.document, checked.configuration.secrets)
+    let document = checked.configuration.document
+    let secrets = checked.configuration.secrets
     let findings = checked.findings.map {
       LintFinding(
         $0.diagnostic, in: document, secrets, file: source.name, fingerprint: $0.fingerprint)
@@ -195,7 +196,7 @@ struct ConfigurationWithFindings {
   let isTemplate: Bool
 }
 
-/// The options for linting.
+/// The options of a ``Linter``.
 public struct LintOptions: Sendable {
   /// The rules whose findings are shown; nil for all.
   public var selected: Set<RuleID>?
@@ -236,7 +237,7 @@ public struct LintOptions: Sendable {
   }
 }
 
-/// The names of everything that linting can find.
+/// The ids of everything that linting can find.
 public enum LintRules {
   /// The name of findings about a suppression that suppresses nothing.
   public static let unusedSuppression: RuleID = "unused-suppression"

@@ -1,7 +1,7 @@
 public import CorosyncConf
 import CorosyncRuntime
 
-/// The result of checking that a cluster runs a configuration.
+/// The result of checking that a cluster runs a configuration: the differences between them.
 public struct Verification: Sendable, Hashable {
   /// A difference between the cluster and the configuration.
   public enum Failure: Sendable, Hashable {
@@ -58,10 +58,11 @@ public struct Verification: Sendable, Hashable {
     }
     let quorate = state.quorum?.isQuorate ?? true
     let wasQuorate = before?.quorum?.isQuorate ?? true
-    return versions + lostMembers(configuration, state, before: before)
-      + brokenLinks(configuration, state, before: before)
-      + (quorate || !wasQuorate ? [] : [.notQuorate])
-      + (before == nil ? silentDevice(configuration, state) : [])
+    var found = versions + lostMembers(configuration, state, before: before)
+    found += brokenLinks(configuration, state, before: before)
+    if wasQuorate && !quorate { found.append(.notQuorate) }
+    if before == nil { found += silentDevice(configuration, state) }
+    return found
   }
 
   /// Returns a failure if the quorum device does not vote.
