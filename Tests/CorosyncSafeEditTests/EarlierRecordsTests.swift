@@ -6,36 +6,8 @@ import Testing
 
 /// Changes that a program of an earlier release left unfinished are finished by this one.
 struct EarlierRecordsTests {
-  /// A cluster that runs the file of a case, with the state folder of that case.
-  ///
-  /// `edit` changes the text of each record.
   private func bench(_ name: String, _ edit: (String) -> String = { $0 }) throws -> Bench {
-    let place = Repository.path("Tests/Records/1/\(name)")
-    let bench = try Bench(try CommandFile.text("\(place)/corosync.conf"))
-    try bench.folder.makeFolder("state")
-    func copy(_ path: String, isRecord: Bool) throws {
-      var text = try CommandFile.text("\(place)/\(path)")
-      if isRecord {
-        text.replace("file: /etc/corosync/corosync.conf", with: "file: \(bench.live)")
-        text = edit(text)
-      }
-      try bench.folder.write(path, text)
-    }
-    for folder in try CommandFile.names(in: "\(place)/state") {
-      try bench.folder.makeFolder("state/\(folder)")
-      for id in try CommandFile.names(in: "\(place)/state/\(folder)") {
-        let path = "state/\(folder)/\(id)"
-        guard folder == "entries" else {
-          try copy(path, isRecord: true)
-          continue
-        }
-        try bench.folder.makeFolder(path)
-        for file in try CommandFile.names(in: "\(place)/\(path)") {
-          try copy("\(path)/\(file)", isRecord: file == "entry")
-        }
-      }
-    }
-    return bench
+    try Bench(records: "1/\(name)", edit)
   }
 
   @Test(arguments: [
