@@ -154,9 +154,11 @@ final class Loaded: Sendable {
       uniqueKeysWithValues: configuration.nodes.compactMap { node in
         node.id.map { (Int($0.value.rawValue) - 1, node.votes?.value ?? 1) }
       })
-    let isOfLastNode = lines.contains("algorithm: lms")
-    deviceVotes =
-      configuration.quorum.device == nil ? 0 : isOfLastNode ? UInt32(votes.count - 1) : 1
+    if configuration.quorum.device == nil {
+      deviceVotes = 0
+    } else {
+      deviceVotes = lines.contains("algorithm: lms") ? UInt32(votes.count - 1) : 1
+    }
     hasTwoNode = lines.contains("two_node: 1")
     name = configuration.totem.clusterName?.value
     keyPath = configuration.keyPath.map { FilePath($0) }
@@ -203,7 +205,8 @@ extension World.State {
 
   /// The votes as a node counts them: each member has those of the file that it runs.
   private func quorum(seenBy node: Int) -> ClusterState.QuorumState {
-    var (votes, expected) = (UInt32(0), UInt32(0))
+    var votes = UInt32(0)
+    var expected = UInt32(0)
     for member in nodes[node].corosync.members {
       guard let loaded = nodes[member].corosync.loaded else { continue }
       votes += loaded.votes[member] ?? 0
@@ -254,7 +257,8 @@ extension World.State {
 
   /// True if the corosync of a node knows another node, and can read its messages.
   private func accepts(_ node: Int, _ other: Int) -> Bool {
-    let (own, theirs) = (nodes[node].corosync, nodes[other].corosync)
+    let own = nodes[node].corosync
+    let theirs = nodes[other].corosync
     return own.loaded?.votes[other] != nil && own.loaded?.name == theirs.loaded?.name
       && own.key == theirs.key
   }
@@ -278,7 +282,8 @@ extension World.State {
     var corosync = Corosync()
     corosync.key = key(of: node, for: loaded)
     corosync.isRunning = true
-    (corosync.loaded, corosync.pings) = (loaded, loaded)
+    corosync.loaded = loaded
+    corosync.pings = loaded
     corosync.members = [node]
     corosync.joins = [node: 1]
     corosync.start = nodes[node].corosync.start + 1

@@ -37,7 +37,8 @@ struct SimulatedPmxcfs {
 
   /// Makes a folder equal to that of another node.
   fileprivate func copy(_ folder: FilePath, from source: MemoryFileSystem) {
-    let (wanted, own) = (source.list(folder), files.list(folder))
+    let wanted = source.list(folder)
+    let own = files.list(folder)
     for name in own where !wanted.contains(name) { remove(FilePath(folder.string + "/" + name)) }
     for name in wanted {
       let path = FilePath(folder.string + "/" + name)

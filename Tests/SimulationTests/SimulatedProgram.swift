@@ -176,7 +176,8 @@ private struct SimulatedWatcher: GuardProcessHandle {
 
   init(program: SimulatedProgram, id: EntryID) {
     self.program = program
-    let (world, node) = (program.world, program.node)
+    let world = program.world
+    let node = program.node
     index = world.state.withLock { state in
       state.watchers.append(World.Watcher(parent: program.number, id: id))
       let index = state.watchers.count - 1

@@ -150,11 +150,11 @@ extension Simulation {
     }
     world.state.withLock { state in
       if state.isEndless { result.failures = ["a program loops without a pause"] }
-      (result.steps, result.mark) = (state.steps, state.mark)
+      result.steps = state.steps
+      result.mark = state.mark
       result.timeWithoutQuorum = state.watchdog?.longest ?? 0
-      (result.seconds, result.story) = (
-        state.now / 1_000_000, state.story?.lines.withLock { $0 } ?? []
-      )
+      result.seconds = state.now / 1_000_000
+      result.story = state.story?.lines.withLock { $0 } ?? []
     }
     return result
   }
@@ -243,7 +243,8 @@ extension Simulation {
       do {
         let live = try program.live(command: "corosync-edit sync", needsCluster: true)
         var options = EditOptions()
-        (options.unifiesFiles, options.clusterLog) = (true, program.clusterLog)
+        options.unifiesFiles = true
+        options.clusterLog = program.clusterLog
         let editor = live.editor(options, observer: SilentObserver())
         try editor.leaveToOthers()
         _ = try editor.run(EditRequest(.copy(bytes), command: "sync", user: 0))

@@ -98,7 +98,9 @@ import Testing
     _ run: (_ seed: UInt64, KnownResults) -> Simulation.Result
   ) {
     guard getenv("COROSYNC_EDIT_JOB").map({ String(cString: $0) }) ?? name == name else { return }
-    var (runs, failed, timeWithoutQuorum) = (0, 0, 0)
+    var runs = 0
+    var failed = 0
+    var timeWithoutQuorum = 0
     var faults: [Fault: Int] = [:]
     let results = KnownResults()
     let end = start + (Self.chosen == nil ? max(1, count / 2) : 1)

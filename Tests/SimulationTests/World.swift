@@ -254,7 +254,9 @@ extension World.State {
         happen(event)
         noteChange()
       }
-      var (ready, count, earliest) = (0, 0, events.first?.time ?? .max)
+      var ready = 0
+      var count = 0
+      var earliest = events.first?.time ?? .max
       for program in living {
         let time = time(of: program)
         if time > now {

@@ -54,7 +54,8 @@ final class JobSimulation: Sendable {
   }
 
   private init(_ job: SimulatedJob, in world: World) {
-    (self.job, simulation) = (job, Simulation(world: world))
+    self.job = job
+    simulation = Simulation(world: world)
   }
 
   private func run(faults count: Int) -> Simulation.Result {
@@ -86,7 +87,8 @@ final class JobSimulation: Sendable {
     }
     world.state.withLock { state in
       if state.isEndless { result.failures = ["a program loops without a pause"] }
-      (result.steps, result.mark) = (state.steps, state.mark)
+      result.steps = state.steps
+      result.mark = state.mark
       result.story = state.story?.lines.withLock { $0 } ?? []
     }
     return result
@@ -183,7 +185,8 @@ final class JobSimulation: Sendable {
     world.state.withLock {
       $0.tell("TOLD by \(number): \(result?.rawValue ?? "refused") \(reasons)")
     }
-    let (untruth, isAlone) = (untruth(of: result), knowledge.withLock { $0.runners == 1 })
+    let untruth = untruth(of: result)
+    let isAlone = knowledge.withLock { $0.runners == 1 }
     knowledge.withLock { knowledge in
       knowledge.results.append(result)
       // Another command may have begun the job anew since the last look.
@@ -219,8 +222,9 @@ final class JobSimulation: Sendable {
 
   /// Names a machine that is not as it was before the job; nil if all are.
   private var changedMachine: String? {
-    zip(nodes, knowledge.withLock { $0.before }).first { SimulatedJob.Marks($0) != $1 }
-      .map { "node \($0.0.number + 1) is not as before" }
+    zip(nodes, knowledge.withLock { $0.before })
+      .first { node, before in SimulatedJob.Marks(node) != before }
+      .map { node, _ in "node \(node.number + 1) is not as before" }
   }
 
   // MARK: What must hold
@@ -230,7 +234,8 @@ final class JobSimulation: Sendable {
     simulation.wait(director, most: .seconds(4000))
     for node in nodes where isSynchronized { node.files.losePower(keepingNames: false) }
     supplyAbsentNodes()
-    var (failures, results) = knowledge.withLock { ($0.failures, $0.results) }
+    var failures = knowledge.withLock { $0.failures }
+    let results = knowledge.withLock { $0.results }
     let missing = job.missingPart(on: nodes)
     if let missing, results.contains(.done) { failures.append("\"done\" was told, and \(missing)") }
     if let missing, let changedMachine {

@@ -133,7 +133,9 @@ struct SimulatedJob: Sendable {
       // The second operator may set `join`.
       lines = String(decoding: node.content, as: UTF8.self).split(separator: "\n")
         .filter { !$0.contains("config_version") && !$0.contains("join:") }
-      (key, isEnabled, device) = (node.files.bytes(at: Node.key), node.isEnabled, node.device)
+      key = node.files.bytes(at: Node.key)
+      isEnabled = node.isEnabled
+      device = node.device
       others = node.files.list(Node.file.removingLastComponent())
         .filter { !["corosync.conf", "authkey"].contains($0) && !$0.hasPrefix(".corosync.conf") }
     }

@@ -26,7 +26,8 @@ struct Device: Equatable {
 extension World.State {
   /// True if a node's device runs with valid certificates, in the part that has most nodes.
   func hasVotingDevice(_ node: Int) -> Bool {
-    let (device, corosync) = (nodes[node].device, nodes[node].corosync)
+    let device = nodes[node].device
+    let corosync = nodes[node].corosync
     return device.isRunning && corosync.isRunning && corosync.loaded?.deviceVotes ?? 0 > 0
       && device.certificates?.hasPrefix("\(Device.authority) demo") == true
       && corosync.members.count * 2 > nodes.count
@@ -150,7 +151,8 @@ extension Device {
       return certificates.flatMap { $0.contains(" \(cluster) ") ? $0 : nil } ?? ""
     case .begin(let authority):
       if certificates != nil, !isUnverified { former = certificates }
-      (certificates, isUnverified) = (String(decoding: authority, as: UTF8.self), true)
+      certificates = String(decoding: authority, as: UTF8.self)
+      isUnverified = true
     case .takeCertificate(let data), .takePair(let data):
       guard certificates == Self.authority else { throw NodeRefusal("no new certificates") }
       certificates = String(decoding: data, as: UTF8.self)
