@@ -12,6 +12,9 @@ enum Event {
   case reload(Int)
   /// ssh notices that the other machine does not answer.
   case giveUp(pipe: Int)
+  /// A new link has had enough answers to its pings.
+  case linkStart
+  case endOfOutage(Networks.Outage)
   /// The end of a fault.
   case mend(Fault, node: Int)
   case resume(program: Int)
@@ -40,9 +43,16 @@ enum Fault: String, CaseIterable {
   case strayReload = "somebody reloads"
   case interruption = "the person types Ctrl-C"
   case lostMachine = "a machine never returns"
+  case deadNetwork = "a network fails"
+  case deadNIC = "a NIC fails"
 
-  /// The faults that end by themselves.
-  static let temporary = allCases.filter { $0 != .lostMachine }
+  private static let ofNetworks: [Fault] = [.deadNetwork, .deadNIC]
+
+  /// The faults that end by themselves, and need no ``Networks``.
+  static let temporary = allCases.filter { $0 != .lostMachine && !ofNetworks.contains($0) }
+
+  /// The faults of a change in steps; those that matter most to it are listed twice.
+  static let ofSeries = temporary + ofNetworks + ofNetworks + [.killedProgram]
 
   /// A fault with the number of the call that it precedes.
   struct Planned {
@@ -93,6 +103,12 @@ extension World.State {
       if fault == .split { setSSH(node, works: false) }
       nodes[node].side = node + 1
       schedule(.gather, after: random.number(.seconds(1)...(.seconds(8))))
+    case .deadNetwork, .deadNIC:
+      let outage = Networks.Outage(
+        network: random.pick(Networks.all), node: fault == .deadNIC ? node : nil, isRandom: true)
+      begin(outage)
+      schedule(.endOfOutage(outage), after: length)
+      return
     case .lostSSH: setSSH(node, works: false)
     case .brokenConnection:
       let open = pipes.indices.filter { pipes[$0].isRemote && pipes[$0].nodes.contains(node) }
@@ -148,6 +164,8 @@ extension World.State {
     case .load(let node, let source): load(node, from: source)
     case .updateCopy(let node): updateCopy(node)
     case .reload(let node): if nodes[node].corosync.isRunning { reload(from: node) }
+    case .linkStart: noticeLinks(after: Self.timeToJoin)
+    case .endOfOutage(let outage): end(outage)
     case .giveUp(let pipe): giveUp(pipe)
     case .mend(let fault, let node): mend(fault, node: node)
     case .strike(let fault, let agent): strike(fault, agent: agent)

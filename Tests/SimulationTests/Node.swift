@@ -89,6 +89,9 @@ struct Corosync {
   /// The key with which it encrypts; nil for none.
   var key: [UInt8]?
 
+  /// The time from which each of its links can be connected.
+  var linkStarts: [LinkNumber: Time] = [:]
+
   /// The content before the last reload, whose token gives the timers of the pings.
   var pings: Loaded?
 
@@ -139,6 +142,8 @@ final class Loaded: Sendable {
 
   let name: String?
   let keyPath: FilePath?
+  let cipher: CmapValue?
+  let links: [LinkNumber: LoadedLink]
 
   /// The timers of the pings of link 0.
   let pings: [CmapKey: CmapValue]
@@ -164,6 +169,9 @@ final class Loaded: Sendable {
     keyPath = configuration.keyPath.map { FilePath($0) }
     map = Dictionary(
       configuration.projection.entries.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
+    cipher = keyPath == nil ? nil : map["totem.crypto_cipher"]
+    links = Dictionary(
+      uniqueKeysWithValues: configuration.links.map { ($0, LoadedLink($0, of: configuration)) })
     let prefix = "runtime.config.totem.interface.0.knet_ping_"
     var pings: [CmapKey: CmapValue] = [:]
     if let ping = configuration.timers.pings[0] {
@@ -195,11 +203,7 @@ extension World.State {
           id: id(other), isJoined: corosync.members.contains(other),
           configVersion: corosync.versions[other], joinCount: count)
       },
-      links: nodes.indices.filter { $0 != node && corosync.members.contains($0) }.map { other in
-        ClusterState.Link(
-          peer: id(other), number: 0,
-          isConnected: areConnected(node, other) && nodes[other].corosync.isRunning)
-      },
+      links: corosync.members.sorted().filter { $0 != node }.flatMap { links(from: node, to: $0) },
       quorum: quorum(seenBy: node))
   }
 
@@ -240,6 +244,7 @@ extension World.State {
   /// True if two nodes could speak to each other now.
   func areConnected(_ first: Int, _ second: Int) -> Bool {
     haveCable(first, second) && (first == second || !isHarmed(first) && !isHarmed(second))
+      && shareLink(first, second)
   }
 
   private func haveCable(_ first: Int, _ second: Int) -> Bool {
@@ -260,7 +265,8 @@ extension World.State {
     let own = nodes[node].corosync
     let theirs = nodes[other].corosync
     return own.loaded?.votes[other] != nil && own.loaded?.name == theirs.loaded?.name
-      && own.key == theirs.key
+      && own.key == theirs.key && own.loaded?.cipher == theirs.loaded?.cipher
+      && shareLink(node, other)
   }
 
   /// The key that a node reads with a content; empty if its key file is missing.
@@ -284,6 +290,7 @@ extension World.State {
     corosync.isRunning = true
     corosync.loaded = loaded
     corosync.pings = loaded
+    corosync.linkStarts = loaded.links.mapValues { _ in now }
     corosync.members = [node]
     corosync.joins = [node: 1]
     corosync.start = nodes[node].corosync.start + 1
@@ -355,22 +362,23 @@ extension World.State {
       nodes[node].corosync.refused = bytes
     }
     let key = key(of: node, for: new)
+    let hasBadLinks = refusesLinks(of: new, on: node)
     nodes[node].corosync.wasRefused =
-      new == nil || bytes == nodes[node].corosync.refused || key == []
+      new == nil || hasBadLinks || bytes == nodes[node].corosync.refused || key == []
     guard let new, !nodes[node].corosync.wasRefused else {
       tell("corosync refuses the file on \(node + 1)")
       return
     }
     // Nodes with different keys stay members until the token is lost.
     let changesHarm = harm.map { new.lines.contains($0.line) != current?.lines.contains($0.line) }
-    if key != nodes[node].corosync.key || changesHarm == true {
+    if key != nodes[node].corosync.key || new.cipher != current?.cipher || changesHarm == true {
       schedule(.gather, after: random.number(.seconds(6)...(.seconds(9))))
     } else if Set(new.votes.keys) != current.map({ Set($0.votes.keys) }) {
       schedule(.gather, after: random.number(.milliseconds(100)...(.seconds(2))))
     }
     nodes[node].corosync.key = key
     nodes[node].corosync.pings = current
-    nodes[node].corosync.loaded = new
+    install(new, on: node)
     if isNew {
       nodes[node].contentsRun.append(new)
       nodes[node].corosync.expectedVotes = nil

@@ -136,13 +136,19 @@ struct Operator: Sendable {
     guard let newest = survivors.map(\.corosync).max(by: { $0.version < $1.version }) else {
       return
     }
-    for node in survivors
-    where node.corosync.version < newest.version && node.corosync.key != newest.key {
-      world.state.withLock { $0.stopCorosync(node.number, "stopped to fetch the file") }
-      simulation.copyFile(to: node.number)
-      pause(60)
-      simulation.bringBack(director, among: members, patience: 300)
+    for node in survivors where node.corosync.version < newest.version {
+      let hasOtherCipher = node.corosync.loaded?.cipher != newest.loaded?.cipher
+      guard node.corosync.key != newest.key || hasOtherCipher else { continue }
+      fetchFile(to: node.number)
     }
+  }
+
+  /// Stops corosync on a node, runs `sync --from` there, and starts it again.
+  func fetchFile(to node: Int) {
+    world.state.withLock { $0.stopCorosync(node, "stopped to fetch the file") }
+    simulation.copyFile(to: node)
+    pause(60)
+    simulation.bringBack(director, among: members, patience: 300)
   }
 
   private func pause(_ seconds: Int) {

@@ -43,7 +43,7 @@ extension Simulation {
   }
 
   /// Records a result; returns false if the program was killed before it could print it.
-  private func tell(_ answer: Answer, by number: Int) -> Bool {
+  func tell(_ answer: Answer, by number: Int) -> Bool {
     world.state.withLock { state in
       guard !state.programs[number].isDead else { return false }
       state.tell("TOLD: \(answer.kind.rawValue): \(answer.words)")
@@ -57,14 +57,17 @@ extension Simulation {
     }
   }
 
-  private func editor(
-    of number: Int, on node: Int, _ command: String, confirmWithin seconds: Int? = nil
+  func editor(
+    of number: Int, on node: Int, _ command: String, confirmWithin seconds: Int? = nil,
+    forcing forced: Set<String> = [], observer: (any EditObserver)? = nil
   ) throws -> SafeEditor? {
     let program = SimulatedProgram(world: world, number: number, node: node)
     var options = EditOptions(reachingFrom: program)
     options.confirmWithin = seconds
+    options.forced = forced
     let live = try program.live(command: "corosync-edit \(command)", needsCluster: true)
-    return live.cluster == nil ? nil : live.editor(options, observer: Person(world: world))
+    guard live.cluster != nil else { return nil }
+    return live.editor(options, observer: observer ?? Person(world: world))
   }
 
   private func answer(
@@ -78,15 +81,7 @@ extension Simulation {
       let path = try ConfigurationPath(parsing: key)
       let outcome = try editor.run(
         EditRequest(.operations([SetKey(path, to: value)]), command: "set \(key)", user: 0))
-      let kind: Answer.Kind =
-        switch outcome.result {
-        case .verified where outcome.warnings.contains(OneFile.staysOpen): .uncertain
-        case .verified, .unchanged, .written: .verified
-        case .rolledBack: .rolledBack
-        case .uncertain: .uncertain
-        case .unconfirmed: .waiting
-        case .dryRun: .notWritten
-        }
+      let kind = Answer.Kind(outcome)
       return Answer(
         kind: kind, line: line, words: "\(outcome.result)", isProved: outcome.result == .verified)
     } catch {
@@ -95,10 +90,11 @@ extension Simulation {
   }
 
   /// Lets up to two users decide about a change, often when its time is just over.
-  private func letPeopleDecide(about line: String, within seconds: Int) {
+  func letPeopleDecide(about line: String, within seconds: Int) {
     let count = world.state.withLock { $0.random.pick([0, 1, 1, 1, 2]) }
     for _ in 0..<count {
       let (word, node, delay) = world.state.withLock { $0.decision(within: seconds) }
+      if word == .confirmed { hasConfirmation.withLock { $0 = true } }
       world.start("\(word)", on: node, after: delay) { [self] number in
         guard let answer = answer(to: word, of: number, on: node, line) else { return }
         if !tell(answer, by: number) {
@@ -133,6 +129,20 @@ extension Simulation {
         }
       return Answer(kind: kind, line: line, words: words)
     }
+  }
+}
+
+extension Simulation.Answer.Kind {
+  init(_ outcome: EditOutcome) {
+    self =
+      switch outcome.result {
+      case .verified where outcome.warnings.contains(OneFile.staysOpen): .uncertain
+      case .verified, .unchanged, .written: .verified
+      case .rolledBack: .rolledBack
+      case .uncertain: .uncertain
+      case .unconfirmed: .waiting
+      case .dryRun: .notWritten
+      }
   }
 }
 

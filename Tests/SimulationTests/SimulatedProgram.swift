@@ -73,7 +73,12 @@ extension SimulatedProgram: StoreClock {
 
 extension SimulatedProgram: MachineEnvironment {
   var clock: any StoreClock { self }
-  var addresses: [IPAddress] { [1, 31].compactMap { IPAddress("10.0.0.\(node + $0)") } }
+  var addresses: [IPAddress] {
+    let hasNetworks = world.state.withLock { $0.networks != nil }
+    guard hasNetworks else { return [1, 31].compactMap { IPAddress("10.0.0.\(node + $0)") } }
+    return Networks.all.compactMap { IPAddress(Networks.address(of: node, in: $0)) }
+  }
+
   var loginFolder: FilePath? { nil }
 
   func hostKeys(of node: String) -> [String] { [] }

@@ -71,7 +71,7 @@ extension Simulation {
 
   private func leftovers(on node: Node) -> [String] {
     var found = node.files.list(Node.file.removingLastComponent())
-      .filter { $0 != "corosync.conf" }.map { "\($0) is left" }
+      .filter { $0 != "corosync.conf" && $0 != "authkey" }.map { "\($0) is left" }
     found += (node.pmxcfs?.files.list(SimulatedPmxcfs.root) ?? []).filter { $0.hasPrefix(".") }
       .map { "\($0) is left" }
     do {

@@ -37,6 +37,9 @@ final class Simulation: Sendable {
   /// The results that were untrue when they were printed.
   let untruths = Mutex<[String]>([])
 
+  /// True if somebody runs `confirm`, whatever comes of it.
+  let hasConfirmation = Mutex(false)
+
   /// The line with the votes that a user has asked for; nil if nobody changes votes.
   let wantedVotes = Mutex<String?>(nil)
 
@@ -129,34 +132,32 @@ extension Simulation {
       // An idle agent whose node was forgotten ends after an hour.
       wait(director, most: .seconds(4000))
       world.wait(director, for: .time(world.now + .seconds(20)))
-      // Without a fault, no program has a reason to leave something unsynchronized.
-      for node in world.state.withLock({ $0.nodes }) where result.faults.isEmpty {
-        node.files.losePower(keepingNames: false)
-      }
       result.answers = answers.withLock { $0 }
-      result.failures = failures()
-      // What a program that was killed leaves is removed by the next change, which has to work.
-      let isRepeated = world.state.withLock { $0.random.chance(10) }
-      if isRepeated || !result.failures.isEmpty {
-        change("merge: 300", "totem.merge", "300", on: 0)
-        wait(director, most: .seconds(4000))
-        result.failures.removeAll { $0.contains(" is left") || $0.contains(" is open at ") }
-        result.failures += failures()
-        if let last = answers.withLock({ $0.last }), last.kind != .verified {
-          result.failures.append("the next change was \(last.kind.rawValue): \(last.words)")
-        }
-      }
+      result.failures = finalFailures(director, isSynchronized: result.faults.isEmpty)
       end(director)
     }
-    world.state.withLock { state in
-      if state.isEndless { result.failures = ["a program loops without a pause"] }
-      result.steps = state.steps
-      result.mark = state.mark
-      result.timeWithoutQuorum = state.watchdog?.longest ?? 0
-      result.seconds = state.now / 1_000_000
-      result.story = state.story?.lines.withLock { $0 } ?? []
-    }
+    result.addCourse(of: world)
     return result
+  }
+
+  /// Returns the conditions that are violated when all is over, and sometimes tries another change.
+  func finalFailures(_ director: Int, isSynchronized: Bool) -> [String] {
+    // Without a fault, no program has a reason to leave something unsynchronized.
+    for node in world.state.withLock({ $0.nodes }) where isSynchronized {
+      node.files.losePower(keepingNames: false)
+    }
+    var found = failures()
+    // What a program that was killed leaves is removed by the next change, which has to work.
+    let isRepeated = world.state.withLock { $0.random.chance(10) }
+    guard isRepeated || !found.isEmpty else { return [] }
+    change("merge: 300", "totem.merge", "300", on: 0)
+    wait(director, most: .seconds(4000))
+    found.removeAll { $0.contains(" is left") || $0.contains(" is open at ") }
+    found += failures()
+    if let last = answers.withLock({ $0.last }), last.kind != .verified {
+      found.append("the next change was \(last.kind.rawValue): \(last.words)")
+    }
+    return found
   }
 
   /// Starts the commands of one or two users, and plans the faults; returns these.
@@ -300,15 +301,28 @@ extension Simulation {
   }
 }
 
+extension Simulation.Result {
+  /// Adds what the world has counted during the run.
+  mutating func addCourse(of world: World) {
+    let state = world.state.withLock { $0 }
+    if state.isEndless { failures = ["a program loops without a pause"] }
+    steps = state.steps
+    mark = state.mark
+    timeWithoutQuorum = state.watchdog?.longest ?? 0
+    seconds = state.now / .seconds(1)
+    story = state.story?.lines.withLock { $0 } ?? []
+  }
+}
+
 extension World.State {
-  mutating func plan(_ count: Int, within length: Int) {
+  mutating func plan(_ count: Int, within length: Int, among kinds: [Fault] = Fault.temporary) {
     steps = 0
     var step = 0
     faults = (0..<count).map { number in
       // Many ends are bad only if a second fault comes before the first one is dealt with.
       let isNear = number > 0 && random.chance(50)
       step = isNear ? step + random.number(1...100) : random.number(1...length)
-      return Fault.Planned(step: step, fault: random.pick(Fault.temporary))
+      return Fault.Planned(step: step, fault: random.pick(kinds))
     }
     if losesMachine {
       // It takes the place of another fault, so that it is often close to one.
@@ -325,6 +339,7 @@ extension World.State {
     noteChange()
     faults = []
     isInterrupted = false
+    for outage in networks?.outages ?? [] { end(outage) }
     for program in programs.indices { programs[program].isStopped = false }
     for node in nodes.indices {
       nodes[node].corosync.busyUntil = 0

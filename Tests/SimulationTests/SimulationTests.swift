@@ -13,9 +13,9 @@ import Testing
   private static let wanted = number("COROSYNC_EDIT_SIMULATE")
 
   /// The first seeds of two series, which run in parallel: always the same two, but
-  /// `make simulate` takes a new second one each time.
+  /// `make simulate` takes a new second one each time. `COROSYNC_EDIT_FROM` asks for one series.
   private static let starts: [UInt64] =
-    chosen.map { [$0] } ?? [
+    (chosen ?? number("COROSYNC_EDIT_FROM")).map { [$0] } ?? [
       1_000_000_000, wanted == nil ? 1_500_000_000 : .random(in: 2_000_000_000...9_000_000_000),
     ]
 
@@ -51,6 +51,23 @@ import Testing
   func proxmoxEndsWithOneFileBeforeItsWatchdog(from start: UInt64) {
     simulate("pmxcfs", from: start, count: Self.runs(300)) {
       Simulation.run(seed: $0, onPmxcfs: true, tellsStory: Self.chosen != nil, results: $1)
+    }
+  }
+
+  @Test(arguments: [false, true], starts)
+  func stepsEndCompleteOrUndoneWhateverFails(onPmxcfs: Bool, from start: UInt64) {
+    for kind in SimulatedSeries.Kind.allCases {
+      simulate(kind.rawValue + (onPmxcfs ? " on pmxcfs" : ""), from: start, count: Self.runs(80)) {
+        SeriesSimulation.run(
+          kind, seed: $0, onPmxcfs: onPmxcfs, tellsStory: Self.chosen != nil, results: $1)
+      }
+    }
+  }
+
+  @Test func aSeedAlwaysGivesTheSameSteps() {
+    for seed in 1...UInt64(TestRun.rounds(10)) {
+      let mark = SeriesSimulation.run(.moveLink, seed: seed, onPmxcfs: false).mark
+      #expect(SeriesSimulation.run(.moveLink, seed: seed, onPmxcfs: false).mark == mark)
     }
   }
 
@@ -92,7 +109,7 @@ import Testing
     #expect(run.failures == [])
   }
 
-  /// Makes one half of `count` runs, and records the failed ones.
+  /// Makes the share of `count` runs that begins at `start`, and records the failed ones.
   private func simulate(
     _ name: String, from start: UInt64, count: UInt64,
     _ run: (_ seed: UInt64, KnownResults) -> Simulation.Result
@@ -103,13 +120,14 @@ import Testing
     var timeWithoutQuorum = 0
     var faults: [Fault: Int] = [:]
     let results = KnownResults()
-    let end = start + (Self.chosen == nil ? max(1, count / 2) : 1)
+    let end = start + (Self.chosen == nil ? max(1, count / UInt64(Self.starts.count)) : 1)
     for seed in start..<end where failed < Self.failureLimit {
       let result = run(seed, results)
       runs += 1
       timeWithoutQuorum = max(timeWithoutQuorum, result.timeWithoutQuorum / .seconds(1))
       for fault in result.faults { faults[fault, default: 0] += 1 }
       for line in result.story { print(line) }
+      if Self.chosen != nil { print("\(result.steps) calls") }
       if result.failures.isEmpty { continue }
       failed += 1
       Issue.record(

@@ -30,6 +30,7 @@ extension World.State {
   mutating func runWatchdog(until end: Time) {
     guard watchdog != nil else { return }
     guard nodes.contains(where: { $0.corosync.members.count < nodes.count }),
+      networks?.outages.contains(where: \.isRandom) != true,
       nodes.allSatisfy({ $0.hasWayBack(at: now) }), !nodes.indices.allSatisfy(hasQuorum)
     else {
       watchdog?.since = nil

@@ -49,6 +49,9 @@ final class World: Sendable {
     /// The change that costs the quorum; nil if the changes of this run are harmless.
     var harm: Harm?
 
+    /// The networks of the links; nil if the run changes no link, and link 0 always works.
+    var networks: Networks?
+
     /// The watchdog of Proxmox VE; nil on plain clusters.
     var watchdog: Watchdog?
 

@@ -1,0 +1,42 @@
+import CorosyncConf
+import CorosyncSafeEdit
+import Synchronization
+
+/// A user who agrees to all steps, and compares the progress of one command with the daemons.
+final class SeriesObserver: EditObserver {
+  private let run: SeriesSimulation
+  private let program: Int
+  private let hasSeenFailure = Mutex(false)
+
+  init(_ run: SeriesSimulation, program: Int) {
+    self.run = run
+    self.program = program
+  }
+
+  private var person: Person { Person(world: run.world) }
+
+  var interruption: String? { person.interruption }
+
+  /// Declines after the warning that the change can't be rolled back.
+  func confirm(_ edit: PreparedEdit) -> Bool { edit.caveats.isEmpty }
+
+  func confirm(_ migration: PreparedMigration) -> Bool {
+    run.knowledge.withLock { $0.steps = migration.migration.steps.map(\.bytes) }
+    return confirm(migration.edit)
+  }
+
+  func goOn(with step: SeriesStep) -> Bool { true }
+
+  func report(_ event: EditEvent) {
+    if run.world.state.withLock({ $0.programs[program].isDead }) { return }
+    person.report(event)
+    switch event {
+    case .waitingForWord: run.askToConfirm()
+    case .rollingBack: hasSeenFailure.withLock { $0 = true }
+    case .step(let step) where !step.isUndone && run.series.isInSteps:
+      if hasSeenFailure.withLock({ $0 }) { run.fail(["step \(step.number) followed a failed one"]) }
+      run.checkStart(ofStep: step.number)
+    default: break
+    }
+  }
+}
