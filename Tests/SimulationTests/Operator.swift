@@ -115,6 +115,9 @@ struct Operator: Sendable {
       if command == .recover(.back), refusal.text.contains("recover --back --force members") {
         offered.insert("members")
       }
+      if command == .recover(.onward), refusal.text.contains("recover --force members") {
+        offered.insert("members")
+      }
       if forced.isSuperset(of: offered) { return refusal }
       forced.formUnion(offered)
     }

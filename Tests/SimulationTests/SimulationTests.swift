@@ -109,6 +109,13 @@ import Testing
     #expect(run.failures == [])
   }
 
+  /// The lost machine takes the quorum with it, and `recover` can't lock the shared file: between
+  /// two steps of a change of votes, and during a change without ssh.
+  @Test(arguments: [7_135_271_138, 7_135_272_528] as [UInt64])
+  func survivorsAreToldHowToRegainQuorum(seed: UInt64) {
+    #expect(Simulation.run(seed: seed, onPmxcfs: true, losesMachine: true).failures == [])
+  }
+
   /// Makes the share of `count` runs that begins at `start`, and records the failed ones.
   private func simulate(
     _ name: String, from start: UInt64, count: UInt64,

@@ -135,6 +135,10 @@ public struct WriteFailure: Error, Hashable, Sendable, CustomStringConvertible {
     default: text += "; which content of \(quoted(file)) is in place is not known"
     }
     for leftover in leftovers { text += "; left behind: \(quoted(leftover))" }
+    if case .notQuorate = backendError {
+      text += "; bring the offline nodes back, or if no other part of the cluster runs:"
+      text += " corosync-edit quorum expected VOTES, with the votes of the remaining members"
+    }
     return text
   }
 }
