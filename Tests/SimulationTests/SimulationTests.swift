@@ -116,6 +116,11 @@ import Testing
     #expect(Simulation.run(seed: seed, onPmxcfs: true, losesMachine: true).failures == [])
   }
 
+  /// A link is down at the first check of the cluster, and up at the second.
+  @Test func encryptionGetsShortTimersAfterALinkWasDown() {
+    #expect(SeriesSimulation.run(.encryption, seed: 1_000_000_270, onPmxcfs: false).failures == [])
+  }
+
   /// Makes the share of `count` runs that begins at `start`, and records the failed ones.
   private func simulate(
     _ name: String, from start: UInt64, count: UInt64,

@@ -48,8 +48,10 @@ struct EncryptionChangeRunner: UsesEditContext {
     // cluster.
     guard concernsEncryption(request, live),
       let edit = try? ChangePreparation(context: context, mode: mode).prepare(request),
-      edit.objections.isEmpty, edit.changesEncryptionOfMembers
+      edit.changesEncryptionOfMembers
     else { return nil }
+    // A failed check of the cluster may pass a moment later, and then the change needs the timers.
+    guard edit.objections.findings.isEmpty, edit.objections.hazards.isEmpty else { return nil }
     let protection = ShortTimers(insteadOf: edit.candidate)
     let timers = protection.beginning
     if timers.isEmpty { return nil }
