@@ -83,7 +83,7 @@ struct Operator: Sendable {
   }
 
   private func follow(_ refusal: Refusal, at desk: Int) {
-    let named = refusal.text.firstMatch(of: /node(\d): .*run there/).flatMap { Int($0.1) }
+    let named = refusal.text.firstMatch(of: /node(?<id>\d): .*run there/).flatMap { Int($0.id) }
     if refusal.text.contains("corosync-edit quorum expected") { lowerExpectedVotes(at: desk) }
     if refusal.text.contains("corosync-edit recover --force members") {
       _ = run(.recover(.onward), forcing: ["members"], at: desk)
@@ -115,6 +115,9 @@ struct Operator: Sendable {
       if command == .recover(.back), refusal.text.contains("recover --back --force members") {
         offered.insert("members")
       }
+      if command == .recover(.onward), refusal.text.contains("recover --force members") {
+        offered.insert("members")
+      }
       if forced.isSuperset(of: offered) { return refusal }
       forced.formUnion(offered)
     }
@@ -136,13 +139,19 @@ struct Operator: Sendable {
     guard let newest = survivors.map(\.corosync).max(by: { $0.version < $1.version }) else {
       return
     }
-    for node in survivors
-    where node.corosync.version < newest.version && node.corosync.key != newest.key {
-      world.state.withLock { $0.stopCorosync(node.number, "stopped to fetch the file") }
-      simulation.copyFile(to: node.number)
-      pause(60)
-      simulation.bringBack(director, among: members, patience: 300)
+    for node in survivors where node.corosync.version < newest.version {
+      let hasOtherCipher = node.corosync.loaded?.cipher != newest.loaded?.cipher
+      guard node.corosync.key != newest.key || hasOtherCipher else { continue }
+      fetchFile(to: node.number)
     }
+  }
+
+  /// Stops corosync on a node, runs `sync --from` there, and starts it again.
+  func fetchFile(to node: Int) {
+    world.state.withLock { $0.stopCorosync(node, "stopped to fetch the file") }
+    simulation.copyFile(to: node)
+    pause(60)
+    simulation.bringBack(director, among: members, patience: 300)
   }
 
   private func pause(_ seconds: Int) {

@@ -49,6 +49,9 @@ final class World: Sendable {
     /// The change that costs the quorum; nil if the changes of this run are harmless.
     var harm: Harm?
 
+    /// The networks of the links; nil if the run changes no link, and link 0 always works.
+    var networks: Networks?
+
     /// The watchdog of Proxmox VE; nil on plain clusters.
     var watchdog: Watchdog?
 
@@ -254,7 +257,9 @@ extension World.State {
         happen(event)
         noteChange()
       }
-      var (ready, count, earliest) = (0, 0, events.first?.time ?? .max)
+      var ready = 0
+      var count = 0
+      var earliest = events.first?.time ?? .max
       for program in living {
         let time = time(of: program)
         if time > now {
