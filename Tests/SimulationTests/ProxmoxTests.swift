@@ -117,7 +117,7 @@ import Testing
               var plan = ChangeSeries.Plan(
                 purpose: "two steps", titles: ["one", "two"], contents: contents, user: 0)
               plan.needsOwnCopies = needsOwnCopies
-              try SeriesRecordKeeper(context: editor.context).begin(plan, from: editor.store.read())
+              try editor.context.seriesRecords.begin(plan, from: editor.store.read())
                 .release()
             }
             let outcome = try editor.resume(editor.openSeries()[0], direction)

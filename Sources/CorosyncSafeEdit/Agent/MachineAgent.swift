@@ -17,7 +17,8 @@ package struct MachineAgent {
   private var folder: JobFolder { JobFolder(in: state, clock: machine.clock) }
 
   init(on machine: any JobMachineEnvironment, state: FilePath?) throws(StoreError) {
-    (self.machine, self.state) = (machine, try machine.stateDirectory(at: state))
+    self.machine = machine
+    self.state = try machine.stateDirectory(at: state)
   }
 
   /// Sends the report of this machine and answers requests on the standard input until it ends.
@@ -149,7 +150,8 @@ package struct MachineAgent {
   }
 
   private func look(_ services: [SystemService], _ keys: [String]) throws -> JobMachineState {
-    var (states, checksums) = ([String: SystemService.State](), [String: String]())
+    var states: [String: SystemService.State] = [:]
+    var checksums: [String: String] = [:]
     for service in services { states[service.name] = try machine.state(of: service) }
     for path in keys {
       checksums[path] = try files.contentIfPresent(of: FilePath(path)).map { Checksum($0).text }

@@ -32,10 +32,10 @@ extension NodeAgent {
     // user has not seen.
     if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
     let watcher = live.machine.startGuard(of: id, state: store.journal.directory.path)
-    let loader = ContentLoader(
-      context: editor.context, mode: PerChangeOptions(sent: staging.forced), cluster: cluster)
+    let loader = editor.context.loader(PerChangeOptions(sent: staging.forced), cluster: cluster)
     staged = RecordedChange(
-      held: held, loader: loader, watcher: watcher, old: old, new: new, wayBack: wayBack,
+      held: held, loader: loader, options: editor.options, watcher: watcher, old: old, new: new,
+      wayBack: wayBack,
       before: before, starter: NodeID(rawValue: staging.starter),
       log: live.machine.faultLog(old.logging.settings))
     guard watcher.isRunning(within: .seconds(5)) else {
@@ -60,7 +60,7 @@ extension NodeAgent {
 
   func place(_ content: RecordedContent) throws -> [String] {
     let staged = try change()
-    let lock = try store.lock(waiting: staged.loader.options.lockLimit)
+    let lock = try store.lock(waiting: staged.options.lockLimit)
     defer { lock.release() }
     return try store.place(content, of: staged.held, under: lock).map(\.description)
   }
@@ -149,7 +149,7 @@ extension NodeAgent {
     // Removes the oldest changes; failures don't matter.
     if let lock = try? store.lock(waiting: .seconds(1)) {
       defer { lock.release() }
-      let length = staged.loader.options.historyLength
+      let length = staged.options.historyLength
       _ = try? store.journal.prune(keeping: length, under: lock)
     }
     staged.watcher.dismiss()
@@ -191,7 +191,7 @@ extension NodeAgent {
     // If all nodes were known to keep the change, a member that has the rollback's `config_version`
     // got it from an edit by hand.
     guard
-      entry.stage != .verified || entry.note == ChangeGuard.closedAlone
+      entry.stage != .verified || entry.isClosedAlone
         || store.journal.wasClosedWithoutOfflineNodes(entry.id)
     else { return false }
     let journal = store.journal

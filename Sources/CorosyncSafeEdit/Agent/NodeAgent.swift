@@ -19,6 +19,7 @@ package final class NodeAgent {
   struct RecordedChange {
     let held: HeldEntry
     let loader: ContentLoader
+    let options: EditOptions
     let watcher: any GuardProcessHandle
     let old: Configuration
     let new: Configuration
@@ -87,7 +88,10 @@ package final class NodeAgent {
     _ advice: @escaping MessageAdvice
   ) throws {
     store = try live.store.ownCopy()
-    (self.live, self.cluster, self.channel, self.advice) = (live, cluster, channel, advice)
+    self.live = live
+    self.cluster = cluster
+    self.channel = channel
+    self.advice = advice
   }
 
   private func serve() {
@@ -126,7 +130,7 @@ package final class NodeAgent {
   /// Returns the next request; nil if the program that makes the change is gone or has been silent
   /// for longer than any step takes.
   private func next() -> NodeTaskEnvelope? {
-    let limit = (staged?.loader.options.proofLimit ?? .seconds(3600)) + .seconds(15)
+    let limit = (staged?.options.proofLimit ?? .seconds(3600)) + .seconds(15)
     let deadline = clock.uptime() + limit
     var lastQuorum = clock.uptime()
     while clock.uptime() < deadline {
@@ -181,7 +185,7 @@ package final class NodeAgent {
     case .reload:
       let staged = try change()
       try staged.held.advance(to: .reloaded)
-      guard try cluster.reload(within: staged.loader.options.proofLimit) == .accepted else {
+      guard try cluster.reload(within: staged.options.proofLimit) == .accepted else {
         throw NodeRefusal("the daemon of this node refused the reload; its log says why")
       }
     case .prove: return .proof(try verify(try change()))
@@ -259,7 +263,7 @@ extension NodeAgent {
     let offline = entry.change.members?.filter { !state.joinedIDs.contains(NodeID(rawValue: $0)) }
     // A node that has recorded the change as final waits for no decision.
     let seconds = entry.stage == .stands ? nil : entry.secondsForWord(at: clock.now())
-    let update = SharedFileUpdate(context: editor().context)
+    let update = SharedFileUpdate(store: live.store)
     let isShared = content.map { !update.isDue(for: $0, of: entry) } ?? false
     return NodeOpenChange(
       entry: entry.id.description, secondsForWord: seconds,
@@ -308,7 +312,7 @@ extension NodeAgent {
       return live.machine.objection(to: bytes, in: store.journal.directory.path, advice: advice)
     }
     if let objection = daemonObjection(to: Array(candidate.bytes)) { return [objection] }
-    return IntermediateFileCheck(context: editor.context, mode: editor.mode)
+    return IntermediateFileCheck(check: editor.context.contentCheck(editor.mode))
       .objections(to: steps, after: edit.live, daemonObjection: daemonObjection)
   }
 }

@@ -39,7 +39,7 @@ struct ChangeRecovery: UsesEditContext {
       }
       // All nodes complete this change together once they are connected.
       if entry.isOfAllNodes, options.reach != nil, let state = try clusterState() {
-        let wait = OpenChangeWait(context: context)
+        let wait = context.openChangeWait
         if state.joined.count > 1 { try wait.awaitSharedFile() } else { try wait.run() }
         continue
       }
@@ -118,15 +118,15 @@ struct ChangeRecovery: UsesEditContext {
   /// Makes all nodes complete their unfinished changes; returns false if only this node can do it.
   private func recoverOnAllNodes(withoutOfflineNodes: Bool = false) throws(SafeEditError) -> Bool {
     guard
-      let (group, missing) = try OtherMemberReader(context: context)
+      let (group, missing) = try context.members
         .connectEvenIfAlone(in: clusterState()),
       missing.isEmpty
     else {
       return false
     }
-    var options = options
-    if withoutOfflineNodes { options.forced.insert(Preflight.Check.members.rawValue) }
-    _ = try OpenChangeWait(context: context.with(options: options)).states(of: group)
+    var wait = context.openChangeWait
+    if withoutOfflineNodes { wait.excusesOfflineNodes = true }
+    _ = try wait.states(of: group)
     return true
   }
 
@@ -144,7 +144,7 @@ struct ChangeRecovery: UsesEditContext {
       return .kept(reasons: [])
     }
     guard let cluster else { return .waitingForOthers }
-    return ChangeGuard(context: context, held: held, cluster: cluster)
+    return context.changeGuard(of: held, cluster: cluster)
       .run(within: options.proofLimit)
   }
 
@@ -215,7 +215,7 @@ extension ChangeRecovery {
       // Links that are down now may be down because of the change. For a rollback that is no reason
       // to fail.
       before: unverified.isRollback ? before : before?.with(links: []))
-    let loader = ContentLoader(context: context, mode: mode, cluster: cluster)
+    let loader = context.loader(mode, cluster: cluster)
     let load = loader.loadAndVerify(
       contents.new, over: contents.old, before: contents.before?.withoutJoinCounts,
       recordingIn: held, &warnings)
@@ -249,7 +249,8 @@ extension ChangeRecovery {
   private func setPings(
     _ contents: OneFileRollback.Contents, by loader: ContentLoader, _ warnings: inout [String]
   ) {
-    let (old, new) = (contents.old.timers.pings, contents.new.timers.pings)
+    let old = contents.old.timers.pings
+    let new = contents.new.timers.pings
     let isSame = new.allSatisfy { link, ping in
       old[link]?.interval == ping.interval && old[link]?.timeout == ping.timeout
     }
@@ -263,7 +264,7 @@ extension ChangeRecovery {
   ) throws(SafeEditError) -> Recovery.Result {
     guard let cluster else { return .waiting(.old, unseenVersion: held.entry.unseenVersion) }
     let new = try rethrowing(store.journal.newBytes(of: held.entry.id))
-    let load = ContentLoader(context: context, mode: mode, cluster: cluster).loadAndVerify(
+    let load = context.loader(mode, cluster: cluster).loadAndVerify(
       configuration(snapshot.bytes), over: configuration(new),
       before: try expectedState(held.entry)?.withoutJoinCounts)
     warnings += load.warnings
@@ -294,7 +295,9 @@ extension ChangeRecovery {
   private func waitForStart(
     _ unverified: ChangeToRecover, _ warnings: inout [String]
   ) -> Recovery.Result {
-    let (held, root, isRollback) = (unverified.held, unverified.root, unverified.isRollback)
+    let held = unverified.held
+    let root = unverified.root
+    let isRollback = unverified.isRollback
     if store.backend.distributes { return .waiting(isRollback ? .old : .new, unseenVersion: nil) }
     let isFollowed = rollback.isShared(held.entry) || rollback.isShared(root)
     // The first recovery reports no `unseenVersion`, because corosync has not started with the old
@@ -334,7 +337,7 @@ private struct ChangeToRecover {
   /// True if the file has exactly the bytes from before the user's change.
   var isExact: Bool { live.document.bytes == original.document.bytes }
 
-  init(_ held: HeldEntry, _ snapshot: Snapshot, in part: some UsesEditContext) throws(SafeEditError)
+  init(_ held: HeldEntry, _ snapshot: Snapshot, in part: some ReadsLocalNode) throws(SafeEditError)
   {
     let journal = part.store.journal
     self.held = held
@@ -362,7 +365,8 @@ extension JournalEntry {
     switch stage {
     case .verified, .stands: .verified
     case .completed: .completed
-    case .rolledBack: .rolledBack(reasons: isOfAllNodes ? [ChangeGuard.reason] : [])
+    case .rolledBack:
+      .rolledBack(reasons: isOfAllNodes ? [ChangeGuard.reasonForRollback(of: self)] : [])
     case .abandoned, .failed: .notWritten
     case .staged, .prepared, .written, .reloaded, .followed, .confirmed: .inProgress
     }

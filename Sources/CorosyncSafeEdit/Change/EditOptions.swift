@@ -102,7 +102,8 @@ public struct EditOptions: Sendable {
   init(reachingFrom machine: any MachineEnvironment) {
     reach = NodeReach()
     reach?.machine = machine
-    (copyReader, clusterLog) = (machine.copyReader, machine.clusterLog)
+    copyReader = machine.copyReader
+    clusterLog = machine.clusterLog
   }
 
   /// The names that ``forced`` accepts.

@@ -2,6 +2,8 @@ public import CorosyncConf
 public import CorosyncStore
 
 /// A change of a file that the user asks for.
+///
+/// It becomes a ``PreparedEdit``, and ends with an ``EditOutcome``.
 public struct EditRequest: Sendable {
   /// The source of the new content.
   public enum Content: Sendable {

@@ -5,8 +5,9 @@ import CorosyncStore
 ///
 /// A reload makes each node read its own key file, and a node with another key loses contact with
 /// the others. The nodes send only a checksum, which is never printed.
-struct KeyFileComparer: UsesEditContext {
-  let context: EditContext
+struct KeyFileComparer: ReadsLocalNode {
+  let localNode: LocalNode
+  let reader: ProxmoxCopyReader
 
   static let otherKey =
     "its key file differs from that of this node, so it would be cut off at the next "
@@ -38,7 +39,7 @@ struct KeyFileComparer: UsesEditContext {
     of nodes: [Node], for configuration: Configuration, by reach: NodeReach
   ) -> (differing: [Node], missing: [UnreachableNode]) {
     guard let own = configuration.keyPath.map({ KeyFileReport($0) }), own.checksum != nil,
-      let reports = options.copyReader.reports
+      let reports = reader.reports
     else { return ([], []) }
     var differing: [Node] = []
     var missing: [UnreachableNode] = []

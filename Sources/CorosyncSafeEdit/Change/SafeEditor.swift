@@ -145,13 +145,13 @@ extension SafeEditor {
   /// so that they don't block other changes. If each node has its own file, all nodes have the
   /// record.
   public func openSeries() throws(SafeEditError) -> [ChangeSeries] {
-    try SeriesRecordKeeper(context: context).open()
+    try context.seriesRecords.open()
   }
 
   /// Returns the number of steps that the file contains; nil if it has none of the series'
   /// contents.
   public func position(in series: ChangeSeries) throws(SafeEditError) -> Int? {
-    try SeriesRecordKeeper(context: context).position(in: series)
+    try context.seriesRecords.position(in: series)
   }
 
   /// Continues a series, undoes it, or closes its record.
@@ -170,7 +170,7 @@ extension SafeEditor {
   /// The error is ``SafeEditError/unfinishedSeries(_:_:)``, ``SafeEditError/seriesBusy(_:)`` or
   /// ``SafeEditError/seriesElsewhere(_:node:)``.
   public func refuseDuringSeries() throws(SafeEditError) {
-    try SeriesRecordKeeper(context: context).refuseDuringSeries()
+    try context.seriesRecords.refuseDuringSeries()
   }
 
   /// Returns the job that has begun on this machine and has not ended; nil if there is none.
@@ -187,7 +187,7 @@ extension SafeEditor {
 
   /// Returns the change of this file that waits for the user's confirmation; nil if there is none.
   public func unconfirmedEntry() throws(SafeEditError) -> JournalEntry? {
-    try ConfirmOrRejectSender(context: context).waitingEntry()
+    try context.decisionSender.waitingEntry()
   }
 
   /// Passes the user's decision about the waiting change to all nodes.
@@ -198,7 +198,7 @@ extension SafeEditor {
   ///   reason says what becomes of the change.
   public func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
     try refuseDuringJob()
-    return try ConfirmOrRejectSender(context: context).decide(decision)
+    return try context.decisionSender.decide(decision)
   }
 
   /// The former name of ``unconfirmedEntry()``.
@@ -220,7 +220,7 @@ extension SafeEditor {
   /// If a shared file was replaced in the last seconds, waits up to five seconds for the nodes to
   /// load it. Throws ``SafeEditError/store(_:)`` or ``SafeEditError/cluster(_:)``.
   public func runningProof() throws(SafeEditError) -> RunningProof? {
-    try FileToClusterComparison(context: context).compare()
+    try context.clusterComparison.compare()
   }
 
   /// Checks the copies that the other members have of a shared file, and their key files.
@@ -230,7 +230,7 @@ extension SafeEditor {
   public func copyFaults(
     in proof: RunningProof
   ) -> (messages: [String], missing: [UnreachableNode]) {
-    FileToClusterComparison(context: context).copyFaults(in: proof)
+    context.clusterComparison.copyFaults(in: proof)
   }
 
   /// Returns the states of the other members, if they have their own files.
@@ -242,7 +242,7 @@ extension SafeEditor {
   public func otherNodes(
     seesCluster: Bool = true
   ) throws(SafeEditError) -> (nodes: [OtherNode], missing: [UnreachableNode]) {
-    try OtherMemberReader(context: context).states(seesCluster: seesCluster)
+    try context.members.states(seesCluster: seesCluster)
   }
 
   /// Returns the file of one node, and the key file that it uses.
@@ -257,7 +257,7 @@ extension SafeEditor {
   public func files(
     of name: String, by reach: NodeReach, withKey: Bool = false
   ) throws(SafeEditError) -> (configuration: [UInt8], key: [UInt8]?) {
-    try OtherMemberReader(context: context).files(of: name, by: reach, withKey: withKey)
+    try context.members.files(of: name, by: reach, withKey: withKey)
   }
 
   /// Returns the file with which the corosync of a node starts on Proxmox VE; it can differ from
@@ -272,7 +272,7 @@ extension SafeEditor {
   public func nodeCopy(
     of name: String, by reach: NodeReach
   ) throws(SafeEditError) -> [UInt8]? {
-    try ProxmoxFileCopies(context: context).copy(of: name, by: reach)
+    try context.copies().copy(of: name, by: reach)
   }
 
   /// Throws if a reload would disconnect a member because it has another key file.
@@ -282,7 +282,7 @@ extension SafeEditor {
   /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` for the first node with another key file,
   ///   and other cases if the local file or the daemon can't be read.
   public func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
-    try KeyFileComparer(context: context).requireSameKeys(by: reach)
+    try context.keyFiles.requireSameKeys(by: reach)
   }
 }
 
@@ -293,12 +293,22 @@ extension SafeEditor {
   ///
   /// Throws ``SafeEditError/awaitsWord(_:secondsLeft:)`` if the change waits for a confirmation.
   func awaitOpenChange() throws(SafeEditError) {
-    try OpenChangeWait(context: context).run()
+    try context.openChangeWait.run()
   }
 
   /// Returns the reason why no change waits for a decision, with what became of the last one.
   package func reasonWhyNothingAwaits(_ decision: UserDecision) throws(SafeEditError) -> String {
-    try rethrowing(ConfirmOrRejectSender(context: context).reasonWhyNothingAwaits(decision))
+    try rethrowing(context.decisionSender.reasonWhyNothingAwaits(decision))
+  }
+
+  /// Returns the warning that an interrupted change has left its short timers; nil if none has.
+  package func warningOfLeftoverTimers() throws(SafeEditError) -> String? {
+    let live = try liveConfiguration()
+    guard let interrupted = InterruptedEncryptionChange(leaving: live, in: store) else {
+      return nil
+    }
+    let timers = ShortTimers(insteadOf: interrupted.before)
+    return timers.ending(in: live).isEmpty ? nil : timers.warning(about: live)
   }
 
   /// Throws if a running daemon uses the file, and this program can't ask it.
@@ -306,6 +316,6 @@ extension SafeEditor {
 
   /// Returns a function that gives the identity of a node of the live file.
   func identities() -> (Node) -> ExpectedNodeIdentity {
-    OtherMemberReader(context: context).identities()
+    context.members.identities()
   }
 }

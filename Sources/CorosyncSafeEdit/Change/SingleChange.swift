@@ -24,16 +24,29 @@ struct SingleChange: UsesEditContext {
     self.mode = mode
     guard store.backend.distributes else { return }
     if !options.isPreview {
-      obstacle = try ProxmoxFileChoice(context: context, mode: mode).acceptedObstacle()
+      obstacle = try context.proxmoxFileChoice(mode).obstacle()
     }
-    if obstacle != nil {
+    if let obstacle {
+      try acceptSharedFile(because: obstacle)
       var options = options
       options.changesOwnCopies = false
       self.context = context.with(options: options)
     }
     guard !options.changesOwnCopies || options.isPreview else { return }
-    newer = try OtherNodesPreflight(context: self.context).newerCopies()
+    newer = try self.context.otherNodesPreflight.newerCopies()
     self.mode.highestCopyVersion = newer.copies.map(\.version).max() ?? 0
+  }
+
+  /// Throws if the change depends on the rollback that only the local copies can promise.
+  private func acceptSharedFile(because obstacle: Objection) throws(SafeEditError) {
+    // A job overrides checks because it changes all nodes at the same time.
+    guard mode.confirmWithin == nil, options.job == nil, !mode.needsOwnCopies else {
+      throw .impossible(
+        "the nodes could not undo this change by themselves: \(obstacle)",
+        instead: "correct that first; to see all nodes: \(here: "corosync-edit verify")")
+    }
+    // The copies also differ from the shared file during a step of somebody's series.
+    if mode.series == nil, !options.unifiesFiles { try context.seriesRecords.refuseDuringSeries() }
   }
 
   /// Makes a change about which nobody is asked, because it is a part of a larger one.
@@ -68,7 +81,7 @@ struct SingleChange: UsesEditContext {
 
   func delivery(of edit: PreparedEdit) -> Delivery {
     if let obstacle { return .sharedFileOnly(because: obstacle) }
-    return OtherMemberReader(context: context).nodes(changedBy: edit).isEmpty ? .oneFile : .allNodes
+    return context.members.nodes(changedBy: edit).isEmpty ? .oneFile : .allNodes
   }
 
   /// Connects to the nodes whose files a change replaces; `isRepeated` is false in the first attempt.
@@ -118,7 +131,7 @@ struct SingleChange: UsesEditContext {
     let replaced = newer.copies.filter {
       outcome.entry != nil && $0.copy != outcome.edit.snapshot.bytes
     }
-    let saved = replaced.compactMap(ProxmoxFileCopies(context: context).keep)
+    let saved = replaced.compactMap(context.copies().keep)
     return outcome.adding(saved + newer.warnings + outcome.edit.delivery.warnings)
   }
 }

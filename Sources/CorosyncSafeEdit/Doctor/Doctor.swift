@@ -59,7 +59,7 @@ public struct Doctor: Sendable {
   private func picture(with name: String?, since: LocalDateTime?) -> (DoctorMachineAnswers, Int?) {
     let path = LocalDaemonProcess.find()?.configurationFile ?? LocalDaemonProcess.defaultFile
     let file = (try? FileReader.read(path)).map { Configuration(Document(ofClusterNode: $0)) }
-    let own = file.flatMap { RuleOptions.Machine.here.node(in: $0) }
+    let own = file.flatMap { ThisMachine().node(in: $0) }
     let named = name.flatMap { file?.node(nameOrID: $0) }
     let isHere = own.map { $0 === named } ?? (name == hostName())
     var others = (file?.nodes ?? []).filter { $0 !== own }.map {

@@ -44,7 +44,7 @@ final class CommandTurn {
     let job = try? editor.jobFolder.record()
     let ofJob = job?.machines.map { NodeID(rawValue: $0.id) } ?? []
     let live = try editor.liveConfiguration()
-    guard let own = cluster?.localNode ?? editor.ownNode(in: live, at: \.addresses.texts)?.id?.value
+    guard let own = editor.context.members.thisMachine(in: cluster).node(in: live)?.id?.value
     else { return [] }
     let others = Set(ofJob).union(cluster?.joinedIDs ?? []).subtracting([own])
     let destinations = live.nodes(in: others).map { reach.destination(of: $0) }

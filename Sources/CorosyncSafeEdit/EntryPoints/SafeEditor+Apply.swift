@@ -50,9 +50,10 @@ extension SafeEditor {
     outcome.file = file
     guard file.isSuccess else { return outcome }
     if !options.isDryRun { observer.willRestart(after: file) }
-    // Only now can the nodes tell which of them need a restart.
-    outcome.restart = restarter.run(
-      .restart(onlyIfNeeded: true), asks: outcome.restartNotes.isEmpty)
+    // Only with the new file can the nodes tell which of them need a restart.
+    let job: ClusterJob =
+      options.isDryRun ? .restart(after: survey.edit) : .restart(onlyIfNeeded: true)
+    outcome.restart = restarter.run(job, asks: outcome.restartNotes.isEmpty)
     return outcome
   }
 

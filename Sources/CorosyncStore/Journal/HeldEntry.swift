@@ -39,6 +39,16 @@ public final class HeldEntry: Sendable {
     }
   }
 
+  /// Records that the change is verified, although the other nodes have not said that they keep it.
+  package func closeAlone() throws(StoreError) {
+    try change { entry in
+      entry.stage = .verified
+      entry.process = journal.process
+      entry.isClosedAlone = true
+      entry.note = JournalEntry.noteOfClosingAlone
+    }
+  }
+
   /// Records the time until which the change has to be confirmed.
   public func set(deadline: UTCTime?) throws(StoreError) {
     try change { $0.deadline = deadline }

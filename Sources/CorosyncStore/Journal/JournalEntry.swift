@@ -31,6 +31,12 @@ public struct JournalEntry: Hashable, Sendable {
   /// Nil if no confirmation is needed.
   public var deadline: UTCTime?
 
+  /// True if this node's guard kept the change without being told that all nodes keep it.
+  package internal(set) var isClosedAlone = false
+
+  /// The note of such a change, which is its only mark in the entries of earlier releases.
+  static let noteOfClosingAlone = "completed by the guard of this node"
+
   /// The ``Checksum`` of each content; empty in records from earlier releases of this program.
   var checksums: [RecordedContent: String] = [:]
 
@@ -68,6 +74,7 @@ extension JournalEntry {
     change.step?.append(to: &text)
     text.append("members", change.members?.map { String($0) }.joined(separator: " ").utf8)
     text.append("deadline", deadline?.description.utf8)
+    if isClosedAlone { text.append("closed-alone", "yes".utf8) }
     process.append(to: &text)
     for content in RecordedContent.allCases {
       text.append("sha256-\(content.rawValue)", checksums[content]?.utf8)
@@ -95,6 +102,7 @@ extension JournalEntry {
       process: try ProcessFacts(text),
       temporaryName: temporary, note: text.text("note"))
     deadline = try text.optional("deadline") { UTCTime($0) }
+    isClosedAlone = text.text("closed-alone") == "yes" || note == Self.noteOfClosingAlone
     for content in RecordedContent.allCases {
       checksums[content] = text.text("sha256-\(content.rawValue)")
     }
@@ -121,7 +129,7 @@ extension Change {
   }
 }
 
-/// The description of a change in the journal.
+/// The description of a change in the journal: its command, user and versions.
 ///
 /// The store does not read configurations, and keeps these texts as they are.
 public struct Change: Hashable, Sendable {

@@ -27,9 +27,13 @@ extension Console {
     do throws(SafeEditError) {
       return try body()
     } catch {
-      guard case .objected(let objections) = error else { throw error }
-      complain(objections.flatMap(\.lines))
-      throw ExitStatus.refused.code
+      switch error {
+      case .objected(let objections): complain(objections.flatMap(\.lines))
+      case .awaitsWord, .differentFiles:
+        complain(error.details + ["error: \(error)"] + error.advice)
+      default: throw error
+      }
+      throw error.exitStatus.code
     }
   }
 }

@@ -6,14 +6,16 @@ import FoundationEssentials
 ///
 /// In the end all nodes run the new file, or all run the old one. On Proxmox VE this program has
 /// the lock of the shared file until it has given that the same content.
-struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
+struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// The time limit for requests that don't wait for the cluster.
   static let stepLimit = Duration.seconds(20)
 
   let id: EntryID
   private(set) var writeFailures: [String] = []
 
-  let context: EditContext
+  let localNode: LocalNode
+  private let reach: NodeReach?
+  private let observer: any EditObserver
   private let confirmWithin: Int?
   private let group: [NodeConnection]
   private let edit: PreparedEdit
@@ -25,15 +27,21 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
   /// True once a node was asked to load the new content.
   private var mayBeLoaded = false
 
-  private var loadLimit: Duration { options.proofLimit + .seconds(10) }
+  private var loadLimit: Duration { localNode.timeLimit + .seconds(10) }
 
   /// Tells all nodes to write the new content of a change that they have recorded.
   init(
     writing id: EntryID, _ edit: PreparedEdit, version: UInt64, on group: [NodeConnection],
-    confirmWithin: Int?, _ context: EditContext
+    confirmWithin: Int?, _ localNode: LocalNode, reach: NodeReach?, observer: any EditObserver
   ) {
-    (self.id, self.edit, self.version, self.group) = (id, edit, version, group)
-    (self.confirmWithin, self.context) = (confirmWithin, context)
+    self.id = id
+    self.edit = edit
+    self.version = version
+    self.group = group
+    self.confirmWithin = confirmWithin
+    self.localNode = localNode
+    self.reach = reach
+    self.observer = observer
     writeFailures = failures(of: .place)
   }
 
@@ -49,7 +57,7 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
     guard store.backend.distributes else { return nil }
     do throws(StoreError) {
       let entry = try store.journal.entry(id)
-      return try SharedFileUpdate(context: context).write(content, of: entry, waiting: .seconds(5))
+      return try SharedFileUpdate(store: store).write(content, of: entry, waiting: .seconds(5))
         ? nil : "someone else has changed the shared file"
     } catch {
       return "the shared file could not be written: \(error)"
@@ -71,7 +79,7 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
     // Some nodes may already have recorded the change as final, so the guards must complete it.
     guard reasons.isEmpty else { return uncertain(reasons, version) }
     _ = group.ask(.close, within: Self.stepLimit)
-    options.reach?.keep(group)
+    reach?.keep(group)
     return outcome(.verified, version)
   }
 
@@ -111,7 +119,8 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
   private mutating func loadOnce(
     _ version: UInt64, as event: EditEvent, isStoppable: Bool
   ) -> (reasons: [Objection], needsReload: Bool, warnings: [String]) {
-    let (observer, clock) = (observer, clock)
+    let observer = observer
+    let clock = clock
     var interruption: String? { isStoppable ? observer.interruption : nil }
     var result = (reasons: [Objection](), needsReload: false, warnings: [String]())
     if let interruption { return ([Objection(message: interruption)], false, []) }
@@ -253,7 +262,7 @@ struct ChangeOfAllNodes: WrittenChange, UsesEditContext {
       (node: $0.node, view: $0.answer.view, isLost: $0.answer.view == nil)
     }
     let lost = Set(views.filter(\.isLost).map(\.node.node))
-    guard !lost.isEmpty, let reach = options.reach, let local = edit.state?.localNode else {
+    guard !lost.isEmpty, let reach, let local = edit.state?.localNode else {
       return views
     }
     let again = reach.connect(

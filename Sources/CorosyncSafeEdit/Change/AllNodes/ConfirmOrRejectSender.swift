@@ -2,8 +2,9 @@ import CorosyncConf
 package import CorosyncStore
 
 /// The user's decision about a change of all nodes that is undone unless it is confirmed in time.
-struct ConfirmOrRejectSender: UsesEditContext {
-  let context: EditContext
+struct ConfirmOrRejectSender: ReadsLocalNode {
+  let localNode: LocalNode
+  let members: OtherMemberReader
 
   /// Returns the change that waits for the user's confirmation; nil if there is none.
   func waitingEntry() throws(SafeEditError) -> JournalEntry? {
@@ -13,10 +14,11 @@ struct ConfirmOrRejectSender: UsesEditContext {
   /// Passes the user's decision to all nodes; returns the change, or nil if none waits.
   func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
     guard let entry = try waitingEntry() else { return nil }
-    let (id, members) = (entry.id.description, entry.change.members ?? [])
+    let id = entry.id.description
+    let nodes = entry.change.members ?? []
     guard
-      let (group, missing) = try OtherMemberReader(context: context).connect(
-        in: clusterState(), among: Set(members.map { NodeID(rawValue: $0) }))
+      let (group, missing) = try members.connect(
+        in: clusterState(), among: Set(nodes.map { NodeID(rawValue: $0) }))
     else {
       throw .nodeRefused(
         "this node", reason: "it is not connected to any other node; \(Self.stillWaits)")

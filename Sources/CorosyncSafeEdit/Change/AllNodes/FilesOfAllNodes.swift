@@ -22,26 +22,31 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext,
     _ mode: PerChangeOptions
   ) throws(SafeEditError) {
-    let members = OtherMemberReader(context: context)
+    let members = context.members
     let nodes = members.nodes(changedBy: draft)
     guard !nodes.isEmpty, let reach = context.options.reach, let local = draft.state?.localNode
     else { return nil }
     let (group, missing) = try members.connect(to: nodes, from: local, by: reach)
     guard missing.isEmpty else { throw .unreachable(missing, draft) }
     if let reason = context.observer.interruption { throw .interrupted(reason) }
-    (self.context, self.mode, self.request, self.group) = (context, mode, request, group)
+    self.context = context
+    self.mode = mode
+    self.request = request
+    self.group = group
 
   }
 
   private var preparation: ChangePreparation { ChangePreparation(context: context, mode: mode) }
-  private var wait: OpenChangeWait { OpenChangeWait(context: context) }
+  private var wait: OpenChangeWait { context.openChangeWait }
 
   var nodes: [String] { group.map(\.label) }
 
   func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison {
     let views = try wait.states(of: group)
-    try SeriesRecordKeeper(context: context)
-      .refuseDuringOtherSeries(than: mode.series, on: Array(zip(group, views)))
+    if !options.unifiesFiles {
+      try context.seriesRecords
+        .refuseDuringOtherSeries(than: mode.series, on: Array(zip(group, views)))
+    }
     contents = Set(views.map(\.file))
     number = views.map(\.nextNumber).max() ?? 1
     let usedVersion = views.map(\.highestVersion).max() ?? 0
@@ -75,7 +80,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
     // Every node would repeat these objections.
-    try IntermediateFileCheck(context: context, mode: mode).refuse(edit, asksMachine: false)
+    try IntermediateFileCheck(check: context.contentCheck(mode)).refuse(edit, asksMachine: false)
     // These hazards don't apply if all nodes change at the same time and use the same key file.
     let forced = mode.forced.union(Hazard.ID.harmlessTogether.map(\.rawValue))
     let candidate = CandidateForNode(
@@ -118,7 +123,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     isStaged = try stage(edit, as: id, wayBackVersion: version + 1)
     guard isStaged else { return nil }
     return ChangeOfAllNodes(
-      writing: id, edit, version: version, on: group, confirmWithin: mode.confirmWithin, context)
+      writing: id, edit, version: version, on: group, confirmWithin: mode.confirmWithin, localNode,
+      reach: options.reach, observer: observer)
   }
 
   func waitForOtherChange() throws(SafeEditError) {

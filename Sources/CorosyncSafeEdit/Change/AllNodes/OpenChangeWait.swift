@@ -3,10 +3,20 @@ import CorosyncStore
 import FoundationEssentials
 
 /// Waits until nodes with their own files have no unfinished change, and compares their files.
-struct OpenChangeWait: UsesEditContext {
-  let context: EditContext
+struct OpenChangeWait: ReadsLocalNode {
+  let localNode: LocalNode
+  let members: OtherMemberReader
+  let observer: any EditObserver
 
-  private var members: OtherMemberReader { OtherMemberReader(context: context) }
+  /// The time in which an open change must end.
+  let limit: Duration
+
+  /// True if the user lets a change be closed without its offline nodes.
+  var excusesOfflineNodes: Bool
+  let acceptsDifferentFiles: Bool
+
+  /// True to look only once, and to leave open changes as they are.
+  let isDryRun: Bool
 
   /// Waits for an interrupted change of all nodes, if this node has a record of one.
   func run() throws(SafeEditError) {
@@ -21,12 +31,12 @@ struct OpenChangeWait: UsesEditContext {
     guard let (group, missing) = try members.connectEvenIfAlone(in: clusterState()) else { return }
     if !missing.isEmpty { throw .objected(missing.map { Objection(unreachable: $0) }) }
     _ = try states(of: group)
-    options.reach?.keep(group)
+    members.reach?.keep(group)
   }
 
   /// Waits until the nodes have completed earlier changes, and returns their files and records.
   func states(of group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
-    let deadline = clock.uptime() + options.lockLimit + options.proofLimit
+    let deadline = clock.uptime() + limit
     var isTold = false
     var offlineSince: Duration?
     while true {
@@ -37,7 +47,7 @@ struct OpenChangeWait: UsesEditContext {
       if let seconds = open.secondsForWord, seconds > 0, !isUndone {
         throw .awaitsWord(open.entry, secondsLeft: seconds)
       }
-      if options.isDryRun {
+      if isDryRun {
         if let offline = OfflineNodesOfChange(views) { try refuseUnlessForced(offline) }
         return views
       }
@@ -73,7 +83,7 @@ struct OpenChangeWait: UsesEditContext {
   /// Throws unless a change can be closed without its offline nodes.
   private func refuseUnlessForced(_ offline: OfflineNodesOfChange) throws(SafeEditError) {
     let state = try clusterState()
-    guard options.forced.contains(Preflight.Check.members.rawValue), !offline.awaitsQuorum(state)
+    guard excusesOfflineNodes, !offline.awaitsQuorum(state)
     else {
       throw .objected([offline.objection(in: try liveConfiguration(), state)])
     }
@@ -100,8 +110,8 @@ struct OpenChangeWait: UsesEditContext {
   /// change.
   private func look(at group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
     var views: [(node: NodeConnection, view: NodeFileAndOpenChanges)] = []
-    let limit = options.lockLimit + options.proofLimit + .seconds(10)
-    for (node, answer) in group.ask(.look(isDryRun: options.isDryRun), within: limit) {
+    let limit = self.limit + .seconds(10)
+    for (node, answer) in group.ask(.look(isDryRun: isDryRun), within: limit) {
       guard case .view(let view) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.busyMessage)
       }
@@ -113,7 +123,7 @@ struct OpenChangeWait: UsesEditContext {
     let others = views.dropFirst().filter { $0.view.file != own.file }
     if !others.isEmpty { try refuseStrangers(among: others) }
     // On Proxmox VE the shared file says which copy is right.
-    if !others.isEmpty, !options.unifiesFiles, !store.backend.distributes {
+    if !others.isEmpty, !acceptsDifferentFiles, !store.backend.distributes {
       throw .differentFiles(
         others.map {
           DifferentFile(label: $0.node.label, bytes: Array($0.view.file), own: Array(own.file))

@@ -3,7 +3,7 @@ import CorosyncRuntime
 import CorosyncStore
 import FoundationEssentials
 
-/// The state of another member as it reports it.
+/// The file, addresses and cluster state of another member, as it reports it.
 public struct OtherNode: Sendable {
   /// The nodeid.
   public let id: NodeID
@@ -22,8 +22,28 @@ public struct OtherNode: Sendable {
 }
 
 /// Connects to the members that have their own files, and reads these.
-struct OtherMemberReader: UsesEditContext {
-  let context: EditContext
+struct OtherMemberReader: ReadsLocalNode {
+  let localNode: LocalNode
+  let reach: NodeReach?
+
+  /// False if a change replaces a file that all nodes share.
+  let changesOwnFiles: Bool
+
+  /// True if the program that the nodes must run is not installed.
+  let lacksProgram: Bool
+
+  /// True if changes are made on all members, each of which has its own file or its own copy.
+  func changesAllNodes(_ state: ClusterState?) -> Bool {
+    guard reach != nil, cluster != nil, changesOwnFiles, let state else { return false }
+    return state.joined.count > 1
+  }
+
+  /// Returns the facts by which this machine is told from the other nodes.
+  func thisMachine(in state: ClusterState?) -> ThisMachine {
+    ThisMachine(
+      nodeID: state?.localNode, hostName: store.journal.process.node,
+      addresses: reach?.machine.addresses ?? [])
+  }
 
   /// Returns the other members' files and states, and the nodes that can't be reached.
   func states(
@@ -43,7 +63,7 @@ struct OtherMemberReader: UsesEditContext {
       var sight: NodeSight?
       if seesCluster, case .sight(let told) = sights[index] {
         sight = told
-        if let host = options.host, seen.keyFile != host.keyDigest(of: own) {
+        if let host = localNode.host, seen.keyFile != host.keyDigest(of: own) {
           sight?.messages.append(KeyFileComparer.otherKey)
         }
       }
@@ -71,11 +91,11 @@ struct OtherMemberReader: UsesEditContext {
   func identities() -> (Node) -> ExpectedNodeIdentity {
     let live = configuration((try? store.read().bytes) ?? [])
     let state = (try? clusterState()) ?? nil
-    let key = options.host?.keyDigest(of: live)
+    let key = localNode.host?.keyDigest(of: live)
     let running = try? cluster?.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
     var names: Set<String?> = [live.totem.clusterName?.value]
     if let bytes = running?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
-    let own = live.node(state?.localNode) ?? ownNode(in: live, at: \.addresses.texts)
+    let own = thisMachine(in: state).node(in: live)
     return { [names] in ExpectedNodeIdentity(of: $0, state, own: own, key: key, clusterNames: names)
     }
   }
@@ -85,7 +105,7 @@ struct OtherMemberReader: UsesEditContext {
   func connect(
     in state: ClusterState?, besides excluded: NodeID? = nil, among members: Set<NodeID>? = nil
   ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode])? {
-    guard let reach = options.reach, let state, changesAllNodes(state) else { return nil }
+    guard let reach, let state, changesAllNodes(state) else { return nil }
     let wanted = (members ?? state.joinedIDs).subtracting([excluded].compactMap(\.self))
     let nodes = try liveConfiguration().nodes(in: wanted)
     return try connect(to: nodes, from: state.localNode, by: reach)
@@ -95,7 +115,7 @@ struct OtherMemberReader: UsesEditContext {
   func connectEvenIfAlone(
     in state: ClusterState?
   ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode])? {
-    guard let reach = options.reach, let state, state.joined.count == 1,
+    guard let reach, let state, state.joined.count == 1,
       try rethrowing(store.openEntries()).contains(where: \.isOfAllNodes)
     else { return try connect(in: state) }
     let own = try liveConfiguration().nodes(in: [state.localNode])
@@ -106,7 +126,7 @@ struct OtherMemberReader: UsesEditContext {
   func connect(
     to nodes: [Node], from local: NodeID, by reach: NodeReach
   ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode]) {
-    if options.lacksProgram {
+    if lacksProgram {
       throw .impossible(
         "each node has its own file, and corosync-edit, which changes them, is not installed here",
         instead: "install it on this node, in /usr/bin or in a folder of PATH")
@@ -128,7 +148,7 @@ struct OtherMemberReader: UsesEditContext {
       if let reason = answer.refusal { throw .nodeRefused(name, reason: reason) }
       return answer
     }
-    guard case .view(let view) = try ask(.look(isDryRun: options.isDryRun)) else {
+    guard case .view(let view) = try ask(.look()) else {
       throw .nodeRefused(name, reason: NodeAnswer.makesNoSense)
     }
     guard withKey, case .key(let key) = try ask(.sendKey) else { return (Array(view.file), nil) }
@@ -151,17 +171,5 @@ struct OtherMemberReader: UsesEditContext {
     return try rethrowing(results[0].get()) { (failure: NodeConnection.Failure) in
       .nodeRefused(name, reason: UnreachableNode(destination, failure).reasonWithAdvice)
     }
-  }
-}
-
-extension UsesEditContext {
-  /// Returns this machine's node without asking corosync: by the host name, or else by an address.
-  func ownNode(in file: Configuration, at addresses: (Node) -> [String]) -> Node? {
-    let host = store.journal.process.node?.prefix { $0 != "." }
-    let interfaces = Set(options.reach?.machine.addresses ?? [])
-    return file.nodes.first { $0.name?.value.prefix { $0 != "." } == host }
-      ?? file.nodes.first {
-        !interfaces.isDisjoint(with: addresses($0).compactMap { IPAddress($0) })
-      }
   }
 }

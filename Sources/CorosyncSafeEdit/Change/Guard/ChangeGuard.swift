@@ -5,7 +5,7 @@ import Glibc
 package import SystemPackage
 
 /// Completes or undoes a change of all nodes on this node, after the program that made it is gone.
-package struct ChangeGuard: UsesEditContext {
+package struct ChangeGuard: ReadsLocalNode {
   /// The time without further work after which a change counts as complete.
   ///
   /// By then the other nodes have also noticed that the program is gone, and have done their part.
@@ -27,7 +27,9 @@ package struct ChangeGuard: UsesEditContext {
   /// The name in the journal of the agent, which has a change before the guard.
   static let agentCommand = "corosync-edit agent"
 
-  let context: EditContext
+  let localNode: LocalNode
+  let members: OtherMemberReader
+  let lockLimit: Duration
   let held: HeldEntry
   let cluster: any ClusterRuntime
 
@@ -69,7 +71,7 @@ package struct ChangeGuard: UsesEditContext {
       // A second guard takes over if this one is killed, which the other nodes would not notice.
       let next = live.machine.startGuard(of: id, state: journal.directory.path)
       _ = next.isRunning(within: .seconds(5))
-      let result = ChangeGuard(context: editor.context, held: held, cluster: cluster).run()
+      let result = editor.context.changeGuard(of: held, cluster: cluster).run()
       next.dismiss()
       held.release()
       UnconfirmedSeriesUndo(after: held.entry, result, in: live)?.undo()
@@ -163,7 +165,11 @@ package struct ChangeGuard: UsesEditContext {
           rest(for: .seconds(1))
           continue
         }
-        if rule.action == .end { return end(content, note: Self.closedAlone) }
+        if isLast {
+          try? held.closeAlone()
+          return .verified
+        }
+        if rule.action == .end { return end(content) }
         try? held.advance(to: .stands)
         idleSince = nil
       }
@@ -173,13 +179,13 @@ package struct ChangeGuard: UsesEditContext {
   /// Gives the shared file of Proxmox VE a content that the members run; returns false if that has
   /// to be repeated.
   private func share(_ content: RecordedContent) -> Bool {
-    (try? SharedFileUpdate(context: context).write(content, of: entry, waiting: .seconds(2))) != nil
+    (try? SharedFileUpdate(store: store).write(content, of: entry, waiting: .seconds(2))) != nil
   }
 
   /// Tells the other members to undo the change, because they may have closed it as complete.
   private func recallMembers() {
     guard let state = try? cluster.state(within: .seconds(5)),
-      let others = try? OtherMemberReader(context: context).connect(
+      let others = try? members.connect(
         in: state, besides: state.localNode)
     else { return }
     _ = others.group.refusals(of: .back, about: entry.id.description)
@@ -215,19 +221,24 @@ package struct ChangeGuard: UsesEditContext {
     #endif
   }
 
-  private func end(_ content: RecordedContent, note: String? = nil) -> Recovery.Result {
+  private func end(_ content: RecordedContent) -> Recovery.Result {
     switch content {
-    case .new: close(.verified, note, .verified)
+    case .new: close(.verified, nil, .verified)
     case .wayBack:
-      close(.rolledBack, "taken back on all nodes", .rolledBack(reasons: [Self.reason]))
+      close(
+        .rolledBack, "taken back on all nodes",
+        .rolledBack(reasons: [Self.reasonForRollback(of: entry)]))
     case .old: close(.abandoned, "it was not started on all nodes", .notWritten)
     }
   }
 
-  /// The note on a change that a guard kept without being told that all nodes keep it.
-  static let closedAlone = "completed by the guard of this node"
-
-  static let reason = "the program that made the change ended before all nodes were seen to run it"
+  static func reasonForRollback(of entry: JournalEntry) -> String {
+    // The deadline is 0 until the user is asked.
+    if let deadline = entry.deadline, deadline.secondsSince1970 > 0 {
+      return "the change was not confirmed on all nodes"
+    }
+    return "the program that made the change ended before all nodes were seen to run it"
+  }
 
   private func close(
     _ stage: Stage, _ note: String?, _ result: Recovery.Result
@@ -252,7 +263,7 @@ package struct ChangeGuard: UsesEditContext {
       if action == .goBack {
         try? held.advance(to: .prepared, note: "going back")
         let file = try store.ownCopy()
-        let lock = try file.lock(waiting: options.lockLimit)
+        let lock = try file.lock(waiting: lockLimit)
         defer { lock.release() }
         _ = try file.place(.wayBack, of: held, under: lock)
       }

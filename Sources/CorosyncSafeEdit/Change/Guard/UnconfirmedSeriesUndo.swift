@@ -41,12 +41,16 @@ struct UnconfirmedSeriesUndo {
   /// Undoes the steps unless another program does; returns when none is left.
   func undo() {
     let start = editor.clock.uptime()
-    var (position, since) = (Int?.none, start)
+    var position = Int?.none
+    var since = start
     while editor.clock.uptime() - start < Self.limit, let series {
       let now = try? editor.position(in: series)
-      if now != position { (position, since) = (now, editor.clock.uptime()) }
+      if now != position {
+        position = now
+        since = editor.clock.uptime()
+      }
       if editor.clock.uptime() - since >= Self.patience * turn(in: series) {
-        FileToClusterComparison(context: editor.context).waitForRest()
+        editor.context.clusterComparison.waitForRest()
         if case .completed? = try? editor.resume(series, .back).ending { return }
       }
       editor.cluster?.rest(for: .seconds(5))

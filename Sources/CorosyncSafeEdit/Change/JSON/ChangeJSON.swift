@@ -13,7 +13,9 @@ extension JSONObject {
     _ result: String, _ edit: PreparedEdit, reasons: [String] = [],
     _ outcome: EditOutcome? = nil
   ) {
-    let (plan, objections, file) = (edit.plan, edit.objections, edit.path)
+    let plan = edit.plan
+    let objections = edit.objections
+    let file = edit.path
     let state = outcome.map(\.state) ?? edit.state
     let oldVersion = edit.live.configVersion
     let document = edit.candidate.document

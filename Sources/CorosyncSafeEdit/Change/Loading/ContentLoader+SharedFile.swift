@@ -34,7 +34,7 @@ extension ContentLoader {
       if later != nil {
         return "someone else has since changed the same settings; their change stays"
       }
-      guard clock.uptime() - lastReload >= options.timeToSpread else { return nil }
+      guard clock.uptime() - lastReload >= timeToSpread else { return nil }
       let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated.map(\.id))).faults
       if faults.contains(where: \.isNewer) { return "a node keeps a newer file of its own" }
       _ = reload(as: .reloading)

@@ -3,12 +3,15 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// Makes the cluster load a content that is in the file, and verifies that it runs it.
-struct ContentLoader: UsesEditContext {
-  let context: EditContext
-  let mode: PerChangeOptions
-  let cluster: any ClusterRuntime
+struct ContentLoader: ReadsLocalNode {
+  let localNode: LocalNode
+  let copies: ProxmoxFileCopies
+  let observer: any EditObserver
 
-  var copies: ProxmoxFileCopies { ProxmoxFileCopies(context: context) }
+  /// See ``EditOptions/timeToSpread``.
+  let timeToSpread: Duration
+  var mode: PerChangeOptions
+  let cluster: any ClusterRuntime
 
   /// The reason why the members did not load the file.
   struct LoadFailure {
@@ -108,7 +111,7 @@ struct ContentLoader: UsesEditContext {
     guard store.backend.distributes else { return reload(as: .reloading) }
     let version = configuration.configVersion ?? 0
     if isJustWritten {
-      let isLoaded = try? cluster.wait(within: min(options.proofLimit, .seconds(5))) { state in
+      let isLoaded = try? cluster.wait(within: min(localNode.timeLimit, .seconds(5))) { state in
         state.joined.allSatisfy { ($0.configVersion ?? 0) >= version }
       }
       if isLoaded == true { return nil }
@@ -126,7 +129,8 @@ struct ContentLoader: UsesEditContext {
   func oldPings(
     _ configuration: Configuration
   ) throws(RuntimeError) -> [String] {
-    try PingTimerVerifier.failures(of: configuration, on: cluster, within: options.proofLimit).map {
+    try PingTimerVerifier.failures(of: configuration, on: cluster, within: localNode.timeLimit).map
+    {
       $0.message(in: configuration, version: configuration.configVersion ?? 0)
     }
   }
@@ -135,7 +139,7 @@ struct ContentLoader: UsesEditContext {
   func reload(as event: EditEvent) -> LoadFailure? {
     observer.report(event)
     do throws(RuntimeError) {
-      guard try cluster.reload(within: options.proofLimit) == .refused else { return nil }
+      guard try cluster.reload(within: localNode.timeLimit) == .refused else { return nil }
       return LoadFailure(
         reason: "the daemon of this node refused the reload; its log says why", isSent: true)
     } catch {
@@ -158,7 +162,7 @@ struct ContentLoader: UsesEditContext {
     var end: String?
     /// The time since which all remaining failures are dead links that the change accepts.
     var restingSince: Duration?
-    _ = try cluster.wait(within: options.proofLimit) { (state) throws(RuntimeError) in
+    _ = try cluster.wait(within: localNode.timeLimit) { (state) throws(RuntimeError) in
       last = state
       end = whenSeen(state)
       if end != nil { return true }
@@ -167,7 +171,7 @@ struct ContentLoader: UsesEditContext {
       ).filter { !isForced($0) }
       // The whole map is read last, because this takes many calls.
       if failures.allSatisfy(isDispensable) {
-        failures += try expected.failures(on: cluster, within: options.proofLimit)
+        failures += try expected.failures(on: cluster, within: localNode.timeLimit)
       }
       guard failures.allSatisfy(isDispensable) else {
         restingSince = nil
@@ -199,7 +203,9 @@ struct ContentLoader: UsesEditContext {
 
   /// This loader for a reload, a rollback or a recovery, in which a bad link is only a warning.
   private var acceptingBadLinks: ContentLoader {
-    ContentLoader(context: context, mode: mode.forcing([NewLinkTrial.checkName]), cluster: cluster)
+    var loader = self
+    loader.mode.forced.insert(NewLinkTrial.checkName)
+    return loader
   }
 
   /// Tries the new links of a content; nil if there are none, or if a change is being undone.

@@ -3,10 +3,10 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// Compares the running cluster with the file.
-struct FileToClusterComparison: UsesEditContext {
-  let context: EditContext
-
-  private var copies: ProxmoxFileCopies { ProxmoxFileCopies(context: context) }
+struct FileToClusterComparison: ReadsLocalNode {
+  let localNode: LocalNode
+  let copies: ProxmoxFileCopies
+  let keys: KeyFileComparer
 
   /// Compares, after a shared file has had time to reach the nodes; nil without a daemon.
   func compare() throws(SafeEditError) -> RunningProof? {
@@ -23,7 +23,7 @@ struct FileToClusterComparison: UsesEditContext {
   /// work.
   func waitForRest() {
     let start = clock.uptime()
-    while clock.uptime() - start < options.proofLimit {
+    while clock.uptime() - start < localNode.timeLimit {
       if let proof = try? compare() {
         if proof.messages.isEmpty { return }
         let failures = proof.verification.failures
@@ -50,7 +50,7 @@ struct FileToClusterComparison: UsesEditContext {
     let configuration = try liveConfiguration()
     let version = configuration.configVersion ?? 0
     let expected = ExpectedCmap(reloading: configuration, over: configuration)
-    let limit = options.proofLimit
+    let limit = localNode.timeLimit
     let map = try rethrowing(cluster.configuration(within: limit), as: SafeEditError.cluster)
     let waiting =
       try pendingRestart(of: configuration, in: map)?.keys.compactMap { CmapKey($0) } ?? []
@@ -77,7 +77,7 @@ struct FileToClusterComparison: UsesEditContext {
   func copyFaults(
     in proof: RunningProof
   ) -> (messages: [String], missing: [UnreachableNode]) {
-    guard store.backend.distributes, let reach = options.reach else { return ([], []) }
+    guard store.backend.distributes, let reach = copies.reach else { return ([], []) }
     let others = proof.state.joinedIDs.subtracting([proof.state.localNode])
     let (faults, missing) = copies.faultsOfOthers(besides: proof.configuration, of: others)
     // Problems that this node has too were already reported for it.
@@ -85,7 +85,7 @@ struct FileToClusterComparison: UsesEditContext {
     let reached = proof.configuration.nodes(in: others).filter { node in
       !missing.contains { $0.label == node.label }
     }
-    let keys = KeyFileComparer(context: context).compare(
+    let keys = self.keys.compare(
       of: reached, for: proof.configuration, by: reach)
     let otherKeys = keys.differing.map { "\(escaped($0.label)): \(KeyFileComparer.otherKey)" }
     return (messages + otherKeys, missing + keys.missing)

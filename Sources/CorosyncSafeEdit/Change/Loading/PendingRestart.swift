@@ -19,13 +19,13 @@ struct PendingRestart: Codable, Hashable, Sendable {
   let formerFile: Data?
 }
 
-extension UsesEditContext {
+extension ReadsLocalNode {
   /// Returns what this node's daemon will use only after a restart; nil if there is nothing.
   func pendingRestart() throws(SafeEditError) -> PendingRestart? {
     guard let cluster else { return nil }
     let file = try liveConfiguration()
     let map = try rethrowing(
-      cluster.configuration(within: options.proofLimit), as: SafeEditError.cluster)
+      cluster.configuration(within: localNode.timeLimit), as: SafeEditError.cluster)
     return try pendingRestart(of: file, in: map)
   }
 
@@ -37,7 +37,7 @@ extension UsesEditContext {
     let waiting = Set(ExpectedCmap(reloading: file, over: file).waiting(in: map))
     let running =
       waiting.isEmpty
-      ? nil : Configuration(cmap: map, release: options.release, besides: file)
+      ? nil : Configuration(cmap: map, release: localNode.release, besides: file)
     let started = try rethrowing(contentAtStart()).flatMap {
       $0 == file.document.bytes ? nil : configuration($0)
     }
@@ -64,7 +64,7 @@ extension UsesEditContext {
   /// Returns the content that the first change after the daemon's start replaced; nil if there was
   /// no such change.
   private func contentAtStart() throws(StoreError) -> [UInt8]? {
-    guard let start = options.host?.daemonStart() else { return nil }
+    guard let start = localNode.host?.daemonStart() else { return nil }
     let journal = store.journal
     // The id of an entry has only whole seconds, and a restart can follow a change sooner.
     let later = try journal.list().entries.prefix { entry in

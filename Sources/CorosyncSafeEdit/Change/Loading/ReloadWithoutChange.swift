@@ -21,7 +21,7 @@ struct ReloadWithoutChange: UsesEditContext {
   /// Reloads and verifies; returns nil if no running daemon uses the file.
   func run() throws(SafeEditError) -> ReloadOutcome? {
     guard let cluster, let edit = try check() else { return nil }
-    let result = ContentLoader(context: context, mode: mode, cluster: cluster)
+    let result = context.loader(mode, cluster: cluster)
       .loadAndVerify(edit.candidate, over: edit.live, before: edit.state)
     return ReloadOutcome(
       configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state)
@@ -30,22 +30,22 @@ struct ReloadWithoutChange: UsesEditContext {
   /// Returns the change from the running configuration to the file; throws if it is refused.
   func check() throws(SafeEditError) -> PreparedEdit? {
     guard let before = try clusterState() else { return nil }
-    if let (group, _) = try OtherMemberReader(context: context).connect(in: before) {
-      _ = try OpenChangeWait(context: context).states(of: group)
+    if let (group, _) = try context.members.connect(in: before) {
+      _ = try context.openChangeWait.states(of: group)
     }
     let snapshot = try rethrowing(store.read())
     let configuration = configuration(snapshot.bytes)
-    if let fault = try ProxmoxFileCopies(context: context).ownFault(besides: configuration) {
+    if let fault = try context.copies().ownFault(besides: configuration) {
       throw .impossible(fault.reason, instead: fault.advice)
     }
     if store.backend.distributes, let reach = options.reach {
-      _ = try KeyFileComparer(context: context).requireSameKeys(
+      _ = try context.keyFiles.requireSameKeys(
         for: configuration, in: before, by: reach)
     }
     let running = try running(besides: configuration)
     // The daemon may run another `config_version` than the file has, because the reload corrects
     // that.
-    let edit = RuleAndHazardCheck(context: context, mode: mode).check(
+    let edit = context.contentCheck(mode).check(
       configuration, over: running, snapshot, before, addedLine: nil, accepting: [.version],
       isWritten: false)
     guard edit.objections.isEmpty else { throw .refused(edit) }

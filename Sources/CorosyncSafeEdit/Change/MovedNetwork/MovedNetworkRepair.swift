@@ -63,9 +63,9 @@ struct MovedNetworkRepair: UsesEditContext {
     {
       return nil
     }
-    let search = RenumberedNodeFinder(context: context, link: link, wanted: addresses, live: live)
+    let search = RenumberedNodeFinder(store: store, link: link, wanted: addresses, live: live)
     let interfaces = reach.machine.addresses
-    guard let own = state.map({ live.node($0.localNode) }) ?? search.ownNode,
+    guard let own = search.node(of: context.members.thisMachine(in: state)),
       search.address(of: own, among: interfaces) != nil
     else { return nil }
     // The file may have been corrected by hand, with or without a restart of corosync.
@@ -91,14 +91,14 @@ struct MovedNetworkRepair: UsesEditContext {
       nodes.flatMap { [$0.file.configVersion, $0.machine.report.cluster?.version] }
       + [live.configVersion]
     let inUse =
-      try versions.compactMap(\.self) + ProxmoxFileCopies(context: context).versions(in: [])
+      try versions.compactMap(\.self) + context.copies().versions(in: [])
     let raise = try rethrowing(SetConfigVersion.after(inUse), as: SafeEditError.edit)
     let document = try rethrowing(
       self.document(file.document.bytes).applying([readdress(nodes), raise]), as: SafeEditError.edit
     )
     let candidate = Configuration(document)
     // The daemons start with the content, so nothing that a reload would do applies.
-    var edit = RuleAndHazardCheck(context: context.loaded(by: nil), mode: PerChangeOptions(options))
+    var edit = context.loaded(by: nil).contentCheck(PerChangeOptions(options))
       .check(candidate, over: live, snapshot, nil, addedLine: nil, running: candidate)
     edit.delivery = .whileStopped
     return edit
@@ -237,7 +237,7 @@ struct MovedNetworkRepair: UsesEditContext {
     let isShared = clock.poll(every: .milliseconds(500), within: options.proofLimit) {
       () -> Bool? in
       do {
-        return try SharedFileUpdate(context: context)
+        return try SharedFileUpdate(store: store)
           .write(
             edit.bytes, as: id, waiting: .seconds(5), replaces: { _ in true },
             keepsBackup: { _ in false })

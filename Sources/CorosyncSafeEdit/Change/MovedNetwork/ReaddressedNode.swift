@@ -21,8 +21,8 @@ struct ReaddressedNode {
 }
 
 /// The search for the machines of all nodes at their names and new addresses.
-struct RenumberedNodeFinder: UsesEditContext {
-  let context: EditContext
+struct RenumberedNodeFinder {
+  let store: ConfigurationStore
   let link: LinkNumber
   let wanted: LinkAddresses
   let live: Configuration
@@ -52,8 +52,14 @@ struct RenumberedNodeFinder: UsesEditContext {
     return fitting.count == 1 ? fitting[0].description : nil
   }
 
-  /// This machine's node while its corosync does not run; nil if the file lacks it.
-  var ownNode: Node? { ownNode(in: live) { [likelyAddress(of: $0)].compactMap(\.self) } }
+  /// Returns this machine's node, which may have its new address already; nil if the file lacks it.
+  func node(of machine: ThisMachine) -> Node? {
+    machine.find(among: live.nodes) { node in
+      var candidate = ThisMachine.Candidate(node)
+      candidate.addresses = [likelyAddress(of: node)].compactMap(\.self)
+      return candidate
+    }
+  }
 
   /// Returns the nodes that were found, this one first, and an objection for each of the others.
   func run(from own: Node, by reach: NodeReach) -> (found: [ReaddressedNode], missing: [Objection])

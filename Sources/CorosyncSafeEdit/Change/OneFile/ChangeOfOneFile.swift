@@ -17,7 +17,7 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
     guard let cluster else { return [] }
     load =
       observer.interruption.map { ContentLoadResult(reasons: [$0]) }
-      ?? ContentLoader(context: context, mode: mode, cluster: cluster).loadAndVerify(
+      ?? context.loader(mode, cluster: cluster).loadAndVerify(
         edit.candidate, over: edit.live, before: edit.state, isJustWritten: true, recordingIn: held,
         &warnings)
     return load.reasons

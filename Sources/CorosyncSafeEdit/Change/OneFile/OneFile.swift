@@ -33,12 +33,15 @@ struct OneFile: FilesToChange, UsesEditContext {
   func announce(_ edit: PreparedEdit) {}
 
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
-    try IntermediateFileCheck(context: context, mode: mode).refuse(edit, asksMachine: true)
+    try IntermediateFileCheck(check: context.contentCheck(mode)).refuse(edit, asksMachine: true)
     // The check takes seconds, in which other programs would be faster again.
     if isRepeated { return [] }
-    let warnings = try OtherNodesPreflight(context: context).check(edit)
+    let warnings = try context.otherNodesPreflight.check(edit)
     if case .copy = request.content { return warnings }
-    return try warnings + StoppedNodeCheck(context: context).check(edit)
+    guard options.isFileOfStoppedDaemon, options.isLoaded, let reach = options.reach else {
+      return warnings
+    }
+    return try warnings + StoppedNodeCheck(reach: reach).check(edit)
   }
 
   func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {
@@ -52,7 +55,7 @@ struct OneFile: FilesToChange, UsesEditContext {
       let lock = try store.lock(waiting: options.lockLimit)
       defer { lock.release() }
       guard try store.openEntries().isEmpty else { return nil }
-      try ProxmoxFileCopies(context: context).keepOwn()
+      try context.copies().keepOwn(telling: observer)
       observer.willWrite()
       let written = try store.write(
         edit.bytes, over: edit.snapshot, as: change, under: lock,
@@ -84,7 +87,7 @@ struct OneFile: FilesToChange, UsesEditContext {
     guard edit.state?.joined.allSatisfy({ $0.configVersion == version }) ?? true else {
       return false
     }
-    let records = SeriesRecordKeeper(context: context)
+    let records = context.seriesRecords
     return try records.open().first.map { (series) throws(SafeEditError) in
       try records.position(in: series) == 0
     } ?? true

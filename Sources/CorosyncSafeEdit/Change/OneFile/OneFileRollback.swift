@@ -8,7 +8,7 @@ struct OneFileRollback: UsesEditContext {
   let mode: PerChangeOptions
 
   private var copies: ProxmoxFileCopies {
-    ProxmoxFileCopies(context: context, highestOfOthers: mode.highestCopyVersion)
+    context.copies(highestOfOthers: mode.highestCopyVersion)
   }
 
   /// Restores the old content after a change that failed.
@@ -206,7 +206,7 @@ struct OneFileRollback: UsesEditContext {
     case .atStart:
       return Outcome(reasons: [Self.waitsForStart], version: version, undo: undo)
     case .now(let cluster):
-      let load = ContentLoader(context: context, mode: mode, cluster: cluster).loadAndVerify(
+      let load = context.loader(mode, cluster: cluster).loadAndVerify(
         content, over: contents.new, before: contents.before?.withoutJoinCounts,
         isJustWritten: true,
         recordingIn: undo, &warnings)
@@ -223,7 +223,7 @@ struct OneFileRollback: UsesEditContext {
     defer { lock.release() }
     let snapshot = try store.read()
     guard snapshot.bytes == new.document.bytes else { throw .changedMeanwhile(now: snapshot) }
-    try copies.keepOwn()
+    try copies.keepOwn(telling: observer)
     let change = Change(
       command: "undo \(entry.change.command)", oldVersion: new.versionText,
       newVersion: content.versionText, user: entry.change.user, login: entry.change.login,

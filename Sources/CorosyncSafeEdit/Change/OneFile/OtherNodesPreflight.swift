@@ -5,10 +5,13 @@ import CorosyncStore
 ///
 /// These nodes don't check the change themselves: they share the file on Proxmox VE, or keep their
 /// own files unchanged. Without these checks a problem there would only show after the reload.
-struct OtherNodesPreflight: UsesEditContext {
-  let context: EditContext
-
-  private var keys: KeyFileComparer { KeyFileComparer(context: context) }
+struct OtherNodesPreflight: ReadsLocalNode {
+  let localNode: LocalNode
+  let copies: ProxmoxFileCopies
+  let keys: KeyFileComparer
+  let hazardRules: HazardRuleSet
+  let forced: Set<String>
+  let leavesOthers: Bool
 
   /// The newer copies that other nodes would keep in place of the shared file.
   struct NewerCopies {
@@ -19,11 +22,11 @@ struct OtherNodesPreflight: UsesEditContext {
   }
 
   func newerCopies() throws(SafeEditError) -> NewerCopies {
-    guard store.backend.distributes, options.reach != nil, let state = try clusterState() else {
+    guard store.backend.distributes, copies.reach != nil, let state = try clusterState() else {
       return NewerCopies()
     }
     let live = try liveConfiguration()
-    let (faults, missing) = ProxmoxFileCopies(context: context).faultsOfOthers(
+    let (faults, missing) = copies.faultsOfOthers(
       besides: live, of: state.joinedIDs.subtracting([state.localNode]))
     return NewerCopies(
       copies: faults.filter(\.isNewer),
@@ -35,11 +38,11 @@ struct OtherNodesPreflight: UsesEditContext {
   ///
   /// - Returns: A warning for each node that could not be asked.
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
-    if options.leavesOthers {
+    if leavesOthers {
       return try keys.requireSameKeys(by: NodeReach()).map { warning($0, about: "its key file") }
     }
-    guard store.backend.distributes, let reach = options.reach, let state = edit.state,
-      let reports = options.copyReader.reports
+    guard store.backend.distributes, let reach = copies.reach, let state = edit.state,
+      let reports = copies.reader.reports
     else { return [] }
     let others = state.joinedIDs.subtracting([state.localNode])
     let moved = edit.candidate.nodes(in: others).filter { node in
@@ -60,11 +63,11 @@ struct OtherNodesPreflight: UsesEditContext {
   ) -> [Objection] {
     guard let id = node.id?.value else { return [] }
     let machine = HostFacts.Machine(node: id, addresses: report.ipAddresses)
-    let rules = options.hazardRules.rules.filter { $0.ids.contains(Self.missingAddress) }
+    let rules = hazardRules.rules.filter { $0.ids.contains(Self.missingAddress) }
     let subject = HazardSubject(
       from: edit.live, to: edit.candidate, host: HostFacts(machine: machine))
     return Plan(subject, rules: HazardRuleSet(rules)).hazards
-      .filter { !options.forced.contains($0.id.rawValue) }.map { Objection($0).on(node.label) }
+      .filter { !forced.contains($0.id.rawValue) }.map { Objection($0).on(node.label) }
   }
 
   private static let missingAddress: Hazard.ID = "address-not-here"

@@ -4,19 +4,17 @@ import CorosyncConf
 ///
 /// That file gets a higher `config_version`. Once the node has joined with it, corosync exits on
 /// the next node that restarts.
-struct StoppedNodeCheck: UsesEditContext {
-  let context: EditContext
+struct StoppedNodeCheck {
+  let reach: NodeReach
 
   /// Throws unless corosync is known to be stopped on all other nodes too, or runs this content.
   ///
   /// - Returns: A warning that names the nodes that keep another file.
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
-    guard options.isFileOfStoppedDaemon, options.isLoaded, let reach = options.reach else {
-      return []
-    }
+
     // A syntax error can hide the nodes.
     let file = edit.live.document.isWellFormed ? edit.live : edit.candidate
-    guard let own = RuleOptions.Machine.here.node(in: file) else { return [] }
+    guard let own = ThisMachine().node(in: file) else { return [] }
     let others = file.nodes.filter { $0 !== own }
     var objections: [Objection] = []
     var running: [String] = []

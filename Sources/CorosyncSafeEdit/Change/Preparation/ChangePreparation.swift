@@ -8,9 +8,9 @@ struct ChangePreparation: UsesEditContext {
   let mode: PerChangeOptions
 
   private var copies: ProxmoxFileCopies {
-    ProxmoxFileCopies(context: context, highestOfOthers: mode.highestCopyVersion)
+    context.copies(highestOfOthers: mode.highestCopyVersion)
   }
-  private var contentCheck: RuleAndHazardCheck { RuleAndHazardCheck(context: context, mode: mode) }
+  private var contentCheck: RuleAndHazardCheck { context.contentCheck(mode) }
 
   /// Makes the new content, with a `config_version` above `usedVersion`, and checks it.
   func prepare(
@@ -135,7 +135,7 @@ struct ChangePreparation: UsesEditContext {
       return try rethrowing(SetConfigVersion(0).apply(to: candidate), as: SafeEditError.edit)
     }
     if !mode.forced.contains("base") {
-      try OutdatedBaseCheck(context: context).refuse(candidate, base: base, live, snapshot)
+      try OutdatedBaseCheck(localNode: localNode).refuse(candidate, base: base, live, snapshot)
     }
     return candidate
   }

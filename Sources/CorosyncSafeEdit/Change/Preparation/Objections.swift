@@ -1,6 +1,6 @@
 public import CorosyncConf
 
-/// The objections to a change.
+/// The objections to a change: errors in the file, hazards, and failed checks of the cluster.
 public struct Objections: Sendable, Hashable {
   /// The errors that the rules find in the new file.
   public internal(set) var findings: [Diagnostic]

@@ -2,8 +2,8 @@ import CorosyncConf
 import CorosyncStore
 
 /// Finds out if a complete new file was made from an older content than the current one.
-struct OutdatedBaseCheck: UsesEditContext {
-  let context: EditContext
+struct OutdatedBaseCheck: ReadsLocalNode {
+  let localNode: LocalNode
 
   /// Throws if the candidate would undo a change that was made after it.
   func refuse(

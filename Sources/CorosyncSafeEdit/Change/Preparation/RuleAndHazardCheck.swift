@@ -4,9 +4,16 @@ import CorosyncStore
 import SystemPackage
 
 /// Checks a content against the rules, the hazards of a reload and the running cluster.
-struct RuleAndHazardCheck: UsesEditContext {
-  let context: EditContext
+struct RuleAndHazardCheck: ReadsLocalNode {
+  let localNode: LocalNode
+  let copies: ProxmoxFileCopies
+  let members: OtherMemberReader
+  let rules: RuleSet
+  let hazardRules: HazardRuleSet
   let mode: PerChangeOptions
+
+  /// False to leave out what depends on the files, names and addresses of this machine.
+  var asksMachine = true
 
   /// Returns a candidate with all objections to it.
   ///
@@ -21,10 +28,10 @@ struct RuleAndHazardCheck: UsesEditContext {
     // Without a running daemon the file is for the next start on this machine.
     let facts =
       host?.facts(for: candidate) { cluster?.stateDirectory }
-      ?? options.host.map { HostFacts(machine: $0.machine()) }
+      ?? localNode.host.map { HostFacts(machine: $0.machine()) }
     let subject = HazardSubject(
       from: running ?? live, to: candidate, cluster: state, host: facts, options: ruleOptions)
-    let plan = Plan(subject, rules: options.hazardRules)
+    let plan = Plan(subject, rules: hazardRules)
     let needsQuorum = isWritten && store.backend.distributes
     let preflight =
       state.map {
@@ -57,13 +64,13 @@ struct RuleAndHazardCheck: UsesEditContext {
 
   /// Returns the objections to a later change that follow from its files and from this machine.
   func objectionsOfMachine(to candidate: Configuration, over former: Configuration) -> [Objection] {
-    let errors = options.rules.check(candidate, options: ruleOptions)
-      .separated(known: options.rules.check(former, options: ruleOptions)).new
+    let errors = rules.check(candidate, options: ruleOptions)
+      .separated(known: rules.check(former, options: ruleOptions)).new
       .filter { isRefused($0) && !$0.isUnreadableForProxmox }
     guard errors.isEmpty else { return errors.map { Objection($0) } }
 
     func hazards(on host: HostFacts?) -> [Hazard] {
-      options.hazardRules.hazards(
+      hazardRules.hazards(
         of: HazardSubject(from: former, to: candidate, host: host, options: ruleOptions))
     }
     guard let facts = host?.facts(for: candidate, stateDirectory: { cluster?.stateDirectory })
@@ -96,14 +103,14 @@ struct RuleAndHazardCheck: UsesEditContext {
     _ finding: Preflight.Finding, _ live: Configuration
   ) -> Preflight.Finding {
     var finding = finding
-    if let fault = try? ProxmoxFileCopies(context: context).ownFault(besides: live) {
+    if let fault = try? copies.ownFault(besides: live) {
       finding.advice = fault.advice
     }
     return finding
   }
 
   /// The reader of the daemon's machine; nil if no running daemon uses the file.
-  private var host: HostReader? { cluster == nil ? nil : options.host }
+  private var host: HostReader? { asksMachine && cluster != nil ? localNode.host : nil }
 
   private var ruleOptions: RuleOptions {
     RuleOptions(profile: store.isOfProxmox ? .proxmox : nil, resolver: host?.resolver)
@@ -127,7 +134,7 @@ struct RuleAndHazardCheck: UsesEditContext {
   private func isUnloadable(_ finding: Diagnostic) -> Bool {
     cluster != nil && finding.severity == .error
       && (Objections.isNeverForced(finding)
-        || options.rules.stage(of: finding.rule) == .reload
+        || rules.stage(of: finding.rule) == .reload
           && !mode.forced.contains(finding.rule.rawValue))
   }
 
@@ -137,7 +144,8 @@ struct RuleAndHazardCheck: UsesEditContext {
   private func isRefused(_ hazard: Hazard, _ state: ClusterState?) -> Bool {
     switch hazard.kind {
     case .refusedByReload: true
-    case .accepted where Hazard.ID.harmlessTogether.contains(hazard.id) && changesAllNodes(state):
+    case .accepted
+    where Hazard.ID.harmlessTogether.contains(hazard.id) && members.changesAllNodes(state):
       false
     case .accepted: !mode.forced.contains(hazard.id.rawValue)
     case .notice: false
@@ -149,7 +157,7 @@ struct RuleAndHazardCheck: UsesEditContext {
   private func findings(
     in candidate: Configuration, over live: Configuration
   ) -> (new: [Diagnostic], old: [Diagnostic]) {
-    options.rules.check(resolvingUsers(in: candidate), replacing: live, options: ruleOptions)
-      .separated(known: options.rules.check(resolvingUsers(in: live), options: ruleOptions))
+    rules.check(resolvingUsers(in: candidate), replacing: live, options: ruleOptions)
+      .separated(known: rules.check(resolvingUsers(in: live), options: ruleOptions))
   }
 }

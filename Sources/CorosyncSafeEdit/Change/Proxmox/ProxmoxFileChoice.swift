@@ -6,33 +6,19 @@ import CorosyncStore
 /// Usually these are their own copies, as ``FilesOfAllNodes``: no node gets its file late, and each
 /// can go back without quorum. ``SharedFileUpdate`` follows. If that is not possible, the shared
 /// file is replaced as ``OneFile``, and pmxcfs copies it.
-struct ProxmoxFileChoice: UsesEditContext {
-  let context: EditContext
-  let mode: PerChangeOptions
+struct ProxmoxFileChoice: ReadsLocalNode {
+  let localNode: LocalNode
+  let members: OtherMemberReader
+  let wait: OpenChangeWait
+  let forced: Set<String>
 
   /// The overridden checks after which the shared file could not follow the copies.
   private static let needSharedFile: Set = ["quorum-lost", "config-version-shadowed"]
 
-  /// Returns the reason why the change goes through the shared file; nil if it does not.
-  ///
-  /// Throws if the change depends on the rollback that only the copies can promise.
-  func acceptedObstacle() throws(SafeEditError) -> Objection? {
-    guard let obstacle = try obstacle() else { return nil }
-    // A job overrides checks because it changes all nodes at the same time.
-    guard mode.confirmWithin == nil, options.job == nil, !mode.needsOwnCopies else {
-      throw .impossible(
-        "the nodes could not undo this change by themselves: \(obstacle)",
-        instead: "correct that first; to see all nodes: \(here: "corosync-edit verify")")
-    }
-    // The copies also differ from the shared file during a step of somebody's series.
-    try SeriesRecordKeeper(context: context).refuseDuringOtherSeries(than: mode.series, on: [])
-    return obstacle
-  }
-
   /// Returns the reason why the copies can't be changed; nil if nothing is in the way.
-  private func obstacle() throws(SafeEditError) -> Objection? {
+  func obstacle() throws(SafeEditError) -> Objection? {
     let state = try clusterState()
-    guard let (group, missing) = try OtherMemberReader(context: context).connect(in: state)
+    guard let (group, missing) = try members.connect(in: state)
     else { return nil }
     if let node = missing.first {
       // A node whose corosync has just died counts as a member for some more seconds. After these,
@@ -40,9 +26,9 @@ struct ProxmoxFileChoice: UsesEditContext {
       let hasLeft = node.isReached && hasLostMember(since: state)
       return hasLeft ? nil : Objection(message: node.description)
     }
-    let views = try OpenChangeWait(context: context).states(of: group)
-    options.reach?.keep(group)
-    if let name = mode.forced.intersection(Self.needSharedFile).min() {
+    let views = try wait.states(of: group)
+    members.reach?.keep(group)
+    if let name = forced.intersection(Self.needSharedFile).min() {
       return Objection(id: name, message: "the check \(name) is overridden")
     }
     let live = try liveConfiguration()

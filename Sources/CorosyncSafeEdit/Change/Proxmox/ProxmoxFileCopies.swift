@@ -30,8 +30,11 @@ struct ProxmoxCopyFault {
 ///
 /// The file system replaces a copy only if the new content's `config_version` is at least as high
 /// as the copy's.
-struct ProxmoxFileCopies: UsesEditContext {
-  let context: EditContext
+struct ProxmoxFileCopies: ReadsLocalNode {
+  let localNode: LocalNode
+  let reach: NodeReach?
+  let reader: ProxmoxCopyReader
+  let rules: RuleSet
 
   /// The highest `config_version` of the copies that other nodes keep; 0 if none is known.
   var highestOfOthers: UInt64 = 0
@@ -146,8 +149,8 @@ struct ProxmoxFileCopies: UsesEditContext {
   /// if it would.
   private func startFault(in bytes: [UInt8]) -> String {
     let configuration = configuration(bytes)
-    let fault = options.rules.check(configuration).first {
-      $0.severity == .error && options.rules.stage(of: $0.rule)?.isDaemonRefusal == true
+    let fault = rules.check(configuration).first {
+      $0.severity == .error && rules.stage(of: $0.rule)?.isDaemonRefusal == true
     }
     guard let fault else { return "" }
     let line = configuration.document.position(of: fault.range.lowerBound).line
@@ -160,11 +163,11 @@ struct ProxmoxFileCopies: UsesEditContext {
   func faultsOfOthers(
     besides file: Configuration, of members: Set<NodeID>
   ) -> (faults: [ProxmoxCopyFault], missing: [UnreachableNode]) {
-    guard let path = store.backend.pmxcfs?.nodeCopy, let reach = options.reach else {
+    guard let path = store.backend.pmxcfs?.nodeCopy, let reach else {
       return ([], [])
     }
     let nodes = file.nodes(in: members)
-    let copies = options.copyReader.copies(path, nodes, reach)
+    let copies = reader.copies(path, nodes, reach)
     let (faults, missing) = zip(nodes, copies).map { node, copy in
       let name = "\(escaped(path.string)) of \(escaped(node.label))"
       return copy.map { fault(of: $0, name, node: node.label, besides: file) }
@@ -188,7 +191,7 @@ struct ProxmoxFileCopies: UsesEditContext {
       return try rethrowing(store.nodeCopy())
     }
     let path = (store.backend.pmxcfs ?? Pmxcfs()).nodeCopy
-    switch options.copyReader.copies(path, [node], reach).first {
+    switch reader.copies(path, [node], reach).first {
     case .success(let bytes?): return bytes
     case .failure(let failure): throw .nodeRefused(name, reason: failure.reason)
     default: throw .nodeRefused(name, reason: "it has no \(escaped(path.string))")
@@ -200,7 +203,7 @@ struct ProxmoxFileCopies: UsesEditContext {
   ///
   /// A copy with a lower `config_version` is only an earlier state of the shared file: another node
   /// may have changed both since this change was prepared.
-  func keepOwn() throws(StoreError) {
+  func keepOwn(telling observer: any EditObserver) throws(StoreError) {
     guard let path = store.backend.pmxcfs?.nodeCopy else { return }
     let live = try store.read().bytes
     guard let bytes = try store.nodeCopy(), bytes != live,

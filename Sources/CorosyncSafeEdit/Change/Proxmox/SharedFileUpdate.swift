@@ -5,8 +5,8 @@ import CorosyncStore
 ///
 /// pmxcfs leaves a copy alone that has the same bytes or a higher `config_version`. So the update
 /// causes no reload, and any node may make it at any time, even twice.
-struct SharedFileUpdate: UsesEditContext {
-  let context: EditContext
+struct SharedFileUpdate {
+  let store: ConfigurationStore
 
   /// True if the shared file is older than a content of a change, or can't be read.
   func isDue(for content: RecordedContent, of entry: JournalEntry) -> Bool {

@@ -30,7 +30,7 @@ struct ChangeSurveyor: UsesEditContext {
     return try surveyDaemon(for: survey.edit, survey.request)
   }
 
-  /// Returns a request that also removes the short timers which the same command has left; nil if
+  /// Returns a request that also removes the short timers which the same change has left; nil if
   /// it has left none.
   private func removingLeftoverTimers(_ request: EditRequest, from live: Configuration)
     -> EditRequest?
@@ -38,11 +38,13 @@ struct ChangeSurveyor: UsesEditContext {
     guard cluster != nil, options.managesShortTimers, options.confirmWithin == nil,
       case .operations(let operations) = request.content,
       let interrupted = InterruptedEncryptionChange(leaving: live, in: store),
-      interrupted.command == request.command,
+
       let wanted = try? interrupted.before.document.applying(operations)
     else { return nil }
-    let removal = ShortTimers(insteadOf: Configuration(wanted)).ending(in: live)
-    return request.with(.operations(removal + operations))
+    let timers = ShortTimers(insteadOf: Configuration(wanted))
+    guard timers.isOnlyDifference(in: interrupted.after) || interrupted.command == request.command
+    else { return nil }
+    return request.with(.operations(timers.ending(in: live) + operations))
   }
 
   /// Finds out if the cluster runs a change that the file already has.
@@ -66,7 +68,7 @@ struct ChangeSurveyor: UsesEditContext {
     if let request = try raisingVersionIfNeeded(of: edit.live, state, request) {
       return ChangeSurvey(request: request, edit: try change.prepare(request))
     }
-    let loading = RuleAndHazardCheck(context: context, mode: change.mode).check(
+    let loading = context.contentCheck(change.mode).check(
       edit.live, over: edit.live, edit.snapshot, state, addedLine: nil, running: running,
       accepting: [.version], isWritten: false)
     return ChangeSurvey(request: request, edit: loading, work: .reload)
@@ -104,8 +106,7 @@ struct ChangeSurveyor: UsesEditContext {
   private func raisingVersionIfNeeded(
     of live: Configuration, _ state: ClusterState, _ request: EditRequest
   ) throws(SafeEditError) -> EditRequest? {
-    let copies = ProxmoxFileCopies(
-      context: context, highestOfOthers: change.mode.highestCopyVersion)
+    let copies = context.copies(highestOfOthers: change.mode.highestCopyVersion)
     let copyDiffers = try copies.ownFault(besides: live) != nil
     guard copyDiffers || state.loadedVersion == live.configVersion else { return nil }
     let inUse = try copies.versionsInUse(by: [live], in: state)

@@ -84,7 +84,7 @@ struct RouteRunner: UsesEditContext {
     // A node that missed steps gets its file from the others, even if they have not finished.
     if options.isPreview || options.unifiesFiles { return nil }
     try refuseDuringJob()
-    let records = SeriesRecordKeeper(context: context)
+    let records = context.seriesRecords
     guard methods.contains(.steps) else {
       try records.refuseDuringSeries()
       return nil
@@ -105,7 +105,7 @@ struct RouteRunner: UsesEditContext {
     }
     let plan = try ChangeSeries.Plan(edit, request, options)
     return .series(
-      SeriesOutcome(plan, at: 0, .dryRun, of: context, warnings: edit.delivery.warnings))
+      SeriesOutcome(plan, at: 0, .dryRun, of: localNode, warnings: edit.delivery.warnings))
   }
 
   private func confirm(_ checked: CheckedRoute) -> Bool {

@@ -8,6 +8,9 @@ struct InterruptedEncryptionChange {
   /// The content before the change.
   let before: Configuration
 
+  /// The content that it wrote, with the timers.
+  let after: Configuration
+
   /// Returns nil if the file has no such timers, or if the journal does not show who added them.
   ///
   /// The timers do no harm, so they just stay if the journal can't be read.
@@ -23,6 +26,7 @@ struct InterruptedEncryptionChange {
       guard ShortTimers.isAdded(from: old, to: new) else { return nil }
       command = entry.change.command
       before = old
+      after = new
       return
     }
     return nil

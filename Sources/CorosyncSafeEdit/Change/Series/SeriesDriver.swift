@@ -6,7 +6,7 @@ struct SeriesDriver: UsesEditContext {
   let context: EditContext
   let mode: PerChangeOptions
 
-  private var records: SeriesRecordKeeper { SeriesRecordKeeper(context: context) }
+  private var records: SeriesRecordKeeper { context.seriesRecords }
 
   /// Makes the steps of a change that all nodes have checked, and that the user has confirmed.
   func run(_ edit: PreparedEdit, _ kind: Route.SeriesKind, _ request: EditRequest)
@@ -33,7 +33,7 @@ struct SeriesDriver: UsesEditContext {
   func resumeOrPreview(_ series: ChangeSeries) throws(SafeEditError) -> SeriesOutcome {
     guard options.isDryRun else { return try resume(series, .onward) }
     return SeriesOutcome(
-      series.plan, at: try records.position(in: series) ?? 0, .dryRun, of: context)
+      series.plan, at: try records.position(in: series) ?? 0, .dryRun, of: localNode)
   }
 
   /// Continues a series, undoes it, or closes its record.
@@ -43,7 +43,7 @@ struct SeriesDriver: UsesEditContext {
     if let node = try records.nodeAtWork(on: series) { throw .seriesElsewhere(series, node: node) }
     guard let held = try rethrowing(store.journal.hold(series)) else { throw .seriesBusy(series) }
     defer { held.release() }
-    if direction != .stay { try OpenChangeWait(context: context).awaitSharedFile() }
+    if direction != .stay { try context.openChangeWait.awaitSharedFile() }
     guard let position = try records.position(in: series) else {
       return try records.end(held, at: 0, .overtaken)
     }
@@ -120,7 +120,7 @@ struct SeriesDriver: UsesEditContext {
   ) -> EditOutcome {
     var edit = edit
     if case .completed = series.ending {
-      edit = RuleAndHazardCheck(context: context, mode: mode).check(
+      edit = context.contentCheck(mode).check(
         edit, endingWith: last.edit.candidate)
     }
     return EditOutcome(

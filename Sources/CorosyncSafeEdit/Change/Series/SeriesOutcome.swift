@@ -79,11 +79,11 @@ public struct SeriesOutcome: Sendable {
   let file: (path: String, release: Release)
 
   init(
-    _ series: ChangeSeries.Plan, at position: Int, _ ending: Ending, of context: EditContext,
+    _ series: ChangeSeries.Plan, at position: Int, _ ending: Ending, of node: LocalNode,
     steps: [EditOutcome] = [], warnings: [String] = []
   ) {
     (self.series, self.position, self.ending) = (series, position, ending)
     (self.steps, self.warnings) = (steps, warnings)
-    file = (context.store.file.path.string, context.options.release)
+    file = (node.store.file.path.string, node.release)
   }
 }

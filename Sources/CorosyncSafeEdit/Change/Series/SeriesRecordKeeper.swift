@@ -3,19 +3,21 @@ import CorosyncStore
 import SystemPackage
 
 /// The records of series of changes, on this node and on the others.
-struct SeriesRecordKeeper: UsesEditContext {
-  let context: EditContext
-
-  private var members: OtherMemberReader { OtherMemberReader(context: context) }
+struct SeriesRecordKeeper: ReadsLocalNode {
+  let localNode: LocalNode
+  let members: OtherMemberReader
+  let observer: any EditObserver
+  let lockLimit: Duration
+  let isDryRun: Bool
 
   /// Returns the unfinished series of the file; closes those that are over, and moves damaged ones away.
   func open() throws(SafeEditError) -> [ChangeSeries] {
-    if !options.isDryRun { try rethrowing(setDamagedSeriesAside()) }
+    if !isDryRun { try rethrowing(setDamagedSeriesAside()) }
     var open: [ChangeSeries] = []
     for series in try rethrowing(store.journal.openSeries(of: store.file.realPath)) {
       if try !isOver(series) {
         open.append(series)
-      } else if !options.isDryRun {
+      } else if !isDryRun {
         try rethrowing(forget(series))
       }
     }
@@ -54,7 +56,7 @@ struct SeriesRecordKeeper: UsesEditContext {
 
   /// Closes the record of a series, unless a program is working on the series or the file.
   private func forget(_ series: ChangeSeries) throws(StoreError) {
-    let lock = try store.lock(waiting: options.lockLimit)
+    let lock = try store.lock(waiting: lockLimit)
     defer { lock.release() }
     guard try store.openEntries().isEmpty, let held = try store.journal.hold(series) else { return }
     try store.journal.end(held, under: lock)
@@ -62,7 +64,7 @@ struct SeriesRecordKeeper: UsesEditContext {
 
   private func setDamagedSeriesAside() throws(StoreError) {
     guard try !store.journal.damagedSeries().isEmpty else { return }
-    let lock = try store.lock(waiting: options.lockLimit)
+    let lock = try store.lock(waiting: lockLimit)
     defer { lock.release() }
     for damaged in try store.journal.damagedSeries() {
       guard let place = try store.journal.setAside(damaged, under: lock) else { continue }
@@ -79,7 +81,7 @@ struct SeriesRecordKeeper: UsesEditContext {
   func begin(
     _ plan: ChangeSeries.Plan, from snapshot: Snapshot
   ) throws(SafeEditError) -> HeldSeries {
-    let lock = try rethrowing(store.lock(waiting: options.lockLimit))
+    let lock = try rethrowing(store.lock(waiting: lockLimit))
     defer { lock.release() }
     let now = try rethrowing(store.read())
     guard now.bytes == snapshot.bytes else { throw .store(.changedMeanwhile(now: now)) }
@@ -104,7 +106,7 @@ struct SeriesRecordKeeper: UsesEditContext {
     try rethrowing(takeOffRecord(held))
     let unreached = endOnOtherNodes(held.series)
     return SeriesOutcome(
-      held.series.plan, at: position, ending, of: context,
+      held.series.plan, at: position, ending, of: localNode,
       warnings: unreached.map {
         "\($0) may still have the steps on record; if so, run there: "
           + CommandPlace(name: $0, shell: nil).line("corosync-edit recover --keep")
@@ -124,7 +126,7 @@ struct SeriesRecordKeeper: UsesEditContext {
   }
 
   private func takeOffRecord(_ held: HeldSeries) throws(StoreError) {
-    let lock = try store.lock(waiting: options.lockLimit)
+    let lock = try store.lock(waiting: lockLimit)
     defer { lock.release() }
     try store.journal.end(held, under: lock)
   }
@@ -141,7 +143,7 @@ struct SeriesRecordKeeper: UsesEditContext {
   func refuseDuringOtherSeries(
     than own: ChangeSeries?, on nodes: [(NodeConnection, NodeFileAndOpenChanges)]
   ) throws(SafeEditError) {
-    if options.unifiesFiles { return }
+
     if store.backend.distributes {
       if own == nil { try refuseDuringSeries() }
       return
@@ -173,8 +175,8 @@ struct SeriesRecordKeeper: UsesEditContext {
     if let (group, missing) = try members.connect(in: state, besides: state.localNode),
       missing.isEmpty
     {
-      let views = group.ask(.look(isDryRun: options.isDryRun), within: .seconds(30))
-      options.reach?.keep(group)
+      let views = group.ask(.look(isDryRun: isDryRun), within: .seconds(30))
+      members.reach?.keep(group)
       let holder = views.first { $0.answer.view?.series?.isHeld == true }
       if holder != nil || views.allSatisfy({ $0.answer.view != nil }) { return holder?.node.label }
     }

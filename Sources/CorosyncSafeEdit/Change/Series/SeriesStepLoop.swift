@@ -7,7 +7,7 @@ struct SeriesStepLoop: UsesEditContext {
   let mode: PerChangeOptions
   let held: HeldSeries
 
-  private var records: SeriesRecordKeeper { SeriesRecordKeeper(context: context) }
+  private var records: SeriesRecordKeeper { context.seriesRecords }
 
   /// Makes the steps of a series from its current position, or undoes them.
   ///
@@ -21,7 +21,7 @@ struct SeriesStepLoop: UsesEditContext {
     var position = start
     var outcomes: [EditOutcome] = []
     func outcome(_ ending: SeriesOutcome.Ending, _ warnings: [String] = []) -> SeriesOutcome {
-      SeriesOutcome(plan, at: position, ending, of: context, steps: outcomes, warnings: warnings)
+      SeriesOutcome(plan, at: position, ending, of: localNode, steps: outcomes, warnings: warnings)
     }
     let goal = direction == .back ? 0 : plan.titles.count
     while position != goal {
@@ -65,7 +65,7 @@ struct SeriesStepLoop: UsesEditContext {
   private func make(_ step: SeriesStep, from old: [UInt8], to new: [UInt8]) throws(SafeEditError)
     -> EditOutcome?
   {
-    try OpenChangeWait(context: context).awaitSharedFile()
+    try context.openChangeWait.awaitSharedFile()
     let live = try rethrowing(store.read()).bytes
     guard ContentPosition(of: document(live), in: [old]) != nil else { return nil }
     let plan = held.series.plan
@@ -115,7 +115,7 @@ struct SeriesStepLoop: UsesEditContext {
       if let live = try? store.liveContent(of: entry), live.content != .new { return .rolledBack }
       if observer.interruption != nil, !isUndoRequested {
         isUndoRequested = true
-        _ = try? ConfirmOrRejectSender(context: context).decide(.back)
+        _ = try? context.decisionSender.decide(.back)
       }
       // The guards act within seconds after the time is over.
       let end = (entry.deadline ?? UTCTime(secondsSince1970: 0)).adding(seconds: 90)
@@ -127,7 +127,7 @@ struct SeriesStepLoop: UsesEditContext {
 
   /// Undoes the earlier steps after the guards have undone a last step that nobody confirmed.
   private func undoUnconfirmed(from position: Int) -> SeriesOutcome {
-    FileToClusterComparison(context: context).waitForRest()
+    context.clusterComparison.waitForRest()
     // A node may be missing, and the user can't be asked to override that check.
     let mode = mode.forcing([Preflight.Check.members.rawValue])
     var outcome = Self(context: context, mode: mode, held: held).run(from: position, .back)

@@ -45,7 +45,7 @@ struct SeriesStepWriter: UsesEditContext {
       guard last.result == .verified else { return first.adding([timers.warning(about: live)]) }
       var edit = first.edit
       if first.result == .verified {
-        edit = RuleAndHazardCheck(context: context, mode: mode).check(
+        edit = context.contentCheck(mode).check(
           edit, endingWith: last.edit.candidate)
       }
       return EditOutcome(

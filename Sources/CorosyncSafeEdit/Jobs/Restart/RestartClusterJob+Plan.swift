@@ -33,7 +33,7 @@ extension ClusterJob {
 
   /// Returns a job that has the checks and notes of the restart that will follow a change.
   ///
-  /// It is not meant to be run.
+  /// It is meant only for a dry run.
   package static func restart(after edit: PreparedEdit) -> ClusterJob {
     guard let restart = edit.plan.restart else { return .restart(onlyIfNeeded: true) }
     return ClusterJob(subject: "restart") { context throws(StepFailure) in

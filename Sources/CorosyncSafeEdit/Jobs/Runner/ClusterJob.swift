@@ -1,4 +1,4 @@
-/// A job that you can ask a ``JobRunner`` for.
+/// A job that you can ask a ``JobRunner`` for, before its machines are checked.
 public struct ClusterJob: Sendable {
   /// The request in a form that is equal if the same is asked for again.
   let subject: String

@@ -180,13 +180,15 @@ final class JobContext {
       }
       return destination
     }
-    let own = runner.machine.addresses.filter { !$0.isLoopback }
-    // While corosync is stopped, a member is known by its name, as corosync itself finds it.
-    let host = local == nil ? runner.machine.identity.host.prefix { $0 != "." } : nil
-    let here = lost.first { machine in
-      machine.isMember
-        && (machine.id == local?.rawValue || machine.name.prefix { $0 != "." } == host)
-        || machine.addresses.contains { IPAddress($0).map(own.contains) ?? false }
+    let own = ThisMachine(
+      nodeID: local,
+      // While corosync is stopped, a member is known by its name, as corosync itself finds it.
+      hostName: local == nil ? runner.machine.identity.host : nil,
+      addresses: runner.machine.addresses.filter { !$0.isLoopback })
+    let here = own.find(among: lost) { machine in
+      guard machine.isMember else { return .init(addresses: machine.addresses) }
+      return .init(
+        id: NodeID(rawValue: machine.id), names: [machine.name], addresses: machine.addresses)
     }
     let (reached, missing) = reach.machines(
       at: destinations, from: here.map { NodeID(rawValue: $0.id) }, state: runner.state.path)

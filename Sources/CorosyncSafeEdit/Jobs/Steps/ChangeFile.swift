@@ -68,7 +68,7 @@ struct ChangeFile: JobStep {
     guard context.mayHaveChangedFile else { return }
     let editor = try context.editor { $0.forced.formUnion(forced) }
     _ = try refusing(editor.recover())
-    try refusing(OpenChangeWait(context: editor.context).runOnAllMembers())
+    try refusing(editor.context.openChangeWait.runOnAllMembers())
     // A change of votes takes steps by itself.
     if let series = try refusing(editor.openSeries()).first {
       _ = try refusing(editor.resume(series, .back))

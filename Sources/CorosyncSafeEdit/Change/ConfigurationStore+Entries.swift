@@ -1,0 +1,41 @@
+import CorosyncStore
+
+extension ConfigurationStore {
+  /// Returns the changes of the file, newest first.
+  func entries() throws(StoreError) -> [JournalEntry] { try journal.list().entries.filter(isAbout) }
+
+  /// Returns the unfinished changes of the file, newest first.
+  func openEntries() throws(StoreError) -> [JournalEntry] {
+    let listing = try journal.list()
+    // An entry that is intact but can't be read right now may be an open one.
+    for damaged in listing.damaged {
+      if case .call = damaged.error { throw damaged.error }
+    }
+    return listing.openEntries.filter(isAbout)
+  }
+
+  /// Returns the highest `config_version` that a rollback may have written on any node; 0 if none.
+  func highestRollbackVersion(among entries: [JournalEntry]) -> UInt64 {
+    entries.filter(isAbout)
+      .filter { $0.stage != .verified || journal.wasClosedWithoutOfflineNodes($0.id) }
+      .compactMap { $0.change.wayBackVersion.flatMap { UInt64($0) } }.max() ?? 0
+  }
+
+  /// True if a job has changed the file before, other than by the entry `id`.
+  func hasChange(ofJob job: String?, besides id: EntryID? = nil) throws(StoreError) -> Bool {
+    guard let job else { return false }
+    return try entries().contains { $0.change.job == job && $0.id != id && $0.stage != .abandoned }
+  }
+}
+
+extension HeldEntry {
+  /// Records a stage of the change; a failure is only a warning, because the file shows the result
+  /// too.
+  func record(_ stage: Stage, note: String? = nil, _ warnings: inout [String]) {
+    do {
+      try advance(to: stage, note: note)
+    } catch {
+      warnings.append("the journal could not be written: \(error)")
+    }
+  }
+}

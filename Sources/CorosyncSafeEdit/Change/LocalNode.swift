@@ -1,0 +1,80 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+
+/// The file and the daemon of the node on which this program runs.
+///
+/// Most parts of a change hold it, so it is a class: as a struct, it would be copied for each.
+final class LocalNode: Sendable {
+  let store: ConfigurationStore
+
+  /// The running daemon that uses the file; nil if there is none.
+  let daemon: (any ClusterRuntime)?
+
+  /// The daemon that loads new contents; nil if there is none, or if they are not loaded.
+  let cluster: (any ClusterRuntime)?
+  let release: Release
+
+  /// The reader of what the daemon reads along with its file; nil to check none of that.
+  let host: HostReader?
+
+  /// The time limit for the daemon to answer, or to run a content.
+  let timeLimit: Duration
+
+  init(
+    store: ConfigurationStore, daemon: (any ClusterRuntime)?, cluster: (any ClusterRuntime)?,
+    options: EditOptions
+  ) {
+    self.store = store
+    self.daemon = daemon
+    self.cluster = cluster
+    release = options.release
+    host = options.host
+    timeLimit = options.proofLimit
+  }
+}
+
+/// A part of a change, with short ways to read this node's file and daemon.
+protocol ReadsLocalNode {
+  var localNode: LocalNode { get }
+}
+
+extension ReadsLocalNode {
+  var store: ConfigurationStore { localNode.store }
+  var cluster: (any ClusterRuntime)? { localNode.cluster }
+  var clock: any StoreClock { store.clock }
+
+  /// Parses a content for the release of the daemons.
+  func document(_ bytes: [UInt8]) -> Document {
+    var document =
+      if localNode.daemon == nil { Document(bytes, release: localNode.release) } else {
+        Document(ofClusterNode: bytes, release: localNode.release)
+      }
+    document.isOfProxmox = store.isOfProxmox
+    return document
+  }
+
+  /// Returns the configuration in a content.
+  func configuration(_ bytes: [UInt8]) -> Configuration { Configuration(document(bytes)) }
+
+  /// Reads the configuration that the file has now.
+  func liveConfiguration() throws(SafeEditError) -> Configuration {
+    configuration(try rethrowing(store.read()).bytes)
+  }
+
+  func clusterState() throws(SafeEditError) -> ClusterState? {
+    try rethrowing(cluster?.state(within: localNode.timeLimit), as: SafeEditError.cluster)
+  }
+
+  /// Returns the configuration that this node's daemon has loaded; without a daemon, that of the
+  /// file.
+  func running(besides file: Configuration) throws(SafeEditError) -> Configuration {
+    guard let cluster else { return file }
+    let map = try rethrowing(
+      cluster.configuration(within: localNode.timeLimit), as: SafeEditError.cluster)
+    // If the daemon runs the file already, the file is returned, because the daemon's map has no
+    // layout.
+    if ExpectedCmap(reloading: file, over: file).differences(in: map).isEmpty { return file }
+    return Configuration(cmap: map, release: localNode.release, besides: file)
+  }
+}
