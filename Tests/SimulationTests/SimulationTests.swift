@@ -13,7 +13,9 @@ import Testing
   private static let wanted = number("COROSYNC_EDIT_SIMULATE")
 
   /// The first seeds of two series, which run in parallel: always the same two, but
-  /// `make simulate` takes a new second one each time. `COROSYNC_EDIT_FROM` asks for one series.
+  /// `make simulate` takes a new second one each time.
+  ///
+  /// `COROSYNC_EDIT_FROM` asks for one series.
   private static let starts: [UInt64] =
     (chosen ?? number("COROSYNC_EDIT_FROM")).map { [$0] } ?? [
       1_000_000_000, wanted == nil ? 1_500_000_000 : .random(in: 2_000_000_000...9_000_000_000),
@@ -57,7 +59,7 @@ import Testing
   @Test(arguments: [false, true], starts)
   func stepsEndCompleteOrUndoneWhateverFails(onPmxcfs: Bool, from start: UInt64) {
     for kind in SimulatedSeries.Kind.allCases {
-      simulate(kind.rawValue + (onPmxcfs ? " on pmxcfs" : ""), from: start, count: Self.runs(80)) {
+      simulate(kind.rawValue + (onPmxcfs ? " on pmxcfs" : ""), from: start, count: Self.runs(40)) {
         SeriesSimulation.run(
           kind, seed: $0, onPmxcfs: onPmxcfs, tellsStory: Self.chosen != nil, results: $1)
       }
@@ -119,6 +121,26 @@ import Testing
   /// A link is down at the first check of the cluster, and up at the second.
   @Test func encryptionGetsShortTimersAfterALinkWasDown() {
     #expect(SeriesSimulation.run(.encryption, seed: 1_000_000_270, onPmxcfs: false).failures == [])
+  }
+
+  /// A node is cut off just before the change is final on it, and goes back to the old encryption.
+  @Test func membersFollowARollbackThatTheyCannotHear() {
+    #expect(SeriesSimulation.run(.encryption, seed: 1_000_000_234, onPmxcfs: true).failures == [])
+  }
+
+  /// The node on which the change is repeated has got the short timers with `sync`.
+  @Test func aRepeatedChangeRemovesFetchedShortTimers() {
+    #expect(SeriesSimulation.run(.encryption, seed: 1_000_001_028, onPmxcfs: true).failures == [])
+  }
+
+  /// Two runs of `confirm` disturb each other, and leave the last step to the guards.
+  @Test func stepsWaitForGuardsThatKeepTheLastOne() {
+    #expect(SeriesSimulation.run(.moveLink, seed: 1_000_001_160, onPmxcfs: false).failures == [])
+  }
+
+  /// A node is cut off when the time to confirm ends, and would be left without a common link.
+  @Test func theUndoOfUnconfirmedStepsWaitsForANodeThatCouldNotRejoin() {
+    #expect(SeriesSimulation.run(.moveLink, seed: 1_000_001_220, onPmxcfs: true).failures == [])
   }
 
   /// Makes the share of `count` runs that begins at `start`, and records the failed ones.

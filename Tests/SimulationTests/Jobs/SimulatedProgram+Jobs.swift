@@ -48,6 +48,7 @@ extension SimulatedProgram: JobMachineEnvironment {
   }
 
   func report() -> JoinReadinessReport {
+    let addresses = addresses
     let state = try? self.state(within: .seconds(10))
     return world.state.withLock { world in
       let own = world.nodes[node]

@@ -14,8 +14,11 @@ struct SeriesCommands {
   /// Runs `link add`, `link move`, `apply --in-steps` or `set`.
   func change(_ request: EditRequest, inSteps: Bool) -> Report {
     do {
-      if inSteps, let series = try editor.runInSteps(request) { return Report(series) }
-      return Report(try editor.run(request))
+      switch try editor.apply(request, allowing: inSteps ? .steps : []).file {
+      case .single(let outcome): return Report(outcome)
+      case .series(let outcome): return Report(outcome)
+      case nil: preconditionFailure("only a restart can take the place of the change")
+      }
     } catch {
       return Report(kind: .notWritten, words: "\(error) \(error.objections)")
     }

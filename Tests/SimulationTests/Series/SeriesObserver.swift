@@ -18,7 +18,7 @@ final class SeriesObserver: EditObserver {
   var interruption: String? { person.interruption }
 
   /// Declines after the warning that the change can't be rolled back.
-  func confirm(_ edit: PreparedEdit) -> Bool { edit.caveats.isEmpty }
+  func confirm(_ edit: PreparedEdit) -> Bool { edit.delivery.promisesRollback }
 
   func confirm(_ migration: PreparedMigration) -> Bool {
     run.knowledge.withLock { $0.steps = migration.migration.steps.map(\.bytes) }

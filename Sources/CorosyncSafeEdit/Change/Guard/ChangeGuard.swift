@@ -96,6 +96,7 @@ package struct ChangeGuard: ReadsLocalNode {
     let deadline = limit.map { clock.uptime() + $0 }
     var idleSince: Duration?
     var checksAlone = 0
+    var search = UnheardRollbackSearch(localNode: localNode, reach: members.reach)
     while true {
       // This shows other programs who holds the change now; a disk may refuse it for a while.
       if entry.process != journal.process { try? held.advance(to: entry.stage) }
@@ -149,6 +150,9 @@ package struct ChangeGuard: ReadsLocalNode {
         // Only after about 32, 64, 128, … seconds, because ssh may fail every time without the
         // user.
         if checksAlone >= 32, checksAlone.nonzeroBitCount == 1 { recallMembers() }
+        if content == .new, !rule.isWhole, let state, search.findsRollback(of: entry, in: state) {
+          _ = act(.goBack)
+        }
         rest(for: .seconds(1))
       case .stand, .end:
         if idleSince == nil {

@@ -26,11 +26,12 @@ struct UnconfirmedSeriesUndo {
       return nil
     }
     var options = EditOptions(reachingFrom: live.machine)
-    // A node may be missing, and the user can't be asked to override that check.
-    options.forced = [Preflight.Check.members.rawValue]
+    guard let series = try? live.editor(options).openSeries().first,
+      series.plan.purpose == step.purpose
+    else { return nil }
+    options.forced = series.plan.checksWaivedIfUnconfirmed
     editor = live.editor(options)
     purpose = step.purpose
-    if series == nil { return nil }
   }
 
   private var series: ChangeSeries? {

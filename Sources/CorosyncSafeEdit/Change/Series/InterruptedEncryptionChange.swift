@@ -16,7 +16,7 @@ struct InterruptedEncryptionChange {
   /// The timers do no harm, so they just stay if the journal can't be read.
   init?(leaving live: Configuration, in store: ConfigurationStore) {
     guard live.hasShortTimers, let entries = try? store.entries() else { return nil }
-    for entry in entries {
+    for entry in entries where !entries.contains(where: entry.fetchesResult) {
       guard let oldBytes = try? store.journal.oldBytes(of: entry.id),
         let newBytes = try? store.journal.newBytes(of: entry.id)
       else { return nil }
@@ -30,5 +30,13 @@ struct InterruptedEncryptionChange {
       return
     }
     return nil
+  }
+}
+
+extension JournalEntry {
+  /// True if this entry only gave one node a content of a change of all nodes, as `sync` does.
+  fileprivate func fetchesResult(of other: JournalEntry) -> Bool {
+    !isOfAllNodes && other.isOfAllNodes
+      && [other.change.newVersion, other.change.wayBackVersion].contains(change.newVersion)
   }
 }

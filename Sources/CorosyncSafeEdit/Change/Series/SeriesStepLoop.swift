@@ -117,8 +117,8 @@ struct SeriesStepLoop: UsesEditContext {
         isUndoRequested = true
         _ = try? context.decisionSender.decide(.back)
       }
-      // The guards act within seconds after the time is over.
-      let end = (entry.deadline ?? UTCTime(secondsSince1970: 0)).adding(seconds: 90)
+      // The guards undo a change within seconds, but take over 90 to close one that they keep.
+      let end = (entry.deadline ?? UTCTime(secondsSince1970: 0)).adding(seconds: 150)
       guard clock.now() < end else { return .unknown }
       cluster?.rest(for: .milliseconds(200))
     }
@@ -128,8 +128,7 @@ struct SeriesStepLoop: UsesEditContext {
   /// Undoes the earlier steps after the guards have undone a last step that nobody confirmed.
   private func undoUnconfirmed(from position: Int) -> SeriesOutcome {
     context.clusterComparison.waitForRest()
-    // A node may be missing, and the user can't be asked to override that check.
-    let mode = mode.forcing([Preflight.Check.members.rawValue])
+    let mode = mode.forcing(held.series.plan.checksWaivedIfUnconfirmed)
     var outcome = Self(context: context, mode: mode, held: held).run(from: position, .back)
     if case .completed = outcome.ending { outcome.ending = .unconfirmed }
     return outcome
@@ -144,4 +143,22 @@ struct SeriesStepLoop: UsesEditContext {
     return .milliseconds(min(2 * Int(interval), 10_000))
   }
 
+}
+
+extension ChangeSeries.Plan {
+  /// The checks that don't apply when the steps are undone because nobody confirmed the last one.
+  ///
+  /// The user can't be asked to go on without an offline node. That node keeps the last content but
+  /// one, so the others wait for it only if they would have no link in common with it any more.
+  var checksWaivedIfUnconfirmed: Set<String> {
+    let first = Configuration(Document(contents[0]))
+    let kept = Configuration(Document(contents[titles.count - 1]))
+    let sharesLink = first.links.contains { link in
+      first.port(of: link) == kept.port(of: link)
+        && first.nodes(in: kept.nodeIDs).allSatisfy { node in
+          node.addresses[link]?.value == kept.node(node.id?.value)?.addresses[link]?.value
+        }
+    }
+    return sharesLink ? [Preflight.Check.members.rawValue] : []
+  }
 }
