@@ -142,7 +142,8 @@ extension LinkMigration {
     return AddLink(
       link, addresses: addresses(of: link, in: configuration),
       settings: interface.map { LinkSettings($0) } ?? LinkSettings(),
-      allowsSharedAddresses: true, allowsHostNames: true)
+      allowsSharedAddresses: true, allowsHostNames: true
+    ).trustingAddresses
   }
 
   /// The links that exist only during the change.
@@ -157,6 +158,7 @@ extension LinkMigration {
     }
     return [carrier, fallback].compactMap(\.self).map {
       AddLink($0.link, addresses: $0.addresses, allowsSharedAddresses: true, allowsHostNames: true)
+        .trustingAddresses
     }
   }
 

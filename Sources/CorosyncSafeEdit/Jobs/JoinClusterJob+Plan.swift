@@ -58,7 +58,8 @@ extension JoinClusterJob {
     let addition = AddNode(
       name: node.name, id: node.id, addresses: node.addresses, votes: node.votes,
       formerIDs: node.formerIDs.union(state.members.map(\.id)),
-      allowsHostNames: node.allowsHostNames)
+      allowsHostNames: node.allowsHostNames
+    ).knowing(NetworkInterface.networks())
     return try plan(joining: node.name, to: live, state, by: [addition], context)
   }
 
@@ -75,7 +76,8 @@ extension JoinClusterJob {
     }
     let places = old.addresses.mapValues(\.value).merging(addresses) { $1 }
     let addition = AddNode(
-      name: name, id: id, addresses: places, votes: old.votes?.value, allowsHostNames: true)
+      name: name, id: id, addresses: places, votes: old.votes?.value, allowsHostNames: true
+    ).knowing(NetworkInterface.networks())
     // Corosync can't change the address of a node that it has loaded, so the old node is removed
     // first.
     let removal = live.nodes(in: [id]).map { _ in RemoveNode(id, settingTwoNode: false) }

@@ -17,6 +17,8 @@ public struct AddLink: EditOperation {
   /// True if host names are accepted as addresses.
   public let allowsHostNames: Bool
 
+  package var knownNetworks: [IPNetwork] = []
+
   /// Creates the addition of a link.
   public init(
     _ link: LinkNumber, addresses: [NodeID: String], settings: LinkSettings = LinkSettings(),
@@ -93,7 +95,7 @@ public struct AddLink: EditOperation {
       table.set(address, row: row, link: link)
     }
     for id in addresses.keys.sorted() { _ = try nodes.node(id) }
-    try table.check()
+    try table.check(knowing: knownNetworks)
     try checkPorts(of: table, nodes.configuration)
   }
 
@@ -151,6 +153,8 @@ public struct ReaddressLink: EditOperation {
   /// True if host names are accepted as addresses.
   public let allowsHostNames: Bool
 
+  package var knownNetworks: [IPNetwork] = []
+
   /// Creates the change of addresses on a link.
   public init(
     _ link: LinkNumber, addresses: [NodeID: String], allowsSharedAddresses: Bool = false,
@@ -185,7 +189,7 @@ public struct ReaddressLink: EditOperation {
       table.set(address, row: row, link: link)
       edits += try nodes.document.replacingValue(at: old.range, with: address)
     }
-    try table.check()
+    try table.check(knowing: knownNetworks)
     return edits
   }
 }

@@ -174,11 +174,11 @@ struct EditedAddressesCheck {
     changed.append(CellPosition(row: row, link: link))
   }
 
-  func check() throws(EditError) {
+  func check(knowing networks: [IPNetwork]) throws(EditError) {
     for cell in changed { try checkText(cell) }
     let links = Set(changed.map(\.link)).sorted()
     for link in links { try checkFamilies(link) }
-    for link in links { try checkEdges(link) }
+    for link in links { try checkEdges(link, networks) }
     try checkRepetition()
   }
 
@@ -264,14 +264,17 @@ struct EditedAddressesCheck {
   }
 
   /// Throws if a new address ends in .0 or .255 and all IPv4 addresses of the link are in one /24
-  /// network.
-  private func checkEdges(_ link: LinkNumber) throws(EditError) {
+  /// network, unless the address is that of a host in one of the known `networks`.
+  private func checkEdges(_ link: LinkNumber, _ networks: [IPNetwork]) throws(EditError) {
     let numbers = rows.compactMap { row -> UInt32? in
       if case .v4(let number) = IPAddress(row.addresses[link] ?? "") { number } else { nil }
     }
     guard numbers.count > 1, Set(numbers.map { $0 >> 8 }).count == 1 else { return }
     for cell in changed where cell.link == link {
-      guard case .v4(let number) = IPAddress(text(cell)) else { continue }
+      guard let address = IPAddress(text(cell)), case .v4(let number) = address else { continue }
+      if networks.contains(where: { $0.contains(address) && $0.specialKind(of: address) == nil }) {
+        continue
+      }
       if number & 0xFF == 0 { throw unreachable(cell, "a network's") }
       if number & 0xFF == 0xFF { throw unreachable(cell, "a broadcast") }
     }

@@ -24,6 +24,8 @@ public struct AddNode: EditOperation {
   /// True if host names are accepted as addresses.
   public let allowsHostNames: Bool
 
+  package var knownNetworks: [IPNetwork] = []
+
   /// Creates the addition of a node.
   public init(
     name: String, id: NodeID?, addresses: [LinkNumber: String], votes: UInt32? = nil,
@@ -111,7 +113,7 @@ public struct AddNode: EditOperation {
     var table = EditedAddressesCheck(nodes.configuration, allowsHostNames: allowsHostNames)
     let row = table.addRow(name)
     for link in links { table.set(addresses[link] ?? "", row: row, link: link) }
-    try table.check()
+    try table.check(knowing: knownNetworks)
   }
 
   // MARK: The section

@@ -106,7 +106,7 @@ struct MovedNetworkRepair: UsesEditContext {
 
   private func readdress(_ nodes: [ReaddressedNode]) -> ReaddressLink {
     let addresses = Dictionary(keepingFirst: nodes.map { ($0.id, $0.address) })
-    return ReaddressLink(link, addresses: addresses, allowsHostNames: true)
+    return ReaddressLink(link, addresses: addresses, allowsHostNames: true).trustingAddresses
   }
 
   /// Throws the objections of the nodes; returns for each the services to start after corosync.

@@ -30,6 +30,9 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
   /// The Ethernet address; nil if the interface has none.
   var hardwareAddress: String?
 
+  /// Returns the networks in which this machine has an address.
+  package static func networks() -> [IPNetwork] { all().flatMap(\.addresses).compactMap(\.network) }
+
   /// Returns the interfaces of this machine in the order of the kernel; empty if they can't be
   /// read.
   static func all() -> [NetworkInterface] {

@@ -30,6 +30,9 @@ struct AddressOptions: ParsableArguments {
 
   var isEmpty: Bool { addresses.isEmpty && network == nil }
 
+  /// The networks whose sizes are known: the given one, or else those of this machine.
+  var knownNetworks: [IPNetwork] { network.map { [$0] } ?? NetworkInterface.networks() }
+
   func validate() throws {
     if hostPartOf != nil, network == nil {
       throw ValidationError("--host-part-of needs --network")

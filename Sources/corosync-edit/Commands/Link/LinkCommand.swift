@@ -72,12 +72,14 @@ struct LinkAddCommand: ChangingCommand {
   func run() throws {
     let workspace = try TargetFile(files, console)
     let (source, notes) = try addresses.source(workspace, change.nodes)
+    let networks = addresses.knownNetworks
     let (link, settings, keepNames) = (link, settings.settings, addresses.keepNames)
     let addition = LazyEditOperation("add link \(link)") { [ifNeeded] index throws(EditError) in
       try settings.checkPings()
       let addition = try AddLink(
         link, addresses: source.addresses(in: Configuration(index.document)), settings: settings,
-        allowsHostNames: keepNames)
+        allowsHostNames: keepNames
+      ).knowing(networks)
       return try ifNeeded.applied(to: addition).edits(in: index)
     }
     try ChangeRunner(workspace, change, beforehand: notes).run(.operations([addition]))
@@ -198,9 +200,11 @@ struct LinkMoveCommand: ChangingCommand {
     let (link, keepNames) = (link, addresses.keepNames)
     if let swap { return try runner.run(.operations([Self.exchange(link, swap)]), inSteps: true) }
     let (source, notes) = try addresses.source(workspace, change.nodes)
+    let networks = addresses.knownNetworks
     let move = LazyEditOperation("move link \(link)") { index throws(EditError) in
       let new = try source.addresses(in: Configuration(index.document))
-      return try ReaddressLink(link, addresses: new, allowsHostNames: keepNames).edits(in: index)
+      return try ReaddressLink(link, addresses: new, allowsHostNames: keepNames).knowing(networks)
+        .edits(in: index)
     }
     (runner.beforehand, runner.movedLink) = (notes, (link, source))
     try runner.run(.operations([move]), inSteps: true)
@@ -219,7 +223,7 @@ struct LinkMoveCommand: ChangingCommand {
         // Each of the two changes is wrong alone, but both together are right.
         edits += try ReaddressLink(
           link, addresses: addresses, allowsSharedAddresses: true, allowsHostNames: true
-        ).edits(in: index)
+        ).trustingAddresses.edits(in: index)
       }
       return edits
     }

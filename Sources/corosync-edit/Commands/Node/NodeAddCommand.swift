@@ -67,7 +67,8 @@ struct NodeAddCommand: ChangingCommand {
     let seen = try workspace.clusterState()?.members.map(\.id) ?? []
     let addition = AddNode(
       name: name, id: nodeid.map { NodeID(rawValue: $0) }, addresses: addresses, votes: votes,
-      formerIDs: Set(seen), allowsHostNames: keepNames)
+      formerIDs: Set(seen), allowsHostNames: keepNames
+    ).knowing(NetworkInterface.networks())
     if ifNeeded.isGiven, try isDone(addition, in: workspace) {
       return try ChangeRunner(workspace, change).run(.operations([EditIfNeeded(addition)]))
     }

@@ -2,6 +2,16 @@ import CorosyncConf
 import Testing
 
 struct AddLinkTests {
+  @Test func anAddressThatEndsIn0IsFineInAWiderNetwork() throws {
+    let addresses = [NodeID(rawValue: 1): "10.7.1.0", NodeID(rawValue: 2): "10.7.1.2"]
+    let old = Document(SmallCluster.file())
+    let move = ReaddressLink(.lowest, addresses: addresses)
+    let narrow = try IPNetwork(parsing: "10.7.1.0/24")
+    #expect(throws: EditError.self) { try move.knowing([narrow]).apply(to: old) }
+    let new = try move.knowing([IPNetwork(parsing: "10.7.0.0/23")]).apply(to: old)
+    #expect(try Migration(from: Configuration(old), to: Configuration(new)).steps.count > 1)
+  }
+
   private static let two = SmallCluster.addresses("10.0.1.1", "10.0.1.2")
 
   static let cases = [
