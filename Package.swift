@@ -197,7 +197,8 @@ let package = Package(
     .testTarget(
       name: "ClusterTests",
       dependencies: [
-        "CorosyncConf", "TestSupport", "corosync-edit", "cpg-witness", "unchecked-edit",
+        "CorosyncConf", "TestSupport", "async-callers", "corosync-edit", "cpg-witness",
+        "unchecked-edit",
       ]),
     .systemLibrary(name: "CCpg", path: "Tests/CCpg"),
     .executableTarget(
@@ -212,6 +213,10 @@ let package = Package(
         .product(name: "SystemPackage", package: "swift-system"),
       ],
       path: "Tests/UncheckedEdit"),
+    // A program that calls the library from many tasks.
+    .executableTarget(
+      name: "async-callers", dependencies: ["CorosyncConf", "CorosyncSafeEdit"],
+      path: "Tests/AsyncCallers"),
 
     // MARK: For the tests
 

@@ -79,6 +79,7 @@ struct CorosyncEditCommand: ParsableCommand {
     } catch {
       if let failure = CommandError(error) {
         console.complain("error: \(failure)")
+        if let error = error as? SafeEditError { console.complain(error.advice) }
         return code(failure.status.rawValue, "\(failure)", for: arguments, console)
       }
       // For ArgumentParser the help and the version are errors too.

@@ -18,6 +18,17 @@ import Testing
     #expect(try lab.edit(change + ["--here"]).status == 0)
   }
 
+  @Test func recoverNamesTheCommandsForAChangeThatAwaitsConfirmation() throws {
+    let lab = try LabCluster.withSSH(["--nodes", "2"])
+    #expect(try lab.edit(change + ["--confirm-within", "5m"]).status == 0)
+    try lab.crash("dos")
+    _ = try lab.run(["sleep", "10"])
+    let recovery = try lab.edit("recover")
+    #expect(recovery.errors.contains(": corosync-edit rollback"), "\(recovery)")
+    let rollback = try lab.edit("rollback")
+    #expect(try !lab.files(of: ["uno"])[0].contains("token: 4000"), "\(rollback)")
+  }
+
   @Test(arguments: [["uno", "dos", "tres"], ["uno", "dos"]])
   func aNodeThatDiesDuringAChangeCanBeRemoved(nodes: [String]) throws {
     let lab = try LabCluster.withSSH(["--nodes", "\(nodes.count)"])
@@ -30,6 +41,8 @@ import Testing
     #expect(refusal.errors.contains(": corosync-edit recover --force members"), "\(refusal)")
     let recovery = try lab.edit("recover", "--force", "members")
     #expect(recovery.output.contains("the old content is back"), "\(recovery)")
+
+    #expect(!recovery.errors.contains("the program that made"), "\(recovery)")
 
     let late = try lab.edit("confirm")
     #expect(late.errors.contains("rolled back") && !late.errors.contains("restore"), "\(late)")

@@ -71,6 +71,8 @@ extension JobTests {
         try play(playbook, "--check", changes: false, status: 2).contains("tres has another file"))
       _ = try cluster.run(["sed", "-i", "1d", file], on: "tres")
 
+      try expectCheckModeToAskForAddresses(playbook)
+
       let command = "corosync-edit node add cuatro"
       #expect(try play(playbook, "--check", changes: true).contains(command))
       #expect(try play(playbook, changes: true).contains(command))
@@ -78,6 +80,16 @@ extension JobTests {
       let blocked = try play(
         Repository.path("Examples/ansible/corosync.yml"), changes: false, status: 2)
       #expect(blocked.contains("force: [members]") && blocked.contains(command), "\(blocked)")
+    }
+
+    private func expectCheckModeToAskForAddresses(_ playbook: String) throws {
+      let template = try CommandFile.text(folder["corosync.conf.j2"])
+      let link = try cluster.edit(
+        "link", "add", "1", "--network=10.10.1.0/24", "--addr=dos=10.10.1.77", "-o", "-")
+      try folder.write("corosync.conf.j2", link.output)
+      let refusal = try play(playbook, "--check", changes: false, status: 2)
+      #expect(refusal.contains("10.10.1.77"), "\(refusal)")
+      try folder.write("corosync.conf.j2", template)
     }
 
     private func followTemplate() throws {

@@ -27,13 +27,9 @@ extension Console {
     do throws(SafeEditError) {
       return try body()
     } catch {
-      switch error {
-      case .objected(let objections): complain(objections.flatMap(\.lines))
-      case .awaitsWord, .differentFiles:
-        complain(error.details + ["error: \(error)"] + error.advice)
-      default: throw error
-      }
-      throw error.exitStatus.code
+      guard case .objected(let objections) = error else { throw error }
+      complain(objections.flatMap(\.lines))
+      throw ExitStatus.refused.code
     }
   }
 }

@@ -123,6 +123,14 @@ struct LibraryUseTests {
   }
 
   /// Compiled but never called, because it changes the cluster of this machine.
+  private func apply(_ bytes: [UInt8]) async throws {
+    let editor = try await SafeEditor.liveAsync(command: "my-tool")
+    let request = EditRequest(.candidate(bytes, base: nil), command: "my-tool", user: 0)
+    let outcome = try await editor.applyAsync(request, allowing: [.steps, .restart])
+    print(outcome.isSuccess)
+  }
+
+  /// Compiled but never called, because it changes the cluster of this machine.
   private func runJobs() throws {
     let jobs = try JobRunner(command: "my-tool")
     let node = AddNode(name: "cuatro", id: nil, addresses: [0: "10.10.0.4"])

@@ -17,6 +17,7 @@ description:
   - Run this module on one node of each cluster. It calls corosync-edit there, which changes the
     file of all nodes and checks that they run it. If they don't, the old file is restored.
   - If the play has several nodes of a cluster, give the task C(run_once) or a C(throttle) of 1.
+    With I(in_steps) or I(restart) that is optional, because the nodes take turns.
   - The nodes need ssh access to each other, as root and without a password. Ansible's own
     connection settings don't apply to that; see I(ssh).
   - The module does not create clusters or start nodes. A node that I(content) adds is returned in
@@ -179,26 +180,6 @@ class Program:
             msg=in_module_terms(errors), rc=status, changed=changed, reports=self.reports
         )
 
-    def check_other_nodes(self, verified: Answer) -> None:
-        """Fails if a real run would be refused because of another node, which a dry run skips."""
-        # Proxmox VE distributes the file itself.
-        if not verified.report or verified.report["file"].startswith("/etc/pve/"):
-            return
-        if verified.report["notAsked"]:
-            names = ", ".join(verified.report["notAsked"])
-            self.fail(f"{verified.errors}\nerror: {names} can't be reached\n{SSH_HINT}", 3)
-        if verified.report["verified"]:
-            return
-        members = [label(node) for node in verified.report["members"] if node["joined"]]
-        for node in self.ask("status", "--all", *self.ssh).report.get("nodes", []):
-            if node["name"] in members and node.get("hasSameFile") is False:
-                command = self.command_line("sync", "--from", "NODE")
-                self.fail(
-                    f"error: {node['name']} has another file than this node\n"
-                    f"to copy one node's file to all nodes: {command}",
-                    1,
-                )
-
     def restart_needed(self, verified: Answer) -> list[str] | None:
         """The nodes that wait for a restart, or would after the changes of check mode."""
         waiting = verified.report.get("restartNeeded")
@@ -315,8 +296,6 @@ def main() -> None:
         program.change("restart", *common, "--if-needed")
 
     verified = program.ask("verify", *program.ssh)
-    if program.dry_runs:
-        program.check_other_nodes(verified)
     for failure in verified.report.get("failures", []):
         module.warn(in_module_terms(failure))
 

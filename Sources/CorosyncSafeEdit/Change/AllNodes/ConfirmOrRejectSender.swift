@@ -16,10 +16,12 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
     guard let entry = try waitingEntry() else { return nil }
     let id = entry.id.description
     let nodes = entry.change.members ?? []
-    guard
-      let (group, missing) = try members.connect(
-        in: clusterState(), among: Set(nodes.map { NodeID(rawValue: $0) }))
-    else {
+    let state = try clusterState()
+    var connections = try members.connect(in: state, among: Set(nodes.map { NodeID(rawValue: $0) }))
+    if connections == nil, decision == .back {
+      connections = try members.connectEvenIfAlone(in: state)
+    }
+    guard let (group, missing) = connections else {
       throw .nodeRefused(
         "this node", reason: "it is not connected to any other node; \(Self.stillWaits)")
     }

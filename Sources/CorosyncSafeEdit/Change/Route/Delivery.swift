@@ -13,7 +13,7 @@ package enum Delivery: Sendable, Equatable {
   case whileStopped
 
   /// False if the user is told that the change may be impossible to roll back.
-  var promisesRollback: Bool {
+  package var promisesRollback: Bool {
     switch self {
     case .oneFile, .allNodes: true
     case .sharedFileOnly, .whileStopped: false

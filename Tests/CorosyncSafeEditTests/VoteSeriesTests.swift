@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Changes of votes through the library, on a cluster in memory.
-struct VoteChangeSeriesRunnerTests {
+struct VoteSeriesTests {
   private static let threeVotes = EditRequest.Content.operations([SetQuorum([], votes: [0: 3])])
 
   /// The votes of the first node in each content that the cluster has loaded.

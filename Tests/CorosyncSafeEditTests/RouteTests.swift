@@ -1,0 +1,105 @@
+import CorosyncConf
+import CorosyncStore
+import Dispatch
+import Testing
+
+@testable import CorosyncSafeEdit
+
+/// The choice of a route, and what all routes have in common.
+struct RouteTests {
+  private var bench: Bench
+  private let cipher = SetKey("totem.crypto_cipher", to: "aes128")
+
+  init() throws {
+    bench = try Bench()
+    bench.options.forced = ["crypto-changed"]
+  }
+
+  private func request(_ operations: [any EditOperation]) -> EditRequest {
+    EditRequest(.operations(operations), command: "a test", user: 0)
+  }
+
+  private func route(of request: EditRequest, _ methods: ChangeMethods = []) throws -> String {
+    let survey = ChangeSurvey(request: request, edit: try bench.editor().prepare(request))
+    return switch try? Route(survey, allowing: methods, bench.options) {
+    case nil: "refused"
+    case .single: "single"
+    case .series(_, .links): "links"
+    case .series(_, .votes): "votes"
+    case .series(_, .encryption): "encryption"
+    case .stopAll: "stop all"
+    case .unchanged, .reloadOnly: "no write"
+    }
+  }
+
+  @Test func aRouteUsesOnlyTheMethodsThatAreAllowedAndNeeded() throws {
+    let transport = request([SetKey("totem.transport", to: "udpu")])
+    #expect(
+      try route(of: request([SetKey("totem.token", to: "5000")]), [.steps, .restart]) == "single")
+    #expect(try route(of: request([cipher])) == "encryption")
+    #expect(try route(of: Bench.move, .restart) == "refused")
+    #expect(try route(of: Bench.move, [.steps, .restart]) == "links")
+    #expect(try route(of: transport, .steps) == "refused")
+    #expect(try route(of: transport, .restart) == "stop all")
+  }
+
+  @Test func aSeriesThatEndsBeforeItsFirstStepLeavesNoRecord() throws {
+    bench.witness.whenAtStep { _ in false }
+    #expect(try !bench.editor().apply(Bench.move, allowing: .steps).isSuccess)
+    #expect(try bench.setToken().result == .verified)
+  }
+
+  @Test func entriesRecordTheirStepAndOlderOnesAreParsed() throws {
+    #expect(try bench.editor().apply(Bench.move, allowing: .steps).isSuccess)
+    let changes = try bench.store().entries().map(\.change)
+    #expect(changes.map(\.step?.number) == [4, 3, 2, 1])
+    for change in changes {
+      #expect(Change(command: change.command, user: 0).seriesStep == change.step)
+    }
+  }
+
+  @Test func aStepThatChangesTheEncryptionHasShortTimers() throws {
+    let wanted = Bench.old.replacing("10.0.0.", with: "10.9.0.").replacing("aes256", with: "aes128")
+    let change = request([]).with(.candidate(Array(wanted.utf8), base: nil))
+    #expect(try bench.editor().apply(change, allowing: .steps).isSuccess)
+    let store = try bench.store()
+    let contents = try store.entries().reversed().map {
+      Document(try store.journal.newBytes(of: $0.id))
+    }
+    let first = try #require(contents.first { $0["totem.crypto_cipher"] == "aes128" })
+    #expect(Configuration(first).hasShortTimers)
+    #expect(try !bench.text().contains("miss_count_const"))
+    #expect(try ChangesOfOneCommand.all(in: store).count == 1)
+  }
+
+  @Test func theSameChangeRemovesLeftoverTimersHoweverItIsTyped() throws {
+    let timers = ShortTimers(insteadOf: try bench.editor().liveConfiguration()).beginning
+    let killed = EditRequest(.operations([cipher] + timers), command: "a test --verbose", user: 0)
+    #expect(try bench.editor().run(killed).result == .verified)
+    #expect(try bench.editor().warningOfLeftoverTimers() != nil)
+    #expect(try bench.run(.operations([cipher])).result == .verified)
+    #expect(try !bench.text().contains("miss_count_const"))
+  }
+
+  @Test func cancellingTheTaskRollsTheChangeBack() async throws {
+    let written = AsyncStream.makeStream(of: Void.self)
+    let cancelled = DispatchSemaphore(value: 0)
+    bench.witness.whenTold { event in
+      guard case .written = event else { return }
+      written.continuation.finish()
+      cancelled.wait()
+    }
+    let editor = try bench.editor()
+    let change = request([SetKey("totem.token", to: "5000")])
+    let task = Task {
+      defer { written.continuation.finish() }
+      return try await editor.applyAsync(change)
+    }
+    for await _ in written.stream {}
+    task.cancel()
+    cancelled.signal()
+    #expect(try await !task.value.isSuccess)
+    #expect(try bench.text() == Bench.old)
+    #expect(try bench.stages().contains(.rolledBack))
+  }
+}
