@@ -46,9 +46,10 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
     switch self {
     case .deadlinePassed(let site, let wasSent):
       wasSent && site?.call.changesDaemon == true
+    case .callFailed(let site, let code) where site.call == .cfgReload && code != .tryAgain:
+      true
     case .callFailed(let site, let code):
-      (site.call == .cfgReload && code != .tryAgain)
-        || (code == .library && site.call.changesDaemon)
+      code == .library && site.call.changesDaemon
     case .noQuorumProvider, .unexpectedAnswer, .noLibrary, .outOfResources:
       false
     }

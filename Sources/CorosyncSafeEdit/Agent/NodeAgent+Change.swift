@@ -48,9 +48,8 @@ extension NodeAgent {
     from new: Configuration, to old: Configuration, version: UInt64
   ) throws(EditError) -> Document {
     // A rollback changes the encryption again, and so needs the short timers, too.
-    let timers =
-      ShortTimers.isAdded(from: old, to: new)
-      ? ShortTimers(insteadOf: old).beginning : []
+    let needsTimers = ShortTimers.isAdded(from: old, to: new)
+    let timers = needsTimers ? ShortTimers(insteadOf: old).beginning : []
     let document = try SetConfigVersion(version).apply(to: old.document.applying(timers))
     // If corosync can't parse the old content, setting `config_version` may not change it. The
     // guard must still tell the rollback content from the old content, so a line end is added.
@@ -115,8 +114,8 @@ extension NodeAgent {
       return "\(staged.new.label(of: node)) left the cluster and came back"
     }
     let isLoaded = state.loadedVersion == staged.new.configVersion
-    return isLoaded || clock.uptime() - start < .seconds(8)
-      ? nil : "its daemon did not take the new file; its log says why"
+    if isLoaded || clock.uptime() - start < .seconds(8) { return nil }
+    return "its daemon did not take the new file; its log says why"
   }
 
   /// Returns a known error from the daemon's log, with its solution; nil if there is none.

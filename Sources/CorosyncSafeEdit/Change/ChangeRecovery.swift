@@ -170,9 +170,8 @@ struct ChangeRecovery: UsesEditContext {
     let entries = try rethrowing(store.journal.list()).entries
     let undos = entries.filter { $0.change.undoes == held.entry.id }
     if undos.contains(where: \.isOpen) {
-      return cluster == nil
-        ? .waiting(.old, unseenVersion: nil)
-        : .failed(reasons: ["its rollback is not verified yet"])
+      if cluster == nil { return .waiting(.old, unseenVersion: nil) }
+      return .failed(reasons: ["its rollback is not verified yet"])
     }
     if undos.contains(where: { $0.stage == .verified || $0.stage == .completed }) {
       held.record(.rolledBack, note: "found with different content", &warnings)
@@ -238,8 +237,8 @@ extension ChangeRecovery {
         held, .init(old: unverified.original, new: contents.new, before: contents.before),
         undoing: unverified.root, .now(cluster), &warnings)
     }
-    return back.reasons.isEmpty
-      ? .rolledBack(reasons: load.reasons) : .failed(reasons: load.reasons + back.reasons)
+    guard back.reasons.isEmpty else { return .failed(reasons: load.reasons + back.reasons) }
+    return .rolledBack(reasons: load.reasons)
   }
 
   /// Reloads again if a rollback changes the ping timers.
@@ -308,12 +307,13 @@ extension ChangeRecovery {
     let contents = OneFileRollback.Contents(
       old: unverified.original, new: unverified.live, before: nil)
     let back =
-      isRollback
-      ? rollback.replaceWithExact(held, contents, undoing: root, .atStart, &warnings)
-      : rollback.write(
-        rollback.content(of: contents, after: isFollowed ? .others : .unseen, in: nil), contents,
-        undoing: root,
-        .atStart, &warnings)
+      if isRollback {
+        rollback.replaceWithExact(held, contents, undoing: root, .atStart, &warnings)
+      } else {
+        rollback.write(
+          rollback.content(of: contents, after: isFollowed ? .others : .unseen, in: nil), contents,
+          undoing: root, .atStart, &warnings)
+      }
     return back.undo == nil ? .failed(reasons: back.reasons) : waiting
   }
 }

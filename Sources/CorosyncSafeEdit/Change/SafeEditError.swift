@@ -77,12 +77,14 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
         + "\(here: "corosync-edit sync --from NODE")"
     case .refused, .objected: "the change is refused"
     case .staleCandidate(_, _, let reason): reason
+    case .unreachable(let nodes, _) where nodes.contains(where: \.isReached):
+      "\(list(nodes.map { escaped($0.label) })) can't be used"
     case .unreachable(let nodes, _):
-      "\(list(nodes.map { escaped($0.label) })) can't be "
-        + "\(nodes.contains(where: \.isReached) ? "used" : "reached")"
+      "\(list(nodes.map { escaped($0.label) })) can't be reached"
+    case .differentFiles(let files) where files.count == 1:
+      "\(escaped(files[0].label)) has another file than this node"
     case .differentFiles(let files):
-      "\(list(files.map { escaped($0.label) })) \(files.count == 1 ? "has" : "have") another file than "
-        + "this node"
+      "\(list(files.map { escaped($0.label) })) have another file than this node"
     case .nodeRefused(let node, let reason): "\(escaped(node)): \(reason)"
     case .awaitsWord(let entry, let seconds):
       "change \(entry) waits \(seconds) s more to be confirmed"
@@ -112,8 +114,8 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
 
   private static func place(_ position: Int?, in series: ChangeSeries) -> String {
     guard let position else { return "half-way, and someone else changed the file since" }
-    return position == 0
-      ? "before its first step" : "after step \(position) of \(series.plan.titles.count)"
+    if position == 0 { return "before its first step" }
+    return "after step \(position) of \(series.plan.titles.count)"
   }
 }
 

@@ -63,7 +63,9 @@ package struct StoreAndDaemon: Sendable {
     _ store: ConfigurationStore, _ cluster: (any ClusterRuntime)?,
     on machine: any MachineEnvironment
   ) {
-    (self.store, self.cluster, self.machine) = (store, cluster, machine)
+    self.store = store
+    self.cluster = cluster
+    self.machine = machine
     reasonForNoCluster = cluster == nil ? "no running corosync was found on this machine" : nil
     daemonFile = nil
     release = { .newest }
@@ -74,12 +76,13 @@ package struct StoreAndDaemon: Sendable {
   ) -> String? {
     #if Runtime
     guard let daemon else {
-      return DaemonProcess.isHidden()
-        ? "only root may ask the running corosync; type the command with sudo"
-        : "no running corosync was found on this machine"
+      if DaemonProcess.isHidden() {
+        return "only root may ask the running corosync; type the command with sudo"
+      }
+      return "no running corosync was found on this machine"
     }
-    return daemon.uses(store)
-      ? nil : "the running corosync uses \(daemon.configurationFile), not this file"
+    if daemon.uses(store) { return nil }
+    return "the running corosync uses \(daemon.configurationFile), not this file"
     #else
     return "this program was built without the parts that talk to corosync"
     #endif

@@ -110,9 +110,9 @@ extension JoinClusterJob {
       if let node = node(in: Configuration(Document(bytes))) { return node }
     }
     let names = live.nodes.map { escaped($0.label) }
+    let known = names.isEmpty ? "" : ", only \(list(names))"
     throw StepFailure(
-      "the file has no node \(redacted(label))\(names.isEmpty ? "" : ", only \(list(names))"); "
-        + "\"corosync-edit node add\" adds a new one")
+      "the file has no node \(redacted(label))\(known); \"corosync-edit node add\" adds a new one")
   }
 
   /// Plans that a machine joins the running cluster, after one change of the file for each operation.
@@ -149,10 +149,12 @@ extension JoinClusterJob {
       contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
       former: try ServiceStatesBeforeJob(stopping: states, context))
     let key = try job.files(context).key
-    var (objections, notes) = ([Objection](), [String]())
+    var objections: [Objection] = []
+    var notes: [String] = []
     for (participant, state) in states {
       guard let machine = context[participant] else { continue }
-      let (name, report) = (participant.name, state.report)
+      let name = participant.name
+      let report = state.report
       objections +=
         NewcomerPreflight(
           machine, name: name, addresses: participant.addresses,

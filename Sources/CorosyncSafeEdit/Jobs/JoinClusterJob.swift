@@ -35,7 +35,8 @@ struct JoinClusterJob: Job {
     guard let names = pacemakers, !names.isEmpty else { return [] }
     let machines = pacemakerMachines
     let enabling = EnableService(service: .pacemaker, machines: machines, former: former)
-    return [StartPacemaker(machines: machines)] + (newcomer == nil ? [] : [enabling])
+    let starting = StartPacemaker(machines: machines)
+    return newcomer == nil ? [starting] : [starting, enabling]
   }
 
   /// Returns the new machines on which Pacemaker is started.
@@ -139,7 +140,8 @@ private struct StopServicesOnNewcomers: JobStep {
   func run(_ context: JobContext) throws(StepFailure) {
     let running = try running(context)
     for newcomer in running where !newcomer.state.hasReplacedFiles {
-      let (report, name) = (newcomer.state.report, newcomer.machine.name)
+      let report = newcomer.state.report
+      let name = newcomer.machine.name
       guard report.cluster?.members.count ?? 0 > 1 else { continue }
       throw StepFailure("it runs \(report.clusterText)", on: name)
     }
@@ -216,7 +218,8 @@ private struct StartPacemaker: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     // Debian's package makes a key of its own on every machine. The members come first.
-    let (machines, path) = (machines(context), PacemakerFacts.keyPath.string)
+    let machines = machines(context)
+    let path = PacemakerFacts.keyPath.string
     let states = try context.states(of: context.members + machines, keys: [path])
     if let source = states.first(where: { !$0.state.keys.isEmpty }),
       let key = try context.key(at: path, on: source.machine)

@@ -88,14 +88,18 @@ extension LeaveClusterJob {
       former: try ServiceStatesBeforeJob(stopping: states, context),
       putsFilesAside: puttingFilesAside,
       hasPacemaker: preflight.hasPacemaker)
-    let notes = [
-      !job.hasPacemaker
-        ? "corosync will be stopped on \(job.nodes), and won't start at boot any more"
-        : "Pacemaker will move the resources of \(job.nodes) away; then it and corosync will be "
-          + "stopped there, and won't start at boot any more",
-      puttingFilesAside ? "the file and the key will be renamed there, to *.removed" : nil,
-    ]
-    return JobPlan(job: job, notes: notes.compactMap(\.self), change: change)
+    let stop =
+      if job.hasPacemaker {
+        "Pacemaker will move the resources of \(job.nodes) away; then it and corosync will be "
+          + "stopped there"
+      } else {
+        "corosync will be stopped on \(job.nodes)"
+      }
+    var notes = ["\(stop), and won't start at boot any more"]
+    if puttingFilesAside {
+      notes.append("the file and the key will be renamed there, to *.removed")
+    }
+    return JobPlan(job: job, notes: notes, change: change)
   }
 
   /// Returns the ids of the nodes; throws unless this node can stop them and keep quorum.
@@ -216,11 +220,12 @@ private struct RemoveNodesFromPacemaker: JobStep {
     // The cache can have a node that the configuration has lost.
     let caches = try context.outputs(of: .pacemaker(.listNodes), on: carriers.map(\.machine))
     return zip(carriers, caches).flatMap { carrier, cache in
-      let cached = String(decoding: cache, as: UTF8.self).matches(of: /(?m)^(\d+) (\S+)/)
+      let cached = String(decoding: cache, as: UTF8.self).matches(
+        of: /(?m)^(?<id>\d+) (?<name>\S+)/)
       return context.outsiders.compactMap { node in
-        let name =
-          carrier.value.pacemaker?.nodes.first { $0.id == node.id }?.name
-          ?? cached.first { UInt32($0.1) == node.id }.map { String($0.2) }
+        let configuredName = carrier.value.pacemaker?.nodes.first { $0.id == node.id }?.name
+        let cachedName = cached.first { UInt32($0.output.id) == node.id }?.output.name
+        let name = configuredName ?? cachedName.map { String($0) }
         return name.map { (carrier.machine, $0) }
       }
     }

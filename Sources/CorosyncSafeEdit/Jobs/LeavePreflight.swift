@@ -20,9 +20,11 @@ struct LeavePreflight {
     rest.leave(ids)
     guard rest.hasQuorum else {
       let advice =
-        ids.count > 1
-        ? "remove one node after the other"
-        : "first give the other nodes enough votes to go on alone"
+        if ids.count > 1 {
+          "remove one node after the other"
+        } else {
+          "first give the other nodes enough votes to go on alone"
+        }
       throw StepFailure("the other nodes would lose quorum when these stop", advice: advice)
     }
   }
@@ -89,12 +91,12 @@ struct LeavePreflight {
     let holding = status.nodes.filter { node in
       status.nodesWithUnmanaged.contains(node.name) && leaving.contains { $0.id == node.id }
     }
-    return status.objections
-      + holding.map {
-        Objection(
-          node: $0.name,
-          message: "it has resources that Pacemaker does not manage now, and would leave running",
-          advice: "first end the maintenance mode, or stop them; to see them: crm_mon -1")
-      }
+    let unmanaged = holding.map { node in
+      Objection(
+        node: node.name,
+        message: "it has resources that Pacemaker does not manage now, and would leave running",
+        advice: "first end the maintenance mode, or stop them; to see them: crm_mon -1")
+    }
+    return status.objections + unmanaged
   }
 }

@@ -31,15 +31,19 @@ package struct NewcomerPreflight {
     _ machine: ReachedMachine, name: String, addresses: [String], key: KeyFileReport?,
     forced: Set<String>, service: SystemService.State? = nil, cluster: Configuration? = nil
   ) {
-    (self.machine, self.name, self.forced) = (machine, name, forced)
-    let (report, isStarted) = (machine.report, service != nil)
+    self.machine = machine
+    self.name = name
+    self.forced = forced
+    let report = machine.report
+    let isStarted = service != nil
     if !report.hasCorosync || service?.isInstalled == false {
-      add(
-        "corosync-missing", "corosync is not installed there",
-        isStarted
-          ? "install its package first"
-          : "install its package; if that starts corosync: \(machine.line("systemctl stop corosync"))"
-      )
+      let advice =
+        if isStarted {
+          "install its package first"
+        } else {
+          "install its package; if that starts corosync: \(machine.line("systemctl stop corosync"))"
+        }
+      add("corosync-missing", "corosync is not installed there", advice)
       return
     }
     if report.cannotAsk == true, isStarted || report.isRunning {

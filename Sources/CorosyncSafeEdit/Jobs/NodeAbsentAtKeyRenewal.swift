@@ -30,11 +30,14 @@ struct NodeAbsentAtKeyRenewal {
       }
       let report = machine.report
       let inFile = report.configuration?.totem.crypto.key?.value
-      let hasOtherKey =
-        report.keyFile?.checksum.map { !keys.contains($0) } ?? false
-        || inFile != nil && inFile != live.totem.crypto.key?.value
-      let obstacle =
-        report.isRunning ? "corosync runs there" : hasOtherKey ? "it has another key" : nil
+      let hasOtherKeyFile = report.keyFile?.checksum.map { !keys.contains($0) } ?? false
+      let hasOtherInlineKey = inFile != nil && inFile != live.totem.crypto.key?.value
+      var obstacle: String?
+      if report.isRunning {
+        obstacle = "corosync runs there"
+      } else if hasOtherKeyFile || hasOtherInlineKey {
+        obstacle = "it has another key"
+      }
       return NodeAbsentAtKeyRenewal(node: node, obstacle: obstacle, machine: machine)
     }
   }

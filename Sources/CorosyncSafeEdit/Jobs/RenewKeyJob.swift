@@ -110,14 +110,16 @@ extension RenewKeyJob {
       forced: forced, formerKeys: keys,
       recipients: Set(away.filter { $0.obstacle == nil }.map(\.node.label)))
     let names = context.members.map { escaped($0.name) }
-    let notes = [
-      begun != nil
-        ? "\(job.summary(on: names)) already; the key file will be put in place"
-        : "\(list(names)) will get a new key, and no member will leave",
-      crypto.isOn ? nil : "traffic is not encrypted now: aes256 and sha256 will be switched on",
-    ]
-    return JobPlan(
-      job: job, notes: notes.compactMap(\.self) + away.map(\.note), isPastReturn: begun != nil)
+    var notes =
+      if begun != nil {
+        ["\(job.summary(on: names)) already; the key file will be put in place"]
+      } else {
+        ["\(list(names)) will get a new key, and no member will leave"]
+      }
+    if !crypto.isOn {
+      notes.append("traffic is not encrypted now: aes256 and sha256 will be switched on")
+    }
+    return JobPlan(job: job, notes: notes + away.map(\.note), isPastReturn: begun != nil)
   }
 
   private static func check(
@@ -143,10 +145,10 @@ extension RenewKeyJob {
     let before = InterruptedEncryptionChange(leaving: live, in: editor.store)?.before
     let protection = ShortTimers(insteadOf: before ?? live)
     let former = live.totem.crypto.keyFile?.value
-    let during =
-      former == key.path
-      ? live.document
-      : try live.document.applying([UseKeyFile(key.path, insteadOf: former)] + protection.beginning)
+    var during = live.document
+    if former != key.path {
+      during = try during.applying([UseKeyFile(key.path, insteadOf: former)] + protection.beginning)
+    }
     let place = key.place == Configuration.usualKeyPath ? nil : key.place
     let after = try during.applying(
       [UseKeyFile(place, insteadOf: key.path)] + protection.ending(in: Configuration(during)))
@@ -252,7 +254,8 @@ extension JobContext {
     guard let key = try key(at: path, on: holder) else {
       throw StepFailure("no member has the key file \(redacted(path))")
     }
-    let (target, checksum) = (target ?? path, Checksum(key).text)
+    let target = target ?? path
+    let checksum = Checksum(key).text
     let others = try states(of: members, keys: [target]).filter {
       $0.state.keys[target] != checksum
     }

@@ -103,15 +103,17 @@ extension SetUpDeviceJob {
     let names = list(context.members.map { escaped($0.name) })
     let isOdd =
       settings.algorithm == nil && live.quorum.device == nil && algorithm(for: live) == .lms
-    let notes = [
-      job.makesCertificates
-        ? "certificates: new ones on \(names), signed on \(redacted(host))" : nil,
-      "service: corosync-qdevice will be enabled and started on \(names)",
-      isOdd
-        ? "note: \(live.nodes.count) nodes are an odd number, so algorithm lms is used: the last node "
-          + "goes on with the device, but without the device no node may fail" : nil,
-    ]
-    return JobPlan(job: job, notes: notes.compactMap(\.self), change: change)
+    var notes: [String] = []
+    if job.makesCertificates {
+      notes.append("certificates: new ones on \(names), signed on \(redacted(host))")
+    }
+    notes.append("service: corosync-qdevice will be enabled and started on \(names)")
+    if isOdd {
+      notes.append(
+        "note: \(live.nodes.count) nodes are an odd number, so algorithm lms is used: the last node "
+          + "goes on with the device, but without the device no node may fail")
+    }
+    return JobPlan(job: job, notes: notes, change: change)
   }
 
   /// Returns the default algorithm; an odd number of nodes gains nothing from ffsplit.
@@ -135,7 +137,8 @@ extension SetUpDeviceJob {
           + "\(here: "corosync-edit qdevice remove --with-service")")
     }
     var asked = settings
-    (asked.host, asked.hostAddresses) = (nil, [])
+    asked.host = nil
+    asked.hostAddresses = []
     return asked.isEmpty ? [] : [SetDevice(asked)]
   }
 
@@ -150,17 +153,18 @@ extension SetUpDeviceJob {
     ) -> [Objection] {
       lines(output).compactMap { text in
         let words = text.split(separator: " ").map(String.init)
-        let (message, command): (String, ShellCommand)
+        let message: String
+        let command: ShellCommand
         switch words.first {
         case "missing":
           message = "it lacks the package \(escaped(words.last ?? ""))"
           command = ShellCommand(words: Array(words.dropFirst()))
         case "uncertified":
-          (message, command) = ("corosync-qnetd has no certificates", "corosync-qnetd-certutil -i")
+          message = "corosync-qnetd has no certificates"
+          command = "corosync-qnetd-certutil -i"
         case "stopped":
-          (message, command) = (
-            "corosync-qnetd does not run", "systemctl enable --now corosync-qnetd"
-          )
+          message = "corosync-qnetd does not run"
+          command = "systemctl enable --now corosync-qnetd"
         default: return nil
         }
         return Objection(node: label, message: message, advice: line(command).description)
@@ -174,7 +178,9 @@ extension SetUpDeviceJob {
     }
     found += objections(host, try server.output(of: .checkHost), server.line)
     guard found.isEmpty else { throw StepFailure(found) }
-    let closed = outputs.filter { lines($1).contains("closed") }.map { escaped($0.0.name) }
+    let closed = outputs.compactMap { node, output in
+      lines(output).contains("closed") ? escaped(node.name) : nil
+    }
     guard closed.isEmpty else {
       throw StepFailure(
         "\(list(closed)) can't reach corosync-qnetd at \(redacted(host)), TCP port \(port)",
@@ -201,7 +207,8 @@ private struct MakeCertificates: JobStep {
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    let (host, cluster) = (try job.reachHost(context), job.cluster ?? "")
+    let host = try job.reachHost(context)
+    let cluster = job.cluster ?? ""
     func onFirst(_ task: DeviceTask) throws(StepFailure) -> Data {
       Data(try context.outputs(of: .device(task), on: Array(context.members.prefix(1))).joined())
     }

@@ -23,9 +23,8 @@ struct AgentlessScript: Sendable {
     var plan = plan
     while case let routes = plan.next(), !routes.isEmpty {
       let runs = routes.map { route in BackgroundResult(onThread: true) { run(over: route) } }
-      let outcomes =
-        tellsOfWait
-        ? BackgroundResult.values(of: runs.map { (plan.destination.label, $0) }) : runs.map(\.value)
+      let labelledRuns = runs.map { (plan.destination.label, $0) }
+      let outcomes = tellsOfWait ? BackgroundResult.values(of: labelledRuns) : runs.map(\.value)
       for (route, outcome) in zip(routes, outcomes) {
         guard case .failure(var failure) = outcome else { return outcome }
         failure.target = route.target

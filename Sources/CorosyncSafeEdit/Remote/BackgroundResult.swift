@@ -13,7 +13,8 @@ final class BackgroundResult<Value: Sendable>: Sendable {
   /// Begins the work on a new thread; if `onThread` is false, the first use of the value does the
   /// work.
   init(onThread: Bool, _ work: @escaping @Sendable () -> Value) {
-    (self.work, isOnThread) = (work, onThread)
+    self.work = work
+    isOnThread = onThread
     guard onThread else { return }
     isDone.enter()
     // A queue of its own gets a thread at once, however many others wait.

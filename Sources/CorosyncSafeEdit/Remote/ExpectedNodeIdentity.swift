@@ -27,7 +27,10 @@ struct ExpectedNodeIdentity: Sendable {
     clusterNames: Set<String?>
   ) {
     let id = node.id?.value
-    (self.id, self.own, self.key, self.clusterNames) = (id, own, key, clusterNames)
+    self.id = id
+    self.own = own
+    self.key = key
+    self.clusterNames = clusterNames
     isMember = id.map { state?.joinedIDs.contains($0) ?? false } ?? false
     let running = (state?.links ?? []).filter { $0.peer == id }.compactMap(\.remoteAddress)
     addresses = Set(node.addresses.texts.flatMap(Self.addresses) + running)
@@ -73,7 +76,8 @@ struct ExpectedNodeIdentity: Sendable {
       return "the machine that answers has none of this node's addresses"
     }
     let hasNode = file.nodes.contains { $0.id?.value == id }
-    if isMember || hasNode && (hasKey || knowsThisNode(file)) { return nil }
+    if isMember { return nil }
+    if hasNode, hasKey || knowsThisNode(file) { return nil }
     return "the machine that answers has a file with other nodes"
   }
 

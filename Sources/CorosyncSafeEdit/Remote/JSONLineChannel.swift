@@ -43,7 +43,8 @@ final class JSONLineChannel: Sendable {
   private let state = Mutex(State())
 
   init(_ stream: any ByteStream, on machine: any MachineEnvironment = RealMachineEnvironment()) {
-    (self.stream, clock) = (stream, machine.clock)
+    self.stream = stream
+    clock = machine.clock
   }
 
   convenience init(reading input: FileDescriptor, writing output: FileDescriptor) {

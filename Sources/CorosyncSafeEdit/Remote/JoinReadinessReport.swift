@@ -143,8 +143,8 @@ extension JoinReadinessReport {
   }
 
   private static func configuration(in bytes: [UInt8], _ release: Release) -> Configuration? {
-    FileSizeLimit.isExceeded(by: bytes)
-      ? nil : Configuration(Document(ofClusterNode: bytes, release: release))
+    if FileSizeLimit.isExceeded(by: bytes) { return nil }
+    return Configuration(Document(ofClusterNode: bytes, release: release))
   }
 
   /// The machine's cluster for messages, such as `cluster "heath" with 3 members`.

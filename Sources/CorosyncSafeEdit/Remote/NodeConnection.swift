@@ -61,7 +61,9 @@ final class NodeConnection: Sendable {
     _ destination: MachineToReach, _ target: SSHTarget?, by reach: NodeReach,
     command: () -> AgentCommand
   ) throws(Failure) {
-    (label, expected, self.target) = (destination.label, destination.id, target)
+    label = destination.label
+    expected = destination.id
+    self.target = target
     identity = destination.identity
     let process: PipedProcess
     do {
@@ -123,7 +125,10 @@ final class NodeConnection: Sendable {
       let now = clock.uptime()
       state.withLock { $0.notice?.tell(at: now, [label]) }
       guard now < deadline else {
-        state.withLock { ($0.isLost, $0.unanswered) = (true, $0.number) }
+        state.withLock { state in
+          state.isLost = true
+          state.unanswered = state.number
+        }
         return .refused("it does not answer any more")
       }
     }

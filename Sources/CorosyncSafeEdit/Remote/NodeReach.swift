@@ -41,10 +41,11 @@ public struct NodeReach: Sendable {
     }
     let missing = destinations.filter { open($0) == nil }
     var started = connect(to: missing, from: local, state: state)[...]
-    return destinations.map { destination in
+    let (group, unreachable) = destinations.map { destination in
       let connection: Connecting = open(destination).map { .success($0) } ?? started.removeFirst()
       return connection.mapError { UnreachableNode(destination, $0) }
     }.valuesAndErrors()
+    return (group, unreachable)
   }
 
   /// Keeps the connections of a closed change open for the next one.
@@ -108,9 +109,8 @@ extension NodeReach {
     to destinations: [MachineToReach], from local: NodeID?, state: FilePath
   ) -> [Connecting] {
     inParts(destinations) { destination in
-      local != nil && destination.id == local
-        ? attempt(here: destination, state: state)
-        : attempts(by: plan(for: destination, .needed))
+      if let local, destination.id == local { return attempt(here: destination, state: state) }
+      return attempts(by: plan(for: destination, .needed))
     }
   }
 

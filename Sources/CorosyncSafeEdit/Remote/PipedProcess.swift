@@ -16,11 +16,15 @@ final class PipedProcess: Sendable {
   let isReal: Bool
 
   /// Wraps the channel of a simulated program, whose end is not reported.
-  init(_ channel: JSONLineChannel) { (self.channel, isReal) = (channel, false) }
+  init(_ channel: JSONLineChannel) {
+    self.channel = channel
+    isReal = false
+  }
 
   /// Starts the program; throws `Errno` if no pipe can be created.
   init(_ executable: Executable, _ arguments: [String]) throws {
-    let (input, output) = (try FileDescriptor.pipe(), try FileDescriptor.pipe())
+    let input = try FileDescriptor.pipe()
+    let output = try FileDescriptor.pipe()
     channel = JSONLineChannel(reading: output.readEnd, writing: input.writeEnd)
     isReal = true
     Task.detached { [self] in

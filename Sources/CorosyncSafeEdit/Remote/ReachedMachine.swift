@@ -74,7 +74,8 @@ extension NodeReach {
   ) -> (machines: [ReachedMachine], missing: [UnreachableNode]) {
     let connections = connect(
       to: destinations.map { $0.asked(as: .machine) }, from: local, state: state)
-    return zip(destinations, connections).map(reachedMachine).valuesAndErrors()
+    let (machines, missing) = zip(destinations, connections).map(reachedMachine).valuesAndErrors()
+    return (machines, missing)
   }
 
   /// Returns the reports of machines, whatever cluster they are in.

@@ -39,8 +39,11 @@ struct SSHLoginAttemptOrder: Sendable {
     _ destination: MachineToReach, _ need: MachineImportance, folder: FilePath?,
     isInteractive: Bool
   ) {
-    (self.destination, self.need, self.folder) = (destination, need, folder)
-    (mayAsk, untried) = (isInteractive && need == .needed, destination.targets)
+    self.destination = destination
+    self.need = need
+    self.folder = folder
+    mayAsk = isInteractive && need == .needed
+    untried = destination.targets
   }
 
   /// Creates the plan for this machine, which has no steps.

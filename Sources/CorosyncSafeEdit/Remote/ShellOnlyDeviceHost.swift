@@ -29,7 +29,9 @@ struct ShellOnlyDeviceHost: DeviceHost {
     let plan = reach.plan(for: destination, .needed)
     let login = try AgentlessScript(text: "printf %s \"$SUDO_USER\"", limit: 10).run(by: plan)
       .mapError { UnreachableNode(destination, $0) }.get()
-    (self.plan, self.target, shell) = (plan, target, ShellCommandPrefix(needsSudo: !login.isEmpty))
+    self.plan = plan
+    self.target = target
+    shell = ShellCommandPrefix(needsSudo: !login.isEmpty)
   }
 
   func line(_ command: ShellCommand) -> ShellCommand { target.line(shell.line(command)) }

@@ -33,8 +33,10 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
 
 extension UnreachableNode {
   init(_ destination: MachineToReach, _ failure: NodeConnection.Failure) {
-    let (label, target) = (destination.label, failure.target)
-    var (reason, advice) = (failure.reason, ShellCommand?.none)
+    let label = destination.label
+    let target = failure.target
+    var reason = failure.reason
+    var advice: ShellCommand?
     switch (failure.kind, target) {
     case (.login, let target?):
       advice = target.lineToCopyKey

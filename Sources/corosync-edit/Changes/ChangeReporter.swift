@@ -111,9 +111,8 @@ struct ChangeReporter: EditObserver {
     switch event {
     case .reached(let nodes, let version, let haveOneFile):
       let others = nodes.dropFirst().map { escaped($0) }.joined(separator: ", ")
-      let files =
-        haveOneFile
-        ? "the same file on all, config_version \(versionText(version))" : "their files differ"
+      let sameFile = "the same file on all, config_version \(versionText(version))"
+      let files = haveOneFile ? sameFile : "their files differ"
       let line = "\(escaped(nodes.first ?? "")) (here), \(others): reached with ssh, \(files)"
       haveOneFile ? console.stage(line) : console.note(line)
     case .waitingForOther(let entry):

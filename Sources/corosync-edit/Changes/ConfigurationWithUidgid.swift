@@ -22,8 +22,11 @@ struct ConfigurationWithUidgid {
     self.path = InputReader.name(of: path)
     let bytes = try InputReader.read(path)
     let document =
-      ClusterStateReader.isInUse(path)
-      ? Document(ofClusterNode: bytes, release: release) : Document(bytes, release: release)
+      if ClusterStateReader.isInUse(path) {
+        Document(ofClusterNode: bytes, release: release)
+      } else {
+        Document(bytes, release: release)
+      }
     try document.requireSections(in: self.path)
     folder = path == "-" ? nil : UidgidFolderReader(beside: path)
     uidgidFiles = folder?.files(for: release) ?? []

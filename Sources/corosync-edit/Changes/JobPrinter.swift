@@ -59,10 +59,12 @@ struct JobPrinter {
   /// Prints a result for people; if the output is JSON, only its errors and advice.
   func showText(_ outcome: JobOutcome) {
     if console.format == .text { console.output(Self.steps(of: outcome) + [outcome.summary]) }
-    console.note(
-      outcome.warnings.flatMap {
-        ["warning: \($0)"] + ($0.advice.isEmpty ? [] : ["  \($0.advice)"])
-      })
+    var warnings: [String] = []
+    for warning in outcome.warnings {
+      warnings.append("warning: \(warning)")
+      if !warning.advice.isEmpty { warnings.append("  \(warning.advice)") }
+    }
+    console.note(warnings)
     console.complain(outcome.reasons.flatMap(\.lines))
     guard outcome.result == .uncertain else { return }
     let ways = [("finish it", []), ("undo it", ["--back"]), ("leave all as it is", ["--keep"])]
@@ -78,8 +80,8 @@ struct JobPrinter {
     if outcome.result == .done || outcome.result == .rolledBack { return [] }
     return outcome.steps.enumerated().map { index, step in
       let state = step.isDone.map { $0 ? " (done)" : " (not done)" } ?? " (unknown)"
-      return "step \(index + 1) of \(outcome.steps.count): \(step.title)"
-        + (outcome.result == .dryRun ? "" : state)
+      let line = "step \(index + 1) of \(outcome.steps.count): \(step.title)"
+      return outcome.result == .dryRun ? line : line + state
     }
   }
 }

@@ -10,7 +10,8 @@ extension Objection {
   /// Returns ``lines`` for an objection to a place in a file.
   func lines(at place: String?) -> [String] {
     // An objection without an id is not about the change: something has to be done before it.
-    let solution = advice.isEmpty ? [] : ["\(id.isEmpty ? "first" : "instead"): \(advice)"]
+    let lead = id.isEmpty ? "first" : "instead"
+    let solution = advice.isEmpty ? [] : ["\(lead): \(advice)"]
     let force = isForcible ? ["to override: --force \(id)"] : []
     let rows =
       risk.isEmpty ? [solution + force] : [solution, force.map { "\($0); the risk: \(risk)" }]

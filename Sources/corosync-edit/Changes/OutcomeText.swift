@@ -86,8 +86,9 @@ struct OutcomeText {
       // A removed node is expected to be away, so it is not listed.
       guard member.isJoined || node != nil else { return nil }
       let name = (node ?? outcome.edit.live.node(member.id)).map { escaped($0.label) }
-      return "  \(name ?? "nodeid \(member.id)"): \(member.isJoined ? "joined" : "away"), "
-        + "config_version \(versionText(member.configVersion))"
+      let label = name ?? "nodeid \(member.id)"
+      let membership = member.isJoined ? "joined" : "away"
+      return "  \(label): \(membership), config_version \(versionText(member.configVersion))"
     } + advice
   }
 
@@ -97,8 +98,8 @@ struct OutcomeText {
 
   private var members: String {
     let count = outcome.state?.joined.count ?? 0
-    return count == 1
-      ? "the only member was seen to" : "all \(counted(count, "member")) were seen to"
+    if count == 1 { return "the only member was seen to" }
+    return "all \(counted(count, "member")) were seen to"
   }
 
   private var notLoaded: String { reasonForNoCluster ?? "--no-reload was given" }

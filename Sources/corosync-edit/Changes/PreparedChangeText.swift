@@ -24,8 +24,9 @@ struct PreparedChangeText {
 
   /// The differences, each with its effect and when it takes effect, and the steps if there are any.
   var plan: [String] {
-    PlanText(edit.plan, from: edit.live, to: edit.candidate).changes
-      + (edit.steps.isEmpty ? [] : SeriesText.steps(edit.steps.map(\.title)))
+    var lines = PlanText(edit.plan, from: edit.live, to: edit.candidate).changes
+    if !edit.steps.isEmpty { lines += SeriesText.steps(edit.steps.map(\.title)) }
+    return lines
   }
 
   /// The objections to the change, each with advice.
@@ -57,10 +58,10 @@ struct PreparedChangeText {
     let old = edit.oldFindings.filter { !refused.contains($0) }
     let errors = old.filter { $0.severity == .error }.flatMap { text.lines($0) }
     let warnings = old.count { $0.severity == .warning }
-    return new
-      + (errors.isEmpty ? [] : ["the file had these errors before:"] + errors)
-      + (warnings == 0
-        ? [] : ["note: the file had \(counted(warnings, "warning")) before"])
+    var lines = new
+    if !errors.isEmpty { lines += ["the file had these errors before:"] + errors }
+    if warnings > 0 { lines.append("note: the file had \(counted(warnings, "warning")) before") }
+    return lines
   }
 }
 

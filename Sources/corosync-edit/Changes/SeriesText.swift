@@ -54,10 +54,11 @@ struct SeriesText {
   private var positionText: String { Self.positionText(outcome.position, of: count, path) }
 
   private static func positionText(_ position: Int, of count: Int, _ path: String) -> String {
-    position == 0
-      ? "no step is made, and \(path) is as it was"
-      : "step \(position) of \(count) is made"
-        + (position == count ? "" : ", and the cluster runs it")
+    switch position {
+    case 0: "no step is made, and \(path) is as it was"
+    case count: "step \(position) of \(count) is made"
+    default: "step \(position) of \(count) is made, and the cluster runs it"
+    }
   }
 
   /// The message if the program ends before a step.

@@ -32,7 +32,9 @@ final class StopSignals: Sendable {
   /// If a signal arrives before anything is written, the program prints `finalLines` and exits with
   /// `status`.
   convenience init(_ workspace: TargetFile, finalLines: [String], status: ExitStatus = .refused) {
-    let (store, path, release) = (workspace.store, workspace.path, workspace.release)
+    let store = workspace.store
+    let path = workspace.path
+    let release = workspace.release
     self.init(workspace.console, State(finalLines: finalLines, status: status)) {
       let bytes = try? store.read().bytes
       let live = bytes.map { Configuration(Document($0, release: release)) }
@@ -52,7 +54,8 @@ final class StopSignals: Sendable {
 
   private init(_ console: Console, _ state: State, fileState: @escaping @Sendable () -> String) {
     self.state = Mutex(state)
-    (self.console, self.fileState) = (console, fileState)
+    self.console = console
+    self.fileState = fileState
     watch()
   }
 
@@ -67,7 +70,8 @@ final class StopSignals: Sendable {
     state.withLock { state in
       state.isWriting = false
       guard let finalLines else { return }
-      (state.finalLines, state.status) = (finalLines, status)
+      state.finalLines = finalLines
+      state.status = status
     }
   }
 

@@ -28,7 +28,8 @@ final class TargetFile: Sendable {
 
   /// Finds the file and its daemon; throws if the file can't be used.
   init(_ files: TargetFileOptions, _ console: Console) throws {
-    (self.files, self.console) = (files, console)
+    self.files = files
+    self.console = console
     live = try StoreAndDaemon(
       path: files.file, state: files.stateDir.map { FilePath($0) }, command: CurrentUser.command)
     release = files.target.corosync ?? live.release()

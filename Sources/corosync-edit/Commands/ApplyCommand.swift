@@ -145,10 +145,12 @@ struct ApplyCommand: ChangingCommand {
       }
       words += ["--base", change.description]
     }
-    return [
+    var hints = [
       "to keep both changes: \(command: "corosync-edit \(Array(words))")",
       "to drop what others changed, this once: --force base",
-    ] + (hasBase ? [] : [owning])
+    ]
+    if !hasBase { hints.append(owning) }
+    return hints
   }
 
   /// The change that replaced the content from which the candidate was made.

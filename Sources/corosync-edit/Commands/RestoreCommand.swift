@@ -35,9 +35,8 @@ struct RestoreCommand: ChangingCommand {
     try refuseImpossible(chosen, workspace)
     let id = chosen.first.id
     if choice != .id(id) || chosen.isInSteps {
-      console.note(
-        "taking back \(chosen.isInSteps ? "all steps of " : "")change \(id): "
-          + escaped(chosen.command))
+      let subject = chosen.isInSteps ? "all steps of change" : "change"
+      console.note("taking back \(subject) \(id): \(escaped(chosen.command))")
     }
     var runner = ChangeRunner(workspace, change)
     do {
@@ -55,7 +54,8 @@ struct RestoreCommand: ChangingCommand {
   }
 
   private func refuseImpossible(_ change: ChangesOfOneCommand, _ workspace: TargetFile) throws {
-    let (id, file) = (change.first.id, change.first.file)
+    let id = change.first.id
+    let file = change.first.file
     guard workspace.store.isAbout(change.first) else {
       throw CommandError(.refused, "change \(id) belongs to \"\(file)\", not to this file")
     }
@@ -83,9 +83,10 @@ struct RestoreCommand: ChangingCommand {
       _ = try undo.apply(to: workspace.configuration().document)
     } catch EditError.conflicts(let conflicts) {
       let keys = list(conflicts.map { "\"\($0.path)\"" })
+      let verb = conflicts.count == 1 ? "was" : "were"
       throw CommandError(
         .refused,
-        "\(keys) \(conflicts.count == 1 ? "was" : "were") changed again since; take that back first, "
+        "\(keys) \(verb) changed again since; take that back first, "
           + "or with this: corosync-edit restore \(change.first.id)")
     }
     return undo
@@ -111,8 +112,11 @@ struct ChangesLostByRestore {
     let journal = workspace.store.journal
     // On Proxmox VE a change without ssh is on record only where it was made.
     let unrecorded =
-      workspace.store.backend.distributes
-      ? "made on another node, or without this program" : "made without this program"
+      if workspace.store.backend.distributes {
+        "made on another node, or without this program"
+      } else {
+        "made without this program"
+      }
     var last = Configuration(try change.documents(in: workspace).new)
     func differences(to next: Configuration) -> [String] {
       defer { last = next }
@@ -138,10 +142,12 @@ struct ChangesLostByRestore {
       ["  \(change.heading)"] + change.differences.map { "    \($0)" }
     }
     let rest = changes.count - Self.limit
-    return [
-      "this also takes back \(counted(changes.count, "later change")):"
-    ] + (rest > 0 ? ["  and \(counted(rest, "older one"))"] : []) + shown
-      + ["to keep \(changes.count == 1 ? "it" : "them"): corosync-edit restore \(id) --only-this"]
+    var lines = ["this also takes back \(counted(changes.count, "later change")):"]
+    if rest > 0 { lines.append("  and \(counted(rest, "older one"))") }
+    lines += shown
+    let pronoun = changes.count == 1 ? "it" : "them"
+    lines.append("to keep \(pronoun): corosync-edit restore \(id) --only-this")
+    return lines
   }
 }
 

@@ -53,9 +53,11 @@ struct SyncCommand: ChangingCommand {
     runner.unifiesFiles = true
     let isJoining = try change.output == nil && editor.joinsWithPacemaker(by: bytes)
     if isJoining { runner.beforehand = [PacemakerFacts.announcement(for: "this machine")] }
-    try runner.run(
-      workspace.cluster == nil
-        ? .copy(bytes) : .candidate(bytes, base: try workspace.store.read().bytes))
+    if workspace.cluster == nil {
+      try runner.run(.copy(bytes))
+    } else {
+      try runner.run(.candidate(bytes, base: try workspace.store.read().bytes))
+    }
     guard isJoining, isForStart else { return }
     do {
       try PacemakerFacts.putConfigurationAside()

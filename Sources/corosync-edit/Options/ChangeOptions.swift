@@ -205,6 +205,8 @@ extension EditOptions {
   init(reach: NodeReach?, forced: [String] = [], limit: Duration? = nil, isDryRun: Bool = false) {
     self.init()
     self.isDryRun = isDryRun
-    (self.reach, self.forced, proofLimit) = (reach, Set(forced), limit ?? proofLimit)
+    self.reach = reach
+    self.forced = Set(forced)
+    proofLimit = limit ?? proofLimit
   }
 }

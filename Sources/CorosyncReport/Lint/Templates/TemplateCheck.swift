@@ -37,10 +37,10 @@ package struct TemplateCheck {
     let isRecognized = asPlainFile.first?.rule == Self.id
     lazy var hasRubyTag = file.document.hasAngle && bytes[...].includes("<%")
     // corosync itself reads the file of this machine, and fills nothing in.
-    guard options.rules.machine == nil,
-      isRecognized || !asPlainFile.contains(where: SyntaxRule.isAboutWholeText),
-      isNamed || isRecognized || (!asPlainFile.isEmpty && hasRubyTag)
-    else { return nil }
+    guard options.rules.machine == nil else { return nil }
+    if !isRecognized, asPlainFile.contains(where: SyntaxRule.isAboutWholeText) { return nil }
+    lazy var looksLikeERB = !asPlainFile.isEmpty && hasRubyTag
+    guard isNamed || isRecognized || looksLikeERB else { return nil }
     do {
       let scanner = try TemplateScanner(bytes, path: name)
       guard scanner.hasEffectiveTag || isRecognized else { return nil }

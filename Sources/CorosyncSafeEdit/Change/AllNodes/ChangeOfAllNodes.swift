@@ -57,8 +57,9 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     guard store.backend.distributes else { return nil }
     do throws(StoreError) {
       let entry = try store.journal.entry(id)
-      return try SharedFileUpdate(store: store).write(content, of: entry, waiting: .seconds(5))
-        ? nil : "someone else has changed the shared file"
+      let update = SharedFileUpdate(store: store)
+      let isWritten = try update.write(content, of: entry, waiting: .seconds(5))
+      return isWritten ? nil : "someone else has changed the shared file"
     } catch {
       return "the shared file could not be written: \(error)"
     }
@@ -72,8 +73,8 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     unlockSharedFile()
     if let seconds = confirmWithin {
       let reasons = failures(of: .awaitWord(seconds: seconds))
-      return reasons.isEmpty
-        ? outcome(.unconfirmed(seconds: seconds), version) : rollBack(for: reasons)
+      guard reasons.isEmpty else { return rollBack(for: reasons) }
+      return outcome(.unconfirmed(seconds: seconds), version)
     }
     let reasons = failures(of: .stand)
     // Some nodes may already have recorded the change as final, so the guards must complete it.
@@ -241,7 +242,8 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
           + "; if its disk hangs, restart the machine"
       }
       let version = Configuration(Document(Array(view.file))).versionText ?? "none"
-      let process = isLost ? view.open.flatMap { $0.isGuarded ? nil : $0.process } : nil
+      let mayHang = isLost && view.open?.isGuarded == false
+      let process = mayHang ? view.open?.process : nil
       return "\(node.label) has a file with config_version \(version)"
         + (process.map { "; if its process \($0) hangs, \(Self.wayToEnd($0))" } ?? "")
     }

@@ -72,7 +72,7 @@ struct OpenChangeWait: ReadsLocalNode {
       } else {
         if open.isGuarded, !open.isNew {
           // A node has undone the change, so nodes that had already closed it must undo it too.
-          let closed = zip(group, views).filter { $0.1.open == nil }.map(\.0)
+          let closed = zip(group, views).compactMap { node, view in view.open == nil ? node : nil }
           _ = closed.refusals(of: .back, about: open.entry)
         }
         cluster?.rest(for: .milliseconds(200))

@@ -73,11 +73,14 @@ package struct GuardRule: Sendable, Hashable {
 
   /// True if the node can record the new content as final when it is told to.
   package var canStand: Bool {
-    file == .new && own == .new && (!needsWord || record == .confirmed || record == .stands)
+    let hasConsent = !needsWord || record == .confirmed || record == .stands
+    return file == .new && own == .new && hasConsent
   }
 
   private var isKept: Bool {
-    record == .stands || file == .new && allRun(.new) && (!needsWord || record == .confirmed)
+    if record == .stands { return true }
+    let hasConsent = !needsWord || record == .confirmed
+    return file == .new && allRun(.new) && hasConsent
   }
 
   private func runs(_ content: RecordedContent) -> Bool { members.contains(content) }

@@ -72,7 +72,7 @@ extension EditOutcome: Encodable {
 
 extension EditOutcome.Result {
   /// The name of the result in JSON, and the reasons for it.
-  package var nameAndReasons: (String, [String]) {
+  package var nameAndReasons: (name: String, reasons: [String]) {
     switch self {
     case .unchanged: ("unchanged", [])
     case .dryRun: ("dry-run", [])
@@ -115,7 +115,7 @@ extension SeriesOutcome: Encodable {
   package var reasons: [String] {
     switch ending {
     case .stopped(let error): error.objections + [error.description]
-    case .failed(let step): step.result.nameAndReasons.1
+    case .failed(let step): step.result.nameAndReasons.reasons
     case .completed, .unconfirmed, .dryRun, .dropped, .paused, .overtaken: []
     }
   }
@@ -133,7 +133,7 @@ extension SeriesOutcome: Encodable {
     case .dropped: "dropped"
     case .paused: "paused"
     case .stopped: "stopped"
-    case .failed(let step): step.result.nameAndReasons.0
+    case .failed(let step): step.result.nameAndReasons.name
     case .overtaken: "overtaken"
     }
   }

@@ -33,16 +33,29 @@ extension JSONObject {
 
   private init(_ item: Plan.Item) {
     let kind: String
-    var (node, formerNode): (Node?, Node?) = (nil, nil)
-    var (link, ends): (LinkNumber?, [Node]) = (nil, [])
+    var node: Node?
+    var formerNode: Node?
+    var link: LinkNumber?
+    var ends: [Node] = []
     switch item.kind {
-    case .nodeAdded(let added): (kind, node) = ("node-added", added)
-    case .nodeRemoved(let removed): (kind, node) = ("node-removed", removed)
+    case .nodeAdded(let added):
+      kind = "node-added"
+      node = added
+    case .nodeRemoved(let removed):
+      kind = "node-removed"
+      node = removed
     case .nodeRenumbered(let old, let new):
-      (kind, formerNode, node) = ("node-renumbered", old, new)
-    case .linkAdded(let added, let nodes): (kind, link, ends) = ("link-added", added, nodes)
+      kind = "node-renumbered"
+      formerNode = old
+      node = new
+    case .linkAdded(let added, let nodes):
+      kind = "link-added"
+      link = added
+      ends = nodes
     case .linkRemoved(let removed, let nodes):
-      (kind, link, ends) = ("link-removed", removed, nodes)
+      kind = "link-removed"
+      link = removed
+      ends = nodes
     case .key: kind = "key"
     }
     let addresses = link.map { link in

@@ -5,7 +5,7 @@ extension Recovery: Encodable {
   /// Encodes the result as the commands print it with `--format json`.
   public func encode(to encoder: any Encoder) throws {
     let json: JSONObject = [
-      "entry": JSONObject(entry), "result": result.nameAndText.0, "summary": summary,
+      "entry": JSONObject(entry), "result": result.nameAndText.name, "summary": summary,
       "reasons": result.reasons, "removedFiles": removedFiles, "warnings": warnings,
     ]
     try json.encode(to: encoder)
@@ -18,14 +18,16 @@ extension Recovery: Encodable {
 
   /// The result in words.
   package var explanation: String {
-    result == .verified && entry.change.undoes != nil
-      ? "the old content is back, and every member was seen to run it" : result.nameAndText.1
+    if result == .verified, entry.change.undoes != nil {
+      return "the old content is back, and every member was seen to run it"
+    }
+    return result.nameAndText.text
   }
 }
 
 extension Recovery.Result {
   /// The name of the result in JSON, and its description in words.
-  fileprivate var nameAndText: (String, String) {
+  fileprivate var nameAndText: (name: String, text: String) {
     switch self {
     case .notWritten: ("not-written", "the file has the old content, and the change is closed")
     case .verified:

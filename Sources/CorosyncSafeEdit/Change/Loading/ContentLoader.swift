@@ -189,16 +189,21 @@ struct ContentLoader: ReadsLocalNode {
     let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated ?? [])).faults
     let trial = end == nil ? trial(of: configuration, before: before, now: last) : nil
     let acceptsFaults = mode.forced.contains(NewLinkTrial.checkName)
-    let reasons =
-      failures.map {
-        $0.message(in: configuration, version: version) + (trial?.explanation(of: $0) ?? "")
-      } + (acceptsFaults ? [] : trial?.faults.map { "\($0); \(NewLinkTrial.override)" } ?? [])
+    var reasons = failures.map {
+      $0.message(in: configuration, version: version) + (trial?.explanation(of: $0) ?? "")
+    }
+    var warnings = deadLinks.map { $0.message(in: configuration, version: version) }
+    let linkFaults = trial?.faults ?? []
+    if acceptsFaults {
+      warnings += linkFaults
+    } else {
+      reasons += linkFaults.map { "\($0); \(NewLinkTrial.override)" }
+    }
+    if let end { reasons = [end] }
+    if last?.quorum?.isQuorate == false { warnings.append("the cluster is not quorate") }
     return ContentLoadResult(
-      reasons: (end.map { [$0] } ?? reasons) + faults.map(\.reason),
-      keptVersions: faults.map(\.version),
-      warnings: deadLinks.map { $0.message(in: configuration, version: version) }
-        + (acceptsFaults ? trial?.faults ?? [] : [])
-        + (last?.quorum?.isQuorate == false ? ["the cluster is not quorate"] : []), state: last)
+      reasons: reasons + faults.map(\.reason), keptVersions: faults.map(\.version),
+      warnings: warnings, state: last)
   }
 
   /// This loader for a reload, a rollback or a recovery, in which a bad link is only a warning.

@@ -35,16 +35,18 @@ extension ReadsLocalNode {
   {
     // A change by hand is not in the journal, but the map keeps the former values of some keys.
     let waiting = Set(ExpectedCmap(reloading: file, over: file).waiting(in: map))
-    let running =
-      waiting.isEmpty
-      ? nil : Configuration(cmap: map, release: localNode.release, besides: file)
+    var running: Configuration?
+    if !waiting.isEmpty {
+      running = Configuration(cmap: map, release: localNode.release, besides: file)
+    }
     let started = try rethrowing(contentAtStart()).flatMap {
       $0 == file.document.bytes ? nil : configuration($0)
     }
     func plan(from old: Configuration?) -> Plan? {
       old.map { Plan(from: $0, to: file, rules: HazardRuleSet([])) }
     }
-    let (recorded, seen) = (plan(from: started), plan(from: running))
+    let recorded = plan(from: started)
+    let seen = plan(from: running)
     let steps =
       (recorded?.steps.filter(\.effect.isRestart) ?? [])
       + (seen?.steps.filter { waiting.contains($0.change.key) && $0.effect != .alreadyInEffect }
@@ -52,9 +54,8 @@ extension ReadsLocalNode {
     guard !steps.isEmpty else { return nil }
     let changes = steps.map(\.change).keyed(by: \.name)
     // Another transport takes other links and another encryption with it.
-    let former =
-      changes["totem.transport"] != nil
-      ? started?.document : try? file.document.undoing(changes.values)
+    let changesTransport = changes["totem.transport"] != nil
+    let former = changesTransport ? started?.document : try? file.document.undoing(changes.values)
     return PendingRestart(
       keys: changes.values.map(\.key.description).sorted(),
       needsAllStopped: [recorded, seen].contains { $0?.restart?.manner == .allStopped },

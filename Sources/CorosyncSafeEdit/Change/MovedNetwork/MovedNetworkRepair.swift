@@ -56,7 +56,8 @@ struct MovedNetworkRepair: UsesEditContext {
     guard let reach = options.reach, options.isLoaded, cluster != nil || isStartFile,
       options.unaskedDaemon == nil
     else { return nil }
-    let (live, state) = (try liveConfiguration(), try clusterState())
+    let live = try liveConfiguration()
+    let state = try clusterState()
     guard live.nodes.count > 1, live.links.contains(link) else { return nil }
     if let state, state.joined.count > 1,
       state.quorum?.isQuorate != false || live.nodes(awayFrom: state).isEmpty
@@ -113,7 +114,8 @@ struct MovedNetworkRepair: UsesEditContext {
   private func check(
     _ nodes: [ReaddressedNode], for edit: PreparedEdit
   ) throws(SafeEditError) -> [[SystemService]] {
-    var (objections, services) = ([Objection](), [[SystemService]]())
+    var objections: [Objection] = []
+    var services: [[SystemService]] = []
     let look = NodeTask.machine(.look(services: Self.dependents))
     for (node, answer) in zip(nodes, nodes.map(\.machine).answers(to: look)) {
       guard case .machine(let state) = try rethrowing(answer.get(), as: { .objected([$0]) }) else {
@@ -205,7 +207,7 @@ struct MovedNetworkRepair: UsesEditContext {
     let held =
       "Pacemaker was not started, because it would fence a missing node; when all are members, "
       + "on each: systemctl start pacemaker"
-    return failures + (pacemakers.isEmpty ? [] : [held])
+    return pacemakers.isEmpty ? failures : failures + [held]
   }
 
   /// Waits until every node runs the content and has all others as members; returns the failures.
@@ -221,8 +223,8 @@ struct MovedNetworkRepair: UsesEditContext {
         guard let cluster = state.report.cluster, cluster.version == content.configVersion,
           state.report.bytes == content.document.bytes
         else { return "\(label) does not run the new file" }
-        return cluster.members.count == nodes.count && cluster.isQuorate != false
-          ? nil : "\(label) sees \(cluster.members.count) of \(nodes.count) nodes"
+        if cluster.members.count == nodes.count, cluster.isQuorate != false { return nil }
+        return "\(label) sees \(cluster.members.count) of \(nodes.count) nodes"
       }
       return failures.isEmpty ? true : nil
     }

@@ -73,7 +73,8 @@ struct RenumberedNodeFinder {
     }
     let (machines, unreachable) = reach.machines(
       at: destinations, from: own.id?.value, state: store.journal.directory.path)
-    var (found, missing) = ([ReaddressedNode](), unreachable.map { Objection(unreachable: $0) })
+    var found: [ReaddressedNode] = []
+    var missing = unreachable.map { Objection(unreachable: $0) }
     let key = machines.first(where: \.isHere)?.report.keyFile?.checksum
     for node in nodes {
       guard let machine = machines.first(where: { $0.label == node.label }) else { continue }

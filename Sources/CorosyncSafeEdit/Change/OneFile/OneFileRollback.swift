@@ -27,12 +27,15 @@ struct OneFileRollback: UsesEditContext {
     var warnings = warnings
     let contents = Contents(old: edit.live, new: edit.candidate, before: edit.state)
     let result = restore(contents, held, on: cluster, above: load.keptVersions, &warnings)
+    let ending: EditOutcome.Result =
+      if result.reasons.isEmpty {
+        .rolledBack(reasons: load.reasons)
+      } else {
+        .uncertain(reasons: load.reasons + result.reasons)
+      }
     return EditOutcome(
-      result.reasons.isEmpty
-        ? .rolledBack(reasons: load.reasons)
-        : .uncertain(reasons: load.reasons + result.reasons),
-      edit, entry: held.entry.id, version: result.version,
-      state: result.state, warnings: warnings)
+      ending, edit, entry: held.entry.id, version: result.version, state: result.state,
+      warnings: warnings)
   }
 
   private static let adviceForSeparateFiles =

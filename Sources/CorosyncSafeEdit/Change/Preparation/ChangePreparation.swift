@@ -31,8 +31,11 @@ struct ChangePreparation: UsesEditContext {
     let state = try clusterState()
     let raw = try content(of: request, from: live, snapshot)
     let candidate =
-      raw.bytes == snapshot.bytes
-      ? live : Configuration(try raised(raw, over: live, state, by: request, above: usedVersion))
+      if raw.bytes == snapshot.bytes {
+        live
+      } else {
+        Configuration(try raised(raw, over: live, state, by: request, above: usedVersion))
+      }
     if candidate.document.bytes != snapshot.bytes { try copies.refuseIgnored(candidate) }
     if case .operations(let operations) = request.content {
       for case let set as SetKey in operations {

@@ -87,7 +87,8 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   private func unreadableForProxmox(
     _ new: [Diagnostic], _ old: [Diagnostic], over live: Configuration
   ) -> [Diagnostic] {
-    let (added, kept) = (new.filter(\.isUnreadableForProxmox), old.filter(\.isUnreadableForProxmox))
+    let added = new.filter(\.isUnreadableForProxmox)
+    let kept = old.filter(\.isUnreadableForProxmox)
     if added.isEmpty, kept.isEmpty || kept.count < live.linesUnreadableForProxmox.count {
       return []
     }
@@ -132,10 +133,9 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   /// True if the daemons can't load the candidate because of an error that the current file has
   /// too.
   private func isUnloadable(_ finding: Diagnostic) -> Bool {
-    cluster != nil && finding.severity == .error
-      && (Objections.isNeverForced(finding)
-        || rules.stage(of: finding.rule) == .reload
-          && !mode.forced.contains(finding.rule.rawValue))
+    guard cluster != nil, finding.severity == .error else { return false }
+    if Objections.isNeverForced(finding) { return true }
+    return rules.stage(of: finding.rule) == .reload && !mode.forced.contains(finding.rule.rawValue)
   }
 
   /// True if a hazard is an objection; the user can't override those that a reload refuses.

@@ -126,22 +126,24 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     if mayDiffer, startFault.isEmpty { return nil }
     let isNewer = version > shared
     let difference =
-      isNewer
-      ? "has config_version \(version), and gets no updates from the cluster's file, which has \(shared)"
-      : "is not the cluster's file"
+      if isNewer {
+        "has config_version \(version), and gets no updates from the cluster's file, which has \(shared)"
+      } else {
+        "is not the cluster's file"
+      }
     let next = max(version, shared, file.configVersion ?? 0).addingReportingOverflow(1)
     let toKeepIt = "to keep \(version): \(here: "corosync-edit sync --from \(node)")"
     let toLoadTheFile =
       "to give all nodes the cluster's file: corosync-edit set totem.config_version "
       + "\(next.partialValue)"
     // A file that corosync refuses is not a solution.
-    let ways =
-      (isNewer && startFault.isEmpty ? [toKeepIt] : [])
-      + (self.startFault(in: file.document.bytes).isEmpty ? [toLoadTheFile] : [])
+    var ways: [String] = []
+    if isNewer, startFault.isEmpty { ways.append(toKeepIt) }
+    if self.startFault(in: file.document.bytes).isEmpty { ways.append(toLoadTheFile) }
+    if ways.isEmpty { ways.append("correct the file: corosync-edit edit") }
     return ProxmoxCopyFault(
       node: node, reason: "\(name) \(difference)\(startFault)",
-      advice: ways.isEmpty
-        ? "correct the file: corosync-edit edit" : ways.joined(separator: "; "),
+      advice: ways.joined(separator: "; "),
       version: version, copy: copy, isNewer: isNewer)
   }
 

@@ -113,8 +113,8 @@ struct RouteRunner: UsesEditContext {
       return observer.confirm(PreparedMigration(edit: checked.edit, migration: migration))
     }
     let nodes = checked.files.nodes
-    return nodes.isEmpty
-      ? observer.confirm(checked.edit) : observer.confirm(checked.edit, on: nodes)
+    if nodes.isEmpty { return observer.confirm(checked.edit) }
+    return observer.confirm(checked.edit, on: nodes)
   }
 
   /// Returns nil if another program changed the file first.

@@ -82,8 +82,11 @@ public struct SeriesOutcome: Sendable {
     _ series: ChangeSeries.Plan, at position: Int, _ ending: Ending, of node: LocalNode,
     steps: [EditOutcome] = [], warnings: [String] = []
   ) {
-    (self.series, self.position, self.ending) = (series, position, ending)
-    (self.steps, self.warnings) = (steps, warnings)
+    self.series = series
+    self.position = position
+    self.ending = ending
+    self.steps = steps
+    self.warnings = warnings
     file = (node.store.file.path.string, node.release)
   }
 }

@@ -150,10 +150,8 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     }
     for (node, view) in nodes {
       guard let open = view.series, open.id != own?.id.description else { continue }
-      let advice =
-        open.isHeld
-        ? "it is under way there"
-        : "to finish it, run there: \(node.shell.line("corosync-edit recover"))"
+      let recover = node.shell.line("corosync-edit recover")
+      let advice = open.isHeld ? "it is under way there" : "to finish it, run there: \(recover)"
       throw .nodeRefused(
         node.label, reason: "\"\(escaped(open.purpose))\" is not finished; \(advice)")
     }

@@ -75,7 +75,8 @@ struct ShortTimers {
   private func leftovers(
     in live: Configuration
   ) -> (restored: [SetKey], removed: [ConfigurationPath]) {
-    var (restored, removed) = ([SetKey](), [ConfigurationPath]())
+    var restored: [SetKey] = []
+    var removed: [ConfigurationPath] = []
     for setting in settings where live.document[setting.path] == setting.value {
       if let value = former.document[setting.path] {
         restored.append(SetKey(setting.path, to: value))

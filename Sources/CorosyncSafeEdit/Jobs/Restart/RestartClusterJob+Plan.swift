@@ -131,20 +131,25 @@ private struct RestartPlanner {
     let losers = preflight.losers
     let holdsResources = preflight.pacemaker?.isInMaintenance == false
     let names = groups.joined().map { escaped($0.name) }
-    let notes = [
-      preflight.isAll && names.count > 1
-        ? "corosync will be stopped on \(list(names)), and then started on all of them"
-        : "corosync will be restarted on \(list(names))\(names.count > 1 ? ", one after the other" : "")",
-      losers.isEmpty
-        ? nil
-        : "warning: the others have no quorum while \(list(losers.map { escaped($0.label) }, "or")) restarts",
-      holdsResources
-        ? "Pacemaker will be in maintenance mode meanwhile, and its resources keep running" : nil,
-    ]
-    return JobPlan(
-      job: try job(
-        groups: groups, file: file, formerFile: formerFile, holdsResources: holdsResources),
-      notes: notes.compactMap(\.self))
+    var notes =
+      if names.count <= 1 {
+        ["corosync will be restarted on \(list(names))"]
+      } else if preflight.isAll {
+        ["corosync will be stopped on \(list(names)), and then started on all of them"]
+      } else {
+        ["corosync will be restarted on \(list(names)), one after the other"]
+      }
+    if !losers.isEmpty {
+      let anyLoser = list(losers.map { escaped($0.label) }, "or")
+      notes.append("warning: the others have no quorum while \(anyLoser) restarts")
+    }
+    if holdsResources {
+      notes.append(
+        "Pacemaker will be in maintenance mode meanwhile, and its resources keep running")
+    }
+    let job = try job(
+      groups: groups, file: file, formerFile: formerFile, holdsResources: holdsResources)
+    return JobPlan(job: job, notes: notes)
   }
 
   private func job(

@@ -33,7 +33,8 @@ struct RestartClusterJob: Job {
   var stopsMembers: Bool { true }
 
   var steps: [any JobStep] {
-    (holdsResources ? [StartPacemakerMaintenance(job: self)] : []) + lastingSteps
+    guard holdsResources else { return lastingSteps }
+    return [StartPacemakerMaintenance(job: self)] + lastingSteps
   }
 
   var lastingSteps: [any JobStep] {
@@ -55,9 +56,8 @@ struct RestartClusterJob: Job {
     guard let hasFormerFile = try? hasFormerFile(context) else {
       return "all nodes were started again, but their files could not be read afterwards"
     }
-    return hasFormerFile
-      ? "all nodes run again, and the file has the values from before"
-      : "all nodes run again, but not all were restarted"
+    if hasFormerFile { return "all nodes run again, and the file has the values from before" }
+    return "all nodes run again, but not all were restarted"
   }
 
   /// Covers an earlier program that died just before it started the dependent units.
@@ -111,9 +111,8 @@ extension RestartClusterJob {
     let missing = try context.missingMembers(
       on: members, of: members, needsQuorum: wasQuorate,
       needsLinks: !context.isForced(Preflight.Check.links))
-    return missing.isEmpty
-      ? try context.silentDevices(on: members.filter { nodesWithDeviceVote.contains($0.name) })
-      : missing
+    guard missing.isEmpty else { return missing }
+    return try context.silentDevices(on: members.filter { nodesWithDeviceVote.contains($0.name) })
   }
 
   /// Returns the reasons why the cluster is not as whole as before the job.
@@ -212,7 +211,8 @@ extension RestartClusterJob {
   private func bringAll(to file: Data, _ context: JobContext) throws(StepFailure) {
     let editor = try context.editor { options in
       // On Proxmox VE, copies that differ are brought in line through the shared file.
-      (options.unifiesFiles, options.changesOwnCopies) = (true, false)
+      options.unifiesFiles = true
+      options.changesOwnCopies = false
       options.forced.insert("base")
     }
     let request = context.runner.request(.candidate(Array(file), base: nil))
@@ -253,9 +253,13 @@ private struct StopAndStartNodes: JobStep {
   let names: [String]
 
   var title: String {
-    names.count == 1
-      ? "restart \(escaped(names[0]))"
-      : "stop all nodes, \(job.replacesFile ? "give them the file, " : "")and start them"
+    if names.count == 1 {
+      "restart \(escaped(names[0]))"
+    } else if job.replacesFile {
+      "stop all nodes, give them the file, and start them"
+    } else {
+      "stop all nodes, and start them"
+    }
   }
 
   private func states(_ context: JobContext) throws(StepFailure) -> [ParticipantState] {

@@ -94,7 +94,7 @@ struct RestartPreflight {
     let waiting = Objection(
       message: "after their start, the members would get no quorum without \(list(away))",
       advice: "first bring all nodes back")
-    return checks + (verdicts.contains(where: \.isQuorate) ? [] : [waiting])
+    return verdicts.contains(where: \.isQuorate) ? checks : checks + [waiting]
   }
 
   /// Returns the reasons why a member would not stop, or would not start with a file and join.
@@ -133,24 +133,25 @@ struct RestartPreflight {
   /// Returns the reasons why Pacemaker could stop resources or fence a node.
   private func objectionsOfPacemaker() throws(StepFailure) -> [Objection] {
     let states = try context.states(of: context.members, services: [.pacemaker])
-    let silent = zip(states, workloads).filter {
-      $0.state[.pacemaker].isRunning != ($1.value.pacemaker != nil)
-    }
-    let nodes = pacemaker?.nodes ?? []
-    // After a stop of all nodes, Pacemaker does not know that a node has left in good order.
-    let offline = isAll ? nodes.filter { !$0.isOnline && !$0.isUnclean } : []
-    let unsettled = pacemaker?.objections ?? []
-    return unsettled
-      + silent.map {
+    var objections = pacemaker?.objections ?? []
+    for (member, own) in zip(states, workloads) {
+      let answers = own.value.pacemaker != nil
+      if member.state[.pacemaker].isRunning == answers { continue }
+      objections.append(
         Objection(
-          node: $0.0.machine.name, message: "its Pacemaker does not answer, or is no service",
-          advice: "to see its state there: crm_mon -1")
-      }
-      + offline.map {
+          node: member.machine.name, message: "its Pacemaker does not answer, or is no service",
+          advice: "to see its state there: crm_mon -1"))
+    }
+    guard isAll else { return objections }
+    // After a stop of all nodes, Pacemaker does not know that a node has left in good order.
+    for node in pacemaker?.nodes ?? [] where !node.isOnline && !node.isUnclean {
+      objections.append(
         Objection(
           id: Workloads.CheckID.pacemakerUnsettled.rawValue,
-          message: "\(escaped($0.name)) is offline, and Pacemaker would fence it after the restart",
-          advice: "first start Pacemaker there", isForcible: true)
-      }
+          message:
+            "\(escaped(node.name)) is offline, and Pacemaker would fence it after the restart",
+          advice: "first start Pacemaker there", isForcible: true))
+    }
+    return objections
   }
 }

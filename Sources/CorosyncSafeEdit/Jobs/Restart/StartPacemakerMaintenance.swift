@@ -72,7 +72,9 @@ extension RestartClusterJob {
     let isOff = (try? maintenance(context)).map { !$0.isEmpty && !$0.contains(where: \.isOn) }
     if isOff == true { return warnings }
     let disruptions = keeper?.disruptions() ?? []
-    return (warnings + disruptions).uniqued() + (holdsResources ? [Self.maintenanceLeft] : [])
+    var leftovers = (warnings + disruptions).uniqued()
+    if holdsResources { leftovers.append(Self.maintenanceLeft) }
+    return leftovers
   }
 
   /// True if the user lets the job go on without a node that does not answer.

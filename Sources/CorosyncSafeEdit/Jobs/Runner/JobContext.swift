@@ -81,7 +81,9 @@ final class JobContext {
   /// Throws if no corosync runs here, because the editor would change only this node's file then.
   func editor(_ adjust: (inout EditOptions) -> Void = { _ in }) throws(StepFailure) -> SafeEditor {
     var options = runner.options
-    (options.job, options.isDryRun, options.confirmWithin) = (run?.job, false, nil)
+    options.job = run?.job
+    options.isDryRun = false
+    options.confirmWithin = nil
     options.forced.formUnion(forced)
     if isRollingBack { options.forced.formUnion(EditOptions.checksWaivedForRollback) }
     adjust(&options)
@@ -167,10 +169,12 @@ final class JobContext {
   }
 
   private func open(_ lost: [Participant]) -> [UnreachableNode] {
-    let (reach, file) = (runner.reach, lost.contains(where: \.isMember) ? try? runner.live() : nil)
+    let reach = runner.reach
+    let file = lost.contains(where: \.isMember) ? try? runner.live() : nil
     let editor = file?.editor(runner.options, observer: SilentObserver())
     let live = (try? editor?.store.read()).flatMap { editor?.configuration($0.bytes) }
-    let (identity, local) = (editor?.identities(), (try? editor?.clusterState())?.localNode)
+    let identity = editor?.identities()
+    let local = (try? editor?.clusterState())?.localNode
     let destinations = lost.map { machine in
       let id = NodeID(rawValue: machine.id)
       var destination = reach.destination(

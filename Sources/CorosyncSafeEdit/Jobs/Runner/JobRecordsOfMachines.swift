@@ -12,10 +12,19 @@ struct JobRecordsOfMachines {
 
   /// Asks the machines, which become those of the context.
   init(of machines: [Participant], _ context: JobContext) {
-    (context.machines, self.context) = (machines, context)
+    context.machines = machines
+    self.context = context
     let answers = Array(zip(machines, context.look(at: machines)))
-    reached = answers.compactMap { machine, answer in (try? answer.get()).map { (machine, $0) } }
-    lost = answers.compactMap { machine, answer in [answer].failures().first.map { (machine, $0) } }
+    var reached: [ParticipantState] = []
+    var lost: [(machine: Participant, reason: Objection)] = []
+    for (machine, answer) in answers {
+      switch answer {
+      case .success(let state): reached.append((machine, state))
+      case .failure(let reason): lost.append((machine, reason))
+      }
+    }
+    self.reached = reached
+    self.lost = lost
   }
 
   var records: [JobRecord] { reached.compactMap(\.state.record) }

@@ -49,12 +49,17 @@ public struct JobRunner: Sendable {
     on machine: any JobMachineEnvironment, for origin: EditRequest, path: String? = nil,
     state: FilePath? = nil, _ options: EditOptions, _ observer: any EditObserver
   ) throws(StoreError) {
-    (self.machine, self.origin, self.path, self.observer) = (machine, origin, path, observer)
+    self.machine = machine
+    self.origin = origin
+    self.path = path
+    self.observer = observer
     self.state = try machine.stateDirectory(at: state)
-    var (options, reach) = (options, options.reach ?? NodeReach())
+    var options = options
+    var reach = options.reach ?? NodeReach()
     reach.machine = machine
     options.reach = reach
-    (self.options, self.reach) = (options, reach)
+    self.options = options
+    self.reach = reach
   }
 
   func live() throws(StoreError) -> StoreAndDaemon {

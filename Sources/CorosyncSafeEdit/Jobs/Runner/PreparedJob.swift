@@ -30,7 +30,10 @@ package struct PreparedJob {
   package var titles: [String] { (job.steps + job.finalSteps).map(\.title) }
 
   init(_ plan: JobPlan, _ record: JobRecord, _ context: JobContext) {
-    (self.plan, self.record, self.context, direction) = (plan, record, context, .onward)
+    self.plan = plan
+    self.record = record
+    self.context = context
+    direction = .onward
   }
 
   init(
@@ -44,8 +47,12 @@ package struct PreparedJob {
           "use that version, or only close the record: \(here: "corosync-edit recover --keep")")
     }
     plan = JobPlan(job: job, notes: ["\(unfinished); it is continued"])
-    (self.record, self.context, self.direction) = (record, context, direction)
-    (context.machines, context.forced, context.isResumed) = (record.machines, record.forced, true)
+    self.record = record
+    self.context = context
+    self.direction = direction
+    context.machines = record.machines
+    context.forced = record.forced
+    context.isResumed = true
   }
 
   /// Runs the job; throws if it is refused, and nothing was changed.
@@ -88,7 +95,8 @@ package struct PreparedJob {
     // 4. Pass the point of no return, and make the other steps.
     // A machine may have failed since an earlier program saw the first steps done.
     let unseen = record.isPastReturn ? job.lastingSteps : []
-    (record.isPastReturn, context.isInterruptible) = (true, false)
+    record.isPastReturn = true
+    context.isInterruptible = false
     var failure: StepFailure?
     for _ in 1...Self.tries {
       do {
@@ -147,11 +155,11 @@ package struct PreparedJob {
         advice: "finish it: \(here: "corosync-edit recover")")
     }
     if let member = context.members.first, context.here?.isMember != true {
+      let command: ShellCommand =
+        direction == .back ? "corosync-edit recover --back" : "corosync-edit recover"
       throw StepFailure(
         "only a member can end \"\(escaped(record.command))\"",
-        advice: "run on \(escaped(member.name)): "
-          + context.place(member.name).line(
-            direction == .back ? "corosync-edit recover --back" : "corosync-edit recover"))
+        advice: "run on \(escaped(member.name)): \(context.place(member.name).line(command))")
     }
     if !context.members.isEmpty, !job.stopsMembers { _ = try context.cluster() }
     // A machine that was installed anew, or another one, has not been checked.
@@ -182,6 +190,12 @@ package struct PreparedJob {
     if direction == .back, job.finalSteps.isEmpty, !needed.contains(where: \.machine.isMember) {
       return
     }
+    let alternative =
+      if record.isPastReturn {
+        "close the job: \(here: "corosync-edit recover --keep")"
+      } else {
+        "roll back: \(Self.forcedRollback)"
+      }
     let wayOut =
       if needed.allSatisfy({ dispensable.contains($0.machine) }) {
         Objection(
@@ -191,10 +205,7 @@ package struct PreparedJob {
       } else {
         Objection(
           id: Preflight.Check.members.rawValue, message: "the job can't be finished without it",
-          advice: record.isPastReturn
-            ? "bring it back, or close the job: \(here: "corosync-edit recover --keep")"
-            : "bring it back, or roll back: \(Self.forcedRollback)"
-        )
+          advice: "bring it back, or \(alternative)")
       }
     throw StepFailure(needed.map(\.reason) + [wayOut])
   }
@@ -303,17 +314,17 @@ package struct PreparedJob {
         name: machine.name, isReached: report != nil, configVersion: report?.cluster?.version)
     }
     let ofChanges = result == .done ? context.changes.last?.warnings ?? [] : []
+    let firstReached = machines.first(where: \.isReached).map { context.place($0.name) }
+    let isRefused = result == .rolledBack && !context.mayHaveChangedFile
     return JobOutcome(
       result: result, summary: summary(of: result, machines), steps: steps, machines: machines,
       reasons: failure?.reasons.uniqued() ?? [],
       warnings: ofChanges.map { Objection(message: $0) } + warnings,
       file: (try? context.runner.live())?.store.file.path.string ?? LocalDaemonProcess.defaultFile,
       isPastReturn: record.isPastReturn,
-      place: context.here == nil
-        ? machines.first(where: \.isReached).map { context.place($0.name) } : nil,
+      place: context.here == nil ? firstReached : nil,
       change: context.changes.last ?? plan.change,
-      refusal: result == .rolledBack && context.changes.isEmpty && !context.isResumed
-        ? failure?.refusal : nil)
+      refusal: isRefused ? failure?.refusal : nil)
   }
 
   private func summary(of result: JobOutcome.Result, _ machines: [JobOutcome.Machine]) -> String {

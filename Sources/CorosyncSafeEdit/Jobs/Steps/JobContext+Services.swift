@@ -62,13 +62,13 @@ extension JobContext {
     do {
       return try askPacemaker(.forecast(standby: nodes), on: machines)
     } catch {
-      throw StepFailure(
-        error.reasons.map {
-          Objection(
-            forcedBy: Workloads.CheckID.resourcesDisrupted,
-            "cannot forecast what Pacemaker will do: \($0)",
-            advice: "the forecast needs a working crm_simulate of Pacemaker 2.1 or later")
-        })
+      let objections = error.reasons.map { reason in
+        Objection(
+          forcedBy: Workloads.CheckID.resourcesDisrupted,
+          "cannot forecast what Pacemaker will do: \(reason)",
+          advice: "the forecast needs a working crm_simulate of Pacemaker 2.1 or later")
+      }
+      throw StepFailure(objections)
     }
   }
 
@@ -102,9 +102,8 @@ extension JobContext {
         return Objection(node: machine.name, message: "its Pacemaker \(problem)")
       }
       let offline = machines.filter { !status.isOnline($0.id) }.map { escaped($0.name) }
-      return offline.isEmpty
-        ? nil
-        : Objection(node: machine.name, message: "its Pacemaker waits for \(list(offline))")
+      if offline.isEmpty { return nil }
+      return Objection(node: machine.name, message: "its Pacemaker waits for \(list(offline))")
     }
   }
 

@@ -39,5 +39,8 @@ struct SeriesRecordMessage: Codable, Hashable, Sendable {
   /// The content of the record.
   let record: Data
 
-  init(_ series: ChangeSeries) { (id, record) = ("\(series.id)", Data(series.text)) }
+  init(_ series: ChangeSeries) {
+    id = "\(series.id)"
+    record = Data(series.text)
+  }
 }

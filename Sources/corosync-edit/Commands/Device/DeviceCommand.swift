@@ -248,8 +248,9 @@ struct ManualDeviceStepsText {
   func beforeAdding(_ host: String, usesCertificates: Bool) -> [String] {
     let install = isProxmox ? "apt install" : "install the package"
     let certify: ShellCommand = "corosync-qdevice-net-certutil -Q -n \(cluster) \(host) \(nodes)"
-    return ["first, on every node: \(install) corosync-qdevice"]
-      + (usesCertificates ? ["first, on one node: \(certify)"] : [])
+    var lines = ["first, on every node: \(install) corosync-qdevice"]
+    if usesCertificates { lines.append("first, on one node: \(certify)") }
+    return lines
   }
 
   func afterAdding(isDone: Bool) -> [String] {

@@ -103,7 +103,8 @@ extension DeviceReport {
   }
 
   private func lines(_ status: QuorumStatus) -> [String] {
-    let (flags, votes) = (status.flags, status.deviceVotes)
+    let flags = status.flags
+    let votes = status.deviceVotes
     let state =
       if !flags.contains(.deviceRegistered) {
         "corosync-qdevice is NOT registered on this node"
@@ -124,12 +125,16 @@ extension DeviceReport {
   private func lines(_ status: DeviceStatus) -> [String] {
     let address =
       "\(redacted(status.host ?? "an unknown host")):\(status.port.map { "\($0)" } ?? "?")"
-    let server =
-      status.connection == .connected
-      ? "connected to \(address)"
-        + (status.connectedSince.map { " since \(redacted($0))" } ?? "")
-        + (status.isEncrypted.map { $0 ? ", encrypted" : ", not encrypted" } ?? "")
-      : "NOT connected to \(address) (\(status.connection?.rawValue ?? "unknown"))"
+    var server: String
+    if status.connection == .connected {
+      server = "connected to \(address)"
+      if let since = status.connectedSince { server += " since \(redacted(since))" }
+      if let isEncrypted = status.isEncrypted {
+        server += isEncrypted ? ", encrypted" : ", not encrypted"
+      }
+    } else {
+      server = "NOT connected to \(address) (\(status.connection?.rawValue ?? "unknown"))"
+    }
     let poll = status.lastPoll.map {
       "\(redacted($0)), \(status.castsVote ? "with" : "without") its votes"
     }

@@ -16,7 +16,8 @@ struct WorkingCopy {
   ///
   /// `bytes` is the first content of the copy, if that differs from `original`.
   init(of original: [UInt8], with bytes: [UInt8]? = nil, in workspace: TargetFile) throws {
-    (self.original, self.workspace) = (original, workspace)
+    self.original = original
+    self.workspace = workspace
     let parent = UnfinishedEditCopy.folder(in: workspace)
     let live = workspace.store.file.realPath
     let mark = "\(time(nil))-\(getpid())"

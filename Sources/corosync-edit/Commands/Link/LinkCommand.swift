@@ -72,7 +72,9 @@ struct LinkAddCommand: ChangingCommand {
   func run() throws {
     let workspace = try TargetFile(files, console)
     let (source, notes) = try addresses.source(workspace, change.nodes)
-    let (link, settings, keepNames) = (link, settings.settings, addresses.keepNames)
+    let link = link
+    let settings = settings.settings
+    let keepNames = addresses.keepNames
     let addition = LazyEditOperation("add link \(link)") { [ifNeeded] index throws(EditError) in
       try settings.checkPings()
       let addition = try AddLink(
@@ -195,14 +197,16 @@ struct LinkMoveCommand: ChangingCommand {
   func run() throws {
     let workspace = try TargetFile(files, console)
     var runner = ChangeRunner(workspace, change)
-    let (link, keepNames) = (link, addresses.keepNames)
+    let link = link
+    let keepNames = addresses.keepNames
     if let swap { return try runner.run(.operations([Self.exchange(link, swap)]), inSteps: true) }
     let (source, notes) = try addresses.source(workspace, change.nodes)
     let move = LazyEditOperation("move link \(link)") { index throws(EditError) in
       let new = try source.addresses(in: Configuration(index.document))
       return try ReaddressLink(link, addresses: new, allowsHostNames: keepNames).edits(in: index)
     }
-    (runner.beforehand, runner.movedLink) = (notes, (link, source))
+    runner.beforehand = notes
+    runner.movedLink = (link, source)
     try runner.run(.operations([move]), inSteps: true)
   }
 

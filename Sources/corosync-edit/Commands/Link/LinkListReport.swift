@@ -38,9 +38,8 @@ struct LinkListReport {
   init(_ view: FileWithClusterState) {
     self.view = view
     let configuration = view.configuration
-    mode =
-      configuration.totem.transport == .knet
-      ? configuration.totem.linkMode?.value ?? "passive" : nil
+    let knetMode = configuration.totem.linkMode?.value ?? "passive"
+    mode = configuration.totem.transport == .knet ? knetMode : nil
     running = Dictionary(grouping: view.state?.links ?? [], by: \.peer)
     order = Set(configuration.links + configuration.interfaces.keys).sorted {
       (configuration.priority(of: $1), $0) < (configuration.priority(of: $0), $1)
@@ -54,13 +53,15 @@ struct LinkListReport {
       let isLocal = view.state.map { $0.localNode == id }
       let ends = id.flatMap { running[$0] } ?? []
       let connected = Set(ends.filter(\.isConnected).map(\.number))
+      let isConnected = connected.contains(link)
+      let isPreferred = order.first(where: connected.contains) == link
+      let isRemote = id != nil && isLocal == false
       return Peer(
         node: node, address: address,
         runningAddress: view.state?.address(of: id, on: link, besides: address).map { "\($0)" },
         isLocal: isLocal,
-        isConnected: id == nil || isLocal != false ? nil : connected.contains(link),
-        isActive: mode == "passive"
-          ? order.first(where: connected.contains) == link : connected.contains(link))
+        isConnected: isRemote ? isConnected : nil,
+        isActive: mode == "passive" ? isPreferred : isConnected)
     }
   }
 
@@ -126,9 +127,10 @@ struct LinkListReport {
   private var head: String {
     guard let mode else { return "transport \(redacted(transportName)): one link" }
     let order = order.map { "\($0)" }.joined(separator: ", ")
-    return mode == "passive"
-      ? "link mode passive, one link at a time; order of failover: \(order)"
-      : "link mode \(redacted(mode)), all links that work at a time: \(order)"
+    if mode == "passive" {
+      return "link mode passive, one link at a time; order of failover: \(order)"
+    }
+    return "link mode \(redacted(mode)), all links that work at a time: \(order)"
   }
 
   private func lines(of link: LinkNumber, hasAddress: Bool, _ limit: Int?) -> [String] {
@@ -150,7 +152,9 @@ struct LinkListReport {
       case false?: "NOT connected"
       case true?: peer.isActive ? "connected, carries the traffic" : "connected"
       }
-    return state + (peer.runningAddress.map { "; corosync runs with \($0)" } ?? "")
-      + (peer.isLocal != true || hasAddress ? "" : "; no interface has the address")
+    var text = state
+    if let running = peer.runningAddress { text += "; corosync runs with \(running)" }
+    if peer.isLocal == true, !hasAddress { text += "; no interface has the address" }
+    return text
   }
 }

@@ -90,8 +90,8 @@ struct ManualNodeStepsPrinter {
   private func preparation(of node: AddNode, _ machine: JoinReadinessReport?) -> String? {
     let command: ShellCommand = "hostnamectl set-hostname \(node.name)"
     guard let machine else { return "install corosync, and set the host name: \(command)" }
-    return isName(node.name, of: machine.hostName)
-      ? nil : "set the host name, which is \(escaped(machine.hostName)): \(command)"
+    if isName(node.name, of: machine.hostName) { return nil }
+    return "set the host name, which is \(escaped(machine.hostName)): \(command)"
   }
 
   /// True if the machine already had the key file of the cluster.
@@ -127,20 +127,20 @@ struct ManualNodeStepsPrinter {
   func printAfterRemoving(_ label: String, hasFiles: Bool) {
     // Pacemaker forgets a node by its name or its id.
     let removal: ShellCommand = "crm_node --remove \(label.trimmingPrefix("nodeid ")) --force"
-    let steps =
-      workspace.store.isOfProxmox
-      ? [
+    let steps: [String]
+    if workspace.store.isOfProxmox {
+      steps = [
         "never let it come back into this network with its old configuration: reinstall it, or "
           + "stop pve-cluster and corosync there and remove its files",
         "when its guests are moved: remove /etc/pve/nodes/\(escaped(label))",
       ]
-      : [
-        "keep corosync from starting there again: systemctl disable corosync"
-          // An enabled Pacemaker starts corosync even if that is disabled.
-          + (PacemakerFacts.mayBeRunning ? " pacemaker" : "")
-          + (hasFiles ? ", and remove its \(escaped(workspace.path)) and key" : ""),
-        "with Pacemaker: \(removal), on a node that stays",
-      ]
+    } else {
+      var disabling = "keep corosync from starting there again: systemctl disable corosync"
+      // An enabled Pacemaker starts corosync even if that is disabled.
+      if PacemakerFacts.mayBeRunning { disabling += " pacemaker" }
+      if hasFiles { disabling += ", and remove its \(escaped(workspace.path)) and key" }
+      steps = [disabling, "with Pacemaker: \(removal), on a node that stays"]
+    }
     print(steps, at: ", for \(escaped(label))")
   }
 
@@ -162,17 +162,20 @@ struct ManualNodeStepsPrinter {
   /// `found` is the host name of its machine, and nil if that is not known.
   func printAfterRenaming(_ old: String, to name: String, hostName found: String?) {
     let isNamed = found.map { isName(name, of: $0) } ?? false
-    let hostName =
-      isNamed
-      ? "" : "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")"
-    let (old, name) = (escaped(old), escaped(name))
-    let others =
-      workspace.store.isOfProxmox
-      ? "move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)"
-      : PacemakerFacts.here() == nil
-        ? ""
-        : "with Pacemaker: start it on all nodes, and change what names \(old) in its configuration"
-    print([hostName, others].filter { !$0.isEmpty }, at: " for \(name)")
+    var steps: [String] = []
+    if !isNamed {
+      steps.append(
+        "set the host name of the machine: \(command: "hostnamectl set-hostname \(name)")")
+    }
+    let old = escaped(old)
+    let name = escaped(name)
+    if workspace.store.isOfProxmox {
+      steps.append("move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)")
+    } else if PacemakerFacts.here() != nil {
+      steps.append(
+        "with Pacemaker: start it on all nodes, and change what names \(old) in its configuration")
+    }
+    print(steps, at: " for \(name)")
   }
 }
 

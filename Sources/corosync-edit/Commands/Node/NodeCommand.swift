@@ -61,7 +61,8 @@ struct NodeRemoveCommand: ChangingCommand {
   func run() throws {
     let workspace = try TargetFile(files, console)
     let steps = ManualNodeStepsPrinter(workspace, change)
-    let (live, isOptional) = (try workspace.configuration(), ifNeeded.isGiven)
+    let live = try workspace.configuration()
+    let isOptional = ifNeeded.isGiven
     let present = node.filter { !isOptional || !live.lacksNode($0) }
     if stop, !present.isEmpty {
       return try JobReporter(change, workspace).perform(
@@ -156,7 +157,8 @@ struct NodeRenameCommand: ChangingCommand {
     try StrayFileArgumentCheck.refuseConfiguration(among: [name])
     let workspace = try TargetFile(files, console)
     let machine = try LocalNodeIdentity(workspace)
-    let (node, name) = (node, name)
+    let node = node
+    let name = name
     let renaming = LazyEditOperation("rename node \(node)") { index throws(EditError) in
       let configuration = Configuration(index.document)
       let id = try configuration.nodeID(of: node)

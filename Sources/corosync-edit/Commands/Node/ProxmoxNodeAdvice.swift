@@ -57,7 +57,8 @@ struct ProxmoxNodeAdvice {
 
   /// Notes for the user before a node gets another name.
   func beforeRenaming(_ old: String, to name: String) -> [String] {
-    let (old, name) = (escaped(old), escaped(name))
+    let old = escaped(old)
+    let name = escaped(name)
     return [
       "warning: Proxmox VE keeps the guests of \(old) in /etc/pve/nodes/\(old), and won't find them under "
         + "the new name: move them to other nodes first, or their files to /etc/pve/nodes/\(name) afterwards"
