@@ -55,7 +55,7 @@ struct DoctorReportBuilderTests {
     /// Gives a node other members, and no quorum if it is alone.
     mutating func members(of node: UInt32, _ ids: [UInt32]) {
       guard let old = states[node]?.report else { return }
-      states[node]?.report = JoinReadinessReport(
+      states[node]?.report = MachineState(
         hostName: old.hostName, addresses: old.addresses, unplugged: [], path: old.path,
         file: old.file, keyFile: old.keyFile, hasCorosync: true, isRunning: true,
         cluster: .init(name: "demo", node: node, version: 7, members: ids), diskFault: nil,
@@ -71,7 +71,7 @@ struct DoctorReportBuilderTests {
       let file = Configuration(Document(Array(Bench.old.utf8)))
       let machines = zip(1..., file.nodes).map { (id: UInt32, node) in
         DoctorMachineAnswers.Machine(
-          label: node.label, node: node, state: states[id],
+          label: node.label, node: node, state: states[id]?.state,
           failure: states[id] == nil
             ? UnreachableNode(label: node.label, reason: "timed out", advice: nil) : nil)
       }
@@ -240,7 +240,7 @@ struct DoctorReportBuilderTests {
     var answers = Answers()
     let old = DoctorTests.state(1).report
     answers.states[1]?.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: old.file)
-    answers.states[1]?.report = JoinReadinessReport(
+    answers.states[1]?.report = MachineState(
       hostName: "uno", addresses: old.addresses, unplugged: [], path: old.path, file: old.file,
       keyFile: KeyFileReport(
         path: "/etc/corosync/authkey", checksum: "a", size: 256, permissions: 0o644, fault: nil),
@@ -256,7 +256,7 @@ struct DoctorReportBuilderTests {
       let text =
         isCorrected && id == 1 ? Bench.old.replacing("10.0.0.", with: "10.7.0.") : Bench.old
       answers.states[id]?.interfaces[0].addresses = [.init(text: "10.7.0.\(id)", prefixLength: 24)]
-      answers.states[id]?.report = JoinReadinessReport(
+      answers.states[id]?.report = MachineState(
         hostName: old.hostName, addresses: ["10.7.0.\(id)"], unplugged: [], path: old.path,
         file: Data(text.utf8), keyFile: old.keyFile, hasCorosync: true, isRunning: true,
         cluster: .init(name: "demo", node: id, version: 7, members: [id]), diskFault: nil,

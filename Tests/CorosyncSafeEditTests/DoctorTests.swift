@@ -10,20 +10,20 @@ struct DoctorTests {
   static func state(
     _ number: UInt32, key: String = "a", file: Data? = Data(Bench.old.utf8), running: UInt64 = 7,
     cluster: String = "demo"
-  ) -> DoctorMachineState {
+  ) -> ExaminedMachine {
     let name = ["uno", "dos", "tres"][Int(number) - 1]
     let address = "10.0.0.\(number)"
-    let machine = JoinReadinessReport(
+    let machine = MachineState(
       hostName: name, addresses: ["127.0.0.1", address], unplugged: [],
       path: "/etc/corosync/corosync.conf", file: file,
       keyFile: KeyFileReport(
         path: "/etc/corosync/authkey", checksum: key, size: 256, permissions: 0o400, fault: nil),
       hasCorosync: true, isRunning: true,
-      cluster: JoinReadinessReport.CurrentCluster(
+      cluster: MachineState.CurrentCluster(
         name: cluster, node: number, version: running, members: [1, 2, 3], isQuorate: true),
       diskFault: nil, needsSudo: false)
-    return DoctorMachineState(
-      report: machine, time: 1000, release: "3.1.7", manager: .systemd, installer: "apt",
+    let diagnostics = MachineDiagnostics(
+      time: 1000, release: "3.1.7", manager: .systemd, installer: "apt",
       firewall: nil,
       services: ["corosync": SystemdUnitState(load: "loaded", active: "active", file: "enabled")],
       interfaces: [
@@ -32,30 +32,31 @@ struct DoctorTests {
           hasCable: true, mtu: 1500)
       ], names: [name: [address]], refusal: nil, accessFault: nil, process: 4711,
       isStopped: false, folderFaults: [], portHolders: [],
-      daemon: DoctorMachineState.QuorumOfDaemon(
+      daemon: MachineDiagnostics.QuorumOfDaemon(
         quorum: .init(
           isQuorate: true, votes: 3, expected: 3, needed: 2, waitsForAll: false, device: nil)),
       hasDeviceCertificates: false, deviceHost: nil, logged: [:], proxmox: nil,
       watch: LinkMeasurement(
         paths: (1...3).filter { $0 != number }.map { .working(from: number, to: $0) }))
+    return ExaminedMachine(report: machine, diagnostics: diagnostics)
   }
 
-  private static func causes(_ machine: DoctorMachineState) -> [Cause] {
+  private static func causes(_ machine: ExaminedMachine) -> [Cause] {
     let others = (1...2).map { (number: UInt32) in
-      let state = Self.state(number, file: machine.report.file)
+      let state = Self.state(number, file: machine.report.file).state
       return MachineCheckInput.OtherMachine(
-        label: state.report.hostName, report: state.report, state: state)
+        label: state.hostName, state: state)
     }
     var machine = machine
     machine.asked = 999...1001
     return MachineCheckResults(
-      MachineCheckInput(machine.report, state: machine, others: others, isHere: true)
+      MachineCheckInput(machine.state, others: others, isHere: true)
     ).causes
   }
 
   @Test func aNodeThatIsCutOffDoesNotSpeakForTheCluster() {
     var machine = Self.state(3)
-    machine.daemon = DoctorMachineState.QuorumOfDaemon(
+    machine.daemon = MachineDiagnostics.QuorumOfDaemon(
       quorum: .init(
         isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil))
     let cause = Self.causes(machine).first { $0.kind == .notQuorate }
@@ -70,7 +71,7 @@ struct DoctorTests {
   struct Case: CustomTestStringConvertible {
     let kind: Cause.Kind
     var commands: [ShellCommand] = []
-    let change: @Sendable (inout DoctorMachineState) -> Void
+    let change: @Sendable (inout ExaminedMachine) -> Void
 
     var testDescription: String { kind.rawValue }
   }
@@ -78,10 +79,10 @@ struct DoctorTests {
   private static let start: ShellCommand = "systemctl start corosync"
 
   /// Changes the facts as if corosync did not run, or as if it ran and gave no answer.
-  static func stop(_ machine: inout DoctorMachineState, isSilent: Bool = false) {
+  static func stop(_ machine: inout ExaminedMachine, isSilent: Bool = false) {
     let old = machine.report
     (machine.daemon, machine.watch) = (nil, nil)
-    machine.report = JoinReadinessReport(
+    machine.report = MachineState(
       hostName: old.hostName, addresses: old.addresses, unplugged: old.unplugged, path: old.path,
       file: old.file, keyFile: old.keyFile, hasCorosync: true, isRunning: isSilent, cluster: nil,
       diskFault: nil, needsSudo: false)
@@ -134,11 +135,11 @@ struct DoctorTests {
       $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: $0.report.file)
     },
     Case(kind: .waitsForAll) {
-      $0.daemon = DoctorMachineState.QuorumOfDaemon(
+      $0.daemon = MachineDiagnostics.QuorumOfDaemon(
         quorum: .init(
           isQuorate: false, votes: 2, expected: 3, needed: 2, waitsForAll: true, device: nil))
     },
-    Case(kind: .noQuorumProvider) { $0.daemon = DoctorMachineState.QuorumOfDaemon(quorum: nil) },
+    Case(kind: .noQuorumProvider) { $0.daemon = MachineDiagnostics.QuorumOfDaemon(quorum: nil) },
     Case(kind: .outsideService) { $0.services?["corosync"]?.active = "failed" },
     Case(kind: .changeUnfinished, commands: ["corosync-edit recover"]) {
       $0.openSeries = .init(description: "\"move link 0\" stopped after step 1 of 4")
@@ -221,7 +222,7 @@ struct DoctorTests {
     machine.hasDeviceCertificates = true
     machine.services?["corosync-qdevice"] = SystemdUnitState(
       load: "loaded", active: "active", file: "disabled")
-    machine.daemon = DoctorMachineState.QuorumOfDaemon(
+    machine.daemon = MachineDiagnostics.QuorumOfDaemon(
       quorum: .init(
         isQuorate: true, votes: 5, expected: 5, needed: 3, waitsForAll: false, device: vote))
     let causes = Self.causes(machine)
@@ -234,9 +235,9 @@ struct DoctorTests {
   @Test(arguments: 0..<3) func theKeyOfMostMembersIsRight(index: Int) {
     var members = ["a", "b", "a"].enumerated().map { index, key in
       let report = Self.state(UInt32(index + 1), key: key).report
-      return MachineCheckInput.OtherMachine(label: report.hostName, report: report)
+      return MachineCheckInput.OtherMachine(label: report.hostName, state: report)
     }
-    let machine = members.remove(at: index).report
+    let machine = members.remove(at: index).state
     let causes = MachineCheckResults(MachineCheckInput(machine, others: members, isHere: true))
       .causes
     #expect(causes.map(\.kind) == (index == 1 ? [.keyDiffers] : []), "\(causes)")
@@ -244,13 +245,13 @@ struct DoctorTests {
   }
 
   /// Diagnoses tres beside uno, a member with the usual file.
-  private static func causes(besideUno machine: JoinReadinessReport) -> [Cause] {
-    let uno = MachineCheckInput.OtherMachine(label: "uno", report: state(1).report)
+  private static func causes(besideUno machine: MachineState) -> [Cause] {
+    let uno = MachineCheckInput.OtherMachine(label: "uno", state: state(1).report)
     return MachineCheckResults(MachineCheckInput(machine, others: [uno], isHere: true)).causes
   }
 
   @Test func aWorkingMemberIsNeverToldToStop() {
-    func member(_ version: UInt64) -> JoinReadinessReport {
+    func member(_ version: UInt64) -> MachineState {
       let file = Data(Bench.content(token: 3000, version: version).utf8)
       return Self.state(3, file: file, running: version).report
     }

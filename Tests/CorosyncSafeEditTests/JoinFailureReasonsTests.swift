@@ -10,9 +10,9 @@ struct JoinFailureReasonsTests {
   private static func tres(
     file: String? = Bench.old, hostName: String = "tres", addresses: [String] = ["10.0.0.3"],
     unplugged: [String] = [], key: String? = "a", isRunning: Bool = false,
-    cluster: JoinReadinessReport.CurrentCluster? = nil
-  ) -> JoinReadinessReport {
-    JoinReadinessReport(
+    cluster: MachineState.CurrentCluster? = nil
+  ) -> MachineState {
+    MachineState(
       hostName: hostName, addresses: ["127.0.0.1"] + addresses, unplugged: unplugged,
       path: "/etc/corosync/corosync.conf", file: file.map { Data($0.utf8) },
       keyFile: KeyFileReport(
@@ -22,16 +22,16 @@ struct JoinFailureReasonsTests {
   }
 
   /// The report of the node uno, a member of the cluster that runs this version.
-  private static func uno(version: UInt64 = 7) -> JoinReadinessReport {
+  private static func uno(version: UInt64 = 7) -> MachineState {
     tres(
       file: Bench.content(token: 3000, version: version), hostName: "uno",
       addresses: ["10.0.0.1"], isRunning: true,
-      cluster: JoinReadinessReport.CurrentCluster(
+      cluster: MachineState.CurrentCluster(
         name: "demo", node: 1, version: version, members: [1, 2]))
   }
 
   struct Case: CustomTestStringConvertible {
-    let machine: JoinReadinessReport
+    let machine: MachineState
     var version: UInt64 = 7
     let problem: String
     let commands: [ShellCommand]
@@ -68,21 +68,21 @@ struct JoinFailureReasonsTests {
     Case(
       machine: tres(
         unplugged: ["10.0.0.3"], isRunning: true,
-        cluster: JoinReadinessReport.CurrentCluster(name: "demo", node: 3, version: 7, members: [3])
+        cluster: MachineState.CurrentCluster(name: "demo", node: 3, version: 7, members: [3])
       ),
       problem: "the interface with 10.0.0.3, the address of link 0, is down or has no cable",
       commands: []),
     Case(
       machine: tres(
         isRunning: true,
-        cluster: JoinReadinessReport.CurrentCluster(name: "demo", node: 3, version: 7, members: [3])
+        cluster: MachineState.CurrentCluster(name: "demo", node: 3, version: 7, members: [3])
       ),
       problem: "corosync runs, and reaches no other node", commands: []),
   ]
 
   @Test(arguments: cases) func theReasonIsNamedWithWhatToType(_ row: Case) {
     let others = [
-      MachineCheckInput.OtherMachine(label: "uno", report: Self.uno(version: row.version))
+      MachineCheckInput.OtherMachine(label: "uno", state: Self.uno(version: row.version))
     ]
     let check = JoinFailureReasons(row.machine, others: others, isHere: true)
     #expect(check.problems == [row.problem])

@@ -323,8 +323,8 @@ import Testing
 
   private static func machine(
     _ addresses: [String], key: KeyFileReport? = nil
-  ) -> JoinReadinessReport {
-    JoinReadinessReport(
+  ) -> MachineState {
+    MachineState(
       hostName: "", addresses: addresses, unplugged: [], path: "/etc/corosync/corosync.conf",
       file: nil, keyFile: key, hasCorosync: true, isRunning: true, cluster: nil, diskFault: nil,
       needsSudo: false)

@@ -69,12 +69,12 @@ public struct Doctor: Sendable {
 
     let age = since.map { LocalDateTime.now.seconds - $0.seconds } ?? 0
     let request = DoctorMachineState.Request(logAge: max(age, DoctorReportBuilder.recentPast))
-    let state = BackgroundResult(onThread: true) { DoctorMachineState.here(request) }
+    let state = BackgroundResult(onThread: true) { MachineDiagnostics.examineThisMachine(request) }
     if let reach = reach ?? name.map({ _ in NodeReach() }) {
       others = DoctorStateFetcher(request: request, reach: reach).ask(others)
     }
     let here = DoctorMachineAnswers.Machine(
-      label: own?.label ?? state.value.report.hostName, node: own, state: state.value)
+      label: own?.label ?? state.value.hostName, node: own, state: state.value)
     var picture = DoctorMachineAnswers(here: here, others: others, file: file)
     picture.tryAddresses { ReachabilityProbe.answering($0, within: .seconds(1)) }
     let position = picture.machines.lastIndex {

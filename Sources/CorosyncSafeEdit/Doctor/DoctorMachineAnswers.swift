@@ -9,7 +9,7 @@ struct DoctorMachineAnswers {
     var node: Node?
 
     /// The answer; nil if the machine was not asked, or could not be.
-    var state: DoctorMachineState?
+    var state: MachineState?
 
     /// The reason why it could not be asked; nil if it answered, or was not asked.
     var failure: UnreachableNode?
@@ -18,7 +18,8 @@ struct DoctorMachineAnswers {
     var addresses: [IPAddress] = []
     var isThere = false
 
-    var id: UInt32? { state?.report.cluster?.node ?? node?.id?.value.rawValue }
+    var diagnostics: MachineDiagnostics? { state?.diagnostics.value }
+    var id: UInt32? { state?.cluster?.node ?? node?.id?.value.rawValue }
   }
 
   /// The machines, this one first.
@@ -29,17 +30,17 @@ struct DoctorMachineAnswers {
 
   init(here: Machine, others: [Machine], file: Configuration?) {
     self.file = file
-    let hostName = here.state?.report.hostName
+    let hostName = here.state?.hostName
     // If this machine has another name in the file, it was also asked over ssh.
-    machines = [here] + others.filter { here.node != nil || $0.state?.report.hostName != hostName }
+    machines = [here] + others.filter { here.node != nil || $0.state?.hostName != hostName }
     let answers = machines
     for index in machines.indices.dropFirst() {
       // A wrong address or host name can lead to another node.
       guard let state = answers[index].state, let wanted = answers[index].node?.id?.value.rawValue,
         let other = answers.first(where: {
-          $0.node?.id?.value.rawValue == state.report.cluster?.node
-            && state.report.cluster?.node != wanted
-            && $0.state?.report.hostName == state.report.hostName
+          $0.node?.id?.value.rawValue == state.cluster?.node
+            && state.cluster?.node != wanted
+            && $0.state?.hostName == state.hostName
         })
       else { continue }
       machines[index].state = nil
@@ -50,7 +51,7 @@ struct DoctorMachineAnswers {
 
   /// Notes for the machines without an answer, unless they are members, if their addresses answer.
   mutating func tryAddresses(_ answering: ([IPAddress]) -> Set<IPAddress>) {
-    let names = machines[0].state?.names ?? [:]
+    let names = machines[0].diagnostics?.names ?? [:]
     let absent = machines.indices.filter { machines[$0].state == nil && !isMember(machines[$0]) }
     for index in absent {
       let texts = machines[index].node?.addresses.texts ?? []
@@ -65,7 +66,7 @@ struct DoctorMachineAnswers {
   /// True if any machine sees this one as a member.
   func isMember(_ machine: Machine) -> Bool {
     guard let id = machine.id else { return false }
-    return machines.contains { $0.state?.report.cluster?.members.contains(id) == true }
+    return machines.contains { $0.state?.cluster?.members.contains(id) == true }
   }
 
   /// Returns the facts for the checks of one machine; nil if it has not answered.
@@ -73,10 +74,10 @@ struct DoctorMachineAnswers {
     guard let state = machines[index].state else { return nil }
     let others = machines.indices.filter { $0 != index }.map { machines[$0] }.compactMap { other in
       other.state.map {
-        MachineCheckInput.OtherMachine(label: other.label, report: $0.report, state: $0)
+        MachineCheckInput.OtherMachine(label: other.label, state: $0)
       }
     }
-    return MachineCheckInput(state.report, state: state, others: others, isHere: index == 0)
+    return MachineCheckInput(state, others: others, isHere: index == 0)
   }
 
   /// The events of all machines, on the clock of this one.
@@ -86,16 +87,18 @@ struct DoctorMachineAnswers {
     for machine in machines {
       guard let id = machine.id else { continue }
       names[id] = machine.label
-      guard let state = machine.state, state.eventLog.hasCorosync else { continue }
+      guard let diagnostics = machine.diagnostics, diagnostics.eventLog.hasCorosync else {
+        continue
+      }
       // A machine reads its clock just before it answers.
-      let lead = state.asked.map { state.time - $0.upperBound } ?? 0
-      logs[id] = state.eventLog.events.map { event in
+      let lead = diagnostics.asked.map { diagnostics.time - $0.upperBound } ?? 0
+      logs[id] = diagnostics.eventLog.events.map { event in
         var event = event
         if abs(lead) > 3 { event.time -= lead }
         return event
       }
     }
-    let idle = machines.filter { $0.state != nil && $0.state?.watch == nil }.compactMap(\.id)
+    let idle = machines.filter { $0.state != nil && $0.diagnostics?.watch == nil }.compactMap(\.id)
     return IncidentTimeline(logs: logs, names: names, idle: Set(idle))
   }
 
@@ -103,7 +106,9 @@ struct DoctorMachineAnswers {
   var historyGaps: [String] {
     machines.compactMap { machine in
       let name = escaped(machine.label)
-      guard let log = machine.state?.eventLog else { return "the logs of \(name) were not read" }
+      guard let log = machine.diagnostics?.eventLog else {
+        return "the logs of \(name) were not read"
+      }
       if !log.hasCorosync { return "no log of corosync was found on \(name)" }
       return log.isCut ? "\(name) has logged so much that the oldest lines were left out" : nil
     }
@@ -114,18 +119,19 @@ struct DoctorMachineAnswers {
     let nodes = positions.compactMap { index -> NetworkMeasurements.Node? in
       let machine = machines[index]
       guard let id = machine.id else { return nil }
-      let state = machine.state
+      let diagnostics = machine.diagnostics
       return NetworkMeasurements.Node(
-        id: id, label: machine.label, isHere: index == 0, watch: state?.watch,
-        members: state?.report.cluster?.members, interfaces: state?.interfaces ?? [],
-        packetFilter: state?.packetFilter ?? PacketFilterEvidence(), firewall: state?.firewall)
+        id: id, label: machine.label, isHere: index == 0, watch: diagnostics?.watch,
+        members: machine.state?.cluster?.members, interfaces: diagnostics?.interfaces ?? [],
+        packetFilter: diagnostics?.packetFilter ?? PacketFilterEvidence(),
+        firewall: diagnostics?.firewall)
     }
     var picture = NetworkMeasurements(
-      nodes: nodes, incidents: incidents, now: machines[0].state?.time ?? 0)
+      nodes: nodes, incidents: incidents, now: machines[0].diagnostics?.time ?? 0)
     guard let file else { return picture }
     for link in file.links { picture.ports[link.rawValue] = file.port(of: link) }
     picture.isKnet = file.totem.transport == .knet
-    picture.latencyLimit = file.latencyLimit(isProxmox: machines[0].state?.proxmox != nil)
+    picture.latencyLimit = file.latencyLimit(isProxmox: machines[0].diagnostics?.proxmox != nil)
     return picture
   }
 }

@@ -32,7 +32,8 @@ struct DoctorReportBuilder {
     let able = diagnoses.indices.filter { diagnoses[$0]?.isBlocked != true }
     network = NetworkDiagnosis(picture.network(of: able, incidents: incidents))
     let start =
-      since ?? LocalDateTime(seconds: (picture.machines[0].state?.time ?? 0) - Self.recentPast)
+      since
+      ?? LocalDateTime(seconds: (picture.machines[0].diagnostics?.time ?? 0) - Self.recentPast)
     history = PastIncidentsReport(
       since: start, incidents: incidents.filter { $0.end >= start.seconds },
       gaps: picture.historyGaps)
@@ -75,18 +76,18 @@ struct DoctorReportBuilder {
   /// Returns the subjects that were looked at on all these machines, and have no problem.
   private func soundSubjects(on positions: [Int]) -> [String] {
     let wanted = positions.filter { diagnoses[$0] != nil || picture.machines[$0].failure != nil }
-    let states = wanted.map { picture.machines[$0].state }
+    let watches = wanted.map { picture.machines[$0].diagnostics?.watch }
     var subjects = MachineCheckResults.checks.map { $0.subject }.filter { subject in
       wanted.allSatisfy { diagnoses[$0]?.sound.contains(subject) == true }
     }
-    let paths = states.flatMap { $0?.watch?.paths ?? [] }
+    let paths = watches.flatMap { $0?.paths ?? [] }
     let isQuiet = network.findings.isEmpty && paths.allSatisfy(\.works)
     // Equal settings say nothing about the switches, which only an answered ping of that size does.
     let hasUnansweredPath = paths.contains { ($0.echo?.answered ?? 0) == 0 }
     if !isQuiet || hasUnansweredPath || paths.isEmpty {
       subjects.removeAll { $0 == MTUCheck.subject }
     }
-    if isQuiet, !paths.isEmpty, states.allSatisfy({ $0?.watch != nil }) { subjects.append("links") }
+    if isQuiet, !paths.isEmpty, !watches.contains(nil) { subjects.append("links") }
     return subjects
   }
 
@@ -95,9 +96,9 @@ struct DoctorReportBuilder {
     let isSilent = machine.id.map(network.silentNodes.contains) ?? true
     if isSilent, !picture.isMember(machine) { return [silence(of: machine)] }
     guard let failure = machine.failure else { return [] }
-    let offline = picture.machines.compactMap(\.state?.proxmox?.offlineNodes)
+    let offline = picture.machines.compactMap(\.diagnostics?.proxmox?.offlineNodes)
     let isWithOthers = picture.machines.allSatisfy { other in
-      other.state?.report.cluster.map { $0.members.contains { $0 == machine.id } } ?? true
+      other.state?.cluster.map { $0.members.contains { $0 == machine.id } } ?? true
     }
     if isWithOthers, !offline.isEmpty, offline.allSatisfy({ $0.contains(machine.label) }) {
       // The keys with which root may log in are in /etc/pve, too.

@@ -30,9 +30,14 @@ struct DoctorStateFetcher {
       defer { connection.channel.close() }
       let start = LocalDateTime.now.seconds
       try? connection.channel.send(request)
-      machine.state = try? connection.channel.message(DoctorMachineState.self, within: .seconds(90))
-      if machine.state == nil { throw NodeConnection.Failure(reason: "it stopped answering") }
-      machine.state?.asked = start...max(start, LocalDateTime.now.seconds)
+      let answer = try? connection.channel.message(DoctorMachineState.self, within: .seconds(90))
+      guard var state = answer?.state else {
+        throw NodeConnection.Failure(reason: "it stopped answering")
+      }
+      var diagnostics = state.diagnostics.required
+      diagnostics.asked = start...max(start, LocalDateTime.now.seconds)
+      state.diagnostics = .known(diagnostics)
+      machine.state = state
     } catch {
       machine.failure = UnreachableNode(destination, error)
     }

@@ -20,7 +20,7 @@ package struct JoinFailureReasons: Sendable {
   ///
   /// `isHere` is true if it is the machine on which this program runs.
   init(
-    _ machine: JoinReadinessReport, others: [MachineCheckInput.OtherMachine],
+    _ machine: MachineState, others: [MachineCheckInput.OtherMachine],
     notAsked: [UnreachableNode] = [], isHere: Bool
   ) {
     self.notAsked = notAsked
@@ -36,18 +36,18 @@ package struct JoinFailureReasons: Sendable {
 
   /// Looks for the problems of another machine; `own` is the report of this one.
   init(
-    _ machine: JoinReadinessReport, besides own: JoinReadinessReport,
+    _ machine: MachineState, besides own: MachineState,
     in configuration: Configuration
   ) {
     let label = configuration.node(own.nodeID)?.label ?? own.hostName
-    self.init(machine, others: [.init(label: label, report: own)], isHere: false)
+    self.init(machine, others: [.init(label: label, state: own)], isHere: false)
   }
 }
 
 extension SafeEditor {
   /// Returns the reports of the machines of nodes, in the order of the nodes; empty if the change
   /// is only for this node.
-  package func reports(of nodes: [Node]) -> [Result<JoinReadinessReport, UnreachableNode>] {
+  package func reports(of nodes: [Node]) -> [Result<MachineState, UnreachableNode>] {
     guard let reach = options.reach, !nodes.isEmpty else { return [] }
     return reach.reports(of: nodes.map { reach.destination(of: $0) })
   }
@@ -58,7 +58,7 @@ extension SafeEditor {
   /// root, who can see neither the key nor the daemon.
   func joinCheck() throws(SafeEditError) -> JoinFailureReasons? {
     guard geteuid() == 0 else { return nil }
-    let machine = JoinReadinessReport.here()
+    let machine = MachineState.here()
     let live = try rethrowing(store.read())
     guard machine.file.map({ Array($0) }) == live.bytes, !machine.isRunning else { return nil }
     let configuration = configuration(live.bytes)
@@ -69,7 +69,7 @@ extension SafeEditor {
     for (node, answer) in zip(nodes, reports(of: nodes)) {
       switch answer {
       case .success(let report) where report.hostName == machine.hostName && own == nil: break
-      case .success(let report): others.append(.init(label: node.label, report: report))
+      case .success(let report): others.append(.init(label: node.label, state: report))
       case .failure(let failure): missing.append(failure)
       }
     }

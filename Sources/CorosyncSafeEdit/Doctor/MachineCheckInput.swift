@@ -6,16 +6,16 @@ struct MachineCheckInput {
   /// Another machine of the cluster.
   struct OtherMachine {
     let label: String
-    let report: JoinReadinessReport
+    let state: MachineState
 
-    /// The state of the machine; nil if it sent only the report.
-    var state: DoctorMachineState?
+    /// The diagnostics of ``state``; without them, the checks that need them are skipped.
+    var diagnostics: MachineDiagnostics? { state.diagnostics.value }
   }
 
-  let report: JoinReadinessReport
+  let state: MachineState
 
-  /// The state of the machine; nil if it sent only the report.
-  let state: DoctorMachineState?
+  /// The diagnostics of ``state``; without them, the checks that need them are skipped.
+  var diagnostics: MachineDiagnostics? { state.diagnostics.value }
 
   let others: [OtherMachine]
 
@@ -37,36 +37,33 @@ struct MachineCheckInput {
   /// The machine's node in this file; nil if it has none.
   let node: Node?
 
-  init(
-    _ machine: JoinReadinessReport, state: DoctorMachineState? = nil, others: [OtherMachine],
-    isHere: Bool
-  ) {
-    self.report = machine
-    self.state = state
+  init(_ machine: MachineState, others: [OtherMachine], isHere: Bool) {
+    state = machine
     self.others = others
     self.isHere = isHere
-    let running = others.filter { $0.report.cluster != nil && $0.report.file != nil }
+    let running = others.filter { $0.state.cluster != nil && $0.state.file != nil }
     // If one member has another file or key file than the rest, the files of the rest count as
     // correct; in a tie, the later content does.
-    var reports = running.map(\.report)
-    if machine.cluster != nil { reports.append(machine) }
-    func weight(_ report: JoinReadinessReport) -> (Int, Int, UInt64) {
-      let alike = reports.count {
-        $0.file == report.file && $0.keyFile?.checksum == report.keyFile?.checksum
+    var states = running.map(\.state)
+    if machine.cluster != nil { states.append(machine) }
+    func weight(_ state: MachineState) -> (Int, Int, UInt64) {
+      let alike = states.count {
+        $0.file == state.file && $0.keyFile?.checksum == state.keyFile?.checksum
       }
-      return (report.cluster?.members.count ?? 0, alike, report.cluster?.version ?? 0)
+      return (state.cluster?.members.count ?? 0, alike, state.cluster?.version ?? 0)
     }
-    member = running.max { weight($0.report) < weight($1.report) }
-    outweighsMember = member.map { weight(machine) > weight($0.report) } ?? false
-    let release = state?.release.flatMap { Release($0) } ?? .newest
+    member = running.max { weight($0.state) < weight($1.state) }
+    outweighsMember = member.map { weight(machine) > weight($0.state) } ?? false
+    let diagnostics = machine.diagnostics.value
+    let release = diagnostics?.release.flatMap { Release($0) } ?? .newest
     let configuration = machine.configuration(for: release)
     self.configuration = configuration
-    let facts = machine.facts(names: state?.names)
+    let facts = machine.facts(names: diagnostics?.names)
     node = configuration.flatMap { $0.node(machine.nodeID) ?? facts.node(in: $0) }
   }
 
   /// The facts about the machine, in the form that the rules need.
-  var facts: RuleOptions.Machine { report.facts(names: state?.names) }
+  var facts: RuleOptions.Machine { state.facts(names: diagnostics?.names) }
 
   /// Returns the command that copies the member's files; empty if there is no member.
   func bringFiles(withKey: Bool) -> [ShellCommand] {
@@ -77,34 +74,34 @@ struct MachineCheckInput {
 
   /// Returns the commands of a cause as the user has to type them on their machine.
   func lines(for cause: Cause) -> [ShellCommand] {
-    let place = cause.place.map { place in others.first { $0.label == place }?.report } ?? report
+    let place = cause.place.map { place in others.first { $0.label == place }?.state } ?? state
     return cause.commands.map { place?.line($0) ?? $0 }
   }
 
   /// Returns the IP address for a value in the file; a host name is resolved as on that machine.
-  func address(_ text: String) -> IPAddress? { (state?.names ?? [:]).address(of: text) }
+  func address(_ text: String) -> IPAddress? { (diagnostics?.names ?? [:]).address(of: text) }
 
   /// True if the running corosync has loaded another `config_version` than the machine's file has.
   var hasOtherVersion: Bool {
-    guard let cluster = report.cluster, let configuration else { return false }
+    guard let cluster = state.cluster, let configuration else { return false }
     return cluster.version != configuration.configVersion
   }
 
   /// True if the machine is a member that may run services: with other nodes, or with quorum.
   var isWorkingMember: Bool {
-    guard isMember, !report.runsExample, let cluster = report.cluster else { return false }
+    guard isMember, !state.runsExample, let cluster = state.cluster else { return false }
     return cluster.members.count > 1 || cluster.isQuorate == true
   }
 
   /// True if the machine is in the largest known part of the cluster.
   var isMember: Bool {
-    guard let cluster = report.cluster else { return false }
-    guard let member, let other = member.report.cluster else { return true }
+    guard let cluster = state.cluster else { return false }
+    guard let member, let other = member.state.cluster else { return true }
     return cluster.members.contains(other.node) || cluster.members.count > other.members.count
   }
 }
 
-extension JoinReadinessReport {
+extension MachineState {
   /// The nodeid in the running cluster; nil if no corosync answers.
   var nodeID: NodeID? { cluster.map { NodeID(rawValue: $0.node) } }
 

@@ -38,7 +38,7 @@ package struct MachineCheckResults: Sendable {
     }
     causes.sort { $0.kind < $1.kind }
     // Problems that only follow from another one are left out.
-    if machine.report.isRunning, causes.contains(where: { $0.kind == .pmxcfsDead }) {
+    if machine.state.isRunning, causes.contains(where: { $0.kind == .pmxcfsDead }) {
       causes.removeAll { [.fileOutdated, .fileDiffers, .fileNotLoaded].contains($0.kind) }
     }
     let reason = causes.first { $0.kind.isBlocking && !$0.kind.isEnding }
@@ -58,27 +58,27 @@ package struct MachineCheckResults: Sendable {
 
   /// Adds the command that starts corosync, after all commands that must run before the start.
   private mutating func start(_ machine: MachineCheckInput) {
-    let manager = machine.state?.manager ?? .systemd
-    let report = machine.report
-    let start = manager == .systemd ? report.systemctl(.start) : manager.start("corosync")
+    let manager = machine.diagnostics?.manager ?? .systemd
+    let state = machine.state
+    let start = manager == .systemd ? state.systemctl(.start) : manager.start("corosync")
     let blocking = causes.indices.filter {
       causes[$0].kind.isBlocking && !causes[$0].isMendedAbove
     }
-    if machine.report.isRunning {
+    if machine.state.isRunning {
       // Stopping corosync also stops everything that runs on top of it.
       if machine.isWorkingMember { return }
       let restarting = blocking.filter { causes[$0].needsRestart }
       guard let first = restarting.first, let last = restarting.last else { return }
       let stop: ShellCommand? =
         if manager == .systemd {
-          report.systemctl(.stop)
+          state.systemctl(.stop)
         } else {
-          manager.stop("corosync", machine.state?.process)
+          manager.stop("corosync", machine.diagnostics?.process)
         }
       guard let stop else { return }
       causes[first].commands.insert(stop, at: 0)
       causes[last].commands.append(start)
-    } else if machine.report.hasCorosync {
+    } else if machine.state.hasCorosync {
       guard let last = blocking.last else {
         let cause = Cause(
           kind: .corosyncNotStarted, message: "corosync is not started",

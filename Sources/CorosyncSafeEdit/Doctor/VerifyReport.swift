@@ -129,7 +129,7 @@ extension SafeEditor {
 
   /// Returns the problems of this machine's interfaces with the addresses of its node.
   private func addressProblems(of node: Node) -> [VerifyReport.Problem] {
-    let machine = JoinReadinessReport.here()
+    let machine = MachineState.here()
     return node.addresses.compactMap { link, text in
       IPAddress(text.value).flatMap { AddressCheck.fault(of: $0, on: link, machine) }
     }.map { VerifyReport.Problem(kind: .address, description: $0.message) }
@@ -139,7 +139,7 @@ extension SafeEditor {
   private func absences(in running: RunningProof) -> [VerifyReport.Problem] {
     let nodes = running.configuration.nodes(awayFrom: running.state)
     let answers = reports(of: nodes)
-    lazy var here = JoinReadinessReport.here()
+    lazy var here = MachineState.here()
     let checks = answers.map {
       $0.map { JoinFailureReasons($0, besides: here, in: running.configuration) }
     }

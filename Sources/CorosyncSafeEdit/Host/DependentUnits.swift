@@ -1,6 +1,6 @@
 /// The running units that systemd stops along with ``SystemService/stack``, directly or through other
 /// units, and does not start again with it.
-struct DependentUnits: Codable {
+struct DependentUnits: Codable, Hashable {
   /// The units that are resources of Pacemaker, and that nobody else may start.
   private(set) var resources: [SystemService] = []
 

@@ -144,28 +144,28 @@ extension JoinClusterJob {
   fileprivate static func plan(
     _ documents: [Document], newcomer: String?, cluster: Configuration, _ context: JobContext
   ) throws(StepFailure) -> JobPlan {
-    let states = try context.states(of: context.outsiders, services: SystemService.stack)
+    let states = try context.states(
+      of: context.outsiders, services: SystemService.stack, with: [.dependents])
     var job = JoinClusterJob(
       contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
-      former: try ServiceStatesBeforeJob(stopping: states, context))
+      former: ServiceStatesBeforeJob(stopping: states))
     let key = try job.files(context).key
     var objections: [Objection] = []
     var notes: [String] = []
     for (participant, state) in states {
       guard let machine = context[participant] else { continue }
       let name = participant.name
-      let report = state.report
       objections +=
         NewcomerPreflight(
           machine, name: name, addresses: participant.addresses,
           key: cluster.keyPath.map { KeyFileReport($0, bytes: key ?? []) },
           forced: context.runner.options.forced, service: state[.corosync], cluster: cluster
         ).findings
-      if report.runs(cluster) { continue }
-      if report.isRunning {
-        notes.append("\(escaped(name)) runs \(report.clusterText), which will be stopped first")
+      if state.runs(cluster) { continue }
+      if state.isRunning {
+        notes.append("\(escaped(name)) runs \(state.clusterText), which will be stopped first")
       }
-      if report.pacemaker != nil { notes.append(PacemakerFacts.announcement(for: name)) }
+      if state.pacemaker != nil { notes.append(PacemakerFacts.announcement(for: name)) }
     }
     guard objections.isEmpty else { throw StepFailure(objections) }
     let names = context.outsiders.map { escaped($0.name) }

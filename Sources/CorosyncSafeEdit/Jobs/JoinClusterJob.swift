@@ -87,10 +87,10 @@ struct JoinClusterJob: Job {
   ) -> [Participant] {
     // If a machine has the same key with another file, the key belongs to a cluster that was
     // changed since.
-    func same(_ state: JobMachineState) -> Bool { state.report.bytes == file.document.bytes }
-    let used = states.map(\.state).filter { !same($0) }.map(\.report.keyFile?.checksum)
+    func same(_ state: MachineState) -> Bool { state.bytes == file.document.bytes }
+    let used = states.map(\.state).filter { !same($0) }.map(\.keyFile?.checksum)
     return states.filter { _, state in
-      guard same(state), let key = state.report.keyFile, key.checksum != nil else { return false }
+      guard same(state), let key = state.keyFile, key.checksum != nil else { return false }
       return key.permissions & 0o077 == 0 && !used.contains(key.checksum)
     }.map(\.machine)
   }
@@ -102,11 +102,10 @@ struct JoinClusterJob: Job {
     let (file, key) = try files(context)
     let checksum = key.map { Checksum($0).text }
     return try context.states(of: context.outsiders, services: services).map { machine, state in
-      let report = state.report
-      let hasKey = checksum == nil || checksum == report.keyFile?.checksum
-      let hasFiles = hasKey && report.bytes == file.document.bytes
+      let hasKey = checksum == nil || checksum == state.keyFile?.checksum
+      let hasFiles = hasKey && state.bytes == file.document.bytes
       return Newcomer(
-        machine: machine, state: state, hasFiles: hasFiles, runsFiles: hasFiles && report.runs(file)
+        machine: machine, state: state, hasFiles: hasFiles, runsFiles: hasFiles && state.runs(file)
       )
     }
   }
@@ -115,7 +114,7 @@ struct JoinClusterJob: Job {
 /// A machine that joins a cluster.
 private struct Newcomer {
   let machine: Participant
-  let state: JobMachineState
+  let state: MachineState
 
   /// True if it has the cluster's file and key, and if its corosync also runs them.
   let hasFiles: Bool
@@ -130,8 +129,8 @@ private struct StopServicesOnNewcomers: JobStep {
   private func running(_ context: JobContext) throws(StepFailure) -> [Newcomer] {
     try job.newcomers(context, services: SystemService.stack).filter { newcomer in
       !newcomer.runsFiles
-        && (newcomer.state.report.isRunning
-          || newcomer.state.services.values.contains(where: \.isRunning))
+        && (newcomer.state.isRunning
+          || newcomer.state.services.required.values.contains(where: \.isRunning))
     }
   }
 
@@ -140,10 +139,8 @@ private struct StopServicesOnNewcomers: JobStep {
   func run(_ context: JobContext) throws(StepFailure) {
     let running = try running(context)
     for newcomer in running where !newcomer.state.hasReplacedFiles {
-      let report = newcomer.state.report
-      let name = newcomer.machine.name
-      guard report.cluster?.members.count ?? 0 > 1 else { continue }
-      throw StepFailure("it runs \(report.clusterText)", on: name)
+      guard newcomer.state.cluster?.members.count ?? 0 > 1 else { continue }
+      throw StepFailure("it runs \(newcomer.state.clusterText)", on: newcomer.machine.name)
     }
     for service in SystemService.stack {
       let machines = running.filter { $0.state[service].isRunning || service == .corosync }
@@ -155,7 +152,9 @@ private struct StopServicesOnNewcomers: JobStep {
     // A machine that still has the cluster's files must not start with them.
     let answers = context.look(at: context.outsiders)
     let restored = zip(context.outsiders, answers)
-      .filter { (try? $1.get())?.hasReplacedFiles == false }.map(\.0)
+      .compactMap { machine, answer in
+        (try? answer.get())?.hasReplacedFiles == false ? machine : nil
+      }
     let starts = SystemService.stack.reversed().flatMap { service in
       context.answers(
         of: job.former.machines(restored, where: service, \.isRunning),

@@ -76,16 +76,16 @@ extension LeaveClusterJob {
     let leaving = live.nodes(in: Set(ids)).map { Participant($0, isMember: false) }
     let staying = live.nodes(in: state.joinedIDs.subtracting(ids))
     try context.reach(staying.map { Participant($0, isMember: true) } + leaving)
-    let states = try context.states(of: leaving, services: SystemService.stack)
+    let states = try context.states(of: leaving, services: SystemService.stack, with: [.dependents])
     for (machine, seen) in states
-    where seen.report.cluster?.node != machine.id || !seen.report.runs(live) {
+    where seen.cluster?.node != machine.id || !seen.runs(live) {
       throw StepFailure("the machine that answers as \(escaped(machine.name)) is not that member")
     }
     let preflight = try LeavePreflight(context)
     try preflight.checkWorkloads(live)
     let job = LeaveClusterJob(
       names: leaving.map(\.name), contents: [live.document, wanted].map { Data($0.bytes) },
-      former: try ServiceStatesBeforeJob(stopping: states, context),
+      former: ServiceStatesBeforeJob(stopping: states),
       putsFilesAside: puttingFilesAside,
       hasPacemaker: preflight.hasPacemaker)
     let stop =
@@ -136,8 +136,8 @@ private struct StopAndDisableServices: JobStep {
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.states(of: context.outsiders, services: SystemService.stack).allSatisfy {
-      !$0.state.report.isRunning
-        && !$0.state.services.values.contains { $0.isRunning || $0.isEnabled }
+      !$0.state.isRunning
+        && !$0.state.services.required.values.contains { $0.isRunning || $0.isEnabled }
     }
   }
 
@@ -167,7 +167,7 @@ private struct StopAndDisableServices: JobStep {
       if !failures.isEmpty, states.contains(where: { $0.state[.pacemaker].isRunning }) {
         throw StepFailure(failures)
       }
-      return states.filter { $0.state.report.pacemaker?.isRunning == true }
+      return states.filter { $0.state.pacemaker?.isRunning == true }
         .map { Objection(node: $0.machine.name, message: "its Pacemaker has not ended") }
     }
   }
@@ -177,7 +177,7 @@ private struct StopAndDisableServices: JobStep {
     // If the node was removed and added again, its file has an older config_version.
     let file = try context.cluster().live.document.bytes
     let outdated = try context.states(of: leaving).filter {
-      !$0.state.report.isRunning && $0.state.report.bytes != file
+      !$0.state.isRunning && $0.state.bytes != file
     }
     try context.perform(.putFile(file, by: context.runner.command), on: outdated.map(\.machine))
     for service in SystemService.stack.reversed() {

@@ -135,7 +135,7 @@ package struct NewcomerPreflight {
   }
 }
 
-extension JoinReadinessReport {
+extension MachineState {
   /// True if corosync runs a cluster that no other machine can join.
   fileprivate var isAloneInCluster: Bool {
     cluster?.members.count == 1 && (runsExample || configuration?.nodes.count == 1)

@@ -65,13 +65,13 @@ struct NodeAbsentAtKeyRenewal {
         guard (try? machine.answer(to: .machine(task))) != nil else { break }
       }
     }
-    guard case .machine(let state)? = try? machine?.answer(to: .machine(.look())) else {
+    guard let state = try? machine?.state() else {
       return Objection(
         node: node.label, message: "it can't join without the new key",
         advice: "when ssh reaches that node, this says what to type: "
           + "\(here: "corosync-edit doctor \(node.label)")")
     }
-    let check = JoinFailureReasons(state.report, besides: runner.machine.report(), in: live)
+    let check = JoinFailureReasons(state, besides: runner.machine.report(), in: live)
     return Objection(
       node: node.label, message: "it is away: \(check.problems.joined(separator: "; "))",
       advice: check.commands.isEmpty ? "" : "run there: \(ShellCommand(inOrder: check.commands))")

@@ -189,7 +189,7 @@ private struct WriteTemporaryKey: JobStep {
   func undo(_ context: JobContext) throws(StepFailure) {
     // A member of Proxmox VE that is cut off does not see that the shared file names the new key.
     let states = context.mayHaveChangedFile ? try context.states(of: context.members) : []
-    for (machine, state) in states where state.report.configuration?.namesNewKeyFile == true {
+    for (machine, state) in states where state.configuration?.namesNewKeyFile == true {
       throw StepFailure("its file still names the new key", on: machine.name)
     }
     try RemoveTemporaryKey(job: job).run(context)
@@ -225,7 +225,7 @@ private struct ReplaceOldKey: JobStep {
     let states = try context.states(of: context.members, keys: [job.path])
     // A member that may still go back to the old key must keep it.
     for (machine, state) in states
-    where state.hasOpenChange || state.report.configuration?.keyPath != job.path {
+    where state.mayHaveOpenChange || state.configuration?.keyPath != job.path {
       throw StepFailure("it does not use the new key", on: machine.name)
     }
     let holder = states.first { !$0.state.keys.isEmpty }

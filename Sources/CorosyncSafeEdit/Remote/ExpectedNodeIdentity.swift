@@ -42,7 +42,7 @@ struct ExpectedNodeIdentity: Sendable {
   }
 
   /// Returns the reason why a machine is not the node, as one clause; nil if it is the node.
-  func mismatch(with report: JoinReadinessReport) -> String? {
+  func mismatch(with report: MachineState) -> String? {
     if isMember, report.cluster == nil {
       return "the machine that answers runs no corosync, so it is not this member"
     }

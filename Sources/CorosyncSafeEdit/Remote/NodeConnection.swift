@@ -26,7 +26,7 @@ final class NodeConnection: Sendable {
   private let greeting: BackgroundResult<Result<AgentGreeting?, JSONLineChannel.ConnectionLost>>
 
   /// The report that the machine sent; nil if it was asked as a node.
-  var machine: JoinReadinessReport? {
+  var machine: MachineState? {
     if case .success(.machine(let report)) = greeting.value { report } else { nil }
   }
 
@@ -146,7 +146,7 @@ extension NodeConnection {
   /// The first message of the program on a machine.
   enum AgentGreeting: Sendable {
     case node(NodeGreeting)
-    case machine(JoinReadinessReport)
+    case machine(MachineState)
     case state
 
     /// Returns the greeting in a line; nil if the line has none for this role.
@@ -154,7 +154,7 @@ extension NodeConnection {
       switch role {
       case .node: JSONLineChannel.decode(NodeGreeting.self, from: line).map { .node($0) }
       case .machine:
-        JSONLineChannel.decode(JoinReadinessReport.self, from: line).map { .machine($0) }
+        JSONLineChannel.decode(MachineState.self, from: line).map { .machine($0) }
       case .state: JSONLineChannel.decode(StateAgentGreeting.self, from: line).map { _ in .state }
       }
     }

@@ -8,7 +8,7 @@ struct ProxmoxCopyReader: Sendable {
   var copies: @Sendable (FilePath, [Node], NodeReach) -> [Result<[UInt8]?, UnreachableNode>]
 
   /// Returns the reports of the nodes' machines, in their order; nil to ask for no reports.
-  var reports: (@Sendable ([Node], NodeReach) -> [Result<JoinReadinessReport, UnreachableNode>])?
+  var reports: (@Sendable ([Node], NodeReach) -> [Result<MachineState, UnreachableNode>])?
 
   /// Reads over ssh, which root can use between all nodes of Proxmox VE.
   static let ssh = ProxmoxCopyReader(copies: copiesOverSSH) { nodes, reach in

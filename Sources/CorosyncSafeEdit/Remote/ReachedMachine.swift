@@ -5,8 +5,8 @@ import SystemPackage
 /// A machine that carries out requests, whatever cluster it is in: this one or one that ssh has
 /// reached.
 package struct ReachedMachine: Sendable {
-  /// The report that the machine sent when the connection began.
-  package let report: JoinReadinessReport
+  /// The basic facts that the machine sent when the connection began.
+  package let report: MachineState
 
   fileprivate let connection: NodeConnection
 
@@ -23,15 +23,6 @@ package struct ReachedMachine: Sendable {
     connection.target?.line(report.line(command)) ?? report.line(command)
   }
 
-  /// Sends a request that returns JSON, and decodes the answer.
-  func value<Value: Decodable>(_ type: Value.Type, of task: MachineTask) throws(Objection) -> Value
-  {
-    guard case .output(let data) = try answer(to: .machine(task)),
-      let value = try? JSONDecoder().decode(type, from: data)
-    else { throw Objection(node: label, message: NodeAnswer.makesNoSense) }
-    return value
-  }
-
   /// Sends a request, and returns the answer; throws if it is refused.
   func answer(to task: NodeTask) throws(Objection) -> NodeAnswer {
     try [self].answers(to: task)[0].get()
@@ -44,6 +35,28 @@ extension [ReachedMachine] {
     map(\.connection).ask(task, within: task.limit).map { node, answer in
       answer.refusal.map { .failure(Objection(node: node.label, message: printable($0))) }
         ?? .success(answer)
+    }
+  }
+
+  /// Sends a request that returns JSON to all machines, and decodes the answers.
+  func values<Value: Decodable>(
+    _ type: Value.Type, of task: MachineTask, in run: JobRecord.Run?
+  ) -> [Result<Value, Objection>] {
+    decodedAnswers(to: task, in: run) { answer -> Value? in
+      guard case .output(let data) = answer else { return nil }
+      return try? JSONDecoder().decode(type, from: data)
+    }
+  }
+
+  /// Sends a request to all machines; an answer for which `decode` returns nil is a failure.
+  func decodedAnswers<Value>(
+    to task: MachineTask, in run: JobRecord.Run?, _ decode: (NodeAnswer) -> Value?
+  ) -> [Result<Value, Objection>] {
+    zip(self, answers(to: .machine(task, of: run))).map { machine, result in
+      result.flatMap { answer in
+        if let value = decode(answer) { return .success(value) }
+        return .failure(Objection(node: machine.label, message: NodeAnswer.makesNoSense))
+      }
     }
   }
 }
@@ -81,8 +94,7 @@ extension NodeReach {
   /// Returns the reports of machines, whatever cluster they are in.
   ///
   /// The user is not asked for passwords.
-  func reports(of destinations: [MachineToReach]) -> [Result<JoinReadinessReport, UnreachableNode>]
-  {
+  func reports(of destinations: [MachineToReach]) -> [Result<MachineState, UnreachableNode>] {
     machinesWithoutPassword(at: destinations).map { $0.map(\.report) }
   }
 

@@ -49,7 +49,7 @@ struct OutcomeText {
   ///
   /// `answers` are the reports of their machines, in the same order.
   func advice(
-    for awayNodes: [Node], _ answers: [Result<JoinReadinessReport, UnreachableNode>]
+    for awayNodes: [Node], _ answers: [Result<MachineState, UnreachableNode>]
   ) -> [String] {
     let candidate = outcome.edit.candidate
     guard let own = candidate.node(outcome.state?.localNode) else { return [] }

@@ -47,18 +47,18 @@ extension SimulatedProgram: JobMachineEnvironment {
     try live(command: command, needsCluster: true)
   }
 
-  func report() -> JoinReadinessReport {
+  func report() -> MachineState {
     let state = try? self.state(within: .seconds(10))
     return world.state.withLock { world in
       let own = world.nodes[node]
       let path = world.load(own.content)?.keyPath ?? Node.key
       let cluster = state.map { state in
-        JoinReadinessReport.CurrentCluster(
+        MachineState.CurrentCluster(
           name: own.corosync.loaded?.name, node: state.localNode.rawValue,
           version: state.loadedVersion, members: state.joined.map(\.id.rawValue),
           isQuorate: state.quorum?.isQuorate)
       }
-      return JoinReadinessReport(
+      return MachineState(
         hostName: identity.host, addresses: addresses.map(\.description), unplugged: [],
         path: Node.file.string, file: own.files.bytes(at: Node.file).map { Data($0) },
         keyFile: own.files.bytes(at: path).map { KeyFileReport(path.string, bytes: $0) },

@@ -116,16 +116,13 @@ struct MovedNetworkRepair: UsesEditContext {
   ) throws(SafeEditError) -> [[SystemService]] {
     var objections: [Objection] = []
     var services: [[SystemService]] = []
-    let look = NodeTask.machine(.look(services: Self.dependents))
-    for (node, answer) in zip(nodes, nodes.map(\.machine).answers(to: look)) {
-      guard case .machine(let state) = try rethrowing(answer.get(), as: { .objected([$0]) }) else {
-        throw .nodeRefused(node.node.label, reason: NodeAnswer.makesNoSense)
-      }
-      let units = try rethrowing(
-        node.machine.value(DependentUnits.self, of: .readDependents), as: { .objected([$0]) })
+    let parts = MachineState.Request(services: Self.dependents, extras: [.dependents])
+    for (node, answer) in zip(nodes, nodes.map(\.machine).states(parts)) {
+      let state = try rethrowing(answer.get(), as: { SafeEditError.objected([$0]) })
+      let units = try rethrowing(state.dependents.get(), as: { SafeEditError.objected([$0]) })
       services.append(
         Self.dependents.filter { service in
-          guard let own = state.services[service.name] else { return false }
+          let own = state[service]
           let isNeeded = service != .device || edit.candidate.quorum.device != nil
           // Without corosync they could not start, or an interrupted repair has stopped them.
           return own.isRunning || own.isEnabled && isNeeded
@@ -140,13 +137,13 @@ struct MovedNetworkRepair: UsesEditContext {
   }
 
   /// Returns the objections to stopping a node that has quorum alone, and so may run workloads.
-  private func objectionsOfWorkloads(on node: ReaddressedNode, _ state: JobMachineState)
+  private func objectionsOfWorkloads(on node: ReaddressedNode, _ state: MachineState)
     -> [Objection]
   {
-    guard state.report.isRunning, state.report.cluster?.isQuorate != false else { return [] }
+    guard state.isRunning, state.cluster?.isQuorate != false else { return [] }
     let workloads: Workloads
-    do {
-      workloads = try node.machine.value(Workloads.self, of: .readWorkloads)
+    do throws(Objection) {
+      workloads = try node.machine.state(.init(extras: [.workloads])).workloads.get()
     } catch {
       workloads = Workloads(readFailures: [error.message])
     }
@@ -155,15 +152,15 @@ struct MovedNetworkRepair: UsesEditContext {
   }
 
   private func objection(
-    of node: ReaddressedNode, _ state: JobMachineState, among nodes: [ReaddressedNode],
+    of node: ReaddressedNode, _ state: MachineState, among nodes: [ReaddressedNode],
     to edit: PreparedEdit
   ) -> Objection? {
-    if let cluster = state.report.cluster, cluster.isQuorate == true, cluster.members.count > 1 {
+    if let cluster = state.cluster, cluster.isQuorate == true, cluster.members.count > 1 {
       return Objection(
         message: "it has quorum with other nodes, so its corosync must not be restarted",
         advice: "bring the other nodes back: \(here: "corosync-edit doctor")")
     }
-    if let fault = state.report.diskFault { return Objection(message: escaped(fault)) }
+    if let fault = state.diskFault { return Objection(message: escaped(fault)) }
     let moved = try? node.file.document.applying([readdress(nodes)])
     guard node.file.configVersion ?? 0 > nodes.first?.file.configVersion ?? 0,
       moved.map({ Configuration($0).changes(to: edit.candidate).isEmpty }) != true
@@ -185,7 +182,7 @@ struct MovedNetworkRepair: UsesEditContext {
       machines.answers(to: .machine(task)).failures().map(\.description)
     }
     func machines(with service: SystemService) -> [ReachedMachine] {
-      zip(nodes, services).filter { $1.contains(service) }.map(\.0.machine)
+      zip(nodes, services).compactMap { node, own in own.contains(service) ? node.machine : nil }
     }
     let all = nodes.map(\.machine)
     var failures = Self.dependents.reversed().flatMap {
@@ -216,12 +213,12 @@ struct MovedNetworkRepair: UsesEditContext {
     observer.report(.proving(version: content.configVersion ?? 0))
     var failures: [String] = []
     _ = clock.poll(every: .milliseconds(300), within: options.proofLimit) { () -> Bool? in
-      let answers = nodes.map(\.machine).answers(to: .machine(.look()))
+      let answers = nodes.map(\.machine).states()
       failures = zip(nodes, answers).compactMap { node, answer in
         let label = escaped(node.node.label)
-        guard case .success(.machine(let state)) = answer else { return "\(label) can't be asked" }
-        guard let cluster = state.report.cluster, cluster.version == content.configVersion,
-          state.report.bytes == content.document.bytes
+        guard case .success(let state) = answer else { return "\(label) can't be asked" }
+        guard let cluster = state.cluster, cluster.version == content.configVersion,
+          state.bytes == content.document.bytes
         else { return "\(label) does not run the new file" }
         if cluster.members.count == nodes.count, cluster.isQuorate != false { return nil }
         return "\(label) sees \(cluster.members.count) of \(nodes.count) nodes"

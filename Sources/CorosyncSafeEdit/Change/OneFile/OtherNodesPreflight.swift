@@ -59,7 +59,7 @@ struct OtherNodesPreflight: ReadsLocalNode {
   }
 
   private func objections(
-    in report: JoinReadinessReport, of node: Node, _ edit: PreparedEdit
+    in report: MachineState, of node: Node, _ edit: PreparedEdit
   ) -> [Objection] {
     guard let id = node.id?.value else { return [] }
     let machine = HostFacts.Machine(node: id, addresses: report.ipAddresses)

@@ -10,7 +10,7 @@ enum AddressCheck: MachineCheck {
     let needsRestart = machine.configuration?.totem.transport != .knet
     let causes: [Cause] = node.addresses.compactMap { link, text in
       guard let address = machine.address(text.value), !address.isLoopback,
-        var cause = fault(of: address, on: link, machine.report)
+        var cause = fault(of: address, on: link, machine.state)
       else { return nil }
       if cause.kind == .addressMissing {
         // corosync has not loaded this file, so its addresses are no reason to change the machine.
@@ -24,7 +24,9 @@ enum AddressCheck: MachineCheck {
         cause.needsRestart = needsRestart
         return cause
       }
-      guard let interface = machine.state?.interfaces.first(with: address) else { return cause }
+      guard let interface = machine.diagnostics?.interfaces.first(with: address) else {
+        return cause
+      }
       let name = "\(escaped(interface.name)) with \(address), the address of link \(link),"
       if interface.isUp {
         return Cause(
@@ -39,7 +41,7 @@ enum AddressCheck: MachineCheck {
   }
 
   /// Returns the cause, without a solution, if no working interface has the address of a link.
-  static func fault(of address: IPAddress, on link: LinkNumber, _ machine: JoinReadinessReport)
+  static func fault(of address: IPAddress, on link: LinkNumber, _ machine: MachineState)
     -> Cause?
   {
     let name = "\(address), the address of link \(link)"
@@ -58,12 +60,12 @@ enum AddressCheck: MachineCheck {
   private static func addition(of address: IPAddress, to machine: MachineCheckInput)
     -> [ShellCommand]
   {
-    for other in machine.others.lazy.compactMap({ $0.state?.interfaces }).joined() {
+    for other in machine.others.lazy.compactMap({ $0.diagnostics?.interfaces }).joined() {
       for own in other.addresses {
         guard own.address?.family == address.family, !other.isLoopback, let network = own.network,
           IPNetwork(containing: address, prefixLength: own.prefixLength) == network
         else { continue }
-        let candidates = machine.state?.interfaces.filter { !$0.isLoopback } ?? []
+        let candidates = machine.diagnostics?.interfaces.filter { !$0.isLoopback } ?? []
         guard
           let interface = candidates.first(where: { $0.name == other.name })
             ?? (candidates.count == 1 ? candidates.first : nil)

@@ -8,8 +8,8 @@ enum ClockCheck: MachineCheck {
   private static let tolerance = 10.0
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let own = machine.state else { return .skipped }
-    let differences = machine.others.compactMap(\.state).map { own.clockLead - $0.clockLead }
+    guard let own = machine.diagnostics else { return .skipped }
+    let differences = machine.others.compactMap(\.diagnostics).map { own.clockLead - $0.clockLead }
     // With two clocks it is unknown which one is right, so the checked machine gets the report.
     let wrong = differences.filter { abs($0) > tolerance }
     if differences.isEmpty { return .skipped }
@@ -24,7 +24,7 @@ enum ClockCheck: MachineCheck {
   }
 }
 
-extension DoctorMachineState {
+extension MachineDiagnostics {
   /// The seconds by which the clock is at least ahead of this machine's; negative if behind.
   fileprivate var clockLead: Double {
     guard let asked else { return 0 }

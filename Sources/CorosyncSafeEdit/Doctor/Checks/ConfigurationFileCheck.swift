@@ -6,24 +6,24 @@ enum ConfigurationFileCheck: MachineCheck {
   static let subject = "file"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard machine.report.hasCorosync else { return .skipped }
-    if machine.configuration == nil, machine.report.file != nil {
+    guard machine.state.hasCorosync else { return .skipped }
+    if machine.configuration == nil, machine.state.file != nil {
       return .problem(
         .fileRefused, "\(machine.own) file has \(FileSizeLimit.excess)",
         advice: "replace it with the file of another node")
     }
     guard let file = machine.configuration else {
       // `sync` can only replace a file, so an empty one is made first.
-      let making: ShellCommand = "touch \(machine.report.path)"
+      let making: ShellCommand = "touch \(machine.state.path)"
       let fetching = machine.bringFiles()
       return .problem(
-        .fileMissing, "\(escaped(machine.report.path)) is missing",
+        .fileMissing, "\(escaped(machine.state.path)) is missing",
         commands: fetching.isEmpty ? [] : [making] + fetching,
         advice:
           "if the machine is a node that has lost it: \(making) && corosync-edit sync --from NODE")
     }
     if let cause = difference(file, machine) { return .found([cause]) }
-    if machine.report.runsExample, machine.member == nil {
+    if machine.state.runsExample, machine.member == nil {
       return .problem(
         .exampleRuns, "corosync runs the example of its package, and is in no cluster",
         advice:
@@ -34,12 +34,12 @@ enum ConfigurationFileCheck: MachineCheck {
     let told = KeyFileCheck.rules.union(hasBadNames ? HostNameCheck.rules : [])
     let findings = RuleSet.daemonOnly.check(file, options: RuleOptions(machine: machine.facts))
       .filter { $0.severity == .error && !told.contains($0.rule) }
-    if let fault = machine.state?.accessFault {
+    if let fault = machine.diagnostics?.accessFault {
       return .problem(
         .fileRefused, fault, advice: "correct that file, or move it out of the folder")
     }
     if findings.isEmpty, !hasBadNames, KeyFileCheck.fault(machine) == nil,
-      let refusal = machine.state?.refusal
+      let refusal = machine.diagnostics?.refusal
     {
       let reason = refusal.isEmpty ? "" : ": \(escaped(refusal))"
       return .problem(
@@ -48,16 +48,16 @@ enum ConfigurationFileCheck: MachineCheck {
     }
     if findings.isEmpty {
       let result = notLoaded(file, machine)
-      return machine.state?.isFileUntested == true && !result.hasProblems ? .skipped : result
+      return machine.diagnostics?.isFileUntested == true && !result.hasProblems ? .skipped : result
     }
     let causes: [Cause] = findings.prefix(3).map { finding in
       if finding.rule == "local-node-missing" { return unlistedMachine(file, machine) }
       let line = file.document.position(of: finding.range.lowerBound).line
       let canBeFixed = finding.fixIts.contains(where: \.isSafe)
-      let fix: ShellCommand = "corosync-edit lint --fix \(machine.report.path)"
+      let fix: ShellCommand = "corosync-edit lint --fix \(machine.state.path)"
       return Cause(
         kind: .fileRefused,
-        message: "line \(line) of \(escaped(machine.report.path)): \(finding.message)",
+        message: "line \(line) of \(escaped(machine.state.path)): \(finding.message)",
         commands: canBeFixed ? [fix] : machine.ownEdit)
     }
     return .found(causes)
@@ -68,13 +68,13 @@ enum ConfigurationFileCheck: MachineCheck {
   /// If only one node of the file was not found on another machine, the advice names that one.
   private static func unlistedMachine(_ file: Configuration, _ machine: MachineCheckInput) -> Cause
   {
-    let taken = machine.others.compactMap { $0.report.facts().node(in: file)?.position }
+    let taken = machine.others.compactMap { $0.state.facts().node(in: file)?.position }
     let free = file.nodes.filter { !taken.contains($0.position) }.compactMap { $0.name?.value }
     let name = free.count == 1 && file.nodes.count > 1 ? free[0] : nil
     return Cause(
       kind: .nodeUnknown,
       message:
-        "no node in \(machine.own) file has the name \"\(escaped(machine.report.hostName))\" or an "
+        "no node in \(machine.own) file has the name \"\(escaped(machine.state.hostName))\" or an "
         + "address of the machine",
       commands: name.map { ["hostname \($0)", "hostname >/etc/hostname"] } ?? [],
       advice: "give the machine the name of its node: hostname NAME && hostname >/etc/hostname")
@@ -82,12 +82,12 @@ enum ConfigurationFileCheck: MachineCheck {
 
   /// Returns the difference from the members' file; nil if there is none.
   private static func difference(_ file: Configuration, _ machine: MachineCheckInput) -> Cause? {
-    guard let member = machine.member, let other = member.report.file,
-      other != machine.report.file,
+    guard let member = machine.member, let other = member.state.file,
+      other != machine.state.file,
       !(machine.isWorkingMember && machine.outweighsMember)
     else { return nil }
     let label = escaped(member.label)
-    if machine.report.runsExample {
+    if machine.state.runsExample {
       return Cause(
         kind: .exampleRuns,
         message: "corosync runs the example of its package, not \(label)'s file",
@@ -95,10 +95,10 @@ enum ConfigurationFileCheck: MachineCheck {
     }
     if let cause = removal(machine) { return cause }
     let version = file.configVersion
-    let running = member.report.cluster?.version
+    let running = member.state.cluster?.version
     let isOther = version == running
     // A member that runs the same `config_version` as the others needs only their file, no restart.
-    if machine.isMember, machine.report.cluster?.version == running {
+    if machine.isMember, machine.state.cluster?.version == running {
       return Cause(
         kind: .fileNotLoaded, message: "\(machine.own) file differs from that of \(label)",
         commands: machine.bringFiles(withKey: false))
@@ -121,12 +121,12 @@ enum ConfigurationFileCheck: MachineCheck {
   private static func notLoaded(_ file: Configuration, _ machine: MachineCheckInput)
     -> CausesOrSkipped
   {
-    guard machine.hasOtherVersion, machine.isMember, !machine.report.runsExample else {
+    guard machine.hasOtherVersion, machine.isMember, !machine.state.runsExample else {
       return .sound
     }
     return .problem(
       .versionNotLoaded,
-      "corosync runs config_version \(versionText(machine.report.cluster?.version)), and "
+      "corosync runs config_version \(versionText(machine.state.cluster?.version)), and "
         + "\(machine.own) file has \(versionText(file.configVersion))",
       commands: ["corosync-edit reload"])
   }
@@ -134,13 +134,13 @@ enum ConfigurationFileCheck: MachineCheck {
   /// Returns the cause if the members have removed the node; nil if they still have it.
   private static func removal(_ machine: MachineCheckInput) -> Cause? {
     guard let node = machine.node, let member = machine.member,
-      let file = member.report.configuration, !file.nodes.isEmpty,
-      machine.report.facts().node(in: file) == nil,
+      let file = member.state.configuration, !file.nodes.isEmpty,
+      machine.state.facts().node(in: file) == nil,
       !file.nodes.contains(where: {
         $0.name?.value == node.name?.value || $0.id?.value == node.id?.value
       })
     else { return nil }
-    let name = node.name?.value ?? machine.report.hostName
+    let name = node.name?.value ?? machine.state.hostName
     var options: [String] = []
     for (link, address) in node.addresses {
       let prefix = link.rawValue == 0 ? "" : "\(link)="

@@ -6,20 +6,20 @@ enum DeviceCheck: MachineCheck {
   static let subject = "quorum device"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let device = machine.configuration?.quorum.device, let state = machine.state,
-      let vote = state.daemon?.quorum?.device
+    guard let device = machine.configuration?.quorum.device, let diagnostics = machine.diagnostics,
+      let vote = diagnostics.daemon?.quorum?.device
     else { return .skipped }
     let service = "corosync-qdevice"
-    let isDisabled = state.services?[service]?.file == "disabled"
+    let isDisabled = diagnostics.services?[service]?.file == "disabled"
     if vote == "cast" {
-      guard isDisabled, state.services?["corosync"]?.file == "enabled" else { return .sound }
+      guard isDisabled, diagnostics.services?["corosync"]?.file == "enabled" else { return .sound }
       return .problem(
         .notAtBoot, "\(service) does not start at boot, but corosync does",
         commands: ["systemctl enable \(service)"])
     }
     if vote == "missing" {
       let encryption = device.net.tls?.value.lowercased()
-      if !state.hasDeviceCertificates, !["off", "no", "0"].contains(encryption) {
+      if !diagnostics.hasDeviceCertificates, !["off", "no", "0"].contains(encryption) {
         return .problem(
           .deviceStopped, "corosync-qdevice has no certificates, and the device has no vote",
           commands: ["corosync-edit qdevice setup \(device.net.host?.value ?? "HOST")"])
@@ -27,17 +27,17 @@ enum DeviceCheck: MachineCheck {
       return .problem(
         .deviceStopped, "corosync-qdevice does not run, and the device has no vote",
         commands: [
-          isDisabled ? "systemctl enable --now \(service)" : state.manager.start(service)
+          isDisabled ? "systemctl enable --now \(service)" : diagnostics.manager.start(service)
         ])
     }
     let host = device.net.host?.value ?? ""
-    switch state.deviceHost {
+    switch diagnostics.deviceHost {
     case .refused:
       return .problem(
         .deviceHostAway, "corosync-qnetd does not run on \(redacted(host))",
-        commands: [state.manager.start("corosync-qnetd")], place: host)
+        commands: [diagnostics.manager.start("corosync-qnetd")], place: host)
     case .accepted:
-      let logged = state.lastKnownError(of: service)
+      let logged = diagnostics.lastKnownError(of: service)
       return .problem(
         .deviceSilent,
         "the quorum device gives this node no vote"

@@ -8,7 +8,7 @@ enum HostNameCheck: MachineCheck {
   static let rules: Set<RuleID> = ["address-invalid", "interface-address-invalid"]
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let known = machine.state?.names, let file = machine.configuration else {
+    guard let known = machine.diagnostics?.names, let file = machine.configuration else {
       return .skipped
     }
     let written = file.nodes.flatMap { node in
@@ -17,7 +17,7 @@ enum HostNameCheck: MachineCheck {
     if written.isEmpty { return .skipped }
     let causes: [Cause] = written.compactMap { name, isOwn in
       let quoted = "\"\(redacted(name))\""
-      let elsewhere = machine.others.lazy.compactMap { $0.state?.names?.address(of: name) }
+      let elsewhere = machine.others.lazy.compactMap { $0.diagnostics?.names?.address(of: name) }
         .first { !$0.isLoopback }
       guard let address = known.address(of: name) else {
         return Cause(
@@ -50,17 +50,17 @@ enum HostNameCheck: MachineCheck {
   private static func difference(
     of name: String, _ own: [String], _ machine: MachineCheckInput
   ) -> Cause? {
-    let reports = [machine.report] + machine.others.map(\.report)
+    let states = [machine.state] + machine.others.map(\.state)
     func isInUse(_ address: String) -> Bool {
-      IPAddress(address)?.isLoopback == false && reports.contains { $0.addresses.contains(address) }
+      IPAddress(address)?.isLoopback == false && states.contains { $0.addresses.contains(address) }
     }
     let answers = machine.others.compactMap { other in
-      other.state?.names?[name]?.first.map { (other: other, address: $0) }
+      other.diagnostics?.names?[name]?.first.map { (other: other, address: $0) }
     }.filter { IPAddress($0.address)?.isLoopback == false }
     let differing = answers.filter { !own.contains($0.address) }
-    let byOwner = differing.first { $0.other.report.addresses.contains($0.address) }
+    let byOwner = differing.first { $0.other.state.addresses.contains($0.address) }
     let isOwner =
-      own.contains(where: machine.report.addresses.contains) && own.contains(where: isInUse)
+      own.contains(where: machine.state.addresses.contains) && own.contains(where: isInUse)
     let isOutvoted = !own.contains(where: isInUse) && differing.count * 2 > answers.count
     let isOwnerDisputed = differing.count > 1 && byOwner != nil
     guard !isOwner || isOwnerDisputed,

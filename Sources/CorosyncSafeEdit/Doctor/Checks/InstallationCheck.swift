@@ -5,10 +5,10 @@ enum InstallationCheck: MachineCheck {
   static let subject = "package"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    if machine.report.hasCorosync { return .sound }
+    if machine.state.hasCorosync { return .sound }
     return .problem(
       .corosyncMissing, "corosync is not installed",
-      commands: machine.state?.installer.map { ["\($0) install corosync"] } ?? [],
+      commands: machine.diagnostics?.installer.map { ["\($0) install corosync"] } ?? [],
       advice: "install its package")
   }
 }

@@ -8,21 +8,21 @@ enum KeyFileCheck: MachineCheck {
   static let rules: Set<RuleID> = ["key-file-missing", "key-file-exposed"]
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard machine.report.hasCorosync, machine.usesKey else { return .skipped }
+    guard machine.state.hasCorosync, machine.usesKey else { return .skipped }
     if let fault = fault(machine) { return .found([fault]) }
-    guard let key = machine.report.keyFile, key.permissions & 0o077 != 0 else { return .sound }
+    guard let key = machine.state.keyFile, key.permissions & 0o077 != 0 else { return .sound }
     return .found([
       Cause(
         kind: .keyExposed, message: "others than root can read the key file \(redacted(key.path))",
         // pvecm gives the key file of every new cluster this mode.
-        commands: ["chmod 0400 \(key.path)"], isNote: machine.state?.proxmox != nil)
+        commands: ["chmod 0400 \(key.path)"], isNote: machine.diagnostics?.proxmox != nil)
     ])
   }
 
   /// Returns the reason why the machine can't talk to the members with its key file; nil if it can.
   static func fault(_ machine: MachineCheckInput) -> Cause? {
-    let other = machine.member?.report.keyFile
-    guard let wanted = other ?? machine.report.keyFile, machine.usesKey else { return nil }
+    let other = machine.member?.state.keyFile
+    guard let wanted = other ?? machine.state.keyFile, machine.usesKey else { return nil }
     let path = redacted(wanted.path)
     // A member's daemon already uses the same key as the others, and only its key file is wrong. A
     // renewal gives all nodes the same key file again.
@@ -30,8 +30,8 @@ enum KeyFileCheck: MachineCheck {
     let fetching = place == nil ? machine.bringFiles(withKey: true) : ["corosync-edit key renew"]
     let advice = "copy it from another node, mode 0400; for a new cluster: corosync-keygen"
     let aside: [ShellCommand] = place == nil ? ["mv \(wanted.path) \(wanted.path + ".old")"] : []
-    guard let key = machine.report.keyFile, let checksum = key.checksum else {
-      let fault = machine.report.keyFile?.fault.map { "can't be read: \(escaped($0))" }
+    guard let key = machine.state.keyFile, let checksum = key.checksum else {
+      let fault = machine.state.keyFile?.fault.map { "can't be read: \(escaped($0))" }
       return Cause(
         kind: .keyMissing, message: "the key file \(path) \(fault ?? "is missing")",
         commands: fetching, advice: advice, place: place, needsRestart: true)
@@ -53,6 +53,6 @@ enum KeyFileCheck: MachineCheck {
 extension MachineCheckInput {
   /// True if the cluster encrypts with a key file.
   fileprivate var usesKey: Bool {
-    (member?.report.configuration ?? configuration)?.keyPath != nil
+    (member?.state.configuration ?? configuration)?.keyPath != nil
   }
 }

@@ -5,10 +5,10 @@ enum KeysOfNewerReleaseCheck: MachineCheck {
   static let subject = "release"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let file = machine.configuration, let text = machine.state?.release,
+    guard let file = machine.configuration, let text = machine.diagnostics?.release,
       let own = Release(text)
     else { return .skipped }
-    let newest = machine.others.compactMap { $0.state?.release.flatMap { Release($0) } }.max()
+    let newest = machine.others.compactMap { $0.diagnostics?.release.flatMap { Release($0) } }.max()
     guard let newest, newest > own else { return .sound }
     func unknown(_ release: Release) -> [Diagnostic] {
       RuleSet.standard.only(["key-newer-than-release"])
@@ -19,7 +19,7 @@ enum KeysOfNewerReleaseCheck: MachineCheck {
     guard findings.count > known, let finding = findings.first else { return .sound }
     return .problem(
       .releaseOld, "corosync is older than on other nodes: \(finding.message)",
-      commands: machine.state?.installer.map { ["\($0) install corosync"] } ?? [],
+      commands: machine.diagnostics?.installer.map { ["\($0) install corosync"] } ?? [],
       advice: "install the release that the other nodes have")
   }
 }

@@ -7,15 +7,15 @@ enum LastLogErrorCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     // The log of a running corosync belongs to the history of the cluster.
-    guard let state = machine.state, !machine.report.isRunning else { return .skipped }
-    if let (line, advice) = state.lastKnownError(of: "corosync") {
+    guard let diagnostics = machine.diagnostics, !machine.state.isRunning else { return .skipped }
+    if let (line, advice) = diagnostics.lastKnownError(of: "corosync") {
       let clause = line.hasSuffix(".") ? String(line.dropLast()) : line
       return .problem(
         .corosyncFailed, "corosync has ended, and logged: \(escaped(clause))", advice: advice)
     }
     // systemd knows more about the end of its services.
-    guard state.hasEndedAbruptly,
-      ["success", "", nil].contains(state.services?["corosync"]?.result)
+    guard diagnostics.hasEndedAbruptly,
+      ["success", "", nil].contains(diagnostics.services?["corosync"]?.result)
     else { return .sound }
     return .problem(
       .corosyncCrashed, "corosync has ended without being stopped: it crashed, or was killed")

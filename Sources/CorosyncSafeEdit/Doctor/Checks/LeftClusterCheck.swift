@@ -7,8 +7,8 @@ enum LeftClusterCheck {
   /// Returns the cause if the machine shows signs of a separation; nil if it shows none.
   static func cause(_ machine: MachineCheckInput) -> Cause? {
     guard let sign = sign(machine) else { return nil }
-    let isProxmox = machine.state?.proxmox != nil
-    let listed = machine.member?.report.configuration.flatMap { machine.facts.node(in: $0) }
+    let isProxmox = machine.diagnostics?.proxmox != nil
+    let listed = machine.member?.state.configuration.flatMap { machine.facts.node(in: $0) }
     guard let listed, let member = machine.member else {
       let advice =
         if isProxmox {
@@ -29,16 +29,16 @@ enum LeftClusterCheck {
   private static func sign(_ machine: MachineCheckInput) -> String? {
     let subject = machine.isHere ? "this machine" : "it"
     guard let file = machine.configuration else {
-      if let proxmox = machine.state?.proxmox, proxmox.isMounted, proxmox.isDead != true,
+      if let proxmox = machine.diagnostics?.proxmox, proxmox.isMounted, proxmox.isDead != true,
         proxmox.file == nil
       {
         return "\(subject) is in no cluster: /etc/pve has no corosync.conf"
       }
-      guard machine.state?.hasRemovedFile == true else { return nil }
+      guard machine.diagnostics?.hasRemovedFile == true else { return nil }
       return "\(subject) is in no cluster: corosync.conf was put aside"
     }
     // An empty or damaged file has no nodes, and the example of the package has its own cause.
-    guard let other = machine.member?.report.configuration, !machine.isMember,
+    guard let other = machine.member?.state.configuration, !machine.isMember,
       !file.nodes.isEmpty, !file.isExample, !file.isOfSameCluster(as: other)
     else { return nil }
     return "\(subject) has the file of another cluster"

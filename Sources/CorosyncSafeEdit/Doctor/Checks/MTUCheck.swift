@@ -6,16 +6,16 @@ enum MTUCheck: MachineCheck {
   static let subject = "MTU"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let node = machine.node, let state = machine.state,
-      machine.others.contains(where: { $0.state != nil })
+    guard let node = machine.node, let diagnostics = machine.diagnostics,
+      machine.others.contains(where: { $0.diagnostics != nil })
     else { return .skipped }
     let causes: [Cause] = node.addresses.compactMap { link, text in
       guard let address = machine.address(text.value),
-        let own = state.interfaces.first(with: address),
+        let own = diagnostics.interfaces.first(with: address),
         let network = own.addresses.first(where: { $0.address == address })?.network
       else { return nil }
       let others = machine.others.compactMap { other in
-        other.state?.interfaces.first { $0.addresses.contains { $0.network == network } }?.mtu
+        other.diagnostics?.interfaces.first { $0.addresses.contains { $0.network == network } }?.mtu
       }
       let isSame = others.count { $0 == own.mtu }
       let counts = Dictionary(grouping: others, by: \.self).mapValues(\.count)

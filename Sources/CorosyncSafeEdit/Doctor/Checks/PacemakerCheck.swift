@@ -6,8 +6,8 @@ enum PacemakerCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     if let cause = otherCluster(machine) ?? missingSBD(machine) { return .found([cause]) }
-    if let status = machine.state?.pacemaker { return .found(causes(in: status)) }
-    guard machine.report.cluster != nil, let service = machine.state?.services?["pacemaker"],
+    if let status = machine.state.workloads.value?.pacemaker { return .found(causes(in: status)) }
+    guard machine.state.cluster != nil, let service = machine.diagnostics?.services?["pacemaker"],
       service.load == "loaded", service.file == "enabled" || service.active != "inactive"
     else { return .skipped }
     // Pacemaker was started and has not answered, so nothing is known about it.
@@ -19,14 +19,14 @@ enum PacemakerCheck: MachineCheck {
 
   /// Returns the cause if Pacemaker runs, or could be started, without the other nodes' SBD.
   private static func missingSBD(_ machine: MachineCheckInput) -> Cause? {
-    let others = machine.others.compactMap(\.state?.workloads)
-    guard let own = machine.state?.workloads, own.readObjections.isEmpty,
-      own.pacemaker != nil || machine.state?.services?["pacemaker"]?.load == "loaded",
+    let others = machine.others.compactMap(\.state.workloads.value)
+    guard let own = machine.state.workloads.value, own.readObjections.isEmpty,
+      own.pacemaker != nil || machine.diagnostics?.services?["pacemaker"]?.load == "loaded",
       let objection = own.missingSBD(comparedTo: others)
     else { return nil }
     return Cause(
       kind: .sbdMissing, message: objection.message,
-      advice: "\(Workloads.sbdSetup) && \(machine.report.systemctl(.stop)) && "
+      advice: "\(Workloads.sbdSetup) && \(machine.state.systemctl(.stop)) && "
         + "systemctl start corosync pacemaker")
   }
 
@@ -52,8 +52,8 @@ enum PacemakerCheck: MachineCheck {
   ///
   /// The advice is given only while a member runs Pacemaker, which then has the right one.
   private static func otherCluster(_ machine: MachineCheckInput) -> Cause? {
-    guard let own = machine.report.pacemaker, !own.isRunning, let name = own.clusterName,
-      let other = machine.member?.report.pacemaker, other.isRunning,
+    guard let own = machine.state.pacemaker, !own.isRunning, let name = own.clusterName,
+      let other = machine.member?.state.pacemaker, other.isRunning,
       let otherName = other.clusterName, otherName != name
     else { return nil }
     return Cause(

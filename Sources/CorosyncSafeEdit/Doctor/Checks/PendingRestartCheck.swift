@@ -5,7 +5,7 @@ enum PendingRestartCheck: MachineCheck {
   static let subject = "restart"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let keys = machine.state?.keysForRestart, let file = machine.configuration,
+    guard let keys = machine.diagnostics?.keysForRestart, let file = machine.configuration,
       !machine.hasOtherVersion
     else { return .skipped }
     return .problem(

@@ -5,8 +5,8 @@ enum PortCheck: MachineCheck {
   static let subject = "ports"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let state = machine.state else { return .skipped }
-    let causes: [Cause] = state.portHolders.map { holder in
+    guard let diagnostics = machine.diagnostics else { return .skipped }
+    let causes: [Cause] = diagnostics.portHolders.map { holder in
       let program = holder.program.map { "\"\(escaped($0))\"" } ?? "another program"
       let process = holder.process.map { " (process \($0))" } ?? ""
       return Cause(

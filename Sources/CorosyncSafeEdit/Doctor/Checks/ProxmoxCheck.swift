@@ -5,10 +5,12 @@ enum ProxmoxCheck: MachineCheck {
   static let subject = "/etc/pve"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let state = machine.state, let proxmox = state.proxmox else { return .skipped }
-    let isService = state.manager == .systemd
+    guard let diagnostics = machine.diagnostics, let proxmox = diagnostics.proxmox else {
+      return .skipped
+    }
+    let isService = diagnostics.manager == .systemd
     let start: ShellCommand =
-      isService ? "systemctl start pve-cluster" : state.manager.start("pmxcfs")
+      isService ? "systemctl start pve-cluster" : diagnostics.manager.start("pmxcfs")
     if proxmox.isDead ?? false {
       let restart: ShellCommand =
         if isService {
@@ -29,13 +31,13 @@ enum ProxmoxCheck: MachineCheck {
         commands: [InitSystem.ending(process), start])
     }
     // Without quorum the files in /etc/pve are old, and can't be changed.
-    if state.daemon?.quorum?.isQuorate == false { return .skipped }
+    if diagnostics.daemon?.quorum?.isQuorate == false { return .skipped }
     guard let file = proxmox.file else { return .sound }
     let unreadable = Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
       Cause(kind: .sharedFileUnreadable, message: $0, commands: ["corosync-edit edit"])
     }
     // If corosync does not run, its file is compared with those of the members instead.
-    guard machine.isMember, file != machine.report.file else { return .found(unreadable) }
+    guard machine.isMember, file != machine.state.file else { return .found(unreadable) }
     let outdated = Cause(
       kind: .copyOutdated,
       message: "\(machine.own) /etc/corosync/corosync.conf is not the file in /etc/pve",

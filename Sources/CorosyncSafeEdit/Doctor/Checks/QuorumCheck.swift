@@ -5,12 +5,12 @@ enum QuorumCheck: MachineCheck {
   static let subject = "quorum"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let daemon = machine.state?.daemon else { return .skipped }
+    guard let daemon = machine.diagnostics?.daemon else { return .skipped }
     guard let quorum = daemon.quorum else { return .found([missingProvider(machine)]) }
     if quorum.isQuorate { return .sound }
     // Nodes that answer may have quorum themselves, and can be brought back.
     let reunion = machine.isAnsweredByAbsentNode ? "bring the other nodes back: they answer" : nil
-    let ending = machine.state?.proxmox == nil ? "" : ", and /etc/pve is read-only"
+    let ending = machine.diagnostics?.proxmox == nil ? "" : ", and /etc/pve is read-only"
     if quorum.waitsForAll {
       return .problem(
         .waitsForAll,
@@ -19,8 +19,8 @@ enum QuorumCheck: MachineCheck {
           ?? "start them; if they stay off: corosync-cmapctl -s quorum.cancel_wait_for_all u8 1")
     }
     let working = machine.others.filter { other in
-      other.report.cluster?.isQuorate == true && !other.report.runsExample
-        && other.report.cluster?.name == machine.report.cluster?.name
+      other.state.cluster?.isQuorate == true && !other.state.runsExample
+        && other.state.cluster?.name == machine.state.cluster?.name
     }
     let votes = "\(counted(quorum.votes, "vote")) of \(quorum.expected), and needs \(quorum.needed)"
     if !working.isEmpty {
@@ -52,7 +52,7 @@ enum QuorumCheck: MachineCheck {
       } else {
         "corosync was started without a quorum provider"
       }
-    let setting = machine.report.line("corosync-edit set quorum.provider \(name)")
+    let setting = machine.state.line("corosync-edit set quorum.provider \(name)")
     let preparation = written == name ? "" : "type \"\(setting)\", then "
     return Cause(
       kind: .noQuorumProvider,
@@ -64,12 +64,12 @@ enum QuorumCheck: MachineCheck {
 extension MachineCheckInput {
   /// True if the machine of a node that is not a member has answered, or is heard on a link.
   fileprivate var isAnsweredByAbsentNode: Bool {
-    guard let members = report.cluster?.members else { return false }
+    guard let members = state.cluster?.members else { return false }
     let hasReportOfAbsentNode = others.contains { other in
-      guard let cluster = other.report.cluster else { return true }
+      guard let cluster = other.state.cluster else { return true }
       return !members.contains(cluster.node)
     }
-    let pathsToAbsentNodes = state?.watch?.paths.filter { !members.contains($0.peer) } ?? []
+    let pathsToAbsentNodes = diagnostics?.watch?.paths.filter { !members.contains($0.peer) } ?? []
     return hasReportOfAbsentNode || pathsToAbsentNodes.contains { $0.isHeard || $0.isAnswered }
   }
 }

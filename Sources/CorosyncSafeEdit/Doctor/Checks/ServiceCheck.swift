@@ -5,10 +5,11 @@ enum ServiceCheck: MachineCheck {
   static let subject = "service"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let service = machine.state?.services?["corosync"], service.load != "not-found" else {
+    guard let service = machine.diagnostics?.services?["corosync"], service.load != "not-found"
+    else {
       return .skipped
     }
-    let isRunning = machine.report.isRunning
+    let isRunning = machine.state.isRunning
     if service.load == "masked" || service.file.hasPrefix("masked") {
       return .problem(
         isRunning ? .notAtBoot : .serviceMasked,
@@ -27,7 +28,7 @@ enum ServiceCheck: MachineCheck {
         commands: ["systemctl reset-failed corosync"])
     }
     if !isRunning, let cause = failure(of: service) { return .found([cause]) }
-    if let process = machine.state?.process, ["inactive", "failed"].contains(service.active) {
+    if let process = machine.diagnostics?.process, ["inactive", "failed"].contains(service.active) {
       return .problem(
         .outsideService,
         "corosync runs outside of systemd, as process \(process), so its service and "
@@ -35,7 +36,9 @@ enum ServiceCheck: MachineCheck {
         advice: "when the node may leave the cluster for a moment: "
           + "\(InitSystem.ending(process)) && systemctl start corosync")
     }
-    let othersStart = machine.others.contains { $0.state?.services?["corosync"]?.file == "enabled" }
+    let othersStart = machine.others.contains {
+      $0.diagnostics?.services?["corosync"]?.file == "enabled"
+    }
     guard service.file == "disabled", othersStart else { return .sound }
     return .problem(
       .notAtBoot, "corosync does not start at boot, but it does on other nodes",

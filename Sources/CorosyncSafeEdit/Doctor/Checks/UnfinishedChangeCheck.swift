@@ -7,8 +7,8 @@ enum UnfinishedChangeCheck: MachineCheck {
   static let subject = "changes"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let state = machine.state else { return .skipped }
-    if let failure = state.unreadableRecords {
+    guard let diagnostics = machine.diagnostics else { return .skipped }
+    if let failure = diagnostics.unreadableRecords {
       return .problem(
         .changeUnfinished, printable(failure.message, asOneLine: true),
         advice: failure.advice.isEmpty ? nil : printable(failure.advice, asOneLine: true))
@@ -29,7 +29,7 @@ enum UnfinishedChangeCheck: MachineCheck {
   /// Returns the cause for a job that is unfinished on one of the machines.
   private static func job(_ machine: MachineCheckInput) -> Cause? {
     let jobs = machine.states.compactMap { node, state in
-      state.report.job.map { (node: node, job: $0) }
+      state.job.map { (node: node, job: $0) }
     }
     if let job = jobs.first(where: { $0.job.process != nil })?.job {
       return Cause(
@@ -45,7 +45,7 @@ enum UnfinishedChangeCheck: MachineCheck {
   /// Returns the cause for a series of changes that is unfinished on one of the machines.
   private static func series(_ machine: MachineCheckInput) -> Cause? {
     let all = machine.states.compactMap { node, state in
-      state.openSeries.map { (node: node, series: $0) }
+      state.diagnostics.value?.openSeries.map { (node: node, series: $0) }
     }
     guard
       let (node, series) = all.first(where: \.series.isWorkedOn)
@@ -80,11 +80,9 @@ private struct DiagnosedOpenChange {
 }
 
 extension MachineCheckInput {
-  /// The known states, each with the name of its machine; the name is nil for the examined one.
-  fileprivate var states: [(node: String?, state: DoctorMachineState)] {
-    ([(nil, state)] + others.map { ($0.label, $0.state) }).compactMap { node, state in
-      state.map { (node, $0) }
-    }
+  /// The states, each with the name of its machine; the name is nil for the examined one.
+  fileprivate var states: [(node: String?, state: MachineState)] {
+    [(nil, state)] + others.map { ($0.label, $0.state) }
   }
 
   /// The unfinished changes of the machines whose corosync runs.
@@ -92,10 +90,12 @@ extension MachineCheckInput {
   /// A stopped machine does not count, because it takes the file of the members in any case.
   fileprivate var openChanges: [DiagnosedOpenChange] {
     states.compactMap { node, state in
-      guard state.report.cluster != nil, let change = state.openChange else { return nil }
+      guard state.cluster != nil, let change = state.diagnostics.value?.openChange else {
+        return nil
+      }
       return DiagnosedOpenChange(
         node: node, id: escaped(change.id), isWorkedOn: change.isWorkedOn,
-        diskFault: state.report.diskFault)
+        diskFault: state.diskFault)
     }
   }
 }

@@ -5,8 +5,8 @@ enum WritableFolderCheck: MachineCheck {
   static let subject = "disk"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let state = machine.state else { return .skipped }
-    let causes: [Cause] = state.folderFaults.map { fault in
+    guard let diagnostics = machine.diagnostics else { return .skipped }
+    let causes: [Cause] = diagnostics.folderFaults.map { fault in
       let path = redacted(fault.path)
       return switch fault.kind {
       case .missing:

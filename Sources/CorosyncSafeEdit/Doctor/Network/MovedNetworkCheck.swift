@@ -12,7 +12,7 @@ enum MovedNetworkCheck {
       for link in file.links {
         let isDead = machines.allSatisfy { label, machine in
           let text = file.nodes.first { $0.label == label }?.addresses[link]?.value
-          return text.flatMap { IPAddress($0) }.map(machine.report.ipAddresses.contains) == false
+          return text.flatMap { IPAddress($0) }.map(machine.state.ipAddresses.contains) == false
         }
         let networks = isDead ? newNetworks(for: link, in: file, machines.map(\.input)) : []
         guard let first = networks.first else { continue }
@@ -22,8 +22,8 @@ enum MovedNetworkCheck {
           message:
             "all nodes have other addresses now than the file has for link \(link): they are in "
             + list(networks.map(\.description)),
-          commands: networks.count == 1 ? [here.report.line("\(command) \(first)")] : [],
-          advice: "choose one of these: \(here.report.line("\(command) NETWORK"))")
+          commands: networks.count == 1 ? [here.state.line("\(command) \(first)")] : [],
+          advice: "choose one of these: \(here.state.line("\(command) NETWORK"))")
       }
     }
     return nil
@@ -38,7 +38,7 @@ enum MovedNetworkCheck {
         .compactMap { IPAddress($0.value) }
     }
     let own = machines.map { machine in
-      (machine.state?.interfaces ?? []).filter { !$0.isLoopback }.flatMap(\.addresses)
+      (machine.diagnostics?.interfaces ?? []).filter { !$0.isLoopback }.flatMap(\.addresses)
         .filter { $0.address?.isLinkLocal == false }
     }
     let taken = addresses(in: file) { $0 != link }

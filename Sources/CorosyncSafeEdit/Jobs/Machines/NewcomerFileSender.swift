@@ -9,7 +9,7 @@ package struct NewcomerFileSender {
   private let withKey: Bool
 
   /// The report of the machine before it was given any file, or the reason why it gets none.
-  package var report: Result<JoinReadinessReport, UnreachableNode> { machine.map(\.report) }
+  package var report: Result<MachineState, UnreachableNode> { machine.map(\.report) }
 
   /// Connects to the machine, and checks it before its vote counts.
   ///

@@ -155,8 +155,9 @@ private struct RestartPlanner {
   private func job(
     groups: [[Participant]], file: Configuration, formerFile: Document?, holdsResources: Bool
   ) throws(StepFailure) -> RestartClusterJob {
-    let states = try context.states(of: context.members, services: SystemService.stack)
-    let starts = states.map { ($0.machine.name, $0.state.report.daemonStart ?? "") }
+    let states = try context.states(
+      of: context.members, services: SystemService.stack, with: [.dependents])
+    let starts = states.map { ($0.machine.name, $0.state.daemonStart ?? "") }
     let devices = states.filter { $0.state[.device].isRunning }.map(\.machine)
     let silent = try context.silentDevices(on: devices).map(\.node)
     return RestartClusterJob(
@@ -164,7 +165,7 @@ private struct RestartPlanner {
       replacesFile: file.document.bytes != live.document.bytes,
       formerFile: formerFile.map { Data($0.bytes) },
       starts: Dictionary(starts) { first, _ in first },
-      former: try ServiceStatesBeforeJob(stopping: states, context),
+      former: ServiceStatesBeforeJob(stopping: states),
       wasQuorate: state.quorum?.isQuorate ?? true,
       nodesWithDeviceVote: devices.map(\.name).filter { !silent.contains($0) },
       holdsResources: holdsResources)

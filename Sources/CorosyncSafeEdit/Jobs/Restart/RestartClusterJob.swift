@@ -122,14 +122,14 @@ extension RestartClusterJob {
   }
 
   /// True if the daemon from before the job still runs on a machine.
-  func runsFormerDaemon(_ machine: Participant, _ state: JobMachineState) -> Bool {
-    state.report.daemonStart == starts[machine.name]
+  func runsFormerDaemon(_ machine: Participant, _ state: MachineState) -> Bool {
+    state.daemonStart == starts[machine.name]
   }
 
   /// Returns the members whose file is none that the job has seen or written on its way forward.
   fileprivate func otherFiles(_ context: JobContext) throws(StepFailure) -> [Objection] {
     let known = replacesFile ? [file, formerFile] : [file]
-    return try context.states(of: context.members).filter { !known.contains($0.state.report.file) }
+    return try context.states(of: context.members).filter { !known.contains($0.state.file) }
       .map { Objection(node: $0.machine.name, message: "its file was changed meanwhile") }
   }
 
@@ -169,7 +169,7 @@ extension RestartClusterJob {
   }
 
   /// True if all services of the stack that ran on a machine before the job run now.
-  fileprivate func runsServices(_ machine: Participant, _ state: JobMachineState) -> Bool {
+  fileprivate func runsServices(_ machine: Participant, _ state: MachineState) -> Bool {
     SystemService.stack.allSatisfy {
       state[$0].isRunning || machines([machine], running: $0).isEmpty
     }
@@ -183,7 +183,7 @@ extension RestartClusterJob {
   fileprivate func undo(_ context: JobContext) throws(StepFailure) {
     if replacesFile {
       let states = try context.states(of: context.members)
-      if states.contains(where: { $0.state.report.file == file }) {
+      if states.contains(where: { $0.state.file == file }) {
         try stopForRollback(context.members, giving: formerFile, context)
       }
       return try start(context)
@@ -228,7 +228,7 @@ extension RestartClusterJob {
     let states = try context.states(of: context.members)
     let stopped = states.filter { !runsFormerDaemon($0.machine, $0.state) }.map(\.machine.name)
     guard let names = groups.last(where: { $0.contains(where: stopped.contains) }),
-      states.allSatisfy({ names.contains($0.machine.name) || $0.state.report.cluster != nil }),
+      states.allSatisfy({ names.contains($0.machine.name) || $0.state.cluster != nil }),
       try !problemsOfCorosync(context).isEmpty
     else { return nil }
     return context.members.filter { names.contains($0.name) }
@@ -240,7 +240,7 @@ extension RestartClusterJob {
       return false
     }
     return try context.states(of: context.members).contains {
-      Document($0.state.report.bytes).unversionedBytes == wanted
+      Document($0.state.bytes).unversionedBytes == wanted
     }
   }
 }
@@ -267,8 +267,8 @@ private struct StopAndStartNodes: JobStep {
       of: context.members.filter { names.contains($0.name) }, services: SystemService.stack)
   }
 
-  private func needsStop(_ machine: Participant, _ state: JobMachineState) -> Bool {
-    job.runsFormerDaemon(machine, state) || job.replacesFile && state.report.file != job.file
+  private func needsStop(_ machine: Participant, _ state: MachineState) -> Bool {
+    job.runsFormerDaemon(machine, state) || job.replacesFile && state.file != job.file
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {

@@ -58,10 +58,9 @@ struct RestartPreflight {
   /// Returns an objection for each resource that systemd would stop, maintenance mode or not.
   private func objectionsOfDependentResources() throws(StepFailure) -> [Objection] {
     if pacemaker == nil { return [] }
-    let answers = try context.values(
-      DependentUnits.self, of: .readDependents, on: Array(groups.joined()))
-    return answers.flatMap { machine, units in
-      units.resources.map { unit in
+    let states = try context.states(of: Array(groups.joined()), with: [.dependents])
+    return states.flatMap { machine, state in
+      state.dependents.required.resources.map { unit in
         Objection(
           forcedBy: Workloads.CheckID.resourcesDisrupted,
           "Pacemaker's resource systemd:\(escaped(unit.name)) depends on corosync, and would stop with it",
@@ -100,7 +99,7 @@ struct RestartPreflight {
   /// Returns the reasons why a member would not stop, or would not start with a file and join.
   private func objectionsOfMachines(to file: Configuration) throws(StepFailure) -> [Objection] {
     let states = try context.states(
-      of: context.members, services: [.corosync], keys: [file.keyPath].compactMap(\.self))
+      of: context.members, services: [.corosync], keys: file.keyPath.map { [$0] } ?? [])
     let ownKey = states.first { $0.machine == context.here }?.state.keys
     var objections: [Objection] = []
     for (machine, state) in states {
@@ -108,7 +107,7 @@ struct RestartPreflight {
         objections.append(Objection(node: machine.name, message: message, advice: advice))
       }
       let doctor = "to see what helps: \(here: "corosync-edit doctor \(machine.name)")"
-      if state.report.bytes != live.document.bytes {
+      if state.bytes != live.document.bytes {
         object("it has another file than this node", doctor)
       } else if state.keys != ownKey || file.keyPath != nil && state.keys.isEmpty {
         object("its key file is missing, or is not that of this node", doctor)
@@ -116,7 +115,7 @@ struct RestartPreflight {
       if !state[.corosync].isRunning {
         object("its corosync was not started as a service", "stop it there, and start the service")
       }
-      let own = state.report.addresses.compactMap { IPAddress($0) }
+      let own = state.addresses.compactMap { IPAddress($0) }
       let addresses = file.node(NodeID(rawValue: machine.id))?.addresses.texts ?? []
       for address in addresses.compactMap({ IPAddress($0) }) where !own.contains(address) {
         object("it does not have the address \(address)", "give it to one of its interfaces first")

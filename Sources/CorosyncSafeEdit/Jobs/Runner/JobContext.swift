@@ -4,7 +4,7 @@ import FoundationEssentials
 import SystemPackage
 
 /// A machine of a job, with the state in which it was seen.
-typealias ParticipantState = (machine: Participant, state: JobMachineState)
+typealias ParticipantState = (machine: Participant, state: MachineState)
 
 /// The machines of a job, and the editor of their file, as the steps use them.
 final class JobContext {
@@ -227,8 +227,15 @@ final class JobContext {
   func answers(
     of machines: [Participant], to task: MachineTask
   ) -> [Result<NodeAnswer, Objection>] {
+    results(of: machines) { $0.answers(to: .machine(task, of: run)) }
+  }
+
+  /// Asks those of the machines that can be reached; the result of each other one says why not.
+  private func results<Value>(
+    of machines: [Participant], _ ask: ([ReachedMachine]) -> [Result<Value, Objection>]
+  ) -> [Result<Value, Objection>] {
     let missing = connect(machines)
-    var answers = machines.compactMap { self[$0] }.answers(to: .machine(task, of: run))[...]
+    var answers = ask(machines.compactMap { self[$0] })[...]
     return machines.map { machine in
       missing.first { $0.label == machine.name }.map { .failure(Objection(unreachable: $0)) }
         ?? answers.removeFirst()
@@ -258,30 +265,27 @@ final class JobContext {
   func values<Value: Decodable>(
     _ type: Value.Type, of task: MachineTask, on machines: [Participant]
   ) throws(StepFailure) -> [(machine: Participant, value: Value)] {
-    try zip(machines, try outputs(of: task, on: machines)).map { machine, bytes in
-      Result { (machine, try JSONDecoder().decode(type, from: Data(bytes))) }
-        .mapError { _ in Objection(node: machine.name, message: NodeAnswer.makesNoSense) }
-    }.all()
+    let values = try results(of: machines) { $0.values(type, of: task, in: run) }.all()
+    return Array(zip(machines, values))
   }
 
   /// Returns the state of each machine, or the reason why it can't be asked.
   func look(
-    at machines: [Participant], services: [SystemService] = [], keys: [String] = []
-  ) -> [Result<JobMachineState, Objection>] {
-    zip(machines, answers(of: machines, to: .look(services: services, keys: keys))).map {
-      machine, answer in
-      answer.flatMap { answer in
-        if case .machine(let state) = answer { return .success(state) }
-        return .failure(Objection(node: machine.name, message: NodeAnswer.makesNoSense))
-      }
-    }
+    at machines: [Participant], for request: MachineState.Request = .init()
+  ) -> [Result<MachineState, Objection>] {
+    results(of: machines) { $0.states(request, in: run) }
   }
 
-  /// Returns machines with their states; throws if one can't be asked.
+  /// Returns machines with their states; throws unless all the named parts are known.
   func states(
-    of machines: [Participant], services: [SystemService] = [], keys: [String] = []
+    of machines: [Participant], services: [SystemService] = [], keys: [String]? = nil,
+    with extras: Set<MachineState.Extra> = []
   ) throws(StepFailure) -> [ParticipantState] {
-    Array(zip(machines, try look(at: machines, services: services, keys: keys).all()))
+    let request = MachineState.Request(services: services, keys: keys, extras: extras)
+    let states = try look(at: machines, for: request).all()
+    let failures = states.compactMap { $0.workloads.failure ?? $0.dependents.failure }
+    guard failures.isEmpty else { throw StepFailure(failures) }
+    return Array(zip(machines, states))
   }
 }
 

@@ -17,7 +17,7 @@ protocol JobMachineEnvironment: MachineEnvironment {
   func live(path: String?, state: FilePath?, command: String) throws(StoreError)
     -> StoreAndDaemon
 
-  func report() -> JoinReadinessReport
+  func report() -> MachineState
   func randomBytes(_ count: Int) -> [UInt8]
 
   func state(of service: SystemService) throws -> SystemService.State
@@ -50,7 +50,7 @@ extension RealMachineEnvironment: JobMachineEnvironment {
     try StoreAndDaemon(path: path, state: state, command: command)
   }
 
-  func report() -> JoinReadinessReport { .here() }
+  func report() -> MachineState { .here() }
 
   func randomBytes(_ count: Int) -> [UInt8] { (0..<count).map { _ in .random(in: 0...255) } }
 

@@ -41,7 +41,7 @@ struct JobRecordsOfMachines {
   /// `isRunner` is true if this program has the lock of this machine.
   func refuseIfRunning(isRunner: Bool = false) throws(StepFailure) {
     for (machine, state) in reached where state.hasRunner {
-      if isRunner, state.report.hostName == context.runner.machine.identity.host { continue }
+      if isRunner, state.hostName == context.runner.machine.identity.host { continue }
       let job = state.record.map { UnfinishedJob($0, isRunning: true).objection }
       throw StepFailure([job ?? Self.otherRunner.on(machine.name)])
     }

@@ -309,9 +309,9 @@ package struct PreparedJob {
       return JobOutcome.Step(title: step.title, isDone: isDone)
     }
     let machines = zip(record.machines, context.look(at: record.machines)).map { machine, answer in
-      let report = try? answer.get().report
+      let state = try? answer.get()
       return JobOutcome.Machine(
-        name: machine.name, isReached: report != nil, configVersion: report?.cluster?.version)
+        name: machine.name, isReached: state != nil, configVersion: state?.cluster?.version)
     }
     let ofChanges = result == .done ? context.changes.last?.warnings ?? [] : []
     let firstReached = machines.first(where: \.isReached).map { context.place($0.name) }

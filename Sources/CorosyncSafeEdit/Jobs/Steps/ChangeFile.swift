@@ -80,7 +80,7 @@ struct ChangeFile: JobStep {
     _ machine: Participant, _ live: Configuration, _ context: JobContext
   ) -> String {
     // A node that has missed a change of the key can't hear the others, so its guard can't follow.
-    let file = try? context.states(of: [machine]).first?.state.report.configuration
+    let file = try? context.states(of: [machine]).first?.state.configuration
     guard let version = file?.configVersion, version < live.configVersion ?? 0,
       let own = context.here, let reached = context[machine]
     else { return "find out why: \(here: "corosync-edit doctor \(machine.name)")" }
@@ -123,10 +123,10 @@ struct ChangeFile: JobStep {
     let (live, _) = try context.cluster()
     return try context.states(of: context.members).compactMap { machine, state in
       let problem =
-        if state.hasOpenChange, !allowsOpenChange {
-          state.journalFault.map { printable($0) } ?? "a change of its file is unfinished"
+        if state.mayHaveOpenChange, !allowsOpenChange {
+          state.hasOpenChange.failure?.message ?? "a change of its file is unfinished"
         } else {
-          state.report.runs(live) ? nil : "it does not run the file of this node"
+          state.runs(live) ? nil : "it does not run the file of this node"
         }
       return problem.map { Objection(node: machine.name, message: $0) }
     }
@@ -151,7 +151,7 @@ struct ConfirmChangeStep: JobStep {
   let title: String
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try !context.states(of: context.members).contains(where: \.state.hasOpenChange)
+    try !context.states(of: context.members).contains(where: \.state.mayHaveOpenChange)
   }
 
   func run(_ context: JobContext) throws(StepFailure) {

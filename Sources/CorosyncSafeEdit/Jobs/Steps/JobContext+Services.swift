@@ -11,7 +11,7 @@ extension JobContext {
       let names = cluster.filter { isMeant($0.id) }.map { escaped($0.name) }
       return names.isEmpty ? nil : list(names)
     }
-    func problem(of state: JoinReadinessReport.CurrentCluster?) -> String? {
+    func problem(of state: MachineState.CurrentCluster?) -> String? {
       guard let state else { return "no corosync runs there" }
       if let absent = names(where: { !state.members.contains($0) }) {
         return "its corosync runs, and does not reach \(absent)"
@@ -22,7 +22,7 @@ extension JobContext {
       return needsQuorum && state.isQuorate == false ? "it has no quorum" : nil
     }
     return try states(of: machines).compactMap { machine, state in
-      problem(of: state.report.cluster).map { Objection(node: machine.name, message: $0) }
+      problem(of: state.cluster).map { Objection(node: machine.name, message: $0) }
     }
   }
 
@@ -43,7 +43,7 @@ extension JobContext {
   func workloads(
     of machines: [Participant]
   ) throws(StepFailure) -> [(machine: Participant, value: Workloads)] {
-    try values(Workloads.self, of: .readWorkloads, on: machines)
+    try states(of: machines, with: [.workloads]).map { ($0.machine, $0.state.workloads.required) }
   }
 
   /// Sends a request that returns JSON to the Pacemaker of the first of these machines.

@@ -8,15 +8,15 @@ struct ServiceStatesBeforeJob: Codable {
   private var dependents: [String: [SystemService]]?
 
   init(_ machines: [ParticipantState]) {
-    states = Dictionary(machines.map { ($0.machine.name, $0.state.services) }) { first, _ in first }
+    states = Dictionary(
+      keepingFirst: machines.map { ($0.machine.name, $0.state.services.required) })
   }
 
   /// Also records the dependent units, for a job that stops corosync on the machines.
-  init(stopping machines: [ParticipantState], _ context: JobContext) throws(StepFailure) {
+  init(stopping machines: [ParticipantState]) {
     self.init(machines)
-    let units = try context.values(
-      DependentUnits.self, of: .readDependents, on: machines.map(\.machine))
-    dependents = Dictionary(keepingFirst: units.map { ($0.machine.name, $0.value.unmanaged) })
+    let units = machines.map { ($0.machine.name, $0.state.dependents.required.unmanaged) }
+    dependents = Dictionary(keepingFirst: units)
   }
 
   /// Returns those of the machines on which a service met a condition.
@@ -54,7 +54,8 @@ struct ServiceStatesBeforeJob: Codable {
     on machine: Participant, _ context: JobContext
   ) -> [SystemService] {
     guard let units = dependents?[machine.name], !units.isEmpty else { return [] }
-    guard case .success(let state)? = context.look(at: [machine], services: units).first else {
+    let answers = context.look(at: [machine], for: .init(services: units))
+    guard case .success(let state)? = answers.first else {
       return units
     }
     return units.filter { !state[$0].isRunning }

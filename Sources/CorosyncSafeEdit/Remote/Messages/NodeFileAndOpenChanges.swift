@@ -1,6 +1,9 @@
 import FoundationEssentials
 
 /// The file of a node, with its record of changes.
+///
+/// This is the snapshot of the change protocol, not a ``MachineState``. It describes the file that
+/// is being changed, and the message has none of the basic facts that every state has.
 struct NodeFileAndOpenChanges: Codable, Hashable, Sendable {
   let file: Data
 

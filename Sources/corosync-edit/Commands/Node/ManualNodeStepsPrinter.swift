@@ -54,7 +54,7 @@ struct ManualNodeStepsPrinter {
   /// true if the machine has got the configuration file, and `getsKey` if it gets the key file with
   /// the change.
   func printAfterAdding(
-    _ node: AddNode, _ machine: JoinReadinessReport?, hasFile: Bool, getsKey: Bool
+    _ node: AddNode, _ machine: MachineState?, hasFile: Bool, getsKey: Bool
   ) {
     let configuration = configuration
     let firewall =
@@ -87,7 +87,7 @@ struct ManualNodeStepsPrinter {
 
   /// The first step on the machine; nil if the machine was asked and already has the right host
   /// name.
-  private func preparation(of node: AddNode, _ machine: JoinReadinessReport?) -> String? {
+  private func preparation(of node: AddNode, _ machine: MachineState?) -> String? {
     let command: ShellCommand = "hostnamectl set-hostname \(node.name)"
     guard let machine else { return "install corosync, and set the host name: \(command)" }
     if isName(node.name, of: machine.hostName) { return nil }
@@ -95,7 +95,7 @@ struct ManualNodeStepsPrinter {
   }
 
   /// True if the machine already had the key file of the cluster.
-  private func hasKey(_ machine: JoinReadinessReport?, at path: String) -> Bool {
+  private func hasKey(_ machine: MachineState?, at path: String) -> Bool {
     let own = KeyFileReport(path)
     return own.checksum != nil && machine?.keyFile?.path == own.path
       && machine?.keyFile?.checksum == own.checksum

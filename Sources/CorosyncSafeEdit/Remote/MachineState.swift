@@ -5,8 +5,11 @@ package import FoundationEssentials
 import Glibc
 import SystemPackage
 
-/// A report of a machine with everything that decides if its corosync starts and joins the others.
-package struct JoinReadinessReport: Codable, Sendable, Hashable {
+/// The state of a machine, as jobs, `doctor` and repairs read it.
+///
+/// The basic facts decide if its corosync starts and joins the others. A machine reports them when
+/// a connection begins, and only they are encoded. The costly parts are ``Fetched`` on request.
+package struct MachineState: Codable, Sendable, Hashable {
   /// The cluster of a running corosync.
   package struct CurrentCluster: Codable, Sendable, Hashable {
     package let name: String?
@@ -24,6 +27,20 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
     /// The members to which a link is not connected; nil means none.
     var halfConnected: [UInt32]?
   }
+
+  /// The machine's part in a job.
+  struct JobFolderState: Sendable, Hashable {
+    /// The record of an unfinished job; nil if there is none.
+    let record: JobRecord?
+
+    /// True if a program on the machine runs a job.
+    let hasRunner: Bool
+
+    /// True if a job has replaced the machine's files, and can restore them.
+    let hasReplacedFiles: Bool
+  }
+
+  // MARK: Basic facts
 
   /// The host name, as `uname -n` prints it.
   package let hostName: String
@@ -73,17 +90,41 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
   /// A text that is another one after every start of corosync; nil if none runs.
   var daemonStart: String?
 
-  /// Returns the current report of this machine.
+  // MARK: Parts that are fetched on request
+
+  var jobFolder: Fetched<JobFolderState> = .notAsked
+
+  /// Whether the journal has an unfinished change of the file.
+  var hasOpenChange: Fetched<Bool> = .notAsked
+
+  /// The states of the requested services, by their names.
+  var services: Fetched<[String: SystemService.State]> = .notAsked
+
+  /// The checksums of those of the requested key files that exist, by their paths.
+  var keyChecksums: Fetched<[String: String]> = .notAsked
+
+  var workloads: Fetched<Workloads> = .notAsked
+  var dependents: Fetched<DependentUnits> = .notAsked
+  var diagnostics: Fetched<MachineDiagnostics> = .notAsked
+
+  private enum CodingKeys: CodingKey {
+    case hostName, addresses, unplugged, path, file, keyFile, hasCorosync, isRunning, cluster
+    case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart
+  }
+}
+
+extension MachineState {
+  /// Returns the basic facts of this machine.
   ///
   /// Pass false for `askingDaemon` if corosync is known to give no answer.
-  package static func here(askingDaemon asksDaemon: Bool = true) -> JoinReadinessReport {
+  package static func here(askingDaemon asksDaemon: Bool = true) -> MachineState {
     let daemon = LocalDaemonProcess.find()
     let path = daemon?.configurationFile ?? LocalDaemonProcess.defaultFile
     let bytes = try? FileReader.read(path)
     let configuration = bytes.flatMap { Self.configuration(in: $0, .newest) }
     let keyPath = configuration?.keyPath
     let jobs = try? JobFolder(in: StateDirectory(ofThisUserAt: nil), clock: SystemClock())
-    return JoinReadinessReport(
+    return MachineState(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterface.addresses().map(\.description),
       unplugged: NetworkInterface.addresses(onlyUnplugged: true).map(\.description), path: path,
@@ -128,7 +169,7 @@ package struct JoinReadinessReport: Codable, Sendable, Hashable {
   }
 }
 
-extension JoinReadinessReport {
+extension MachineState {
   /// The parsed ``addresses``.
   var ipAddresses: [IPAddress] { addresses.compactMap { IPAddress($0) } }
 
@@ -169,7 +210,7 @@ extension Configuration {
   }
 }
 
-extension JoinReadinessReport {
+extension MachineState {
   /// Returns what to type on the machine to run a command as root: see
   /// ``ShellCommandPrefix/line(_:)``.
   package func line(_ command: ShellCommand) -> ShellCommand { shell.line(command) }

@@ -1,0 +1,237 @@
+import CorosyncConf
+import CorosyncReport
+import CorosyncRuntime
+import CorosyncStore
+import FoundationEssentials
+import Glibc
+import SystemPackage
+
+extension MachineDiagnostics {
+  /// Returns the last error of a service for which there is advice; nil if there is none.
+  func lastKnownError(of service: String) -> (line: String, advice: String)? {
+    logged[service]?.reversed().lazy.compactMap { line in
+      DaemonMessage.advice(for: line).map { (line, $0) }
+    }.first
+  }
+
+  /// Returns the state of this machine, after watching its links for some seconds.
+  static func examineThisMachine(_ request: DoctorMachineState.Request) -> MachineState {
+    let process = DaemonProcess.running()?.processID
+    let isStopped = process.flatMap(ProcessStatus.init)?.halt == .signal
+    var machine = MachineState.here(askingDaemon: false)
+    let file = machine.configuration
+    let names = names(in: file, besides: machine.hostName)
+    let own = file.flatMap { machine.facts(names: names).node(in: $0) }
+    let ownID = own?.id?.value
+    let isRunning = process != nil && !isStopped
+    let watch = BackgroundResult(onThread: true) {
+      isRunning ? file.flatMap { Self.watch($0, from: ownID, names ?? [:]) } : nil
+    }
+    let services = SystemdUnitState.all()
+    let proxmox = PmxcfsState.here()
+    let isPmxcfsDead = proxmox?.isDead == true
+    let live = isPmxcfsDead ? nil : try? StoreAndDaemon(path: nil, command: "corosync-edit doctor")
+    var diagnostics = MachineDiagnostics(
+      time: 0, release: Release.installed()?.description, manager: .here,
+      installer: ["apt", "dnf", "zypper"].first { isInstalled($0) }, firewall: .here,
+      services: services, interfaces: NetworkInterface.all(), names: names,
+      accessFault: file.flatMap { file in
+        HostReader.system(beside: machine.path) { nil }.facts(for: file).uidgidFaults.first
+      },
+      process: process, isStopped: isStopped, folderFaults: folderFaults(file),
+      portHolders: file.map { portHolders($0, own, machine, names ?? [:]) } ?? [],
+      hasDeviceCertificates: access(QdeviceStatusReader.certificateFolder, F_OK) == 0,
+      logged: logged(file, services), proxmox: proxmox,
+      openChange: live.flatMap { openChange(in: $0.store) },
+      hasRemovedFile: access("\(machine.path).removed", F_OK) == 0,
+      openSeries: live.flatMap(Self.openSeries),
+      hasEndedAbruptly: process == nil && access("/run/corosync.pid", F_OK) == 0,
+      packetFilter: .here(lookingFor: file?.portsAndAddresses ?? []))
+    diagnostics.unreadableRecords = live.flatMap { unreadableRecords(in: $0.store) }
+    do {
+      // The rules describe most errors better than corosync does.
+      diagnostics.refusal = try file.flatMap {
+        try CorosyncTestModeRun.refusal(of: $0.document.bytes, in: "/run")
+      }
+    } catch {
+      diagnostics.isFileUntested = true
+    }
+    diagnostics.watch = watch.value
+    // corosync is asked last, because the members may have found each other meanwhile.
+    if process != nil, !isStopped {
+      if diagnostics.watch?.isHeldUp != true { machine = .here() }
+      if machine.cluster != nil {
+        diagnostics.readQuorum(file)
+        machine.workloads = .known(.here())
+        diagnostics.keysForRestart = try? live?.editor().pendingRestart()?.keys
+      }
+    }
+    diagnostics.readLogs(
+      since: LocalDateTime(seconds: LocalDateTime.now.seconds - request.logAge), file,
+      live?.store.journal)
+    diagnostics.time = LocalDateTime.now.seconds
+    machine.diagnostics = .known(diagnostics)
+    return machine
+  }
+
+  private static func watch(
+    _ file: Configuration, from node: NodeID?, _ names: [String: [String]]
+  ) -> LinkMeasurement? {
+    #if Runtime
+    let node = node ?? (try? LocalCluster().state(within: LocalDaemonProcess.askLimit))?.localNode
+    let watcher = node.map { LinkWatcher(file, from: $0, resolve: names.address) }
+    return watcher?.watch(hadTrouble: {
+      let log = MachineEventLog.here(
+        since: LocalDateTime(seconds: LocalDateTime.now.seconds - 60), file.logging.settings)
+      return log.events.contains { [.retransmits, .tokenLate, .linkDown].contains($0.kind) }
+    })
+    #else
+    return nil
+    #endif
+  }
+
+  private mutating func readQuorum(_ file: Configuration?) {
+    daemon = try? QuorumOfDaemon.here()
+    guard daemon?.quorum?.device == "withheld", let device = file?.quorum.device else { return }
+    let address = device.net.host.flatMap { (names ?? [:]).address(of: $0.value) }
+    let port = device.net.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
+    deviceHost =
+      address.map { ReachabilityProbe.answers(of: [($0, port)], within: .seconds(1))[0] }
+      ?? ReachabilityProbe.Answer.none
+  }
+
+  /// Reads the events of the logs, and adds the changes and stops that this program has made.
+  private mutating func readLogs(since: LocalDateTime, _ file: Configuration?, _ journal: Journal?)
+  {
+    eventLog = .here(since: since, file?.logging.settings)
+    guard let journal else { return }
+    func event(_ kind: LogEvent.Kind, at time: Int64, by command: String) -> LogEvent {
+      let command = String(command.prefix(120))
+      return LogEvent(
+        time: Double(time), kind: kind, name: file?.secrets.hidden(in: command) ?? command)
+    }
+    let changes = ((try? journal.list().entries) ?? []).map {
+      event(.change, at: $0.id.time.secondsSince1970, by: $0.change.command)
+    }
+    let stops = PlannedStopLog(in: journal.directory).stops.map {
+      event(.plannedStop, at: $0.time, by: $0.command)
+    }
+    eventLog.add((changes + stops).filter { $0.time >= since.seconds })
+  }
+
+  private static func unreadableRecords(in store: ConfigurationStore) -> Objection? {
+    do {
+      _ = try store.openEntries()
+      _ = try store.journal.openSeries(of: store.file.realPath)
+      _ = try JobFolder(in: store.journal.directory, clock: store.clock).record()
+      return nil
+    } catch {
+      return Objection(error)
+    }
+  }
+
+  private static func openChange(in store: ConfigurationStore) -> OpenChange? {
+    guard let entry = try? store.openEntries().first else { return nil }
+    let isHeld = try? store.journal.isHeldByLivingProcess(entry.id)
+    return OpenChange(id: entry.id.description, isWorkedOn: isHeld == true)
+  }
+
+  private static func openSeries(of live: StoreAndDaemon) -> OpenSeries? {
+    guard (try? live.store.journal.openSeries(of: live.store.file.realPath))?.isEmpty == false
+    else { return nil }
+    var options = EditOptions()
+    options.isDryRun = true
+    do {
+      try live.editor(options).refuseDuringSeries()
+      return nil
+    } catch {
+      return switch error {
+      case .unfinishedSeries: OpenSeries(description: error.seriesProgress)
+      case .seriesElsewhere: OpenSeries(description: error.seriesProgress, isOwn: false)
+      case .seriesBusy(let series):
+        OpenSeries(description: "\"\(series.plan.purpose)\" is in progress", isWorkedOn: true)
+      default: nil
+      }
+    }
+  }
+
+  /// Returns the programs that use a port of a link at this node's address on that link.
+  private static func portHolders(
+    _ file: Configuration, _ own: Node?, _ machine: MachineState, _ names: [String: [String]]
+  ) -> [ProgramOnPort] {
+    let usable = machine.ipAddresses.filter { !$0.isLoopback }
+    return file.links.flatMap { link in
+      let address = own?.addresses[link].flatMap { names.address(of: $0.value) }
+      return ProgramOnPort.others(at: [file.port(of: link)], on: address.map { [$0] } ?? usable)
+    }
+  }
+
+  private static func names(in file: Configuration?, besides own: String) -> [String: [String]]? {
+    guard let resolver = Resolver.system else { return nil }
+    let written = file?.nodes.flatMap(\.addresses.texts) ?? []
+    let host = file?.quorum.device?.net.host?.value
+    let names = Set(written + [own] + [host].compactMap(\.self)).filter { IPAddress($0) == nil }
+    return Dictionary(
+      uniqueKeysWithValues: names.prefix(64).map { name in
+        (name, resolver.addresses(of: name).map(\.description))
+      })
+  }
+
+  private static func folderFaults(_ file: Configuration?) -> [FolderFault] {
+    let work = file?.stateDirectory ?? Configuration.usualStateDirectory
+    let log = file.flatMap { DaemonLogReader.file($0.logging.settings) }
+    let folders = [work, log?.removingLastComponent().string, "/run", "/dev/shm"]
+    return folders.compactMap(\.self).compactMap { path in
+      var disk = statvfs()
+      guard statvfs(path, &disk) == 0 else { return FolderFault(path: path, kind: .missing) }
+      if disk.f_flag & UInt(ST_RDONLY) != 0 { return FolderFault(path: path, kind: .readOnly) }
+      return disk.f_bavail == 0 && disk.f_blocks > 0 ? FolderFault(path: path, kind: .full) : nil
+    }
+  }
+
+  private static func logged(
+    _ file: Configuration?, _ services: [String: SystemdUnitState]?
+  ) -> [String: [String]] {
+    var logged = (services ?? [:]).mapValues { $0.loggedErrors() }
+    if let errors = file.flatMap({ DaemonLogReader.errorsSinceStart($0.logging.settings) }) {
+      logged["corosync"] = errors
+    }
+    return logged.mapValues { lines in
+      lines.filter { !$0.isExit }.suffix(100).map { line in
+        let line = String(line.text.prefix(500))
+        return file?.secrets.hidden(in: line) ?? line
+      }
+    }
+  }
+}
+
+extension MachineDiagnostics.QuorumOfDaemon {
+  /// Returns the state that the corosync of this machine reports; nil in a build that can't ask it.
+  fileprivate static func here() throws(RuntimeError) -> Self? {
+    #if Runtime
+    return Self(
+      quorum: try LocalCluster().runningQuorum().map { status in
+        MachineDiagnostics.Quorum(
+          isQuorate: status.isQuorate, votes: status.totalVotes,
+          expected: status.highestExpectedVotes, needed: status.quorum,
+          waitsForAll: status.flags.contains(.waitForAll) && !status.isQuorate
+            && status.totalVotes >= status.quorum,
+          device: ClusterState.DeviceVote(status.flags).rawValue)
+      })
+    #else
+    return nil
+    #endif
+  }
+}
+
+extension [String: [String]] {
+  /// Returns the address for a value of the file, with these addresses of host names.
+  func address(of text: String) -> IPAddress? { IPAddress(self[text]?.first ?? text) }
+}
+
+extension Configuration {
+  /// The ports of the links and the addresses of the nodes, as the rules of a firewall have them.
+  fileprivate var portsAndAddresses: Set<String> {
+    Set(links.map { "\(port(of: $0))" } + nodes.flatMap(\.addresses.texts))
+  }
+}

@@ -1,0 +1,137 @@
+/// The part of a ``MachineState`` that shows the causes of problems; it takes seconds to read.
+struct MachineDiagnostics: Codable, Sendable, Hashable {
+  /// The state of the cluster as the running corosync sees it.
+  struct QuorumOfDaemon: Codable, Sendable, Hashable {
+    /// The quorum; nil if no quorum provider is loaded.
+    let quorum: Quorum?
+  }
+
+  struct Quorum: Codable, Sendable, Hashable {
+    let isQuorate: Bool
+    let votes: UInt32
+    let expected: UInt32
+    let needed: UInt32
+
+    /// True if the cluster has enough votes but no quorum, because `wait_for_all` still waits for
+    /// nodes.
+    let waitsForAll: Bool
+
+    /// The vote of the quorum device for this node; nil if there is no device.
+    let device: String?
+  }
+
+  /// A folder to which corosync can't write.
+  struct FolderFault: Codable, Sendable, Hashable {
+    enum Kind: String, Codable, Sendable { case missing, readOnly, full }
+
+    let path: String
+    let kind: Kind
+  }
+
+  /// A change of the file that is not finished.
+  struct OpenChange: Codable, Sendable, Hashable {
+    let id: String
+
+    /// True if a running program will finish or undo the change.
+    let isWorkedOn: Bool
+  }
+
+  /// A series of changes, such as the move of a link, that is not finished.
+  struct OpenSeries: Codable, Sendable, Hashable {
+    /// The purpose and the progress, as one clause.
+    let description: String
+
+    /// True if a running program on this machine makes the steps.
+    var isWorkedOn = false
+
+    /// True if the series was begun on this machine.
+    var isOwn = true
+  }
+
+  /// The time of the machine's clock, in seconds since 1970.
+  var time: Double
+
+  /// The release of the installed corosync; nil if there is none.
+  var release: String?
+  var manager: InitSystem
+
+  /// The program that installs packages, such as `apt`; nil if none is known.
+  var installer: String?
+
+  /// The active firewall; nil if it is not a known one.
+  var firewall: FirewallTool?
+
+  /// The states of the services by their names; nil if systemd does not run.
+  var services: [String: SystemdUnitState]?
+  var interfaces: [NetworkInterface]
+
+  /// The addresses of the host names in the file, and of the machine's own name; nil if the
+  /// program can't look up names.
+  var names: [String: [String]]?
+
+  /// The reason why `corosync -t` refuses the file; nil if it accepts it.
+  var refusal: String?
+
+  /// The first error in the folder `uidgid.d` beside the file; nil if there is none.
+  var accessFault: String?
+
+  /// The process id of the running corosync; nil if none runs.
+  var process: Int32?
+
+  /// True if a signal has stopped that process, so that it can't answer.
+  var isStopped: Bool
+
+  var folderFaults: [FolderFault]
+  var portHolders: [ProgramOnPort]
+
+  /// The state that corosync reports; nil if it does not run or answer.
+  var daemon: QuorumOfDaemon?
+
+  /// True if corosync-qdevice has certificates on the machine.
+  var hasDeviceCertificates: Bool
+
+  /// The answer of the quorum device's host; nil if the device votes or if there is none.
+  var deviceHost: ReachabilityProbe.Answer?
+
+  /// The errors that programs have logged since their last start, by the names of their services.
+  var logged: [String: [String]]
+  var proxmox: PmxcfsState?
+  var openChange: OpenChange?
+
+  /// True if the machine's file was put aside when its node was removed; nil means false.
+  var hasRemovedFile: Bool?
+
+  /// The series of changes that has begun and has not ended; nil if there is none.
+  var openSeries: OpenSeries?
+
+  /// True if corosync has left its lock file, as it does unless it is stopped in order.
+  var hasEndedAbruptly = false
+
+  /// The links during some seconds; nil if corosync does not run or answer.
+  var watch: LinkMeasurement?
+  var packetFilter = PacketFilterEvidence()
+  var eventLog = MachineEventLog()
+
+  /// True if `corosync -t` could not be run, so that ``refusal`` says nothing; nil means false.
+  var isFileUntested: Bool?
+
+  /// The keys that corosync will use only after a restart; nil if there are none.
+  var keysForRestart: [String]?
+
+  /// The reason why the records of changes and jobs can't be read; nil if they can.
+  var unreadableRecords: Objection?
+
+  /// The times of the request and the answer on the clock of the machine that asked, in seconds
+  /// since 1970; nil for that machine's own state.
+  var asked: ClosedRange<Double>?
+
+  /// The names in the protocol; a property that is missing here is not sent.
+  private enum CodingKeys: String, CodingKey {
+    case daemon = "sight"
+    case time, release, manager, installer, firewall, services, interfaces, names, refusal
+    case accessFault, process, isStopped, folderFaults, portHolders
+    case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
+    case unreadableRecords
+    case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, keysForRestart, isFileUntested
+  }
+}
