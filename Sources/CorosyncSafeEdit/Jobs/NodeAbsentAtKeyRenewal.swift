@@ -30,11 +30,14 @@ struct NodeAbsentAtKeyRenewal {
       }
       let report = machine.report
       let inFile = report.configuration?.totem.crypto.key?.value
-      let hasOtherKey =
-        report.keyFile?.checksum.map { !keys.contains($0) } ?? false
-        || inFile != nil && inFile != live.totem.crypto.key?.value
-      let obstacle =
-        report.isRunning ? "corosync runs there" : hasOtherKey ? "it has another key" : nil
+      let hasOtherKeyFile = report.keyFile?.checksum.map { !keys.contains($0) } ?? false
+      let hasOtherInlineKey = inFile != nil && inFile != live.totem.crypto.key?.value
+      var obstacle: String?
+      if report.isRunning {
+        obstacle = "corosync runs there"
+      } else if hasOtherKeyFile || hasOtherInlineKey {
+        obstacle = "it has another key"
+      }
       return NodeAbsentAtKeyRenewal(node: node, obstacle: obstacle, machine: machine)
     }
   }
@@ -62,13 +65,13 @@ struct NodeAbsentAtKeyRenewal {
         guard (try? machine.answer(to: .machine(task))) != nil else { break }
       }
     }
-    guard case .machine(let state)? = try? machine?.answer(to: .machine(.look())) else {
+    guard let state = try? machine?.state() else {
       return Objection(
         node: node.label, message: "it can't join without the new key",
         advice: "when ssh reaches that node, this says what to type: "
           + "\(here: "corosync-edit doctor \(node.label)")")
     }
-    let check = JoinFailureReasons(state.report, besides: runner.machine.report(), in: live)
+    let check = JoinFailureReasons(state, besides: runner.machine.report(), in: live)
     return Objection(
       node: node.label, message: "it is away: \(check.problems.joined(separator: "; "))",
       advice: check.commands.isEmpty ? "" : "run there: \(ShellCommand(inOrder: check.commands))")

@@ -26,7 +26,7 @@ final class NodeConnection: Sendable {
   private let greeting: BackgroundResult<Result<AgentGreeting?, JSONLineChannel.ConnectionLost>>
 
   /// The report that the machine sent; nil if it was asked as a node.
-  var machine: JoinReadinessReport? {
+  var machine: MachineState? {
     if case .success(.machine(let report)) = greeting.value { report } else { nil }
   }
 
@@ -61,7 +61,9 @@ final class NodeConnection: Sendable {
     _ destination: MachineToReach, _ target: SSHTarget?, by reach: NodeReach,
     command: () -> AgentCommand
   ) throws(Failure) {
-    (label, expected, self.target) = (destination.label, destination.id, target)
+    label = destination.label
+    expected = destination.id
+    self.target = target
     identity = destination.identity
     let process: PipedProcess
     do {
@@ -123,7 +125,10 @@ final class NodeConnection: Sendable {
       let now = clock.uptime()
       state.withLock { $0.notice?.tell(at: now, [label]) }
       guard now < deadline else {
-        state.withLock { ($0.isLost, $0.unanswered) = (true, $0.number) }
+        state.withLock { state in
+          state.isLost = true
+          state.unanswered = state.number
+        }
         return .refused("it does not answer any more")
       }
     }
@@ -141,7 +146,7 @@ extension NodeConnection {
   /// The first message of the program on a machine.
   enum AgentGreeting: Sendable {
     case node(NodeGreeting)
-    case machine(JoinReadinessReport)
+    case machine(MachineState)
     case state
 
     /// Returns the greeting in a line; nil if the line has none for this role.
@@ -149,7 +154,7 @@ extension NodeConnection {
       switch role {
       case .node: JSONLineChannel.decode(NodeGreeting.self, from: line).map { .node($0) }
       case .machine:
-        JSONLineChannel.decode(JoinReadinessReport.self, from: line).map { .machine($0) }
+        JSONLineChannel.decode(MachineState.self, from: line).map { .machine($0) }
       case .state: JSONLineChannel.decode(StateAgentGreeting.self, from: line).map { _ in .state }
       }
     }

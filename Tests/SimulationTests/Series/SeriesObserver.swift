@@ -1,6 +1,7 @@
 import CorosyncConf
-import CorosyncSafeEdit
 import Synchronization
+
+@testable import CorosyncSafeEdit
 
 /// A user who agrees to all steps, and compares the progress of one command with the daemons.
 final class SeriesObserver: EditObserver {

@@ -131,27 +131,33 @@ private struct RestartPlanner {
     let losers = preflight.losers
     let holdsResources = preflight.pacemaker?.isInMaintenance == false
     let names = groups.joined().map { escaped($0.name) }
-    let notes = [
-      preflight.isAll && names.count > 1
-        ? "corosync will be stopped on \(list(names)), and then started on all of them"
-        : "corosync will be restarted on \(list(names))\(names.count > 1 ? ", one after the other" : "")",
-      losers.isEmpty
-        ? nil
-        : "warning: the others have no quorum while \(list(losers.map { escaped($0.label) }, "or")) restarts",
-      holdsResources
-        ? "Pacemaker will be in maintenance mode meanwhile, and its resources keep running" : nil,
-    ]
-    return JobPlan(
-      job: try job(
-        groups: groups, file: file, formerFile: formerFile, holdsResources: holdsResources),
-      notes: notes.compactMap(\.self))
+    var notes =
+      if names.count <= 1 {
+        ["corosync will be restarted on \(list(names))"]
+      } else if preflight.isAll {
+        ["corosync will be stopped on \(list(names)), and then started on all of them"]
+      } else {
+        ["corosync will be restarted on \(list(names)), one after the other"]
+      }
+    if !losers.isEmpty {
+      let anyLoser = list(losers.map { escaped($0.label) }, "or")
+      notes.append("warning: the others have no quorum while \(anyLoser) restarts")
+    }
+    if holdsResources {
+      notes.append(
+        "Pacemaker will be in maintenance mode meanwhile, and its resources keep running")
+    }
+    let job = try job(
+      groups: groups, file: file, formerFile: formerFile, holdsResources: holdsResources)
+    return JobPlan(job: job, notes: notes)
   }
 
   private func job(
     groups: [[Participant]], file: Configuration, formerFile: Document?, holdsResources: Bool
   ) throws(StepFailure) -> RestartClusterJob {
-    let states = try context.states(of: context.members, services: SystemService.stack)
-    let starts = states.map { ($0.machine.name, $0.state.report.daemonStart ?? "") }
+    let states = try context.states(
+      of: context.members, services: SystemService.stack, with: [.dependents])
+    let starts = states.map { ($0.machine.name, $0.state.daemonStart ?? "") }
     let devices = states.filter { $0.state[.device].isRunning }.map(\.machine)
     let silent = try context.silentDevices(on: devices).map(\.node)
     return RestartClusterJob(
@@ -159,7 +165,7 @@ private struct RestartPlanner {
       replacesFile: file.document.bytes != live.document.bytes,
       formerFile: formerFile.map { Data($0.bytes) },
       starts: Dictionary(starts) { first, _ in first },
-      former: try ServiceStatesBeforeJob(stopping: states, context),
+      former: ServiceStatesBeforeJob(stopping: states),
       wasQuorate: state.quorum?.isQuorate ?? true,
       nodesWithDeviceVote: devices.map(\.name).filter { !silent.contains($0) },
       holdsResources: holdsResources)

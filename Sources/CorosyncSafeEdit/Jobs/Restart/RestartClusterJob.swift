@@ -33,7 +33,8 @@ struct RestartClusterJob: Job {
   var stopsMembers: Bool { true }
 
   var steps: [any JobStep] {
-    (holdsResources ? [StartPacemakerMaintenance(job: self)] : []) + lastingSteps
+    guard holdsResources else { return lastingSteps }
+    return [StartPacemakerMaintenance(job: self)] + lastingSteps
   }
 
   var lastingSteps: [any JobStep] {
@@ -55,9 +56,8 @@ struct RestartClusterJob: Job {
     guard let hasFormerFile = try? hasFormerFile(context) else {
       return "all nodes were started again, but their files could not be read afterwards"
     }
-    return hasFormerFile
-      ? "all nodes run again, and the file has the values from before"
-      : "all nodes run again, but not all were restarted"
+    if hasFormerFile { return "all nodes run again, and the file has the values from before" }
+    return "all nodes run again, but not all were restarted"
   }
 
   /// Covers an earlier program that died just before it started the dependent units.
@@ -111,9 +111,8 @@ extension RestartClusterJob {
     let missing = try context.missingMembers(
       on: members, of: members, needsQuorum: wasQuorate,
       needsLinks: !context.isForced(Preflight.Check.links))
-    return missing.isEmpty
-      ? try context.silentDevices(on: members.filter { nodesWithDeviceVote.contains($0.name) })
-      : missing
+    guard missing.isEmpty else { return missing }
+    return try context.silentDevices(on: members.filter { nodesWithDeviceVote.contains($0.name) })
   }
 
   /// Returns the reasons why the cluster is not as whole as before the job.
@@ -123,14 +122,14 @@ extension RestartClusterJob {
   }
 
   /// True if the daemon from before the job still runs on a machine.
-  func runsFormerDaemon(_ machine: Participant, _ state: JobMachineState) -> Bool {
-    state.report.daemonStart == starts[machine.name]
+  func runsFormerDaemon(_ machine: Participant, _ state: MachineState) -> Bool {
+    state.daemonStart == starts[machine.name]
   }
 
   /// Returns the members whose file is none that the job has seen or written on its way forward.
   fileprivate func otherFiles(_ context: JobContext) throws(StepFailure) -> [Objection] {
     let known = replacesFile ? [file, formerFile] : [file]
-    return try context.states(of: context.members).filter { !known.contains($0.state.report.file) }
+    return try context.states(of: context.members).filter { !known.contains($0.state.file) }
       .map { Objection(node: $0.machine.name, message: "its file was changed meanwhile") }
   }
 
@@ -170,7 +169,7 @@ extension RestartClusterJob {
   }
 
   /// True if all services of the stack that ran on a machine before the job run now.
-  fileprivate func runsServices(_ machine: Participant, _ state: JobMachineState) -> Bool {
+  fileprivate func runsServices(_ machine: Participant, _ state: MachineState) -> Bool {
     SystemService.stack.allSatisfy {
       state[$0].isRunning || machines([machine], running: $0).isEmpty
     }
@@ -184,7 +183,7 @@ extension RestartClusterJob {
   fileprivate func undo(_ context: JobContext) throws(StepFailure) {
     if replacesFile {
       let states = try context.states(of: context.members)
-      if states.contains(where: { $0.state.report.file == file }) {
+      if states.contains(where: { $0.state.file == file }) {
         try stopForRollback(context.members, giving: formerFile, context)
       }
       return try start(context)
@@ -212,7 +211,8 @@ extension RestartClusterJob {
   private func bringAll(to file: Data, _ context: JobContext) throws(StepFailure) {
     let editor = try context.editor { options in
       // On Proxmox VE, copies that differ are brought in line through the shared file.
-      (options.unifiesFiles, options.changesOwnCopies) = (true, false)
+      options.unifiesFiles = true
+      options.changesOwnCopies = false
       options.forced.insert("base")
     }
     let request = context.runner.request(.candidate(Array(file), base: nil))
@@ -228,7 +228,7 @@ extension RestartClusterJob {
     let states = try context.states(of: context.members)
     let stopped = states.filter { !runsFormerDaemon($0.machine, $0.state) }.map(\.machine.name)
     guard let names = groups.last(where: { $0.contains(where: stopped.contains) }),
-      states.allSatisfy({ names.contains($0.machine.name) || $0.state.report.cluster != nil }),
+      states.allSatisfy({ names.contains($0.machine.name) || $0.state.cluster != nil }),
       try !problemsOfCorosync(context).isEmpty
     else { return nil }
     return context.members.filter { names.contains($0.name) }
@@ -240,7 +240,7 @@ extension RestartClusterJob {
       return false
     }
     return try context.states(of: context.members).contains {
-      Document($0.state.report.bytes).unversionedBytes == wanted
+      Document($0.state.bytes).unversionedBytes == wanted
     }
   }
 }
@@ -253,9 +253,13 @@ private struct StopAndStartNodes: JobStep {
   let names: [String]
 
   var title: String {
-    names.count == 1
-      ? "restart \(escaped(names[0]))"
-      : "stop all nodes, \(job.replacesFile ? "give them the file, " : "")and start them"
+    if names.count == 1 {
+      "restart \(escaped(names[0]))"
+    } else if job.replacesFile {
+      "stop all nodes, give them the file, and start them"
+    } else {
+      "stop all nodes, and start them"
+    }
   }
 
   private func states(_ context: JobContext) throws(StepFailure) -> [ParticipantState] {
@@ -263,8 +267,8 @@ private struct StopAndStartNodes: JobStep {
       of: context.members.filter { names.contains($0.name) }, services: SystemService.stack)
   }
 
-  private func needsStop(_ machine: Participant, _ state: JobMachineState) -> Bool {
-    job.runsFormerDaemon(machine, state) || job.replacesFile && state.report.file != job.file
+  private func needsStop(_ machine: Participant, _ state: MachineState) -> Bool {
+    job.runsFormerDaemon(machine, state) || job.replacesFile && state.file != job.file
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {

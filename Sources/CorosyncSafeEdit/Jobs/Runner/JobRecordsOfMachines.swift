@@ -12,10 +12,19 @@ struct JobRecordsOfMachines {
 
   /// Asks the machines, which become those of the context.
   init(of machines: [Participant], _ context: JobContext) {
-    (context.machines, self.context) = (machines, context)
+    context.machines = machines
+    self.context = context
     let answers = Array(zip(machines, context.look(at: machines)))
-    reached = answers.compactMap { machine, answer in (try? answer.get()).map { (machine, $0) } }
-    lost = answers.compactMap { machine, answer in [answer].failures().first.map { (machine, $0) } }
+    var reached: [ParticipantState] = []
+    var lost: [(machine: Participant, reason: Objection)] = []
+    for (machine, answer) in answers {
+      switch answer {
+      case .success(let state): reached.append((machine, state))
+      case .failure(let reason): lost.append((machine, reason))
+      }
+    }
+    self.reached = reached
+    self.lost = lost
   }
 
   var records: [JobRecord] { reached.compactMap(\.state.record) }
@@ -32,7 +41,7 @@ struct JobRecordsOfMachines {
   /// `isRunner` is true if this program has the lock of this machine.
   func refuseIfRunning(isRunner: Bool = false) throws(StepFailure) {
     for (machine, state) in reached where state.hasRunner {
-      if isRunner, state.report.hostName == context.runner.machine.identity.host { continue }
+      if isRunner, state.hostName == context.runner.machine.identity.host { continue }
       let job = state.record.map { UnfinishedJob($0, isRunning: true).objection }
       throw StepFailure([job ?? Self.otherRunner.on(machine.name)])
     }

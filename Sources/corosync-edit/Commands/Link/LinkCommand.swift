@@ -73,7 +73,9 @@ struct LinkAddCommand: ChangingCommand {
     let workspace = try TargetFile(files, console)
     let (source, notes) = try addresses.source(workspace, change.nodes)
     let networks = addresses.knownNetworks
-    let (link, settings, keepNames) = (link, settings.settings, addresses.keepNames)
+    let link = link
+    let settings = settings.settings
+    let keepNames = addresses.keepNames
     let addition = LazyEditOperation("add link \(link)") { [ifNeeded] index throws(EditError) in
       try settings.checkPings()
       let addition = try AddLink(
@@ -197,7 +199,8 @@ struct LinkMoveCommand: ChangingCommand {
   func run() throws {
     let workspace = try TargetFile(files, console)
     var runner = ChangeRunner(workspace, change)
-    let (link, keepNames) = (link, addresses.keepNames)
+    let link = link
+    let keepNames = addresses.keepNames
     if let swap { return try runner.run(.operations([Self.exchange(link, swap)]), inSteps: true) }
     let (source, notes) = try addresses.source(workspace, change.nodes)
     let networks = addresses.knownNetworks
@@ -206,7 +209,8 @@ struct LinkMoveCommand: ChangingCommand {
       return try ReaddressLink(link, addresses: new, allowsHostNames: keepNames).knowing(networks)
         .edits(in: index)
     }
-    (runner.beforehand, runner.movedLink) = (notes, (link, source))
+    runner.beforehand = notes
+    runner.movedLink = (link, source)
     try runner.run(.operations([move]), inSteps: true)
   }
 
