@@ -43,10 +43,12 @@ struct RouteTests {
     #expect(try route(of: transport, .restart) == "stop all")
   }
 
-  @Test func aSeriesThatEndsBeforeItsFirstStepLeavesNoRecord() throws {
-    bench.witness.whenAtStep { _ in false }
+  @Test func aSeriesThatFailsBeforeItsFirstStepLeavesNoRecord() throws {
+    bench.witness.whenTold { [witness = bench.witness] event in
+      if case .step = event { witness.interrupt() }
+    }
     #expect(try !bench.editor().apply(Bench.move, allowing: .steps).isSuccess)
-    #expect(try bench.setToken().result == .verified)
+    #expect(try bench.editor().openSeries().isEmpty)
   }
 
   @Test func entriesRecordTheirStepAndOlderOnesAreParsed() throws {

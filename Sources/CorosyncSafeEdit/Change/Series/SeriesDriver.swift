@@ -61,7 +61,7 @@ struct SeriesDriver: UsesEditContext {
   private func runOrPause(_ loop: SeriesStepLoop) -> SeriesOutcome {
     defer { loop.held.release() }
     var outcome = loop.run(from: 0, .onward)
-    if outcome.hasNotBegun {
+    if case .stopped = outcome.ending, outcome.position == 0 {
       let failures = records.close(loop.held)
       outcome.warnings += failures
       outcome.wasDiscarded = failures.isEmpty

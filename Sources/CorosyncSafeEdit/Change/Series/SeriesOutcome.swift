@@ -67,14 +67,6 @@ public struct SeriesOutcome: Sendable {
   /// True if the series ended before it wrote anything, and has left no record to resume.
   package internal(set) var wasDiscarded = false
 
-  /// True if the first step was refused or called off.
-  var hasNotBegun: Bool {
-    switch ending {
-    case .stopped, .paused: position == 0
-    case .completed, .dryRun, .unconfirmed, .dropped, .failed, .overtaken: false
-    }
-  }
-
   /// The path of the file, and the release for which its contents are read.
   let file: (path: String, release: Release)
 
