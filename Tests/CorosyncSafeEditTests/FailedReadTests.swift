@@ -1,4 +1,5 @@
 import CorosyncConf
+import SystemPackage
 import TestSupport
 import Testing
 
@@ -15,5 +16,38 @@ struct FailedReadTests {
     let error = #expect(throws: SafeEditError.self) { try bench.setToken() }
     #expect(error?.reasons.map(\.id) == [UnfinishedJob.objectionID])
     #expect(try bench.text() == before)
+  }
+
+  private func state(in bench: Bench, file: String) -> MachineState {
+    .here(
+      askingDaemon: false, file: bench.folder[file], stateDirectory: FilePath(bench.folder["state"])
+    )
+  }
+
+  @Test func anUnreadableFileIsNotMissing() throws {
+    let bench = try Bench()
+    try bench.folder.makeFolder("directory")
+    #expect(state(in: bench, file: "absent").fileFault == nil)
+    let fault = try #require(state(in: bench, file: "directory").fileFault)
+
+    var machine = DoctorTests.state(3, file: nil)
+    machine.report.fileFault = fault
+    machine.hasRemovedFile = true
+    let uno = MachineCheckInput.OtherMachine(label: "uno", state: DoctorTests.state(1).state)
+    let causes = MachineCheckResults(.init(machine.state, others: [uno], isHere: true)).causes
+    #expect(causes.map(\.kind) == [.fileRefused])
+    #expect(causes.first?.message.hasSuffix("can't be read: Is a directory") == true)
+  }
+
+  @Test func aTruncatedJobRecordIsReportedWithoutAFile() throws {
+    let bench = try Bench()
+    try bench.setToken(4000)
+    #expect(state(in: bench, file: "absent").jobFault == nil)
+    try bench.folder.makeFolder("state/job")
+    _ = try bench.folder.write("state/job/record", #"{"run":{"job":"#)
+
+    var machine = DoctorTests.state(3, file: nil).state
+    machine.jobFault = state(in: bench, file: "absent").jobFault
+    #expect(UnfinishedChangeCheck.check(.init(machine, others: [], isHere: true)).hasProblems)
   }
 }

@@ -137,6 +137,13 @@ package struct MachineAgent {
     try tolerating(.noSuchFileOrDirectory, try files.resolve(path))
   }
 
+  /// Returns the basic facts of the machine; throws if its file exists but can't be read.
+  private func stateWithFile() throws -> MachineState {
+    let state = machine.report()
+    if let fault = state.fileFault { throw NodeRefusal(fault) }
+    return state
+  }
+
   /// Returns true if a change of the file is unfinished; throws if the journal can't be read.
   private func hasOpenChange() throws -> Bool {
     let store: ConfigurationStore
@@ -176,7 +183,7 @@ package struct MachineAgent {
     do {
       try machine.perform(action, service)
     } catch  where service == .corosync && action == .start {
-      try check(machine.report().bytes)
+      try check(stateWithFile().bytes)
       throw error
     }
   }
@@ -195,7 +202,7 @@ package struct MachineAgent {
       directory.appending(name.extension == "part" ? name.stem : name.string).string
     }.filter { TemporaryKeyFilePath(path: $0)?.place == place }
     if paths.isEmpty { return }
-    guard try !hasOpenChange(), machine.report().configuration?.namesNewKeyFile != true else {
+    guard try !hasOpenChange(), try stateWithFile().configuration?.namesNewKeyFile != true else {
       throw NodeRefusal("it may still need the new key file")
     }
     for path in paths { try files.removeWhole(FilePath(path)) }
@@ -302,7 +309,7 @@ extension MachineAgent {
   /// Renames the configuration and its key file, so that corosync can't start; returns the new
   /// paths.
   private func putFilesAside() throws -> [String] {
-    let report = machine.report()
+    let report = try stateWithFile()
     guard !report.isRunning else { throw NodeRefusal("corosync runs there") }
     guard let file = try resolveIfPresent(FilePath(report.path)) else { return [] }
     return try [report.configuration?.keyPath, file.string].compactMap(\.self).compactMap { path in

@@ -77,6 +77,7 @@ extension LeaveClusterJob {
     let staying = live.nodes(in: state.joinedIDs.subtracting(ids))
     try context.reach(staying.map { Participant($0, isMember: true) } + leaving)
     let states = try context.states(of: leaving, services: SystemService.stack, with: [.dependents])
+    try context.refuse(states.compactMap { $0.state.unreadableFile?.on($0.machine.name) })
     for (machine, seen) in states
     where seen.cluster?.node != machine.id || !seen.runs(live) {
       throw StepFailure("the machine that answers as \(escaped(machine.name)) is not that member")

@@ -52,6 +52,10 @@ package struct NewcomerPreflight {
         "use the program of the package or of \"make install\"")
       return
     }
+    if let unreadable = report.unreadableFile {
+      add("disk-unusable", unreadable.message, unreadable.advice)
+      return
+    }
     let isMember = cluster.map { report.runs($0) && report.isNode(name) } ?? false
     let isLeftOver = report.isAlone(withKey: key?.checksum) && report.isNode(name)
     let canStop = isStarted && (report.isAloneInCluster || isLeftOver)

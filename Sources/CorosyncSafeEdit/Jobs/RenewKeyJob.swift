@@ -188,7 +188,7 @@ private struct WriteTemporaryKey: JobStep {
 
   func undo(_ context: JobContext) throws(StepFailure) {
     // A member of Proxmox VE that is cut off does not see that the shared file names the new key.
-    let states = context.mayHaveChangedFile ? try context.states(of: context.members) : []
+    let states = context.mayHaveChangedFile ? try context.statesWithFiles(of: context.members) : []
     for (machine, state) in states where state.configuration?.namesNewKeyFile == true {
       throw StepFailure("its file still names the new key", on: machine.name)
     }

@@ -49,6 +49,7 @@ struct ExpectedNodeIdentity: Sendable {
     if let other = report.cluster?.node, let id, other != id.rawValue {
       return "the machine that answers is nodeid \(other), not \(id)"
     }
+    if let fault = report.fileFault { return "on the machine that answers, \(fault)" }
     guard let file = report.configuration else {
       return "the machine that answers has no corosync.conf"
     }

@@ -54,7 +54,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The path of the file that corosync reads, or would read if it started.
   package let path: String
 
-  /// The content of the file; nil if there is none.
+  /// The content of the file; nil if there is none, or if there is a ``fileFault``.
   package let file: Data?
 
   /// The key file that the configuration names, or else the default one if it exists; nil if there
@@ -75,7 +75,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// True if the program was started with sudo, and so commands for this machine need it too.
   package let needsSudo: Bool
 
-  /// The job that has begun on the machine and has not ended; nil if there is none.
+  /// The unfinished job of the machine; nil if there is none, or if there is a ``jobFault``.
   var job: UnfinishedJob?
 
   /// The state of Pacemaker; nil if it neither runs nor has a configuration.
@@ -89,6 +89,12 @@ package struct MachineState: Codable, Sendable, Hashable {
 
   /// A text that is another one after every start of corosync; nil if none runs.
   var daemonStart: String?
+
+  /// The reason why the file can't be read, as one clause; nil if it was read or does not exist.
+  package var fileFault: String?
+
+  /// The reason why the record of a job can't be read; nil if it was read or does not exist.
+  var jobFault: Objection?
 
   // MARK: Parts that are fetched on request
 
@@ -109,7 +115,7 @@ package struct MachineState: Codable, Sendable, Hashable {
 
   private enum CodingKeys: CodingKey {
     case hostName, addresses, unplugged, path, file, keyFile, hasCorosync, isRunning, cluster
-    case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart
+    case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
   }
 }
 
@@ -117,13 +123,32 @@ extension MachineState {
   /// Returns the basic facts of this machine.
   ///
   /// Pass false for `askingDaemon` if corosync is known to give no answer.
-  package static func here(askingDaemon asksDaemon: Bool = true) -> MachineState {
+  /// `file` and `stateDirectory` replace the usual paths.
+  static func here(
+    askingDaemon asksDaemon: Bool = true, file: String? = nil, stateDirectory: FilePath? = nil
+  ) -> MachineState {
     let daemon = LocalDaemonProcess.find()
-    let path = daemon?.configurationFile ?? LocalDaemonProcess.defaultFile
-    let bytes = try? FileReader.read(path)
+    let path = file ?? daemon?.configurationFile ?? LocalDaemonProcess.defaultFile
+    var bytes: [UInt8]?
+    var fileFault: String?
+    do {
+      bytes = try FileReader.read(path)
+    } catch Errno.noSuchFileOrDirectory {
+      // A new machine has no corosync.conf.
+    } catch {
+      fileFault = "\(path) can't be read: \(error)"
+    }
     let configuration = bytes.flatMap { Self.configuration(in: $0, .newest) }
     let keyPath = configuration?.keyPath
-    let jobs = try? JobFolder(in: StateDirectory(ofThisUserAt: nil), clock: SystemClock())
+    var job: UnfinishedJob?
+    var jobFault: Objection?
+    do {
+      let folder = try JobFolder(
+        in: StateDirectory(ofThisUserAt: stateDirectory), clock: SystemClock())
+      job = try folder.unfinishedJob(besides: configuration)
+    } catch {
+      jobFault = Objection(error)
+    }
     return MachineState(
       hostName: CorosyncStore.hostName(),
       addresses: NetworkInterface.addresses().map(\.description),
@@ -135,10 +160,11 @@ extension MachineState {
       cluster: daemon == nil || !asksDaemon ? nil : runningCluster(),
       diskFault: diskFault(beside: path),
       needsSudo: ShellCommandPrefix.here.needsSudo,
-      job: try? jobs?.unfinishedJob(besides: configuration),
+      job: job,
       pacemaker: .here(), cannotAsk: !LocalDaemonProcess.canBeAsked,
       program: ShellCommandPrefix.here.program,
-      daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID)
+      daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
+      fileFault: fileFault, jobFault: jobFault)
   }
 
   private static func runningCluster() -> CurrentCluster? {
@@ -172,6 +198,13 @@ extension MachineState {
 extension MachineState {
   /// The parsed ``addresses``.
   var ipAddresses: [IPAddress] { addresses.compactMap { IPAddress($0) } }
+
+  /// The objection to any decision that depends on the file; nil unless there is a ``fileFault``.
+  var unreadableFile: Objection? {
+    fileFault.map { fault in
+      Objection(message: escaped(fault), advice: "check the file's type, permissions and disk")
+    }
+  }
 
   /// The bytes of ``file``; empty if there is none.
   package var bytes: [UInt8] { file.map { Array($0) } ?? [] }

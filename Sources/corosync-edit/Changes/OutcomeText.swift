@@ -60,6 +60,9 @@ struct OutcomeText {
         return "\(label) can't be asked, and may have the former file, with which its corosync "
           + "can't join; when it is back, this says what to type: \(doctor)"
       }
+      if let fault = report.fileFault {
+        return "\(label) may have the former file; \(escaped(fault))"
+      }
       if report.bytes == candidate.document.bytes { return nil }
       let names = [candidate, outcome.edit.live].map(\.totem.clusterName?.value)
       if let file = report.configuration, !names.contains(file.totem.clusterName?.value) {

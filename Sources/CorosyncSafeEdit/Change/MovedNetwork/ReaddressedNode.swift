@@ -92,6 +92,7 @@ struct RenumberedNodeFinder {
     _ node: Node, in machine: ReachedMachine, key: String?
   ) throws(Objection) -> ReaddressedNode {
     let report = machine.report
+    if let unreadable = report.unreadableFile { throw unreadable }
     let advice = "give its address: \(command: "--addr \(node.label + "=ADDRESS")")"
     guard let id = node.id?.value, let file = report.configuration, file.node(id) != nil,
       file.totem.clusterName?.value == live.totem.clusterName?.value,

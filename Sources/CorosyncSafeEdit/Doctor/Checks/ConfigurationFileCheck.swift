@@ -7,6 +7,9 @@ enum ConfigurationFileCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard machine.state.hasCorosync else { return .skipped }
+    if let unreadable = machine.state.unreadableFile {
+      return .problem(.fileRefused, unreadable.message, advice: unreadable.advice)
+    }
     if machine.configuration == nil, machine.state.file != nil {
       return .problem(
         .fileRefused, "\(machine.own) file has \(FileSizeLimit.excess)",

@@ -8,6 +8,8 @@ enum KeyFileCheck: MachineCheck {
   static let rules: Set<RuleID> = ["key-file-missing", "key-file-exposed"]
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
+    // Only the file says which key file counts.
+    guard machine.state.fileFault == nil else { return .skipped }
     guard machine.state.hasCorosync, machine.usesKey else { return .skipped }
     if let fault = fault(machine) { return .found([fault]) }
     guard let key = machine.state.keyFile, key.permissions & 0o077 != 0 else { return .sound }

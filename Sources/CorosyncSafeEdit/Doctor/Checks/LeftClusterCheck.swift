@@ -6,7 +6,7 @@ import CorosyncConf
 enum LeftClusterCheck {
   /// Returns the cause if the machine shows signs of a separation; nil if it shows none.
   static func cause(_ machine: MachineCheckInput) -> Cause? {
-    guard let sign = sign(machine) else { return nil }
+    guard machine.state.fileFault == nil, let sign = sign(machine) else { return nil }
     let isProxmox = machine.diagnostics?.proxmox != nil
     let listed = machine.member?.state.configuration.flatMap { machine.facts.node(in: $0) }
     guard let listed, let member = machine.member else {

@@ -37,7 +37,9 @@ enum ProxmoxCheck: MachineCheck {
       Cause(kind: .sharedFileUnreadable, message: $0, commands: ["corosync-edit edit"])
     }
     // If corosync does not run, its file is compared with those of the members instead.
-    guard machine.isMember, file != machine.state.file else { return .found(unreadable) }
+    guard machine.isMember, machine.state.fileFault == nil, file != machine.state.file else {
+      return .found(unreadable)
+    }
     let outdated = Cause(
       kind: .copyOutdated,
       message: "\(machine.own) /etc/corosync/corosync.conf is not the file in /etc/pve",

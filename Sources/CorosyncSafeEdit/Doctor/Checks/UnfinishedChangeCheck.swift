@@ -8,7 +8,7 @@ enum UnfinishedChangeCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard let diagnostics = machine.diagnostics else { return .skipped }
-    if let failure = diagnostics.unreadableRecords {
+    if let failure = diagnostics.unreadableRecords ?? machine.state.jobFault {
       return .problem(
         .changeUnfinished, printable(failure.message, asOneLine: true),
         advice: failure.advice.isEmpty ? nil : printable(failure.advice, asOneLine: true))

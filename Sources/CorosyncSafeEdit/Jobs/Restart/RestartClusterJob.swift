@@ -129,8 +129,10 @@ extension RestartClusterJob {
   /// Returns the members whose file is none that the job has seen or written on its way forward.
   fileprivate func otherFiles(_ context: JobContext) throws(StepFailure) -> [Objection] {
     let known = replacesFile ? [file, formerFile] : [file]
-    return try context.states(of: context.members).filter { !known.contains($0.state.file) }
-      .map { Objection(node: $0.machine.name, message: "its file was changed meanwhile") }
+    return try context.statesWithFiles(of: context.members).filter {
+      !known.contains($0.state.file)
+    }
+    .map { Objection(node: $0.machine.name, message: "its file was changed meanwhile") }
   }
 
   /// Throws if a stop has become dangerous since the job was planned, which may be long ago.
@@ -186,7 +188,10 @@ extension RestartClusterJob {
       if states.contains(where: { $0.state.file == file }) {
         try stopForRollback(context.members, giving: formerFile, context)
       }
-      return try start(context)
+      try start(context)
+      // A file that can't be read may still be the new one.
+      _ = try context.statesWithFiles(of: context.members)
+      return
     }
     do {
       try start(context)
@@ -239,7 +244,7 @@ extension RestartClusterJob {
     guard let wanted = formerFile.map({ Document(Array($0)).unversionedBytes }) else {
       return false
     }
-    return try context.states(of: context.members).contains {
+    return try context.statesWithFiles(of: context.members).contains {
       Document($0.state.bytes).unversionedBytes == wanted
     }
   }

@@ -107,7 +107,9 @@ struct RestartPreflight {
         objections.append(Objection(node: machine.name, message: message, advice: advice))
       }
       let doctor = "to see what helps: \(here: "corosync-edit doctor \(machine.name)")"
-      if state.bytes != live.document.bytes {
+      if let unreadable = state.unreadableFile {
+        object(unreadable.message, unreadable.advice)
+      } else if state.bytes != live.document.bytes {
         object("it has another file than this node", doctor)
       } else if state.keys != ownKey || file.keyPath != nil && state.keys.isEmpty {
         object("its key file is missing, or is not that of this node", doctor)

@@ -287,6 +287,13 @@ final class JobContext {
     guard failures.isEmpty else { throw StepFailure(failures) }
     return Array(zip(machines, states))
   }
+
+  /// Returns machines with their states; also throws if a file exists but can't be read.
+  func statesWithFiles(of machines: [Participant]) throws(StepFailure) -> [ParticipantState] {
+    let states = try states(of: machines)
+    try refuse(states.compactMap { $0.state.unreadableFile?.on($0.machine.name) })
+    return states
+  }
 }
 
 extension Array {

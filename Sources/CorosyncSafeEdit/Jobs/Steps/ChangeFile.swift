@@ -122,6 +122,7 @@ struct ChangeFile: JobStep {
   ) throws(StepFailure) -> [Objection] {
     let (live, _) = try context.cluster()
     return try context.states(of: context.members).compactMap { machine, state in
+      if let unreadable = state.unreadableFile { return unreadable.on(machine.name) }
       let problem =
         if state.mayHaveOpenChange, !allowsOpenChange {
           state.hasOpenChange.failure?.message ?? "a change of its file is unfinished"
