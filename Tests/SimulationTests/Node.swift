@@ -47,6 +47,9 @@ struct Node {
 
   var device = Device()
 
+  /// The message with which `corosync -t` refuses every file; nil if it accepts them.
+  var testModeRefusal: String?
+
   /// The file system of Proxmox VE; nil on a plain cluster.
   var pmxcfs: SimulatedPmxcfs?
 

@@ -169,7 +169,9 @@ extension SimulatedProgram: MachineEnvironment {
 
   func objection(
     to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
-  ) -> Objection? { nil }
+  ) -> Objection? {
+    world.state.withLock { $0.nodes[node].testModeRefusal }.map { Objection(message: $0) }
+  }
 
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String] { { [] } }
 }

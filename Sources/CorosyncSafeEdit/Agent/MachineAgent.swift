@@ -293,7 +293,8 @@ extension MachineAgent {
       defer { files.close(file) }
       try files.setPermissions(of: file, to: 0o600)
     }
-    // The cluster runs this content or ran it before, or the job has checked it.
+    // Only the sender knows what the user has forced, so it must check any content that the cluster
+    // has never run: that of a new cluster, of a restart with a change, and of a moved network.
     var options = EditOptions()
     options.forced = EditOptions.checksWaivedForRollback.subtracting(["hard-links"])
     let editor = try live(LocalDaemonProcess.defaultFile).editor(options)

@@ -33,8 +33,19 @@ extension ClusterJob {
     let machines = file.nodes.map { Participant($0, isMember: false) }
     return ClusterJob(subject: "create \(Checksum(configuration.bytes).text)", machines: machines) {
       context throws(StepFailure) in
+      try context.refuse(errors(in: file, for: configuration.profile))
       try context.reach(machines)
       return try JoinClusterJob.plan([file.document], newcomer: nil, cluster: file, context)
+    }
+  }
+
+  /// Returns the errors in the file of a new cluster, which no change of a member has checked.
+  private static func errors(in file: Configuration, for profile: Profile?) -> [Objection] {
+    let findings = RuleSet.standard.check(file, options: RuleOptions(profile: profile))
+    return findings.filter { $0.severity == .error }.map { finding in
+      Objection(
+        id: finding.rule.rawValue, message: finding.message,
+        isForcible: !Objections.isNeverForced(finding))
     }
   }
 
@@ -140,6 +151,24 @@ extension JoinClusterJob {
     return plan
   }
 
+  /// Returns the problems of new machines, whose states must include the service corosync.
+  func objections(
+    to states: [ParticipantState], joining cluster: Configuration, _ context: JobContext
+  ) throws(StepFailure) -> [Objection] {
+    let key = try files(context).key
+    return states.flatMap { participant, state -> [Objection] in
+      guard let machine = context[participant] else { return [] }
+      let findings = NewcomerPreflight(
+        machine, name: participant.name, addresses: participant.addresses,
+        key: cluster.keyPath.map { KeyFileReport($0, bytes: key ?? []) },
+        forced: context.runner.options.forced, service: state[.corosync], cluster: cluster
+      ).findings
+      guard context.isResumed, state.hasReplacedFiles else { return findings }
+      // What runs there was started with the files of this job.
+      return findings.filter { $0.id != NewcomerPreflight.otherCluster }
+    }
+  }
+
   /// Checks the new machines, and says what happens to them.
   fileprivate static func plan(
     _ documents: [Document], newcomer: String?, cluster: Configuration, _ context: JobContext
@@ -149,25 +178,16 @@ extension JoinClusterJob {
     var job = JoinClusterJob(
       contents: documents.map { Data($0.bytes) }, newcomer: newcomer,
       former: ServiceStatesBeforeJob(stopping: states))
-    let key = try job.files(context).key
-    var objections: [Objection] = []
+    try context.refuse(job.objections(to: states, joining: cluster, context))
     var notes: [String] = []
     for (participant, state) in states {
-      guard let machine = context[participant] else { continue }
       let name = participant.name
-      objections +=
-        NewcomerPreflight(
-          machine, name: name, addresses: participant.addresses,
-          key: cluster.keyPath.map { KeyFileReport($0, bytes: key ?? []) },
-          forced: context.runner.options.forced, service: state[.corosync], cluster: cluster
-        ).findings
       if state.runs(cluster) { continue }
       if state.isRunning {
         notes.append("\(escaped(name)) runs \(state.clusterText), which will be stopped first")
       }
       if state.pacemaker != nil { notes.append(PacemakerFacts.announcement(for: name)) }
     }
-    guard objections.isEmpty else { throw StepFailure(objections) }
     let names = context.outsiders.map { escaped($0.name) }
     notes.append(
       "\(list(names)) will get the file and the key, and corosync will be "

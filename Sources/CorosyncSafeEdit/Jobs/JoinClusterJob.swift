@@ -44,6 +44,25 @@ struct JoinClusterJob: Job {
     context.outsiders.filter { pacemakers?.contains($0.name) == true }
   }
 
+  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+    let waiting: [ParticipantState] = try newcomers(context, services: [.corosync])
+      .filter { !$0.runsFiles }.map { ($0.machine, $0.state) }
+    try context.refuse(objections(to: waiting, joining: files(context).file, context))
+    guard newcomer != nil else { return }
+    // The replaced machine may be back. One that has just stopped is a member for some more seconds.
+    try context.wait { () throws(StepFailure) in
+      let (live, cluster) = try context.cluster()
+      return waiting.compactMap { machine, state in
+        let id = NodeID(rawValue: machine.id)
+        let runsAsNode = state.nodeID == id && state.cluster?.name == live.totem.clusterName?.value
+        guard cluster.joinedIDs.contains(id), !runsAsNode else { return nil }
+        return Objection(
+          node: machine.name, message: "another machine is a member with its nodeid",
+          advice: "stop corosync on the old machine")
+      }
+    }
+  }
+
   func finish(_ context: JobContext) -> [Objection] {
     // A unit may require Pacemaker, and must not start it where the job has left it stopped.
     let stopped = former.machines(context.outsiders, where: .pacemaker, \.isRunning)

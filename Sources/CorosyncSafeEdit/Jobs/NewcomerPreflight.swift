@@ -6,6 +6,9 @@ package struct NewcomerPreflight {
   /// The check that the user can override.
   package static let forcible: Set<String> = [addressNotHere]
 
+  /// The id of the finding that the machine runs a cluster which may not be stopped.
+  static let otherCluster = "other-cluster"
+
   private static let addressNotHere = Hazard.ID("address-not-here").rawValue
 
   private let machine: ReachedMachine
@@ -102,7 +105,7 @@ package struct NewcomerPreflight {
     let stop = machine.line("systemctl stop corosync")
     if report.runsExample {
       add(
-        "other-cluster", "its package has started corosync: \(report.clusterText), its example",
+        Self.otherCluster, "its package has started corosync: \(report.clusterText), its example",
         "stop it, nothing needs it: \(stop)")
       return
     }
@@ -118,7 +121,7 @@ package struct NewcomerPreflight {
         + "\(command: "corosync-edit node remove \(name) --with-files")"
     }
     add(
-      "other-cluster", "it runs \(report.clusterText)",
+      Self.otherCluster, "it runs \(report.clusterText)",
       "remove it from that cluster first: \(stop)\(removal ?? "")")
   }
 

@@ -47,6 +47,12 @@ struct SetUpDeviceJob: Job {
 
   var finalSteps: [any JobStep] { [RemoveOldCertificates()] }
 
+  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+    if try StartDevice(job: self).isDone(context) { return }
+    try Self.checkCluster(context.cluster().live, for: DeviceSettings(), context)
+    try checkMachines(context)
+  }
+
   func summary(on names: [String]) -> String {
     "the device at \(redacted(host)) votes on \(list(names))"
   }
@@ -79,12 +85,7 @@ extension SetUpDeviceJob {
         "\(escaped(node.label)) is away, and the device needs all nodes; to find out why: "
           + "\([node].doctorCommand)")
     }
-    let cluster = live.quorum.device == nil ? editor.cluster : nil
-    let objections = try refusing(
-      rethrowing(
-        DevicePreflight.objections(to: settings, addedTo: cluster, getsCertificates: true),
-        as: SafeEditError.cluster))
-    try context.refuse(objections)
+    try checkCluster(live, for: settings, context)
     // Objections to the new file are shown before any other machine is contacted.
     let change = try context.dryRun(try operations(host: host, settings, for: live))
     try context.reachMembers()
@@ -97,8 +98,7 @@ extension SetUpDeviceJob {
       host: host, cluster: isPlain ? nil : live.totem.clusterName?.value ?? "",
       contents: [live.document.bytes, unversioned?.bytes ?? change.edit.bytes].map { Data($0) },
       former: ServiceStatesBeforeJob(try context.states(of: context.members, services: [.device])))
-    try job.checkMachines(
-      port: net?.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort, context)
+    try job.checkMachines(context)
     job.makesCertificates = try !MakeCertificates(job: job).isDone(context)
     let names = list(context.members.map { escaped($0.name) })
     let isOdd =
@@ -114,6 +114,18 @@ extension SetUpDeviceJob {
           + "goes on with the device, but without the device no node may fail")
     }
     return JobPlan(job: job, notes: notes, change: change)
+  }
+
+  /// Throws if the settings don't work on this node, or if the running corosync excludes a device.
+  private static func checkCluster(
+    _ live: Configuration, for settings: DeviceSettings, _ context: JobContext
+  ) throws(StepFailure) {
+    let cluster = live.quorum.device == nil ? try context.editor().cluster : nil
+    let objections = try refusing(
+      rethrowing(
+        DevicePreflight.objections(to: settings, addedTo: cluster, getsCertificates: true),
+        as: SafeEditError.cluster))
+    try context.refuse(objections)
   }
 
   /// Returns the default algorithm; an odd number of nodes gains nothing from ffsplit.
@@ -143,7 +155,9 @@ extension SetUpDeviceJob {
   }
 
   /// Throws an objection for each thing that a machine lacks, or that can't be reached.
-  private func checkMachines(port: UInt16, _ context: JobContext) throws(StepFailure) {
+  private func checkMachines(_ context: JobContext) throws(StepFailure) {
+    let net = Configuration(Document(Array(contents.last ?? Data()))).quorum.device?.net
+    let port = net?.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
     func lines(_ output: [UInt8]) -> [Substring] {
       String(decoding: output, as: UTF8.self).split(separator: "\n")
     }

@@ -21,6 +21,9 @@ struct Device: Equatable {
   /// The certificates that were put aside, and true while they may be needed again.
   var former: String?
   var isUnverified = false
+
+  /// True if a firewall blocks the port of corosync-qnetd.
+  var isPortClosed = false
 }
 
 extension World.State {
@@ -158,6 +161,7 @@ extension Device {
       guard certificates == Self.authority else { throw NodeRefusal("no new certificates") }
       certificates = String(decoding: data, as: UTF8.self)
       return certificates ?? ""
+    case .checkNode: return isPortClosed ? "closed" : ""
     case .readUnverified: return isUnverified || former != nil ? "unverified" : ""
     case .restore: if isUnverified { (certificates, former, isUnverified) = (former, nil, false) }
     case .keep: (former, isUnverified) = (nil, false)

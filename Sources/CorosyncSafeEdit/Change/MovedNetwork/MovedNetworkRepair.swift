@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import FoundationEssentials
 import SystemPackage
 
 /// The repair of a cluster whose machines have got other addresses before its file did.
@@ -132,8 +133,18 @@ struct MovedNetworkRepair: UsesEditContext {
       }
       objections += objectionsOfWorkloads(on: node, state)
     }
+    if objections.isEmpty { objections = refusals(of: edit, by: nodes) }
     guard objections.isEmpty else { throw .objected(objections) }
     return services
+  }
+
+  /// Returns the objections of each node's `corosync -t`; a node that can't start has no rollback.
+  private func refusals(of edit: PreparedEdit, by nodes: [ReaddressedNode]) -> [Objection] {
+    if options.forced.contains(CorosyncTestModeRun.name) { return [] }
+    let answers = nodes.map(\.machine).answers(to: .machine(.checkFile(Data(edit.bytes))))
+    return answers.failures().map {
+      Objection(node: $0.node, id: CorosyncTestModeRun.name, message: $0.message, isForcible: true)
+    }
   }
 
   /// Returns the objections to stopping a node that has quorum alone, and so may run workloads.

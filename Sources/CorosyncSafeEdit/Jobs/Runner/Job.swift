@@ -19,6 +19,11 @@ protocol Job: Codable, Sendable {
   /// True if the job stops corosync on members, so that it must go on without one; by default false.
   var stopsMembers: Bool { get }
 
+  /// Repeats the checks of the plan that still apply, before an interrupted job goes on.
+  ///
+  /// A failure rolls the job back. Checks that the steps make anyway need not be repeated here.
+  func checkBeforeResuming(_ context: JobContext) throws(StepFailure)
+
   /// Returns the state after the job was undone as one clause; nil if all machines are as before.
   func summaryOfUndoing(_ context: JobContext) -> String?
 
@@ -36,6 +41,7 @@ extension Job {
   var finalSteps: [any JobStep] { [] }
   var lastingSteps: [any JobStep] { steps }
   var stopsMembers: Bool { false }
+  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {}
   func leftovers(_ context: JobContext) -> [Objection] { [] }
   func summaryOfUndoing(_ context: JobContext) -> String? { nil }
   func finish(_ context: JobContext) -> [Objection] { [] }

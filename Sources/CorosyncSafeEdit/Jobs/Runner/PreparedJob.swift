@@ -86,6 +86,7 @@ package struct PreparedJob {
     if !record.isPastReturn {
       var count = context.isResumed ? job.steps.count : 0
       do {
+        if context.isResumed { try job.checkBeforeResuming(context) }
         try make(job.steps, from: 0) { count = max(count, $0) }
       } catch {
         return undo(count, for: error)

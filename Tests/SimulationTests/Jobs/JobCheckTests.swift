@@ -1,0 +1,102 @@
+import CorosyncConf
+import CorosyncStore
+import FoundationEssentials
+import MemoryFiles
+import Synchronization
+import Testing
+
+@testable import CorosyncSafeEdit
+
+/// Nothing reaches a machine unchecked, even if a job is resumed or corosync is stopped.
+struct JobCheckTests {
+  private static let request = EditRequest(.operations([]), command: "test", user: 0)
+
+  /// Runs `body` on the first of three machines, of which the first `members` run corosync.
+  private func simulate(
+    _ content: String, members: Int,
+    _ body: @escaping @Sendable (SimulatedProgram, JobRunner) throws -> Void
+  ) {
+    let world = World(seed: 1, nodes: 3, content: Array(content.utf8), tellsStory: false)
+    let simulation = Simulation(world: world)
+    let hasEnded = Mutex(false)
+    world.run("the test") { director in
+      defer { simulation.end(director) }
+      for node in 0..<members { world.state.withLock { $0.startCorosync(node) } }
+      world.wait(director, for: .time(world.now + .seconds(10)))
+      world.start("job", on: 0, after: 0) { number in
+        let program = SimulatedProgram(world: world, number: number, node: 0)
+        do {
+          let options = EditOptions(reachingFrom: program)
+          try body(
+            program, JobRunner(on: program, for: Self.request, options, Person(world: world)))
+        } catch {
+          Issue.record(error)
+        }
+        hasEnded.withLock { $0 = true }
+      }
+      simulation.wait(director, most: .seconds(600))
+    }
+    #expect(hasEnded.withLock { $0 })
+  }
+
+  /// Leaves a job as a program does that dies before the first step.
+  private func abandon(_ job: ClusterJob, _ runner: JobRunner) throws {
+    let prepared = try runner.prepare(job)
+    let record = JobRecord(
+      run: .init(job: "a", node: "node1", process: 1), kind: type(of: prepared.job).name,
+      details: try JSONEncoder().encode(prepared.job), subject: job.subject, command: "test",
+      machines: prepared.context.machines, forced: [])
+    try prepared.context.perform(.record(record, replaced: nil), on: record.machines)
+  }
+
+  @Test func aResumedJoinDoesNotStopAnotherCluster() {
+    simulate(Simulation.content(nodes: 2), members: 2) { program, runner in
+      try abandon(.addNode(AddNode(name: "node3", id: 3, addresses: [0: "10.0.0.3"])), runner)
+      let other = Array(Simulation.content(nodes: 3).replacing("demo", with: "other").utf8)
+      program.world.state.withLock { state in
+        state.nodes[2].files.put(Node.file, other)
+        state.startCorosync(2)
+      }
+      let outcome = try runner.resume()
+      #expect(outcome?.result == .rolledBack)
+      #expect(outcome?.reasons.map(\.id) == ["other-cluster"])
+      let newcomer = program.world.state.withLock { $0.nodes[2] }
+      #expect(newcomer.corosync.isRunning && newcomer.content == other)
+    }
+  }
+
+  @Test func aResumedDeviceSetupChecksThePortAgain() {
+    simulate(Simulation.content(nodes: 3), members: 3) { program, runner in
+      try abandon(.setUpDevice(host: "10.0.0.254"), runner)
+      program.world.state.withLock { $0.nodes[1].device.isPortClosed = true }
+      let outcome = try runner.resume()
+      #expect(outcome?.result == .rolledBack)
+      #expect(outcome?.reasons.first?.message.hasPrefix("node2 can't reach corosync-qnetd") == true)
+    }
+  }
+
+  @Test func aNewClusterWithAnErrorIsRefused() {
+    simulate(Simulation.content(nodes: 1), members: 0) { _, runner in
+      let nodes = (1...2).map { NewNode(name: "node\($0)", addresses: ["10.0.0.\($0)"], id: 1) }
+      let job = ClusterJob.createCluster(try NewConfiguration(clusterName: "demo", nodes: nodes))
+      let error = #expect(throws: SafeEditError.self) { _ = try runner.prepare(job) }
+      #expect(error?.reasons.map(\.id) == ["duplicate-node-id"])
+    }
+  }
+
+  @Test func aMovedNetworkIsTestedByTheCorosyncOfEveryNode() {
+    let content = Simulation.content(nodes: 3).replacing("10.0.0.", with: "10.9.0.")
+    simulate(content, members: 0) { program, runner in
+      program.world.state.withLock { $0.nodes[2].testModeRefusal = "parse error" }
+      let editor = try runner.live().editor(runner.options, observer: runner.observer)
+      let repair = MovedNetworkRepair(context: editor.context, link: 0, request: Self.request)
+      let addresses = ["node1": "10.0.0.1", "node2": "10.0.0.2", "node3": "10.0.0.3"]
+      let error = #expect(throws: SafeEditError.self) {
+        _ = try repair.run(.init(given: addresses))
+      }
+      #expect(error?.reasons.map(\.description) == ["node3: parse error"])
+      let isUnchanged = program.world.state.withLock { $0.nodes[0].content == Array(content.utf8) }
+      #expect(isUnchanged)
+    }
+  }
+}
