@@ -31,7 +31,8 @@ extension QuorumSettings {
     if let part = lastPart {
       return .splitBrain(.init(part: part, history: .coldStart, isInARow: true))
     }
-    guard members.count > 1, !hasOneMajority else { return nil }
+    // The search takes long for a list of more nodes than corosync can have as members.
+    guard (2...Node.highestCount).contains(members.count), !hasOneMajority else { return nil }
     let starting = (History.coldStart, QuorumCluster(self))
     let clusters = isPairWithTwoNode ? [starting] : [(.running, running), starting]
     return firstSplitBrain(of: clusters).map { .splitBrain($0) }
