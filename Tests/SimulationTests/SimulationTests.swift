@@ -118,6 +118,11 @@ import Testing
     #expect(Simulation.run(seed: seed, onPmxcfs: true, losesMachine: true).failures == [])
   }
 
+  /// A change without ssh is stuck on another node than the one where the operator works.
+  @Test func survivorsAreToldWhereToRecover() {
+    #expect(Simulation.run(seed: 7_135_272_969, onPmxcfs: true, losesMachine: true).failures == [])
+  }
+
   /// A link is down at the first check of the cluster, and up at the second.
   @Test func encryptionGetsShortTimersAfterALinkWasDown() {
     #expect(SeriesSimulation.run(.encryption, seed: 1_000_000_270, onPmxcfs: false).failures == [])

@@ -102,6 +102,10 @@ package final class NodeAgent {
       } catch SafeEditError.busy, StoreError.changedMeanwhile, StoreError.locked {
         // Another program is working on the file, so a second attempt may succeed.
         answer = .busy
+      } catch SafeEditError.unfinished(let entry, _) {
+        answer = .refused(
+          "change \(entry.id) could not be finished or undone; run there: \(here: "corosync-edit recover")"
+        )
       } catch {
         answer = .refused("\(error)")
       }
