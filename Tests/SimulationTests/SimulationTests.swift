@@ -148,6 +148,11 @@ import Testing
     #expect(SeriesSimulation.run(.moveLink, seed: 1_000_001_220, onPmxcfs: true).failures == [])
   }
 
+  /// The node that undoes the first step loses its power, and the other one rolls that undo back.
+  @Test func aGuardStaysUntilTheLastUndoIsFinal() {
+    #expect(SeriesSimulation.run(.apply, seed: 1_000_001_108, onPmxcfs: false).failures == [])
+  }
+
   /// Makes the share of `count` runs that begins at `start`, and records the failed ones.
   private func simulate(
     _ name: String, from start: UInt64, count: UInt64,

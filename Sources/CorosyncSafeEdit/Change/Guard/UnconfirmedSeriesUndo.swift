@@ -39,12 +39,25 @@ struct UnconfirmedSeriesUndo {
     return open.flatMap { $0.plan.purpose == purpose ? $0 : nil }
   }
 
+  /// True if a step of the series is unfinished on this node, or if the journal can't be read.
+  private var isStepOpen: Bool {
+    guard let open = try? editor.openEntries() else { return true }
+    return open.contains { $0.change.seriesStep?.purpose == purpose }
+  }
+
   /// Undoes the steps unless another program does; returns when none is left.
   func undo() {
     let start = editor.clock.uptime()
     var position = Int?.none
     var since = start
-    while editor.clock.uptime() - start < Self.limit, let series {
+    while editor.clock.uptime() - start < Self.limit {
+      // The undo of the first step can still be rolled back. So look at it before the series.
+      let isStepOpen = isStepOpen
+      guard let series else {
+        guard isStepOpen else { return }
+        editor.clock.sleep(for: .seconds(5))
+        continue
+      }
       let now = try? editor.position(in: series)
       if now != position {
         position = now
