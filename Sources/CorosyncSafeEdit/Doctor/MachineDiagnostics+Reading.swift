@@ -58,7 +58,7 @@ extension MachineDiagnostics {
     }
     diagnostics.watch = watch.value
     // corosync is asked last, because the members may have found each other meanwhile.
-    if process != nil, !isStopped {
+    if isRunning {
       if diagnostics.watch?.isHeldUp != true { machine = .here() }
       if machine.cluster != nil {
         diagnostics.readQuorum(file)

@@ -78,7 +78,6 @@ struct JobReporter {
       try printer.refuse(error)
     }
   }
-
 }
 
 extension EditOptions {

@@ -44,7 +44,6 @@ struct SeriesRunner {
     default: console.complain(outcome.reasons.map { "error: \($0)" })
     }
     console.complain(text.advice)
-
   }
 
   /// Shows the remaining steps, with the lines that each one changes.

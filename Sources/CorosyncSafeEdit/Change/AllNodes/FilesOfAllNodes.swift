@@ -33,7 +33,6 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     self.mode = mode
     self.request = request
     self.group = group
-
   }
 
   private var preparation: ChangePreparation { ChangePreparation(context: context, mode: mode) }

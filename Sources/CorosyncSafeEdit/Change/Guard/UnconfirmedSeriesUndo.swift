@@ -48,7 +48,7 @@ struct UnconfirmedSeriesUndo {
   /// Undoes the steps unless another program does; returns when none is left.
   func undo() {
     let start = editor.clock.uptime()
-    var position = Int?.none
+    var position: Int?
     var since = start
     while editor.clock.uptime() - start < Self.limit {
       // The undo of the first step can still be rolled back. So look at it before the series.

@@ -11,7 +11,6 @@ struct StoppedNodeCheck {
   ///
   /// - Returns: A warning that names the nodes that keep another file.
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
-
     // A syntax error can hide the nodes.
     let file = edit.live.document.isWellFormed ? edit.live : edit.candidate
     guard let own = ThisMachine().node(in: file) else { return [] }

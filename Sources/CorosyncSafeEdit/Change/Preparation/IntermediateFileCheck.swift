@@ -22,7 +22,6 @@ struct IntermediateFileCheck {
     to contents: [[UInt8]], after live: Configuration,
     daemonObjection: ([UInt8]) -> Objection? = { _ in nil }
   ) -> [Objection] {
-
     var previous = live
     for (index, content) in contents.enumerated() {
       let next = check.configuration(content)

@@ -143,7 +143,6 @@ struct SeriesRecordKeeper: ReadsLocalNode {
   func refuseDuringOtherSeries(
     than own: ChangeSeries?, on nodes: [(NodeConnection, NodeFileAndOpenChanges)]
   ) throws(SafeEditError) {
-
     if store.backend.distributes {
       if own == nil { try refuseDuringSeries() }
       return

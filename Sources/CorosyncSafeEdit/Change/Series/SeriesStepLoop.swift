@@ -142,7 +142,6 @@ struct SeriesStepLoop: UsesEditContext {
     let interval = pings.map(\.interval.rawValue).max() ?? 0
     return .milliseconds(min(2 * Int(interval), 10_000))
   }
-
 }
 
 extension ChangeSeries.Plan {

@@ -43,7 +43,7 @@ extension JobContext {
   func workloads(
     of machines: [Participant]
   ) throws(StepFailure) -> [(machine: Participant, value: Workloads)] {
-    try states(of: machines, with: [.workloads]).map { ($0.machine, $0.state.workloads.required) }
+    try values(Workloads.self, of: .readWorkloads, on: machines)
   }
 
   /// Sends a request that returns JSON to the Pacemaker of the first of these machines.
