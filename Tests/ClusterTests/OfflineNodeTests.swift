@@ -1,3 +1,4 @@
+import Glibc
 import TestSupport
 import Testing
 
@@ -16,6 +17,20 @@ import Testing
     #expect(unknown.status == 1 && unknown.errors.contains("--here"), "\(unknown)")
     #expect(try lab.files(of: ["uno", "dos"]) == before)
     #expect(try lab.edit(change + ["--here"]).status == 0)
+  }
+
+  @Test func aChangeWithARestartWritesNothingWhileAKilledRestartHasStoppedAllNodes() throws {
+    let lab = try LabCluster.withSSH(["--nodes", "2"])
+    let before = try lab.files(of: ["uno", "dos"])
+    let restart = try lab.start(
+      LabCluster.program + ["restart", "--all", "--yes", "--verbose"], on: "uno")
+    try restart.waitForMessage("step 1")
+    kill(restart.id, SIGKILL)
+    _ = try restart.wait()
+    for node in ["uno", "dos"] { _ = try lab.run(["systemctl", "stop", "corosync"], on: node) }
+    let result = try lab.edit(change + ["--restart"])
+    #expect(result.status == 3, "\(result)")
+    #expect(try lab.files(of: ["uno", "dos"]) == before)
   }
 
   @Test func recoverNamesTheCommandsForAChangeThatAwaitsConfirmation() throws {

@@ -43,6 +43,25 @@ struct RouteTests {
     #expect(try route(of: transport, .restart) == "stop all")
   }
 
+  @Test mutating func aPreviewRefusesToEncryptOneNodeDifferently() throws {
+    bench.options.leavesOthers = true
+    bench.options.isDryRun = true
+    bench.options.isPreview = true
+    let error = #expect(throws: SafeEditError.self) { try bench.run(.operations([cipher])) }
+    #expect(error?.description.contains("one node alone") == true)
+  }
+
+  @Test mutating func aSyncInStepsDoesNotOvertakeASeries() throws {
+    bench.witness.whenAtStep { $0.number == 1 }
+    _ = try bench.editor().apply(Bench.move, allowing: .steps)
+    bench.options.unifiesFiles = true
+    let change = request([SetKey("totem.token", to: "5000")])
+    let error = #expect(throws: SafeEditError.self) {
+      try bench.editor().apply(change, allowing: .steps)
+    }
+    #expect(error?.seriesProgress.contains("after step 1") == true)
+  }
+
   @Test func aSeriesThatFailsBeforeItsFirstStepLeavesNoRecord() throws {
     bench.witness.whenTold { [witness = bench.witness] event in
       if case .step = event { witness.interrupt() }

@@ -13,7 +13,7 @@ public protocol EditObserver: Sendable {
   /// Returns true to start a change in steps that passes all checks.
   func confirm(_ migration: PreparedMigration) -> Bool
 
-  /// Returns true to make a restart that was not announced in ``PreparedEdit/restartNotes``.
+  /// Returns true to make a restart that passes all checks.
   ///
   /// By default, it asks ``confirm(_:)-(PreparedEdit)`` if the restart changes the file, and
   /// otherwise agrees. A dry run calls it too.

@@ -56,6 +56,7 @@ struct SingleChange: UsesEditContext {
       var edit = try prepare(request)
       if edit.isUnchanged { return EditOutcome(.unchanged, edit, state: edit.state) }
       guard edit.objections.isEmpty else { throw .refused(edit) }
+      try refuseToCutOff(edit)
       let files = try reachFiles(for: edit, request, isRepeated: attempt > 1)
       switch try files.compare(with: edit) {
       case .asExpected: break
@@ -84,15 +85,19 @@ struct SingleChange: UsesEditContext {
     return context.members.nodes(changedBy: edit).isEmpty ? .oneFile : .allNodes
   }
 
-  /// Connects to the nodes whose files a change replaces; `isRepeated` is false in the first attempt.
-  func reachFiles(
-    for edit: PreparedEdit, _ request: EditRequest, isRepeated: Bool
-  ) throws(SafeEditError) -> any FilesToChange {
+  /// Throws if only this node would make a change that all nodes must make at the same time.
+  func refuseToCutOff(_ edit: PreparedEdit) throws(SafeEditError) {
     if options.leavesOthers, edit.changesEncryptionOfMembers {
       throw .impossible(
         "encryption can't be changed on one node alone: it would be cut off from the others",
         instead: "change it on all nodes at once, without --here")
     }
+  }
+
+  /// Connects to the nodes whose files a change replaces; `isRepeated` is false in the first attempt.
+  func reachFiles(
+    for edit: PreparedEdit, _ request: EditRequest, isRepeated: Bool
+  ) throws(SafeEditError) -> any FilesToChange {
     if let files = try FilesOfAllNodes(for: edit, request, context, mode) { return files }
     guard mode.confirmWithin == nil else {
       throw .impossible(

@@ -33,8 +33,8 @@ struct ChangeRestarter {
   func run(_ job: ClusterJob, asks: Bool) -> ChangeOutcome.Restart {
     do {
       let prepared = try runner.prepare(job)
-      let restart = PreparedRestart(edit: prepared.edit, notes: prepared.notes)
-      if asks, prepared.hasWork, !runner.observer.confirmRestart(restart) { return .declined }
+      let restart = PreparedRestart(edit: prepared.edit, notes: prepared.notes, wasAnnounced: !asks)
+      if prepared.hasWork, !runner.observer.confirmRestart(restart) { return .declined }
       let outcome = try prepared.run()
       if let refusal = outcome.refusal { return .refused(refusal) }
       return .ran(outcome)

@@ -34,6 +34,10 @@ extension SafeEditor {
       return ChangeOutcome(file: try changeFile(request, methods))
     }
     let restarter = try ChangeRestarter(self, request)
+    // The change would reach only this node's file, even if an unfinished restart could go on.
+    guard cluster != nil else {
+      return ChangeOutcome(restart: .refused(JobContext.noCluster.error))
+    }
     let survey = ChangeSurvey(request: request, edit: try prepare(request))
     // If the change is refused, `changeFile` says so after it has waited for open changes.
     if case .stopAll? = try? Route(survey, allowing: methods, options) {

@@ -53,7 +53,10 @@ struct ChangeOutcomePrinter: Sendable {
     var printer = JobPrinter(path: workspace.path, console: console)
     if file != nil, !options.dryRun { printer.stateIfRefused = Self.stateBeforeRestart }
     switch restart {
-    case .refused(let error): try printer.refuse(error)
+    case .refused(let error):
+      // If corosync is still stopped, that is the reason, and has an exit code of its own.
+      if workspace.cluster == nil { try TargetFile(workspace.files, console).requireAllNodes() }
+      try printer.refuse(error)
     case .declined: try printer.decline()
     case .ran(let job):
       guard let file, job.exitStatus == .done else {

@@ -40,8 +40,9 @@ struct ChangeReporter: EditObserver {
 
   func confirmRestart(_ restart: PreparedRestart) -> Bool {
     let question = restart.edit == nil ? "Restart?" : "Stop all nodes for this?"
+    let asks = !isConfirmed && !restart.wasAnnounced
     return JobPrinter(path: path, console: console)
-      .confirm(restart.edit, notes: restart.notes, asking: isConfirmed ? nil : question)
+      .confirm(restart.edit, notes: restart.notes, asking: asks ? question : nil)
   }
 
   func confirm(_ migration: PreparedMigration) -> Bool {

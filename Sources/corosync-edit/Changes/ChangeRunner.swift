@@ -2,7 +2,6 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
-import SystemPackage
 
 /// Runs a command that changes a file, and shows the result.
 struct ChangeRunner {
@@ -101,13 +100,8 @@ struct ChangeRunner {
         "--no-reload is not possible here: Proxmox VE loads the file on every node by itself; to "
           + "write another file: --output FILE")
     }
-    guard options.restart else { return }
-    // While another command restarts this node, the change waits for it.
-    let files = workspace.files
-    if JobRunner.hasWork(path: files.file, state: files.stateDir.map { FilePath($0) }, .onward) {
-      return
-    }
-    try workspace.requireAllNodes()
+    // Without a daemon, another command may be restarting it, and the change waits for that.
+    if options.restart, workspace.cluster != nil { try workspace.requireAllNodes() }
   }
 
   /// Runs `body`, which can fail before anything is written, and shows its error.

@@ -68,7 +68,8 @@ struct RecoverCommand: CommandWithOutputOptions {
     let outcome = try worst == 0 ? series.map { try runner.resume($0, direction) } : nil
     let json: JSONObject = ["changes": recoveries, "series": outcome, "keptCopies": copies]
     try console.printIfJSON(json)
-    if worst == 0, let warning = try editor.warningOfLeftoverTimers() {
+    // The timers do no harm, so a failed read must not change the result.
+    if worst == 0, let warning = try? editor.warningOfLeftoverTimers() {
       console.note("warning: \(warning)")
     }
     if let outcome {

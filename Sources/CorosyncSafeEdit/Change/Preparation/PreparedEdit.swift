@@ -114,4 +114,7 @@ public struct PreparedRestart: Sendable {
 
   /// The effects of the restart, one clause each.
   public let notes: [String]
+
+  /// True if the user has agreed to a restart along with the change, and need not be asked again.
+  public let wasAnnounced: Bool
 }

@@ -45,6 +45,7 @@ struct RouteRunner: UsesEditContext {
       case .stopAll(let edit): throw .refused(edit)
       case .single, .series: break
       }
+      try change.refuseToCutOff(route.edit)
       if options.isPreview { return try dryRun(of: route, route.edit, request) }
 
       // 2. Look at the other nodes, and choose again if they know more.
@@ -81,8 +82,9 @@ struct RouteRunner: UsesEditContext {
   private func unfinishedSeries(of request: EditRequest, _ mode: PerChangeOptions)
     throws(SafeEditError) -> ChangeSeries?
   {
+    if options.isPreview { return nil }
     // A node that missed steps gets its file from the others, even if they have not finished.
-    if options.isPreview || options.unifiesFiles { return nil }
+    if options.unifiesFiles, !methods.contains(.steps) { return nil }
     try refuseDuringJob()
     let records = context.seriesRecords
     guard methods.contains(.steps) else {

@@ -93,7 +93,7 @@ final class JobContext {
     return live.editor(options, observer: observer)
   }
 
-  private static let noCluster = StepFailure(
+  static let noCluster = StepFailure(
     refused: .impossible("no corosync runs here", instead: "start it, or run this on a member"))
 
   /// Returns this node's file and its cluster; throws if no corosync runs here.
