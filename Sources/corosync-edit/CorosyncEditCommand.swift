@@ -33,7 +33,7 @@ struct CorosyncEditCommand: ParsableCommand {
     // can't read their state there.
     guard access("/proc/self/cmdline", R_OK) == 0 else {
       Console().complain(
-        "error: /proc is not mounted, and no command works without it: mount -t proc proc /proc")
+        error: "/proc is not mounted", hints: ["mount it: mount -t proc proc /proc"])
       Glibc.exit(ExitStatus.files.rawValue)
     }
     var code = run()
@@ -72,13 +72,13 @@ struct CorosyncEditCommand: ParsableCommand {
       } catch let error as ValidationError {
         // The command has already been parsed. ArgumentParser would print the usage of the whole
         // program with this error, so only the message is shown.
-        console.complain("Error: \(error.message)")
+        console.complain(error: error.message)
         return code(ExitCode.validationFailure.rawValue, error.message, for: arguments, console)
       }
       return ExitStatus.done.rawValue
     } catch {
       if let failure = CommandError(error) {
-        console.complain("error: \(failure)")
+        console.complain(error: failure.description, hints: failure.hints)
         if let error = error as? SafeEditError { console.complain(error.advice) }
         return code(failure.status.rawValue, "\(failure)", for: arguments, console)
       }
@@ -89,11 +89,15 @@ struct CorosyncEditCommand: ParsableCommand {
         console.output(bytes: Array("\(help)\n".utf8))
         return code.rawValue
       }
-      let hint = code == .validationFailure ? UsageHint.message(for: arguments) : nil
-      let text = hint.map { "Error: \($0)" } ?? fullMessage(for: error)
-      if !text.isEmpty { console.complain(text) }
-      if code != .validationFailure { return code.rawValue }
-      return self.code(code.rawValue, message(for: error), for: arguments, console)
+      // An exit code has no message, because its command has printed one.
+      let message = message(for: error)
+      guard code == .validationFailure else {
+        if !message.isEmpty { console.complain(error: message) }
+        return code.rawValue
+      }
+      let usage = UsageError(message, in: arguments)
+      console.complain(error: usage.message, hints: usage.hints)
+      return self.code(code.rawValue, message, for: arguments, console)
     }
   }
 

@@ -33,9 +33,13 @@ struct CommandError: Error, CustomStringConvertible {
   /// The error in one clause.
   let description: String
 
-  init(_ status: ExitStatus, _ description: String) {
+  /// What to do about the error, one line each.
+  let hints: [String]
+
+  init(_ status: ExitStatus, _ description: String, hints: [String] = []) {
     self.status = status
     self.description = description
+    self.hints = hints
   }
 
   /// The failure for an error of the libraries; nil for others, such as wrong usage.

@@ -48,10 +48,10 @@ import Testing
     ("check", "corosync-edit lint FILE"), ("validate x.conf", "corosync-edit lint FILE"),
     ("init", "corosync-edit create "), ("undo", "corosync-edit restore last"),
     ("plan", "--dry-run"), ("--json", "status --format json"), ("--check", "lint FILE"),
-    ("status --json", "write --format json"), ("node list --json", "write --format json"),
-    ("lint --json", "write --format json"), ("set totem.token 1 --check", "write --dry-run"),
+    ("status --json", "use --format json"), ("node list --json", "use --format json"),
+    ("lint --json", "use --format json"), ("set totem.token 1 --check", "use --dry-run"),
     ("lint --check x.conf", "corosync-edit lint FILE"), ("fmt --check", "name a file"),
-    ("fmt --json x.conf", "Unknown option '--json'"),
+    ("fmt --json x.conf", "unknown option '--json'"),
     ("--file x.conf get totem.token", "after the command: corosync-edit get OPTIONS"),
   ]) func `the words of other tools get a hint`(line: String, hint: String) throws {
     let result = try runProgram(line.split(separator: " ").map(String.init))
@@ -59,11 +59,11 @@ import Testing
   }
 
   @Test(arguments: [
-    (["sett", "totem.token", "5"], "there is no command \"sett\"; did you mean \"set\""),
-    (["node", "ad"], "there is no command \"node ad\"; did you mean \"node add\"?"),
+    (["sett", "totem.token", "5"], "unknown command \"sett\"\n  hint: did you mean \"set\""),
+    (["node", "ad"], "unknown command \"node ad\"\n  hint: did you mean \"node add\"?"),
     (["quorum", "stat"], "did you mean \"quorum show\", \"quorum set\", \"quorum expected\" or "),
     (["remove", "tre"], "did you mean \"node remove\", \"link remove\" or \"qdevice remove\"?"),
-    (["xyz"], "there is no command \"xyz\"; to list all: corosync-edit --help"),
+    (["xyz"], "unknown command \"xyz\"\n  hint: to list the commands: corosync-edit --help"),
   ]) func `a mistyped command is named, with what was meant`(
     words: [String], message: String
   ) throws {
@@ -111,6 +111,17 @@ import Testing
     let result = try runProgram(arguments)
     #expect(result.status == 64, "\(result)")
     #expect(result.output.isEmpty)
+    #expect(result.errors.hasPrefix("error: ") && !result.errors.contains("Usage:"), "\(result)")
+  }
+
+  @Test func `a usage error names the help of its command`() throws {
+    let result = try runProgram(["link", "remove"])
+    #expect(
+      result.errors == """
+        error: missing expected argument '<link>'
+          hint: for usage: corosync-edit link remove --help
+
+        """)
   }
 }
 

@@ -54,7 +54,7 @@ import Testing
     #expect(both.status == 64 && both.output.isEmpty, "\(both)")
     #expect(
       both.errors
-        == "Error: --output - prints the file, --format json does not; choose one of them\n")
+        == "error: --output - prints the file, --format json does not; choose one of them\n")
   }
 
   /// Warnings are printed even if the result goes to another file.

@@ -199,7 +199,7 @@ import Testing
     let before = try bench.identity()
     let result = try CommandProcess.run(try bench.words(["set", "-y"] + arguments))
     #expect(result.status == 64, "\(result)")
-    #expect(result.errors.hasPrefix("Error: "), "\(result)")
+    #expect(result.errors.hasPrefix("error: "), "\(result)")
     #expect(try bench.identity() == before)
   }
 

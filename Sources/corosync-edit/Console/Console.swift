@@ -104,6 +104,11 @@ struct Console {
     for line in lines { complain(line) }
   }
 
+  /// Prints an error, and below it what to do about it.
+  func complain(error: String, hints: [String] = []) {
+    complain(["error: \(error)"] + hints.map(hintLine))
+  }
+
   /// Asks the user; returns the answer in lower case without extra blanks, or nil at the end of the
   /// input.
   func ask(_ question: String) -> String? {
@@ -159,6 +164,9 @@ extension Console {
   /// Shows a stage of a change: as progress, or with `--verbose` as a line that stays.
   func stage(_ text: String) { isVerbose ? note(text) : progress(text) }
 }
+
+/// The line below an error or a warning that says what to do.
+func hintLine(_ advice: String) -> String { "  hint: \(advice)" }
 
 enum ColorChoice: String, ExpressibleByArgument, CaseIterable {
   /// Colors on a terminal that supports them, unless `NO_COLOR` is set: see no-color.org.

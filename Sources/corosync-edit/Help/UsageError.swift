@@ -1,0 +1,106 @@
+import ArgumentParser
+import CorosyncConf
+
+/// A command line that can't be parsed, with what to run instead.
+struct UsageError {
+  /// The mistake, as one clause.
+  private(set) var message: String
+
+  /// What to run instead, one line each.
+  private(set) var hints: [String]
+
+  private static let check = [
+    "to check a file: corosync-edit lint FILE", "to check the cluster: corosync-edit verify",
+    "to check a change: add --dry-run",
+  ]
+  private static let plan = [
+    "to preview a change, add --dry-run: corosync-edit set totem.token 5000 --dry-run",
+    "to preview a new file: corosync-edit diff FILE",
+  ]
+
+  /// The names that other tools have for commands, with what to run here.
+  private static let otherNames: [(names: [String], hints: [String])] = [
+    (["check", "validate", "test"], check),
+    (["plan", "preview"], plan),
+    (["init", "new"], ["to create a cluster: corosync-edit create NAME --node NAME=ADDRESS"]),
+    (["undo", "revert"], ["to undo the last change: corosync-edit restore last"]),
+    (["log"], ["to list the changes: corosync-edit history"]),
+    (["version"], ["to print the version: corosync-edit --version"]),
+  ]
+
+  /// Explains wrong arguments; `parserMessage` is used unless a better message is known.
+  init(_ parserMessage: String, in arguments: [String]) {
+    var command: any ParsableCommand.Type = CorosyncEditCommand.self
+    var path = ""
+    for word in arguments.prefix(while: { !$0.hasPrefix("-") && $0 != "help" }) {
+      let commands = command.configuration.subcommands
+      if commands.isEmpty { break }
+      guard let next = commands.first(where: { $0._commandName == word }) else {
+        message = "unknown command \"\(path)\(redacted(word))\""
+        hints = Self.hints(for: word, command, path)
+        return
+      }
+      command = next
+      path += "\(word) "
+    }
+    message = Self.clause(parserMessage)
+    hints = ["for usage: corosync-edit \(path)--help"]
+    let own = arguments.prefix { $0 != "--" }
+    if let option = own.first(where: ["--json", "--check"].contains) {
+      guard let better = Self.hints(forOption: option, of: command) else { return }
+      message = "unknown option '\(option)'"
+      hints = better
+    } else if let later = own.first(where: Self.names(in: command).contains) {
+      message = "an option precedes the command"
+      hints = ["put options after the command: corosync-edit \(path)\(later) OPTIONS"]
+    }
+  }
+
+  /// A sentence of ArgumentParser in the form of this program's messages.
+  private static func clause(_ sentence: String) -> String {
+    var text = sentence
+    // A word in capitals, such as PATH, stays as it is.
+    if text.dropFirst().first?.isUppercase == false {
+      text = text.prefix(1).lowercased() + text.dropFirst()
+    }
+    if text.hasSuffix(".") { text.removeLast() }
+    return text
+  }
+
+  private static func hints(forOption option: String, of command: any ParsableCommand.Type)
+    -> [String]?
+  {
+    guard command.configuration.subcommands.isEmpty else {
+      if option == "--check" { return check }
+      return ["use --format json after a command: corosync-edit status --format json"]
+    }
+    let names = CommandArgument.all(of: command).filter(\.shouldDisplay).map(\.name)
+    if option == "--json" { return names.contains("format") ? ["use --format json"] : nil }
+    if names.contains("check") { return nil }
+    return names.contains("dry-run") ? ["to check without changing anything, use --dry-run"] : check
+  }
+
+  /// Names the commands that the user may have meant by an unknown name, the best one first.
+  ///
+  /// In a group such as `node`, these are all of its commands if none is similar. At the top level,
+  /// a name such as `add` gives the commands with that name in the groups.
+  private static func hints(for word: String, _ group: any ParsableCommand.Type, _ path: String)
+    -> [String]
+  {
+    if path.isEmpty, let other = otherNames.first(where: { $0.names.contains(word) }) {
+      return other.hints
+    }
+    let inGroups = group.configuration.subcommands.filter { names(in: $0).contains(word) }
+    var meant = inGroups.map { "\($0._commandName) \(word)" }
+    if meant.isEmpty { meant = Catalogue.nearest(to: word, in: names(in: group)) }
+    if meant.isEmpty, !path.isEmpty { meant = names(in: group) }
+    if meant.isEmpty { return ["to list the commands: corosync-edit --help"] }
+    return ["did you mean \(list(meant.map { "\"\(path)\($0)\"" }, "or"))?"]
+  }
+
+  private static func names(in group: any ParsableCommand.Type) -> [String] {
+    group.configuration.subcommands.filter { $0.configuration.shouldDisplay }.map {
+      $0._commandName
+    }
+  }
+}
