@@ -25,6 +25,16 @@ struct ProxmoxMachineTests {
     #expect(try machine.text(of: Self.shared) == before)
   }
 
+  @Test func lintAndDiffDefaultToTheLiveFile() throws {
+    let machine = try ProxmoxMachine()
+    let lint = try machine.run("lint")
+    #expect(lint.errors.hasPrefix("checking /etc/corosync/corosync.conf\n"), "\(lint)")
+    #expect(lint.output == (try machine.run("lint /etc/corosync/corosync.conf").output))
+    #expect(try machine.run("lint --fix").status == 64)
+    let diff = try machine.run("diff \(Self.shared)")
+    #expect(diff.output.hasPrefix("config_version: 7 -> 8"), "\(diff)")
+  }
+
   /// With `--force` pvecm would also take a machine that has guests.
   @Test(arguments: ["", " --file /etc/pve/corosync.conf"])
   func aMachineJoinsByItsOwnToolWithoutForce(file: String) throws {

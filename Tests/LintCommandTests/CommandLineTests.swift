@@ -56,7 +56,8 @@ struct CommandLineTests {
   }
 
   @Test(arguments: [
-    [], ["--format", "xml", "x"], ["--select", "no-such-rule", "x"],
+    ["--fix"], ["--discover"], ["--base", "HEAD"], ["--format", "xml", "x"],
+    ["--select", "no-such-rule", "x"],
     ["--ignore", "totem-version,no-such-rule", "x"], ["--severity", "note", "x"],
     ["--unsafe", "x"], ["--update-baseline", "x"], ["--for", "puppet", "x"],
     ["--fix", "-", "x"], ["--fix", "-", "--format", "json"],

@@ -9,30 +9,45 @@ import SystemPackage
 struct DiffCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "diff", abstract: "Compare the meaning of two files, and predict the effect.",
+    usage: "corosync-edit diff [<options>] [<old>] <new>",
     discussion: """
-      The output says when each difference takes effect in a running cluster, and what its dangers \
-      are. Each argument is a file, - for the standard input, or the word "running" for what \
-      corosync has loaded on this machine. The command fails if the meanings differ, as diff(1) does.
+      The output says when each difference takes effect in a running cluster, and its risks. Each \
+      argument is a file, - for the standard input, or the word "running" for the configuration \
+      that corosync has loaded on this machine. A single file is compared with the live file. Like \
+      diff(1), the command fails if there is a difference.
 
+        corosync-edit diff new.conf
         corosync-edit diff old.conf new.conf
       """)
 
-  @Argument(help: "The file before the change.", completion: .file())
-  var old: String
+  @Argument(
+    help: ArgumentHelp("The file before the change. Default: the live file.", valueName: "old"),
+    completion: .file())
+  var first: String
 
-  @Argument(help: "The file after the change.", completion: .file())
-  var new: String
+  @Argument(
+    help: ArgumentHelp("The file after the change.", valueName: "new"), completion: .file())
+  var second: String?
 
   @OptionGroup var target: ReleaseOptions
   @OptionGroup var output: OutputOptions
 
   func validate() throws {
-    if old == "-", new == "-" {
+    if first == "-", second == "-" {
       throw ValidationError("only one side can be the standard input")
     }
   }
 
+  /// The two sides; the live file stands in for one that is left out.
+  private var names: (old: String, new: String) {
+    if let second { return (first, second) }
+    let live = LocalDaemonProcess.file()
+    // A reload leads from the running configuration to the file, never the other way.
+    return first == DiffSide.running ? (first, live) : (live, first)
+  }
+
   func run() throws {
+    let (old, new) = names
     let sides = try DiffSide.read(old, new, for: target.release)
     let report = DiffReport(from: sides.old, to: sides.new)
     try console.print(report.json, report.lines)

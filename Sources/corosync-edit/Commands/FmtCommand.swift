@@ -27,6 +27,8 @@ struct FmtCommand: CommandWithConsole {
 
   var console: Console { shown.console }
 
+  func validate() throws { try input.requireFile() }
+
   func run() throws {
     let release = target.release
     var worst = ExitStatus.done

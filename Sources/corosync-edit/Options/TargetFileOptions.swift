@@ -88,7 +88,8 @@ struct InputFileListOptions: ParsableArguments {
 
   var all: [String] { paths + file }
 
-  func validate() throws {
+  /// Throws unless a file is named.
+  func requireFile() throws {
     if all.isEmpty { throw ValidationError("name a file, or - for the standard input") }
   }
 }

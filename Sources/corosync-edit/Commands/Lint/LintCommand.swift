@@ -3,15 +3,18 @@ import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
 import CorosyncStore
+import Glibc
 
 struct LintCommand: CommandWithConsole {
   static let configuration = CommandConfiguration(
     commandName: "lint", abstract: "Check files for mistakes; --fix repairs some.",
     discussion: """
-      In a directory, lint checks the configurations and templates with "corosync" in their name. It \
-      fails if it finds a mistake. "man corosync-edit-lint" describes the settings file \
-      .corosync-edit, and comments that hide a finding.
+      Without a path, lint checks the live file. In a directory, it checks the configurations and \
+      templates with "corosync" in their name. It fails if it finds a mistake. "man \
+      corosync-edit-lint" describes the settings file .corosync-edit, and comments that suppress \
+      a finding.
 
+        corosync-edit lint
         corosync-edit lint corosync.conf
         corosync-edit lint --fix corosync.conf
         corosync-edit lint . --base origin/main
@@ -70,8 +73,10 @@ struct LintCommand: CommandWithConsole {
   var console: Console { shown.console }
 
   func run() throws {
+    let paths = input.all.isEmpty ? [try liveFile()] : input.all
     var run = try LintRun(
-      Linter(options), base: base, baselineFile: baseline, updatesBaseline: updateBaseline,
+      Linter(options(for: paths)), base: base, baselineFile: baseline,
+      updatesBaseline: updateBaseline,
       needsBaseline: Self.isInCI)
     run.overrides = selection.overrides
     run.discovers = discover
@@ -84,7 +89,7 @@ struct LintCommand: CommandWithConsole {
     let reporter = LintReporter(format: format, console: console)
     let result: LintResult
     do {
-      result = try run.lint(input.all, progress: reporter.showProgress)
+      result = try run.lint(paths, progress: reporter.showProgress)
     } catch let error as InputError where error.isWrongUsage {
       throw ValidationError(error.description)
     }
@@ -98,6 +103,14 @@ struct LintCommand: CommandWithConsole {
     if !result.hasPassed || !refusals.isEmpty || hasDifference { throw ExitStatus.refused.code }
   }
 
+  /// The file to check if none is named; throws on a machine that has none.
+  private func liveFile() throws -> String {
+    let path = LocalDaemonProcess.file()
+    if access(path, F_OK) != 0, errno == ENOENT { try input.requireFile() }
+    if format == .text { console.note("checking \(escaped(path))") }
+    return path
+  }
+
   /// True if a variable is set by which systems for CI make themselves known.
   private static var isInCI: Bool {
     ["CI", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION"].contains { (name: String) in
@@ -106,11 +119,11 @@ struct LintCommand: CommandWithConsole {
   }
 
   /// The options that apply unless a settings file changes them.
-  private var options: LintOptions {
+  private func options(for paths: [String]) -> LintOptions {
     var options = LintOptions()
     options.release = selection.target.release
     options.daemonOnly = selection.daemonOnly
-    if input.all.count == 1 { options.rules.machine = .here(startingWith: input.all[0]) }
+    if paths.count == 1 { options.rules.machine = .here(startingWith: paths[0]) }
     guard selection.resolve else { return options }
     #if Runtime
     options.rules.resolver = .system
@@ -121,6 +134,8 @@ struct LintCommand: CommandWithConsole {
   }
 
   func validate() throws {
+    // A script whose list of files is empty must not repair or judge the live file instead.
+    if fix || discover || base != nil || baseline != nil { try input.requireFile() }
     if unsafe, !fix, !diff { throw ValidationError("--unsafe needs --fix or --diff") }
     if updateBaseline, baseline == nil {
       throw ValidationError("--update-baseline needs --baseline")
