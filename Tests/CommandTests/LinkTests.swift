@@ -18,6 +18,17 @@ import Testing
     #expect(result.errors.contains("the other nodes were not asked"), "\(result)")
   }
 
+  @Test func aLinkWithoutANumberGetsTheLowestFreeOne() throws {
+    let bench = try Bench()
+    for _ in 1...2 {
+      let result = try bench.run("link", "add", "--network", "10.20.20.0/24", "--if-needed", "-y")
+      #expect(result.status == 0, "\(result)")
+      #expect(try bench.text() == Self.raised(Self.withLink1))
+    }
+    let next = try bench.run("link", "add", "--network", "10.20.30.0/24", "-y")
+    #expect(next.output.contains("link 2 added"), "\(next)")
+  }
+
   @Test func addsALinkOfAddressesAndSettings() throws {
     let bench = try Bench()
     let result = try bench.run(

@@ -43,15 +43,16 @@ struct LinkAddCommand: ChangingCommand {
       with --network; then each node keeps the host part of its address on another link. The \
       program asks each node that it can reach if the machine has the address.
 
-        corosync-edit link add 1 --network 10.20.20.0/24
+        corosync-edit link add --network 10.20.20.0/24
         corosync-edit link add 1 --network fd00:20::/64 --host-part-of 2
         corosync-edit link add 1 --addr uno=10.20.20.1 --addr dos=10.20.20.2 \\
           --priority 20
       """)
 
   @Argument(
-    help: "The number of the link, 0 to 7.", completion: .list((0...7).map { "\($0)" }))
-  var link: LinkNumber
+    help: "The link number, 0 to 7. Default: the lowest free one.",
+    completion: .list((0...7).map { "\($0)" }))
+  var link: LinkNumber?
 
   @OptionGroup var addresses: AddressOptions
   @OptionGroup var settings: LinkSettingsOptions
@@ -76,13 +77,20 @@ struct LinkAddCommand: ChangingCommand {
     let link = link
     let settings = settings.settings
     let keepNames = addresses.keepNames
-    let addition = LazyEditOperation("add link \(link)") { [ifNeeded] index throws(EditError) in
+    let subject = link.map { "add link \($0)" } ?? "add a link"
+    let addition = LazyEditOperation(subject) { [ifNeeded] index throws(EditError) in
       try settings.checkPings()
-      let addition = try AddLink(
-        link, addresses: source.addresses(in: Configuration(index.document)), settings: settings,
-        allowsHostNames: keepNames
-      ).knowing(networks)
-      return try ifNeeded.applied(to: addition).edits(in: index)
+      let configuration = Configuration(index.document)
+      let addresses = try source.addresses(in: configuration)
+      func adding(_ number: LinkNumber) -> AddLink {
+        AddLink(number, addresses: addresses, settings: settings, allowsHostNames: keepNames)
+          .knowing(networks)
+      }
+      if let link { return try ifNeeded.applied(to: adding(link)).edits(in: index) }
+      // A repeated command must find its link, and not add another one.
+      let present = configuration.links.first { ifNeeded.isGiven && adding($0).isMade(in: index) }
+      let number = if let present { present } else { try configuration.freeLink() }
+      return try ifNeeded.applied(to: adding(number)).edits(in: index)
     }
     try ChangeRunner(workspace, change, beforehand: notes).run(.operations([addition]))
   }
