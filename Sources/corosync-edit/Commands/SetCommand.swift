@@ -6,13 +6,13 @@ struct SetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "set", abstract: "Give keys of the file new values, such as timeouts or logging.",
     discussion: """
-      A path is the sections and the key, with dots between them. If a section can be there several \
-      times, a selector in brackets chooses one. "corosync-edit explain PATH" has the meaning \
-      and the unit of a key (totem.token: milliseconds). The output says when each value takes \
-      effect: "live" means with the reload, without a restart.
+      A path names the sections and the key, separated by dots. A selector in brackets picks one of \
+      several sections with the same name. Timers accept a unit: 500ms, 10s, 2m. "corosync-edit \
+      explain PATH" describes a key. The output says when each value takes effect: "live" means at \
+      the reload, without a restart.
 
         corosync-edit set totem.token 5000
-        corosync-edit set totem.token=5000 'nodelist.node[name=uno].quorum_votes=2'
+        corosync-edit set totem.token=10s 'nodelist.node[name=uno].quorum_votes=2'
         corosync-edit set totem.token 5000 --file other.conf
       """)
 
@@ -30,6 +30,7 @@ struct SetCommand: ChangingCommand {
     let operations: [SetKey]
     do {
       operations = try assignments().map { booleans ? try $0.translatingBoolean() : $0 }
+        .map { $0.translatingDuration() }
     } catch let error where error is ConfigurationPathError || error is EditError {
       throw ValidationError("\(error)")
     }

@@ -124,16 +124,31 @@ struct ForceOptions: ParsableArguments {
 }
 
 struct TimeoutOptions: ParsableArguments {
+  /// A number of seconds, or a duration with its unit.
+  struct Seconds: ExpressibleByArgument {
+    let count: Int
+
+    var defaultValueDescription: String { "\(count)" }
+
+    init(_ count: Int) { self.count = count }
+
+    init?(argument: String) {
+      let withUnit = Milliseconds(withUnit: argument)?.wholeSeconds.map { Int($0) }
+      guard let count = Int(argument) ?? withUnit else { return nil }
+      self.count = count
+    }
+  }
+
   @Option(
     help: ArgumentHelp(
-      "The time in which the cluster must load a file, 1 to 3600 seconds.", valueName: "seconds"))
-  var timeout = 30
+      "How long to wait for the cluster to load a file, 1 to 3600 seconds.", valueName: "seconds"))
+  var timeout = Seconds(30)
 
-  var limit: Duration { .seconds(timeout) }
+  var limit: Duration { .seconds(timeout.count) }
 
   func validate() throws {
-    guard (1...3600).contains(timeout) else {
-      throw ValidationError("--timeout takes 1 to 3600 seconds, not \(timeout)")
+    guard (1...3600).contains(timeout.count) else {
+      throw ValidationError("--timeout takes 1 to 3600 seconds, not \(timeout.count)")
     }
   }
 }

@@ -67,7 +67,16 @@ struct DeviceOptions: ParsableArguments {
   }
 }
 
-extension Milliseconds: ExpressibleByArgument {}
+extension Milliseconds: ExpressibleByArgument {
+  /// Reads a number of milliseconds, or a duration with its unit.
+  public init?(argument: String) {
+    guard let value = UInt32(argument) ?? Milliseconds(withUnit: argument)?.rawValue else {
+      return nil
+    }
+    self.init(rawValue: value)
+  }
+}
+
 extension DeviceAlgorithm: ExpressibleByArgument {}
 extension DeviceEncryption: ExpressibleByArgument {}
 extension DeviceHeuristics.Mode: ExpressibleByArgument {}

@@ -42,10 +42,15 @@ struct QuorumSetArgumentParser {
       case "0", "off", "no": return .off
       default: throw ValidationError("\(option.rawValue) is 0 or 1, not \"\(text)\"")
       }
-    case .lastManStandingWindow, .expectedVotes:
-      guard let number = UInt32(text), number > 0 else {
+    case .lastManStandingWindow:
+      guard let window = Milliseconds(argument: text), window.rawValue > 0 else {
         throw ValidationError(
-          "\(option.rawValue) is a number from 1 to \(UInt32.max), not \"\(text)\"")
+          "\(option.rawValue) takes milliseconds or a time such as 10s, not \"\(text)\"")
+      }
+      return .number(window.rawValue)
+    case .expectedVotes:
+      guard let number = UInt32(text), number > 0 else {
+        throw ValidationError("\(option.rawValue) takes a number above 0, not \"\(text)\"")
       }
       return .number(number)
     case .autoTieBreakerNode:
