@@ -61,6 +61,19 @@ import Testing
     #expect(try runProgram(["explain", "totem.join"]).output.contains("default:"))
   }
 
+  @Test(arguments: [
+    ("totem.join", "50 ms"), ("totem.consensus", "3600 ms"), ("quorum.expected_votes", "2"),
+    ("totem.interface[linknumber=0].mcastport", "5405"),
+    ("totem.interface[linknumber=1].mcastport", nil), ("quorum.device.timeout", nil),
+    ("nodelist.node[name=tres].quorum_votes", nil),
+  ])
+  func namesTheValueInEffectOfAnUnsetKey(path: String, value: String?) throws {
+    let result = try Bench().run("get", path)
+    #expect(result.status == 1 && result.output.isEmpty, "\(result)")
+    let named = result.errors.firstMatch(of: /the value in effect is (.*)/).map { String($0.1) }
+    #expect(named == value, "\(result)")
+  }
+
   @Test func saysThatAFileIsEmpty() throws {
     let result = try Bench("").run("get", "totem.token")
     #expect(result.status == 1 && result.errors.hasSuffix("is empty\n"), "\(result)")

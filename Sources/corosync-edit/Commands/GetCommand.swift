@@ -6,7 +6,7 @@ struct GetCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "get", abstract: "Print the value of a key of the file, or all keys of a section.",
     discussion: """
-      For a key that the file does not have, "corosync-edit show" prints the value in effect.
+      If the key is not set, the command fails, and the error names the value in effect.
 
         corosync-edit get totem.token
       """)
@@ -55,8 +55,13 @@ struct GetCommand: CommandWithOutputOptions {
         "; \(FindingText(path: file, document: document).place($0.range)): \($0.message)"
       }
       if document.bytes.isEmpty { throw CommandError(.refused, "\"\(escaped(file))\" is empty") }
-      throw CommandError(
-        .refused, "\"\(escaped(file))\" has no \"\(path.label)\"\(cause ?? path.didYouMean)")
+      let missing = "\"\(escaped(file))\" has no \"\(path.label)\""
+      if cause == nil, let value = Configuration(document).valueInEffect(ofUnsetKey: path) {
+        throw CommandError(
+          .refused, "\(missing); the value in effect is \(value)",
+          hints: ["for its default: \(command: "corosync-edit explain \(path.names)")"])
+      }
+      throw CommandError(.refused, missing + (cause ?? path.didYouMean))
     }
     let isOne = values.count == 1 && values[0].path == path
     if isOne, isHidden(values[0]) {
