@@ -115,9 +115,8 @@ extension PlainClusterTests {
       let removed = try change("node", "remove", "tres", "--with-files")
       #expect(!removed.errors.contains("remove its"), "\(removed)")
       let status = try lab.edit("status", "--all")
-      let former = status.lines.first { $0.hasPrefix("  3  tres  away") }
-      #expect(former?.hasSuffix(", no longer in the file") == true, "\(status)")
-      #expect(status.output.contains("sees 2 members"), "\(status)")
+      #expect(status.lines.contains { $0.hasPrefix("   3  tres  removed") }, "\(status)")
+      #expect(status.output.contains("quorate, 2 members"), "\(status)")
       let left = try lab.run(["ls", "/etc/corosync"], on: "tres").lines
       #expect(left.filter { $0.hasPrefix("authkey") } == ["authkey.removed"])
       #expect(left.filter { $0.hasPrefix("corosync.conf") } == ["corosync.conf.removed"])

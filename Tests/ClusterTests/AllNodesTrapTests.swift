@@ -44,7 +44,7 @@ extension JobTests {
       let status = try edit("status").output
       #expect(
         status.contains(
-          "link 0 to dos 10.10.0.2 port 5405: connected; the file has 10.20.20.2, which does not run"
+          "link 0 to dos runs with 10.10.0.2, but the file has 10.20.20.2"
         ),
         "\(status)")
       #expect(status.contains("warning: no interface of this machine has its address"), "\(status)")
@@ -121,7 +121,7 @@ extension JobTests {
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
       let status = try edit("status").output
-      #expect(status.contains("link 0 to tres 10.10.0.3 port 5405: NOT connected"), "\(status)")
+      #expect(status.contains("10.10.0.3 DOWN"), "\(status)")
       _ = try edit("set", "totem.token", "5300", "--yes", status: 1)
       let forced = try edit("set", "totem.token", "5300", "--yes", "--force", "members")
       #expect(
@@ -133,10 +133,7 @@ extension JobTests {
       try lab.waitForMembership()
       #expect(try lab.commonFile().contains("token: 5300\n"))
       let all = try edit("status", "--all").output
-      #expect(all.contains("as each node sees it:"), "\(all)")
-      for node in ["dos ", "tres"] {
-        #expect(all.contains("  \(node)  the same file, runs config_version"), "\(all)")
-      }
+      #expect(all.ranges(of: "same file, quorate, 3 members\n").count == 2, "\(all)")
     }
   }
 }

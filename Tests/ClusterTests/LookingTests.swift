@@ -68,8 +68,11 @@ extension ClusterTests {
     @Test func statusShowsTheClusterBesideTheFile() throws {
       let text = try lab.edit("status", on: "dos")
       #expect(text.status == 0, "\(text)")
-      #expect(text.lines.contains("quorum:    quorate, 3 of 3 votes, 2 needed"), "\(text)")
-      #expect(text.output.contains("  2  dos  joined, config_version "), "\(text)")
+      let verdict = ": quorate, 3 of 3 nodes online, tolerates 1 node failure"
+      #expect(text.lines.first?.hasSuffix(verdict) == true, "\(text)")
+      #expect(text.lines.contains("quorum:    3 of 3 votes, 2 needed"), "\(text)")
+      #expect(text.output.contains("10.10.0.1 active  10.10.1.1 standby\n"), "\(text)")
+      #expect(text.output.contains("  2  dos   this node  "), "\(text)")
       let status = try decode(Status.self, try lab.edit("status", "--format", "json", on: "dos"))
       #expect(status.file == "/etc/corosync/corosync.conf")
       #expect(status.running.localNode == 2)

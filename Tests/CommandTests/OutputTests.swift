@@ -110,7 +110,7 @@ import Testing
     let bench = try Bench()
     let text = try bench.run("status")
     #expect(text.status == 0, "\(text)")
-    #expect(text.output.contains("cluster:   demo\n"))
+    #expect(text.output.hasPrefix("demo: state unknown: "))
     #expect(text.output.contains("version:   7 in the file\n"))
     let document = try decode(StatusDocument.self, try bench.run("status", "--format", "json"))
     #expect(document.file == bench.live)

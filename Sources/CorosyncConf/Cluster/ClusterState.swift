@@ -87,6 +87,12 @@ public struct ClusterState: Sendable, Hashable {
     /// True if the daemon has started with `auto_tie_breaker`; nil if that was not looked up.
     package var hasTieBreaker: Bool?
 
+    /// True if the daemon runs with `wait_for_all`; nil if that was not looked up.
+    package var hasWaitForAll: Bool?
+
+    /// True if `wait_for_all` withholds quorum until all nodes have joined.
+    package var isWaitingForAll: Bool { !isQuorate && (hasWaitForAll ?? (totalVotes >= quorum)) }
+
     /// Makes a state from the values that votequorum reports.
     public init(
       isQuorate: Bool, totalVotes: UInt32, expectedVotes: UInt32, quorum: UInt32,

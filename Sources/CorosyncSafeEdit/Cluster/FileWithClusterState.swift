@@ -25,6 +25,41 @@ package struct FileWithClusterState {
     self.linkCounters = linkCounters
   }
 
+  /// The links in the order in which passive mode uses them.
+  ///
+  /// Higher priorities come first, and then lower numbers.
+  package var failoverOrder: [LinkNumber] {
+    Set(configuration.links + configuration.interfaces.keys).sorted {
+      (configuration.priority(of: $1), $0) < (configuration.priority(of: $0), $1)
+    }
+  }
+
+  /// The links that carry the traffic from this node to each other one: one in passive mode, else
+  /// all that are connected.
+  package var activeLinks: [NodeID: Set<LinkNumber>] {
+    let connected = state?.connectedLinks ?? [:]
+    guard (configuration.totem.linkMode?.value ?? "passive") == "passive" else { return connected }
+    let order = failoverOrder
+    return connected.mapValues { links in Set(order.filter(links.contains).prefix(1)) }
+  }
+
+  /// The number of members that can fail at once, whichever they are, without a loss of quorum.
+  ///
+  /// A quorum device is assumed to keep its vote. Nil without quorum or without a quorum provider.
+  package var toleratedFailures: Int? {
+    guard let state, let quorum = state.quorum, quorum.isQuorate else { return nil }
+    let votes = state.joined.map { Int(configuration.node($0.id)?.voteCount ?? 1) }
+    var spare = Int(quorum.totalVotes) - Int(quorum.quorum)
+    var failures = 0
+    // The worst case loses the nodes with the most votes, and one node has to remain.
+    for lost in votes.sorted(by: >).dropLast() {
+      spare -= lost
+      if spare < 0 { break }
+      failures += 1
+    }
+    return failures
+  }
+
   /// The links on which this node has an address that no interface of this machine has, sorted.
   package var linksWithoutAddress: [LinkNumber] {
     guard let own = configuration.node(state?.localNode) else { return [] }

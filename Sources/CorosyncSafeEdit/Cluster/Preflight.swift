@@ -59,11 +59,13 @@ public enum Preflight {
     guard let quorum = state.quorum, !quorum.isQuorate else { return nil }
     let advice =
       "if no other part of the cluster runs: corosync-edit quorum expected \(quorum.totalVotes)"
+    let waiting =
+      quorum.isWaitingForAll ? ", but wait_for_all requires all nodes to join first" : ""
     return Finding(
       check: .quorum,
       message:
         "the cluster is not quorate: it has \(counted(quorum.totalVotes, "vote")) of "
-        + "\(quorum.expectedVotes) and needs \(quorum.quorum)",
+        + "\(quorum.expectedVotes) and needs \(quorum.quorum)\(waiting)",
       risk: "another part of the cluster may run with the old configuration",
       advice: isNeeded ? advice : nil, isForcible: !isNeeded)
   }

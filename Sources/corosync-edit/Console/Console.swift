@@ -40,12 +40,15 @@ struct Console {
   ///
   /// `lines` makes the report with at most `limit` elements of one kind in each list. A limit of
   /// nil means all elements; it is always used if the output is no terminal.
-  func fitted(_ lines: (_ limit: Int?) -> [String]) -> [String] {
+  func fitted(_ lines: (_ limit: Int?) -> [String]) -> [String] { fitted(lines, text: { $0 }) }
+
+  /// Returns ``fitted(_:)`` for lines of another type; `text` returns the text of a line.
+  func fitted<Line>(_ lines: (_ limit: Int?) -> [Line], text: (Line) -> String) -> [Line] {
     let all = lines(nil)
     guard let size = Self.size(of: STDOUT_FILENO) else { return all }
     // The last row is for the prompt.
-    func fits(_ lines: [String]) -> Bool {
-      lines.reduce(0) { $0 + wrapped($1).count } < size.rows
+    func fits(_ lines: [Line]) -> Bool {
+      lines.reduce(0) { $0 + wrapped(text($1)).count } < size.rows
     }
     if fits(all) { return all }
     var limit = size.rows
@@ -65,6 +68,12 @@ struct Console {
 
   func output(_ lines: some Sequence<String>) {
     for line in lines { output(line) }
+  }
+
+  func output(colored lines: [ColoredLine]) {
+    for line in lines {
+      StandardOutput.write(bytes(of: line.text, tint: line.color, for: STDOUT_FILENO))
+    }
   }
 
   func output(json value: some Encodable) throws { output(bytes: try JSONWriter.bytes(of: value)) }
@@ -121,26 +130,14 @@ struct Console {
   func agrees(to question: String) -> Bool { ask("\(question) [y/N]")?.hasPrefix("y") ?? false }
 
   /// The bytes of a text for a terminal, without characters that control it.
-  private func bytes(of text: String, for file: Int32) -> [UInt8] {
+  ///
+  /// Without `tint`, the words of the text decide about its color.
+  private func bytes(of text: String, tint: ColoredLine.Color? = nil, for file: Int32) -> [UInt8] {
     let text = printable(text)
-    let code = color.colors(file) ? Self.color(of: text) : nil
+    let code = color.colors(file) ? (tint ?? ColoredLine(text).color)?.rawValue : nil
     return wrapped(text, for: file).flatMap { line in
       Array((code.map { "\u{1B}[\($0)m\(line)\u{1B}[0m\n" } ?? "\(line)\n").utf8)
     }
-  }
-
-  /// The code of the color for a line, chosen by its words; nil for none.
-  private static func color(of line: String) -> Int? {
-    let red = 31
-    let green = 32
-    let yellow = 33
-    // A key such as token_warning is no warning.
-    let words = line.prefix { $0 != "[" }.split(separator: " ")
-    if line.hasPrefix("- ") || line.hasPrefix("critical: ") || words.contains("error:") {
-      return red
-    }
-    if ["+ ", "done: ", "verified: "].contains(where: line.hasPrefix) { return green }
-    return words.contains("warning:") ? yellow : nil
   }
 
   private func writeError(_ bytes: [UInt8]) {

@@ -72,7 +72,7 @@ struct WrappedLine {
 /// A table of text, with two blanks between the columns.
 struct TextTable {
   /// The width in columns that every terminal is expected to have.
-  private static let width = 80
+  static let width = 80
 
   let rows: [[String]]
 
@@ -81,19 +81,38 @@ struct TextTable {
 
   /// The lines of the table; a last column that is too wide continues below.
   var lines: [String] {
-    let count = rows.map(\.count).max() ?? 0
-    let widths = (0..<max(0, count - 1)).map { column in
-      rows.map { column < $0.count ? $0[column].count : 0 }.max() ?? 0
-    }
+    let widths = widths
     return rows.flatMap { lines(of: $0, widths) }
   }
 
-  private func lines(of row: [String], _ widths: [Int]) -> [String] {
+  /// One line for each row, however wide.
+  var unwrappedLines: [String] {
+    let widths = widths
+    return rows.map { row in
+      String((head(of: row, widths) + (row.last ?? "")).trimmingEnd { $0 == " " })
+    }
+  }
+
+  /// The widths of all columns but the last.
+  private var widths: [Int] {
+    let count = rows.map(\.count).max() ?? 0
+    return (0..<max(0, count - 1)).map { column in
+      rows.map { column < $0.count ? $0[column].count : 0 }.max() ?? 0
+    }
+  }
+
+  /// The padded cells of a row, without the last one.
+  private func head(of row: [String], _ widths: [Int]) -> String {
     var head = ""
     for (column, text) in row.dropLast().enumerated() {
       let blanks = String(repeating: " ", count: widths[column] - text.count)
       head += (rightAligned.contains(column) ? blanks + text : text + blanks) + "  "
     }
+    return head
+  }
+
+  private func lines(of row: [String], _ widths: [Int]) -> [String] {
+    let head = head(of: row, widths)
     let indentation = String(repeating: " ", count: head.count)
     var wrap = WrappedLinesBuilder(width: Self.width, start: head) { $0.count }
     for word in (row.last ?? "").split(separator: " ") {

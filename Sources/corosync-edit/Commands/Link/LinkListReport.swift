@@ -27,10 +27,8 @@ struct LinkListReport {
   /// `link_mode`; nil for other transports than knet.
   private let mode: String?
 
-  /// The links in the order in which passive mode uses them.
-  ///
-  /// Higher priorities come first, and then lower numbers.
   private let order: [LinkNumber]
+  private let active: [NodeID: Set<LinkNumber>]
 
   /// The running links to each other node.
   private let running: [NodeID: [ClusterState.Link]]
@@ -41,9 +39,8 @@ struct LinkListReport {
     let knetMode = configuration.totem.linkMode?.value ?? "passive"
     mode = configuration.totem.transport == .knet ? knetMode : nil
     running = Dictionary(grouping: view.state?.links ?? [], by: \.peer)
-    order = Set(configuration.links + configuration.interfaces.keys).sorted {
-      (configuration.priority(of: $1), $0) < (configuration.priority(of: $0), $1)
-    }
+    order = view.failoverOrder
+    active = view.activeLinks
   }
 
   private func peers(on link: LinkNumber) -> [Peer] {
@@ -54,14 +51,13 @@ struct LinkListReport {
       let ends = id.flatMap { running[$0] } ?? []
       let connected = Set(ends.filter(\.isConnected).map(\.number))
       let isConnected = connected.contains(link)
-      let isPreferred = order.first(where: connected.contains) == link
       let isRemote = id != nil && isLocal == false
       return Peer(
         node: node, address: address,
         runningAddress: view.state?.address(of: id, on: link, besides: address).map { "\($0)" },
         isLocal: isLocal,
         isConnected: isRemote ? isConnected : nil,
-        isActive: mode == "passive" ? isPreferred : isConnected)
+        isActive: id.flatMap { active[$0] }?.contains(link) ?? false)
     }
   }
 

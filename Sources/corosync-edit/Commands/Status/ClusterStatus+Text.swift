@@ -3,112 +3,114 @@ import CorosyncReport
 import CorosyncSafeEdit
 
 extension ClusterStatus {
-  /// The report as text, with the most important lines at its end.
+  /// The report as text: the verdict, the nodes, the settings, and what needs attention.
   ///
-  /// `limit` shortens the lists: see ``Console/fitted(_:)``.
-  func lines(_ limit: Int?, keptCopies: [UnfinishedEditCopy]) -> [String] {
-    let totem = cluster.configuration.totem
-    let crypto = totem.crypto
-    var lines = [
-      "file:      \(cluster.path)",
-      "cluster:   \(totem.clusterName.map { redacted($0.value) } ?? "without a name")",
-      "transport: \(redacted(transport)), cipher \(redacted(crypto.effectiveCipher)), "
-        + "hash \(redacted(crypto.effectiveHash))",
-      "version:   \(versionText(totem.configVersion?.value)) in the file"
-        + (running.map { ", \(versionText($0.state.loadedVersion)) running" } ?? ""),
-    ]
-    if let running { lines += lists(running, limit) }
-    let reports = ShortenedList((nodes ?? []).map(\.cells), limit: limit) { $0[2] }
-    if !reports.shown.isEmpty {
-      lines.append("as each node sees it:")
-      lines += TextTable(rows: reports.shown).lines
-      lines += reports.rest.map { "  \($0)" }
-    }
+  /// `limit` shortens the list of nodes: see ``Console/fitted(_:)``.
+  func lines(_ limit: Int?, keptCopies: [UnfinishedEditCopy]) -> [ColoredLine] {
+    let blank = ColoredLine("")
+    var lines = [cluster.verdict, blank]
     if let running {
-      lines += sums(running)
-    } else {
-      lines.append("running:   unknown: \(cluster.reason ?? "no cluster")")
+      let table = StatusNodeTable(
+        cluster: cluster, running: running, reports: nodes ?? [], removedNames: removedNames)
+      lines += table.lines(limit) + [blank]
     }
-    if let joinCheck { lines += joinCheck.lines }
-    lines += keptCopies.flatMap(\.lines)
-    if let task = cluster.configuration.taskBeforeUpgrade { lines.append("warning: \(task)") }
-    return lines
+    var text = (running.map(votes) ?? []) + settings
+    text += problemsOfOthers(limit)
+    if let running { text += warnings(running, limit) }
+    if let joinCheck { text += joinCheck.lines }
+    text += keptCopies.flatMap(\.lines)
+    if let task = cluster.configuration.taskBeforeUpgrade { text.append("warning: \(task)") }
+    return lines + text.map { ColoredLine($0) }
   }
 
-  private func lists(_ running: RunningCluster, _ limit: Int?) -> [String] {
-    let members = ShortenedList(running.members, limit: limit, kind: Self.state(of:))
-    let links = ShortenedList(running.links, limit: limit, kind: \.status)
-    var lines = ["members:"]
-    lines += (members.shown.map(line) + members.rest).map { "  \($0)" }
-    if !links.shown.isEmpty { lines.append("links from this node:") }
-    lines += (links.shown.map(\.line) + links.rest).map { "  \($0)" }
-    return lines
-  }
-
-  private func sums(_ running: RunningCluster) -> [String] {
-    var lines: [String] = []
-    if let quorum = running.state.quorum {
-      let state = quorum.isQuorate ? "quorate" : "NOT quorate"
-      let votes = "\(quorum.totalVotes) of \(counted(quorum.expectedVotes, "vote"))"
-      lines.append("quorum:    \(state), \(votes), \(quorum.quorum) needed")
-    } else {
-      lines.append("quorum:    no provider; every partition acts as quorate")
+  private func votes(_ running: RunningCluster) -> [String] {
+    guard let quorum = running.state.quorum else {
+      return ["quorum:    no provider; every partition acts as quorate"]
     }
+    let votes = "\(quorum.totalVotes) of \(counted(quorum.expectedVotes, "vote"))"
+    var lines = ["quorum:    \(votes), \(quorum.quorum) needed"]
     if let device = running.device {
-      let vote = device == .cast ? "votes" : "does NOT vote"
-      lines.append("device:    \(vote) for this node")
+      lines.append("qdevice:   \(device == .cast ? "votes" : "does NOT vote") for this node")
     }
-    if !workloads.isEmpty { lines.append("carries:   \(list(workloads))") }
-    if !restartNeeded.isEmpty {
-      lines.append(
-        "warning: the file waits for a restart of \(list(restartNeeded.map { escaped($0) })): "
-          + "\(here: "corosync-edit restart --if-needed")")
+    return lines
+  }
+
+  private var settings: [String] {
+    let totem = cluster.configuration.totem
+    let loaded = running.map { ", \(versionText($0.state.loadedVersion)) running" } ?? ""
+    let services = workloads.isEmpty ? [] : ["services:  \(list(workloads))"]
+    return services + [
+      "transport: \(redacted(transport)), cipher \(redacted(totem.crypto.effectiveCipher)), "
+        + "hash \(redacted(totem.crypto.effectiveHash))",
+      "version:   \(versionText(totem.configVersion?.value)) in the file\(loaded)",
+      "file:      \(cluster.path)",
+    ]
+  }
+
+  /// What the other nodes report about themselves, or why they could not be asked.
+  private func problemsOfOthers(_ limit: Int?) -> [String] {
+    let all = (nodes ?? []).flatMap { node in
+      node.messages.map { "warning: \(redacted(node.name)): \(escaped($0))" }
     }
+    let list = ShortenedList(all, limit: limit) { _ in "" }
+    return list.shown + list.rest.map { "  \($0)" }
+  }
+
+  private func warnings(_ running: RunningCluster, _ limit: Int?) -> [String] {
+    let moved = ShortenedList(running.links.compactMap(\.warning), limit: limit) { _ in "" }
+    var lines = moved.shown + moved.rest.map { "  \($0)" }
     for link in cluster.linksWithoutAddress {
       lines.append(
         "warning: no interface of this machine has its address on link \(link) in the file")
     }
+    if !restartNeeded.isEmpty {
+      lines += [
+        "warning: corosync needs a restart on \(list(restartNeeded.map { escaped($0) })) to use "
+          + "the file",
+        hintLine("for a rolling restart: \(here: "corosync-edit restart --if-needed")"),
+      ]
+    }
     if let command = cluster.configuration.doctorCommand(for: running.state) {
-      lines.append("to find out what is wrong: \(command)")
+      lines.append("hint: to find the cause: \(command)")
     }
     return lines
-  }
-
-  private static func state(of member: MemberJSON) -> String {
-    let version = member.configVersion.map { ", config_version \($0)" }
-    return member.joined ? "joined\(version ?? ", no config_version")" : "away\(version ?? "")"
-  }
-
-  private func line(_ member: MemberJSON) -> String {
-    let id = NodeID(rawValue: member.nodeid)
-    let name = member.name ?? removedNames[id]
-    var line = "\(member.nodeid)  \(name.map { escaped($0) } ?? "-")  \(Self.state(of: member))"
-    if cluster.configuration.node(id) == nil { line += ", no longer in the file" }
-    if id == cluster.state?.localNode { line += " (this node)" }
-    return line
   }
 }
 
 extension ClusterStatus.Link {
-  fileprivate var status: String { connected ? "connected" : "NOT connected" }
-
-  fileprivate var line: String {
+  /// A warning if corosync uses another address than the file has.
+  fileprivate var warning: String? {
+    guard let address, let addressInFile else { return nil }
     let name = name.map { escaped($0) } ?? "nodeid \(nodeid)"
-    let address = address.map { " \(escaped($0)) port \(port)" } ?? ""
-    return "link \(link) to \(name)\(address): \(status)"
-      + (addressInFile.map { "; the file has \(escaped($0)), which does not run" } ?? "")
+    return "warning: link \(link) to \(name) runs with \(escaped(address)), but the file has "
+      + escaped(addressInFile)
   }
 }
 
-extension ClusterStatus.ClusterSeenByNode {
-  fileprivate var cells: [String] {
-    guard let hasSameFile else { return ["", redacted(name), messages.joined()] }
-    let facts = [
-      hasSameFile ? "the same file" : "ANOTHER FILE",
-      "runs config_version \(versionText(configVersion))",
-      quorate.map { $0 ? "quorate" : "NOT quorate" } ?? "no quorum provider",
-      "sees \(counted(members?.count ?? 0, "member"))",
-    ]
-    return ["", redacted(name), (facts + messages.map { escaped($0) }).joined(separator: ", ")]
+extension FileWithClusterState {
+  /// The state of the cluster in one line: green if healthy, yellow if degraded, red without quorum.
+  var verdict: ColoredLine {
+    let name = configuration.totem.clusterName.map { redacted($0.value) } ?? "cluster"
+    guard let state else {
+      return ColoredLine("\(name): state unknown: \(reason ?? "no cluster")", .yellow)
+    }
+    let all = configuration.nodeIDs.union(state.joinedIDs).count
+    var facts = ["\(state.joined.count) of \(counted(all, "node")) online"]
+    let down = state.links.filter { !$0.isConnected && state.joinedIDs.contains($0.peer) }
+    let downLinks = Set(down.map(\.number)).intersection(configuration.links).sorted()
+    if !downLinks.isEmpty { facts.append("\(downLinks.phrase) degraded") }
+    guard let quorum = state.quorum else {
+      return ColoredLine("\(name): no quorum provider, \(facts.joined(separator: ", "))", .yellow)
+    }
+    guard let failures = toleratedFailures else {
+      if quorum.isWaitingForAll { facts.append("waiting for all nodes (wait_for_all)") }
+      return ColoredLine("\(name): NOT quorate, \(facts.joined(separator: ", "))", .red)
+    }
+    let lacksDevice = configuration.quorum.device != nil && quorum.device != .cast
+    if lacksDevice { facts.append("no qdevice vote") }
+    facts.append("tolerates \(counted(failures, "node failure"))")
+    let isHealthy = state.joined.count == all && downLinks.isEmpty && !lacksDevice
+    return ColoredLine(
+      "\(name): quorate, \(facts.joined(separator: ", "))", isHealthy ? .green : .yellow)
   }
 }

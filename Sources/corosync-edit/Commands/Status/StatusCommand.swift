@@ -5,7 +5,8 @@ import Glibc
 
 struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
-    commandName: "status", abstract: "Show members, links and quorum, and the version of the file.")
+    commandName: "status",
+    abstract: "Show quorum, fault tolerance, and the state of nodes and links.")
 
   @Flag(help: "Also ask the other members what they see, with ssh.")
   var all = false
@@ -18,14 +19,14 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    var shown: [String] = []
+    var shown: [ColoredLine] = []
     while true {
       let lines = try lines()
       if lines != shown {
         if watch, ColorChoice.canSteer(STDOUT_FILENO) {
           console.output(bytes: Array("\u{1B}[H\u{1B}[2J".utf8))
         }
-        console.output(lines)
+        console.output(colored: lines)
         shown = lines
       }
       guard watch else { return }
@@ -34,7 +35,7 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
     }
   }
 
-  private func lines() throws -> [String] {
+  private func lines() throws -> [ColoredLine] {
     let workspace = try TargetFile(reading: input, console)
     let status = try ClusterStatus(
       of: workspace.view(), by: workspace.dryRunEditor(reaching: nodes), asksMembers: all,
@@ -42,9 +43,9 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
     console.note(status.joinCheck?.notAsked.map(\.note) ?? [])
     let copies = UnfinishedEditCopy.all(in: workspace)
     guard console.format == .json else {
-      return console.fitted { status.lines($0, keptCopies: copies) }
+      return console.fitted({ status.lines($0, keptCopies: copies) }, text: \.text)
     }
     let json = try JSONWriter.bytes(of: status.json.adding(["keptCopies": copies]))
-    return [String(decoding: json.dropLast(), as: UTF8.self)]
+    return [ColoredLine(String(decoding: json.dropLast(), as: UTF8.self), nil)]
   }
 }

@@ -1,0 +1,100 @@
+import CorosyncConf
+import CorosyncSafeEdit
+import Testing
+
+@testable import corosync_edit
+
+/// The text of `status` for given states of a cluster, as uno sees it.
+@Suite struct StatusTextTests {
+  /// A cluster with two links, of which link 1 has the higher priority.
+  private static func cluster(
+    votes: [UInt32] = [1, 1, 1], online: [UInt32], needed: UInt32 = 2, isQuorate: Bool = true,
+    hasDownLink: Bool = false, prefix: String = "10.0."
+  ) -> FileWithClusterState {
+    var text = """
+      totem {
+      version: 2
+      cluster_name: demo
+      interface {
+      linknumber: 1
+      knet_link_priority: 9
+      }
+      }
+      nodelist {
+
+      """
+    for (index, count) in votes.enumerated() {
+      text += "node {\nname: \(["uno", "dos", "tres"][index])\nnodeid: \(index + 1)\n"
+      text += "ring0_addr: \(prefix)0.\(index + 1)\nring1_addr: \(prefix)1.\(index + 1)\n"
+      text += "quorum_votes: \(count)\n}\n"
+    }
+    let ids = online.map { NodeID(rawValue: $0) }
+    let links = ids.dropFirst().flatMap { peer in
+      [
+        ClusterState.Link(peer: peer, number: 0, isConnected: true),
+        ClusterState.Link(peer: peer, number: 1, isConnected: !hasDownLink),
+      ]
+    }
+    let total = online.reduce(0) { $0 + votes[Int($1) - 1] }
+    let state = ClusterState(
+      localNode: 1, loadedVersion: 4,
+      members: ids.map { .init(id: $0, isJoined: true, configVersion: 4) }, links: links,
+      quorum: .init(
+        isQuorate: isQuorate, totalVotes: total, expectedVotes: votes.reduce(0, +), quorum: needed))
+    return FileWithClusterState(
+      path: "corosync.conf", configuration: Configuration(Document(Array("\(text)}\n".utf8))),
+      state: state, reason: nil)
+  }
+
+  private func table(_ cluster: FileWithClusterState) throws -> [ColoredLine] {
+    let running = ClusterStatus.RunningCluster(try #require(cluster.state), cluster.configuration)
+    return StatusNodeTable(cluster: cluster, running: running).lines(nil)
+  }
+
+  @Test func `the verdict counts the failures that the present members tolerate`() {
+    #expect(
+      Self.cluster(online: [1, 2, 3]).verdict
+        == ColoredLine("demo: quorate, 3 of 3 nodes online, tolerates 1 node failure", .green))
+    #expect(
+      Self.cluster(online: [1, 2]).verdict
+        == ColoredLine("demo: quorate, 2 of 3 nodes online, tolerates 0 node failures", .yellow))
+    #expect(
+      Self.cluster(online: [1], isQuorate: false).verdict
+        == ColoredLine("demo: NOT quorate, 1 of 3 nodes online", .red))
+    #expect(Self.cluster(votes: [1, 1, 3], online: [1, 2, 3], needed: 3).toleratedFailures == 0)
+    #expect(Self.cluster(votes: [1, 1], online: [1, 2], needed: 1).toleratedFailures == 1)
+    #expect(Self.cluster(votes: [1, 1], online: [1], needed: 1).toleratedFailures == 0)
+  }
+
+  @Test func `wait_for_all is named if it withholds quorum`() throws {
+    let cluster = Self.cluster(votes: [1, 1], online: [1], needed: 1, isQuorate: false)
+    #expect(cluster.verdict.text.hasSuffix("waiting for all nodes (wait_for_all)"))
+    let findings = Preflight.findings(
+      live: cluster.configuration, candidate: cluster.configuration, in: try #require(cluster.state)
+    )
+    #expect(findings.first?.message.contains("wait_for_all") == true)
+  }
+
+  @Test func `each node has one row, which names the link that carries the traffic`() throws {
+    let lines = try table(Self.cluster(online: [1, 2]))
+    #expect(
+      lines.map(\.text) == [
+        "  id  node  state      version  link 0            link 1",
+        "   1  uno   this node  4        10.0.0.1          10.0.1.1",
+        "   2  dos   online     4        10.0.0.2 standby  10.0.1.2 active",
+        "   3  tres  OFFLINE    -        10.0.0.3 DOWN     10.0.1.3 DOWN",
+      ])
+    #expect(lines.map(\.color) == [nil, nil, nil, .red])
+  }
+
+  @Test func `a link that is down degrades the cluster`() throws {
+    let cluster = Self.cluster(online: [1, 2, 3], hasDownLink: true)
+    #expect(cluster.verdict.text.contains("link 1 degraded") && cluster.verdict.color == .yellow)
+    #expect(try table(cluster)[2].text.hasSuffix("10.0.0.2 active  10.0.1.2 DOWN"))
+  }
+
+  @Test func `addresses that don't fit 80 columns are left out`() throws {
+    let lines = try table(Self.cluster(online: [1, 2, 3], prefix: "fd00:1234:5678::10.0."))
+    #expect(lines[2].text == "   2  dos   online     4        standby  active")
+  }
+}
