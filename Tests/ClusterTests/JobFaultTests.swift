@@ -40,7 +40,7 @@ extension JobTests {
       #expect(recovered.output.contains("done: uno, dos and tres use the new key"), "\(recovered)")
       try expectNewKey(insteadOf: before)
       let history = try lab.edit("history", on: "tres")
-      #expect(history.lines.count == 1 && history.output.contains("key renew"), "\(history)")
+      #expect(history.lines.count == 2 && history.output.contains("key renew"), "\(history)")
     }
 
     /// These are the files that a program without records of jobs has left between the two changes.

@@ -39,8 +39,12 @@ extension MovingClusterTests {
       let live = try lab.configuration(of: "uno")
       let before = try CommandFile.text(live)
       #expect(try lab.edit("link", "move", "0", "--network", "10.10.1.0/24", "--yes").status == 0)
-      let second = try lab.edit("history").lines.first { $0.contains("(step 2 of 4") }
-      let id = try #require(second?.split(separator: " ").first)
+      let history = try lab.edit("history")
+      let move = "1 -> 5   verified  link move 0 --network 10.10.1.0/24"
+      #expect(history.lines.count == 2 && history.lines[1].hasSuffix(move), "\(history)")
+      let steps = try lab.edit("history", "1").lines.filter { $0.hasPrefix("step: ") }
+      try #require(steps.count == 4)
+      let id = steps[1].split(separator: " ")[1]
       let ofStep = try lab.edit("restore", String(id), "--dry-run")
       #expect(ofStep.status == 0 && ofStep.errors.contains("all steps of change"), "\(ofStep)")
       let restored = try lab.edit("restore", "last", "--yes")

@@ -15,21 +15,32 @@ import Testing
   @Test func listsTheNewestChangeFirst() throws {
     let result = try bench.run("history")
     #expect(result.status == 0)
-    #expect(result.lines.count == 2)
-    #expect(result.lines.first?.contains("completed  8 -> 9") == true, "\(result)")
-    #expect(result.lines.first?.contains("set totem.token 5000") == true, "\(result)")
+    try #require(result.lines.count == 3)
+    #expect(result.lines[0].wholeMatch(of: /id  date +user +version  stage +command/) != nil)
+    let newest = #/ 2  \w{3} [ \d]\d \d\d:\d\d  \w+ +8 -> 9   completed  set totem.token 5000/#
+    #expect(result.lines[1].wholeMatch(of: newest) != nil, "\(result)")
   }
 
-  /// A command that does not fit stands whole on a line of its own, so that it can be copied.
   @Test func fitsATerminal() throws {
+    let long = try bench.run("set", "totem.token=6000", "totem.join=60", "totem.merge=300", "-y")
+    try #require(long.status == 0)
     let terminal = try CommandTerminal(
       try bench.words(["history"]),
       environment: bench.environment.merging(["TERM": "xterm"]) { $1 },
       columns: 80, rows: 24)
     _ = try terminal.end()
     let lines = terminal.screen.split(separator: "\r\n")
-    #expect(lines.count == 4, "\(lines)")
-    #expect(lines.allSatisfy { $0.hasPrefix("  corosync-edit ") || $0.count <= 80 }, "\(lines)")
+    try #require(lines.count == 4, "\(lines)")
+    #expect(lines.allSatisfy { $0.count <= 80 } && lines[1].hasSuffix("..."), "\(lines)")
+    #expect(try bench.run("history").output.contains("totem.merge=300\n"))
+  }
+
+  @Test func aChangeIsNamedByItsNumber() throws {
+    let id = try #require(try bench.history().last?.id)
+    #expect(try bench.run("history", "1").output == bench.run("history", id).output)
+    #expect(try bench.run("restore", "3", "-y").status == 1)
+    #expect(try bench.run("restore", "2", "-y").status == 0)
+    #expect(try bench.text().contains("token: 4000"))
   }
 
   @Test func listsTheChangesAsJSON() throws {
@@ -44,7 +55,7 @@ import Testing
     let result = try bench.run("history", id)
     #expect(result.status == 0)
     #expect(
-      Array(result.lines.dropFirst()) == [
+      Array(result.lines.suffix(4)) == [
         "- 6:     config_version: 7", "- 7:     token: 3000", "+ 6:     config_version: 8",
         "+ 7:     token: 4000",
       ])

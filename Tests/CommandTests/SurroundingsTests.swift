@@ -63,8 +63,7 @@ struct SurroundingsTests {
       columns: 80, rows: 24)
     #expect(try terminal.end() == 0)
     let lines = terminal.screen.split(whereSeparator: \.isNewline)
-    #expect(
-      lines.contains { $0.hasSuffix("set totem.token 5000 -y -f corosync.conf --state-dir state") })
+    #expect(lines.contains { $0.hasSuffix("  set totem.token 5000") })
     #expect(lines.allSatisfy { $0.count <= 80 }, "\(terminal.screen)")
   }
 }

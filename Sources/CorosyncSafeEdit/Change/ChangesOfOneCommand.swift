@@ -25,17 +25,24 @@ package struct ChangesOfOneCommand {
     return changes
   }
 
-  /// Returns the changes of entries, the newest first; only those of one job are joined.
-  package static func byJob(_ newestFirst: [JournalEntry]) -> [ChangesOfOneCommand] {
+  /// Returns the changes of entries as the history lists them, the newest first.
+  ///
+  /// A rollback is a change of its own, unless it is a part of a series or a job.
+  package static func history(of newestFirst: [JournalEntry], in journal: Journal) -> [Self] {
     var changes: [ChangesOfOneCommand] = []
     for entry in newestFirst.reversed() {
-      if let job = entry.change.job, changes.last?.first.change.job == job {
+      if changes.last?.isListed(with: entry, in: journal) == true {
         changes[changes.count - 1].rest.append(entry)
       } else {
         changes.append(ChangesOfOneCommand(entry))
       }
     }
     return changes.reversed()
+  }
+
+  private func isListed(with entry: JournalEntry, in journal: Journal) -> Bool {
+    guard let undone = entry.change.undoes else { return isContinued(by: entry, in: journal) }
+    return (isInSteps || first.change.job != nil) && entries.contains { $0.id == undone }
   }
 
   /// Creates a change that has one entry.
@@ -72,6 +79,19 @@ package struct ChangesOfOneCommand {
   /// The last entry whose content got into place and stayed; nil if there is none.
   package var last: JournalEntry? {
     entries.last { $0.stage == .verified || $0.stage == .completed }
+  }
+
+  /// The stage of the change as a whole; nil if it has stopped between two steps.
+  package var stage: Stage? {
+    let own = entries.filter { $0.change.undoes == nil }
+    let end = own.last ?? first
+    guard !end.isOpen,
+      let reached = own.last(where: { $0.stage == .verified || $0.stage == .completed }),
+      let step = reached.change.seriesStep
+    else { return end.stage }
+    if step.isUndone { return step.number == 1 ? .rolledBack : nil }
+    let count = SeriesStepJournalCommand.stepCount(in: reached.change.command)
+    return step.number == count ? reached.stage : nil
   }
 
   /// True if the change has replaced the key, which is not in the file and is not kept.

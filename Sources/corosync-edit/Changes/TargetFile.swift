@@ -71,7 +71,7 @@ final class TargetFile: Sendable {
     if let entry = listing.entries.first(where: { $0.id == id }) { return entry }
     if let damaged = listing.damaged.first(where: { $0.id == id }) { throw damaged.error }
     throw CommandError(
-      .refused, "no change \(id) is on record here; \"corosync-edit history\" lists them")
+      .refused, "change \(id) is not in the history of this node", hints: [ChangeName.hintToList])
   }
 
   /// Returns the editor that changes the file, with the rules of the corosync release in use.

@@ -1,8 +1,8 @@
-import ArgumentParser
+public import ArgumentParser
 import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
-import CorosyncStore
+public import CorosyncStore
 import Glibc
 import SystemPackage
 
@@ -162,4 +162,8 @@ struct RelayCommand: ParsableCommand {
     }
     return bytes.count == digits.count / 2 ? String(decoding: bytes, as: UTF8.self) : nil
   }
+}
+
+extension EntryID: ExpressibleByArgument {
+  public init?(argument: String) { self.init(argument) }
 }

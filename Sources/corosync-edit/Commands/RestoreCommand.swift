@@ -17,7 +17,7 @@ struct RestoreCommand: ChangingCommand {
 
   @Argument(
     help: ArgumentHelp(
-      "The change whose old content is restored; \"last\" is the newest one that was not undone.",
+      "The change to undo: its number or id from history, or \"last\" for the newest one in effect.",
       valueName: "id"),
     transform: { try JournalEntryArgument($0) })
   var choice: JournalEntryArgument
@@ -34,7 +34,7 @@ struct RestoreCommand: ChangingCommand {
     let chosen = try choice.change(among: changes, in: workspace)
     try refuseImpossible(chosen, workspace)
     let id = chosen.first.id
-    if choice != .id(id) || chosen.isInSteps {
+    if choice != .named(.id(id)) || chosen.isInSteps {
       let subject = chosen.isInSteps ? "all steps of change" : "change"
       console.note("taking back \(subject) \(id): \(escaped(chosen.command))")
     }
@@ -164,21 +164,22 @@ extension ChangesOfOneCommand {
 
 /// A change as the user names it.
 enum JournalEntryArgument: Sendable, Equatable {
-  /// The change to which the entry with this id belongs.
-  case id(EntryID)
+  /// The change to which the entry with this name belongs.
+  case named(ChangeName)
   /// The newest change whose new content got into place and was not rolled back.
   case last
 
   init(_ text: String) throws {
-    self = text == "last" ? .last : .id(try EntryID(named: text))
+    self = text == "last" ? .last : .named(try ChangeName(text))
   }
 
   func change(among changes: [ChangesOfOneCommand], in workspace: TargetFile) throws
     -> ChangesOfOneCommand
   {
-    if case .id(let id) = self {
-      let change = changes.first { $0.entries.contains { $0.id == id } }
-      return try change ?? ChangesOfOneCommand(workspace.entry(id))
+    if case .named(let name) = self {
+      let entry = try name.entry(in: workspace)
+      return changes.first { $0.entries.contains { $0.id == entry.id } }
+        ?? ChangesOfOneCommand(entry)
     }
     guard let last = changes.last(where: { $0.stands(in: workspace.store.journal) }) else {
       throw CommandError(.refused, "there is no change of \(workspace.path) to take back")

@@ -10,6 +10,18 @@ extension EditRequest {
   }
 }
 
+extension Change {
+  /// The name of the user who made the change; the uid if the name is not known.
+  var userName: String {
+    if let login { return login }
+    if user == 0 { return "root" }
+    #if Runtime
+    if let name = getpwuid(user)?.pointee.pw_name { return String(cString: name) }
+    #endif
+    return "uid \(user)"
+  }
+}
+
 enum CurrentUser {
   /// The login name, from before `sudo` if that was used.
   static var login: String? {

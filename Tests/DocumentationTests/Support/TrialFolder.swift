@@ -32,7 +32,9 @@ struct TrialFolder {
     let lines = ["cd \(folder.path)", preparation, script].joined(separator: "\n")
     return try CommandProcess.run(
       ["/bin/bash", "-c", lines],
-      environment: CommandProcess.plainEnvironment.merging(["VISUAL": "true"]) { $1 })
+      environment: CommandProcess.plainEnvironment.merging(["VISUAL": "true", "LOGNAME": "root"]) {
+        $1
+      })
   }
 
   /// A script in place of `corosync-edit`, which keeps its state in the folder.
@@ -87,7 +89,7 @@ struct Transcript {
   /// The output with a fixed time and user, and without the option that only the tests use.
   private static func lasting(_ output: String) -> String {
     output.replacing(/\d{8}T\d{6}Z-(\d{6})/) { "20261121T051510Z-\($0.1)" }
-      .replacing(/uid \d+/) { _ in "uid 0" }
+      .replacing(/[A-Z][a-z]{2} [ \d]\d \d\d:\d\d(?=  )/) { _ in "Nov 21 05:15" }
       .replacing(" --state-dir=state", with: "")
   }
 }

@@ -12,6 +12,13 @@ enum SeriesStepJournalCommand {
     return "\(purpose)\(mark)\(step.number) of \(step.count): \(title))"
   }
 
+  /// Returns the number of steps in the series of a step's command; nil for other commands.
+  static func stepCount(in text: String) -> Int? {
+    guard let mark = text.ranges(of: mark).last else { return nil }
+    let words = text[mark.upperBound...].split(separator: " ", maxSplits: 3)
+    return words.count == 4 ? Int(words[2].dropLast()) : nil
+  }
+
   /// Returns nil if the command is not that of a step.
   fileprivate static func step(in text: String) -> Change.Step? {
     guard text.hasSuffix(")"), let mark = text.ranges(of: mark).last else { return nil }

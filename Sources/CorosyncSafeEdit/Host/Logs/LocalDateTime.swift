@@ -22,6 +22,12 @@ package struct LocalDateTime: Sendable, Hashable, Comparable, CustomStringConver
   /// The time without the date.
   package var timeOfDay: String { text("%H:%M:%S") }
 
+  /// Returns the date as `ls -l` writes it: `Nov 21 04:05`, or `Nov 21  2025` after half a year.
+  package func brief(at now: LocalDateTime) -> String {
+    let halfAYear = 182.0 * 86400
+    return text(abs(now.seconds - seconds) < halfAYear ? "%b %e %H:%M" : "%b %e  %Y")
+  }
+
   private var parts: tm {
     var time = time_t(seconds)
     var parts = tm()

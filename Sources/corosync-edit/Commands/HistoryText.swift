@@ -1,0 +1,91 @@
+import CorosyncConf
+import CorosyncReport
+import CorosyncSafeEdit
+import CorosyncStore
+
+/// The recorded changes of a file as lines for the user.
+struct HistoryText {
+  private let changes: [ChangesOfOneCommand]
+
+  /// The numbers that several entries have, because different nodes began them.
+  private let ambiguous: Set<Int>
+
+  /// The width at which commands are cut off; nil to print them whole.
+  private let width: Int?
+
+  init(_ newestFirst: [JournalEntry], in journal: Journal, width: Int?) {
+    changes = ChangesOfOneCommand.history(of: newestFirst, in: journal)
+    ambiguous = Set(Dictionary(grouping: newestFirst, by: \.id.number).filter { $1.count > 1 }.keys)
+    self.width = width
+  }
+
+  /// The list, with one line for each command; `limit` shortens it: see ``Console/fitted(_:)``.
+  func lines(_ limit: Int?) -> [String] {
+    let list = ShortenedList(changes, limit: limit) { _ in "older" }
+    let head = ["id", "date", "user", "version", "stage", "command"]
+    let table = TextTable(rows: [head] + list.shown.map(row(of:)), rightAligned: [0])
+    return table.unwrappedLines.map(cutOff) + list.rest
+  }
+
+  private func row(of change: ChangesOfOneCommand) -> [String] {
+    let id = change.first.id
+    return [
+      ambiguous.contains(id.number) ? "\(id)" : "\(id.number)", change.time.brief(at: .now),
+      escaped(change.first.change.userName), change.versions, change.stageName,
+      escaped(Self.shortened(change.command)),
+    ]
+  }
+
+  private func cutOff(_ line: String) -> String {
+    guard let width, line.count > width, width > 3 else { return line }
+    return line.prefix(width - 3) + "..."
+  }
+
+  /// The command without the name of this program, and without options that don't affect the change.
+  private static func shortened(_ command: String) -> String {
+    var words = command.split(separator: " ")[...]
+    guard words.popFirst() == "corosync-edit" else { return command }
+    var kept: [Substring] = []
+    while let word = words.popFirst() {
+      if ["--file", "-f", "--state-dir"].contains(word) {
+        _ = words.popFirst()
+      } else if !["--yes", "-y"].contains(word) {
+        kept.append(word)
+      }
+    }
+    return kept.joined(separator: " ")
+  }
+
+  /// The facts of one change, its steps, and the lines that it has changed.
+  static func details(of change: ChangesOfOneCommand, in journal: Journal) throws -> [String] {
+    let first = change.first
+    let entries = change.entries
+    var lines = [
+      "change:  \(first.id)", "date:    \(change.time)",
+      "user:    \(escaped(first.change.userName))",
+      "command: \(escaped(entries.count == 1 ? first.change.command : change.command))",
+      "version: \(change.versions)",
+      "stage:   \(entries.count == 1 ? first.stage.rawValue : change.stageName)",
+    ]
+    if entries.count > 1 {
+      lines += entries.map { "step:    \($0.id)  \($0.stage.rawValue)" }
+    }
+    let old = try journal.oldBytes(of: first.id)
+    let new = try journal.newBytes(of: (change.last ?? first).id)
+    return lines + LineDifference(from: old, to: new).lines
+  }
+}
+
+extension ChangesOfOneCommand {
+  fileprivate var time: LocalDateTime {
+    LocalDateTime(seconds: Double(first.id.time.secondsSince1970))
+  }
+
+  /// The `config_version` before the first entry and after the last one.
+  fileprivate var versions: String {
+    [first.change.oldVersion, (entries.last ?? first).change.newVersion]
+      .map { versionText($0.flatMap { UInt64($0) }) }.joined(separator: " -> ")
+  }
+
+  fileprivate var stageName: String { stage?.rawValue ?? "partial" }
+}
