@@ -360,7 +360,7 @@ extension PlainClusterTests {
       #expect(try lab.edit("rollback", on: "tres").status == 0)
       try waitForFile { $0.contains("token: 4500") }
       #expect(try lab.commonFile().contains("token: 4500"))
-      #expect(try lab.edit("confirm").errors.contains("no change waits to be confirmed"))
+      #expect(try lab.edit("confirm").errors.contains("no change is waiting for confirmation"))
     }
 
     @Test func namesAreNeverReadByAShell() throws {

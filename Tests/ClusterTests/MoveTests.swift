@@ -94,6 +94,11 @@ extension MovingClusterTests {
         #expect(other.status == 1, "\(other)")
         #expect(other.errors.contains("stopped after step \(step - 1) of 4"), "\(other)")
         #expect(other.errors.contains("corosync-edit recover --back"), "\(other)")
+        for words in [["rollback"], ["restore", "last", "--yes"]] {
+          let undo = try lab.edit(words)
+          #expect(undo.status == 1 && undo.errors.contains("recover --back"), "\(undo)")
+        }
+        #expect(try lab.edit("history").output.contains("  partial  link move 0"))
       }
       let result = try lab.run(command)
       #expect(result.status == 0, "\(result)")

@@ -164,6 +164,14 @@ import Testing
     #expect(try CommandFile.text(other) == Bench.content)
   }
 
+  @Test(arguments: [(["rollback"], Int32(1)), (["recover", "--back"], Int32(0))])
+  func theOtherCommandsThatUndoNameRestore(command: [String], status: Int32) throws {
+    let result = try CommandProcess.run(try bench.words(command), environment: bench.environment)
+    #expect(result.status == status, "\(result)")
+    let hint = "hint: to undo the last change: corosync-edit restore last\n"
+    #expect(result.errors.hasSuffix(hint), "\(result)")
+  }
+
   @Test func recoversNothingWhereNothingWasLeftUnfinished() throws {
     let before = try bench.identity()
     let result = try bench.run("recover")

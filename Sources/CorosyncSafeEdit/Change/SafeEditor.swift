@@ -297,8 +297,9 @@ extension SafeEditor {
   }
 
   /// Returns the reason why no change waits for a decision, with what became of the last one.
-  package func reasonWhyNothingAwaits(_ decision: UserDecision) throws(SafeEditError) -> String {
-    try rethrowing(context.decisionSender.reasonWhyNothingAwaits(decision))
+  package func reasonWhyNothingAwaits(_ decision: UserDecision) throws(SafeEditError) -> Objection {
+    let undo = decision == .back ? try undoCommand() : nil
+    return try rethrowing(context.decisionSender.reasonWhyNothingAwaits(decision, undo: undo))
   }
 
   /// Returns the warning that an interrupted change has left its short timers; nil if none has.

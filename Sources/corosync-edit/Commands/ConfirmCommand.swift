@@ -70,6 +70,8 @@ extension ConfirmOrRollbackCommand {
     } catch SafeEditError.nodeRefused(let node, let reason) {
       throw CommandError(.refused, "\(escaped(node)): \(escaped(reason))")
     }
-    throw CommandError(.refused, try editor.reasonWhyNothingAwaits(decision))
+    let reason = try editor.reasonWhyNothingAwaits(decision)
+    throw CommandError(
+      .refused, reason.message, hints: reason.advice.isEmpty ? [] : [reason.advice])
   }
 }

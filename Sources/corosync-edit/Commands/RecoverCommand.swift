@@ -72,6 +72,11 @@ struct RecoverCommand: CommandWithOutputOptions {
     if worst == 0, let warning = try? editor.warningOfLeftoverTimers() {
       console.note("warning: \(warning)")
     }
+    // There were no steps to roll back, so the user probably means another change. The hint must not
+    // change the result.
+    if back, series == nil, let undo = try? editor.undoCommand(), undo != .recover {
+      console.complain("hint: \(undo.advice)")
+    }
     if let outcome {
       runner.show(outcome)
       try outcome.exitStatus.throwUnlessDone()

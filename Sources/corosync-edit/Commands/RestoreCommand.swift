@@ -181,8 +181,15 @@ enum JournalEntryArgument: Sendable, Equatable {
       return changes.first { $0.entries.contains { $0.id == entry.id } }
         ?? ChangesOfOneCommand(entry)
     }
+    let undo = try workspace.dryRunEditor().undoCommand()
+    let hints = undo.map { [$0.advice] } ?? []
+    // The user means the change that waits, not the finished one before it.
+    if undo == .rollback {
+      throw CommandError(
+        .refused, "the last change is still waiting for confirmation", hints: hints)
+    }
     guard let last = changes.last(where: { $0.stands(in: workspace.store.journal) }) else {
-      throw CommandError(.refused, "there is no change of \(workspace.path) to take back")
+      throw CommandError(.refused, "\(workspace.path) has no finished change to undo", hints: hints)
     }
     return last
   }

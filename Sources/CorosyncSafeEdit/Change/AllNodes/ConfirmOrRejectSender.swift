@@ -48,26 +48,29 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
   }
 
   /// Returns the reason why no change waits for a decision, with what became of the last one.
-  func reasonWhyNothingAwaits(_ decision: UserDecision) throws(StoreError) -> String {
-    let nothing = "no change waits to be confirmed"
-    guard let last = try ChangesOfOneCommand.all(in: store).last else { return nothing }
-    if let entry = last.entries.last(where: { $0.deadline != nil }) {
-      switch entry.stage {
-      case .rolledBack:
-        return "\(nothing): change \(entry.id) was not confirmed, and has been rolled back"
-      case .prepared, .written, .reloaded:
-        return "\(nothing): change \(entry.id) was not confirmed, and is being rolled back; "
-          + "to check the result: \(here: "corosync-edit verify")"
-      case .verified where decision != .back:
-        return "\(nothing): change \(entry.id) is already confirmed"
-      default: break
-      }
+  ///
+  /// `undo` is the command that the user needs in place of a rollback, if there is one.
+  func reasonWhyNothingAwaits(_ decision: UserDecision, undo: UndoCommand?) throws(StoreError)
+    -> Objection
+  {
+    let nothing = "no change is waiting for confirmation"
+    let last = try ChangesOfOneCommand.all(in: store).last
+    let advice = undo?.advice ?? "to list the changes: \(here: "corosync-edit history")"
+    guard let entry = last?.entries.last(where: { $0.deadline != nil }) else {
+      return Objection(message: nothing, advice: advice)
     }
-    // "restore last" skips a change that was rolled back, and would undo the one before.
-    guard decision == .back, last.stands(in: store.journal) else {
-      return "\(nothing); to list the changes: \(here: "corosync-edit history")"
+    let change = "\(nothing): change \(entry.id)"
+    switch entry.stage {
+    case .rolledBack:
+      return Objection(message: "\(change) was not confirmed, and has been rolled back")
+    case .prepared, .written, .reloaded:
+      return Objection(
+        message: "\(change) was not confirmed, and is being rolled back",
+        advice: "to check the result: \(here: "corosync-edit verify")")
+    case .verified where decision != .back:
+      return Objection(message: "\(change) is already confirmed")
+    default: return Objection(message: nothing, advice: advice)
     }
-    return "\(nothing); to undo the last change: \(here: "corosync-edit restore last")"
   }
 
   static let stillWaits = "the change is taken back when its time is over, unless you confirm it"
