@@ -62,7 +62,7 @@ struct CorosyncEditCommand: ParsableCommand {
         // These notes are only for a terminal; they would clutter a log or a mail from cron.
         if console.showsProgress {
           LongWaitNotice.show { [console] names in
-            console.note("waiting for \(list(names.map { escaped($0) }))")
+            console.progress("waiting for \(list(names.map { escaped($0) }))")
           }
           if command is any ReadOnlyCommand { ProgressLine.showIfSilent() }
         }

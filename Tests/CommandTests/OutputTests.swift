@@ -142,9 +142,17 @@ import Testing
     let bench = try Bench()
     let result = try bench.run("set", "totem.token", "5000", "-y", "--quiet")
     #expect(result.status == 0)
-    #expect(result.errors.isEmpty, "\(result)")
+    #expect(result.errors.isEmpty && result.lines.count == 1, "\(result)")
     let refused = try bench.run("set", "totem.token", "abc", "-y", "--quiet")
     #expect(refused.errors.contains("error: "))
+  }
+
+  @Test func showsAChangeOnceUnlessItsLinesAreAskedFor() throws {
+    let bench = try Bench()
+    let result = try bench.run("set", "totem.token", "5000", "-y")
+    #expect(result.lines.first == "totem.token: 3000 -> 5000 (live)", "\(result)")
+    let verbose = try bench.run("set", "totem.token", "6000", "-y", "--verbose")
+    #expect(verbose.lines.contains("+ 7:     token: 6000"), "\(verbose)")
   }
 }
 

@@ -22,6 +22,9 @@ struct ChangeOutcomePrinter: Sendable {
   /// The notes that come before the question, which a dry run does not ask.
   let beforehand: [String]
 
+  /// The network to which a link is moved; nil if none was given.
+  let network: IPNetwork?
+
   private var console: Console { workspace.console }
 
   /// Prints an outcome, in JSON as one value; throws the exit code unless it is a success.
@@ -45,7 +48,8 @@ struct ChangeOutcomePrinter: Sendable {
   func showText(_ file: FileOutcome) {
     switch file {
     case .single(let outcome): if console.format == .text { show(outcome) }
-    case .series(let outcome): SeriesRunner(workspace: workspace, editor: editor).show(outcome)
+    case .series(let outcome):
+      SeriesRunner(workspace: workspace, editor: editor).show(outcome, network: network)
     }
   }
 
@@ -89,7 +93,7 @@ struct ChangeOutcomePrinter: Sendable {
     // For every other outcome the differences were shown before the change was made.
     let isDryRun = outcome.result == .dryRun
     if isDryRun { console.output(text.difference + text.plan) }
-    console.output(ending.memberLines)
+    console.output(ending.memberLines(evenIfHealthy: console.isVerbose))
     console.note(isDryRun ? text.warnings : text.warningsOnFile)
     let shown = isDryRun ? [] : outcome.edit.delivery.warnings
     console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })

@@ -9,6 +9,10 @@ struct ChangeReporter: EditObserver {
   /// True if the user confirmed the change beforehand, with `--yes`.
   let isConfirmed: Bool
   let console: Console
+  private let progress: StepProgress
+
+  /// True if the changed lines are shown besides their meaning.
+  var showsLines = true
 
   /// True if the user is asked before each step of a change in steps.
   var asksAtEachStep = false
@@ -20,10 +24,18 @@ struct ChangeReporter: EditObserver {
   var mayWait = false
 
   /// The signals that can interrupt the change; nil if none are handled.
-  var signals: StopSignals?
+  let signals: StopSignals?
 
   /// Prints the result of a change before the restart that follows it.
   var showFileOutcome: @Sendable (FileOutcome) -> Void = { _ in }
+
+  init(path: String, isConfirmed: Bool, console: Console, signals: StopSignals?) {
+    self.path = path
+    self.isConfirmed = isConfirmed
+    self.console = console
+    self.signals = signals
+    progress = StepProgress(console)
+  }
 
   var interruption: String? { signals?.reason }
 
@@ -48,7 +60,9 @@ struct ChangeReporter: EditObserver {
   func confirm(_ migration: PreparedMigration) -> Bool {
     console.note(notes(before: migration.edit) + connectionAdvice(migration.edit))
     let text = PreparedChangeText(edit: migration.edit, path: path)
-    let lines = text.difference + SeriesText.steps(migration.migration.steps.map(\.title))
+    let steps = SeriesText.steps(migration.migration.steps.map(\.title))
+    // The plan would describe the single reload, which corosync refuses.
+    let lines = text.difference + steps
     if isConfirmed {
       console.note(lines)
       return true
@@ -89,13 +103,13 @@ struct ChangeReporter: EditObserver {
 
     let text = PreparedChangeText(edit: edit, path: path)
     if isConfirmed {
-      guard console.format == .text else { return true }
-      console.output(text.difference + text.plan)
+      guard console.format == .text, !console.isQuiet else { return true }
+      console.output(text.preview(withLines: showsLines))
       console.note(text.warningsOnCluster)
       return true
     }
     guard console.isInteractive else { return false }
-    console.complain(text.difference + text.plan + text.warnings)
+    console.complain(text.preview(withLines: showsLines) + text.warnings)
     return console.agrees(to: question)
   }
 
@@ -115,7 +129,7 @@ struct ChangeReporter: EditObserver {
       let sameFile = "the same file on all, config_version \(versionText(version))"
       let files = haveOneFile ? sameFile : "their files differ"
       let line = "\(escaped(nodes.first ?? "")) (here), \(others): reached with ssh, \(files)"
-      haveOneFile ? console.stage(line) : console.note(line)
+      haveOneFile ? progress.stage(line) : console.note(line)
     case .waitingForOther(let entry):
       console.note(
         "waiting for process \(entry.process.id) to finish change \(entry.id)")
@@ -144,13 +158,14 @@ struct ChangeReporter: EditObserver {
     case .startingOver:
       console.note("the file was changed by someone else; starting over")
       signals?.mayEnd()
-    case .written(let id): console.stage("written; the content from before is kept as change \(id)")
-    case .step(let step): console.note(SeriesText.heading(step))
-    case .reloading: console.stage("reloading")
+    case .written(let id):
+      progress.stage("written; the content from before is kept as change \(id)")
+    case .step(let step): progress.begin(step)
+    case .reloading: progress.stage("reloading")
     case .reloadingForPings:
-      console.stage("reloading once more, so that all links use the new timers")
-    case .proving(let version): console.stage("waiting for every member to run version \(version)")
-    case .waitingFor(let node): console.stage("still waiting for \(escaped(node))")
+      progress.stage("reloading once more, so that all links use the new timers")
+    case .proving(let version): progress.stage("waiting for every member to run version \(version)")
+    case .waitingFor(let node): progress.stage("still waiting for \(escaped(node))")
     case .waitingForWord(let seconds):
       console.note(
         "all steps are undone in \(seconds) s unless you run \"\(here: "corosync-edit confirm")\" on this node"

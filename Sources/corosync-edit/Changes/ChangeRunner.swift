@@ -78,13 +78,17 @@ struct ChangeRunner {
     let signals = signals ?? StopSignals(workspace, finalLines: ["nothing was written"] + kept)
     let source = source ?? workspace.path
     let printer = ChangeOutcomePrinter(
-      workspace: workspace, options: options, editor: editor, source: source, beforehand: beforehand
-    )
-    let reporter = ChangeReporter(
+      workspace: workspace, options: options, editor: editor, source: source,
+      beforehand: beforehand,
+      network: movedLink?.addresses.network)
+    var reporter = ChangeReporter(
       path: workspace.path, isConfirmed: options.yes || options.dryRun, console: console,
-      asksAtEachStep: options.oneStepAtATime, beforehand: beforehand,
-      mayWait: editOptions.reach != nil && options.confirmWithin == nil, signals: signals,
-      showFileOutcome: printer.showText)
+      signals: signals)
+    reporter.showsLines = console.isVerbose || content.mayChangeComments
+    reporter.asksAtEachStep = options.oneStepAtATime
+    reporter.beforehand = beforehand
+    reporter.mayWait = editOptions.reach != nil && options.confirmWithin == nil
+    reporter.showFileOutcome = printer.showText
     let editor = workspace.editor(editOptions, observer: reporter)
     try printer.show(explainingErrors(of: editor.apply(request, allowing: methods), source))
   }
@@ -176,6 +180,14 @@ struct ChangeRunner {
   }
 
   private static let notConfirmed = "not confirmed; give --yes to write without being asked"
+}
+
+extension EditRequest.Content {
+  /// True if the content comes from a whole file, whose comments and layout no plan describes.
+  fileprivate var mayChangeComments: Bool {
+    guard case .operations(let operations) = self else { return true }
+    return operations.contains { $0 is MergeChanges }
+  }
 }
 
 extension Console {

@@ -74,12 +74,16 @@ struct OutcomeText {
   }
 
   /// The state of each member after the change, one line each.
-  var memberLines: [String] {
+  ///
+  /// Without `evenIfHealthy`, nothing is listed if all nodes run the change.
+  func memberLines(evenIfHealthy: Bool) -> [String] {
     guard let state = outcome.state else { return [] }
     var advice: [String] = []
     switch outcome.result {
     case .unchanged, .dryRun, .written: return []
     case .verified where !outcome.nodes.isEmpty: return []
+    case .verified where !evenIfHealthy && outcome.edit.candidate.nodes(awayFrom: state).isEmpty:
+      return []
     case .verified, .unconfirmed: break
     case .rolledBack, .uncertain:
       advice = outcome.edit.live.doctorCommand(for: state).map { ["to find out why: \($0)"] } ?? []

@@ -18,8 +18,28 @@ struct PreparedChangeText {
       addedLine: isOwnText ? edit.addedLine : nil)
   }
 
+  /// The changed lines.
+  ///
+  /// A change that takes several reloads raises `config_version` with each of them, so the
+  /// candidate's number is not the final one, and is left out.
   var difference: [String] {
-    LineDifference(from: edit.snapshot.bytes, to: edit.bytes).lines
+    var new = edit.candidate.document
+    if edit.steps.count > 1 || edit.usesShortTimers {
+      let reset: any EditOperation =
+        if let old = edit.live.document[.configVersion] {
+          SetKey(.configVersion, to: old)
+        } else {
+          UnsetKey(.configVersion)
+        }
+      new = (try? reset.apply(to: new)) ?? new
+    }
+    return LineDifference(from: edit.snapshot.bytes, to: new.bytes).lines
+  }
+
+  /// The ``plan``, after the changed lines if they are wanted or if the plan says nothing.
+  func preview(withLines: Bool) -> [String] {
+    let plan = plan
+    return withLines || plan.isEmpty ? difference + plan : plan
   }
 
   /// The differences, each with its effect and when it takes effect, and the steps if there are any.

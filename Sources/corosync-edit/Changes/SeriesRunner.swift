@@ -23,14 +23,15 @@ struct SeriesRunner {
     }
   }
 
-  /// Shows the result of a series as text.
-  func show(_ outcome: SeriesOutcome) {
+  /// Shows the result of a series as text; `network` is the one to which a link was moved.
+  func show(_ outcome: SeriesOutcome, network: IPNetwork? = nil) {
     let text = SeriesText(
-      outcome: outcome, path: workspace.path, forced: editor.options.forced)
+      outcome: outcome, path: workspace.path, forced: editor.options.forced, network: network)
     if console.format == .text {
       if case .dryRun = outcome.ending { showSteps(of: outcome.series, from: outcome.position) }
       if let last = outcome.lastStep {
-        console.output(OutcomeText(outcome: last, path: workspace.path).memberLines)
+        let ending = OutcomeText(outcome: last, path: workspace.path)
+        console.output(ending.memberLines(evenIfHealthy: console.isVerbose))
       }
       console.output(text.summary)
     }

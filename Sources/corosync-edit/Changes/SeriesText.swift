@@ -33,11 +33,14 @@ struct SeriesText {
   /// The checks that the user overrides, and has to override again to continue.
   var forced: Set<String> = []
 
+  /// The network to which the user has moved a link; nil if none was given.
+  var network: IPNetwork?
+
   private var count: Int { outcome.series.titles.count }
 
   var summary: String {
     switch outcome.ending {
-    case .completed where outcome.position == count: "done: \(count) of \(counted(count, "step"))"
+    case .completed where outcome.position == count: "done: \(result)\(extent)"
     case .completed: "done: all steps are undone"
     case .unconfirmed: "rolled back: the last step was not confirmed, and all steps are undone"
     case .dropped: "\(positionText); the other steps are dropped"
@@ -49,6 +52,33 @@ struct SeriesText {
     case .overtaken:
       "someone else changed \(path) since; their content stays, and the other steps are dropped"
     }
+  }
+
+  /// What is true after the last step.
+  private var result: String {
+    let old = Configuration(Document(outcome.series.contents[0]))
+    let new = Configuration(Document(outcome.series.contents[count]))
+    let moved = new.links.filter { link in
+      new.nodes.contains { node in
+        node.addresses[link]?.value != old.node(node.id?.value)?.addresses[link]?.value
+      }
+    }
+    guard let link = moved.first else { return "the new link settings are in effect" }
+    guard moved.count == 1 else { return "\(moved.phrase) now use the new addresses" }
+    let addresses = new.nodes.map { IPAddress($0.addresses[link]?.value ?? "") }
+    if let network, addresses.allSatisfy({ $0.map(network.contains) ?? false }) {
+      return "link \(link) now uses \(network)"
+    }
+    return "link \(link) now uses the new addresses"
+  }
+
+  /// The nodes that run the last step, and its version; empty if this command has made no step.
+  private var extent: String {
+    guard let last = outcome.lastStep, let state = last.state else { return "" }
+    let online = state.joined.count
+    let all = last.edit.candidate.nodes.count
+    let nodes = online < all ? "\(online) of \(all) nodes" : "all \(counted(online, "node"))"
+    return " on \(all == 1 ? "this node" : nodes), config_version \(versionText(last.version))"
   }
 
   private var positionText: String { Self.positionText(outcome.position, of: count, path) }
