@@ -182,7 +182,9 @@ extension PlainClusterTests {
     @Test func withoutSSHTheLinesThatArePrintedDoIt() throws {
       let before = try lab.commonFile()
       try lab.ssh("stop", "tres")
-      let result = try change("set", "totem.token", "4100", status: 3)
+      let brief = try change("set", "totem.token", "4100", status: 3)
+      #expect(brief.errors.split(separator: "\n").count <= 4, "\(brief)")
+      let result = try change("set", "totem.token", "4100", "--verbose", status: 3)
       #expect(result.errors.contains("tres can't be reached; nothing was written"), "\(result)")
       #expect(try lab.commonFile() == before)
       let lines = result.errors.split(separator: "\n", omittingEmptySubsequences: false)
@@ -206,7 +208,7 @@ extension PlainClusterTests {
       defer { try? CommandFile.write(Array(known.utf8), to: keys) }
       let result = try change("set", "totem.token", "4200", status: 3)
       #expect(result.errors.contains("its host key is not known here"), "\(result)")
-      #expect(result.errors.contains("  first try: ssh dos true"), "\(result)")
+      #expect(result.errors.contains("  hint: try: ssh dos true"), "\(result)")
       try lab.commonFile()
     }
 

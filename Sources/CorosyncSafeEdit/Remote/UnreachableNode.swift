@@ -15,6 +15,9 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// True if ssh has logged in, but the program can't work there.
   package var isReached = false
 
+  /// The address at which sshd has refused the login; nil for other failures.
+  package var refusedLogin: SSHTarget?
+
   /// The words after the node's name that say what is wrong, without the reason.
   package var problem: String { isReached ? "can't be used" : "can't be reached with ssh" }
 
@@ -53,7 +56,8 @@ extension UnreachableNode {
     }
     self.init(
       label: label, reason: reason, advice: advice?.description,
-      isReached: failure.kind == .machine && target != nil)
+      isReached: failure.kind == .machine && target != nil,
+      refusedLogin: failure.kind == .login ? target : nil)
   }
 }
 

@@ -159,6 +159,9 @@ struct ChangeRunner {
       // The user answered "no", which is not shown as an error.
       console.complain("\(error)")
       return
+    case .unreachable:
+      console.complain(error.lines(for: source) + error.adviceWithoutSSH(inFull: console.isVerbose))
+      return
     case .edit(.notWellFormed):
       let document = try workspace.configuration().document
       console.complain(FindingText(path: workspace.path, document: document).syntaxErrors)

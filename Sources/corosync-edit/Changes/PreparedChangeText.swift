@@ -92,6 +92,9 @@ extension SafeEditError {
   /// If a change was made before it, `state` takes the place of "nothing was written".
   func lines(for path: String, state: String? = nil) -> [String] {
     if let state { return reasons.flatMap(\.lines) + ["error: \(state)"] }
+    if case .unreachable(let nodes, _) = self, let login = RefusedLoginText(nodes) {
+      return login.lines
+    }
     let details =
       switch self {
       case .refused(let edit): PreparedChangeText(edit: edit, path: path).objections
@@ -107,7 +110,7 @@ extension SafeEditError {
     case .unreachable(let nodes, _):
       nodes.flatMap { node in
         ["error: \(escaped(node.label)): \(escaped(node.reason))"]
-          + (node.advice.map { ["  first try: \($0)"] } ?? [])
+          + (node.advice.map { [hintLine("try: \($0)")] } ?? [])
       }
     case .differentFiles(let files):
       files.flatMap { file in
@@ -132,9 +135,6 @@ extension SafeEditError {
         "  to take your value: \(command: "--mine \(conflict.path)"); to keep the one in the file: "
           + "\(command: "--theirs \(conflict.path)")"
       }
-    case .unreachable(let nodes, let edit):
-      // Copying the new file by hand would skip the steps.
-      nodes.contains(where: \.isReached) || !edit.steps.isEmpty ? [] : Self.byHand(edit)
     case .differentFiles:
       ["to copy one node's file to all nodes: \(here: "corosync-edit sync --from NODE")"]
     case .awaitsWord:
@@ -143,6 +143,18 @@ extension SafeEditError {
       ]
     default: []
     }
+  }
+
+  /// The way to make a change whose nodes ssh can't reach; empty for other errors.
+  ///
+  /// The instructions contain the whole file, so they are only named unless `inFull` is true.
+  func adviceWithoutSSH(inFull: Bool) -> [String] {
+    // Copying the new file by hand would skip the steps.
+    guard case .unreachable(let nodes, let edit) = self, !nodes.contains(where: \.isReached),
+      edit.steps.isEmpty
+    else { return [] }
+    if inFull { return Self.byHand(edit) }
+    return [hintLine("to see how to make this change without ssh, add --verbose")]
   }
 
   /// Instructions to copy the content to all nodes without ssh.
