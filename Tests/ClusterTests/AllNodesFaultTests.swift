@@ -157,7 +157,7 @@ extension PlainClusterTests {
       let move = ["link", "move", "0", "--network", "10.10.1.0/24", "--yes"]
       let program = try lab.start(
         LabCluster.program + move + ["--confirm-within", "60s"], on: "uno")
-      try program.waitForMessage("all steps are undone in 60 s")
+      try program.waitForMessage("all steps are rolled back in 60 s")
       #expect(try lab.commonFile().contains("ring0_addr: 10.10.1.1"))
       program.kill()
       _ = try program.wait(within: .seconds(30))
@@ -180,7 +180,7 @@ extension PlainClusterTests {
       let move = ["link", "move", "0", "--network", "10.10.1.0/24", "--yes"]
       let program = try lab.start(
         LabCluster.program + move + ["--confirm-within", "15s"], on: "uno")
-      try program.waitForMessage("all steps are undone in")
+      try program.waitForMessage("all steps are rolled back in")
       for node in ClusterTests.nodes { try lab.cut(node, network: 1) }
       let result = try program.wait(within: .seconds(200))
       #expect(result.status == 4, "\(result)")

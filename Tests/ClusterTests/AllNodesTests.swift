@@ -215,7 +215,7 @@ extension PlainClusterTests {
     @Test func aChangeThatNobodyConfirmsIsTakenBack() throws {
       let before = try lab.commonFile()
       let result = try change("set", "totem.token", "4300", "--confirm-within", "60s")
-      #expect(result.output.contains("it is taken back in 60 s unless you run"), "\(result)")
+      #expect(result.output.contains("it is rolled back in 60 s unless you run"), "\(result)")
       #expect(try lab.commonFile().contains("token: 4300"))
       let other = try change("set", "totem.token", "4400", from: "dos", status: 1)
       #expect(other.errors.contains("more to be confirmed"), "\(other)")
@@ -227,7 +227,7 @@ extension PlainClusterTests {
     /// Leaves five more seconds to confirm the waiting change.
     private func endTimeToConfirm() throws {
       let result = try lab.edit("confirm", "--in", "5s", on: "tres")
-      #expect(result.output.contains("waits 5 s from now on"), "\(result)")
+      #expect(result.output.contains("is rolled back in 5 s unless"), "\(result)")
     }
 
     /// The network of the link's old addresses is already down.
@@ -244,7 +244,7 @@ extension PlainClusterTests {
       let result = try change(
         "link", "move", "0", "--network", "10.10.\(networks[2]).0/24", "--confirm-within", "5s",
         "--force", "links", status: 4)
-      #expect(result.output.contains("and all steps are undone"), "\(result)")
+      #expect(result.output.contains("the change was not confirmed in time"), "\(result)")
       #expect(try unversioned(lab.commonFile()) == unversioned(before))
       for node in ClusterTests.nodes { try lab.mend(node, network: networks[0]) }
       let isWhole = try poll(within: .seconds(30)) {
@@ -310,7 +310,7 @@ extension PlainClusterTests {
       let terminal = try lab.terminal(
         LabCluster.program + words + ["--confirm-within", "60s"], on: "uno")
       try terminal.expect(
-        "all steps are undone in 60 s unless you run", within: LabCluster.commandLimit)
+        "all steps are rolled back in 60 s unless you run", within: LabCluster.commandLimit)
       #expect(try lab.commonFile().contains("ring0_addr: 10.10.1.2"))
       terminal.hangUp()
       try endTimeToConfirm()

@@ -103,7 +103,7 @@ extension JobTests {
       let result = try program.wait()
       #expect(result.status == 4, "\(result)")
       #expect(result.errors.contains("error: stopped by SIGINT"), "\(result)")
-      let ending = "rolled back: uno, dos and tres have the content"
+      let ending = "rolled back: the previous configuration is restored on uno, dos and tres"
       #expect(result.output.contains(ending), "\(result)")
       #expect(try unversioned(lab.commonFile()) == unversioned(before))
     }
@@ -126,7 +126,7 @@ extension JobTests {
       let forced = try edit("set", "totem.token", "5300", "--yes", "--force", "members")
       #expect(
         forced.errors.contains(
-          "tres has the former file, with which its corosync can't join; run there: corosync-edit sync "
+          "tres has the old file, with which its corosync can't join; run there: corosync-edit sync "
             + "--from uno && systemctl start corosync"), "\(forced)")
       _ = try edit("sync", "--from", "uno", "--yes", on: "tres")
       _ = try lab.run(["systemctl", "start", "corosync"], on: "tres")

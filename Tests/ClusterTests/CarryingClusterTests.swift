@@ -77,7 +77,7 @@ struct CarryingClusterTests {
 
   @Test func changesByAReloadDisturbNothing() throws {
     try unnoticed {
-      #expect(try done("set totem.token 4000").errors.contains("carries Pacemaker (DC: "))
+      #expect(try done("set totem.token 4000").errors.contains("this cluster: Pacemaker (DC: "))
       let floating = try lab.edit(
         "link", "add", "1", "--network", "10.10.1.0/24", "--addr", "dos=10.10.1.200", "--yes")
       #expect(floating.status == 1 && floating.errors.contains("[address-floats]"), "\(floating)")

@@ -91,7 +91,7 @@ extension ClusterTests {
       try restart(on: Array(Self.old.utf8))
       let refused = try lab.edit("convert", "--in-place", "--yes")
       #expect(refused.status == 1, "\(refused)")
-      #expect(refused.errors.contains("can't change its transport by a reload"))
+      #expect(refused.errors.contains("a reload can't change the transport"))
       #expect(try CommandFile.text(try live()) == Self.old)
       let names = Self.nodes.enumerated().flatMap { ["--name", "10.10.0.\($0 + 1)=\($1)"] }
       for node in Self.nodes {

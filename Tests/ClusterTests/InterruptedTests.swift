@@ -135,8 +135,8 @@ extension ClusterTests {
         if step == 1 { try move.type("y") }
       }
       move.interrupt()
-      try move.expect("stopped: step 1 of 4 is made")
-      try move.expect("to go back: corosync-edit recover --back")
+      try move.expect("stopped: the cluster runs step 1 of 4")
+      try move.expect("to roll back: corosync-edit recover --back")
       #expect(try move.end() == 1)
       let back = try lab.edit("recover", "--back")
       #expect(back.status == 0, "\(back)")

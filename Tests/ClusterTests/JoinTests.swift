@@ -80,7 +80,7 @@ extension JobTests {
       let added = try lab.edit(adding)
       #expect(added.status == 0, "\(added)")
       #expect(try lab.pacemakerFolders(on: "tres") == ["cib.removed"], "\(added)")
-      for word in ["former file", "install corosync", "host name", "copy "] {
+      for word in ["old file", "install corosync", "host name", "copy "] {
         #expect(!added.errors.contains(word), "\(added)")
       }
       try lab.startDaemon("tres")

@@ -25,7 +25,7 @@ extension ClusterTests {
     private func links(on node: String) throws -> [String] {
       let result = try lab.edit("link", "list", on: node)
       #expect(result.status == 0 && result.output.contains("  pings lost  "), "\(result)")
-      return result.lines.prefix { !$0.hasPrefix("counted on this node") }
+      return result.lines.prefix { !$0.hasPrefix("statistics since") }
     }
 
     @Test func aLinkComesIsPreferredAndGoes() throws {
@@ -40,7 +40,7 @@ extension ClusterTests {
       }
       #expect(
         seenByDos == [
-          "link mode passive, one link at a time; order of failover: 0, 1",
+          "link mode passive, one link at a time; failover order: 0, 1",
           "link 0: priority 1, port 5405, udp",
           "  uno   10.10.0.1  connected, carries the traffic", "  dos   10.10.0.2  this node",
           "  tres  10.10.0.3  connected, carries the traffic",
@@ -50,7 +50,7 @@ extension ClusterTests {
       let set = try lab.edit("link", "set", "1", "--priority", "20", "--yes")
       #expect(set.status == 0, "\(set)")
       let preferred = try links(on: "uno")
-      #expect(preferred.first?.hasSuffix("order of failover: 1, 0") == true)
+      #expect(preferred.first?.hasSuffix("failover order: 1, 0") == true)
       #expect(
         preferred.suffix(2) == [
           "  dos   10.10.1.2  connected, carries the traffic",

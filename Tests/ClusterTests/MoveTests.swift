@@ -165,7 +165,7 @@ extension MovingClusterTests {
       }
       let refused = try lab.run(command)
       let printed = try #require(
-        refused.errors.firstMatch(of: /to go back: corosync-edit (.+)/), "\(refused)")
+        refused.errors.firstMatch(of: /to roll back: corosync-edit (.+)/), "\(refused)")
       let back = try lab.edit(printed.1.split(separator: " ").map(String.init))
       #expect(back.status == 0, "\(back)")
       let text = try CommandFile.text(try lab.configuration(of: "uno"))

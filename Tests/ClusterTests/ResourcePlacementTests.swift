@@ -79,7 +79,8 @@ struct ResourcePlacementTests {
 
   @Test func pacemakerIsFoundWithThePathOfCron() throws {
     let path = "\(try lab.labFolder)/bin:/usr/bin:/bin"
-    try lab.require("PATH=\(path) corosync-edit restart --dry-run", prints: "carries Pacemaker (DC")
+    try lab.require(
+      "PATH=\(path) corosync-edit restart --dry-run", prints: "this cluster: Pacemaker (DC")
   }
 
   @Test(.enabled(if: TestRun.isThorough, "takes three minutes; COROSYNC_LABS=all runs it"))

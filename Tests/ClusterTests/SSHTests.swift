@@ -138,7 +138,7 @@ extension MovingClusterTests {
       let option = ["--ssh", "dos=root@10.10.1.2"]
       try with(sudo) {
         let setup = try lab.run(edit + ["qdevice", "setup", "qnetd", "--yes"])
-        let start = "first: sudo ssh qnetd sudo systemctl enable --now corosync-qnetd"
+        let start = "hint: sudo ssh qnetd sudo systemctl enable --now corosync-qnetd"
         #expect(setup.errors.contains(start), "\(setup)")
       }
       let change = ["set", "totem.token", "4100", "--yes", "--confirm-within", "60s"]

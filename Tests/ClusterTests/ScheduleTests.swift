@@ -40,7 +40,7 @@ struct ScheduleTests {
     let content = FaultSchedule.Content(rawValue: version - 1)
     #expect(FaultSchedule.End(told(by: result), content) == schedule.end, "\(result)")
     if result.status == 4, [.killedAgent, .cutCable, .powerLoss].contains(schedule.fault) {
-      #expect(result.output.contains("dos can't be asked, and will roll back"), "\(result)")
+      #expect(result.output.contains("dos can't be reached, and will roll back"), "\(result)")
     }
     #expect(
       content == .new ? file.contains("token: 5000") : unversioned(file) == unversioned(before))

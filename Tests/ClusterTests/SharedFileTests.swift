@@ -46,7 +46,7 @@ extension ClusterTests {
       }
       #expect(result.output.contains("5650 ms: 650 ms are added"), "\(result)")
       #expect(
-        result.output.contains("all 3 members were seen to run config_version \(version + 1)"))
+        result.output.contains("all 3 members run config_version \(version + 1)"))
     }
 
     /// After a single reload the pings still use the former token.
@@ -137,7 +137,7 @@ extension ClusterTests {
         let result = try lab.run(try LabCluster.program + arguments + force)
         #expect(result.status == 1, "\(result)")
         #expect(result.errors.contains("[link-address-changed]"), "\(result)")
-        #expect(result.errors.contains("instead: add a link with the new addresses"), "\(result)")
+        #expect(result.errors.contains("hint: add a link with the new addresses"), "\(result)")
       }
       #expect(try CommandFile.identity(of: live) == before)
       #expect(try lab.reloads(of: "uno") == reloads)

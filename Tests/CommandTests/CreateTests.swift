@@ -116,7 +116,8 @@ import Testing
 
   @Test func hostNamesAreLookedUpAndLinksMayShareAPort() throws {
     let unknown = try run("create", "demo", "--node", "uno=no.such.host.invalid")
-    #expect(unknown.status == 1 && unknown.errors.contains("no host of this name"), "\(unknown)")
+    #expect(
+      unknown.status == 1 && unknown.errors.contains("nor a host name that resolves"), "\(unknown)")
     let kept = try run(
       "create", "demo", "--node", "uno=no.such.host.invalid", "--keep-names")
     #expect(kept.output.contains("ring0_addr: no.such.host.invalid\n"), "\(kept)")

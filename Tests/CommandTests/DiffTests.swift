@@ -42,7 +42,7 @@ import Testing
 
   @Test func aVersionThatFallsIsTold() throws {
     let result = try run(Bench.content("config_version: 7", "config_version: 6"))
-    #expect(result.lines.first?.hasPrefix("config_version: 7 -> 6; it must rise") == true)
+    #expect(result.lines.first?.hasPrefix("config_version: 7 -> 6; it must increase") == true)
   }
 
   @Test func theVersionAloneIsADifference() throws {
@@ -58,7 +58,7 @@ import Testing
     #expect(result.lines.first?.hasPrefix("refused: link 0 of node 'dos'") == true)
     #expect(
       result.lines.suffix(5) == [
-        "possible in 4 steps, each proved before the next:",
+        "possible in 4 steps, each verified on all nodes:",
         "  1. add links 1 and 2 for the time of the change", "  2. remove link 0",
         "  3. add link 0 with its new settings", "  4. remove links 1 and 2",
       ])
@@ -153,7 +153,7 @@ import Testing
       try LabCluster.program + ["diff", file, folder["none.conf"]])
     #expect(missing.status == 2 && missing.errors.contains("none.conf"), "\(missing)")
     let directory = try CommandProcess.run(try LabCluster.program + ["diff", file, folder["."]])
-    #expect(directory.status == 2 && directory.errors.contains("is a folder"), "\(directory)")
+    #expect(directory.status == 2 && directory.errors.contains("is a directory"), "\(directory)")
     let twice = try CommandProcess.run(try LabCluster.program + ["diff", "-", "-"])
     #expect(twice.status == 64)
   }

@@ -112,7 +112,7 @@ import Testing
     #expect(result.status == 1, "\(result)")
     let copy = try #require(try copies().first)
     #expect(result.errors.contains("\(copy):7:12: error: value \"many\""), "\(result)")
-    #expect(result.errors.contains("what you typed is kept: \(copy)"), "\(result)")
+    #expect(result.errors.contains("your edits are saved in: \(copy)"), "\(result)")
     #expect(try bench.identity() == before)
     let mended = try CommandFile.text(copy).replacing("many", with: "5000")
     try CommandFile.write(Array(mended.utf8), to: copy)

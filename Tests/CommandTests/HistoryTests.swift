@@ -110,7 +110,7 @@ import Testing
   @Test func saysWhatElseIsTakenBack() throws {
     let ids = try bench.history().map(\.id)
     let first = try bench.run("restore", ids[1], "--dry-run")
-    #expect(first.errors.contains("this also takes back 1 later change:\n  \(ids[0])  "))
+    #expect(first.errors.contains("this also undoes 1 later change:\n  \(ids[0])  "))
     #expect(first.errors.contains("\n    totem.token: 4000 -> 5000"), "\(first)")
     #expect(first.errors.contains("corosync-edit restore \(ids[1]) --only-this\n"), "\(first)")
     let last = try bench.run("restore", "last", "--dry-run")

@@ -134,7 +134,7 @@ import Testing
       (["add", "9", "--network", "10.20.20.0/24"], 1, "corosync has links 0 to 7"),
       (["add", "0", "--network", "10.20.20.0/24"], 1, "link 0 is in use"),
       (["add", "1", "--network", "10.20.20.0/31"], 1, "prefix of 31 bits"),
-      (["add", "1", "--addr", "uno=no.such.host.invalid"], 1, "no host of this name is known"),
+      (["add", "1", "--addr", "uno=no.such.host.invalid"], 1, "nor a host name that resolves"),
       (["add", "1", "--addr", "uno=nobody", "--addr", "dos=10.9.0.2", "--keep-names"], 0, ""),
       (["remove", "0"], 1, "link 0 is the only one; add another link first"),
       (["remove", "3"], 1, "no node has an address on link 3"),
@@ -169,7 +169,7 @@ import Testing
     let lines = result.lines
     #expect(
       lines.dropLast() == [
-        "link mode passive, one link at a time; order of failover: 1, 0",
+        "link mode passive, one link at a time; failover order: 1, 0",
         "link 0: priority 1, port 5405, udp", "  uno  10.0.0.1", "  dos  10.0.0.2",
         "link 1: priority 9, port 5406, udp", "  uno  10.20.20.1", "  dos  10.20.20.2",
       ])
@@ -214,7 +214,7 @@ import Testing
     let dry = try CommandProcess.run(try bench.words(words + ["--dry-run"]))
     #expect(dry.status == 0, "\(dry)")
     let wet = try CommandProcess.run(try bench.words(words + ["--yes"]))
-    #expect(wet.status == 64 && wet.errors.contains("needs a terminal"), "\(wet)")
+    #expect(wet.status == 64 && wet.errors.contains("requires a terminal"), "\(wet)")
   }
 
   @Test func reportsRefusalsToPrograms() throws {

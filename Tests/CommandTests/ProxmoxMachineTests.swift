@@ -43,7 +43,8 @@ struct ProxmoxMachineTests {
     let result = try machine.run("node add tres --addr 10.0.0.3 --yes\(file)")
     #expect(result.status == 1, "\(result)")
     #expect(
-      result.errors.hasSuffix("; run on tres: pvecm add 10.0.0.1 --link0 10.0.0.3\n"), "\(result)")
+      result.errors.hasSuffix("hint: run on tres: pvecm add 10.0.0.1 --link0 10.0.0.3\n"),
+      "\(result)")
     #expect(try machine.text(of: Self.shared) == before)
     #expect(try machine.text(of: "/etc/corosync/corosync.conf") == Bench.content)
   }

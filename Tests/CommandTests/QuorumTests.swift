@@ -117,7 +117,7 @@ import Testing
     let bench = try Bench(Self.content(2, "two_node: 1"))
     let result = try bench.quorum(["simulate", bench.live, "--partition", "uno/dos"])
     #expect(result.status == 0)
-    #expect(result.lines.last == "warning: several parts act at once: split brain")
+    #expect(result.lines.last == "warning: split brain: several partitions are quorate")
   }
 
   /// The votes of uno, dos and so on, the options, and the lines about splits into equal halves.
@@ -490,8 +490,8 @@ import Testing
     #expect(result.status == 1, "\(result)")
     #expect(
       result.errors.contains(
-        "then on one: corosync-qdevice-net-certutil -Q -n heath q uno dos tres cuatro; "
-          + "to override: --force device-certificate-outdated"), "\(result)")
+        "then on one: corosync-qdevice-net-certutil -Q -n heath q uno dos tres cuatro\n"
+          + "  to override: --force device-certificate-outdated"), "\(result)")
   }
 
   @Test func applyAndRestoreRefuseASplitBrain() throws {
@@ -561,7 +561,7 @@ import Testing
   @Test(arguments: [
     ("two_nodes=1", "\"two_nodes\" is not a quorum option; the options are two_node,"),
     ("two_node=2", "two_node is 0 or 1, not \"2\""),
-    ("expected_votes=0", "expected_votes is a number from 1 to 4294967295"),
+    ("expected_votes=0", "expected_votes takes a number above 0"),
     ("expected_votes", "is not of the form KEY=VALUE"),
     ("auto_tie_breaker_node=", "auto_tie_breaker_node is lowest, highest, or nodes, not \"\""),
   ])

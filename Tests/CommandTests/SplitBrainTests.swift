@@ -62,6 +62,6 @@ import Testing
         "quorum", "set", "two_node=1", "--file", file, "--state-dir", folder["state"], "--yes",
       ])
     #expect(result.status == 0, "\(result)")
-    #expect(result.errors.contains("both go on: fencing has to stop one of them"), "\(result)")
+    #expect(result.errors.contains("only fencing prevents a split brain"), "\(result)")
   }
 }

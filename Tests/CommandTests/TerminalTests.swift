@@ -66,7 +66,7 @@ import Testing
     let terminal = try terminal("edit", editor: try editorInTwoSteps())
     try terminal.expect("[e/d/q]")
     try terminal.type("q")
-    try terminal.expect("what you typed is kept: \(bench.state)/candidates/")
+    try terminal.expect("your edits are saved in: \(bench.state)/candidates/")
     #expect(try terminal.end() == 1, "\(terminal.screen)")
     #expect(try bench.identity() == before)
     #expect(try CommandFile.names(in: "\(bench.state)/candidates").count == 1)
@@ -119,7 +119,7 @@ import Testing
     let terminal = try terminal("edit", "-y", editor: try slowEditor("s/demo/other/"))
     try terminal.expect("[m/e/q]")
     try terminal.type("e")
-    try terminal.expect("what you typed is kept: ")
+    try terminal.expect("your edits are saved in: ")
     #expect(try terminal.end() == 0, "\(terminal.screen)")
     #expect(try bench.run("get", "totem.token").output == "5000\n")
     #expect(try bench.run("get", "totem.cluster_name").output == "other\n")
@@ -130,7 +130,7 @@ import Testing
   func writesNothingWithoutAYes(answer: String) throws {
     let before = try bench.identity()
     let terminal = try terminal("set", "totem.token", "5000")
-    try terminal.expect("+ 7:     token: 5000")
+    try terminal.expect("totem.token: 3000 -> 5000")
     try terminal.expect("[y/N]")
     try terminal.type(answer)
     #expect(try terminal.end() == 1, "\(terminal.screen)")
@@ -186,7 +186,7 @@ import Testing
     try terminal.expect("[e/d/q]")
     try terminal.press(control: "c")
     try terminal.expect("nothing was written")
-    try terminal.expect("what you typed is kept: \(bench.state)/candidates/")
+    try terminal.expect("your edits are saved in: \(bench.state)/candidates/")
     #expect(try terminal.end() == 1, "\(terminal.screen)")
     #expect(try bench.identity() == before)
   }
@@ -201,7 +201,7 @@ import Testing
       killed.kill()
       _ = try killed.end()
     }
-    let kept = "what was typed in an earlier edit is kept: \(bench.state)/candidates/"
+    let kept = "an earlier edit is saved in: \(bench.state)/candidates/"
     #expect(try bench.run("recover").output.contains(kept))
     let status = try bench.run("status").output
     #expect(status.contains(kept), "\(status)")

@@ -11,7 +11,7 @@ struct BaselineTests {
     try bench.write("a/corosync.conf", LintBench.faulty)
     let recorded = try bench.lint("--baseline", "known.txt", "a")
     #expect(recorded.status == 0 && recorded.output.isEmpty)
-    #expect(recorded.errors.contains("1 finding is on record"))
+    #expect(recorded.errors.contains("1 finding is recorded"))
     #expect(try bench.lint("--baseline", "known.txt", "a").status == 0)
     try bench.write("b/corosync.conf", LintBench.faulty)
     let result = try bench.lint("--baseline", "known.txt", "--format", "json", ".")

@@ -99,7 +99,7 @@ struct ChangeOutcomePrinter: Sendable {
     console.note(outcome.warnings.filter { !shown.contains($0) }.map { "warning: \($0)" })
     if let id = outcome.entry, outcome.result.exitStatus != .done {
       console.note(
-        "to see the change and the content from before: \(here: "corosync-edit history \(id.description)")"
+        "to see the diff of the change: \(here: "corosync-edit history \(id.description)")"
       )
     }
     console.output(ending.summary)
@@ -111,8 +111,8 @@ struct ChangeOutcomePrinter: Sendable {
     if case .uncertain(let reasons) = outcome.result {
       console.complain(reasons.map { "error: \($0)" })
       console.complain(
-        "to see every node: \(here: "corosync-edit status --all"); to try again: \(here: "corosync-edit recover")"
-      )
+        "to see every node: \(here: "corosync-edit status --all")")
+      console.complain("to try again: \(here: "corosync-edit recover")")
     }
   }
 }

@@ -135,20 +135,22 @@ struct ChangeReporter: EditObserver {
         "waiting for process \(entry.process.id) to finish change \(entry.id)")
     case .waitingForLock(let holder):
       let end =
-        holder?.node == hostName() ? "" : "; if it has died, its lock ends within 2 minutes"
+        holder?.node == hostName() ? "" : "; if it has died, its lock expires within 2 minutes"
       console.note(
-        "waiting for \(holder?.inWords ?? "another program in the cluster,") which has the lock of the "
+        "waiting for \(holder?.inWords ?? "another program in the cluster,") which holds the lock on the "
           + "file\(end)")
     case .nodeCopyKept(let version, let path):
       console.complain(
-        "warning: this node's own file (config_version \(version)) differed from \(self.path), which "
+        "warning: the local copy (config_version \(version)) differed from \(self.path), which "
           + "replaces it; the old one is kept as \(escaped(path))")
     case .recovering(let entry):
-      console.note("change \(entry.id) was left unfinished; it is finished or undone first")
+      console.note("change \(entry.id) was left unfinished; completing or rolling it back first")
       signals?.mayEnd(
-        saying: ["to finish or undo what was left: \(here: "corosync-edit recover")"], .uncertain)
+        saying: ["to complete or roll back the change: \(here: "corosync-edit recover")"],
+        .uncertain)
     case .settling(let id):
-      console.note("change \(id) was left unfinished; the nodes finish or undo it first")
+      console.note(
+        "change \(id) was left unfinished; waiting for the nodes to complete it or roll it back")
     case .discarded(let id):
       console.note("the record of change \(id) was incomplete and is removed; no file needs it")
     case .setAside(let damaged, let path):
@@ -159,7 +161,7 @@ struct ChangeReporter: EditObserver {
       console.note("the file was changed by someone else; starting over")
       signals?.mayEnd()
     case .written(let id):
-      progress.stage("written; the content from before is kept as change \(id)")
+      progress.stage("written; the previous content is saved with change \(id)")
     case .step(let step): progress.begin(step)
     case .reloading: progress.stage("reloading")
     case .reloadingForPings:
@@ -168,11 +170,11 @@ struct ChangeReporter: EditObserver {
     case .waitingFor(let node): progress.stage("still waiting for \(escaped(node))")
     case .waitingForWord(let seconds):
       console.note(
-        "all steps are undone in \(seconds) s unless you run \"\(here: "corosync-edit confirm")\" on this node"
+        "all steps are rolled back in \(seconds) s unless you run \"\(here: "corosync-edit confirm")\" on this node"
       )
     case .rollingBack(let reasons):
       for reason in reasons { console.complain("error: \(reason)") }
-      console.note("putting the old content back")
+      console.note("rolling back")
     }
   }
 }
@@ -180,7 +182,7 @@ struct ChangeReporter: EditObserver {
 extension Workloads {
   /// The line that tells the user of the workloads; none if there are none.
   var note: [String] {
-    descriptions.isEmpty ? [] : ["note: this cluster carries \(list(descriptions))"]
+    descriptions.isEmpty ? [] : ["note: running on this cluster: \(list(descriptions))"]
   }
 }
 
@@ -206,7 +208,7 @@ struct UserSSHSession {
     else { return [] }
     return [
       "note: this change may cut your ssh connection, which uses link \(link); with --confirm-within 5m "
-        + "it is undone unless you confirm it"
+        + "it is rolled back unless you confirm it"
     ]
   }
 }

@@ -101,8 +101,8 @@ struct ChangeRunner {
     if options.noReload, workspace.cluster != nil, workspace.store.backend.distributes {
       throw CommandError(
         .refused,
-        "--no-reload is not possible here: Proxmox VE loads the file on every node by itself; to "
-          + "write another file: --output FILE")
+        "--no-reload is not possible here: Proxmox VE reloads corosync on all nodes automatically",
+        hints: ["to write a copy instead: --output FILE"])
     }
     // Without a daemon, another command may be restarting it, and the change waits for that.
     if options.restart, workspace.cluster != nil { try workspace.requireAllNodes() }
@@ -137,7 +137,8 @@ struct ChangeRunner {
         console.complain(advice)
       }
       if edit.needsAllStopped, edit.state != nil, edit.objections.findings.isEmpty {
-        console.complain("to stop all nodes for the change, and start them again: add --restart")
+        console.complain(
+          "hint: to make the change with a restart of the whole cluster, add --restart")
       }
       // Steps are not offered if the new content has faults, because steps can't avoid these.
       let isOffered =
@@ -195,7 +196,7 @@ extension EditRequest.Content {
 
 extension Console {
   func showChanges(from base: [UInt8], to live: [UInt8]) {
-    complain("what was changed meanwhile:")
+    complain("changes made in the meantime:")
     complain(LineDifference(from: base, to: live).lines)
   }
 }

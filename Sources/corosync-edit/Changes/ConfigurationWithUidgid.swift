@@ -63,7 +63,7 @@ struct ConfigurationWithUidgid {
     #if !Runtime
     if hasUidgid {
       console.note(
-        "note: names of users and groups were not checked: this program can't look them up")
+        "note: names of users and groups were not checked: this static build can't resolve them")
     }
     #endif
     let refusals = refusals

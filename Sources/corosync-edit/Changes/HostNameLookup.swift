@@ -21,16 +21,18 @@ enum HostNameLookup {
     guard let address = found.first else {
       throw CommandError(
         .refused,
-        "\"\(text)\" is not an address, and no host of this name is known; give its address")
+        "\"\(text)\" is neither an IP address nor a host name that resolves; give its address")
     }
     guard found.count == 1 else {
       throw CommandError(
         .refused,
-        "\"\(text)\" stands for \(found.map { "\($0)" }.joined(separator: ", ")); give one of them")
+        "\"\(text)\" resolves to \(found.map { "\($0)" }.joined(separator: ", ")); give one of them"
+      )
     }
     return "\(address)"
     #else
-    throw CommandError(.refused, "\"\(text)\" can't be looked up by this program; give its address")
+    throw CommandError(
+      .refused, "\"\(text)\" can't be resolved by this static build; give its address")
     #endif
   }
 }

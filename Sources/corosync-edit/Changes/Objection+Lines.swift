@@ -9,14 +9,12 @@ extension Objection {
 
   /// Returns ``lines`` for an objection to a place in a file.
   func lines(at place: String?) -> [String] {
-    // An objection without an id is not about the change: something has to be done before it.
-    let lead = id.isEmpty ? "first" : "instead"
-    let solution = advice.isEmpty ? [] : ["\(lead): \(advice)"]
-    let force = isForcible ? ["to override: --force \(id)"] : []
-    let rows =
-      risk.isEmpty ? [solution + force] : [solution, force.map { "\($0); the risk: \(risk)" }]
-    return ["\(place.map { "\($0): " } ?? "")error: \(headline)"]
-      + rows.filter { !$0.isEmpty }.map { "  " + $0.joined(separator: "; ") }
+    var lines = ["\(place.map { "\($0): " } ?? "")error: \(headline)"]
+    if !advice.isEmpty { lines.append(hintLine(advice)) }
+    if isForcible {
+      lines.append("  to override: --force \(id)" + (risk.isEmpty ? "" : "; the risk: \(risk)"))
+    }
+    return lines
   }
 }
 

@@ -16,17 +16,17 @@ struct OutcomeText {
     case .verified where !outcome.nodes.isEmpty:
       "done: \(nodes) run config_version \(version), from the same file"
     case .verified:
-      "done: \(members) run config_version \(version)"
+      "done: \(members) config_version \(version)"
     case .unconfirmed(let seconds):
-      "\(nodes) run config_version \(version); it is taken back in \(seconds) s unless you run "
+      "\(nodes) run config_version \(version); it is rolled back in \(seconds) s unless you run "
         + "\"\(here: "corosync-edit confirm")\" on this node"
     case .rolledBack where !outcome.lostNodes.isEmpty:
-      "rolled back: the content from before is on \(nodes), config_version \(version); "
-        + "\(list(outcome.lostNodes.map { escaped($0) })) can't be asked, and will roll back alone"
+      "rolled back: the previous configuration is restored on \(nodes), config_version \(version); "
+        + "\(list(outcome.lostNodes.map { escaped($0) })) can't be reached, and will roll back automatically"
     case .rolledBack where !outcome.nodes.isEmpty:
-      "rolled back: \(nodes) have the content from before, config_version \(version)"
+      "rolled back: the previous configuration is restored on \(nodes), config_version \(version)"
     case .rolledBack:
-      "rolled back: the content from before is in place, config_version \(version)"
+      "rolled back: the previous configuration is restored, config_version \(version)"
     case .uncertain:
       "the outcome is uncertain: \(path) has config_version \(version)"
     }
@@ -35,7 +35,7 @@ struct OutcomeText {
   /// The command for a change that the cluster has loaded, and will use only after a restart.
   var restartAdvice: [String] {
     guard outcome.result == .verified, outcome.edit.plan.restart != nil else { return [] }
-    return ["the change waits for a restart: \(here: "corosync-edit restart --if-needed")"]
+    return ["the change takes effect after a restart: \(here: "corosync-edit restart --if-needed")"]
   }
 
   /// The nodes that were away during the change, and may still have the former file.
@@ -57,18 +57,18 @@ struct OutcomeText {
       let label = escaped(node.label)
       let doctor = "\(here: "corosync-edit doctor \(node.label)")"
       guard let report = try? answer.get() else {
-        return "\(label) can't be asked, and may have the former file, with which its corosync "
-          + "can't join; when it is back, this says what to type: \(doctor)"
+        return "\(label) is unreachable and may have the old file, with which its corosync "
+          + "can't join; when it is back online, run: \(doctor)"
       }
       if let fault = report.fileFault {
-        return "\(label) may have the former file; \(escaped(fault))"
+        return "\(label) may have the old file; \(escaped(fault))"
       }
       if report.bytes == candidate.document.bytes { return nil }
       let names = [candidate, outcome.edit.live].map(\.totem.clusterName?.value)
       if let file = report.configuration, !names.contains(file.totem.clusterName?.value) {
         return "the machine that answers as \(label) has the file of another cluster"
       }
-      return "\(label) has the former file, with which its corosync can't join; run there: "
+      return "\(label) has the old file, with which its corosync can't join; run there: "
         + "\(report.line("corosync-edit sync --from \(own.label) && \(report.systemctl(.start))"))"
     }
   }
@@ -86,7 +86,8 @@ struct OutcomeText {
       return []
     case .verified, .unconfirmed: break
     case .rolledBack, .uncertain:
-      advice = outcome.edit.live.doctorCommand(for: state).map { ["to find out why: \($0)"] } ?? []
+      advice =
+        outcome.edit.live.doctorCommand(for: state).map { ["hint: to find the cause: \($0)"] } ?? []
     }
     return state.members.compactMap { member in
       let node = outcome.edit.candidate.node(member.id)
@@ -94,7 +95,7 @@ struct OutcomeText {
       guard member.isJoined || node != nil else { return nil }
       let name = (node ?? outcome.edit.live.node(member.id)).map { escaped($0.label) }
       let label = name ?? "nodeid \(member.id)"
-      let membership = member.isJoined ? "joined" : "away"
+      let membership = member.isJoined ? "joined" : "offline"
       return "  \(label): \(membership), config_version \(versionText(member.configVersion))"
     } + advice
   }
@@ -105,8 +106,8 @@ struct OutcomeText {
 
   private var members: String {
     let count = outcome.state?.joined.count ?? 0
-    if count == 1 { return "the only member was seen to" }
-    return "all \(counted(count, "member")) were seen to"
+    if count == 1 { return "the only member runs" }
+    return "all \(counted(count, "member")) run"
   }
 
   private var notLoaded: String { reasonForNoCluster ?? "--no-reload was given" }

@@ -114,7 +114,7 @@ extension SafeEditError {
       }
     case .differentFiles(let files):
       files.flatMap { file in
-        ["what \(escaped(file.label)) has in place of this node's lines:"]
+        ["the file of \(escaped(file.label)) differs from this node's:"]
           + LineDifference(from: file.own, to: file.bytes).lines
       }
     case .objected(let objections): objections.flatMap(\.lines)
@@ -139,7 +139,8 @@ extension SafeEditError {
       ["to copy one node's file to all nodes: \(here: "corosync-edit sync --from NODE")"]
     case .awaitsWord:
       [
-        "to keep it: \(here: "corosync-edit confirm"); to take it back: \(here: "corosync-edit rollback")"
+        "to keep it: \(here: "corosync-edit confirm")",
+        "to roll it back: \(here: "corosync-edit rollback")",
       ]
     default: []
     }

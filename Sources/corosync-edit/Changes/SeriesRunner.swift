@@ -56,7 +56,7 @@ struct SeriesRunner {
       console.output(lines.map { "  \($0)" })
     }
     console.output(
-      "each step is loaded, and seen on every node with every link connected, before the next")
+      "each step is verified on all nodes, with all links connected, before the next one starts")
   }
 
   /// Returns the contents, in which each one after `position` has the next higher `config_version`.

@@ -6,7 +6,7 @@ import CorosyncStore
 struct SeriesText {
   /// The steps of a change, shown before it begins.
   static func steps(_ titles: [String]) -> [String] {
-    ["in \(counted(titles.count, "step")), each loaded and proved on every node before the next:"]
+    ["in \(counted(titles.count, "step")), each verified on all nodes:"]
       + numbered(titles)
   }
 
@@ -14,7 +14,7 @@ struct SeriesText {
   /// steps.
   static func offer(_ titles: [String], option: String? = nil) -> [String] {
     let way = option.map { "add \($0) to make this change" } ?? "possible"
-    return ["\(way) in \(counted(titles.count, "step")), each proved before the next:"]
+    return ["\(way) in \(counted(titles.count, "step")), each verified on all nodes:"]
       + numbered(titles)
   }
 
@@ -23,7 +23,7 @@ struct SeriesText {
   }
 
   static func heading(_ step: SeriesStep) -> String {
-    let what = step.isUndone ? "undoing" : "step"
+    let what = step.isUndone ? "rolling back step" : "step"
     return "\(what) \(step.number) of \(step.count): \(step.title)"
   }
 
@@ -41,16 +41,16 @@ struct SeriesText {
   var summary: String {
     switch outcome.ending {
     case .completed where outcome.position == count: "done: \(result)\(extent)"
-    case .completed: "done: all steps are undone"
-    case .unconfirmed: "rolled back: the last step was not confirmed, and all steps are undone"
-    case .dropped: "\(positionText); the other steps are dropped"
+    case .completed: "done: all steps are rolled back"
+    case .unconfirmed: "rolled back: the change was not confirmed in time"
+    case .dropped: "\(positionText); the remaining steps are cancelled"
     case .dryRun: "dry run: nothing was written"
     case .paused, .stopped: "stopped: \(positionText)"
     case .failed(let step) where step.result.exitStatus == .rolledBack:
       "the step was rolled back: \(positionText)"
     case .failed: "the outcome is uncertain: \(positionText)"
     case .overtaken:
-      "someone else changed \(path) since; their content stays, and the other steps are dropped"
+      "someone else changed \(path) meanwhile; their content is kept, and the remaining steps are cancelled"
     }
   }
 
@@ -85,9 +85,9 @@ struct SeriesText {
 
   private static func positionText(_ position: Int, of count: Int, _ path: String) -> String {
     switch position {
-    case 0: "no step is made, and \(path) is as it was"
-    case count: "step \(position) of \(count) is made"
-    default: "step \(position) of \(count) is made, and the cluster runs it"
+    case 0: "no step is applied, and \(path) is unchanged"
+    case count: "step \(position) of \(count) is applied"
+    default: "the cluster runs step \(position) of \(count)"
     }
   }
 
@@ -113,9 +113,9 @@ struct SeriesText {
     let force = checks.sorted().flatMap { ["--force", $0] }
     let recover: ShellCommand = "corosync-edit recover"
     return [
-      "to go on: \(here: recover.appending(force))",
-      "to go back: \(here: recover.appending(["--back"] + force))",
-      "to leave it as it is: \(here: recover.appending(["--keep"]))",
+      "to continue: \(here: recover.appending(force))",
+      "to roll back: \(here: recover.appending(["--back"] + force))",
+      "to keep the current state: \(here: recover.appending(["--keep"]))",
     ]
   }
 }

@@ -40,7 +40,7 @@ final class StopSignals: Sendable {
       let live = bytes.map { Configuration(Document($0, release: release)) }
       let version = live?.totem.configVersion.map { String($0.value) } ?? "unknown"
       return
-        "ended at once: \(path) has config_version \(version), and it is not known if the cluster "
+        "aborted: \(path) has config_version \(version), and it is not known if the cluster "
         + "runs it; to find out: \(here: "corosync-edit recover")"
     }
   }
@@ -48,7 +48,7 @@ final class StopSignals: Sendable {
   /// Handles the signals during a job.
   convenience init(ofJob console: Console) {
     self.init(console, State(finalLines: ["nothing was changed"], status: .refused)) {
-      "ended at once: the job is not finished; to finish it, type the same command again"
+      "aborted: the job is not finished; to finish it, run the same command again"
     }
   }
 
@@ -134,7 +134,7 @@ final class StopSignals: Sendable {
       }
       state.reason = "stopped by \(name)"
       console.complain(
-        "stopping: an unverified change is taken back; a second signal ends the program at once")
+        "stopping: an unverified change is rolled back; a second signal aborts immediately")
     }
   }
 }

@@ -51,7 +51,8 @@ final class TargetFile: Sendable {
   func requireReadableJournal() throws {
     guard files.stateDir == nil, live.hasJournalOnlyForRoot else { return }
     throw CommandError(
-      .files, "only root can read the history of \(escaped(path)); run the command with sudo")
+      .files, "only root can read the history of \(escaped(path))",
+      hints: ["run the command with sudo"])
   }
 
   /// Throws unless the command can reach all members of a running cluster, as a job must.
@@ -61,7 +62,8 @@ final class TargetFile: Sendable {
     }
     if isHere || NodeReach.isSwitchedOff, try configuration().nodes.count > 1 {
       throw CommandError(
-        .refused, "this command needs all nodes; leave out --here and COROSYNC_EDIT_HERE")
+        .refused, "this command needs all nodes", hints: ["leave out --here and COROSYNC_EDIT_HERE"]
+      )
     }
   }
 
@@ -117,13 +119,13 @@ extension TargetFile {
     for entry in try dryRunEditor().openEntries() {
       if let seconds = entry.secondsForWord(at: SystemClock().now()), seconds > 0 {
         console.complain(
-          "warning: change \(entry.id) is taken back in \(seconds) s unless you run "
-            + "\"\(here: "corosync-edit confirm")\"; \"\(here: "corosync-edit rollback")\" does so at once"
+          "warning: change \(entry.id) is rolled back in \(seconds) s unless you run "
+            + "\"\(here: "corosync-edit confirm")\"; \"\(here: "corosync-edit rollback")\" rolls it back now"
         )
       } else if try !store.journal.isHeldByLivingProcess(entry.id) {
         console.complain(
           "warning: change \(entry.id) was left unfinished by process \(entry.process.id); "
-            + "\"\(here: "corosync-edit recover")\" proves or undoes it")
+            + "\"\(here: "corosync-edit recover")\" completes it or rolls it back")
       }
     }
   }

@@ -61,7 +61,8 @@ struct AgentCommand: ParsableCommand {
 /// It is started by `agent`, and when the machine starts.
 struct GuardCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "guard", abstract: "Finish or undo a change of all nodes if its program dies.",
+    commandName: "guard",
+    abstract: "Complete or roll back a change of all nodes if its program dies.",
     shouldDisplay: false)
 
   @Argument(help: "The change. Default: the one that is open.")

@@ -40,14 +40,14 @@ struct ApplyCommand: ChangingCommand {
 
   @Option(
     help: ArgumentHelp(
-      "With --merge, take this key or section from the candidate; may be given several times.",
+      "With --merge, take this key or section from the candidate; can be repeated.",
       valueName: "key"),
     transform: { try ConfigurationPath(parsing: $0) })
   var mine: [ConfigurationPath] = []
 
   @Option(
     help: ArgumentHelp(
-      "With --merge, take this key or section from the live file; may be given several times.",
+      "With --merge, take this key or section from the live file; can be repeated.",
       valueName: "key"),
     transform: { try ConfigurationPath(parsing: $0) })
   var theirs: [ConfigurationPath] = []
@@ -56,7 +56,7 @@ struct ApplyCommand: ChangingCommand {
 
   func validate() throws {
     if owned, merge || base != nil {
-      throw ValidationError("--owned does not go with --merge and --base")
+      throw ValidationError("--owned can't be combined with --merge or --base")
     }
     if !merge, !(mine + theirs).isEmpty {
       throw ValidationError("--mine and --theirs need --merge")
@@ -134,7 +134,7 @@ struct ApplyCommand: ChangingCommand {
   ) -> [String] {
     var words = CommandLine.arguments.dropFirst() + ["--merge"]
     let owning =
-      "if a repository owns the content, and changes of others are always to go: add --owned"
+      "if a repository owns the content, and should always overwrite other changes: add --owned"
     if !hasBase {
       guard let change = changeAfter(base, candidate, workspace) else {
         return [

@@ -5,7 +5,7 @@ struct CmapCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "cmap", abstract: "Print the keys that corosync would load from a file.",
     discussion: """
-      The format is that of corosync-cmapctl. The files in the folder uidgid.d beside the file are \
+      The format is that of corosync-cmapctl. The files in the directory uidgid.d next to the file are \
       read too. Keys that corosync adds when it starts are left out.
       """)
 

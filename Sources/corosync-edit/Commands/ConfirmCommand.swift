@@ -8,14 +8,15 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
     commandName: "confirm",
     abstract: "Keep a change that was made with --confirm-within.",
     discussion: """
-      You can type this on any node. If nobody confirms a change in time, it is undone on all \
-      nodes. "corosync-edit rollback" undoes it at once.
+      Run this on any node. A change that is not confirmed in time is rolled back on all nodes. \
+      "corosync-edit rollback" rolls it back immediately.
       """)
 
   @Option(
     name: .customLong("in"),
     help: ArgumentHelp(
-      "Don't confirm yet, but wait for this time from now, such as 90s or 5m.", valueName: "time"),
+      "Don't confirm yet, but reset the deadline to this time from now, such as 90s or 5m.",
+      valueName: "time"),
     transform: seconds(of:))
   var more: Int?
 
@@ -28,7 +29,8 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
     let json: JSONObject = [
       "result": more == nil ? "confirmed" : "waiting", "entry": "\(entry)", "seconds": more,
     ]
-    let state = more.map { "waits \($0) s from now on" } ?? "is confirmed on all nodes"
+    let state =
+      more.map { "is rolled back in \($0) s unless it is confirmed" } ?? "is confirmed on all nodes"
     try console.print(json, ["change \(entry) \(state)"])
   }
 }
@@ -36,7 +38,7 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
 struct RollbackCommand: ConfirmOrRollbackCommand {
   static let configuration = CommandConfiguration(
     commandName: "rollback",
-    abstract: "Undo a change that was made with --confirm-within, at once.")
+    abstract: "Roll back a change that was made with --confirm-within, now.")
 
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var files: TargetFileOptions
@@ -46,7 +48,7 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
     let entry = try decide(.back)
     let json: JSONObject = ["result": "rolling-back", "entry": "\(entry)"]
     let line =
-      "change \(entry) is being taken back on all nodes; to see when it is done: "
+      "change \(entry) is being rolled back on all nodes; to check the result: "
       + "\(here: "corosync-edit verify")"
     try console.print(json, [line])
   }

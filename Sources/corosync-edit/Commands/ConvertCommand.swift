@@ -113,8 +113,12 @@ struct ConvertCommand: CommandWithOutputOptions {
     }
     throw CommandError(
       .refused,
-      "the running corosync can't change its transport by a reload; \"--restart\" stops all nodes "
-        + "for it, \"--no-reload\" only writes this node's file, \"--output\" writes a copy")
+      "a reload can't change the transport of the running corosync",
+      hints: [
+        "to restart the whole cluster with the new file, add --restart",
+        "to write only this node's file, add --no-reload",
+        "to write a copy, use --output in place of --in-place",
+      ])
   }
 
   /// The file with its edits and a higher `config_version`; unchanged if there are no edits.
@@ -202,20 +206,20 @@ private struct ConversionReport {
     let key = configuration.totem.crypto.keyFile?.value ?? Configuration.usualKeyPath
     let noun = ports.count == 1 ? "port" : "ports"
     var preparations = [
-      "have corosync 3 on every node, and UDP \(noun) "
-        + "\(ports.joined(separator: ", ")) open between all nodes"
+      "install corosync 3 on every node, and open UDP \(noun) "
+        + "\(ports.joined(separator: ", ")) between all nodes"
     ]
     if conversion.needsKey, configuration.totem.crypto.key == nil {
       preparations.append(
-        "have one key of 128 bytes or more in \(redacted(key)) on every node "
-          + "(corosync-keygen makes one)")
+        "install the same key, of 128 bytes or more, as \(redacted(key)) on every node "
+          + "(corosync-keygen generates one)")
     }
     return preparations + [
-      "stop the resources and Pacemaker, or what else uses corosync, on all nodes",
+      "stop the resources and Pacemaker, and any other corosync clients, on all nodes",
       "stop corosync on all nodes: nodes with the old transport and the new one don't see each other",
       "put the new file in place on every node, and check it with \"corosync -t\"",
-      "start corosync on all nodes, and look at \"corosync-edit status\" and \"verify\"",
-      "start what uses corosync again",
+      "start corosync on all nodes, and check \"corosync-edit status\" and \"verify\"",
+      "start Pacemaker and the other corosync clients again",
     ]
   }
 

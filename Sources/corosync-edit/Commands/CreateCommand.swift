@@ -9,9 +9,9 @@ struct CreateCommand: CommandWithConsole {
     commandName: "create",
     abstract: "Write the file of a new cluster; --start also starts the cluster.",
     discussion: """
-      The file uses knet with encryption. The first address of a node is for link 0, the second one \
-      for link 1, and so on. With --start, the cluster runs when the command ends; if a machine does \
-      not join, everything is undone.
+      The file uses knet with encryption. The first address of a node is for link 0, the second \
+      one for link 1, and so on. With --start, the cluster runs when the command ends; if a node \
+      does not join, everything is rolled back.
 
         corosync-edit create demo --node uno=10.0.0.1 --node dos=10.0.0.2 --start
         corosync-edit create demo --node uno=10.0.0.1,10.1.0.1 \\
@@ -29,7 +29,7 @@ struct CreateCommand: CommandWithConsole {
   @Option(
     name: .customLong("node"),
     help: ArgumentHelp(
-      "A node: its host name and addresses. An address that is a host name is looked up.",
+      "A node: its host name and addresses. Host names are resolved.",
       valueName: "name=address,..."))
   var nodes: [String] = []
 
@@ -58,7 +58,7 @@ struct CreateCommand: CommandWithConsole {
 
   @Option(
     help: ArgumentHelp(
-      "Write the file even if this rule finds a mistake; may be given several times.",
+      "Write the file even if this rule finds a mistake; can be repeated.",
       valueName: "rule"))
   var force: [String] = []
 
@@ -127,8 +127,11 @@ struct CreateCommand: CommandWithConsole {
     if profile == .proxmox || LocalDaemonProcess.file().hasPrefix("/etc/pve/") {
       throw CommandError(
         .refused,
-        "on Proxmox VE a cluster is made by its own command; on the first machine: "
-          + "\(command: "pvecm create \(name)"); then on each other one: pvecm add ADDRESS")
+        "on Proxmox VE, clusters are created with pvecm",
+        hints: [
+          "on the first node: \(command: "pvecm create \(name)")",
+          "then on each other node: pvecm add ADDRESS",
+        ])
     }
     let options = EditOptions(
       reach: ssh.reach(for: console), forced: force, limit: proof.limit, isDryRun: dryRun)
@@ -209,7 +212,7 @@ struct CreateCommand: CommandWithConsole {
       "copy the file to \(LocalDaemonProcess.defaultFile) and the key to "
       + "\(Configuration.usualKeyPath) on every node, then start corosync on all of them"
     if key != nil { return [copy] }
-    return ["make a key with \"corosync-keygen\" on one node, or with --key", copy]
+    return ["generate a key with \"corosync-keygen\" on one node, or with --key", copy]
   }
 }
 

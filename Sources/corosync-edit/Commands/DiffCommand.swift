@@ -8,7 +8,8 @@ import SystemPackage
 
 struct DiffCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
-    commandName: "diff", abstract: "Compare the meaning of two files, and predict the effect.",
+    commandName: "diff",
+    abstract: "Compare the settings of two files, and predict a reload's effect.",
     usage: "corosync-edit diff [<options>] [<old>] <new>",
     discussion: """
       The output says when each difference takes effect in a running cluster, and its risks. Each \
@@ -135,7 +136,7 @@ struct DiffReport {
     let texts = [before, after].map(versionText)
     if before != after {
       var line = "config_version: \(texts[0]) -> \(texts[1])"
-      if (before ?? 0) > (after ?? 0) { line += "; it must rise" }
+      if (before ?? 0) > (after ?? 0) { line += "; it must increase" }
       if plan.items.isEmpty { line += "; nothing else differs in meaning" }
       return [line]
     }
@@ -215,7 +216,8 @@ struct DiffSide {
       configuration = Configuration(document)
     } catch {
       let isFolder = name != "-" && (try? LocalFileSystem().names(in: FilePath(name))) != nil
-      throw isFolder ? CommandError(.files, "\"\(name)\" is a folder; name the file in it") : error
+      throw isFolder
+        ? CommandError(.files, "\"\(name)\" is a directory; name the file in it") : error
     }
     // A comparison of files needs no daemon, so one that can't be asked is no error.
     cluster = try? ClusterStateReader.state(ofFile: name)
@@ -237,7 +239,7 @@ struct DiffSide {
       throw CommandError(.daemon, "cannot read what the running corosync has loaded: \(error)")
     }
     #else
-    throw CommandError(.daemon, "this program was built without the parts that talk to corosync")
+    throw CommandError(.daemon, "this build of corosync-edit lacks the corosync client libraries")
     #endif
   }
 }

@@ -22,7 +22,7 @@ struct ExplainCommand: CommandWithOutputOptions {
 
   @Option(
     help: ArgumentHelp(
-      "The release of corosync to describe. Default: the newest.", valueName: "release"))
+      "The corosync version to describe. Default: the newest.", valueName: "release"))
   var corosync: Release?
 
   @OptionGroup var output: OutputOptions

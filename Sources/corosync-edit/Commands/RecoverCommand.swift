@@ -6,19 +6,20 @@ import SystemPackage
 
 struct RecoverCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
-    commandName: "recover", abstract: "Finish or undo a change or a job that was interrupted.",
+    commandName: "recover", abstract: "Complete or roll back an interrupted change or job.",
     discussion: """
       If the new content of a change is in the file, it is loaded and verified; if that fails, the \
-      change is undone. A change in steps continues, and so does a job such as "key renew". If \
-      corosync does not run, start it afterwards, and type "recover" again.
+      change is rolled back. A change in steps continues, and so does a job such as "key renew". \
+      If corosync is not running, start it afterwards, and run "recover" again.
       """)
 
-  @Flag(help: "Undo the finished steps of a job or a change in steps, instead of continuing it.")
+  @Flag(help: "Roll back the completed steps of a job or a change in steps, instead of continuing.")
   var back = false
 
   @Flag(
     help: """
-      Leave the file as it is: cancel the remaining steps, and close a change that can't be verified now.
+      Leave the file as it is: cancel the remaining steps, and close a change that can't be \
+      verified now.
       """)
   var keep = false
 
@@ -29,7 +30,7 @@ struct RecoverCommand: CommandWithOutputOptions {
   @OptionGroup var output: OutputOptions
 
   func validate() throws {
-    if back && keep { throw ValidationError("--back and --keep exclude each other") }
+    if back && keep { throw ValidationError("--back and --keep are mutually exclusive") }
     try overridden.check()
   }
 
@@ -44,7 +45,7 @@ struct RecoverCommand: CommandWithOutputOptions {
     try workspace.requireReadableJournal()
     let signals = StopSignals(
       workspace,
-      finalLines: ["to finish or undo what is left: \(here: "corosync-edit recover")"],
+      finalLines: ["to complete or roll back the change: \(here: "corosync-edit recover")"],
       status: .uncertain)
     let editor = workspace.editor(options, signals: signals)
     for damaged in try workspace.store.journal.list().damaged {
@@ -91,7 +92,7 @@ struct RecoverCommand: CommandWithOutputOptions {
     guard options.reach != nil else {
       throw CommandError(
         .refused,
-        "a job is unfinished, and needs all nodes; leave out --here and COROSYNC_EDIT_HERE")
+        "the unfinished job needs all nodes", hints: ["leave out --here and COROSYNC_EDIT_HERE"])
     }
     let reporter = try JobReporter(options, files, console, isConfirmed: true)
     let outcome = try reporter.resume(direction)
@@ -122,15 +123,15 @@ extension Recovery.Result {
   var advice: [String] {
     switch self {
     case .notWritten, .verified, .completed, .rolledBack, .overtaken, .inProgress: []
-    case .kept: ["\"\(here: "corosync-edit verify")\" tells what the cluster runs"]
+    case .kept: ["\"\(here: "corosync-edit verify")\" shows what the cluster runs"]
     case .failed:
       [
-        "to try again: \(here: "corosync-edit recover"); "
-          + "to leave the file as it is: \(here: "corosync-edit recover --keep")"
+        "to try again: \(here: "corosync-edit recover")",
+        "to leave the file as it is: \(here: "corosync-edit recover --keep")",
       ]
     case .waitingForOthers:
       [
-        "take the file of a node that runs: \(here: "corosync-edit sync --from NODE"); "
+        "fetch the file from a running node: \(here: "corosync-edit sync --from NODE"); "
           + "then start corosync"
       ]
     case .waiting(_, let version):
@@ -143,7 +144,7 @@ extension Recovery.Result {
   /// this node seeing it.
   private static func adviceAfterStop(_ version: UInt64) -> [String] {
     [
-      "if corosync then stops with \"Received config version (\(version))\", the other nodes run the "
+      "if corosync then exits with \"Received config version (\(version))\", the other nodes run the "
         + "new content:",
       "  \(here: "corosync-edit recover --keep")",
       "  corosync-edit set totem.config_version=\(version + 1) --here",

@@ -6,7 +6,7 @@ import CorosyncStore
 struct ReloadCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
     commandName: "reload",
-    abstract: "Make the running cluster load the file as it is, and verify it.",
+    abstract: "Reload the file on all nodes, and verify that they run it.",
     discussion: """
       Use this for files that were written without a reload. All nodes that ssh reaches must have the \
       same file. The command writes nothing, so it undoes nothing if the reload fails.
@@ -29,7 +29,7 @@ struct ReloadCommand: CommandWithOutputOptions {
     let workspace = try TargetFile(files, console)
     let signals = StopSignals(
       workspace,
-      finalLines: ["\"\(here: "corosync-edit verify")\" tells if the cluster runs the file"],
+      finalLines: ["\"\(here: "corosync-edit verify")\" checks whether the cluster runs the file"],
       status: .uncertain)
     guard let outcome = try reload(workspace, signals) else {
       throw CommandError(
@@ -47,14 +47,14 @@ struct ReloadCommand: CommandWithOutputOptions {
     } else if reasons.isEmpty {
       let count = outcome.state?.joined.count ?? 0
       console.output(
-        "done: \(counted(count, "member was", "members were")) seen to run config_version "
+        "done: \(counted(count, "member runs", "members run")) config_version "
           + "\(version ?? 0)")
     }
     if reasons.isEmpty { return }
     console.complain(reasons.map { "error: \($0)" })
     if !workspace.store.backend.distributes {
       console.complain(
-        "if a node has another file: \(here: "corosync-edit sync --from NODE") "
+        "if a node has a different file: \(here: "corosync-edit sync --from NODE") "
           + "copies one node's file to all nodes")
     }
     throw ExitStatus.uncertain.code

@@ -9,8 +9,8 @@ struct RestoreCommand: ChangingCommand {
     commandName: "restore",
     abstract: "Undo a finished change: \"restore last\", or an id from history.",
     discussion: """
-      The content from before the change is checked and loaded like every change. Later changes are \
-      listed and undone too; --only-this keeps them.
+      The configuration from before the change is checked and reloaded like any other change. \
+      Later changes are listed and undone too; --only-this keeps them.
 
         corosync-edit restore last
       """)
@@ -36,7 +36,7 @@ struct RestoreCommand: ChangingCommand {
     let id = chosen.first.id
     if choice != .named(.id(id)) || chosen.isInSteps {
       let subject = chosen.isInSteps ? "all steps of change" : "change"
-      console.note("taking back \(subject) \(id): \(escaped(chosen.command))")
+      console.note("undoing \(subject) \(id): \(escaped(chosen.command))")
     }
     var runner = ChangeRunner(workspace, change)
     do {
@@ -48,7 +48,7 @@ struct RestoreCommand: ChangingCommand {
         inSteps: chosen.isInSteps)
     } catch {
       let old = workspace.store.journal.directory.path.appending("entries/\(id)/old.conf")
-      console.note("the content from before that change is in \(old)")
+      console.note("the configuration from before that change is in \(old)")
       throw error
     }
   }
@@ -62,14 +62,13 @@ struct RestoreCommand: ChangingCommand {
     if change.lacksFirstStep {
       throw CommandError(
         .refused,
-        "the first step of \"\(escaped(change.command))\" is not on record here; take the change "
-          + "back on the node where it began")
+        "the first step of \"\(escaped(change.command))\" is not in the history of this node",
+        hints: ["restore it on the node where it was started"])
     }
     if change.renewsKey(in: workspace.store.journal) {
       throw CommandError(
         .refused,
-        "change \(id) renewed the key, and the old key is gone; to take back another change, find "
-          + "its id with: corosync-edit history")
+        "change \(id) renewed the key, and the old key is gone", hints: [ChangeName.hintToList])
     }
   }
 
@@ -86,8 +85,8 @@ struct RestoreCommand: ChangingCommand {
       let verb = conflicts.count == 1 ? "was" : "were"
       throw CommandError(
         .refused,
-        "\(keys) \(verb) changed again since; take that back first, "
-          + "or with this: corosync-edit restore \(change.first.id)")
+        "\(keys) \(verb) changed again since",
+        hints: ["to undo the later changes too: corosync-edit restore \(change.first.id)"])
     }
     return undo
   }
@@ -142,7 +141,7 @@ struct ChangesLostByRestore {
       ["  \(change.heading)"] + change.differences.map { "    \($0)" }
     }
     let rest = changes.count - Self.limit
-    var lines = ["this also takes back \(counted(changes.count, "later change")):"]
+    var lines = ["this also undoes \(counted(changes.count, "later change")):"]
     if rest > 0 { lines.append("  and \(counted(rest, "older one"))") }
     lines += shown
     let pronoun = changes.count == 1 ? "it" : "them"

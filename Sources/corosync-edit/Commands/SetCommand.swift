@@ -4,7 +4,7 @@ import CorosyncSafeEdit
 
 struct SetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "set", abstract: "Give keys of the file new values, such as timeouts or logging.",
+    commandName: "set", abstract: "Set configuration keys, such as timeouts or logging.",
     discussion: """
       A path names the sections and the key, separated by dots. A selector in brackets picks one of \
       several sections with the same name. Timers accept a unit: 500ms, 10s, 2m. "corosync-edit \
@@ -21,7 +21,7 @@ struct SetCommand: ChangingCommand {
       "A path and its value, or several PATH=VALUE.", valueName: "path=value"))
   var arguments: [String]
 
-  @Flag(help: "Write the values true and false in the key's own words, such as on, yes or 1.")
+  @Flag(help: "Translate true and false to what the key expects, such as on, yes or 1.")
   var booleans = false
 
   @OptionGroup var options: AllChangeOptions

@@ -6,13 +6,13 @@ enum Help {
   /// All commands for users, by task.
   static let groups = [
     CommandGroup(
-      name: "Look at the cluster",
+      name: "Inspect the cluster",
       subcommands: [
         StatusCommand.self, DoctorCommand.self, VerifyCommand.self, GetCommand.self,
         ShowCommand.self, CmapCommand.self, DrawCommand.self, ReportCommand.self,
       ]),
     CommandGroup(
-      name: "Change settings on all nodes (--dry-run only shows what would happen)",
+      name: "Change settings on all nodes (--dry-run previews a change)",
       subcommands: [
         SetCommand.self, UnsetCommand.self, EditCommand.self, ApplyCommand.self,
         ReloadCommand.self, RestartCommand.self, SyncCommand.self,
@@ -57,14 +57,14 @@ enum Help {
     return """
       \(CorosyncEditCommand.configuration.abstract)
 
-        corosync-edit status                  # look at the running cluster
+        corosync-edit status                  # show quorum, nodes and links
         corosync-edit set totem.token 5000    # change all nodes, or none; asks first
         corosync-edit lint corosync.conf      # check a file, on any machine
 
       \(commands.joined(separator: "\n"))
 
-      Options and examples: corosync-edit COMMAND --help. The release: --version.
-      Exit codes, files and completion in shells: man corosync-edit
+      Options and examples: corosync-edit COMMAND --help. The version: --version.
+      Exit codes, files and shell completion: man corosync-edit
       """
   }
 

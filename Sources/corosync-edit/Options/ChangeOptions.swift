@@ -27,16 +27,16 @@ struct ChangeOptions: ParsableArguments {
   @Flag(name: .shortAndLong, help: "Don't ask before writing.")
   var yes = false
 
-  @Flag(help: "Write the file, but don't load it. Not possible on Proxmox VE.")
+  @Flag(help: "Write the file, but don't reload corosync. Not possible on Proxmox VE.")
   var noReload = false
 
   @Flag(help: "If a reload would refuse the change, make it in several steps, and verify each.")
   var inSteps = false
 
-  @Flag(help: "If the change needs a restart of corosync, make that too.")
+  @Flag(help: "Restart corosync too if the change requires it: a rolling restart where possible.")
   var restart = false
 
-  @Flag(help: "With a change in steps, ask before each of them.")
+  @Flag(help: "Ask before each step of a change in steps.")
   var oneStepAtATime = false
 
   @Option(
@@ -49,9 +49,9 @@ struct ChangeOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "Undo the change on all nodes unless you type \"corosync-edit confirm\" in time.",
+      "Roll the change back on all nodes unless you run \"corosync-edit confirm\" in time.",
       discussion:
-        "Give a time such as 90s or 5m if you change the network that you are connected over.",
+        "Give a time such as 90s or 5m. Use this if the change may cut your ssh session.",
       valueName: "time"),
     transform: seconds(of:))
   var confirmWithin: Int?
@@ -64,7 +64,7 @@ struct ChangeOptions: ParsableArguments {
     try overridden.check()
     if restart { try refuseForJob("--restart") }
     guard !oneStepAtATime || dryRun || Console().isInteractive else {
-      throw ValidationError("--one-step-at-a-time needs a terminal to ask on")
+      throw ValidationError("--one-step-at-a-time requires a terminal")
     }
   }
 }
@@ -94,7 +94,9 @@ extension ChangeOptions {
 
 /// The option that lets a script repeat an addition or removal.
 struct IfNeededOption: ParsableArguments {
-  @Flag(name: .customLong("if-needed"), help: "Succeed without a change if it is so already.")
+  @Flag(
+    name: .customLong("if-needed"),
+    help: "Succeed without a change if the cluster is already in this state.")
   var isGiven = false
 
   func applied(to operation: any NonRepeatableOperation) -> any EditOperation {
@@ -106,7 +108,7 @@ struct IfNeededOption: ParsableArguments {
 struct ForceOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Override the check with this name, as the refusal prints it; may be given several times.",
+      "Override this check, named in brackets in the error; can be repeated.",
       valueName: "check"))
   var force: [String] = []
 
@@ -171,7 +173,7 @@ struct SSHOptions: ParsableArguments {
   @Option(
     name: .customLong("ssh"),
     help: ArgumentHelp(
-      "The ssh address of a node, given by name or nodeid; may be given several times.",
+      "The ssh address of a node, given by name or nodeid; can be repeated.",
       discussion: "Default: its name in the file, then its addresses.",
       valueName: "node=[user@]host[:port]"))
   var targets: [String] = []

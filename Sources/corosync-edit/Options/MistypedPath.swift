@@ -24,7 +24,7 @@ extension ConfigurationPath {
     // Each hint repeats a part of the path.
     if label != description { return "" }
     if Catalogue.key(last.name, inSection: parent?.names ?? "") != nil {
-      return "; to see what applies without it: \(command: "corosync-edit explain \(names)")"
+      return "; for its default: \(command: "corosync-edit explain \(names)")"
     }
     if let pathOfNode { return "; did you mean \"\(pathOfNode)\"?" }
     let names = nearestKeys.prefix(3).map { "\"\($0)\"" }

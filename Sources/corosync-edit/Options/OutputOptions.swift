@@ -8,7 +8,7 @@ struct OutputOptions: ParsableArguments {
     case json
   }
 
-  @Option(help: "Print results as text for people or as JSON for programs.")
+  @Option(help: "The output format.")
   var format = Format.text
 
   @OptionGroup var shown: ConsoleOptions
@@ -22,11 +22,11 @@ struct OutputOptions: ParsableArguments {
 
 /// The options for the amount of output and its colors, the same for every command.
 struct ConsoleOptions: ParsableArguments {
-  @Flag(name: .shortAndLong, help: "Print only results and errors, no progress.")
+  @Flag(name: .shortAndLong, help: "Print only results and errors.")
   var quiet = false
 
   @Flag(
-    name: .shortAndLong, help: "If the command changes something, print every stage, as for a log.")
+    name: .shortAndLong, help: "Print the changed lines, and log every step and stage of a change.")
   var verbose = false
 
   @Option(help: "When to use colors. Default: auto, which means on a terminal.")
@@ -37,7 +37,7 @@ struct ConsoleOptions: ParsableArguments {
 
   func validate() throws {
     if noColor, let color, color != .never {
-      throw ValidationError("--no-color and --color \(color.rawValue) exclude each other")
+      throw ValidationError("--no-color and --color \(color.rawValue) are mutually exclusive")
     }
   }
 

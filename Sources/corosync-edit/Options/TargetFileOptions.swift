@@ -29,8 +29,8 @@ struct TargetFileOptions: ParsableArguments {
   /// This option is read before all others: see ``CommandRelayToMember``.
   @Option(
     help: ArgumentHelp(
-      "Run the whole command on this member of a cluster, with ssh.",
-      discussion: "File names in the command refer to files on that member.",
+      "Run the command on this cluster node, over ssh.",
+      discussion: "Paths in the command refer to files on that node.",
       valueName: "[user@]host[:port]"))
   var cluster: String?
 
@@ -77,7 +77,7 @@ struct InputFileOptions: ParsableArguments {
 /// The files that a command reads one by one, given with `--file` or without.
 struct InputFileListOptions: ParsableArguments {
   @Argument(
-    help: "The files; - is the standard input. lint also takes folders.", completion: .file())
+    help: "The files; - is the standard input. lint also takes directories.", completion: .file())
   var paths: [String] = []
 
   @Option(
@@ -97,7 +97,7 @@ struct InputFileListOptions: ParsableArguments {
 struct ReleaseOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Use the rules of this corosync release, such as 3.1.7 or next.",
+      "Use the rules of this corosync version, such as 3.1.7 or next.",
       discussion: "Default: the running or installed one, else the newest.",
       valueName: "release"))
   var corosync: Release?
@@ -115,7 +115,7 @@ extension Release {
   func warnIfTooOld(_ console: Console) {
     guard isBeforeKnet else { return }
     console.complain(
-      "warning: the rules are those of corosync 3, and may not hold for \(self); to make a file for "
+      "warning: the rules are those of corosync 3, and may not apply to \(self); to convert a file for "
         + "corosync 3: corosync-edit convert FILE")
   }
 }

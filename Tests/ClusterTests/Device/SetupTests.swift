@@ -52,7 +52,7 @@ extension DeviceTests {
     /// The commands that a refusal names.
     private func advice(_ result: CommandResult) -> [String] {
       result.errors.split(separator: "\n").compactMap { line in
-        line.hasPrefix("  first: ") ? String(line.dropFirst(9)) : nil
+        line.hasPrefix("  hint: ") ? String(line.dropFirst(8)) : nil
       }
     }
 

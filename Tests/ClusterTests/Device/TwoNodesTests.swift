@@ -20,7 +20,7 @@ extension DeviceTests {
       let before = try lab.file()
       let added = try lab.add("ffsplit")
       #expect(added.status == 0, "\(added)")
-      #expect(added.output.contains("all 2 members were seen to run"), "\(added)")
+      #expect(added.output.contains("all 2 members run"), "\(added)")
       #expect(added.errors.contains("systemctl enable --now corosync-qdevice"), "\(added)")
       try lab.expect(Self.waiting)
       let waiting = try lab.edit(["qdevice", "show"])
@@ -80,7 +80,7 @@ extension DeviceTests {
       let watch = try QuorumWatch(lab)
       let set = try lab.edit(["qdevice", "set", "--algorithm", "lms", "--yes"])
       #expect(set.status == 0, "\(set)")
-      #expect(set.errors.contains("when it has ended everywhere"), "\(set)")
+      #expect(set.errors.contains("once it has stopped on all nodes"), "\(set)")
       try lab.cluster.device("stop", "uno")
       try lab.cluster.device("start", "uno")
       #expect(

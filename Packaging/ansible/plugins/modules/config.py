@@ -237,6 +237,7 @@ def in_module_terms(text: str) -> str:
     """Names the module's options in a message; whole command lines keep theirs."""
     # The recipe for a change by hand has the whole file, which does not belong in Ansible's log.
     text = re.sub(r"(?ms)^without ssh:.*", SSH_HINT, text)
+    text = re.sub(r"(?m)^  hint: .* without ssh, add --verbose$", SSH_HINT, text)
     for pattern, option in OPTIONS_IN_ADVICE:
         text = re.sub(rf"(add|give|override:|ssh:) {pattern}", rf'\1 "{option}"', text)
     return text

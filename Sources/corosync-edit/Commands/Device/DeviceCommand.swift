@@ -5,10 +5,10 @@ import CorosyncStore
 
 struct DeviceCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "qdevice", abstract: "Set up, change, remove or show the quorum device.",
+    commandName: "qdevice", abstract: "Set up, change, remove or show the quorum device (QDevice).",
     discussion: """
       The device is corosync-qnetd on a host outside the cluster. corosync-qdevice casts its votes \
-      on every node. "setup" does everything: it makes the certificates, changes the file, and \
+      on every node. "setup" does everything: it creates the certificates, changes the file, and \
       starts the service on every node. "add", "set" and "remove" change only the section \
       quorum.device, and print what you still have to do.
 
@@ -28,7 +28,7 @@ struct DeviceAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "add", abstract: "Add a quorum device, but only to the file.",
     discussion: """
-      Follow this order: make the certificates on every node, type this command, and start \
+      Follow this order: create the certificates on every node, run this command, and start \
       corosync-qdevice on every node. The algorithm ffsplit is for an even number of nodes, and \
       gives the device one vote. With lms the device gets the votes of all nodes but one, so the \
       last node can continue alone. two_node is removed.
@@ -136,8 +136,8 @@ struct DeviceRemoveCommand: ChangingCommand {
       With --with-service, the command then stops and disables corosync-qdevice on every node, and \
       removes its certificates. Without this option you have to do that yourself. The cluster \
       continues with the votes of its nodes. The change is refused if these are too few for \
-      quorum. With two nodes, two_node is switched on, so that each can continue alone; but not \
-      on Proxmox VE.
+      quorum. With two nodes, two_node is enabled so that either can stay quorate alone, except on \
+      Proxmox VE.
 
         corosync-edit qdevice remove --with-service
       """)
@@ -263,7 +263,7 @@ struct ManualDeviceStepsText {
   func afterRemoving(twoNode: Bool, isDone: Bool) -> [String] {
     [
       "\(Self.start(isDone)): systemctl disable --now corosync-qdevice",
-      twoNode ? "two_node comes into effect on a node when corosync-qdevice has ended there" : nil,
+      twoNode ? "two_node takes effect on a node once corosync-qdevice has exited there" : nil,
       "not needed any more: \(QdeviceStatusReader.certificateFolder) on every node"
         + (host.map { ", and the certificate of \(redacted(cluster)) on \($0)" } ?? ""),
     ].compactMap(\.self)
@@ -274,7 +274,7 @@ struct ManualDeviceStepsText {
     if settings.algorithm != nil || settings.tieBreaker != nil {
       return [
         "\(Self.start(isDone)): systemctl stop corosync-qdevice",
-        "and when it has ended everywhere: systemctl start corosync-qdevice",
+        "once it has stopped on all nodes: systemctl start corosync-qdevice",
         "corosync-qnetd refuses a node that differs from the others in algorithm or tie breaker; "
           + "meanwhile the device has no vote",
       ]
@@ -284,7 +284,7 @@ struct ManualDeviceStepsText {
     others.heuristics = DeviceHeuristics()
     if others.isEmpty { return [] }
     return [
-      "\(Self.start(isDone)), one after the other: systemctl restart corosync-qdevice"
+      "\(Self.start(isDone)), one at a time: systemctl restart corosync-qdevice"
     ]
   }
 

@@ -12,7 +12,7 @@ struct DeviceOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "In a tie, the part with this node wins: lowest, highest or a nodeid. Default: lowest.",
+      "In a tie, the partition with this node wins: lowest, highest or a nodeid. Default: lowest.",
       valueName: "which"))
   var tieBreaker: DeviceTieBreaker?
 
@@ -35,13 +35,13 @@ struct DeviceOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The time limit for connecting to corosync-qnetd, 1000 to 120000. Default: 0.8 of the device's timeout.",
+      "The timeout for connecting to corosync-qnetd, 1000 to 120000. Default: 0.8 of the device's timeout.",
       valueName: "ms"))
   var connectTimeout: Milliseconds?
 
   @Option(
     help: ArgumentHelp(
-      "In a tie, prefer the part that was quorate before: on or off. Default: on.",
+      "In a tie, prefer the partition that was quorate before: on or off. Default: on.",
       valueName: "on|off"))
   var keepActive: OnOff?
 
@@ -89,7 +89,7 @@ extension DeviceTieBreaker: ExpressibleByArgument {
 struct HeuristicsOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "A command, with its path, that must succeed on a healthy node; may be given several times.",
+      "A command, with its path, that must succeed on a healthy node; can be repeated.",
       discussion: """
         Example: --exec ping='/bin/ping -q -c 1 10.0.0.254'. The command runs without a shell. \
         Only double quotes group words in it.
@@ -114,19 +114,19 @@ struct HeuristicsOptions: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The time between two runs, 1000 to 3600000. Default: 3 times the device's timeout.",
+      "The interval between runs, 1000 to 3600000. Default: 3 times the device's timeout.",
       valueName: "ms"))
   var heuristicsInterval: Milliseconds?
 
   @Option(
     help: ArgumentHelp(
-      "The time limit for the commands, 1000 to 120000. Default: half of the device's timeout.",
+      "The timeout of the commands, 1000 to 120000. Default: half of the device's timeout.",
       valueName: "ms"))
   var heuristicsTimeout: Milliseconds?
 
   @Option(
     help: ArgumentHelp(
-      "The time limit for the commands while nodes join or leave. Default: half of --sync-timeout.",
+      "The timeout of the commands while nodes join or leave. Default: half of --sync-timeout.",
       valueName: "ms"))
   var heuristicsSyncTimeout: Milliseconds?
 

@@ -113,8 +113,8 @@ extension DeviceReport {
       } else if flags.contains(.deviceCastsVote) {
         "registered on this node, alive, casts \(counted(votes, "vote"))"
       } else {
-        "registered on this node, alive, casts NO vote: it does not reach its host, or another "
-          + "part has the votes"
+        "registered on this node, alive, casts NO vote: qnetd is unreachable, or another "
+          + "partition has its votes"
       }
     return [
       "running:    \(state)",

@@ -7,8 +7,8 @@ struct DeviceSetupCommand: CommandWithOutputOptions {
     commandName: "setup", abstract: "Set up a quorum device on all nodes.",
     discussion: """
       The host must run corosync-qnetd, every node must have corosync-qdevice, and root must be able \
-      to log in to all of them with ssh. The command makes the certificates, changes the file and \
-      starts the service on every node. If a step fails, all steps are undone.
+      to log in to all of them with ssh. The command creates the certificates, changes the file and \
+      starts the service on every node. If a step fails, all steps are rolled back.
 
         corosync-edit qdevice setup qnetd.example.org
         corosync-edit qdevice setup 10.0.0.254 --algorithm lms --yes

@@ -46,7 +46,7 @@ struct EditCommand: ChangingCommand {
 
   /// The message if a signal ends the program before anything was written.
   private func finalLines(_ copy: WorkingCopy) -> [String] {
-    ["nothing was written", "what you typed is kept: \(copy.path)"]
+    ["nothing was written", "your edits are saved in: \(copy.path)"]
   }
 
   /// Refuses to edit during an unfinished change in steps, before the user types anything.
@@ -114,7 +114,7 @@ struct EditCommand: ChangingCommand {
       throw CommandError(.refused, "the copy has errors; correct them there, then put it in place")
     }
     while true {
-      switch console.ask("Edit again, show the difference, or save the copy and quit? [e/d/q]") {
+      switch console.ask("Edit again, show the diff, or save the copy and quit? [e/d/q]") {
       case "", "e": return
       case "d": console.complain(LineDifference(from: base, to: bytes).lines)
       case nil, "q", "s": throw CommandError(.refused, "nothing was written")

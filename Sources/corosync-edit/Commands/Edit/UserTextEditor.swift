@@ -55,7 +55,7 @@ struct UserTextEditor {
           + "command")
     }
     guard status == 0 else {
-      throw CommandError(.files, "the editor \"\(command)\" ended with status \(status)")
+      throw CommandError(.files, "the editor \"\(command)\" exited with status \(status)")
     }
   }
 }

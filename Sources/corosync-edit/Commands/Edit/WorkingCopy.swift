@@ -58,7 +58,7 @@ struct WorkingCopy {
 
   /// Says where the copy is and how to continue with it.
   func keep() {
-    workspace.console.complain("what you typed is kept: \(path)")
+    workspace.console.complain("your edits are saved in: \(path)")
     workspace.console.complain(UnfinishedEditCopy(path, workspace.files).advice)
   }
 
@@ -83,7 +83,7 @@ struct UnfinishedEditCopy: Encodable {
 
   var lines: [String] {
     if isOpen { return ["someone is editing the file: \(escaped(path))"] }
-    return ["what was typed in an earlier edit is kept: \(escaped(path))"]
+    return ["an earlier edit is saved in: \(escaped(path))"]
       + advice.map { "  \($0)" }
   }
 
@@ -91,8 +91,8 @@ struct UnfinishedEditCopy: Encodable {
     unsaved.map { file in
       // vim uses this name for unsaved text.
       let recovery =
-        file.hasSuffix(".swp") ? "; to get it back: \(command: "vi -r \(path)")" : ""
-      return "what was not saved is in \(escaped(file))\(recovery)"
+        file.hasSuffix(".swp") ? "; to recover them: \(command: "vi -r \(path)")" : ""
+      return "unsaved changes are in \(escaped(file))\(recovery)"
     } + ["to put it in place: \(apply)", "to remove it: \(remove)"]
   }
 }

@@ -14,10 +14,10 @@ struct KeyCommand: ParsableCommand {
 
 struct KeyRenewCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
-    commandName: "renew", abstract: "Give all nodes a new key while the cluster runs.",
+    commandName: "renew", abstract: "Rotate the authkey on all nodes, without downtime.",
     discussion: """
-      No node leaves the cluster. If a node does not accept the new key, all nodes go back to the old \
-      one. If the cluster has no encryption, this command switches it on.
+      No node leaves the cluster. If a node does not accept the new key, all nodes roll back to \
+      the old one. If the cluster has no encryption, this command enables it.
       """)
 
   @OptionGroup var job: JobOptions
@@ -30,7 +30,8 @@ struct KeyRenewCommand: CommandWithOutputOptions {
   func run() throws {
     let workspace = try TargetFile(files, console)
     if workspace.cluster == nil {
-      throw CommandError(.refused, "no corosync runs here with this file; run this on a member")
+      throw CommandError(
+        .refused, "corosync is not running here with this file", hints: ["run this on a member"])
     }
     try JobReporter(job, workspace, isHere: here).perform(.renewKey, asking: "Renew the key?")
   }

@@ -7,7 +7,7 @@ struct AddressOptions: ParsableArguments {
   @Option(
     name: .customLong("addr"),
     help: ArgumentHelp(
-      "The address of a node, by its name or nodeid; may be given several times. A host name is "
+      "The address of a node, by its name or nodeid; can be repeated. A host name is "
         + "replaced by its address.",
       valueName: "node=address"))
   var addresses: [String] = []

@@ -5,9 +5,10 @@ import CorosyncSafeEdit
 struct LinkCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "link",
-    abstract: "List, add, remove or change the links; move one to another network.",
+    abstract: "List, add, remove or change links, or move one to another network.",
     discussion: """
-      A link is one path between all nodes; corosync with knet has up to eight, 0 to 7.
+      A link (formerly "ring") is one network path between all nodes. knet supports up to eight \
+      redundant links, 0 to 7.
 
         corosync-edit link list
         corosync-edit link add 1 --network 10.20.20.0/24
@@ -40,8 +41,8 @@ struct LinkAddCommand: ChangingCommand {
     commandName: "add", abstract: "Add a link.",
     discussion: """
       Every node gets an address on the link. Give the addresses with --addr, or give the network \
-      with --network; then each node keeps the host part of its address on another link. The \
-      program asks each node that it can reach if the machine has the address.
+      with --network; then each node keeps the host part of its address on another link. Each \
+      reachable node is checked for an interface with its address.
 
         corosync-edit link add --network 10.20.20.0/24
         corosync-edit link add 1 --network fd00:20::/64 --host-part-of 2
@@ -149,21 +150,22 @@ struct LinkSettingsOptions: ParsableArguments {
   @Option(help: "The priority, 0 to 255. Passive mode uses the link with the highest one first.")
   var priority: UInt8?
 
-  @Option(help: "The protocol for the packets of the link: udp or sctp.")
+  @Option(help: "The knet transport of the link: udp or sctp.")
   var transport: String?
 
-  @Option(help: ArgumentHelp("The time between two pings, at least 200.", valueName: "ms"))
+  @Option(help: ArgumentHelp("The interval between pings, at least 200.", valueName: "ms"))
   var pingInterval: Milliseconds?
 
   @Option(
     help: ArgumentHelp(
-      "The link is down after this time without an answer, at least 200.", valueName: "ms"))
+      "The link is marked down after this time without a pong, at least 200.", valueName: "ms"))
   var pingTimeout: Milliseconds?
 
-  @Option(help: ArgumentHelp("The number of pings for computing the latency.", valueName: "count"))
+  @Option(help: ArgumentHelp("The number of samples in the average latency.", valueName: "count"))
   var pingPrecision: UInt32?
 
-  @Option(help: ArgumentHelp("The link is up after this number of answers.", valueName: "count"))
+  @Option(
+    help: ArgumentHelp("The link is marked up after this number of pongs.", valueName: "count"))
   var pongCount: UInt32?
 
   var settings: LinkSettings {
@@ -176,7 +178,7 @@ struct LinkSettingsOptions: ParsableArguments {
 
 struct LinkMoveCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "move", abstract: "Give a link other addresses, without losing a node.",
+    commandName: "move", abstract: "Move a link to new addresses, without downtime.",
     discussion: """
       A running corosync refuses a new address for a link. So the link is removed and added again, \
       while another one carries the traffic; if there is none, temporary links are added. If the \
@@ -190,7 +192,7 @@ struct LinkMoveCommand: ChangingCommand {
   @Argument(help: "The number of the link.")
   var link: LinkNumber
 
-  @Option(help: ArgumentHelp("Exchange addresses with this link.", valueName: "link"))
+  @Option(help: ArgumentHelp("Swap addresses with this link.", valueName: "link"))
   var swap: LinkNumber?
 
   @OptionGroup var addresses: AddressOptions
@@ -200,8 +202,10 @@ struct LinkMoveCommand: ChangingCommand {
     if swap == nil, addresses.isEmpty {
       throw ValidationError("give the new addresses: --network, --addr NODE=ADDRESS or --swap LINK")
     }
-    if swap != nil, !addresses.isEmpty { throw ValidationError("--swap excludes other addresses") }
-    if swap == link { throw ValidationError("a link can't be exchanged with itself") }
+    if swap != nil, !addresses.isEmpty {
+      throw ValidationError("--swap can't be combined with --addr or --network")
+    }
+    if swap == link { throw ValidationError("a link can't be swapped with itself") }
   }
 
   func run() throws {

@@ -116,7 +116,7 @@ struct LinkListReport {
     }
     let list = ShortenedList(rows, limit: limit) { "of link \($0[1])" }
     let head = ["", "link", "to", "latency", "MTU", "pings lost", "times down"]
-    return ["counted on this node since its corosync started:"]
+    return ["statistics since corosync started on this node:"]
       + TextTable(rows: [head] + list.shown).lines + list.rest.map { "  \($0)" }
   }
 
@@ -124,9 +124,9 @@ struct LinkListReport {
     guard let mode else { return "transport \(redacted(transportName)): one link" }
     let order = order.map { "\($0)" }.joined(separator: ", ")
     if mode == "passive" {
-      return "link mode passive, one link at a time; order of failover: \(order)"
+      return "link mode passive, one link at a time; failover order: \(order)"
     }
-    return "link mode \(redacted(mode)), all links that work at a time: \(order)"
+    return "link mode \(redacted(mode)), all connected links are used: \(order)"
   }
 
   private func lines(of link: LinkNumber, hasAddress: Bool, _ limit: Int?) -> [String] {

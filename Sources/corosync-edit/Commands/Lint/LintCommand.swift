@@ -32,10 +32,10 @@ struct LintCommand: CommandWithConsole {
   @OptionGroup var input: InputFileListOptions
   @OptionGroup var selection: FindingFilterOptions
 
-  @Flag(help: "Make the safe repairs.")
+  @Flag(help: "Apply the safe fixes.")
   var fix = false
 
-  @Flag(help: "With --fix or --diff: also make repairs that may change the meaning of a file.")
+  @Flag(help: "With --fix or --diff: also apply fixes that may change the meaning of a file.")
   var unsafe = false
 
   @Flag(help: "Show what --fix would change, and change nothing.")
@@ -65,7 +65,7 @@ struct LintCommand: CommandWithConsole {
   @Option(help: .hidden)
   var failed: [String] = []
 
-  @Option(help: "Print findings as text for people or in the format of a program.")
+  @Option(help: "The output format of the findings.")
   var format = Format.text
 
   @OptionGroup var shown: ConsoleOptions
@@ -128,7 +128,7 @@ struct LintCommand: CommandWithConsole {
     #if Runtime
     options.rules.resolver = .system
     #else
-    console.complain("note: host names were not checked: this program can't look them up")
+    console.complain("note: host names were not checked: this static build can't resolve them")
     #endif
     return options
   }
@@ -141,10 +141,10 @@ struct LintCommand: CommandWithConsole {
       throw ValidationError("--update-baseline needs --baseline")
     }
     if updateBaseline, fix || diff {
-      throw ValidationError("--update-baseline does not go with --fix and --diff")
+      throw ValidationError("--update-baseline can't be combined with --fix or --diff")
     }
     if diff, format != .text {
-      throw ValidationError("--diff prints a difference, and takes no --format")
+      throw ValidationError("--diff can't be combined with --format")
     }
     if let base, base.isEmpty || base.hasPrefix("-") {
       throw ValidationError(

@@ -33,7 +33,7 @@ struct FindingFilterOptions: ParsableArguments {
   @Option(name: .customLong("for"), help: "Also check what this tool or platform needs of a file.")
   var profile: Profile?
 
-  @Flag(help: "Look host names up, as corosync does.")
+  @Flag(help: "Resolve host names, as corosync does.")
   var resolve = false
 
   func validate() throws {

@@ -16,7 +16,7 @@ struct LintReporter {
     console.complain(result.warnings.map { "warning: \($0)" })
     if let baseline, let count = result.recordedCount {
       let findings = counted(count, "finding is", "findings are")
-      console.note("\(findings) on record in \(escaped(baseline))")
+      console.note("\(findings) recorded in \(escaped(baseline))")
     }
     console.complain(result.repairs.compactMap(\.refusal).map { "error: \($0.reason)" })
     if isDiff {

@@ -43,7 +43,7 @@ struct ManualNodeStepsPrinter {
   func beforeAdding(_ node: AddNode) -> [String] {
     guard node.switchesTwoNodeOn(in: configuration) else { return [] }
     return [
-      "note: two_node is switched on with the second node, so that the first one keeps its quorum",
+      "note: two_node is enabled with the second node, so that the first one keeps its quorum",
       TwoNodeEffectOfRemoval.meaning,
     ]
   }
@@ -115,9 +115,9 @@ struct ManualNodeStepsPrinter {
   func printAfterJoining(_ name: String) {
     let runsPcsd = (try? SystemService("pcsd").state())?.isRunning ?? false
     let device = configuration.quorum.device?.net.host.map {
-      "give it the quorum device, on this node: \(command: "corosync-edit qdevice setup \($0.value)")"
+      "set up the quorum device for it, on this node: \(command: "corosync-edit qdevice setup \($0.value)")"
     }
-    let pcs = "make it known to pcs, on this node: \(command: "pcs host auth \(name)")"
+    let pcs = "authenticate it to pcsd, on this node: \(command: "pcs host auth \(name)")"
     print([device, runsPcsd ? pcs : nil].compactMap(\.self), at: " for \(escaped(name))")
   }
 
@@ -130,12 +130,12 @@ struct ManualNodeStepsPrinter {
     let steps: [String]
     if workspace.store.isOfProxmox {
       steps = [
-        "never let it come back into this network with its old configuration: reinstall it, or "
+        "never power it on in this network with its old configuration: reinstall it, or "
           + "stop pve-cluster and corosync there and remove its files",
-        "when its guests are moved: remove /etc/pve/nodes/\(escaped(label))",
+        "after migrating its guests: remove /etc/pve/nodes/\(escaped(label))",
       ]
     } else {
-      var disabling = "keep corosync from starting there again: systemctl disable corosync"
+      var disabling = "disable corosync there: systemctl disable corosync"
       // An enabled Pacemaker starts corosync even if that is disabled.
       if PacemakerFacts.mayBeRunning { disabling += " pacemaker" }
       if hasFiles { disabling += ", and remove its \(escaped(workspace.path)) and key" }
@@ -173,7 +173,7 @@ struct ManualNodeStepsPrinter {
       steps.append("move what is in /etc/pve/nodes/\(old) to /etc/pve/nodes/\(name)")
     } else if PacemakerFacts.here() != nil {
       steps.append(
-        "with Pacemaker: start it on all nodes, and change what names \(old) in its configuration")
+        "with Pacemaker: start it on all nodes, and update the references to \(old) in the CIB")
     }
     print(steps, at: " for \(name)")
   }
@@ -213,7 +213,7 @@ struct LocalNodeIdentity: Sendable {
     guard id == node, !isName(name, of: hostName), address != hostName else { return }
     if let address, let found = IPAddress(address), addresses.contains(found) { return }
     throw .refused(
-      "the daemon of this node would not find it: the host name is \(hostName), and "
+      "corosync on this node would not find its nodelist entry: the host name is \(hostName), and "
         + "ring0_addr is \(address.map { "\($0), which this machine does not have" } ?? "missing")",
       instead: "change the machine's host name first")
   }

@@ -6,9 +6,9 @@ struct NodeAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "add", abstract: "Add a node.",
     discussion: """
-      The node needs an address on every link. With --start, the machine is a member when the command \
-      ends; if it does not join, everything is undone. Without it, the machine only gets the file, \
-      and the output says what is left to do.
+      The node needs an address on every link. With --start, the machine is a member when the \
+      command ends; if it does not join, everything is rolled back. Without it, the machine only \
+      gets the file, and the output says what is left to do.
 
         corosync-edit node add cuatro --addr 10.10.0.4 --start
         corosync-edit node add cuatro --addr 0=10.10.0.4 --addr 1=10.20.20.4 \\
@@ -21,7 +21,7 @@ struct NodeAddCommand: ChangingCommand {
   @Option(
     name: .customLong("addr"),
     help: ArgumentHelp(
-      "The node's address on a link; may be given several times. For link 0 you can leave out "
+      "The node's address on a link; can be repeated. For link 0 you can leave out "
         + "the number. A host name is replaced by its address.",
       valueName: "link=address"))
   var addresses: [String]
@@ -40,7 +40,7 @@ struct NodeAddCommand: ChangingCommand {
 
   @Flag(
     help:
-      "Copy the file and key, start corosync there now and at every boot, and wait until it joins."
+      "Copy the file and key, enable and start corosync there, and wait until the node joins."
   )
   var start = false
 

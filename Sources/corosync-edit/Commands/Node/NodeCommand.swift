@@ -8,7 +8,7 @@ struct NodeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "node", abstract: "List, add, replace, remove or rename the nodes.",
     discussion: """
-      With --start and --stop, the commands also do what is needed on the machine itself.
+      With --start and --stop, the commands also manage the services and files on the node itself.
 
         corosync-edit node list
         corosync-edit node add cuatro --addr 10.10.0.4 --start
@@ -38,8 +38,7 @@ struct NodeRemoveCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
     commandName: "remove", abstract: "Remove nodes.",
     discussion: """
-      Corosync must be stopped on these nodes, and must not start again: with its old file it would \
-      form a cluster of its own. --stop and --with-files see to that.
+      corosync must be stopped and disabled on these nodes: with its old file it would form a separate cluster. --stop and --with-files take care of that.
 
         corosync-edit node remove cuatro --stop --with-files
       """)
@@ -50,7 +49,7 @@ struct NodeRemoveCommand: ChangingCommand {
   @Flag(help: "Rename corosync.conf and the key file on the removed machine, to end in .removed.")
   var withFiles = false
 
-  @Flag(help: "Stop Pacemaker and corosync on these members first, now and at every boot.")
+  @Flag(help: "Stop and disable Pacemaker and corosync on these nodes first.")
   var stop = false
 
   @OptionGroup var ifNeeded: IfNeededOption
@@ -108,7 +107,7 @@ struct NodeRemoveCommand: ChangingCommand {
       switch result {
       case .success(let paths):
         if !paths.isEmpty {
-          console.note("put aside on \(escaped(node)): \(escaped(paths.joined(separator: ", ")))")
+          console.note("renamed on \(escaped(node)): \(escaped(paths.joined(separator: ", ")))")
         }
         done.insert(node)
       case .failure(let error):
@@ -128,21 +127,21 @@ struct NodeRemoveCommand: ChangingCommand {
     guard !others.isEmpty else { return nil }
     let names = (labels + others).map { $0.replacing("nodeid ", with: "") }
     return
-      "if all nodes that are away are gone for good, remove them together: "
+      "if all offline nodes are permanently gone, remove them together: "
       + "\(command: "corosync-edit node remove \(names)")"
   }
 }
 
 struct NodeRenameCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "rename", abstract: "Give a node another name.",
+    commandName: "rename", abstract: "Rename a node.",
     discussion: """
       corosync finds its own node in the list by the host name of the machine, or by its address \
       on link 0. If you rename this node, the name is refused if corosync would no longer find the \
       node. This is not checked for other nodes.
 
-      The change is refused while Pacemaker runs on a node. The refusal has the steps with which \
-      its resources keep running.
+      The change is refused while Pacemaker runs on a node. The error lists the steps that keep \
+      its resources running.
       """)
 
   @Argument(help: "The node's name or nodeid.")
@@ -219,7 +218,7 @@ private struct NodeListReport {
   /// The state of a node in words; empty if no daemon can be asked.
   private func state(of node: Node) -> String {
     guard let local = view.state?.localNode else { return "" }
-    guard let id = node.id?.value, members[id]?.isJoined == true else { return "away" }
+    guard let id = node.id?.value, members[id]?.isJoined == true else { return "offline" }
     return id == local ? "this node" : "joined"
   }
 

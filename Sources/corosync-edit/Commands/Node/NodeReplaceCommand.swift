@@ -8,8 +8,8 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
     discussion: """
       The new machine must have the host name of the old one. It gets the same name, nodeid and \
       votes, and the same addresses unless you give others with --addr. The file and the key are \
-      copied to it, and corosync is started there, now and at every boot. If the machine does not \
-      join, everything is undone.
+      copied to it, and corosync is enabled and started there. If the node does not join, \
+      everything is rolled back.
 
         corosync-edit node replace tres
         corosync-edit node replace tres --addr 10.10.0.33
@@ -21,7 +21,7 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
   @Option(
     name: .customLong("addr"),
     help: ArgumentHelp(
-      "A new address on a link (link 0 if you give no number); may be given several times.",
+      "A new address on a link (link 0 if you give no number); can be repeated.",
       valueName: "link=address"))
   var addresses: [String] = []
 

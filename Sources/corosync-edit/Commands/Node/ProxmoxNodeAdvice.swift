@@ -31,8 +31,8 @@ struct ProxmoxNodeAdvice {
     words += node.addresses.sorted { $0.key < $1.key }.flatMap { ["--link\($0.key)", $0.value] }
     return CommandError(
       .refused,
-      "on Proxmox VE a machine joins by itself; nothing was written; run on \(escaped(node.name)): "
-        + "\(ShellCommand(words: words))")
+      "on Proxmox VE, nodes join with pvecm; nothing was written",
+      hints: ["run on \(escaped(node.name)): \(ShellCommand(words: words))"])
   }
 
   /// Returns the reason why no node is replaced here, with the commands that do it.
@@ -40,9 +40,11 @@ struct ProxmoxNodeAdvice {
     let address = peers.first { $0.label != label }?.addressInAdvice ?? "NODE"
     return CommandError(
       .refused,
-      "on Proxmox VE a machine joins by itself; nothing was written; run here: "
-        + "\(command: "pvecm delnode \(label)"); then on the new machine: "
-        + "\(command: "pvecm add \(address)")")
+      "on Proxmox VE, nodes join with pvecm; nothing was written",
+      hints: [
+        "run here: \(command: "pvecm delnode \(label)")",
+        "then on the new machine: \(command: "pvecm add \(address)")",
+      ])
   }
 
   /// Notes for the user before nodes are removed.
@@ -51,7 +53,7 @@ struct ProxmoxNodeAdvice {
       let name = escaped(label)
       return
         "note: Proxmox's own command for this is \"\(command: "pvecm delnode \(label)")\"; the guests "
-        + "of \(name) stay in /etc/pve/nodes/\(name): move those that you need first"
+        + "of \(name) stay in /etc/pve/nodes/\(name): migrate those that you need first"
     }
   }
 
@@ -61,7 +63,7 @@ struct ProxmoxNodeAdvice {
     let name = escaped(name)
     return [
       "warning: Proxmox VE keeps the guests of \(old) in /etc/pve/nodes/\(old), and won't find them under "
-        + "the new name: move them to other nodes first, or their files to /etc/pve/nodes/\(name) afterwards"
+        + "the new name: migrate them to other nodes first, or move their files to /etc/pve/nodes/\(name) afterwards"
     ]
   }
 }

@@ -8,10 +8,10 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     commandName: "expected",
     abstract: "Change the expected votes of the running cluster temporarily.",
     discussion: """
-      Use this if a part of a cluster has to continue although most nodes are gone. The number lasts \
-      until the file is loaded again or a node starts. First make sure that the missing nodes are \
-      really off: fence them, or cut their power. Nodes that are only unreachable may have quorum \
-      among themselves, and then both parts write to their shared data.
+      Use this to make a partition quorate although most nodes are offline. The number lasts until \
+      the next reload or until a node starts. First make sure that the missing nodes are really \
+      off: fence them, or cut their power. Nodes that are only unreachable may have quorum among \
+      themselves, and then both parts write to their shared data.
 
         corosync-edit quorum expected 1 --force other-partition
       """)
@@ -70,7 +70,7 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
         objections.map { "error: \($0.headline)" })
       if names.count == objections.count {
         let forces = names.map { "--force \($0)" }.joined(separator: " ")
-        console.complain("if they are certainly switched off: \(forces)")
+        console.complain("if you are sure that they are powered off: \(forces)")
       }
       console.complain(change.check.advice)
       throw CommandError(.refused, "nothing was changed")
@@ -91,10 +91,10 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
       throw CommandError(
         .refused,
         "corosync refused \(counted(change.votes, "expected vote")); "
-          + "\"corosync-edit quorum show\" tells what is there now")
+          + "\"corosync-edit quorum show\" shows the current votes")
     case .uncertain(let after):
       let symptom = after == nil ? "still expects another one" : "has no quorum"
-      let reason = "corosync took the number, but after 10 seconds this node \(symptom)"
+      let reason = "corosync accepted the number, but after 10 seconds this node \(symptom)"
       if console.format == .text { throw CommandError(.uncertain, reason) }
       try console.output(json: json("uncertain", [reason], after: after))
       throw ExitStatus.uncertain.code

@@ -4,7 +4,7 @@ import CorosyncSafeEdit
 
 struct QuorumSetCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "set", abstract: "Set options of quorum, and the votes of nodes.",
+    commandName: "set", abstract: "Set votequorum options and the votes of nodes.",
     discussion: """
       KEY is one of two_node, wait_for_all, auto_tie_breaker, last_man_standing (VALUE 0 or 1), \
       auto_tie_breaker_node (lowest, highest, or nodes by name or nodeid, separated by commas), \
@@ -22,7 +22,7 @@ struct QuorumSetCommand: ChangingCommand {
 
   @Option(
     help: ArgumentHelp(
-      "The votes of a node, given by name or nodeid; may be given several times.",
+      "The votes of a node, given by name or nodeid; can be repeated.",
       valueName: "node=votes"))
   var votes: [String] = []
 
@@ -39,7 +39,7 @@ struct QuorumSetCommand: ChangingCommand {
     var runner = ChangeRunner(workspace, change)
     if operation.options.contains(SetQuorum.Assignment(.twoNode, .on)) {
       runner.beforehand = [
-        "note: if the two nodes lose sight of each other, both go on: fencing has to stop one of them"
+        "note: if the two nodes lose contact, both stay quorate: only fencing prevents a split brain"
       ]
     }
     try runner.run(.operations([operation]))

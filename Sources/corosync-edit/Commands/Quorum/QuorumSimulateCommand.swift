@@ -5,10 +5,10 @@ import CorosyncReport
 struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "simulate",
-    abstract: "Show after which failures and splits a cluster has quorum.",
+    abstract: "Show which node failures and network splits a cluster survives.",
     discussion: """
       By default all cases are simulated. --fail and --partition simulate only one; the command then \
-      fails if no part has quorum. No running cluster is needed or touched.
+      fails if no partition is quorate. No running cluster is needed or touched.
 
         corosync-edit quorum simulate --fail uno,dos
         corosync-edit quorum simulate --partition uno,dos/tres,cuatro \\
@@ -40,7 +40,7 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
       "The nodes that see the quorum device, or none. Default: all.", valueName: "nodes"))
   var device: String?
 
-  @Flag(help: "All nodes were off before, and each group starts separately.")
+  @Flag(help: "Simulate a cold start: all nodes were down, and each group starts separately.")
   var coldStart = false
 
   @OptionGroup var output: OutputOptions
@@ -107,7 +107,7 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     let names = NodeAndRoleLabels(settings)
     let quorateParts = verdicts.count { !$0.quorate.isEmpty }
     var lines = verdicts.isEmpty ? ["no node is left"] : verdicts.map { Self.line($0, names) }
-    if quorateParts > 1 { lines.append("warning: several parts act at once: split brain") }
+    if quorateParts > 1 { lines.append("warning: split brain: several partitions are quorate") }
     let json: JSONObject = [
       "file": path, "quorate": quorateParts > 0, "groups": verdicts.map { JSONObject($0, names) },
     ]
@@ -126,7 +126,8 @@ struct QuorumSimulateCommand: CommandWithOutputOptions, ReadOnlyCommand {
     if verdict.isDivided {
       return "\(head): only \(names.list(verdict.quorate)) quorate, \(votes)\(device)"
     }
-    let waiting = verdict.waitsForAll && !verdict.isQuorate ? ", waits for all nodes" : ""
+    let waiting =
+      verdict.waitsForAll && !verdict.isQuorate ? ", waits for all nodes (wait_for_all)" : ""
     return "\(head): \(verdict.isQuorate ? "quorate" : "NOT quorate"), \(votes)\(device)\(waiting)"
   }
 }
