@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test func anAddressThatAnotherNodeLacksIsFound() throws {
-    try expectSameRefusal(of: move + ["--addr", "dos=10.10.1.77"], saying: "does not have")
+    try expectSameRefusal(of: move + ["--addr", "dos=10.10.1.77"], saying: "not a local address")
   }
 
   @Test func anUnreachableNodeIsFoundButOutputNeedsNoSSH() throws {

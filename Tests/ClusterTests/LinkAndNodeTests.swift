@@ -97,7 +97,8 @@ extension ClusterTests {
         #expect(refused.errors.contains("have 10.10.0.1 and 10.10.1.1"), "\(refused)")
       }
       let own = try lab.edit("node", "add", "cuatro", "--addr", "10.10.1.1", "--yes")
-      #expect(own.status == 1 && own.errors.contains("which this machine has"), "\(own)")
+      #expect(
+        own.status == 1 && own.errors.contains("which is an address of this machine"), "\(own)")
       #expect(try CommandFile.identity(of: live) == before)
       #expect(try lab.reloads(of: "uno") == reloads)
     }

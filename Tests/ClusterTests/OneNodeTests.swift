@@ -48,7 +48,7 @@ extension ClusterTests {
       let folder = try CommandFolder()
       let refused = try lab.edit("apply", try folder.write("new", grown), "--yes")
       #expect(refused.status == 1 && refused.errors.contains("[quorum-lost]"), "\(refused)")
-      #expect(refused.errors.contains("write \"two_node: 1\" in section quorum"), "\(refused)")
+      #expect(refused.errors.contains("set \"two_node: 1\" in the quorum section"), "\(refused)")
       let votequorum = "provider: corosync_votequorum\n"
       let good = grown.replacing(votequorum, with: votequorum + "two_node: 1\n")
       let taken = try lab.edit("apply", try folder.write("good", good), "--yes")

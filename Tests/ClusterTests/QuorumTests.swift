@@ -186,7 +186,7 @@ extension MovingClusterTests {
       let simulated = try CommandProcess.run(
         try LabCluster.program + ["quorum", "simulate", path, "--before", file])
       #expect(
-        simulated.output.contains("warning: the running nodes lose their quorum at the reload"),
+        simulated.output.contains("warning: the running nodes lose quorum at the reload"),
         "\(simulated)")
       try CommandFile.write(Array(new.utf8), to: file)
       #expect(try lab.run(["corosync-cfgtool", "-R"]).status == 0)

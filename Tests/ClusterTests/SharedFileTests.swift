@@ -44,7 +44,7 @@ extension ClusterTests {
           #expect(try lab.value("\(ping)interval", on: node) == "1412")
         }
       }
-      #expect(result.output.contains("5650 ms: 650 ms are added"), "\(result)")
+      #expect(result.output.contains("5650 ms (token_coefficient adds 650 ms)"), "\(result)")
       #expect(
         result.output.contains("all 3 members were seen to run config_version \(version + 1)"))
     }
@@ -68,7 +68,7 @@ extension ClusterTests {
 
     @Test(
       arguments: [
-        ("nodeid: 2\n", "nodeid: 1\n", "duplicate-node-id", "give this node a number"),
+        ("nodeid: 2\n", "nodeid: 1\n", "duplicate-node-id", "give this node a nodeid"),
         ("transport: knet", "transport: knet\n    token: abc", "value-out-of-range", "from 0 to"),
         ("corosync_votequorum\n}", "corosync_votequorum\n", "section-not-closed", "add \"}\""),
       ])

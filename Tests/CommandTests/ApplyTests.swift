@@ -71,14 +71,14 @@ import Testing
     let before = try bench.identity()
     let result = try bench.run("set", "totem.token", "5000", "-y")
     #expect(result.status == 1, "\(result)")
-    #expect(result.errors.contains("highest number possible"), "\(result)")
+    #expect(result.errors.contains("is the maximum"), "\(result)")
     #expect(try bench.identity() == before)
   }
 
   @Test(
     arguments: [
-      ("nodeid: 2", "nodeid: 1", "26:11", "give this node a number", "duplicate-node-id"),
-      ("token: 3000", "token: abc", "7:12", "not a whole number from", "value-out-of-range"),
+      ("nodeid: 2", "nodeid: 1", "26:11", "give this node a nodeid", "duplicate-node-id"),
+      ("token: 3000", "token: abc", "7:12", "not an integer from", "value-out-of-range"),
       (
         "_votequorum\n}", "_votequorum\n", "12:1", "is never closed; add \"}\" where it ends",
         "section-not-closed"

@@ -111,8 +111,8 @@ import Testing
     #expect(result.status == 1 && result.output.isEmpty)
     #expect(
       result.errors
-        == "\(bench.live): error: the node with the address \"10.0.0.2\" has no name, which nodes "
-        + "with several links need; give it with --name ADDRESS=NAME\n")
+        == "\(bench.live): error: the node with the address \"10.0.0.2\" has no name, which is "
+        + "required with multiple links; specify it with --name ADDRESS=NAME\n")
     let broken = try Bench("totem {\n")
     let unreadable = try broken.run("convert")
     #expect(unreadable.status == 1 && unreadable.errors.contains(":1:"), "\(unreadable)")

@@ -28,7 +28,7 @@ import Testing
       let result = try bench.runBare(arguments: words + [bench.live])
       let all = result.output + result.errors
       #expect(result.status == 1 && all.contains("[\(rule)]"), "\(result)")
-      #expect(!all.contains("no file of corosync"), "\(result)")
+      #expect(!all.contains("not a corosync configuration"), "\(result)")
     }
     #expect(try bench.text() == text)
   }

@@ -129,7 +129,7 @@ import Testing
     let same = try run(
       "create", "demo", "--node", "a=10.0.0.1", "--node", "b=10.0.0.1", "-o", file)
     #expect(same.status == 1)
-    #expect(same.errors.contains("nodes \"a\" and \"b\" have one address, \"10.0.0.1\""))
+    #expect(same.errors.contains("nodes \"a\" and \"b\" have the same address, \"10.0.0.1\""))
     let loopback = ["create", "demo", "--node", "a=127.0.0.1", "--node", "b=10.0.0.2"]
     let refused = try runProgram(loopback + ["-o", file, "--key", folder["k"]])
     #expect(refused.status == 1 && refused.errors.contains("[address-unusable]"))

@@ -106,10 +106,13 @@ import Testing
       (["add", "10.0.0.2", "--algorithm", "ffsplit"], 1, "is node 'dos' of this cluster"),
       (["add", "q", "--algorithm", "ffsplit", "--exec", "/bin/true"], 64, "NAME=COMMAND"),
       (["add", "UNO", "--algorithm", "ffsplit"], 1, "is node 'uno' of this cluster"),
-      (["add", "a b", "--algorithm", "ffsplit"], 1, "is neither an address nor a host name"),
+      (["add", "a b", "--algorithm", "ffsplit"], 1, "is neither an IP address nor a host name"),
       (["set", "--exec", "a=/bin/a", "--exec", "a=/bin/b"], 64, "two commands for the name \"a\""),
       (["add", "q", "--algorithm", "ffsplit", "--exec", "a=true"], 1, "the path of a program"),
-      (["add", "q", "--algorithm", "ffsplit", "--exec", "a=/bin/sh -c 'x y'"], 1, "for a letter"),
+      (
+        ["add", "q", "--algorithm", "ffsplit", "--exec", "a=/bin/sh -c 'x y'"], 1,
+        "as an ordinary character"
+      ),
       (["set", "--tie-breaker", "2"], 1, "there is no quorum device"),
       (["set"], 64, "say what to change"),
       (["remove"], 1, "there is no quorum device"),

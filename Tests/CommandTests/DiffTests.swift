@@ -55,11 +55,11 @@ import Testing
     let result = try run(
       Bench.content("10.0.0.2", "10.0.0.9").replacing("version: 7", with: "version: 8"))
     #expect(result.status == 1)
-    #expect(result.lines.first?.hasPrefix("refused: link 0 of node 'dos'") == true)
+    #expect(result.lines.first?.hasPrefix("refused: the address of node 'dos' on link 0") == true)
     #expect(
       result.lines.suffix(5) == [
         "possible in 4 steps, each proved before the next:",
-        "  1. add links 1 and 2 for the time of the change", "  2. remove link 0",
+        "  1. add temporary links 1 and 2", "  2. remove link 0",
         "  3. add link 0 with its new settings", "  4. remove links 1 and 2",
       ])
     #expect(result.lines.allSatisfy { $0.count <= 80 })

@@ -118,7 +118,8 @@ import Testing
     let result = try bench.runBare(command, bench.live)
     #expect(result.status == 1, "\(result)")
     #expect(command == "lint" || result.output.isEmpty, "\(result)")
-    #expect(command == "lint" || result.errors.contains("no file of corosync"), "\(result)")
+    #expect(
+      command == "lint" || result.errors.contains("not a corosync configuration"), "\(result)")
   }
 
   @Test(
@@ -134,10 +135,12 @@ import Testing
     let bench = try Bench(text)
     let result = try bench.runBare(
       arguments: words + ["--yes", "--file", bench.live, "--state-dir", bench.state])
-    #expect(result.status == 1 && result.errors.contains("no file of corosync"), "\(result)")
+    #expect(
+      result.status == 1 && result.errors.contains("not a corosync configuration"), "\(result)")
     #expect(try bench.text() == text)
     let good = try Bench()
-    #expect(try good.run("apply", bench.live, "--yes").errors.contains("no file of corosync"))
+    #expect(
+      try good.run("apply", bench.live, "--yes").errors.contains("not a corosync configuration"))
     #expect(try good.text() == Bench.content)
   }
 
@@ -154,7 +157,7 @@ import Testing
       arguments: ["set", "totem.token", "5000", "--yes", "--file", bench.live]
         + ["--state-dir", bench.state])
     #expect(result.status == 1, "\(result)")
-    #expect(result.errors.contains("corosync can't read the file"), "\(result)")
+    #expect(result.errors.contains("corosync can't parse the file"), "\(result)")
     #expect(result.errors.contains("corosync-edit lint \(bench.live)"), "\(result)")
     #expect(try bench.text() == rest + section)
   }

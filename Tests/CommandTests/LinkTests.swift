@@ -110,7 +110,10 @@ import Testing
   @Test(
     arguments: [
       (["add", "1"], 64, "give addresses"), (["add", "1", "--host-part-of", "0"], 64, "--network"),
-      (["add", "1", "--network", "10.20.20.0/24", "--ping-timeout", "900"], 64, "belong together"),
+      (
+        ["add", "1", "--network", "10.20.20.0/24", "--ping-timeout", "900"], 64,
+        "belong together"
+      ),
       (["add", "x", "--network", "10.20.20.0/24"], 64, "<link>"),
       (
         ["add", "1", "--network", "10.20.20.5/24"], 64,
@@ -120,20 +123,20 @@ import Testing
       (["add", "1", "--addr", "uno=10.9.0.1", "--addr", "uno=10.9.0.2"], 64, "two addresses"),
       (["add", "1", "--addr", "uno=10.9.0.1"], 1, "node dos would have no address on link 1"),
       (["add", "1", "--addr", "dos=10.9.0.2"], 1, "--addr uno=ADDRESS"),
-      (["add", "9", "--network", "10.20.20.0/24"], 1, "corosync has links 0 to 7"),
+      (["add", "9", "--network", "10.20.20.0/24"], 1, "corosync supports links 0 to 7"),
       (["add", "0", "--network", "10.20.20.0/24"], 1, "link 0 is in use"),
-      (["add", "1", "--network", "10.20.20.0/31"], 1, "prefix of 31 bits"),
+      (["add", "1", "--network", "10.20.20.0/31"], 1, "the same /31 network"),
       (["add", "1", "--addr", "uno=no.such.host.invalid"], 1, "no host of this name is known"),
       (["add", "1", "--addr", "uno=nobody", "--addr", "dos=10.9.0.2", "--keep-names"], 0, ""),
-      (["remove", "0"], 1, "link 0 is the only one; add another link first"),
+      (["remove", "0"], 1, "link 0 is the only link; add another link first"),
       (["remove", "3"], 1, "no node has an address on link 3"),
       (["set", "0"], 64, "give a setting"), (["set", "3", "--priority", "1"], 1, "no link 3"),
       (["set", "0", "--priority", "256"], 64, "--priority"),
-      (["set", "0", "--port", "0"], 1, "0 is no port"),
-      (["set", "0", "--ping-timeout", "900"], 1, "belong together"), (["move"], 64, ""),
+      (["set", "0", "--port", "0"], 1, "0 is not a valid port"),
+      (["set", "0", "--ping-timeout", "900"], 1, "must be set together"), (["move"], 64, ""),
       (
         ["add", "1", "--network", "10.9.0.0/24", "--ping-interval", "99", "--ping-timeout", "300"],
-        1, "a knet_ping_interval of 99 ms is too short; give 200 or more"
+        1, "a knet_ping_interval of 99 ms is too short; use at least 200"
       ),
       (["set", "0", "--ping-interval", "200", "--ping-timeout", "200"], 0, ""),
     ] as [([String], Int32, String)])
@@ -217,6 +220,6 @@ import Testing
     let failure = try decode(Failure.self, result)
     #expect(failure.result == "failed")
     #expect(
-      failure.reasons == ["link 0 is the only one; add another link first, or move this one"])
+      failure.reasons == ["link 0 is the only link; add another link first, or move this one"])
   }
 }

@@ -47,7 +47,7 @@ import Testing
     let bench = try Bench()
     let file = try bench.folder.write("new.conf", Bench.content("token: 3000", "tokne: 3000"))
     let refused = try bench.run("apply", file, "--yes")
-    #expect(refused.status == 1 && refused.errors.contains("write it as \"token\""), "\(refused)")
+    #expect(refused.status == 1 && refused.errors.contains("use \"token\""), "\(refused)")
     // An unread key that the file already has is not part of the change.
     let old = try Bench(Bench.content("token: 3000", "tokne: 3000"))
     #expect(try old.run("set", "totem.join", "60", "--yes").status == 0)

@@ -177,15 +177,15 @@ import Testing
       (["add", "tres", "--addr", "x=10.0.0.3"], 64, "LINK=ADDRESS"),
       (["add", "tres", "--addr", "10.0.0.3", "--addr", "0=10.0.0.4"], 64, "two addresses"),
       (["add", "tres", "--addr", "10.0.0.3,10.1.0.3"], 64, "--addr takes one address"),
-      (["add", "dos", "--addr", "10.0.0.3"], 1, "another node has the name dos"),
+      (["add", "dos", "--addr", "10.0.0.3"], 1, "another node is already named dos"),
       (["add", "tres", "--addr", "10.0.0.2"], 1, "is the address of node dos"),
       (["add", "tres", "--addr", "10.0.0.3", "--addr", "1=10.1.0.3"], 1, "have no link 1"),
-      (["add", "tres", "--addr", "10.0.0.3", "--nodeid", "2"], 1, "node dos has the nodeid 2"),
-      (["add", "tres", "--addr", "10.0.0.3", "--nodeid", "0"], 1, "0 is no nodeid"),
+      (["add", "tres", "--addr", "10.0.0.3", "--nodeid", "2"], 1, "node dos already has nodeid 2"),
+      (["add", "tres", "--addr", "10.0.0.3", "--nodeid", "0"], 1, "0 is not a valid nodeid"),
       (["add", "tres", "--addr", "10.0.0.3", "--nodeid", "-1"], 64, "--nodeid"),
       (["remove", "quien"], 1, "no node has the name or nodeid \"quien\"; the nodes are uno, dos"),
-      (["rename", "dos", "uno"], 1, "another node has the name uno"),
-      (["rename", "dos", "a b"], 1, "can't be the name of a machine"),
+      (["rename", "dos", "uno"], 1, "another node is already named uno"),
+      (["rename", "dos", "a b"], 1, "is not a valid host name"),
     ] as [([String], Int32, String)])
   func tellsWhatIsWrong(_ arguments: [String], _ status: Int32, _ reason: String) throws {
     let bench = try Bench()
@@ -204,7 +204,7 @@ import Testing
     let bench = try Bench(content)
     let result = try bench.run("node", "remove", "tres", "-y")
     #expect(result.status == 0, "\(result)")
-    #expect(result.errors.contains("warning: no node has the id \"3\""), "\(result)")
+    #expect(result.errors.contains("warning: no node has nodeid \"3\""), "\(result)")
   }
 
   @Test func listsNodes() throws {

@@ -169,9 +169,9 @@ import Testing
     #expect(result.status == 0)
     #expect(
       result.lines.dropLast().suffix(3) == [
-        "totem.netmtu: none -> 1400 (at the next start of corosync)",
-        "restart corosync on all nodes, one at a time: uno and dos; quorum is lost while",
-        "  uno or dos restarts",
+        "totem.netmtu: none -> 1400 (needs a restart of corosync)",
+        "rolling restart of corosync: uno and dos; quorum is lost while uno or dos",
+        "  restarts",
       ], "\(result)")
   }
 

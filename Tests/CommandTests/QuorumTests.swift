@@ -30,7 +30,7 @@ import Testing
         nodes:   4, 1 vote each
         votes:   4 expected, 3 needed
 
-        when these fail at once (votes left/needed):
+        simultaneous failures (votes left/needed):
           any 1 node               3/3       quorate
           2 of the others          2/3       quorate
           uno and 1 of the others  2/3       NOT quorate
@@ -42,10 +42,10 @@ import Testing
 
         quorum is lost by: uno and 1 of the others
         one after another: any 1 node of 4 can fail
-        start from nothing: quorate when all nodes have started and see each other
+        cold start: quorate when all nodes have started and see each other
 
         wait_for_all: a node that starts or has lost quorum becomes quorate only
-          together with all others, or when it joins a quorate part.
+          together with all others, or when it joins a quorate partition.
         auto_tie_breaker: if exactly half of the votes are left, the half with the
           lowest nodeid is quorate.
 
@@ -324,14 +324,15 @@ import Testing
     #expect(result.status == 0, "\(result)")
     let lost = try #require(result.lines.first { $0.hasPrefix("quorum is lost by: ") })
     #expect(lost.hasPrefix("quorum is lost by: more than "), "\(result)")
-    #expect(lost.hasSuffix("; how many was not found out"), "\(result)")
+    #expect(lost.hasSuffix("; the exact number was not determined"), "\(result)")
     #expect(result.lines.contains { $0.hasPrefix("one after another: at least any ") })
-    #expect(result.lines.contains("start from nothing: not found out"), "\(result)")
-    #expect(result.output.contains("note: there are too many different cases; "), "\(result)")
+    #expect(result.lines.contains("cold start: not determined"), "\(result)")
+    #expect(result.output.contains("note: there are too many cases, so "), "\(result)")
     #expect(!result.lines.dropFirst().prefix(4).contains { $0.count > 80 }, "\(result)")
-    let rest = try #require(result.lines.first { $0.contains(" other kinds ") })
+    let rest = try #require(result.lines.first { $0.contains(" other cases ") })
     #expect(rest.hasPrefix("  … 248 "), "\(result)")
-    #expect(rest.hasSuffix("  a part is quorate in 247"), "all but halves of 37 votes: \(result)")
+    #expect(
+      rest.hasSuffix("  a partition is quorate in 247"), "all but halves of 37 votes: \(result)")
   }
 
   // MARK: show
@@ -396,47 +397,47 @@ import Testing
     arguments: [
       (
         QuorumTests.content(3), "two_node=1", "split-brain",
-        "split brain: if 'uno' is cut off from the others, both parts are quorate"
+        "split brain: if 'uno' is cut off from the others, both partitions are quorate"
       ),
       (
         QuorumTests.content(4), "expected_votes=2", "split-brain",
-        "split brain: if 'uno' and 'dos' start without the others, both parts are quorate"
+        "split brain: if 'uno' and 'dos' start without the others, both partitions are quorate"
       ),
       (
         QuorumTests.content(3), "expected_votes=9", "never-quorate",
-        "there is never a quorum: with all nodes there are 3 votes, and 5 are needed"
+        "the cluster can never be quorate: with all nodes online there are 3 votes, and 5 are needed"
       ),
       (
         QuorumTests.content(2, QuorumTests.device), "two_node=1", "incompatible-with-device",
-        "two_node and a quorum device exclude each other; remove two_node"
+        "two_node is incompatible with a quorum device; remove two_node"
       ),
       (
         QuorumTests.content(2, "two_node: 1"), "auto_tie_breaker=1", nil,
-        "two_node is switched off by auto_tie_breaker"
+        "two_node is disabled by auto_tie_breaker"
       ),
       (
         QuorumTests.content(3), "auto_tie_breaker=1", nil,
-        "auto_tie_breaker is switched off: the number of votes (3) is odd"
+        "auto_tie_breaker is disabled: the number of votes (3) is odd"
       ),
       (
         QuorumTests.content(4), "auto_tie_breaker_node=lowest", nil,
-        "auto_tie_breaker_node means nothing without \"auto_tie_breaker: 1\""
+        "auto_tie_breaker_node has no effect without \"auto_tie_breaker: 1\""
       ),
       (
         QuorumTests.content(4), "last_man_standing_window=5000", nil,
-        "last_man_standing_window means nothing without \"last_man_standing: 1\""
+        "last_man_standing_window has no effect without \"last_man_standing: 1\""
       ),
       (
         QuorumTests.content(4, "last_man_standing: 1", "last_man_standing_window: 5000"),
-        "last_man_standing=0", nil, "last_man_standing_window means nothing without"
+        "last_man_standing=0", nil, "last_man_standing_window has no effect without"
       ),
       (
         QuorumTests.content(4, QuorumTests.device), "last_man_standing=1",
-        "incompatible-with-device", "last_man_standing and a quorum device exclude each other"
+        "incompatible-with-device", "last_man_standing is incompatible with a quorum device"
       ),
       (
         QuorumTests.content(4, QuorumTests.device), "expected_votes=2", "device-votes-too-high",
-        "of 2 expected votes the device has 1, which leaves too few for the nodes"
+        "the quorum device has 1 of 2 expected votes, which leaves too few for the nodes"
       ),
     ] as [(String, String, String?, String)])
   func optionsAreJudgedByTheRules(
@@ -544,7 +545,7 @@ import Testing
     let errors = result.errors.split(separator: "\n").filter { $0.contains(": error: ") }
     #expect(errors.count == (isStarting ? 0 : 1), "\(result)")
     #expect(
-      errors.allSatisfy { $0.contains("\(option) and a quorum device exclude each other") },
+      errors.allSatisfy { $0.contains("\(option) is incompatible with a quorum device") },
       "\(result)")
   }
 

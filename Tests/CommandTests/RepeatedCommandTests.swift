@@ -53,6 +53,6 @@ struct RepeatedCommandTests {
     for line in ["debug: off\n", "to_syslog: yes\n", "two_node: 1\n"] {
       #expect(try bench.text().contains(line))
     }
-    #expect(try run("set --booleans totem.cluster_name=false").errors.contains("in quotes"))
+    #expect(try run("set --booleans totem.cluster_name=false").errors.contains("quote strings"))
   }
 }

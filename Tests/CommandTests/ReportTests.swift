@@ -29,7 +29,7 @@ import Testing
       "<html lang=\"en\">", "<title>demo: corosync cluster</title>", ">10.0.0.1</text>",
       "<th scope=\"row\">dos <small>nodeid 2</small></th><td>1</td><td>10.0.0.2</td>",
       // If two nodes with two_node lose contact, both stay quorate.
-      "<th scope=\"row\">link 0</th><td></td><td class=\"bad\">2 parts act: split brain</td>",
+      "<th scope=\"row\">link 0</th><td></td><td class=\"bad\">2 partitions quorate: split brain</td>",
       "<code>token</code></th><td>3000 ms</td>",
       "<code>knet_ping_timeout</code></th><td>1500 ms</td>",
       "<p class=\"good\">Nothing found.</p>",

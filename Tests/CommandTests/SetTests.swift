@@ -184,7 +184,7 @@ import Testing
     let before = try bench.identity()
     let result = try bench.run("set", "totem.cluster_name", value, "-y")
     #expect(result.status == 1, "\(result)")
-    #expect(result.errors.contains("can't be a value"), "\(result)")
+    #expect(result.errors.contains("is not a valid value"), "\(result)")
     #expect(try bench.identity() == before)
   }
 

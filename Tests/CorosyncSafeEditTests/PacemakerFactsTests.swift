@@ -42,7 +42,7 @@ struct PacemakerFactsTests {
     }
     #expect(
       try advice(after: addition(4))
-        == ["first let it forget that node: crm_node --remove 'old one' --force"])
+        == ["first remove that node from Pacemaker: crm_node --remove 'old one' --force"])
     #expect(try advice(after: addition(5)) == [])
   }
 }

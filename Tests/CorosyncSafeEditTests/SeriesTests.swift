@@ -9,7 +9,7 @@ import Testing
 /// Changes that take several steps, on a cluster in memory.
 struct SeriesTests {
   static let titles = [
-    "add links 1 and 2 for the time of the change", "remove link 0",
+    "add temporary links 1 and 2", "remove link 0",
     "add link 0 with its new settings",
     "remove links 1 and 2",
   ]

@@ -42,7 +42,7 @@ struct OwnFileTests {
       ".",
     ])
     #expect(result.status == 1, "\(result)")
-    #expect(result.errors.contains("\"corosync.conf\" is the file of the running cluster"))
+    #expect(result.errors.contains("\"corosync.conf\" is the live configuration"))
     #expect(result.errors.contains("corosync-edit apply"))
     #expect(try bench.text("corosync.conf") == LintBench.repairable)
     #expect(try bench.text("other.corosync.conf") == goodFile)

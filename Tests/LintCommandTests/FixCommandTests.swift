@@ -102,7 +102,8 @@ struct FixCommandTests {
     #expect(try bench.text("corosync.conf") == goodFile)
     #expect(
       result.errors.contains(
-        "corosync.conf:18: repaired (write \"10.0.0.2\"): \"10.0.0.02\" is read as 10.0.0.2"))
+        "corosync.conf:18: repaired (change it to \"10.0.0.2\"): \"10.0.0.02\" is read as 10.0.0.2")
+    )
   }
 
   @Test func templatesInFoldersAreFound() throws {

@@ -74,7 +74,7 @@ struct FormatTests {
     try bench.write("b/corosync.conf", goodFile.replacing("10.0.0.", with: "10.9.0."))
     let result = try bench.lint("--format", "sarif", ".")
     #expect(result.output.contains("\"id\" : \"cluster-name-shared\""), "\(result)")
-    #expect(result.output.contains("\"text\" : \"Two clusters have one name."), "\(result)")
+    #expect(result.output.contains("\"text\" : \"Two clusters have the same name."), "\(result)")
   }
 
   @Test(.enabled(if: Repository.hasJSONSchema, "python3-jsonschema is not installed"))

@@ -32,9 +32,10 @@ struct SettingsTests {
 
   @Test(arguments: [
     ("ignore: totem-versoin", 1, "did you mean \"totem-version\"?"),
-    ("\nseverity: high", 2, "which takes \"error\", \"warning\""),
+    ("\nseverity: high", 2, "which accepts \"error\", \"warning\""),
     ("for: pcs\nfor: crmsh", 2, "given twice"),
-    ("corosync: new", 1, "is no release"), ("color: yes", 1, "there is no key \"color\""),
+    ("corosync: new", 1, "is not a corosync version"),
+    ("color: yes", 1, "there is no key \"color\""),
     ("# x\n\njust text", 3, "expected \"key: value\""), ("files:", 1, "has no value"),
   ]) func whatCannotBeUnderstoodIsToldWithItsLine(text: String, line: Int, message: String) throws {
     let error = #expect(throws: LintSettingsError.self) { try settings(text) }

@@ -38,7 +38,7 @@ struct TeamSettingsCommandTests {
     try bench.write("a/corosync.conf", goodFile)
     try bench.write(name, "require: links >= 2\n")
     let result = try bench.lint("a")
-    #expect(result.status == 2 && result.errors.contains("\(name)\" is not read"))
+    #expect(result.status == 2 && result.errors.contains("\(name)\" is ignored"))
   }
 
   @Test func `a missing baseline is not written in CI`() throws {

@@ -4,20 +4,20 @@ extension Catalogue {
       "logging", since: Release(1, 0, 0), man: .corosyncConf,
       source: "logconfig.c corosync_main_config_format_set", effect: .live
     ) {
-      entry("timestamp", .string, "Time in front of each line of the log.")
+      entry("timestamp", .string, "Prefix each log message with a timestamp.")
         .accepts(.words("on", "off", "hires"), else: .refusedAtStart)
         .defaults("off", .since(2, 99, 4, .literal("hires")))
-        .note("hires is known since 2.99.4; a build whose libqb lacks it falls back to on.")
+        .note("hires is supported since 2.99.4, and falls back to on if libqb does not support it.")
 
-      entry("fileline", .string, "Source file and line in each line of the log.")
+      entry("fileline", .string, "Include the source file and line in each log message.")
         .accepts(.words("on", "off"), else: .refusedAtStart)
         .defaults("off")
 
-      entry("function_name", .string, "Source function in each line of the log.")
+      entry("function_name", .string, "Include the function name in each log message.")
         .accepts(.words("on", "off"), else: .refusedAtStart)
         .defaults("off")
 
-      entry("blackbox", .string, "Keep a flight recorder in memory.")
+      entry("blackbox", .string, "Enable the blackbox (in-memory flight recorder).")
         .since(2, 4, 4).since(2, 99, 1)
         .accepts(.words("on", "off"), else: .refusedAtStart)
         .defaults("on")
@@ -29,14 +29,14 @@ extension Catalogue {
       "logging.logger_subsys", prefix: "logging.logger_subsys.S", since: Release(1, 0, 0),
       man: .corosyncConf, source: "coroparse.c; logconfig.c corosync_main_config_read_logging"
     ) {
-      entry("subsys", .string, "Name of the subsystem that the section is about.")
+      entry("subsys", .string, "Name of the subsystem that this section configures.")
         .accepts(.text(minBytes: 1, maxBytes: 63), else: .unchecked)
         .required()
         .live()
         .note(
-          "Known ones: MAIN, TOTEM, KNET, APIDEF, CFG, CMAP, CPG, MON, PLOAD, QB, QUORUM, SERV, "
-            + "STATS, SYNC, VOTEQ, WD, YKD, and QDEVICE for corosync-qdevice. An empty name or one "
-            + "with a dot is never applied; at most 32 are.")
+          "Known subsystems: MAIN, TOTEM, KNET, APIDEF, CFG, CMAP, CPG, MON, PLOAD, QB, QUORUM, "
+            + "SERV, STATS, SYNC, VOTEQ, WD, YKD, and QDEVICE for corosync-qdevice. A name that is "
+            + "empty or contains a dot is ignored. At most 32 subsystems are applied.")
     }
     + destinations("logging.logger_subsys", prefix: "logging.logger_subsys.S")
 
@@ -47,14 +47,14 @@ extension Catalogue {
       "logging.logging_daemon", prefix: "logging.logging_daemon.D.S", since: Release(1, 0, 0),
       source: "coroparse.c main_config_parser_cb"
     ) {
-      entry("name", .string, "Name of the program.")
+      entry("name", .string, "Name of the daemon.")
         .required()
         .takesEffect(.none, map: .inert, "live for the name corosync")
         .note(
-          "The name corosync turns the section into logging or, with subsys, logging.logger_subsys; "
-            + "no other name has a reader in corosync 3.")
+          "With the name corosync, the section acts as logging or, with subsys, as "
+            + "logging.logger_subsys. corosync 3 reads no other name.")
 
-      entry("subsys", .string, "Subsystem of the program.")
+      entry("subsys", .string, "Subsystem of the daemon.")
         .takesEffect(.none, map: .inert, "live for the name corosync")
     }
     + destinations("logging.logging_daemon", prefix: "logging.logging_daemon.D.S").map { row in
@@ -86,12 +86,12 @@ extension Catalogue {
         .defaults(to: absent(nil))
         .live()
         .note(
-          "Opened, and made, even without to_logfile and by corosync -t. At a reload a file that "
-            + "cannot be opened is silently ignored.")
+          "Opened and created even without to_logfile, and also by corosync -t. On reload, a file "
+            + "that cannot be opened is silently ignored.")
 
-      threshold("logfile_priority", "Least urgent level that goes to the file.")
+      threshold("logfile_priority", "Minimum priority of messages written to the log file.")
         .defaults(to: absent("info"))
-      threshold("syslog_priority", "Least urgent level that goes to syslog.")
+      threshold("syslog_priority", "Minimum priority of messages sent to syslog.")
         .defaults(to: absent("info"))
       former(
         threshold("syslog_level", "Old name of syslog_priority."), of: "syslog_priority",
@@ -100,23 +100,23 @@ extension Catalogue {
       .defaults(to: absent("info"))
       .undocumented()
 
-      entry("syslog_facility", .string, "Facility given to syslog.")
+      entry("syslog_facility", .string, "Syslog facility.")
         .accepts(.words(facilities, ignoringCase: false), else: .refusedAtStart)
         .defaults("daemon")
         .live()
         .note(
-          "The manual page names daemon and local0 to local7 only. All subsystems share one: a section "
-            + "without the key sets it to daemon for all.")
+          "The man page lists only daemon and local0 to local7. All subsystems share one facility, "
+            + "and a section without this key resets it to daemon for all of them.")
 
       entry("debug", .string, "Log debug messages; trace logs even more.")
         .accepts(.words("on", "off", "trace"), else: .refusedAtStart)
         .defaults("off")
         .live()
-        .note("corosync-qdevice reads it too, and knows no trace.")
+        .note("Also read by corosync-qdevice, which does not support trace.")
 
-      entry("tags", .string, "Selection of trace lines before 1.0.")
+      entry("tags", .string, "Trace message filter, before 1.0.")
         .sinceUnnumbered("openais and corosync 0.90 to 0.97")
-        .removed(Release(0, 98, 0), "read up to 0.97; the manual pages of 1.x still named it")
+        .removed(Release(0, 98, 0), "read up to 0.97, but still documented in the 1.x man pages")
         .source("mainconfig.c (0.97)")
     }
   }
@@ -165,16 +165,16 @@ extension Catalogue {
   static let loadTest = table(
     "pload", since: Release(1, 99, 8), source: "pload.c pload_read_config"
   ) {
-    entry("count", .string, "Number of messages of the load test.")
+    entry("count", .string, "Number of messages sent by the load test.")
       .wanted(.uint32)
-      .defective("its reader wants a number, the file gives text, so the default is used")
+      .defective("corosync expects a number but the parser stores a string, so the default is used")
       .accepts(.range(0...UInt64(UInt32.max)), else: .unchecked)
       .defaults("1500000", in: .messages)
       .takesEffect(.none, map: .live)
 
-    entry("size", .string, "Size of a message of the load test.")
+    entry("size", .string, "Message size of the load test.")
       .wanted(.uint32)
-      .defective("its reader wants a number, the file gives text, so the default is used")
+      .defective("corosync expects a number but the parser stores a string, so the default is used")
       .accepts(.range(0...UInt64(UInt32.max)), else: .unchecked)
       .defaults("300", in: .bytes)
       .takesEffect(.none, map: .live)
@@ -190,23 +190,23 @@ extension Catalogue {
   /// Keys that clients set in the daemon's map and that do not belong in a file.
   static let mapOnly =
     table("cfg", since: Release(1, 0, 0), man: .cmapKeys) {
-      entry("shutdown_timeout", .string, "Wait for the answers of clients to a shutdown.")
+      entry("shutdown_timeout", .string, "Time to wait for clients to reply to a shutdown request.")
         .wanted(.uint32)
         .set(by: .map)
         .accepts(.range(0...UInt64(UInt32.max)), else: .unchecked)
         .defaults("5000", in: .milliseconds)
-        .takesEffect(.none, map: .live, "text from the file has the wrong type")
+        .takesEffect(.none, map: .live, "the parser stores a string, which is the wrong type")
         .source("cfg.c message_handler_req_lib_cfg_tryshutdown")
     }
     + table("runtime", since: Release(2, 99, 4), man: .cmapKeys) {
-      entry("force_gather", .string, "Makes the node form a membership anew.")
+      entry("force_gather", .string, "Forces the node to form a new membership.")
         .set(by: .map)
         .accepts(.words("yes"), else: .unchecked)
         .takesEffect(.dangerous, map: .live)
         .source("main.c force_gather_notify_fn")
     }
     + table("runtime.blackbox", since: Release(1, 99, 0), man: .cmapKeys) {
-      entry("dump_flight_data", .string, "Any change writes the flight recorder to disk.")
+      entry("dump_flight_data", .string, "Any change dumps the blackbox (flight recorder) to disk.")
         .set(by: .map)
         .takesEffect(.none, map: .live)
         .source("main.c fplay_key_change_notify_fn")
@@ -217,7 +217,7 @@ extension Catalogue {
         .source("main.c fplay_key_change_notify_fn")
     }
     + table("uidgid.uid", since: Release(1, 99, 0), man: .cmapKeys) {
-      entry("*", .string, "Lets the user with this number in until the next start.")
+      entry("*", .string, "Grants IPC access to this UID until the next restart.")
         .cmap("uidgid.uid.I")
         .wanted(.uint8)
         .set(by: .map)
@@ -225,7 +225,7 @@ extension Catalogue {
         .source("ipc_glue.c cs_ipcs_connection_accept")
     }
     + table("uidgid.gid", since: Release(1, 99, 0), man: .cmapKeys) {
-      entry("*", .string, "Lets the group with this number in until the next start.")
+      entry("*", .string, "Grants IPC access to this GID until the next restart.")
         .cmap("uidgid.gid.I")
         .wanted(.uint8)
         .set(by: .map)
@@ -242,7 +242,7 @@ extension Catalogue {
     }
     + table("service", since: Release(1, 0, 0), source: "service.c (1.4)") {
       entry("name", .string, "Plugin to load, such as pacemaker.").gone()
-      entry("ver", .string, "Version of the plugin's interface.").gone()
+      entry("ver", .string, "Interface version of the plugin.").gone()
       entry("use_mgmtd", .string, "Whether Pacemaker's plugin starts its mgmtd.").gone()
       entry("use_logd", .string, "Whether Pacemaker's plugin logs through logd.").gone()
       entry("clustername", .string, "Cluster name for Pacemaker's plugin.").gone()
@@ -261,23 +261,23 @@ extension Catalogue {
         .removed(Release(1, 99, 0), "services are built in")
     }
     + table("amf", source: "openais plugins") {
-      entry("mode", .string, "Switch of openais' availability framework.")
+      entry("mode", .string, "Enables the openais Availability Management Framework.")
         .sinceUnnumbered("openais")
-        .removed(Release(1, 0, 0), "only plugins of openais read it")
+        .removed(Release(1, 0, 0), "only openais plugins read it")
         .accepts(.words("enabled", "disabled"), else: .unchecked)
     }
     + table("event", source: "openais plugins") {
-      entry("delivery_queue_size", .string, "Queue of openais' event service.")
+      entry("delivery_queue_size", .string, "Queue setting of the openais event service.")
         .sinceUnnumbered("openais")
-        .removed(Release(1, 0, 0), "only plugins of openais read it")
-      entry("delivery_queue_resume", .string, "Queue of openais' event service.")
+        .removed(Release(1, 0, 0), "only openais plugins read it")
+      entry("delivery_queue_resume", .string, "Queue setting of the openais event service.")
         .sinceUnnumbered("openais")
-        .removed(Release(1, 0, 0), "only plugins of openais read it")
+        .removed(Release(1, 0, 0), "only openais plugins read it")
     }
     + table("logging.logger", source: "openais 0.80") {
-      entry("ident", .string, "Part of openais that the section is about.").ofOpenAIS()
-      entry("debug", .string, "Debug messages of the part.").ofOpenAIS()
-      entry("tags", .string, "Selection of the part's trace lines.").ofOpenAIS()
+      entry("ident", .string, "openais component that this section configures.").ofOpenAIS()
+      entry("debug", .string, "Debug messages of the component.").ofOpenAIS()
+      entry("tags", .string, "Trace message filter of the component.").ofOpenAIS()
     }
     + table("qb", since: Release(2, 1, 1), source: "ipc_glue.c (2.4)") {
       entry("ipc_type", .string, "Old name of system.qb_ipc_type.")
@@ -290,7 +290,7 @@ extension CatalogueKeyTableRow {
   /// Marks a key that no release of corosync has read.
   fileprivate consuming func ofOpenAIS() -> Self {
     sinceUnnumbered("openais 0.80")
-      .removed(Release(0, 90, 0), "logging.logger_subsys is in its place")
+      .removed(Release(0, 90, 0), "replaced by logging.logger_subsys")
   }
 
   /// Marks a key that only plugins of 1.x read.

@@ -188,18 +188,17 @@ extension Configuration {
     guard !projection.release.isAlwaysEncrypted, nodes.count > 1, let transport = totem.transport
     else { return nil }
     if transport != .knet {
-      return "before a node is upgraded to the next corosync, which has no "
-        + "\"\(transport.rawValue)\", use \"knet\" (corosync-edit convert)"
+      return "switch to \"knet\" (corosync-edit convert) before upgrading a node to the next "
+        + "corosync, which has no \"\(transport.rawValue)\""
     }
     let crypto = totem.crypto
     if crypto.effectiveCipher != "none", crypto.effectiveHash != "none" { return nil }
     let isOff = [crypto.cipher, crypto.hash].contains { $0?.value == "none" }
     let isRefused = isOff || crypto.secauth.map { $0.value != "on" } ?? false
     let effect =
-      isRefused ? "does not start with this file" : "always encrypts and would leave it alone"
-    return "before a node is upgraded to the next corosync, which \(effect)"
-      + ", copy one key to all nodes (corosync-keygen), and write \"crypto_cipher: aes256\" and "
-      + "\"crypto_hash: sha256\""
+      isRefused ? "does not start with this file" : "always encrypts and would isolate that node"
+    return "before upgrading a node to the next corosync, which \(effect), copy one authkey to all "
+      + "nodes (corosync-keygen) and set \"crypto_cipher: aes256\" and \"crypto_hash: sha256\""
   }
 }
 

@@ -194,11 +194,12 @@ package struct HeuristicsCommand: Sendable, Hashable {
     package var description: String {
       switch self {
       case .noPath: "it does not start with the path of a program, such as /bin/ping"
-      case .openQuotation: "a quotation mark has no partner"
+      case .openQuotation: "a quote is not closed"
       case .singleQuotation:
-        "corosync-qdevice takes ' for a letter, and only \" makes one argument of several words"
-      case .emptyArgument: "corosync-qdevice ends it at its empty argument"
-      case .comment: "\"#\" starts no comment here: what follows are arguments"
+        "corosync-qdevice treats ' as an ordinary character, and only \" groups words into one "
+          + "argument"
+      case .emptyArgument: "corosync-qdevice truncates it at the empty argument"
+      case .comment: "\"#\" does not start a comment here, so the rest is passed as arguments"
       }
     }
   }

@@ -91,32 +91,32 @@ public enum EditError: Error, Sendable, Hashable, CustomStringConvertible {
     case .noSuchSection(let path): "there is no section \"\(path.label)\""
     case .noSuchKey(let path): "there is no key \"\(path.label)\""
     case .ambiguous(let path, let choices):
-      "\"\(path.label)\" is more than one section; choose one: "
+      "\"\(path.label)\" matches more than one section; choose one: "
         + choices.map { "\"\($0.label)\"" }.joined(separator: ", ")
     case .severalLines(let path, let choices, let addition):
-      "every line of \"\(path.label)\" counts, and there are several; to replace one choose "
+      "\"\(path.label)\" has several lines, all of which apply; to replace one choose "
         + choices.map { "\"\($0.label)\"" }.joined(separator: ", ")
         + "; to add one, \"\(addition.label)\""
     case .notAKey(let path): "\"\(path.label)\" names a section, not a key"
     case .unwritableName(let name, let reason):
-      "\"\(Secrets.hidden(inValue: name))\" can't be a name: \(reason)"
+      "\"\(Secrets.hidden(inValue: name))\" is not a valid name: \(reason)"
     case .unwritableValue(let value, let reason):
-      "\"\(Secrets.hidden(inValue: value))\" can't be a value: \(reason)"
+      "\"\(Secrets.hidden(inValue: value))\" is not a valid value: \(reason)"
     case .notMade(let path, let instead): "there is no section \"\(path.label)\"; \(instead)"
     case .notWellFormed(let problems):
-      "corosync can't read the file (\(counted(problems, "line is", "lines are")) at "
-        + "fault), so it is left as it is"
+      "corosync can't parse the file (\(counted(problems, "line is", "lines are")) invalid), so it "
+        + "was not changed"
     case .wouldChangeMeaning:
-      "corosync would read the file differently after it was laid out, so it is left as it is; "
-        + "please report this with the file"
+      "formatting would change how corosync reads the file, so it was not changed; please report "
+        + "this bug and attach the file"
     case .notConvertible(let missing):
       "the file can't be converted: " + missing.joined(separator: "; ")
     case .versionAtMaximum(let version):
-      "config_version \(version) is the highest number possible; write a small one on all nodes, then "
-        + "restart corosync on all of them"
+      "config_version \(version) is the maximum; set a low one on all nodes, then restart corosync "
+        + "on all of them"
     case .refused(let reason, let instead): reason + (instead.map { "; \($0)" } ?? "")
     case .conflicts(let conflicts):
-      "both changed the same keys in different ways: "
+      "conflicting changes to the same keys: "
         + conflicts.map(\.description).joined(separator: "; ")
     case .notMergeable(let reason): "the changes can't be merged: \(reason)"
     }
@@ -132,7 +132,7 @@ enum ValueRoundTripCheck {
     if name.isEmpty { throw .unwritableName(name, reason: "it is empty") }
     if !name.utf8.allSatisfy({ $0.isAlphanumeric || "_-/".utf8.contains($0) }) {
       throw .unwritableName(
-        name, reason: "only letters, digits, \"_\", \"-\" and \"/\" can be in it")
+        name, reason: "only letters, digits, \"_\", \"-\" and \"/\" are allowed")
     }
   }
 
@@ -143,7 +143,8 @@ enum ValueRoundTripCheck {
     if length > limit {
       throw .unwritableName(
         path.last.name,
-        reason: "its path would have \(counted(length, "byte")), and corosync takes \(limit)")
+        reason: "its path would have \(counted(length, "byte")), and corosync accepts at most "
+          + "\(limit)")
     }
   }
 
@@ -156,18 +157,19 @@ enum ValueRoundTripCheck {
       throw .unwritableValue(
         value,
         reason:
-          "its line would have \(counted(lineLength, "byte")), and corosync reads \(lineLimit)")
+          "its line would have \(counted(lineLength, "byte")), and corosync reads at most "
+          + "\(lineLimit)")
     }
   }
 
   private static func reason(against value: [UInt8]) -> String? {
-    if value.contains(.lineFeed) { return "it contains a line end" }
+    if value.contains(.lineFeed) { return "it contains a newline" }
     if value.contains(0) { return "it contains a NUL byte" }
-    if value.contains(.openBrace) { return "corosync takes \"{\" for the start of a section" }
+    if value.contains(.openBrace) { return "corosync treats \"{\" as the start of a section" }
     if value.last == .carriageReturn { return "it ends in a carriage return" }
     guard let first = value.first, let last = value.last else { return nil }
-    if first.isBlank || last.isBlank { return "blanks around a value are not part of it" }
-    if last == 0xA0 { return "corosync 3.1.8 and later cut its last character" }
+    if first.isBlank || last.isBlank { return "corosync strips whitespace around a value" }
+    if last == 0xA0 { return "corosync 3.1.8 and later truncate its last character" }
     return nil
   }
 }

@@ -15,8 +15,8 @@ extension SetKey {
     let words = Catalogue.key(at: path)?.constraints.flatMap(\.values.words) ?? []
     guard let word = words.first(where: (isOn ? ["on", "yes"] : ["off", "no"]).contains) else {
       throw .refused(
-        "\"\(path.label)\" has no word for \(value)",
-        instead: "check the name of the key; in YAML, put a text such as \"no\" in quotes")
+        "\"\(path.label)\" does not accept the boolean \(value)",
+        instead: "check the key name; in YAML, quote strings such as \"no\"")
     }
     return SetKey(path, to: word)
   }

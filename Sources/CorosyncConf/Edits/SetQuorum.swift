@@ -35,9 +35,10 @@ public struct SetQuorum: EditOperation {
     let old = Configuration(index.document)
     guard old.quorum.provider?.value == "corosync_votequorum" else {
       throw .refused(
-        "votequorum is off: quorum.provider is \(redacted(old.quorum.provider?.value ?? "not set"))",
-        instead: "set quorum.provider to corosync_votequorum first, which takes a restart of all "
-          + "nodes")
+        "votequorum is not enabled: quorum.provider is "
+          + "\(redacted(old.quorum.provider?.value ?? "not set"))",
+        instead: "set quorum.provider to corosync_votequorum first, which requires a restart of "
+          + "all nodes")
     }
     return try optionEdits(in: old) + voteEdits(in: old)
   }

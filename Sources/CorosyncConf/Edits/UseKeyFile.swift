@@ -21,7 +21,7 @@ package struct UseKeyFile: EditOperation {
     let crypto = Configuration(index.document).totem.crypto
     guard crypto.keyFile?.value == former else {
       throw .refused(
-        "totem.keyfile was changed meanwhile", instead: "somebody else may be renewing the key")
+        "totem.keyfile was changed concurrently", instead: "another key renewal may be in progress")
     }
     var document = index.document
     if let path {

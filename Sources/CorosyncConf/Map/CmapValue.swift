@@ -62,7 +62,7 @@ extension CmapKey: ExpressibleByStringLiteral, ExpressibleByStringInterpolation 
   /// A name that the map can't store is a programmer error, which traps in debug builds. Use the
   /// failable initializers for names from outside.
   public init(stringLiteral name: String) {
-    assert(CmapKey.isStorable(name.utf8), "not a name for the configuration map: \(name)")
+    assert(CmapKey.isStorable(name.utf8), "not a valid cmap key name: \(name)")
     description = name
   }
 }

@@ -19,6 +19,6 @@ package struct HAWatchdog: Sendable, Hashable, Codable, CustomStringConvertible 
   }
 
   package var description: String {
-    "\(owner == .sbd ? "SBD without a disk" : "armed HA") (watchdog: \(seconds) s)"
+    "\(owner == .sbd ? "diskless SBD" : "armed HA") (watchdog: \(seconds) s)"
   }
 }

@@ -124,7 +124,7 @@ public struct HostFacts: Sendable, Hashable {
       switch content {
       case .unreadable(let reason): "can't be read (\(escaped(reason)))"
       case .bytes(let count) where count < Self.minimum:
-        "has \(counted(count, "byte")), and corosync needs \(Self.minimum)"
+        "has \(counted(count, "byte")), but corosync needs \(Self.minimum)"
       case .bytes: nil
       }
     }

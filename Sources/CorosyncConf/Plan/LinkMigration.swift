@@ -84,7 +84,7 @@ extension LinkMigration {
   /// These links carry the traffic while others are replaced or removed.
   private func add(_ list: inout MigrationStepsBuilder) throws(MigrationError) {
     if !temporary.isEmpty {
-      try list.add("add \(text(of: temporary)) for the time of the change", temporaryAdditions)
+      try list.add("add temporary \(text(of: temporary))", temporaryAdditions)
     }
     if !coming.isEmpty {
       try list.add("add \(text(of: coming))", coming.map { addition(of: $0, from: new) })
@@ -114,7 +114,7 @@ extension LinkMigration {
       list.endWith(new.document)
     } else {
       list.add(
-        titles.isEmpty ? "make the other changes" : titles.joined(separator: ", and "),
+        titles.isEmpty ? "apply the remaining changes" : titles.joined(separator: ", and "),
         leadingTo: new.document)
     }
   }

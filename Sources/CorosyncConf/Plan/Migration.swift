@@ -38,7 +38,7 @@ public struct Migration: Sendable, Hashable {
       hazard.kind == .refusedByReload && !hazard.isRemovedBySteps
     }
     if let hazard = hazards.first(where: isRefused) { throw .notInSteps(hazard) }
-    var changes = [Step(title: "put the new content in place", bytes: subject.new.document.bytes)]
+    var changes = [Step(title: "apply the new configuration", bytes: subject.new.document.bytes)]
     if hazards.contains(where: \.isRemovedBySteps) {
       changes = try LinkMigration(subject).steps()
       try Self.check(changes, of: subject, rules)
@@ -96,16 +96,16 @@ extension MigrationError: CustomStringConvertible {
   public var description: String {
     switch self {
     case .notKnet:
-      "links can be changed in steps only with the transport knet; stop corosync on all nodes for the "
-        + "change"
+      "links can be changed in steps only with the knet transport; stop corosync on all nodes for "
+        + "the change"
     case .noSpareLink:
-      "the change needs one more link for a while, and all \(LinkNumber.highest.rawValue + 1) are in "
-        + "use; remove a link first"
-    case .noCommonNode: "no node of the file stays; stop corosync on all nodes for the change"
+      "the change needs a temporary link, but all \(LinkNumber.highest.rawValue + 1) are in use; "
+        + "remove a link first"
+    case .noCommonNode: "the change replaces every node; stop corosync on all nodes for the change"
     case .edit(let error): error.description
     case .tooManySteps(let count, let limit):
-      "the change takes \(counted(count, "step")), and \(limit) are the most; add or remove some of the "
-        + "nodes first"
+      "the change needs \(counted(count, "step")), but the limit is \(limit); add or remove some "
+        + "of the nodes first"
     case .notInSteps(let hazard): hazard.message
     }
   }

@@ -32,7 +32,7 @@ struct NewQuorumDangerFinder {
   /// Advice to make one change that removes the danger; general advice if no single change does.
   var advice: String {
     Remedy.all.first { $0.helps(new) }?.advice
-      ?? "leave the options of quorum and the votes as they are"
+      ?? "keep the current quorum options and votes"
   }
 
   /// Returns the nodes that are not in `nodes`, in words.
@@ -70,25 +70,27 @@ struct NewQuorumDangerFinder {
 
     static var all: [Remedy] {
       [
-        Remedy("keep \"provider: corosync_votequorum\" in section quorum") { $0.isVoting = true },
-        Remedy("leave \"wait_for_all: 0\" out", "quorum.wait_for_all") {
+        Remedy(
+          "keep \"provider: corosync_votequorum\" in the quorum section"
+        ) { $0.isVoting = true },
+        Remedy("remove \"wait_for_all: 0\"", "quorum.wait_for_all") {
           if $0.waitForAll == false { $0.waitForAll = nil }
         },
-        Remedy("leave expected_votes out: corosync adds the votes up", "quorum.expected_votes") {
+        Remedy("remove expected_votes: corosync calculates it", "quorum.expected_votes") {
           $0.expectedVotes = nil
         },
-        Remedy("leave two_node out: it is for two nodes with one vote each", "quorum.two_node") {
+        Remedy("remove two_node: it is for two nodes with one vote each", "quorum.two_node") {
           $0.twoNode = false
         },
         Remedy("set wait_for_all to 1 in the same change", "quorum.auto_tie_breaker") {
           $0.waitForAll = true
         },
-        Remedy("leave auto_tie_breaker out", "quorum.auto_tie_breaker") { $0.tieBreaker = .off },
+        Remedy("remove auto_tie_breaker", "quorum.auto_tie_breaker") { $0.tieBreaker = .off },
         Remedy("give every node one vote") { settings in
           for place in settings.members.indices { settings.members[place].votes = 1 }
         },
         Remedy(
-          "give the device the algorithm ffsplit or lms", "quorum.device.net.algorithm"
+          "use the ffsplit or lms algorithm for the quorum device", "quorum.device.net.algorithm"
         ) { $0.device?.algorithm = .lms },
       ]
     }

@@ -83,14 +83,14 @@ extension PlanText {
   static func word(for effect: ChangeEffect) -> String {
     switch effect {
     case .refused: "reload fails"
-    case .harmful: "live, and harmful"
-    case .halfApplied: "half of it live"
-    case .restart, .restartShownAsNew: "at the next start of corosync"
-    case .liveAndQdeviceRestart: "live for votequorum, at its next start for corosync-qdevice"
-    case .qdeviceRestart: "at the next start of corosync-qdevice"
+    case .harmful: "live, but harmful"
+    case .halfApplied: "only partly live"
+    case .restart, .restartShownAsNew: "needs a restart of corosync"
+    case .liveAndQdeviceRestart: "live for votequorum, needs a restart of corosync-qdevice"
+    case .qdeviceRestart: "needs a restart of corosync-qdevice"
     case .live: "live"
     case .alreadyInEffect: "already in effect"
-    case .none: "nothing reads it"
+    case .none: "never read"
     }
   }
 
@@ -162,7 +162,7 @@ extension PlanText {
     let after = new.timers
     guard before.token != after.token else { return [] }
     let surcharge = after.tokenSurcharge.rawValue
-    let reason = surcharge == 0 ? "" : ": \(surcharge) ms are added for the nodes above two"
+    let reason = surcharge == 0 ? "" : " (token_coefficient adds \(surcharge) ms)"
     return ["in effect: token \(before.token) -> \(after.token)\(reason)"]
   }
 }
@@ -175,14 +175,14 @@ extension PlanText {
     let names = list(restart.nodes.map { escaped($0.label) })
     switch restart.manner {
     case .allStopped:
-      return "stop corosync on all nodes, then start it: nodes with the old value and nodes "
-        + "with the new one don't work together"
+      return "stop corosync on all nodes, then start it: nodes with the old and the new value are "
+        + "incompatible"
     case .oneAtATime where restart.nodes.isEmpty: return "restart corosync on all nodes"
     case .oneAtATime:
       let losers = restart.losingQuorum.map { escaped($0.label) }
       let effect =
         losers.isEmpty ? "quorum is kept" : "quorum is lost while \(list(losers, "or")) restarts"
-      return "restart corosync on all nodes, one at a time: \(names); \(effect)"
+      return "rolling restart of corosync: \(names); \(effect)"
     }
   }
 
@@ -190,7 +190,7 @@ extension PlanText {
     if plan.deviceRestart.isEmpty { return nil }
     let names = list(plan.deviceRestart.map { escaped($0.label) })
     if old.quorum.device == nil { return "start corosync-qdevice on all nodes: \(names)" }
-    return "restart corosync-qdevice on all nodes, one at a time: \(names)"
+    return "rolling restart of corosync-qdevice: \(names)"
   }
 
   private var quorum: [String] {

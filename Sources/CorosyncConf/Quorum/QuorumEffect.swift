@@ -69,7 +69,7 @@ public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
     isQuorateAfterReload = isQuorate
     if wasQuorate && !isQuorate {
       let need = cluster.verdicts.first.map(Self.need) ?? ""
-      warning = "the running nodes lose their quorum at the reload: \(need)"
+      warning = "the running nodes lose quorum at the reload: \(need)"
     } else {
       warning = nil
     }
@@ -112,7 +112,7 @@ extension QuorumEffect.State: CustomStringConvertible {
 
   /// The state in words: `2 of 3 votes, 1 node can fail`.
   public var description: String {
-    guard isVoting else { return "off, every part acts" }
+    guard isVoting else { return "disabled, every partition is quorate" }
     let count = "\(quorum) of \(counted(max(votes, expectedVotes), "vote"))"
     switch survivedFailures {
     case nil: return isExact ? "\(count), never reached" : count

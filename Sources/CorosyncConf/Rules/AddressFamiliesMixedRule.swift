@@ -3,9 +3,9 @@ enum AddressFamiliesMixedRule: Rule {
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
     finds: "A link on which some nodes have an IPv4 address and others an IPv6 address.",
-    why: "The daemon refuses the file, at start and at a reload.",
+    why: "corosync refuses the file, at startup and on reload.",
     example: ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: fd00::3" },
-    fix: "Use one family for a link; another link may have the other one.",
+    fix: "Use one address family per link. Different links may use different families.",
     source: "totemconfig.c totem_volatile_config_validate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -20,7 +20,7 @@ enum AddressFamiliesMixedRule: Rule {
         findings.append(
           finding(
             at: address.range,
-            "link \(link) has \(first.family.rawValue) addresses, and this one is "
+            "link \(link) has \(first.family.rawValue) addresses, but this one is "
               + family.rawValue,
             notes: [Diagnostic.Note(at: first.range, "the first address of the link")]))
       }

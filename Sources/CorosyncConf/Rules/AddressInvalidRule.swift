@@ -2,12 +2,11 @@ enum AddressInvalidRule: Rule {
   static let ids: [RuleID] = ["address-invalid"]
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
-    finds: "A ringX_addr that is not an address of the wanted family and can't be the name of a "
-      + "host.",
-    why: "The daemon refuses the file, at start and at a reload. The message names bindnetaddr if "
-      + "the address belongs to the daemon's own node.",
+    finds: "A ringX_addr that is neither an address of the required family nor a valid host name.",
+    why: "corosync refuses the file, at startup and on reload. If the address is that of the local "
+      + "node, the log message refers to bindnetaddr.",
     example: ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.300" },
-    fix: "Write the node's IPv4 or IPv6 address.",
+    fix: "Use the node's IPv4 or IPv6 address.",
     source: "totemconfig.c put_nodelist_members_to_config; totemip.c totemip_parse")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -33,7 +32,7 @@ enum AddressInvalidRule: Rule {
     guard case .address = text, subject.transport != .udp,
       let version = subject.totem.ipVersion?.value
     else { return "" }
-    return "; write one, or remove \"ip_version: \(redacted(version))\""
+    return "; use one, or remove \"ip_version: \(redacted(version))\""
   }
 
   static func message(
@@ -42,9 +41,9 @@ enum AddressInvalidRule: Rule {
     let value = "\"\(redacted(value))\""
     let wanted = families.map(\.rawValue).joined(separator: " or ")
     return switch text {
-    case .invalid where value == "\"\"": "the address is empty; write the node's address"
-    case .invalid: "\(value) is neither an address nor the name of a host"
-    case .address: "\(value) is no \(wanted) address, which this cluster uses"
+    case .invalid where value == "\"\"": "the address is empty; set it to the node's address"
+    case .invalid: "\(value) is neither an IP address nor a host name"
+    case .address: "\(value) is not an \(wanted) address, which this cluster uses"
     case .name: "host name \(value) has no \(wanted) address"
     }
   }

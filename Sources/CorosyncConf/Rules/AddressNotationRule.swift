@@ -3,11 +3,11 @@ enum AddressNotationRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "An IPv4 address with a leading zero, in hexadecimal or with fewer than four parts.",
-    why: "The system's look-up takes a leading zero for an octal number (010 is 8) and 10.1 for "
-      + "10.0.0.1. Other tools take the text for a host name or refuse it.",
+    why: "The resolver reads a number with a leading zero as octal (010 is 8), and 10.1 as "
+      + "10.0.0.1. Other tools treat such an address as a host name or refuse it.",
     example: ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.03" },
-    fix: "Write four decimal numbers without leading zeros, for the address that the cluster uses "
-      + "now.",
+    fix: "Write the address that the cluster currently uses as four decimal numbers without "
+      + "leading zeros.",
     source: "inet_aton(3), getaddrinfo(3)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -18,8 +18,8 @@ enum AddressNotationRule: Rule {
       let meant = decimal == plain ? nil : decimal
       return finding(
         at: address.range,
-        "\"\(redacted(address.value))\" is read as \(plain); write that"
-          + (meant.map { ", or \($0) where that was meant" } ?? ""),
+        "\"\(redacted(address.value))\" is read as \(plain); use that"
+          + (meant.map { ", or \($0) if that was intended" } ?? ""),
         // In an address such as 10.0.3 a number may be missing, so its repair is not safe.
         fixIts: subject.replacing(address.range, with: plain, isSafe: decimal == plain))
     }

@@ -4,12 +4,11 @@ enum AddressUnusableRule: Rule {
     finds: "A ringX_addr that is a loopback, multicast, broadcast, unspecified or link-local "
       + "address, or that ends in .0 or .255 while its link looks like a /24 network. Also the "
       + "name localhost and, with --resolve, any host name that resolves to a loopback address.",
-    why: "The daemon takes the file, and the other nodes do not reach this one. For link-local "
-      + "IPv6 addresses corosync ignores the network interface that is named, and uses the one "
-      + "with index 2. With several links a broadcast address can keep the daemon from ever coming "
-      + "up.",
+    why: "corosync accepts the file, but the other nodes can't reach this node. For link-local "
+      + "IPv6 addresses, corosync ignores the specified interface and uses the one with index 2. "
+      + "With multiple links, a broadcast address can prevent corosync from ever coming up.",
     example: ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: 127.0.0.1" },
-    fix: "Write the address by which the other nodes reach this one.",
+    fix: "Use an address that the other nodes can reach.",
     source: "totemip.c; RFC 1122, RFC 4291")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -22,20 +21,19 @@ enum AddressUnusableRule: Rule {
           ?? text.address([.v6, .v4], nil) ?? text.localAddress,
         !(isAlone && value.unmapped.isLoopback)
       else { return nil }
-      let what = if case .name = text { "leads to" } else { "is" }
+      let what = if case .name = text { "resolves to" } else { "is" }
       if let edge = value.unmapped.edgeOfSlash24, !widerLinks.contains(address.link),
         subject.options.machine?.addresses.contains(value.unmapped) != true
       {
         return finding(
           at: address.range,
-          "\"\(redacted(address.value))\" \(what) the \(edge) address if the network is a /24; "
-            + "in a larger one it is fine")
+          "\"\(redacted(address.value))\" \(what) the \(edge) address if the network is a /24 "
+            + "(valid in a larger network)")
       }
       guard let kind = value.unmapped.unusableKind else { return nil }
       return finding(
         at: address.range,
-        "\"\(redacted(address.value))\" \(what) \(kind) address, by which other nodes can't "
-          + "reach this one")
+        "\"\(redacted(address.value))\" \(what) \(kind) address, which other nodes can't reach")
     }
   }
 

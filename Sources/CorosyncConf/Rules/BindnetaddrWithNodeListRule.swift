@@ -2,9 +2,9 @@ enum BindnetaddrWithNodeListRule: Rule {
   static let ids: [RuleID] = ["bindnetaddr-with-node-list"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A bindnetaddr for a link that the node list has addresses for.",
-    why: "The node list wins; the daemon warns at its start. The key is a leftover of the time "
-      + "before node lists.",
+    finds: "A bindnetaddr for a link that has addresses in the nodelist.",
+    why: "The nodelist takes precedence, and corosync logs a warning at startup. The key predates "
+      + "the nodelist.",
     example: ExampleBuilder.with { $0.interfaces = [["bindnetaddr: 10.0.0.0"]] },
     fix: "Remove the key.",
     source: "totemconfig.c totem_config_read")
@@ -17,7 +17,7 @@ enum BindnetaddrWithNodeListRule: Rule {
       else { return nil }
       return finding(
         at: address.range,
-        "the node list has the addresses, so bindnetaddr does nothing; remove it",
+        "bindnetaddr has no effect, because the nodelist has the addresses; remove it",
         fixIts: subject.removingKey("bindnetaddr", of: interface.link, at: address.range))
     }
   }

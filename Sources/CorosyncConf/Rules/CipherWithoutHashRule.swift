@@ -4,9 +4,9 @@ enum CipherWithoutHashRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "Up to 3.1.10, a crypto_cipher while crypto_hash is none.",
-    why: "The daemon refuses the file, at start and at a reload.",
+    why: "corosync refuses the file, at startup and on reload.",
     example: ExampleBuilder.with { $0.setTotem("crypto_hash", nil) },
-    fix: "Write crypto_hash: sha256.",
+    fix: "Set crypto_hash: sha256.",
     source: "totemconfig.c totem_get_crypto")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -19,7 +19,7 @@ enum CipherWithoutHashRule: Rule {
     let range = crypto.hash?.range ?? crypto.cipher?.range ?? 0..<0
     return oneFinding(
       at: range,
-      "cipher \"\(redacted(crypto.effectiveCipher))\" needs a hash; write \"crypto_hash: sha256\"",
+      "cipher \"\(redacted(crypto.effectiveCipher))\" requires a hash; set \"crypto_hash: sha256\"",
       fixIts: subject.setting("totem.crypto_hash", to: "sha256", "use hash sha256"))
   }
 }

@@ -1,11 +1,10 @@
 enum ClusterNameUnusableRule: Rule {
   static let ids: [RuleID] = ["cluster-name-unusable"]
   static let explanation = RuleExplanation(
-    finds: "A cluster_name that is empty, has more than 32 bytes, or other characters than "
-      + "letters, digits, \"-\" and \"_\".",
-    why: "corosync accepts it. But the lock manager DLM and GFS2 file systems use the name and "
-      + "refuse such names, and a quorum device needs a name. The name can't be changed while the "
-      + "cluster runs.",
+    finds: "A cluster_name that is empty, is longer than 32 bytes, or contains characters other "
+      + "than letters, digits, \"-\" and \"_\".",
+    why: "corosync accepts it, but DLM and GFS2 use the name and refuse such names, and a quorum "
+      + "device requires a name. The name can't be changed while the cluster is running.",
     example: ExampleBuilder.with { $0.setTotem("cluster_name", "my cluster") },
     fix: "Choose another name before the cluster is in use.",
     source: "mkfs.gfs2(8); dlm lockspace.c DLM_LOCKSPACE_LEN; corosync-qdevice(8)")
@@ -28,13 +27,13 @@ enum ClusterNameUnusableRule: Rule {
     if name.isEmpty { return "is empty" }
     if name.utf8.count > limit {
       return
-        "has \(counted(name.utf8.count, "byte")), and the file systems and lock managers of clusters take "
-        + "\(limit)"
+        "has \(counted(name.utf8.count, "byte")), but cluster file systems and lock managers "
+        + "accept at most \(limit)"
     }
     let isPlain = name.utf8.allSatisfy { $0.isAlphanumeric || "-_".utf8.contains($0) }
     if isPlain { return nil }
     return
-      "has other characters than letters, digits, \"-\" and \"_\", which the file systems and lock "
-      + "managers of clusters don't take"
+      "contains characters other than letters, digits, \"-\" and \"_\", which cluster file systems "
+      + "and lock managers refuse"
   }
 }

@@ -3,11 +3,11 @@ enum ConfigVersionMissingRule: Rule {
   static let severity = Diagnostic.Severity.error
   static let explanation = RuleExplanation(
     finds: "A config_version that is missing or 0, with --for proxmox.",
-    why: "Nodes with different contents of the file then join each other unnoticed, and Proxmox VE "
-      + "does not distribute such a file at all. You can't see whether a member has loaded a "
+    why: "Nodes with different configurations can then join each other unnoticed, and Proxmox VE "
+      + "does not distribute such a file at all. You can't tell whether a member has loaded a "
       + "change.",
     example: ExampleBuilder.with { $0.setTotem("config_version", nil) },
-    fix: "Add a config_version, and raise it with every change.",
+    fix: "Add a config_version, and increment it with every change.",
     source: "corosync.conf(5); cmap.c cmap_sync_activate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -24,6 +24,6 @@ enum ConfigVersionMissingRule: Rule {
     if version.value > 0 { return [] }
     return oneFinding(
       at: version.range,
-      "config_version 0 counts as none; write a number that is higher than before")
+      "config_version 0 is treated as unset; use a higher number than before")
   }
 }

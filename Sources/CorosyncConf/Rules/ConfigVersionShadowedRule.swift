@@ -2,11 +2,11 @@ enum ConfigVersionShadowedRule: Rule {
   static let ids: [RuleID] = ["config-version-shadowed"]
   static let explanation = RuleExplanation(
     finds: "A config_version in a comment or elsewhere that comes before the real one.",
-    why: "Proxmox VE's file system takes the first text of the form config_version: NUMBER in the "
-      + "file, comments included, to tell which of two files is newer. corosync reads the real "
+    why: "To tell which of two files is newer, the Proxmox cluster file system (pmxcfs) uses the "
+      + "first occurrence of config_version: NUMBER, even in a comment. corosync reads the real "
       + "key.",
     example: ExampleBuilder.with { $0.head = ["# config_version: 3 was the old one"] },
-    fix: "Word the comment differently.",
+    fix: "Reword the comment.",
     source: "pmxcfs cfs-utils.c")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

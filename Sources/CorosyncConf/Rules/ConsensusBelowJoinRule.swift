@@ -3,7 +3,7 @@ enum ConsensusBelowJoinRule: Rule {
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
     finds: "A consensus timeout that is lower than the join timeout.",
-    why: "The daemon refuses the file, at start and at a reload.",
+    why: "corosync refuses the file, at startup and on reload.",
     example: ExampleBuilder.totem("join: 10000"),
     fix: "Lower join, or raise consensus.",
     source: "totemconfig.c totem_volatile_config_validate")

@@ -2,12 +2,12 @@ enum ConsensusTooLowRule: Rule {
   static let ids: [RuleID] = ["consensus-too-low"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A written consensus below 1.2 times the token timeout in use, which grows with every "
-      + "node above two.",
-    why: "corosync.conf(5) wants at least that much; the daemon does not check it. With less, the "
-      + "membership of three or more nodes changes more than once for one event.",
+    finds: "An explicit consensus below 1.2 times the effective token timeout, which grows with "
+      + "each node beyond the second.",
+    why: "corosync.conf(5) requires this minimum, but corosync does not enforce it. With less, a "
+      + "single event causes several membership changes in clusters of three or more nodes.",
     example: ExampleBuilder.totem("consensus: 4000"),
-    fix: "Remove the key: the default is 1.2 times the token and grows with it.",
+    fix: "Remove the key. The default is 1.2 times the token timeout and scales with it.",
     source: "corosync.conf(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -17,10 +17,10 @@ enum ConsensusTooLowRule: Rule {
     guard let written = subject.totem.consensus, written.value.rawValue != 0,
       consensus * 10 < token * 12, timers.consensus >= timers.join
     else { return [] }
-    let grown = timers.tokenSurcharge.rawValue > 0 ? ", with what the number of nodes adds" : ""
+    let grown = timers.tokenSurcharge.rawValue > 0 ? ", including token_coefficient" : ""
     return oneFinding(
       at: written.range,
-      "consensus is \(timers.consensus), and should be \(token * 12 / 10) ms or more: 1.2 times "
+      "consensus is \(timers.consensus), but should be at least \(token * 12 / 10) ms, 1.2 times "
         + "the token timeout (\(timers.token)\(grown)); remove the key",
       fixIts: subject.unsetting(
         "totem.consensus", "remove the key, which gives \(token * 12 / 10) ms"))

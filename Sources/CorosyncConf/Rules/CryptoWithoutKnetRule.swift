@@ -3,7 +3,8 @@ enum CryptoWithoutKnetRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "Encryption or authentication with udp or udpu.",
-    why: "The daemon does not start. From corosync 3 on only knet protects the traffic.",
+    why: "corosync does not start. Since corosync 3, only knet supports encryption and "
+      + "authentication.",
     example: ExampleBuilder.with { $0.setTotem("transport", "udpu") },
     fix: "Use transport knet.",
     source: "totemconfig.c totem_config_validate")
@@ -16,9 +17,9 @@ enum CryptoWithoutKnetRule: Rule {
     let place = totem.crypto.cipher ?? totem.crypto.hash ?? totem.crypto.secauth
     return oneFinding(
       at: place?.range ?? 0..<0,
-      "transport \"\(transport.rawValue)\" can't be encrypted or authenticated; use knet",
+      "transport \"\(transport.rawValue)\" does not support encryption or authentication; use knet",
       notes: totem.transportName.map {
-        [Diagnostic.Note(at: $0.range, "the transport is chosen here")]
+        [Diagnostic.Note(at: $0.range, "the transport is set here")]
       } ?? [])
   }
 }

@@ -2,13 +2,13 @@ enum DeviceHostInClusterRule: Rule {
   static let ids: [RuleID] = ["device-host-in-cluster"]
   static let explanation = RuleExplanation(
     finds: "A quorum.device.net.host that is a name or an address of a node of the cluster.",
-    why: "If that machine fails, the cluster loses the votes of a node and those of the device at "
-      + "once. So the cluster is weaker with the device than without it.",
+    why: "If that machine fails, the cluster loses the votes of a node and of the quorum device at "
+      + "the same time, so it is less resilient than without the device.",
     example: ExampleBuilder.with { file in
       file.device = ["model: net"]
       file.net = ["host: 10.0.0.1", "algorithm: lms"]
     },
-    fix: "Run corosync-qnetd on a machine outside of the cluster, and write its address.",
+    fix: "Run corosync-qnetd on a host outside the cluster, and use its address.",
     source: "corosync-qnetd(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -24,7 +24,7 @@ enum DeviceHostInClusterRule: Rule {
       return oneFinding(
         at: host.range,
         "\"\(redacted(host.value))\" is node '\(escaped(node.label))' of this cluster; "
-          + "corosync-qnetd must run outside of it",
+          + "corosync-qnetd must run outside the cluster",
         notes: [Diagnostic.Note(at: place, "the node")])
     }
     return []

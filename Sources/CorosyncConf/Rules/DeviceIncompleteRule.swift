@@ -3,12 +3,12 @@ enum DeviceIncompleteRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A quorum device without quorum.device.net.host or without totem.cluster_name, and "
       + "nodes that have a name but neither nodeid nor ring0_addr.",
-    why: "corosync-qdevice does not start, and the votes of the device are missing.",
+    why: "corosync-qdevice does not start, so the quorum device provides no votes.",
     example: ExampleBuilder.with { file in
       file.device = ["model: net"]
       file.net = ["algorithm: lms"]
     },
-    fix: "Write the key that the message names.",
+    fix: "Add the key that the message names.",
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -17,11 +17,11 @@ enum DeviceIncompleteRule: Rule {
     if device.net.host?.value.isEmpty ?? true {
       findings += oneFinding(
         at: device.net.host?.range ?? device.model.range,
-        "the device has no \"host\" in section \"net\"; write the host of corosync-qnetd")
+        "the quorum device has no \"host\" in section \"net\"; set it to the corosync-qnetd server")
     }
     if subject.totem.clusterName?.value.isEmpty ?? true {
       findings += oneFinding(
-        at: device.model.range, "the device needs \"cluster_name\" in section \"totem\"")
+        at: device.model.range, "a quorum device requires \"cluster_name\" in section \"totem\"")
     }
     let unknown = subject.nodes.filter {
       $0.name != nil && $0.id == nil && $0.addresses[.lowest] == nil
@@ -30,7 +30,7 @@ enum DeviceIncompleteRule: Rule {
       + unknown.map {
         finding(
           at: subject.place(of: $0),
-          "with a device node '\(escaped($0.label))' needs a nodeid or a \"ring0_addr\"")
+          "with a quorum device, node '\(escaped($0.label))' needs a nodeid or a \"ring0_addr\"")
       }
   }
 }

@@ -1,18 +1,17 @@
 enum DeviceTimersRule: Rule {
   static let ids: [RuleID] = ["device-timers"]
   static let explanation = RuleExplanation(
-    finds: "A timeout of the heuristics that is not below that of the device, a connect_timeout "
-      + "above sync_timeout, and a timeout that gives a heartbeat outside of the limits of "
+    finds: "A heuristics timeout that is not below the quorum device timeout, a connect_timeout "
+      + "above sync_timeout, or a timeout that gives a heartbeat interval outside the limits of "
       + "corosync-qdevice.",
-    why: "The device does not answer in time while commands run or a connection is made, and its "
-      + "votes are lost. The heartbeat is 0.8 times the timeout and kept within 1000 and "
-      + "120000 ms.",
+    why: "While heuristics run or a connection is being established, the quorum device does not "
+      + "respond in time and its votes are lost. The heartbeat interval is 0.8 times the timeout, "
+      + "limited to 1000 to 120000 ms.",
     example: ExampleBuilder.with { file in
       file.addDevice("lms", "timeout: 10000")
       file.heuristics = ["mode: on", "timeout: 10000", "exec_ping: /bin/true"]
     },
-    fix: "Keep the defaults, which fit together, or lower the timeout of the heuristics or of the "
-      + "connection.",
+    fix: "Keep the defaults, which are consistent, or lower the heuristics or connect timeout.",
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -44,6 +43,7 @@ enum DeviceTimersRule: Rule {
     return findings
       + oneFinding(
         at: device.range,
-        "the heartbeat, 0.8 * \(device.value) ms, is outside of 1000 to 120000 ms and is replaced")
+        "the heartbeat interval, 0.8 * \(device.value) ms, is outside the range 1000 to 120000 ms "
+          + "and will be adjusted")
   }
 }

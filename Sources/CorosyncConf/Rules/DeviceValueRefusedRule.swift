@@ -3,10 +3,10 @@ enum DeviceValueRefusedRule: Rule {
   static let explanation = RuleExplanation(
     finds:
       "A value in quorum.device.net or quorum.device.heuristics that corosync-qdevice refuses.",
-    why: "The daemon takes the file, and corosync-qdevice does not start, or ends when it reads "
-      + "the value: the votes of the device are missing.",
+    why: "corosync accepts the file, but corosync-qdevice does not start, or exits when it reads "
+      + "the value. The quorum device then provides no votes.",
     example: ExampleBuilder.device("tls: maybe"),
-    fix: "Write one of the key's values; \"explain KEY\" lists them.",
+    fix: "Use a valid value. \"explain KEY\" lists them.",
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -17,8 +17,7 @@ enum DeviceValueRefusedRule: Rule {
       if key.name == "algorithm", value == "test" {
         return finding(
           at: key.valueRange,
-          "algorithm \"test\" is refused by corosync-qdevice unless it is started with a "
-            + "switch for it")
+          "corosync-qdevice refuses algorithm \"test\" unless it is enabled on the command line")
       }
       guard
         let constraint = known.constraint(.refusedByQdevice, brokenBy: value, in: subject.release)
@@ -31,7 +30,7 @@ enum DeviceValueRefusedRule: Rule {
   }
 
   private static func advice(_ values: ValueSet) -> String {
-    if case .number(let min, let max) = values { return "; write a number from \(min) to \(max)" }
-    return values.words.isEmpty ? "" : "; write one of \(quoted(values.words))"
+    if case .number(let min, let max) = values { return "; use a number from \(min) to \(max)" }
+    return values.words.isEmpty ? "" : "; use one of \(quoted(values.words))"
   }
 }

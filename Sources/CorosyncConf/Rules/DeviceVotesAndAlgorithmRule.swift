@@ -4,13 +4,13 @@ enum DeviceVotesAndAlgorithmRule: Rule {
   static let explanation = RuleExplanation(
     finds: "Algorithm ffsplit without device.votes: 1 or with a node that does not have exactly "
       + "one vote, and 2nodelms without exactly two nodes.",
-    why: "corosync-qdevice does not start, or corosync-qnetd refuses it: the votes of the device "
-      + "are missing.",
+    why: "corosync-qdevice does not start, or corosync-qnetd refuses it. The quorum device then "
+      + "provides no votes.",
     example: ExampleBuilder.with { file in
       file.nodes.append(ExampleBuilder.node(4))
       file.addDevice("ffsplit")
     },
-    fix: "Write votes: 1 for ffsplit; use lms without votes for other clusters.",
+    fix: "Set votes: 1 for ffsplit. For other clusters, use lms and omit votes.",
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

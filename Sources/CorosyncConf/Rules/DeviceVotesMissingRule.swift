@@ -4,13 +4,13 @@ enum DeviceVotesMissingRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A quorum device without votes if expected_votes is set, or if the nodes do not have "
       + "one vote each.",
-    why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
-      + "goes on without the device.",
+    why: "corosync -t passes, but corosync exits at startup with status 20. A running daemon "
+      + "continues without the quorum device.",
     example: ExampleBuilder.with { file in
       file.nodes[0].append("quorum_votes: 2")
       file.addDevice("lms")
     },
-    fix: "Write quorum.device.votes, or remove expected_votes and quorum_votes.",
+    fix: "Set quorum.device.votes, or remove expected_votes and quorum_votes.",
     source: "votequorum.c votequorum_readconfig")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

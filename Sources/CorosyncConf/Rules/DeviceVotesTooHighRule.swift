@@ -3,13 +3,13 @@ enum DeviceVotesTooHighRule: Rule {
   static let stage = RuleStage.start
   static let explanation = RuleExplanation(
     finds: "A quorum device whose votes leave fewer than two of expected_votes for the nodes.",
-    why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
-      + "goes on without the device.",
+    why: "corosync -t passes, but corosync exits at startup with status 20. A running daemon "
+      + "continues without the quorum device.",
     example: ExampleBuilder.with { file in
       file.quorum.append("expected_votes: 4")
       file.addDevice("lms", "votes: 3")
     },
-    fix: "Remove expected_votes: the daemon adds the votes up.",
+    fix: "Remove expected_votes. corosync calculates it.",
     source: "votequorum.c votequorum_readconfig")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -18,7 +18,7 @@ enum DeviceVotesTooHighRule: Rule {
     else { return [] }
     return oneFinding(
       at: expected.range,
-      "of \(counted(expected.value, "expected vote")) the device has \(own), which leaves too few for the nodes; "
-        + "remove expected_votes")
+      "the quorum device has \(own) of \(counted(expected.value, "expected vote")), which leaves "
+        + "too few for the nodes; remove expected_votes")
   }
 }

@@ -4,8 +4,9 @@ enum DeviceVotesWithLMSRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A quorum device with algorithm lms and votes that are not one less than the votes of "
       + "the nodes.",
-    why: "With lms the last node and the device together must have quorum. So the device needs as "
-      + "many votes as all other nodes together; without the key the daemon computes that number.",
+    why: "With lms, the last node and the quorum device must be quorate together, so the device "
+      + "needs as many votes as all other nodes combined. corosync calculates that number if the "
+      + "key is not set.",
     example: ExampleBuilder.with { $0.addDevice("lms", "votes: 1") },
     fix: "Remove the key.",
     source: "corosync-qdevice(8)")

@@ -4,10 +4,10 @@ enum DiffersFromGuideRule: Rule {
   static let explanation = RuleExplanation(
     finds: "With --for azure, aws, gcp or sap, a value that differs from the guide for this "
       + "platform: the token, even if it is the default, or another timer in the file.",
-    why: "Clouds stop a machine for seconds when they move or maintain it. With a lower token the "
-      + "other nodes believe that the machine is dead, and fence it.",
+    why: "Cloud providers pause a VM for seconds during live migration or maintenance. With a "
+      + "lower token timeout, the other nodes declare it dead and fence it.",
     example: ExampleBuilder.totem("token: 5000"),
-    fix: "Write the value that the message names.",
+    fix: "Use the value that the message names.",
     source: Profile.allCases.compactMap { $0.guide?.source }.joined(separator: "; "))
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -41,7 +41,7 @@ enum DiffersFromGuideRule: Rule {
     _ subject: RuleSubject
   ) -> Diagnostic {
     finding(
-      at: range, "\(name) is \(value), and \(guide.name) asks for \(wanted)",
-      fixIts: subject.setting("totem.\(name)", to: "\(wanted)", "write \(wanted)"))
+      at: range, "\(name) is \(value), but \(guide.name) specifies \(wanted)",
+      fixIts: subject.setting("totem.\(name)", to: "\(wanted)", "set it to \(wanted)"))
   }
 }

@@ -1,12 +1,12 @@
 enum DottedKeyRule: Rule {
   static let ids: [RuleID] = ["dotted-key"]
   static let explanation = RuleExplanation(
-    finds: "A key written with the names of its sections, as in totem.token: 5000, or as the "
-      + "daemon's map has it, as in totem.interface.0.mcastport: 5410.",
-    why: "The daemon stores the value as text, without the checks and the type that the key has in "
-      + "its section. So the code that reads the key finds no number.",
+    finds: "A key written as a dotted path, as in totem.token: 5000, or by its cmap name, as in "
+      + "totem.interface.0.mcastport: 5410.",
+    why: "corosync stores the value as a string, without the validation and the type that the key "
+      + "has in its section, so the code that reads the key finds no number.",
     example: ExampleBuilder.tail("totem.token: 5000"),
-    fix: "Write the key in its section.",
+    fix: "Move the key into its section.",
     source: "coroparse.c main_config_parser_cb")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -17,7 +17,8 @@ enum DottedKeyRule: Rule {
       else { return nil }
       return finding(
         at: key.nameRange,
-        "a key with a dot is not the key of a section; write \"\(subject.secrets.redacted(name))\" in section "
+        "a dotted name does not set the key of a section; put "
+          + "\"\(subject.secrets.redacted(name))\" in section "
           + "\"\(subject.secrets.redacted(section))\"")
     }
   }

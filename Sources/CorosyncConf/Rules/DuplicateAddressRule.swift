@@ -2,11 +2,11 @@ enum DuplicateAddressRule: Rule {
   static let ids: [RuleID] = ["duplicate-address"]
   static let severity = Diagnostic.Severity.error
   static let explanation = RuleExplanation(
-    finds: "Addresses that two nodes have, however they are written.",
-    why: "Of two nodes with one address only one is reachable at a time, and the other is cut off; "
-      + "the daemon does not check this.",
+    finds: "An address that is used by two nodes, in any notation.",
+    why: "Only one of the two nodes is reachable at a time, and the other is cut off. corosync "
+      + "does not check for this.",
     example: ExampleBuilder.with { $0.nodes[2][2] = "ring0_addr: 10.0.0.1" },
-    fix: "Write each node's own address.",
+    fix: "Give each node a unique address.",
     source: "the daemon has no check of it")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -14,7 +14,7 @@ enum DuplicateAddressRule: Rule {
       finding(
         at: repeated.address.range,
         "address \"\(redacted(repeated.address.value))\" is already used by node "
-          + "'\(escaped(repeated.otherNode.label))'; write this node's own address",
+          + "'\(escaped(repeated.otherNode.label))'; use this node's own address",
         notes: [repeated.note])
     }
   }

@@ -4,10 +4,10 @@ enum DuplicateKeyRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A key that appears twice in a section with different values, or in two sections of one "
       + "name that the daemon merges.",
-    why: "Only one value counts: the last one, but in a section logger_subsys the first one. Other "
-      + "tools may use the other value: crmsh uses the first.",
+    why: "Only one value takes effect: the last one, or the first one in a logger_subsys section. "
+      + "Other tools may use the other value; crmsh uses the first.",
     example: ExampleBuilder.totem("token: 3000", "token: 5000"),
-    fix: "Remove the line that does not count, or the other line if its value is the wrong one.",
+    fix: "Remove the overridden line, or the other line if that has the wrong value.",
     source: "coroparse.c main_config_parser_cb, logger_subsys_items")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -63,12 +63,12 @@ enum DuplicateKeyRule: Rule {
     _ pair: (lost: KeyInSection, counted: KeyInSection), isGood: Bool, _ subject: RuleSubject
   ) -> Diagnostic {
     let fixIts = subject.removingLines(
-      [pair.lost.line], changesMap: false, "remove the line that does not count")
+      [pair.lost.line], changesMap: false, "remove the overridden line")
     let name = subject.secrets.redacted(pair.lost.name)
     return finding(
       at: pair.lost.valueRange,
-      "this value of \"\(name)\" does not count, another line has the key too",
-      notes: [Diagnostic.Note(at: pair.counted.valueRange, "this one counts")],
+      "this value of \"\(name)\" is overridden by another line with the same key",
+      notes: [Diagnostic.Note(at: pair.counted.valueRange, "this value takes effect")],
       fixIts: isGood ? fixIts : [])
   }
 }

@@ -1,12 +1,11 @@
 enum DuplicateNodeNameRule: Rule {
   static let ids: [RuleID] = ["duplicate-node-name"]
   static let explanation = RuleExplanation(
-    finds: "Nodes that have the name of another node, or differ from it in capitals only.",
-    why: "A daemon finds its own node by the name: both hosts may believe that they are the first "
-      + "of the two nodes. Proxmox VE keeps only one of the two. Pacemaker and DNS ignore the case "
-      + "of letters.",
+    finds: "Two nodes whose names are the same, or differ only in case.",
+    why: "corosync identifies the local node by name, so both hosts may identify as the first of "
+      + "the two nodes. Proxmox VE keeps only one of them. Pacemaker and DNS are case-insensitive.",
     example: ExampleBuilder.with { $0.nodes[2][0] = "name: dos" },
-    fix: "Write each machine's own host name.",
+    fix: "Name each node after its host.",
     source: "totemconfig.c find_local_node; PVE::Corosync; pacemaker membership.c")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -20,9 +19,9 @@ enum DuplicateNodeNameRule: Rule {
       }
       let what =
         if name.value == other.value {
-          "is already that of another node; give each its own"
+          "is already used by another node; give each node a unique name"
         } else {
-          "differs from that of another node in capitals only, which Pacemaker and DNS do not see"
+          "differs from another node's name only in case, which Pacemaker and DNS ignore"
         }
       return finding(
         at: name.range, "name \"\(redacted(name.value))\" \(what)",

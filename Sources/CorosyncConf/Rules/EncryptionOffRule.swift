@@ -2,16 +2,15 @@ enum EncryptionOffRule: Rule {
   static let ids: [RuleID] = ["encryption-off"]
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
-    finds: "For the next release, a crypto_cipher or crypto_hash of none, or secauth: off in place "
-      + "of them.",
-    why: "The daemon refuses the file, at start and at a reload, unless it was built with "
+    finds: "For the next version, a crypto_cipher or crypto_hash of none, or secauth: off instead.",
+    why: "corosync refuses the file, at startup and on reload, unless it was built with "
       + "--enable-unencrypted.",
     example: ExampleBuilder.with { file in
       file.setTotem("crypto_cipher", "none")
       file.setTotem("crypto_hash", "none")
     },
     fix:
-      "Write crypto_cipher: aes256 and crypto_hash: sha256, on all nodes and before the upgrade.",
+      "Set crypto_cipher: aes256 and crypto_hash: sha256 on all nodes before upgrading.",
     source: "totemconfig.c totem_get_crypto")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -22,7 +21,7 @@ enum EncryptionOffRule: Rule {
     let word = crypto.effectiveCipher == "none" ? crypto.cipher : crypto.hash
     return oneFinding(
       at: (word ?? crypto.secauth)?.range ?? 0..<0,
-      "this release refuses traffic that is not encrypted and authenticated; write "
-        + "\"crypto_cipher: aes256\" and \"crypto_hash: sha256\"")
+      "this version requires encryption and authentication; set \"crypto_cipher: aes256\" and "
+        + "\"crypto_hash: sha256\"")
   }
 }

@@ -2,8 +2,9 @@ enum EvenVotesWithoutTieBreakerRule: Rule {
   static let ids: [RuleID] = ["even-votes-without-tie-breaker"]
   static let explanation = RuleExplanation(
     finds:
-      "Four or more nodes with an even number of votes, without tie breaker and quorum device.",
-    why: "When the cluster divides into two halves neither has quorum, and all of it stops.",
+      "Four or more nodes with an even number of votes, and neither a tie breaker nor a quorum "
+      + "device.",
+    why: "In an even split neither partition is quorate, so the whole cluster stops.",
     example: ExampleBuilder.with { $0.nodes.append(ExampleBuilder.node(4)) },
     fix: "Add a quorum device, or auto_tie_breaker: 1.",
     source: "votequorum(5)")
@@ -18,7 +19,7 @@ enum EvenVotesWithoutTieBreakerRule: Rule {
     else { return [] }
     return oneFinding(
       at: place.range,
-      "\(counted(quorum.votesOfNodes, "vote")) can divide into two halves without quorum; add a quorum device or "
-        + "\"auto_tie_breaker: 1\"")
+      "with \(counted(quorum.votesOfNodes, "vote")), an even split leaves neither partition "
+        + "quorate; add a quorum device or \"auto_tie_breaker: 1\"")
   }
 }

@@ -3,8 +3,8 @@ enum ExpectedVotesDifferRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "An expected_votes that is not the sum of the votes of all nodes and the quorum device.",
-    why: "It overrides the node list. With a lower number a minority is quorate, and the cluster "
-      + "can split; with a higher one, left over after nodes were removed, quorum may never be "
+    why: "It overrides the nodelist. If it is too low, a minority can be quorate, which risks "
+      + "split brain. If it is too high, for example after nodes were removed, quorum may never be "
       + "reached.",
     example: ExampleBuilder.quorum("expected_votes: 1"),
     fix: "Remove the key: the daemon adds the votes up.",
@@ -20,7 +20,7 @@ enum ExpectedVotesDifferRule: Rule {
     if expected.value == total { return [] }
     let danger =
       if expected.value > total {
-        "quorum is harder to reach or never is"
+        "quorum is harder or impossible to reach"
       } else if expected.value / 2 < total / 2 {
         "a minority can be quorate"
       } else {

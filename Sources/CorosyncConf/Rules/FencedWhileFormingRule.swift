@@ -3,11 +3,11 @@ enum FencedWhileFormingRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "With --for proxmox, token and consensus timeouts that add up to 45 s or more.",
-    why: "When a node fails, the others are without quorum for that time. Proxmox VE restarts a "
-      + "node with highly available guests after 60 s without quorum, so one lost node can restart "
-      + "all others. The default timeouts reach 45 s at about 30 nodes.",
+    why: "When a node fails, the others are without quorum for that long. Proxmox VE HA fences a "
+      + "node with HA guests after 60 s without quorum, so one failed node can reboot all others. "
+      + "The default timeouts reach 45 s at about 30 nodes.",
     example: ExampleBuilder.totem("token_coefficient: 18000"),
-    fix: "Write token_coefficient: 125, as Proxmox VE does from 9.2 on, or write lower timeouts.",
+    fix: "Set token_coefficient: 125, as Proxmox VE does since 9.2, or lower the timeouts.",
     source: "corosync.conf(5); pvecm(1); watchdog-mux")
 
   /// The lowest sum of both timeouts that is reported, in milliseconds.
@@ -23,16 +23,16 @@ enum FencedWhileFormingRule: Rule {
     let least = token - Double(timers.tokenSurcharge.rawValue) + 125 * Double(subject.nodes.count)
     let isForMany = totem.consensus == nil && least * 2.2 < limit
     let cause = isForMany ? totem.tokenCoefficient : totem.token ?? totem.consensus
-    var advice = "write lower timeouts, or leave them out"
+    var advice = "lower the timeouts, or remove them"
     var fixIts: [Diagnostic.FixIt] = []
     if isForMany {
-      advice = "write \"token_coefficient: 125\""
+      advice = "set \"token_coefficient: 125\""
       fixIts = subject.setting(
         "totem.token_coefficient", to: "125", "use a token_coefficient of 125")
     }
     return oneFinding(
       at: cause?.range ?? subject.place(ofSection: "nodelist"),
-      "when a node fails, the others need \(seconds(token + consensus)) to form the cluster anew, "
+      "when a node fails, the others need \(seconds(token + consensus)) to form a new membership, "
         + "and Proxmox VE fences nodes after 60 s without quorum; \(advice)",
       fixIts: fixIts)
   }

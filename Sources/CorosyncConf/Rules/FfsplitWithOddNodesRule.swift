@@ -2,10 +2,11 @@ enum FfsplitWithOddNodesRule: Rule {
   static let ids: [RuleID] = ["ffsplit-with-odd-nodes"]
   static let explanation = RuleExplanation(
     finds: "A quorum device with algorithm ffsplit and an odd number of nodes.",
-    why: "The number of votes becomes even, and if the device fails, the cluster loses the safety "
-      + "that the device was meant to add: corosync-qdevice(8) advises against it.",
+    why: "The total number of votes becomes even, and if the quorum device fails, the cluster "
+      + "loses the resilience that the device was meant to add. corosync-qdevice(8) advises "
+      + "against it.",
     example: ExampleBuilder.with { $0.addDevice("ffsplit", "votes: 1") },
-    fix: "Use algorithm lms, or no device.",
+    fix: "Use the lms algorithm, or no quorum device.",
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -3,9 +3,9 @@ enum HashWeakRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "crypto_hash md5 or sha1.",
-    why: "Both are broken as hashes; systems with strict rules for cryptography refuse them.",
+    why: "Both are broken as hash functions, and systems with a strict crypto policy refuse them.",
     example: ExampleBuilder.with { $0.setTotem("crypto_hash", "sha1") },
-    fix: "Write sha256.",
+    fix: "Use sha256.",
     source: "corosync.conf(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -13,7 +13,7 @@ enum HashWeakRule: Rule {
       hash.value == "md5" || hash.value == "sha1"
     else { return [] }
     return oneFinding(
-      at: hash.range, "hash \"\(hash.value)\" is weak; write \"sha256\"",
+      at: hash.range, "hash \"\(hash.value)\" is weak; use \"sha256\"",
       fixIts: subject.replacing(hash.range, with: "sha256"))
   }
 }

@@ -1,16 +1,16 @@
 enum HeuristicsWithoutCommandRule: Rule {
   static let ids: [RuleID] = ["heuristics-without-command"]
   static let explanation = RuleExplanation(
-    finds: "Heuristics that are on without a command or with more than 32, commands that "
-      + "corosync-qdevice ignores since their name has a dot, and commands that it reads "
-      + "differently than a shell: it does not support ' or PATH.",
-    why: "The device votes without looking at the results of the commands, or always as if they "
-      + "had failed.",
+    finds: "Heuristics that are enabled with no command or with more than 32, commands that "
+      + "corosync-qdevice ignores because their name contains a dot, and commands that it parses "
+      + "differently from a shell: it supports neither ' nor PATH.",
+    why: "The quorum device votes without regard to the heuristics, or always as if they had "
+      + "failed.",
     example: ExampleBuilder.with { file in
       file.addDevice("lms")
       file.heuristics = ["mode: on"]
     },
-    fix: "Write a key exec_NAME with a command.",
+    fix: "Add an exec_NAME key with a command.",
     source: "corosync-qdevice qdevice-instance.c")
 
   private static let section = "quorum.device.heuristics"
@@ -28,7 +28,7 @@ enum HeuristicsWithoutCommandRule: Rule {
           at: command.nameRange, "corosync-qdevice ignores this command: its name has a dot")
       }
       return HeuristicsCommand(subject.document[command.valueRange]).flaw.map {
-        finding(at: command.valueRange, "this command can't be what is meant: \($0)")
+        finding(at: command.valueRange, "this command will not work as intended: \($0)")
       }
     }
     let count = commands.count { !$0.name.contains(".") }
@@ -37,7 +37,7 @@ enum HeuristicsWithoutCommandRule: Rule {
       if count == 0 {
         "there is no command \"exec_NAME\" to run"
       } else {
-        "\(counted(count, "command")) are more than \(limit), so none is run"
+        "\(counted(count, "command")) exceed the limit of \(limit), so none is run"
       }
     return findings + oneFinding(at: mode.range, message)
   }

@@ -5,8 +5,8 @@ enum IncompatibleWithDeviceRule: Rule {
   static let explanation = RuleExplanation(
     finds: "two_node, last_man_standing, auto_tie_breaker or allow_downscale together with a "
       + "quorum device.",
-    why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
-      + "goes on without the device or without the option.",
+    why: "corosync -t passes, but corosync exits at startup with status 20. A running daemon "
+      + "continues without the quorum device or without the option.",
     example: ExampleBuilder.with { file in
       file.nodes.removeLast()
       file.quorum.append("two_node: 1")
@@ -20,7 +20,7 @@ enum IncompatibleWithDeviceRule: Rule {
       guard case .optionWithDevice(let name) = fault, let option = subject.number("quorum.\(name)")
       else { return nil }
       return finding(
-        at: option.range, "\(name) and a quorum device exclude each other; remove \(name)",
+        at: option.range, "\(name) is incompatible with a quorum device; remove \(name)",
         notes: (subject.quorum.device?.model.range).map {
           [Diagnostic.Note(at: $0, "the device")]
         } ?? [],

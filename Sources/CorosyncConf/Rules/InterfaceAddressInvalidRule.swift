@@ -2,11 +2,11 @@ enum InterfaceAddressInvalidRule: Rule {
   static let ids: [RuleID] = ["interface-address-invalid"]
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
-    finds: "A bindnetaddr, mcastaddr or memberaddr that is not an address of the wanted family "
-      + "and can't be the name of a host.",
-    why: "The daemon does not start, with any transport; a running one does not check these keys.",
+    finds: "A bindnetaddr, mcastaddr or memberaddr that is neither an address of the required "
+      + "family nor a valid host name.",
+    why: "corosync does not start, with any transport. A running daemon does not check these keys.",
     example: ExampleBuilder.udp("udp") { $0.interfaces = [["mcastaddr: 239.255.1.300"]] },
-    fix: "Write an address, or remove the key: the node list has the addresses.",
+    fix: "Use a valid address, or remove the key, since the nodelist has the addresses.",
     source: "totemconfig.c get_interface_params")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -1,11 +1,11 @@
 enum InterfaceRepeatedRule: Rule {
   static let ids: [RuleID] = ["interface-repeated"]
   static let explanation = RuleExplanation(
-    finds: "A second section interface for a link, in most cases because linknumber is missing or "
+    finds: "A second interface section for a link, in most cases because linknumber is missing or "
       + "is written ringnumber as in 2.x.",
-    why: "Without linknumber a section is about link 0; the daemon merges the sections.",
+    why: "A section without linknumber configures link 0, and corosync merges the sections.",
     example: ExampleBuilder.with { $0.interfaces = [["linknumber: 0"], ["mcastport: 5410"]] },
-    fix: "Write linknumber in every section.",
+    fix: "Set linknumber in every section.",
     source: "coroparse.c main_config_parser_cb")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -17,7 +17,7 @@ enum InterfaceRepeatedRule: Rule {
       sections.dropFirst().filter { $0 != sections[0] }.map { section in
         finding(
           at: document.sections[section].name,
-          "another section is about link \(link) too; write \"linknumber\" in every section",
+          "another section also configures link \(link); set \"linknumber\" in every section",
           notes: [Diagnostic.Note(at: document.sections[sections[0]].name, "the first one")])
       }
     }

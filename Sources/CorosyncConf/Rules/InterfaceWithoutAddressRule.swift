@@ -2,10 +2,10 @@ enum InterfaceWithoutAddressRule: Rule {
   static let ids: [RuleID] = ["interface-without-address"]
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
-    finds: "A section interface for a link that no node has an address for, while other links have "
-      + "addresses.",
-    why: "The daemon takes the section for a link with no members, and refuses the file because "
-      + "not all links have the same number of members.",
+    finds: "An interface section for a link that no node has an address for, while other links "
+      + "have addresses.",
+    why: "corosync treats the section as a link with no members, and refuses the file because the "
+      + "links don't all have the same number of members.",
     example: ExampleBuilder.with { $0.interfaces = [["linknumber: 1", "mcastport: 5410"]] },
     fix: "Remove the section, or give every node an address for the link.",
     source: "totemconfig.c get_interface_params, totem_volatile_config_validate")

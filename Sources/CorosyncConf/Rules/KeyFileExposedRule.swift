@@ -1,9 +1,9 @@
 enum KeyFileExposedRule: Rule {
   static let ids: [RuleID] = ["key-file-exposed"]
   static let explanation = RuleExplanation(
-    finds: "A key file that others than its owner can read. Checked only for the corosync.conf "
-      + "that this machine's corosync reads.",
-    why: "Anybody who has the key can read and forge the traffic of the cluster.",
+    finds: "A key file that is readable by users other than its owner. Checked only for the "
+      + "corosync.conf that the local corosync uses.",
+    why: "Anyone who has the key can read and forge cluster traffic.",
     example: ExampleBuilder().text,
     fix: "Give the key file mode 0400.", source: "corosync-keygen(8)")
 
@@ -14,6 +14,6 @@ enum KeyFileExposedRule: Rule {
     let path = redacted(file.path)
     return oneFinding(
       at: subject.placeOfKeyFile,
-      "others than root can read the key file: chmod 0400 \"\(path)\"")
+      "the key file is readable by users other than root; run: chmod 0400 \"\(path)\"")
   }
 }

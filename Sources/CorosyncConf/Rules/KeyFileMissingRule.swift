@@ -4,11 +4,11 @@ enum KeyFileMissingRule: Rule {
   static let explanation = RuleExplanation(
     finds:
       "A key file that is missing, can't be read, or is too short. Checked only for the "
-      + "corosync.conf that this machine's corosync reads.",
-    why: "Corosync reads the key file at its start and at every reload. Without it, corosync does "
-      + "not start and refuses a reload.",
+      + "corosync.conf that the local corosync uses.",
+    why: "corosync reads the key file at startup and on every reload. Without it, corosync does "
+      + "not start and refuses to reload.",
     example: ExampleBuilder.totem("keyfile: /etc/corosync/cluster.key"),
-    fix: "Copy the key file of another node, with mode 0400.",
+    fix: "Copy the key file from another node, with mode 0400.",
     source: "totemconfig.c totem_config_keyread")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -2,10 +2,10 @@ enum KeyInFileRule: Rule {
   static let ids: [RuleID] = ["key-in-file"]
   static let explanation = RuleExplanation(
     finds: "A totem.key.",
-    why: "The secret is in every copy of the file, in repositories and backups, and every program "
-      + "that may use the daemon's map can read it.",
+    why: "The secret is in every copy of the file, including repositories and backups, and any "
+      + "program with access to cmap can read it.",
     example: ExampleBuilder.totem("key: \(String(repeating: "0123456789", count: 13))"),
-    fix: "Make a key file with corosync-keygen, and remove totem.key.",
+    fix: "Generate a key file with corosync-keygen, and remove totem.key.",
     source: "corosync.conf(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

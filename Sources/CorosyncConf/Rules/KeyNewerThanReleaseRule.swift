@@ -1,10 +1,10 @@
 enum KeyNewerThanReleaseRule: Rule {
   static let ids: [RuleID] = ["key-newer-than-release"]
   static let explanation = RuleExplanation(
-    finds: "A key that is newer than the release that the file is checked for.",
-    why: "The older daemon stores the key as text and never looks at it.",
+    finds: "A key that is newer than the corosync version that the file is checked for.",
+    why: "The older corosync stores the key as a string and never reads it.",
     example: ExampleBuilder.totem("ip_dscp: ef"),
-    fix: "Remove the key, or update corosync.",
+    fix: "Remove the key, or upgrade corosync.",
     source: "corosync.conf(5) of the releases")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -17,8 +17,8 @@ enum KeyNewerThanReleaseRule: Rule {
       else { return nil }
       return finding(
         at: key.nameRange,
-        "key \"\(redacted(key.name))\" is known from release \(since) on; this is for "
-          + "\(subject.release)")
+        "key \"\(redacted(key.name))\" requires corosync \(since) or later, but the file is "
+          + "checked for \(subject.release)")
     }
   }
 }

@@ -3,7 +3,7 @@ enum KeyOfOtherTransportRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "A key that has no effect with the transport that the cluster uses.",
-    why: "The daemon reads the key and does nothing with it.",
+    why: "corosync reads the key but does not use it.",
     example: ExampleBuilder.with { $0.interfaces = [["mcastaddr: 239.255.1.1"]] },
     fix: "Remove the key.",
     source: "corosync.conf(5)")

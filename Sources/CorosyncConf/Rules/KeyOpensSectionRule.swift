@@ -2,8 +2,8 @@ enum KeyOpensSectionRule: Rule {
   static let ids: [RuleID] = ["key-opens-section"]
   static let explanation = RuleExplanation(
     finds: "A line of the form \"key: value {\".",
-    why: "Wherever a line has a \"{\" it opens a section; the key is lost, and the section has an "
-      + "odd name.",
+    why: "Any line that contains \"{\" opens a section, so the key is lost and the section gets an "
+      + "unintended name.",
     example: ExampleBuilder.totem("token: 5000 {", "}"),
     fix: "Remove the brace, or the value.",
     source: "coroparse.c parse_section")
@@ -13,7 +13,7 @@ enum KeyOpensSectionRule: Rule {
     return document.sections.dropFirst().compactMap { section in
       guard let range = document.lostKey(openedBy: section) else { return nil }
       let key = subject.secrets.redacted(document[range].prefix(40))
-      return finding(at: range, "\"\(key)\" is taken for the name of a section, not for a key")
+      return finding(at: range, "\"\(key)\" is parsed as a section name, not as a key")
     }
   }
 }

@@ -2,8 +2,8 @@ enum KeyRenewalUnfinishedRule: Rule {
   static let ids: [RuleID] = ["key-renewal-unfinished"]
   static let explanation = RuleExplanation(
     finds: "A keyfile that is the temporary key of \"corosync-edit key renew\".",
-    why: "The renewal was interrupted, or still runs. Other tools copy the usual key file to a new "
-      + "node, and that file may have the old key.",
+    why: "The renewal was interrupted or is still running. Other tools copy the default key file "
+      + "to new nodes, and that file may contain the old key.",
     example: ExampleBuilder.totem("keyfile: /etc/corosync/authkey.new-1a2b3c4d"),
     fix: "Run \"corosync-edit recover\" on a member of the cluster.", source: "corosync-edit(8)")
 

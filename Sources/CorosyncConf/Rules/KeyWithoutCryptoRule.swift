@@ -2,13 +2,12 @@ enum KeyWithoutCryptoRule: Rule {
   static let ids: [RuleID] = ["key-without-crypto"]
   static let explanation = RuleExplanation(
     finds: "A keyfile, key or crypto_model if traffic is neither encrypted nor authenticated.",
-    why: "The encryption key is not even read: the traffic is unprotected, though the file makes "
-      + "it look protected.",
+    why: "The authkey is never read. Traffic is unprotected, although the file suggests otherwise.",
     example: ExampleBuilder.with { file in
       file.removeCrypto()
       file.totem.append("keyfile: /etc/corosync/authkey")
     },
-    fix: "Write crypto_cipher: aes256 and crypto_hash: sha256, or remove the setting.",
+    fix: "Set crypto_cipher: aes256 and crypto_hash: sha256, or remove the setting.",
     source: "totemconfig.c totem_config_keyread")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -18,7 +17,7 @@ enum KeyWithoutCryptoRule: Rule {
     else { return [] }
     return oneFinding(
       at: place.range,
-      "this has no effect: traffic is neither encrypted nor authenticated; write "
-        + "\"crypto_cipher: aes256\" and \"crypto_hash: sha256\"")
+      "this has no effect: traffic is neither encrypted nor authenticated; set \"crypto_cipher: "
+        + "aes256\" and \"crypto_hash: sha256\"")
   }
 }

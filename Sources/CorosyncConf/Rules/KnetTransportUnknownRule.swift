@@ -3,10 +3,9 @@ enum KnetTransportUnknownRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "A knet_transport other than udp and sctp.",
-    why: "The daemon does not start. At a reload it says nothing and skips the settings of links "
-      + "from there on.",
+    why: "corosync does not start. A reload silently skips all link settings from that point on.",
     example: ExampleBuilder.with { $0.interfaces = [["knet_transport: tcp"]] },
-    fix: "Write udp, or remove the key.",
+    fix: "Use udp, or remove the key.",
     source: "totemconfig.c get_interface_params")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -20,7 +19,7 @@ enum KnetTransportUnknownRule: Rule {
       else { return nil }
       return finding(
         at: transport.range,
-        "knet_transport \"\(redacted(transport.value))\" is unknown; write one of "
+        "knet_transport \"\(redacted(transport.value))\" is unknown; use one of "
           + quoted(values.words))
     }
   }

@@ -3,11 +3,11 @@ enum LayoutRule: Rule {
   static let stage = RuleStage.parse
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "Lines that corosync does not read as they were meant.",
-    why: "corosync reads one statement a line, and every character of it counts. If the key "
-      + "accepts any text, corosync uses a wrong value; otherwise it refuses the file.",
+    finds: "Lines that corosync does not parse as intended.",
+    why: "corosync reads one statement per line, and every character is significant. If the key "
+      + "accepts any string, corosync uses a wrong value. Otherwise it refuses the file.",
     example: ExampleBuilder.tail("logging {", "  to_syslog: yes;", "}"),
-    fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" a line.",
+    fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" per line.",
     source: "coroparse.c parse_section, remove_whitespace")
 
   /// The name of the findings without a repair: the text around a file may be what its owner wants.
@@ -69,11 +69,11 @@ enum LayoutRule: Rule {
     switch kind {
     case .textAroundFile: nil
     case .byteOrderMark: "remove the byte order mark"
-    case .invisibleCharacter: "write blanks, or nothing, for what can't be seen"
-    case .characterLookAlike: "write the characters that corosync knows"
-    case .htmlCode: "write what the HTML stands for"
+    case .invisibleCharacter: "replace invisible characters with spaces, or remove them"
+    case .characterLookAlike: "replace them with ASCII characters"
+    case .htmlCode: "decode the HTML"
     case .braceOnOwnLine: "join the lines"
-    case .statementsOnOneLine: "give each a line of its own"
+    case .statementsOnOneLine: "put each statement on its own line"
     case .semicolon: "remove the semicolon"
     case .inlineComment: "move the comment to its own line"
     case .quotedValue: "remove the quotation marks"
@@ -86,7 +86,8 @@ extension LayoutRule {
 
   private static let explanations: [RuleID: RuleExplanation] = [
     "text-around-file": explanation.about(
-      "Lines that were copied with the file: a shell's prompt, or the marks of code in Markdown.",
+      "Lines that were copied along with the file, such as a shell prompt or a Markdown code "
+        + "fence.",
       fix: "Remove these lines.",
       example: "```\n" + ExampleBuilder().text + "```\n"),
     "byte-order-mark": explanation.about(
@@ -94,20 +95,20 @@ extension LayoutRule {
       fix: "Save the file as UTF-8 without a byte order mark.",
       example: "\u{FEFF}" + ExampleBuilder().text),
     "invisible-character": explanation.about(
-      "A no-break space or another character that can't be seen, as in text from a web page.",
-      fix: "Write a blank, or remove the character.",
+      "A no-break space or another invisible character, as in text copied from a web page.",
+      fix: "Replace the character with a space, or remove it.",
       example: ExampleBuilder.totem("\u{A0} token: 5000")),
     "character-look-alike": explanation.about(
-      "A character that looks like one of corosync's, such as a full-width colon or a letter of "
-        + "another script, or \"=\" between a key and its value.",
-      fix: "Write the character of ASCII.",
+      "A character that looks like part of corosync's syntax, such as a full-width colon or a "
+        + "letter from another script, or \"=\" between a key and its value.",
+      fix: "Use the ASCII character.",
       example: ExampleBuilder.totem("token\u{FF1A}5000")),
     "html-code": explanation.about(
-      "Code of HTML, as in text from the source of a web page.",
-      fix: "Write what it stands for.",
+      "HTML markup or entities, as in text copied from the source of a web page.",
+      fix: "Replace it with the text that it stands for.",
       example: ExampleBuilder.totem("&nbsp;&nbsp;token: 5000")),
     "brace-on-own-line": explanation.about(
-      "A \"{\" on the line below the section's name.", fix: "Write it after the name.",
+      "A \"{\" on the line below the section's name.", fix: "Move it to the line of the name.",
       example: ExampleBuilder.tail("logging", "{", "  to_syslog: yes", "}")),
     "statements-on-one-line": explanation.about(
       "Several statements on one line, or a comment after a brace.",
@@ -116,9 +117,9 @@ extension LayoutRule {
       "A semicolon at the end of a line.", fix: "Remove the semicolon.",
       example: explanation.example),
     "inline-comment": explanation.about(
-      "A # after a value, or in place of one, with a blank before it. Proxmox VE cuts the value "
-        + "off there, and so reads another value than corosync.",
-      fix: "Write the comment on a line of its own.",
+      "A # that follows a space, after a value or instead of one. Proxmox VE truncates the value "
+        + "there, and so reads a different value from corosync.",
+      fix: "Move the comment to its own line.",
       example: ExampleBuilder.totem("token: 5000 # 5 seconds")),
     "quoted-value": explanation.about(
       "A value that starts and ends with a quotation mark.", fix: "Remove the quotation marks.",

@@ -1,9 +1,10 @@
 enum Link0MissingRule: Rule {
   static let ids: [RuleID] = ["link-0-missing"]
   static let explanation = RuleExplanation(
-    finds: "With knet, a node list whose links start at 1.",
-    why: "token_coefficient counts the members of link 0 and never applies; a daemon does not find "
-      + "its node by address; corosync-qdevice before 3.0.1 does not see the nodes.",
+    finds: "With knet, a nodelist whose links start at 1.",
+    why: "token_coefficient counts the members of link 0, so it never applies. corosync can't "
+      + "identify the local node by address, and corosync-qdevice before 3.0.1 does not see the "
+      + "nodes.",
     example: ExampleBuilder.with {
       $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 1...1) }
     },

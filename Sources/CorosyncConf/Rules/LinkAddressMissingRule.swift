@@ -3,7 +3,7 @@ enum LinkAddressMissingRule: Rule {
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
     finds: "A link on which fewer nodes have an address than on another link.",
-    why: "The daemon refuses the file, at start and at a reload: every node needs an address for "
+    why: "corosync refuses the file, at startup and on reload: every node needs an address for "
       + "every link.",
     example: ExampleBuilder.with { file in
       file.nodes = [

@@ -3,11 +3,11 @@ enum LinkModeUnknownRule: Rule {
   static let stage = RuleStage.test
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A link_mode that is none of active, passive and rr.",
-    why: "The daemon does not start, with any transport. A running one keeps the wrong value in "
-      + "its map and goes on.",
+    finds: "A link_mode other than active, passive or rr.",
+    why: "corosync does not start, with any transport. A running daemon stores the invalid value "
+      + "in cmap and continues.",
     example: ExampleBuilder.totem("link_mode: pasive"),
-    fix: "Write passive, active or rr.",
+    fix: "Use passive, active or rr.",
     source: "totemconfig.c totem_config_read, totem_config_validate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -16,7 +16,7 @@ enum LinkModeUnknownRule: Rule {
     else { return [] }
     return oneFinding(
       at: mode.range,
-      "link_mode \"\(redacted(String(mode.value.prefix(64))))\" is unknown; write one of "
+      "link_mode \"\(redacted(String(mode.value.prefix(64))))\" is unknown; use one of "
         + quoted(values.words),
       fixIts: Catalogue.nearest(to: mode.value, in: values.words).prefix(1).flatMap {
         subject.replacing(mode.range, with: $0)

@@ -3,7 +3,7 @@ enum LinkNumberTooHighRule: Rule {
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
     finds: "A ringX_addr with a number above 7.",
-    why: "The daemon refuses the file, at start and at a reload.",
+    why: "corosync refuses the file, at startup and on reload.",
     example: ExampleBuilder.with {
       for i in 0..<3 { $0.nodes[i].append("ring8_addr: 10.8.0.\(i + 1)") }
     },
@@ -12,7 +12,7 @@ enum LinkNumberTooHighRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     subject.links.strays.map {
-      finding(at: $0.range, "link number \($0.link) is outside of 0 to 7")
+      finding(at: $0.range, "link number \($0.link) is out of range (0 to 7)")
     }
   }
 }

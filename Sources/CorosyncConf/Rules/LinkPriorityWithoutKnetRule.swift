@@ -4,7 +4,7 @@ enum LinkPriorityWithoutKnetRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "A knet_link_priority above 1 with udp or udpu.",
-    why: "The daemon does not start.",
+    why: "corosync does not start.",
     example: ExampleBuilder.udp("udpu") { $0.interfaces = [["knet_link_priority: 5"]] },
     fix: "Remove the key.",
     source: "totemconfig.c totem_config_validate")

@@ -1,14 +1,14 @@
 enum LinkWithoutInterfaceRule: Rule {
   static let ids: [RuleID] = ["link-without-interface"]
   static let explanation = RuleExplanation(
-    finds: "With --for proxmox, a link without a section interface while another link has one.",
-    why: "corosync needs no such section. Proxmox VE checks the file before a node joins, and "
-      + "refuses every join (\"there is no interface number 1 configured\").",
+    finds: "With --for proxmox, a link without an interface section while another link has one.",
+    why: "corosync does not need the section, but Proxmox VE validates the file before a node "
+      + "joins and refuses every join (\"there is no interface number 1 configured\").",
     example: ExampleBuilder.with { file in
       file.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
       file.interfaces = [["linknumber: 0"]]
     },
-    fix: "Write a section interface with its linknumber for every link, or for none.",
+    fix: "Add an interface section with a linknumber for every link, or for none.",
     source: "PVE::Corosync verify_conf")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -21,8 +21,8 @@ enum LinkWithoutInterfaceRule: Rule {
     return subject.configuration.links.filter { !described.contains("\($0)") }.map { link in
       finding(
         at: subject.configuration.addresses.first { $0.linkNumber == link }?.range ?? 0..<0,
-        "Proxmox VE lets no new node join: link \(link) has no section \"interface\", and another "
-          + "link has one; write one for every link, or none",
+        "Proxmox VE lets no new node join: link \(link) has no \"interface\" section, but another "
+          + "link has one; add one for every link, or for none",
         notes: [Diagnostic.Note(at: document.sections[first].name, "this link has one")])
     }
   }

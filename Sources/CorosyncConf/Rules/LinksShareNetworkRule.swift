@@ -1,16 +1,15 @@
 enum LinksShareNetworkRule: Rule {
   static let ids: [RuleID] = ["links-share-network"]
   static let explanation = RuleExplanation(
-    finds: "Two links whose ranges of addresses overlap in one network: in one IPv4 network of 256 "
-      + "addresses or one IPv6 network of 64 bits.",
-    why: "Both links go through the same network and fail together; the host may also send both "
-      + "through one interface.",
+    finds: "Two links whose address ranges overlap in the same IPv4 /24 or IPv6 /64 network.",
+    why: "Both links use the same network and fail together. The host may also route both through "
+      + "the same NIC.",
     example: ExampleBuilder.with { file in
       file.nodes = (1...3).map { ExampleBuilder.node($0) }
       for index in 0..<3 { file.nodes[index].append("ring1_addr: 10.0.0.\(5 - index)") }
       file.nodes[2][2] = "ring0_addr: 10.0.0.6"
     },
-    fix: "Use another network for the second link.",
+    fix: "Use a separate network for the second link.",
     source: "corosync.conf(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -26,7 +25,7 @@ enum LinksShareNetworkRule: Rule {
         findings.append(
           finding(
             at: addresses[0].range,
-            "links \(link) and \(otherLink) lie in one network, and so fail together"))
+            "links \(link) and \(otherLink) are in the same network, so they fail together"))
       }
     }
     return findings

@@ -3,13 +3,13 @@ enum LocalNodeMissingRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds:
-      "A node list without the host whose corosync starts with the file. Checked only for the "
-      + "corosync.conf that this machine's corosync reads.",
-    why: "The daemon looks for its host name and its addresses in name and ring0_addr of the "
-      + "nodes, and does not start if it finds none.",
+      "A nodelist that does not contain the local host. Checked only for the corosync.conf that "
+      + "the local corosync uses.",
+    why: "corosync matches the local host name and addresses against name and ring0_addr of each "
+      + "node, and does not start if none matches.",
     example: ExampleBuilder().text,
     fix:
-      "Write the host name (uname -n) as the node's name, or give the machine its old name back.",
+      "Set the node's name to the host name (uname -n), or restore the previous host name.",
     source: "totemconfig.c find_local_node, totem_config_validate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -26,7 +26,7 @@ enum LocalNodeMissingRule: Rule {
     let having = addresses.isEmpty ? "" : " with \(list(addresses.map(\.description)))"
     return oneFinding(
       at: subject.place(ofSection: "nodelist"),
-      "no node has the name or address of this machine, \"\(redacted(machine.hostName))\"\(having); "
-        + "write them in its section \"node\"")
+      "no node has the name or address of this machine, "
+        + "\"\(redacted(machine.hostName))\"\(having); set them in its \"node\" section")
   }
 }

@@ -2,10 +2,10 @@ enum LocalNodeWithoutLinkRule: Rule {
   static let ids: [RuleID] = ["local-node-without-link"]
   static let stage = RuleStage.start
   static let explanation = RuleExplanation(
-    finds: "A link with a section interface on which other nodes have an address, but this "
-      + "machine's node has none. Checked only if this machine's node is known.",
-    why: "The section gives the link a port, so corosync -t passes. The daemon starts without an "
-      + "address to send from, never forms a cluster, and answers no program.",
+    finds: "A link with an interface section on which other nodes have an address, but the local "
+      + "node has none. Checked only if the local node is known.",
+    why: "The section gives the link a port, so corosync -t passes. corosync then starts without a "
+      + "source address, never forms a membership, and does not respond to clients.",
     example: ExampleBuilder.with { file in
       file.interfaces = [["linknumber: 0", "mcastport: 5405"]]
       file.nodes[0].removeLast()

@@ -3,13 +3,13 @@ enum LoggingValueUnknownRule: Rule {
   static let stage = RuleStage.test
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A value in logging or logger_subsys that the key does not accept, and empty names of "
-      + "log files.",
-    why: "The daemon does not start. A running one that reloads the file stops reading its log "
-      + "settings at this place, without a message.",
+    finds: "A value in logging or logger_subsys that the key does not accept, or an empty log file "
+      + "name.",
+    why: "corosync does not start. A reload silently skips all logging settings from that point "
+      + "on.",
     example: ExampleBuilder.tail("logging {", "  fileline: yes", "}"),
-    fix: "Write a value that the key accepts: some keys take only \"on\" and \"off\", others also "
-      + "\"yes\" and \"no\".",
+    fix: "Use a valid value. Some keys accept only \"on\" and \"off\", others also \"yes\" and "
+      + "\"no\".",
     source: "logconfig.c corosync_main_config_set")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -40,7 +40,7 @@ enum LoggingValueUnknownRule: Rule {
     else { return nil }
     let words = constraint.values.words
     if words.isEmpty {
-      return finding(at: entry.origin.range, "\(key.name) is empty; write a path")
+      return finding(at: entry.origin.range, "\(key.name) is empty; set it to a path")
     }
     return finding(
       at: entry.origin.range,

@@ -2,12 +2,12 @@ enum MemberSectionRule: Rule {
   static let ids: [RuleID] = ["member-section"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A section member in a section interface.",
-    why: "Such sections listed the nodes before nodelist existed. The daemon ignores them if there "
-      + "is a node list, with a warning at its start, and from corosync 3 on does not start "
-      + "without a node list.",
+    finds: "A member section inside an interface section.",
+    why: "These sections listed the nodes before nodelist existed. corosync ignores them if there "
+      + "is a nodelist, with a warning at startup, and corosync 3 does not start without a "
+      + "nodelist.",
     example: ExampleBuilder.with { $0.interfaces = [["member {", "  memberaddr: 10.0.0.1", "}"]] },
-    fix: "Remove the section; write the nodes into nodelist.",
+    fix: "Remove the section, and list the nodes in nodelist.",
     source: "totemconfig.c get_interface_params")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -16,7 +16,7 @@ enum MemberSectionRule: Rule {
     guard let section = sections.first.map({ subject.document.sections[$0] }) else { return [] }
     return oneFinding(
       at: section.name,
-      "sections \"member\" (\(sections.count)) are deprecated: the node list has the addresses",
+      "\"member\" sections (\(sections.count)) are deprecated: the nodelist has the addresses",
       fixIts: sections.count == 1 ? subject.removingSection(section) : [])
   }
 }

@@ -3,7 +3,7 @@ enum MisplacedKeyRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "A key in the wrong section: corosync reads it only in another one.",
-    why: "The daemon stores the key as text under the wrong name and never looks at it, so the "
+    why: "corosync stores the key as a string under the wrong name and never reads it, so the "
       + "setting has no effect.",
     example: ExampleBuilder.totem("two_node: 0"),
     fix: "Move the line to the section that the message names.",
@@ -16,8 +16,8 @@ enum MisplacedKeyRule: Rule {
       let isMovable = homes.count == 1 && key.path != nodeSection
       return finding(
         at: key.nameRange,
-        "key \"\(subject.secrets.redacted(key.name))\" has no effect \(key.place(subject.secrets)); "
-          + "it belongs to section \(quoted(homes))",
+        "key \"\(subject.secrets.redacted(key.name))\" has no effect "
+          + "\(key.place(subject.secrets)); it belongs in section \(quoted(homes))",
         fixIts: isMovable ? subject.moving(key, to: "\(homes[0]).\(key.name)") : [])
     }
   }

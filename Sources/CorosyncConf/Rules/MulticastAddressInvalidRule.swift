@@ -2,12 +2,12 @@ enum MulticastAddressInvalidRule: Rule {
   static let ids: [RuleID] = ["multicast-address-invalid"]
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
-    finds: "With transport udp, a mcastaddr outside of 224.0.0.0/4, or of another family than the "
-      + "nodes' addresses.",
-    why: "The daemon does not start.",
+    finds: "With the udp transport, a mcastaddr outside 224.0.0.0/4, or in a different address "
+      + "family from the nodes.",
+    why: "corosync does not start.",
     example: ExampleBuilder.udp("udp") { $0.interfaces = [["mcastaddr: 192.168.1.1"]] },
-    fix: "Write an address such as 239.255.1.1, or remove the key: corosync derives an address "
-      + "from cluster_name.",
+    fix: "Use an address such as 239.255.1.1, or remove the key to have corosync derive one from "
+      + "cluster_name.",
     source: "totemconfig.c totem_config_validate; totemip.c totemip_is_mcast")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -19,12 +19,14 @@ enum MulticastAddressInvalidRule: Rule {
         let address = IPOrHostName(written.value).address(links.families, subject.options.resolver)
       else { return nil }
       if case .v4(let number) = address, number >> 28 != 0xE {
-        return finding(at: written.range, "\"\(redacted(written.value))\" is no multicast address")
+        return finding(
+          at: written.range,
+          "\"\(redacted(written.value))\" is not a multicast address")
       }
       guard let other = bound(link, subject), other.family != address.family else { return nil }
       return finding(
         at: written.range,
-        "the multicast address is \(address.family.rawValue), and the nodes' addresses are "
+        "the multicast address is \(address.family.rawValue), but the nodes' addresses are "
           + other.family.rawValue)
     }
   }

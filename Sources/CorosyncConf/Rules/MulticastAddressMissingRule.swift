@@ -3,10 +3,10 @@ enum MulticastAddressMissingRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "Transport udp without mcastaddr, cluster_name and broadcast.",
-    why: "The daemon derives the multicast address from the cluster's name, and does not start if "
-      + "it has neither an address nor a name.",
+    why: "corosync derives the multicast address from the cluster's name, and does not start if it "
+      + "has neither an address nor a name.",
     example: ExampleBuilder.udp("udp") { $0.setTotem("cluster_name", nil) },
-    fix: "Write a cluster_name.",
+    fix: "Set a cluster_name.",
     source: "totemconfig.c totem_config_validate, get_cluster_mcast_addr")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -21,7 +21,8 @@ enum MulticastAddressMissingRule: Rule {
     return lacking.prefix(1).map {
       finding(
         at: subject.place(ofSection: "totem"),
-        "link \($0) has no multicast address; add \"cluster_name\", of which corosync makes one")
+        "link \($0) has no multicast address; add \"cluster_name\", from which corosync derives "
+          + "one")
     }
   }
 }

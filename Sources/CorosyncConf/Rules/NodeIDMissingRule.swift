@@ -3,17 +3,17 @@ enum NodeIDMissingRule: Rule {
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
     finds: "Nodes without a nodeid, or with one that knet can't use.",
-    why: "With knet the daemon refuses the file: from 3.1.5 on it checks every node, before that "
-      + "only its own. With other transports the nodeid is derived from the IPv4 address, and "
-      + "changes with the address.",
+    why: "With knet, corosync refuses the file. Since 3.1.5 it checks every node, earlier versions "
+      + "only the local node. With other transports the nodeid is derived from the IPv4 address, "
+      + "and changes with the address.",
     example: ExampleBuilder.with { $0.nodes[2].remove(at: 1) },
-    fix: "Give the node a number from 1 to 65535 that no other node has or had.",
+    fix: "Give the node a nodeid from 1 to 65535 that has never been used in the cluster.",
     source: "totemconfig.c put_nodelist_members_to_config")
 
   static func explanation(of id: RuleID) -> RuleExplanation {
     if id == "node-id-out-of-range" {
       return explanation.about(
-        "A nodeid above 65535 with knet, from 3.1.5 on.",
+        "A nodeid above 65535 with knet, since 3.1.5.",
         example: ExampleBuilder.with { $0.nodes[2][1] = "nodeid: 70000" })
     }
     return explanation.about("A node without a nodeid.", example: explanation.example)
@@ -33,7 +33,7 @@ enum NodeIDMissingRule: Rule {
       }
       return Diagnostic(
         "node-id-out-of-range", .error, at: id.range,
-        "nodeid \"\(id.value)\" is too high; knet takes 1 to 65535")
+        "nodeid \"\(id.value)\" is too high; knet accepts 1 to 65535")
     }
   }
 
@@ -45,10 +45,10 @@ enum NodeIDMissingRule: Rule {
   ) -> Diagnostic? {
     let key = "nodelist.node.\(node.position).nodeid"
     if refused.contains(key) { return nil }
-    let advice = "give it a number from 1 to 65535 that no other node has or had"
+    let advice = "give it one from 1 to 65535 that has never been used"
     let name = escaped(node.label)
     if let zero = CmapKey(key).flatMap({ subject.number($0) }) {
-      return finding(at: zero.range, "nodeid 0 of node '\(name)' counts as none; \(advice)")
+      return finding(at: zero.range, "nodeid 0 of node '\(name)' is treated as unset; \(advice)")
     }
     return finding(at: subject.place(of: node), "node '\(name)' has no nodeid; \(advice)")
   }

@@ -3,8 +3,8 @@ enum NodeIDNeedsIPv4Rule: Rule {
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
     finds: "Nodes without nodeid and without an IPv4 address, with udp or udpu.",
-    why: "Without nodeid the daemon derives the id from the IPv4 address; without such an address "
-      + "it refuses the file, at start and at a reload.",
+    why: "Without a nodeid, corosync derives one from the IPv4 address. If there is no such "
+      + "address, it refuses the file, at startup and on reload.",
     example: ExampleBuilder.udp("udpu") { file in
       file.nodes = (1...3).map { ExampleBuilder.node($0).dropLast() + ["ring0_addr: fd00::\($0)"] }
       file.nodes[2].remove(at: 1)
@@ -20,7 +20,8 @@ enum NodeIDNeedsIPv4Rule: Rule {
       guard node.id == nil, isWithoutNumber(node, subject) else { return nil }
       return finding(
         at: node.addresses[.lowest]?.range ?? subject.place(of: node),
-        "node '\(escaped(node.label))' has no nodeid, and no IPv4 address to make one of; add one")
+        "node '\(escaped(node.label))' has no nodeid, and no IPv4 address to derive one from; add "
+          + "one")
     }
   }
 

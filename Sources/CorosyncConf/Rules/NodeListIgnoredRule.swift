@@ -3,14 +3,13 @@ enum NodeListIgnoredRule: Rule {
   static let stage = RuleStage.start
   static let explanation = RuleExplanation(
     finds: "A first node with neither a name nor an address for link 0.",
-    why: "The daemon looks for these two keys to tell whether there is a node list, and without "
-      + "them goes on without node ids. corosync -t passes on the other nodes, and their daemons "
-      + "abort at the start.",
+    why: "corosync uses these two keys to detect a nodelist, and without them continues without "
+      + "node IDs. On the other nodes corosync -t passes, but corosync aborts at startup.",
     example: ExampleBuilder.with { file in
       file.nodes = (1...3).map { ExampleBuilder.node($0, links: 1...1) }
       file.nodes[0].removeFirst()
     },
-    fix: "Give every node its name.",
+    fix: "Give every node a name.",
     source: "totemconfig.c totem_config_read")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -18,6 +17,6 @@ enum NodeListIgnoredRule: Rule {
     return oneFinding(
       at: subject.place(of: first),
       "the first node has neither \"name\" nor \"ring0_addr\", so corosync ignores the whole "
-        + "node list and aborts when it starts; give every node its name")
+        + "nodelist and aborts at startup; give every node a name")
   }
 }

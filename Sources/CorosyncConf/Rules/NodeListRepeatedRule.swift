@@ -1,9 +1,9 @@
 enum NodeListRepeatedRule: Rule {
   static let ids: [RuleID] = ["node-list-repeated"]
   static let explanation = RuleExplanation(
-    finds: "A second section nodelist with nodes.",
-    why: "The daemon starts to count the nodes anew: the first node of the second list is merged "
-      + "into the first node of the first one, and so on.",
+    finds: "A second nodelist section with nodes.",
+    why: "corosync restarts its node count, so the first node of the second list is merged into "
+      + "the first node of the first list, and so on.",
     example: ExampleBuilder.tail("nodelist {", "  node {", "    site: north", "  }", "}"),
     fix: "Put all nodes into one section.",
     source: "coroparse.c main_config_parser_cb")
@@ -17,7 +17,8 @@ enum NodeListRepeatedRule: Rule {
     return lists.dropFirst().map { list in
       finding(
         at: document.sections[list].name,
-        "the nodes of a second list are merged into those of the first; put all into one",
+        "the nodes of a second nodelist are merged into those of the first; put all nodes in one "
+          + "section",
         notes: [Diagnostic.Note(at: document.sections[first].name, "the first list")])
     }
   }

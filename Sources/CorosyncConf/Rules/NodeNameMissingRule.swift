@@ -4,13 +4,13 @@ enum NodeNameMissingRule: Rule {
   static let explanation = RuleExplanation(
     finds: "Nodes without a name in a cluster with more than one link, and gaps in the numbers of "
       + "nodes, which count as nodes without a name.",
-    why: "The daemon refuses such a file, at start and at a reload. It checks only the first "
-      + "nodes: as many as there are addresses on the lowest link.",
+    why: "corosync refuses such a file, at startup and on reload. It checks only the first n "
+      + "nodes, where n is the number of addresses on the lowest link.",
     example: ExampleBuilder.with { file in
       file.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
       file.nodes[2].removeFirst()
     },
-    fix: "Add the machine's host name as name; remove sections node without any key.",
+    fix: "Set name to the node's host name, and remove empty node sections.",
     source: "totemconfig.c totem_volatile_config_validate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -22,12 +22,13 @@ enum NodeNameMissingRule: Rule {
       guard nodes.first?.position == position, let node = nodes.popFirst() else {
         return finding(
           at: subject.place(ofNode: position) ?? subject.place(ofSection: "nodelist"),
-          "this section has no key, but counts as a node without a name; remove it")
+          "this section is empty, but counts as a node without a name; remove it")
       }
       guard node.name == nil else { return nil }
       return finding(
         at: subject.place(of: node),
-        "node '\(escaped(node.label))' has no name, which every node needs if there are several links; add \"name\" with the machine's host name"
+        "node '\(escaped(node.label))' has no name, which is required with multiple links; set "
+          + "\"name\" to its host name"
       )
     }
   }

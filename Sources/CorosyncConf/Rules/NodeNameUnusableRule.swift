@@ -1,11 +1,11 @@
 enum NodeNameUnusableRule: Rule {
   static let ids: [RuleID] = ["node-name-unusable"]
   static let explanation = RuleExplanation(
-    finds: "Names of nodes with other characters than letters, digits, \"-\", \".\" and \"_\".",
-    why: "No host has such a name, so that a daemon does not find its own node by it, and the "
-      + "tools around corosync take a blank for the end of the name.",
+    finds: "Node names that contain characters other than letters, digits, \"-\", \".\" and \"_\".",
+    why: "No host has such a name, so corosync can't identify the local node by it. Other cluster "
+      + "tools treat a space as the end of the name.",
     example: ExampleBuilder.with { $0.nodes[2][0] = "name: tres (old)" },
-    fix: "Write the host name as \"uname -n\" prints it, and put remarks into comments.",
+    fix: "Use the host name as printed by \"uname -n\", and put remarks in comments.",
     source: "hostname(7); totemconfig.c find_local_node")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -15,7 +15,7 @@ enum NodeNameUnusableRule: Rule {
       else { return nil }
       return finding(
         at: name.range,
-        "\"\(redacted(name.value))\" can't be the name of a host; write what \"uname -n\" prints")
+        "\"\(redacted(name.value))\" is not a valid host name; use the output of \"uname -n\"")
     }
   }
 

@@ -3,11 +3,11 @@ enum NodeUnfindableRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "A node, other than the first, with neither a name nor an address for link 0.",
-    why: "A daemon finds its own node by these two keys, so the daemon of this node does not "
-      + "start; the others accept the file. corosync-qdevice leaves the node out of the list that "
-      + "it sends.",
+    why: "corosync identifies the local node by these two keys, so it does not start on this node, "
+      + "although the other nodes accept the file. corosync-qdevice omits the node from the list "
+      + "that it sends.",
     example: ExampleBuilder.with { $0.nodes[2] = ["nodeid: 3"] },
-    fix: "Write the machine's host name (uname -n) as the node's name.",
+    fix: "Set the node's name to its host name (uname -n).",
     source: "totemconfig.c find_local_node, totem_config_validate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -18,8 +18,8 @@ enum NodeUnfindableRule: Rule {
     return nodes.map { node in
       finding(
         at: subject.place(of: node),
-        "node '\(escaped(node.label))' has neither a name nor \"ring0_addr\", so its daemon does "
-          + "not find itself; add its host name as \"name\"")
+        "node '\(escaped(node.label))' has neither a name nor \"ring0_addr\", so its corosync "
+          + "can't identify the local node; set \"name\" to its host name")
     }
   }
 }

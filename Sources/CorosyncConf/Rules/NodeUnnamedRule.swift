@@ -3,10 +3,10 @@ enum NodeUnnamedRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A node with no name or an empty name, while other nodes have names. For Proxmox VE and "
       + "pcs it is reported even if no node has a name.",
-    why: "Tools take the address for the name then, or skip the node. A second link can't be added "
-      + "before all nodes have names.",
+    why: "Tools then use the address as the name, or skip the node. A second link can't be added "
+      + "until all nodes have names.",
     example: ExampleBuilder.with { $0.nodes[2].removeFirst() },
-    fix: "Add the machine's host name as name.",
+    fix: "Set name to the node's host name.",
     source: "corosync.conf(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -19,7 +19,7 @@ enum NodeUnnamedRule: Rule {
     return unnamed.filter { !$0.isUnfindable }.map { node in
       finding(
         at: node.name?.range ?? subject.place(of: node),
-        "node '\(escaped(node.label))' has no name; add \"name\" with the machine's host name")
+        "node '\(escaped(node.label))' has no name; set \"name\" to its host name")
     }
   }
 }

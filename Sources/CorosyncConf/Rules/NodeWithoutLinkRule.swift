@@ -2,10 +2,10 @@ enum NodeWithoutLinkRule: Rule {
   static let ids: [RuleID] = ["node-without-link"]
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
-    finds: "A node without an address on a link, if all links have equally many addresses or there "
-      + "is only one link.",
-    why: "The daemon of that node does not start; it says that there is no multicast port. The "
-      + "other nodes take the file, and the links between some nodes never connect.",
+    finds: "A node without an address on a link, if all links have the same number of addresses or "
+      + "there is only one link.",
+    why: "corosync does not start on that node, and reports a missing multicast port. The other "
+      + "nodes accept the file, but the links between some nodes never connect.",
     example: ExampleBuilder.with { $0.nodes[2].removeLast() },
     fix: "Give every node an address for the same links.",
     source: "totemconfig.c totem_config_validate")
@@ -32,7 +32,7 @@ enum NodeWithoutLinkRule: Rule {
     let port = subject.interfaces[LinkNumber(rawValue: UInt8(link))]?.port
     if let port, port.value == 0 {
       return finding(
-        at: port.range, "link \(link) has no port; write \"mcastport\" from 1 to 65535")
+        at: port.range, "link \(link) has no port; set \"mcastport\" to a port from 1 to 65535")
     }
     guard !hasAddress, !links.hasSettings(link) else { return nil }
     return missing(link, on: node, subject)

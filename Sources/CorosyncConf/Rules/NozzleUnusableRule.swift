@@ -1,13 +1,12 @@
 enum NozzleUnusableRule: Rule {
   static let ids: [RuleID] = ["nozzle-unusable"]
   static let explanation = RuleExplanation(
-    finds: "A section nozzle with a name and without ipaddr or ipprefix, with an ipaddr that is "
+    finds: "A nozzle section with a name and without ipaddr or ipprefix, with an ipaddr that is "
       + "not an address, or with an ipprefix above 30 for an IPv4 address.",
-    why: "The daemon starts and makes no device; only the log shows it.",
+    why: "corosync starts but does not create the device, and only logs the error.",
     example: ExampleBuilder.tail(
       "nozzle {", "  name: noz0", "  ipaddr: 10.66.0.0", "  ipprefix: 31", "}"),
-    fix: "Write ipaddr, with :: at its end for IPv6, and ipprefix: 8 to 30 for IPv4, 8 to 64 for "
-      + "IPv6.",
+    fix: "Set ipaddr (ending in :: for IPv6) and ipprefix (8 to 30 for IPv4, 8 to 64 for IPv6).",
     source: "totemknet.c setup_nozzle, parse_nozzle_addr")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -24,7 +23,7 @@ enum NozzleUnusableRule: Rule {
   private static func missing(_ key: String, _ subject: RuleSubject) -> Diagnostic {
     finding(
       at: subject.place(ofSection: "nozzle"),
-      "\"\(key)\" is missing, without which there is no nozzle device; add it")
+      "\"\(key)\" is missing, so the nozzle device is not created; add it")
   }
 
   /// Returns the finding about a text that is neither an IPv4 address nor a host name with such an
@@ -37,15 +36,14 @@ enum NozzleUnusableRule: Rule {
     else { return nil }
     return finding(
       at: address.range,
-      "\"\(redacted(address.value))\" is neither an IPv4 address nor an IPv6 address with \"::\" at "
-        + "its end, so there is no nozzle device; write an address")
+      "\"\(redacted(address.value))\" is neither an IPv4 address nor an IPv6 address ending in "
+        + "\"::\", so the nozzle device is not created; use a valid address")
   }
 
   private static func fitting(_ prefix: Sourced<String>) -> Diagnostic? {
     guard let bits = UInt8(prefix.value), (31...64).contains(bits) else { return nil }
     return finding(
       at: prefix.range,
-      "ipprefix \"\(bits)\" is too long for an IPv4 address, so there is no nozzle device; write 8 "
-        + "to 30")
+      "ipprefix \"\(bits)\" is too long for IPv4, so the nozzle device is not created; use 8 to 30")
   }
 }

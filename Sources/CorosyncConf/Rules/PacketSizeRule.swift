@@ -3,10 +3,10 @@ enum PacketSizeRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A netmtu below 576 bytes or above 65536 (65535 with udp and udpu). With udp and udpu "
       + "also a window_size or max_messages above 256000 / netmtu.",
-    why: "The daemon subtracts its headers from netmtu without a check. Packets above 65536 bytes "
-      + "are not sent, so that large messages get lost and hold up all others; as its buffers have "
-      + "no room for them, they can also crash the daemon. With too large a window the receive "
-      + "buffers overflow, and messages are sent again and again.",
+    why: "corosync subtracts its headers from netmtu without a check. Packets above 65536 bytes "
+      + "are not sent, so large messages are lost and block all others. They also overflow "
+      + "corosync's buffers, which can crash it. If the window is too large, the receive buffers "
+      + "overflow and messages are constantly retransmitted.",
     example: ExampleBuilder.totem("netmtu: 100"),
     fix: "Remove the key.",
     source:
@@ -55,7 +55,7 @@ enum PacketSizeRule: Rule {
     guard size.value > most else { return nil }
     return Diagnostic(
       "netmtu-too-high", .warning, at: size.range,
-      "netmtu \"\(size.value)\" is above \(most): large messages get lost, and corosync can die of "
-        + "them; remove it")
+      "netmtu \"\(size.value)\" is above \(most): large messages are lost, and can crash corosync; "
+        + "remove it")
   }
 }

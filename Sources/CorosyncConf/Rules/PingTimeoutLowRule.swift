@@ -2,8 +2,8 @@ enum PingTimeoutLowRule: Rule {
   static let ids: [RuleID] = ["ping-timeout-low"]
   static let explanation = RuleExplanation(
     finds: "A link whose ping timeout is below 200 ms; by default it is token / knet_pong_count.",
-    why: "libknet 1.27 and later refuse it: corosync 3.1.8 and later end right after the start, "
-      + "older ones only log it. With older libknet such links are unstable.",
+    why: "libknet 1.27 and later refuse it. corosync 3.1.8 and later then exit right after "
+      + "startup, while older versions only log it. With older libknet, such links are unstable.",
     example: ExampleBuilder.with {
       $0.interfaces = [["knet_ping_interval: 50", "knet_ping_timeout: 150"]]
     },
@@ -17,10 +17,10 @@ enum PingTimeoutLowRule: Rule {
       let interface = subject.interfaces[link]
       let place = interface?.pingTimeout?.range ?? interface?.pongCount?.range
       let token = place == nil ? subject.totem.token?.range : nil
-      let advice = token == nil ? "" : "; write a token of 1000 or more"
+      let advice = token == nil ? "" : "; set token to 1000 or more"
       return finding(
         at: place ?? token ?? subject.place(ofSection: "totem"),
-        "the ping timeout of link \(link) is \(ping.timeout), and libknet 1.27 refuses less than "
+        "the ping timeout of link \(link) is \(ping.timeout), but libknet 1.27 refuses less than "
           + "200 ms" + advice)
     }
   }

@@ -2,13 +2,13 @@ enum PingTimersRule: Rule {
   static let ids: [RuleID] = ["ping-timers"]
   static let explanation = RuleExplanation(
     finds: "A link whose ping timeout is not longer than its interval, or for which only one of "
-      + "the two is written.",
-    why: "A link whose pings time out before the next one is sent never comes up, or goes up and "
-      + "down. A value that is not written is derived from token, and changes with token.",
+      + "the two is set.",
+    why: "If pings time out before the next one is sent, the link never comes up, or flaps. A "
+      + "value that is not set is derived from token, and changes with it.",
     example: ExampleBuilder.with {
       $0.interfaces = [["knet_ping_interval: 1000", "knet_ping_timeout: 1000"]]
     },
-    fix: "Write neither, or write both with a timeout of at least twice the interval.",
+    fix: "Set neither, or set both with a timeout of at least twice the interval.",
     source: "corosync.conf(5); totemconfig.c calc_knet_ping_timers")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -27,7 +27,7 @@ enum PingTimersRule: Rule {
       }
       guard interval == nil || timeout == nil else { return nil }
       let other = interval == nil ? "knet_ping_interval" : "knet_ping_timeout"
-      return finding(at: place.range, "\(other) is not written and made of token; write both")
+      return finding(at: place.range, "\(other) is not set, so it is derived from token; set both")
     }
   }
 }

@@ -2,15 +2,15 @@ enum PongCountRefusedRule: Rule {
   static let ids: [RuleID] = ["pong-count-refused"]
   static let stage = RuleStage.start
   static let explanation = RuleExplanation(
-    finds: "From 3.1.8 on, a knet_pong_count that is a multiple of 256.",
-    why: "libknet keeps eight bits of the number and refuses 0. corosync -t passes, and the "
-      + "daemon ends right after its start. Before 3.1.8 only the log shows it.",
+    finds: "Since 3.1.8, a knet_pong_count that is a multiple of 256.",
+    why: "libknet truncates the value to 8 bits and refuses 0. corosync -t passes, but corosync "
+      + "exits right after startup. Before 3.1.8 the error is only logged.",
     example: ExampleBuilder.with { file in
       file.interfaces = [
         ["knet_pong_count: 256", "knet_ping_interval: 500", "knet_ping_timeout: 1500"]
       ]
     },
-    fix: "Write a number from 1 to 255, or remove the key.",
+    fix: "Use a number from 1 to 255, or remove the key.",
     source: "totemknet.c totemknet_member_add")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -20,7 +20,7 @@ enum PongCountRefusedRule: Rule {
         return nil
       }
       return finding(
-        at: count.range, "knet_pong_count \"\(count.value)\" is refused by libknet; write 1 to 255")
+        at: count.range, "knet_pong_count \"\(count.value)\" is refused by libknet; use 1 to 255")
     }
   }
 }

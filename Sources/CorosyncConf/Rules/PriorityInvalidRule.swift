@@ -2,10 +2,10 @@ enum PriorityInvalidRule: Rule {
   static let ids: [RuleID] = ["priority-invalid"]
   static let stage = RuleStage.start
   static let explanation = RuleExplanation(
-    finds: "A system.priority that is neither a whole number nor max or min.",
-    why: "corosync -t passes, and the daemon ends at its start with exit status 8.",
+    finds: "A system.priority that is not an integer, max or min.",
+    why: "corosync -t passes, but corosync exits at startup with status 8.",
     example: ExampleBuilder.tail("system {", "  priority: high", "}"),
-    fix: "Write max, min or a number from -20 to 19.",
+    fix: "Use max, min or a number from -20 to 19.",
     source: "main.c main")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -14,6 +14,6 @@ enum PriorityInvalidRule: Rule {
     else { return [] }
     return oneFinding(
       at: priority.range,
-      "priority \"\(redacted(priority.value))\" is neither a whole number nor \"max\" or \"min\"")
+      "priority \"\(redacted(priority.value))\" is not an integer, \"max\" or \"min\"")
   }
 }

@@ -2,7 +2,7 @@ enum PriorityWithoutPassiveRule: Rule {
   static let ids: [RuleID] = ["priority-without-passive"]
   static let explanation = RuleExplanation(
     finds: "A knet_link_priority with link_mode active or rr.",
-    why: "Only the mode passive chooses a link by its priority; the others use all links.",
+    why: "Only passive mode selects a link by priority. The other modes use all links.",
     example: ExampleBuilder.with { file in
       file.totem.append("link_mode: active")
       file.interfaces = [["knet_link_priority: 5"]]
@@ -17,7 +17,7 @@ enum PriorityWithoutPassiveRule: Rule {
     return subject.interfaces.values.compactMap(\.priority).filter { $0.value > 1 }.map {
       finding(
         at: $0.range, "a priority has no effect with link_mode \"\(redacted(mode.value))\"",
-        notes: [Diagnostic.Note(at: mode.range, "the mode is chosen here")])
+        notes: [Diagnostic.Note(at: mode.range, "the mode is set here")])
     }
   }
 }

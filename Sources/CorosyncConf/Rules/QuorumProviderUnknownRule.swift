@@ -3,11 +3,11 @@ enum QuorumProviderUnknownRule: Rule {
   static let stage = RuleStage.start
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A quorum.provider that corosync does not have.",
-    why: "corosync -t passes, and the daemon ends at its start with exit status 20. A running one "
+    finds: "An unknown quorum.provider.",
+    why: "corosync -t passes, but corosync exits at startup with status 20. A running daemon "
       + "ignores the change.",
     example: ExampleBuilder.with { $0.quorum = ["provider: votequorum"] },
-    fix: "Write corosync_votequorum.",
+    fix: "Use corosync_votequorum.",
     source: "vsf_quorum.c quorum_exec_init_fn")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -18,7 +18,7 @@ enum QuorumProviderUnknownRule: Rule {
       provider.range.isEmpty ? [] : subject.replacing(provider.range, with: "corosync_votequorum")
     return oneFinding(
       at: provider.range,
-      "quorum provider \"\(redacted(provider.value))\" is unknown; write \"corosync_votequorum\"",
+      "quorum provider \"\(redacted(provider.value))\" is unknown; use \"corosync_votequorum\"",
       fixIts: fixIts)
   }
 }

@@ -2,7 +2,7 @@ enum QuorumTooHighRule: Rule {
   static let ids: [RuleID] = ["quorum-too-high"]
   static let explanation = RuleExplanation(
     finds: "So many expected votes that more than 255 are needed for quorum.",
-    why: "The daemon keeps the number in eight bits: 256 becomes 0, so a few votes, or none, are "
+    why: "corosync stores the number in 8 bits. 256 wraps to 0, so a few votes, or none, are "
       + "enough for quorum.",
     example: ExampleBuilder.quorum("expected_votes: 512"),
     fix: "Remove expected_votes, and give the nodes fewer votes.",
@@ -23,7 +23,7 @@ enum QuorumTooHighRule: Rule {
     guard count.isCut else { return [] }
     return oneFinding(
       at: place,
-      "corosync can't count above 255 votes for quorum, and takes \(count.quorum) of "
-        + "\(count.expectedVotes) for enough; give the nodes fewer votes")
+      "quorum overflows above 255 votes, so corosync considers \(count.quorum) of "
+        + "\(count.expectedVotes) enough; give the nodes fewer votes")
   }
 }

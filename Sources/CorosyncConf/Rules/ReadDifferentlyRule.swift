@@ -2,14 +2,14 @@ enum ReadDifferentlyRule: Rule {
   static let ids: [RuleID] = ["read-differently"]
   static let severity = Diagnostic.Severity.error
   static let explanation = RuleExplanation(
-    finds: "With --for proxmox, pcs or crmsh, text that this tool reads differently than corosync, "
-      + "or can't read at all. Only text that Proxmox VE can't read is an error.",
-    why: "The tool writes the file anew from what it has read, so that a change made with it "
-      + "changes more than was asked for; or it refuses to work. If Proxmox VE can't read the "
-      + "file, pvecm fails and the firewall stops updating its rules.",
+    finds: "With --for proxmox, pcs or crmsh, text that this tool parses differently from "
+      + "corosync, or can't parse at all. Only text that Proxmox VE can't parse is an error.",
+    why: "The tool rewrites the file from what it has parsed, so an edit changes more than "
+      + "intended, or the tool refuses to work. If Proxmox VE can't parse the file, pvecm fails "
+      + "and the firewall stops updating its rules.",
     example: ExampleBuilder.totem("token:5000"),
-    fix: "Write the line as the message says: \"key: value\" with a blank, one word for the value "
-      + "(Proxmox VE), and each section once.",
+    fix: "Correct the line as the message says: \"key: value\" with a space, a single word as the "
+      + "value (Proxmox VE), and each section only once.",
     source: "PVE::Corosync; pcs lib/corosync/config_parser.py; crmsh corosync_config_format.py")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -29,7 +29,7 @@ enum ReadDifferentlyRule: Rule {
 
   private static func firstLineWithoutUTF8(in document: Document) -> Fault? {
     document.lines.first { String(validating: document[$0.content], as: UTF8.self) == nil }
-      .map { ($0.content, "refuses a file that is no UTF-8, comments included") }
+      .map { ($0.content, "refuses a file that is not valid UTF-8, including comments") }
   }
 
   private static func fault(of line: Line, in document: Document, _ profile: Profile) -> Fault? {
@@ -39,9 +39,9 @@ enum ReadDifferentlyRule: Rule {
     guard line.kind == .open else { return nil }
     let between = document[line.name.upperBound..<line.contentEnd].prefix { $0 != .openBrace }
     if between.contains(.colon), profile != .pcs {
-      return (line.name, "does not take a colon before \"{\"")
+      return (line.name, "does not accept a colon before \"{\"")
     }
     guard document[line.name].contains(UInt8(ascii: ".")) else { return nil }
-    return (line.name, "takes a section whose name has a dot for another one")
+    return (line.name, "misreads a section whose name contains a dot as a different section")
   }
 }

@@ -3,13 +3,12 @@ package enum RefusedValueRule: Rule {
   package static let stage = RuleStage.parse
   package static let explanation = RuleExplanation(
     finds:
-      "Values, keys and sections that the daemon's parser refuses though the line is well formed.",
-    why: "The daemon stops at the first such line: it does not start, and a reload is refused. "
-      + "Some values make the daemon abort instead (up to 3.1.9, a config_version that is not a "
-      + "number). A running daemon aborts too when it reloads, which takes down every node that "
-      + "has the file.",
+      "Values, keys and sections that corosync's parser refuses although the line is well-formed.",
+    why: "corosync stops at the first such line, so it does not start and refuses to reload. Some "
+      + "values make it abort instead (up to 3.1.9, a non-numeric config_version). A running "
+      + "daemon also aborts on reload, which takes down every node that has the file.",
     example: ExampleBuilder.totem("token: abc"),
-    fix: "Write a value that the key takes; \"explain KEY\" lists them.",
+    fix: "Use a valid value. \"explain KEY\" lists them.",
     source: "coroparse.c main_config_parser_cb, uidgid_config_parser_cb")
 
   package static let ids: [RuleID] = [
@@ -55,7 +54,7 @@ package enum RefusedValueRule: Rule {
   }
 
   private static func message(ofIntruder path: String, _ secrets: Secrets) -> String {
-    "the section \"\(secrets.redacted(path))\" makes this release of corosync crash; remove it"
+    "the section \"\(secrets.redacted(path))\" crashes this version of corosync; remove it"
   }
 
   /// Returns the finding for a refusal; its place is in the file that the refusal is about.
@@ -84,11 +83,11 @@ package enum RefusedValueRule: Rule {
     let value = "\"\(redacted(problem.value))\""
     return switch problem.kind {
     case .integerRange(let min, let max):
-      "value \(value) of \(key) is not a whole number from \(min) to \(max)"
-    case .unsignedInteger: "value \(value) of \(key) is not a whole number from 0 to \(UInt64.max)"
+      "value \(value) of \(key) is not an integer from \(min) to \(max)"
+    case .unsignedInteger: "value \(value) of \(key) is not an integer from 0 to \(UInt64.max)"
     case .unsignedAborts:
-      "value \(value) of \(key) is not a whole number, and makes every running daemon that reloads "
-        + "the file abort; write a number from 1 up"
+      "value \(value) of \(key) is not an integer, and makes corosync abort on every node that "
+        + "reloads the file; use a positive integer"
     case .dscp:
       "value \(value) of \(key) is neither a number from 0 to 63 nor a name such as \"ef\""
     case .unstorableName:
@@ -96,19 +95,19 @@ package enum RefusedValueRule: Rule {
     case .badWord(let allowed):
       "value \(value) of \(key) is not one of \(allowed.map { "\"\($0)\"" }.joined(separator: ", "))"
     case .unknownUser where problem.value.isEmpty:
-      "the name of the user is missing; write it, or remove the key"
+      "the user name is missing; add it, or remove the key"
     case .unknownGroup where problem.value.isEmpty:
-      "the name of the group is missing; write it, or remove the key"
+      "the group name is missing; add it, or remove the key"
     case .unknownUser: "user \(value) does not exist on this machine"
     case .unknownGroup: "group \(value) does not exist on this machine"
-    case .reservedUserID, .reservedGroupID: "the number \(value) is reserved; write another one"
-    case .longName: "the name is so long that corosync aborts; write a name that exists"
+    case .reservedUserID, .reservedGroupID: "the ID \(value) is reserved; use a different one"
+    case .longName: "the name is so long that corosync aborts; use a name that exists"
     case .uidgidItem: "key \(key) is not allowed here; only \"uid\" and \"gid\" are"
     case .memberItem: "key \(key) is not allowed here; only \"memberaddr\" is"
     case .uidgidSubsection, .memberSubsection:
       // The section's path ends with its own name.
       "a section is not allowed in \"\(secrets.redacted(problem.key.dropLast(problem.range.count + 1)))\""
-    case .uidgidForeignSection: "only sections \"uidgid\" are allowed in this folder, not \(key)"
+    case .uidgidForeignSection: "only \"uidgid\" sections are allowed in this directory, not \(key)"
     case .loggerWithoutSubsystem: "\"subsys\" is missing; add it with the subsystem's name"
     case .daemonWithoutName: "\"name\" is missing; add it with the daemon's name"
     case .nestedLogger, .nestedInterface, .memberOutsideInterface:
@@ -124,45 +123,45 @@ extension RefusedValueRule {
 
   private static let explanations: [RuleID: RuleExplanation] = [
     "value-out-of-range": explanation.about(
-      "A value that is not a number of the key's range, for keys that the parser checks.",
-      fix: "Write a number that the key takes; \"explain KEY\" has the range.",
+      "A value that is not a number in the key's range, for keys that the parser validates.",
+      fix: "Use a number in the valid range. \"explain KEY\" shows it.",
       example: ExampleBuilder.totem("token: abc")),
     "value-aborts-daemon": explanation.about(
       "A config_version, or a poll_period within resources, that is not a number, up to 3.1.9.",
-      fix: "Write a number from 1 up.",
+      fix: "Use a positive integer.",
       example: ExampleBuilder.with { $0.setTotem("config_version", "one") }),
     "unknown-word": explanation.about(
       "A value that the key does not accept, for keys that the parser checks.",
-      fix: "Write one of the words that the message lists.",
+      fix: "Use one of the values that the message lists.",
       example: ExampleBuilder.totem("ip_version: ipv5")),
     "unknown-user": explanation.about(
       "A uid that is empty, longer than 440 bytes, the number 4294967295 or, if users are looked "
         + "up, not a user of the machine.",
-      fix: "Write the name of a user that every node has, or a number.",
+      fix: "Use the name of a user that exists on every node, or a numeric UID.",
       example: ExampleBuilder.tail("uidgid {", "  uid:", "}")),
     "unknown-group": explanation.about(
       "A gid that is empty, the number 4294967295 or, if groups are looked up, not a group of the "
         + "machine.",
-      fix: "Write the name of a group that every node has, or a number.",
+      fix: "Use the name of a group that exists on every node, or a numeric GID.",
       example: ExampleBuilder.tail("uidgid {", "  gid:", "}")),
     "unstorable-name": explanation.about(
-      "A name of a key that the daemon can't store: together with the names of the sections around "
-        + "it, a name must have 3 to 255 bytes of letters, digits, and \"._-/:\".",
-      fix: "Write another name.",
+      "A key name that corosync can't store in cmap. Including the names of the enclosing "
+        + "sections, it must have 3 to 255 bytes of letters, digits, and \"._-/:\".",
+      fix: "Use a different name.",
       example: ExampleBuilder.with { $0.nodes[2].append("b\u{FC}ro: 2") }),
     "key-not-allowed": explanation.about(
       "A key other than uid and gid in uidgid, or other than memberaddr in member.",
       fix: "Remove the key.", example: ExampleBuilder.tail("uidgid {", "  user: 0", "}")),
     "section-not-allowed": explanation.about(
-      "A section within uidgid or member, from 3.1.10 on.", fix: "Remove the section.",
+      "A section within uidgid or member, since 3.1.10.", fix: "Remove the section.",
       example: ExampleBuilder.tail("uidgid {", "  more {", "  }", "}")),
     "identifying-key-missing": explanation.about(
-      "A section logger_subsys without subsys, or logging_daemon without name.",
+      "A logger_subsys section without subsys, or logging_daemon without name.",
       fix: "Add the key.",
       example: ExampleBuilder.tail("logging {", "  logger_subsys {", "    debug: on", "  }", "}")),
     "section-crashes-daemon": explanation.about(
-      "A section within interface, logger_subsys or logging_daemon, or a member outside of "
-        + "interface. Up to 3.1.9 the daemon then uses memory that it has freed.",
+      "A section within interface, logger_subsys or logging_daemon, or a member outside interface. "
+        + "Up to 3.1.9 this causes a use-after-free in corosync.",
       fix: "Remove the section.",
       example: ExampleBuilder.tail(
         "logging {", "  logger_subsys {", "    subsys: QB", "    more {", "    }", "  }", "}")),

@@ -2,9 +2,9 @@ enum ReservedKeyRule: Rule {
   static let ids: [RuleID] = ["reserved-key"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A key that the daemon writes itself, or that only clients of its map can set.",
-    why: "The daemon overwrites the value, or does not read it because a value from the file has "
-      + "the wrong type.",
+    finds: "A key that corosync sets itself, or that only cmap clients can set.",
+    why: "corosync overwrites the value, or does not read it because a value from the file has the "
+      + "wrong type.",
     example: ExampleBuilder.tail("cfg {", "  shutdown_timeout: 5000", "}"),
     fix: "Remove the key; set it with corosync-cmapctl if you need it.",
     source: "cmap_keys(7)")
@@ -16,8 +16,8 @@ enum ReservedKeyRule: Rule {
       guard key.isReserved || isForOthers else { return nil }
       return finding(
         at: key.nameRange,
-        "\"\(subject.secrets.redacted(key.fullPath))\" is not for the file: corosync does not read it here; "
-          + "remove it",
+        "\"\(subject.secrets.redacted(key.fullPath))\" is a runtime key that corosync does not "
+          + "read from the file; remove it",
         fixIts: subject.removingLines([key.line]))
     }
   }

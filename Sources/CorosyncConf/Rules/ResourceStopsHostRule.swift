@@ -1,12 +1,12 @@
 enum ResourceStopsHostRule: Rule {
   static let ids: [RuleID] = ["resource-stops-host"]
   static let explanation = RuleExplanation(
-    finds: "A resource of section resources with recovery reboot or shutdown.",
-    why: "The daemon restarts or stops the host at once, without asking anybody.",
+    finds: "A resource in the resources section with recovery reboot or shutdown.",
+    why: "corosync reboots or shuts down the host immediately, without confirmation.",
     example: ExampleBuilder.tail(
       "resources {", "  system {", "    memory_used {", "      max: 90", "      recovery: reboot",
       "    }", "  }", "}"),
-    fix: "Use recovery: watchdog or none if you don't want the host to restart or stop.",
+    fix: "Use recovery: watchdog or none if you don't want the host to reboot or shut down.",
     source: "wd.c wd_resource_failed")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -15,7 +15,7 @@ enum ResourceStopsHostRule: Rule {
     ]
     let recoveries = keys.compactMap(subject.text)
     return recoveries.filter { $0.value == "reboot" || $0.value == "shutdown" }.map {
-      finding(at: $0.range, "recovery \"\($0.value)\" acts on the host at once")
+      finding(at: $0.range, "recovery \"\($0.value)\" acts on the host immediately")
     }
   }
 }

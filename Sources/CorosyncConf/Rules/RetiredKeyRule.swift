@@ -2,8 +2,8 @@ enum RetiredKeyRule: Rule {
   static let ids: [RuleID] = ["retired-key"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A key that the release has dropped, that has a better successor, or that never worked: "
-      + "leftovers of corosync 1.x and 2.x.",
+    finds: "A key from corosync 1.x or 2.x that has been removed, has been superseded, or never "
+      + "worked.",
     why: "Most of these keys have no effect any more, or never had one. Some still work, with a "
       + "warning in the log.",
     example: ExampleBuilder.totem("rrp_mode: passive"),
@@ -21,8 +21,8 @@ enum RetiredKeyRule: Rule {
       let what =
         switch retirement.kind {
         case .deprecated: "deprecated"
-        case .removed: "a leftover of an old release"
-        case .defective: "without effect"
+        case .removed: "obsolete"
+        case .defective: "ineffective"
         }
       let use = retirement.replacement.map { "; use \"\($0)\"" } ?? "; remove it"
       let warning = known.name == "rrp_mode" ? "; \(DLMState.rrpModeWarning)" : ""

@@ -3,8 +3,8 @@ enum RetiredSectionRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "A section that only openais or corosync 1.x and 2.x read, such as service and aisexec.",
-    why: "The daemon stores its keys as text and never looks at them. Pacemaker is not started by "
-      + "corosync any more.",
+    why: "corosync stores its keys as strings and never reads them. corosync no longer starts "
+      + "Pacemaker.",
     example: ExampleBuilder.tail("service {", "  name: pacemaker", "  ver: 1", "}"),
     fix: "Remove the section.",
     source: "corosync.conf(5) of 1.4")
@@ -13,7 +13,7 @@ enum RetiredSectionRule: Rule {
     zip(subject.document.sections, subject.sections).dropFirst().compactMap { section, home in
       guard let known = home.known, known.isLegacy else { return nil }
       return finding(
-        at: section.name, "section \"\(known.name)\" is a leftover of an old release; remove it",
+        at: section.name, "section \"\(known.name)\" is obsolete; remove it",
         fixIts: subject.removingSection(section))
     }
   }

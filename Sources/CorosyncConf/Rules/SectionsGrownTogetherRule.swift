@@ -2,13 +2,14 @@ enum SectionsGrownTogetherRule: Rule {
   static let ids: [RuleID] = ["sections-grown-together"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "Two nodes in one section node, two links in one section interface or two subsystems in "
-      + "one section logger_subsys: the lines between them got lost.",
-    why: "Only one value of each key counts, so corosync sees a single node with values from both.",
+    finds: "Two nodes in one node section, two links in one interface section, or two subsystems "
+      + "in one logger_subsys section, because the lines between them were lost.",
+    why: "Only one value of each key takes effect, so corosync sees a single node with values from "
+      + "both.",
     example: ExampleBuilder.with {
       $0.nodes = [ExampleBuilder.node(1), ExampleBuilder.node(2) + ExampleBuilder.node(3)]
     },
-    fix: "Write \"}\" and the line that opens a section between them.",
+    fix: "Insert \"}\" and the opening line of a new section between them.",
     source: "coroparse.c main_config_parser_cb")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -18,7 +19,7 @@ enum SectionsGrownTogetherRule: Rule {
       let second = found.parts[1][0]
       return finding(
         at: second.nameRange.lowerBound..<second.valueRange.upperBound,
-        "\(count) \(found.noun)s in one section; write \"}\" and "
+        "\(count) \(found.noun)s in one section; insert \"}\" and "
           + "\"\(redacted(document[document.sections[found.section].name])) {\" between them",
         notes: [Diagnostic.Note(at: found.parts[0][0].nameRange, "the first one begins here")],
         fixIts: fixIts(found, subject.index))
@@ -34,7 +35,7 @@ enum SectionsGrownTogetherRule: Rule {
     let places = found.parts.dropFirst().map { $0[0].line }
     return [
       Diagnostic.FixIt(
-        "divide the section", isSafe: found.isCertain, changesMap: true,
+        "split the section", isSafe: found.isCertain, changesMap: true,
         edits: index.dividing(found.section, before: places))
     ]
   }

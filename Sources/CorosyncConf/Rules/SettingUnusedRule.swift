@@ -5,10 +5,10 @@ enum SettingUnusedRule: Rule {
       + "knet_compression_level and knet_compression_threshold without knet_compression_model, and "
       + "max_network_delay without heartbeat_failures_allowed; with transport udp, also mcastaddr "
       + "and ttl together with broadcast: yes.",
-    why: "The daemon takes the setting and does nothing with it: no log file is written, nothing "
-      + "is compressed.",
+    why: "corosync accepts the setting but does not use it: no log file is written, or nothing is "
+      + "compressed.",
     example: ExampleBuilder.quorum("last_man_standing_window: 20000"),
-    fix: "Write the key that the message names, or remove the setting.",
+    fix: "Add the key that the message names, or remove the setting.",
     source: "corosync.conf(5); votequorum(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -20,7 +20,7 @@ enum SettingUnusedRule: Rule {
     return subject.interfaces.values.flatMap { interface in
       [("mcastaddr", interface.multicastAddress?.range), ("ttl", interface.timeToLive?.range)]
     }.compactMap { name, range in
-      range.map { finding(at: $0, "\(name) means nothing with \"broadcast: yes\"") }
+      range.map { finding(at: $0, "\(name) has no effect with \"broadcast: yes\"") }
     }
   }
 
@@ -29,7 +29,7 @@ enum SettingUnusedRule: Rule {
       subject.text("logging.logfile") == nil,
       subject.configuration.logging.subsystems.allSatisfy({ $0.settings.logFile == nil })
     else { return [] }
-    return oneFinding(at: written.range, "no file is written: there is no logfile that names it")
+    return oneFinding(at: written.range, "no log file is written, because logfile is not set")
   }
 
   private static func window(_ subject: RuleSubject) -> [Diagnostic] {
@@ -37,7 +37,7 @@ enum SettingUnusedRule: Rule {
       let window = subject.quorum.lastManStandingWindow
     else { return [] }
     return oneFinding(
-      at: window.range, "last_man_standing_window means nothing without \"last_man_standing: 1\"")
+      at: window.range, "last_man_standing_window has no effect without \"last_man_standing: 1\"")
   }
 
   private static func compression(_ subject: RuleSubject) -> [Diagnostic] {
@@ -47,7 +47,7 @@ enum SettingUnusedRule: Rule {
     else { return [] }
     let keys: [CmapKey] = ["totem.knet_compression_level", "totem.knet_compression_threshold"]
     return keys.compactMap { subject.projection[$0] }.map { entry in
-      finding(at: entry.origin.range, "\(entry.key) means nothing without a knet_compression_model")
+      finding(at: entry.origin.range, "\(entry.key) has no effect without a knet_compression_model")
     }
   }
 
@@ -56,6 +56,6 @@ enum SettingUnusedRule: Rule {
       let delay = subject.number("totem.max_network_delay")
     else { return [] }
     return oneFinding(
-      at: delay.range, "max_network_delay means nothing without heartbeat_failures_allowed above 0")
+      at: delay.range, "max_network_delay has no effect without heartbeat_failures_allowed above 0")
   }
 }

@@ -3,10 +3,10 @@ enum StateDirRelativeRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "A system.state_dir that does not begin with a slash.",
-    why: "The daemon changes to that directory, and then looks for the same relative path from "
+    why: "corosync changes to that directory, and then looks for the same relative path from "
       + "there. This fails, so it does not start.",
     example: ExampleBuilder.tail("system {", "  state_dir: state", "}"),
-    fix: "Write the absolute path of a directory that exists on every node.",
+    fix: "Use the absolute path of a directory that exists on every node.",
     source: "main.c main; util.c get_state_dir")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -15,6 +15,7 @@ enum StateDirRelativeRule: Rule {
     else { return [] }
     return oneFinding(
       at: directory.range,
-      "the state directory \"\(redacted(directory.value))\" is no whole path; begin it with \"/\"")
+      "the state directory \"\(redacted(directory.value))\" is not an absolute path; start it with "
+        + "\"/\"")
   }
 }

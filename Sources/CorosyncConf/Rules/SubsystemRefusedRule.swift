@@ -3,11 +3,11 @@ enum SubsystemRefusedRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "A subsys of 64 bytes or more, and more subsystems than the daemon has room for.",
-    why: "The daemon does not start. It has room for 32 names, 15 of which it takes itself.",
+    why: "corosync does not start. It has room for 32 subsystems, 15 of which are built in.",
     example: ExampleBuilder.tail(
       "logging {", "  logger_subsys {", "    subsys: \(String(repeating: "LONG", count: 16))",
       "  }", "}"),
-    fix: "Write a shorter name, or fewer sections.",
+    fix: "Use a shorter name, or fewer sections.",
     source: "logconfig.c corosync_main_config_set; logsys.c _logsys_subsys_create")
 
   /// The names that the daemon already uses when it reads the file.
@@ -23,12 +23,12 @@ enum SubsystemRefusedRule: Rule {
     let long = names.filter { $0.name.utf8.count >= 64 }.map {
       finding(
         at: $0.range,
-        "the name of the subsystem has \(counted($0.name.utf8.count, "byte")), 63 is the most")
+        "the subsystem name has \(counted($0.name.utf8.count, "byte")), but the maximum is 63")
     }
     let extra = new.dropFirst(room - ownNames.count).prefix(1).map {
       finding(
         at: $0.range,
-        "there are \(new.count) new subsystems, and corosync has room for \(room - ownNames.count)")
+        "there are \(new.count) new subsystems, but corosync has room for \(room - ownNames.count)")
     }
     return long + extra
   }

@@ -2,11 +2,11 @@ enum SubsystemUnreachableRule: Rule {
   static let ids: [RuleID] = ["subsystem-unreachable"]
   static let explanation = RuleExplanation(
     finds: "A subsys that is empty or has a dot.",
-    why: "The daemon does not find the settings in its map: they have no effect, and wrong values "
-      + "among them are not noticed.",
+    why: "corosync does not find the settings in cmap, so they have no effect and invalid values "
+      + "go undetected.",
     example: ExampleBuilder.tail(
       "logging {", "  logger_subsys {", "    subsys: a.b", "    debug: on", "  }", "}"),
-    fix: "Write the name of a subsystem, such as TOTEM or QUORUM.",
+    fix: "Use the name of a subsystem, such as TOTEM or QUORUM.",
     source: "logconfig.c corosync_main_config_read_logging")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -4,11 +4,11 @@ package enum SyntaxRule: Rule {
     SyntaxProblem.Kind.allCases.map { id(of: $0) } + TemplateOrMergeMarker.Kind.allCases.map(\.id)
   package static let stage = RuleStage.parse
   package static let explanation = RuleExplanation(
-    finds: "Lines that the daemon's reader refuses.",
-    why: "The daemon stops at the first such line: it does not start, and a reload is refused and "
-      + "leaves the flag config.totemconfig_reload_in_progress set until a reload succeeds.",
+    finds: "Lines that corosync's parser refuses.",
+    why: "corosync stops at the first such line and does not start. A reload is refused, and "
+      + "leaves config.totemconfig_reload_in_progress set until a reload succeeds.",
     example: ExampleBuilder.tail("to be done"),
-    fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" a line.",
+    fix: "Write one \"key: value\", one \"section {\", one \"}\" or one \"# comment\" per line.",
     source: "coroparse.c parse_section")
 
   package static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -103,9 +103,9 @@ package enum SyntaxRule: Rule {
   private static func finding(_ draft: TemplateOrMergeMarker) -> Diagnostic {
     let message =
       switch draft.kind {
-      case .template: "this is a template; lint what it makes"
+      case .template: "this is a template; lint the rendered file"
       case .merge:
-        "an unfinished merge; keep one of the two versions, and remove the lines around them"
+        "unresolved merge conflict; keep one of the two versions, and remove the conflict markers"
       }
     return Diagnostic(draft.kind.id, .error, at: draft.range, message)
   }
@@ -132,20 +132,19 @@ package enum SyntaxRule: Rule {
     let found = excerpt(of: problem, in: document, secrets)
     return switch problem.kind {
     case .lineTooLong: lineTooLong(problem, in: document)
-    case .sectionNameMissing: "a section has no name; write one before \"{\""
+    case .sectionNameMissing: "a section has no name; add one before \"{\""
     case .extraAfterOpen:
-      "\(found) stands behind \"{\"; \"{\" must be the last thing on its line, "
-        + "also where a value or comment contains it"
+      "\(found) follows \"{\", which must be last on its line, even in a value or comment"
     case .sectionPathTooLong:
-      "the names of section \(found) and those around it come to more than 254 bytes"
-    case .keyEmpty: "a key has no name; write one before \":\""
+      "the full path of section \(found) is longer than 254 bytes"
+    case .keyEmpty: "a key has no name; add one before \":\""
     case .keyPathTooLong:
-      "the names of key \(found) and the sections around it come to more than 254 bytes"
-    case .extraAroundClose: "\"}\" must stand alone on its line, not in \(found)"
-    case .unexpectedClose: "\"}\" closes nothing; remove it, or open its section above"
+      "the full path of key \(found) is longer than 254 bytes"
+    case .extraAroundClose: "\"}\" must be alone on its line, not in \(found)"
+    case .unexpectedClose: "unmatched \"}\"; remove it, or open its section above"
     case .notAStatement:
-      "\(found) is no \"key: value\", no \"section {\" and no \"}\"; "
-        + "complete it, or make it a comment with \"#\""
+      "\(found) is not \"key: value\", \"section {\" or \"}\"; complete it, or comment it out with "
+        + "\"#\""
     case .missingClose: "section \(found) is never closed; add \"}\" where it ends"
     }
   }
@@ -158,8 +157,8 @@ package enum SyntaxRule: Rule {
     // The daemon counts the CR of a line end.
     let range = document.lines[problem.line].range
     let count = range.count - (document[range].last == UInt8(ascii: "\n") ? 1 : 0)
-    return "the line has \(counted(count, "byte")), and corosync reads 510 (comments count too); "
-      + "make it shorter"
+    return "the line has \(counted(count, "byte")), but corosync reads at most 510, even in "
+      + "comments; shorten it"
   }
 
   private static func excerpt(
@@ -189,43 +188,43 @@ extension SyntaxRule {
 
   private static let explanations: [RuleID: RuleExplanation] = [
     "template": explanation.about(
-      "A template in place of a cluster's file, a placeholder that was not replaced, or a template "
-        + "that lint can't check: a tag or block is not closed, or it has too many branches.",
-      fix: "Write the value, correct the tag, or lint the file that the template makes.",
+      "A template instead of a rendered file, an unreplaced placeholder, or a template that lint "
+        + "can't check because a tag or block is not closed or it has too many branches.",
+      fix: "Fill in the value, correct the tag, or lint the rendered file.",
       example: ExampleBuilder.totem("token: <milliseconds>")),
     "unfinished-merge": explanation.about(
-      "Lines that git and others leave where two versions of a file were not brought together.",
-      fix: "Keep one of the two versions, and remove the lines between them.",
+      "Merge conflict markers, as left by git and other tools.",
+      fix: "Keep one of the two versions, and remove the conflict markers.",
       example: ExampleBuilder.totem(
         "<<<<<<< HEAD", "token: 5000", "=======", "token: 10000", ">>>>>>> slow-network")),
     "line-too-long": explanation.about(
       "A line of more than 510 bytes, comments included, or one with a NUL byte.",
-      fix: "Make the line shorter, or remove the byte.",
+      fix: "Shorten the line, or remove the byte.",
       example: ExampleBuilder.tail("# " + String(repeating: "-", count: 509))),
     "section-name-missing": explanation.about(
-      "An opening brace without a name before it.", fix: "Write the section's name before it.",
+      "An opening brace without a name before it.", fix: "Add the section name before it.",
       example: ExampleBuilder.tail("{", "}")),
     "text-after-opening-brace": explanation.about(
       "Text after an opening brace, also after one in a value.",
-      fix: "End the line with the brace, and write no brace in values.",
+      fix: "End the line with the brace, and don't use braces in values.",
       example: ExampleBuilder.tail("logging { to the journal", "  to_syslog: yes", "}")),
     "section-path-too-long": explanation.about(
       "A section whose path, with the names of the sections around it, is longer than 254 bytes.",
-      fix: "Write a shorter name.",
+      fix: "Use a shorter name.",
       example: ExampleBuilder.tail(String(repeating: "x", count: 255) + " {", "}")),
     "key-name-missing": explanation.about(
-      "A line that starts with a colon and has no blank after it, from 3.1.10 on.",
-      fix: "Write the key before the colon.",
+      "A line that starts with a colon and has no space after it, since 3.1.10.",
+      fix: "Add the key before the colon.",
       example: ExampleBuilder.tail("logging {", "  :yes", "}")),
     "key-path-too-long": explanation.about(
       "A key whose path, with the names of the sections around it, is longer than 254 bytes.",
-      fix: "Write a shorter name.",
+      fix: "Use a shorter name.",
       example: ExampleBuilder.totem(String(repeating: "x", count: 255) + ": 1")),
     "text-around-closing-brace": explanation.about(
       "Text beside a closing brace.", fix: "Put the brace alone on its line.",
       example: ExampleBuilder.tail("logging {", "  to_syslog: yes", "} of logging")),
     "unexpected-closing-brace": explanation.about(
-      "A closing brace that closes nothing.", fix: "Remove it, or open its section above.",
+      "An unmatched closing brace.", fix: "Remove it, or open its section above.",
       example: ExampleBuilder.tail("}")),
     "section-not-closed": explanation.about(
       "A section that is never closed.", fix: "Add a closing brace where the section ends.",

@@ -4,7 +4,7 @@ enum TTLWithoutMulticastRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "A ttl other than 1 with knet or udpu.",
-    why: "The daemon does not start: only multicast packets have a time to live.",
+    why: "corosync does not start: only multicast packets have a time to live.",
     example: ExampleBuilder.with { $0.interfaces = [["ttl: 2"]] },
     fix: "Remove the key.",
     source: "totemconfig.c totem_config_validate")

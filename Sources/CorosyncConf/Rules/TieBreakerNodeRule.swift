@@ -2,18 +2,17 @@ enum TieBreakerNodeRule: Rule {
   static let ids: [RuleID] = ["tie-breaker-node"]
   static let explanation = RuleExplanation(
     finds:
-      "An auto_tie_breaker_node that is neither lowest, highest nor a list of numbers of nodes "
-      + "with blanks between them, that names a node which is not there, or that is set without "
-      + "auto_tie_breaker; and a tie_breaker of the quorum device that is not the nodeid of any "
-      + "node.",
-    why: "The daemon switches the tie breaker off, or reads the numbers up to the first comma "
-      + "only; if no node has the number, no half ever wins a tie, and corosync-qnetd gives its "
-      + "vote to an arbitrary half.",
+      "An auto_tie_breaker_node that is not lowest, highest or a space-separated list of node IDs, "
+      + "that names an unknown node, or that is set without auto_tie_breaker. Also a quorum device "
+      + "tie_breaker that is not the nodeid of any node.",
+    why: "corosync disables the tie breaker, or reads the list only up to the first comma. If no "
+      + "node has the ID, neither partition ever wins a tie, and corosync-qnetd gives its vote to "
+      + "an arbitrary partition.",
     example: ExampleBuilder.with { file in
       file.nodes.append(ExampleBuilder.node(4))
       file.quorum += ["auto_tie_breaker: 1", "auto_tie_breaker_node: 1,2"]
     },
-    fix: "Write lowest, highest, or numbers of nodes with blanks between them.",
+    fix: "Use lowest, highest, or a space-separated list of node IDs.",
     source: "votequorum.c parse_atb_string; qnetd-algo-ffsplit.c "
       + "qnetd_algo_ffsplit_is_preferred_partition")
 
@@ -35,18 +34,18 @@ enum TieBreakerNodeRule: Rule {
 
   private static func message(_ text: String, _ subject: RuleSubject) -> String? {
     guard subject.quorum.autoTieBreaker?.value == true else {
-      return "auto_tie_breaker_node means nothing without \"auto_tie_breaker: 1\""
+      return "auto_tie_breaker_node has no effect without \"auto_tie_breaker: 1\""
     }
     let tieBreaker = subject.votequorum.tieBreaker
     if tieBreaker == .off {
       return
-        "\"\(redacted(text))\" is neither \"lowest\", \"highest\" nor a list of node ids, which "
-        + "switches the tie breaker off"
+        "\"\(redacted(text))\" is not \"lowest\", \"highest\" or a list of node IDs, so the tie "
+        + "breaker is disabled"
     }
     guard case .nodes(let ids) = tieBreaker else { return nil }
     if text.split(separator: " ").count > ids.count || text.contains(",") {
-      return "only \(quoted(ids.map(\.description))) of \"\(redacted(text))\" is read; "
-        + "write blanks between the ids"
+      return "only \(quoted(ids.map(\.description))) of \"\(redacted(text))\" is read; separate "
+        + "the IDs with spaces"
     }
     return unknown(ids, subject)
   }
@@ -58,6 +57,6 @@ enum TieBreakerNodeRule: Rule {
     let known = Set(subject.nodes.compactMap(\.id?.value))
     let unknown = ids.filter { !known.contains($0) }
     guard known.count == subject.nodes.count, !unknown.isEmpty else { return nil }
-    return "no node has the id \(quoted(unknown.map(\.description)))"
+    return "no node has nodeid \(quoted(unknown.map(\.description)))"
   }
 }

@@ -6,10 +6,10 @@ enum TimerTooHighRule: Rule {
     finds: "A token_retransmit and a hold that are both not below the token timeout (an error). "
       + "Also a send_join that is not below the token timeout, and a merge or join of a minute or "
       + "more (warnings).",
-    why: "On an idle ring nothing renews the token in time, so that the cluster forms anew again "
-      + "and again. Before each join message a node waits for up to send_join and does nothing "
-      + "else, not even answer programs: nodes form a cluster after minutes or never. Nodes that "
-      + "start or return find each other after merge, or after join if a message was lost.",
+    why: "On an idle ring the token is not renewed in time, so the membership re-forms constantly. "
+      + "Before each join message a node blocks for up to send_join, and does not even respond to "
+      + "clients, so a membership forms only after minutes, or never. Nodes that start or rejoin "
+      + "find each other after merge, or after join if a message was lost.",
     example: ExampleBuilder.totem("token_retransmit: 5000"),
     fix: "Remove the key.",
     source: "totemsrp.c memb_join_message_send, start_merge_detect_timeout, "
@@ -31,8 +31,8 @@ enum TimerTooHighRule: Rule {
     else { return nil }
     return finding(
       at: written.range,
-      "token_retransmit (\(timers.tokenRetransmit)) and hold (\(timers.hold)) are not below the token "
-        + "timeout (\(timers.token)), so the cluster forms anew again and again; remove the key",
+      "token_retransmit (\(timers.tokenRetransmit)) and hold (\(timers.hold)) are not below the "
+        + "token timeout (\(timers.token)), so the membership re-forms constantly; remove the key",
       fixIts: subject.unsetting("totem.token_retransmit"))
   }
 
@@ -49,8 +49,8 @@ enum TimerTooHighRule: Rule {
     guard let written = subject.number("totem.send_join"), delay >= timers.token else { return nil }
     return finding(
       .warning, at: written.range,
-      "send_join lets a node wait for up to \(delay), longer than the token timeout "
-        + "(\(timers.token)), so nodes hardly come together; remove the key",
+      "send_join makes a node wait for up to \(delay), longer than the token timeout "
+        + "(\(timers.token)), so nodes rarely form a membership; remove the key",
       fixIts: subject.unsetting("totem.send_join"))
   }
 

@@ -2,11 +2,11 @@ enum TimerTooLowRule: Rule {
   static let ids: [RuleID] = ["timer-too-low"]
   static let stage = RuleStage.reload
   static let explanation = RuleExplanation(
-    finds: "A timer below the limit of the daemon: 30 ms, for hold 14 ms. Timers that are not in "
-      + "the file are derived from token, so a low token or many retransmits can be the cause.",
-    why: "The daemon refuses the file, at start and at a reload.",
+    finds: "A timer below corosync's minimum: 30 ms, for hold 14 ms. Timers that are not in the "
+      + "file are derived from token, so a low token or many retransmits can be the cause.",
+    why: "corosync refuses the file, at startup and on reload.",
     example: ExampleBuilder.totem("join: 20"),
-    fix: "Write a higher number, or remove the key.",
+    fix: "Increase the value, or remove the key.",
     source: "totemconfig.c totem_volatile_config_validate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -27,10 +27,10 @@ enum TimerTooLowRule: Rule {
       let place = isOwn ? own?.origin.range : causeOfDefaults
       let message =
         if isOwn {
-          "\(name) is \(value), and corosync takes \(limit) ms or more"
+          "\(name) is \(value), but corosync requires at least \(limit) ms"
         } else {
-          "\(name), which corosync makes of \"token\", is \(value), and must be \(limit) ms or "
-            + "more; write a higher \"token\""
+          "\(name), which is derived from \"token\", is \(value), but must be at least \(limit) "
+            + "ms; increase \"token\""
         }
       return finding(at: place ?? subject.place(ofSection: "totem"), message)
     }

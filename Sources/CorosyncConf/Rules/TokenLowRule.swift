@@ -2,9 +2,9 @@ enum TokenLowRule: Rule {
   static let ids: [RuleID] = ["token-low"]
   static let explanation = RuleExplanation(
     finds: "A token timeout below 1000 ms, the default before 3.1.0.",
-    why: "Busy and virtual hosts pause for longer, and then count as lost.",
+    why: "Busy hosts and VMs can pause for longer than that, and are then declared failed.",
     example: ExampleBuilder.totem("token: 600", "token_coefficient: 0"),
-    fix: "Write 1000 or more; the default is 3000.",
+    fix: "Set it to 1000 or more. The default is 3000.",
     source: "corosync.conf(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -16,7 +16,7 @@ enum TokenLowRule: Rule {
     else { return [] }
     return oneFinding(
       at: token.range,
-      "a token timeout of \(timers.token) makes busy or virtual hosts count as lost; "
-        + "write 1000 or more")
+      "with a token timeout of \(timers.token), busy hosts and VMs are declared failed; use 1000 "
+        + "or more")
   }
 }

@@ -4,11 +4,11 @@ enum TokenTooHighRule: Rule {
     finds: "A token timeout above 1789569600 ms (20 days), or one whose warning time, "
       + "token_warning percent of it, is above 42949672 ms. With the default token_warning that is "
       + "a token above 57266230 ms (15 hours).",
-    why: "The default of consensus, 1.2 times the token, leaves the range of the daemon's numbers "
-      + "and becomes 2147483648 for every larger token. The warning time overflows too: the "
-      + "warning then comes at an arbitrary time, and without a pause if the result is 0.",
+    why: "The default consensus, 1.2 times the token timeout, overflows and becomes 2147483648 for "
+      + "any larger token. The warning time also overflows, so the warning is logged at an "
+      + "arbitrary time, or continuously if the result is 0.",
     example: ExampleBuilder.totem("token: 1800000000"),
-    fix: "Write a time after which a node should count as lost, in milliseconds.",
+    fix: "Set it to the time after which a node should be declared failed, in milliseconds.",
     source: "totemconfig.c totem_volatile_config_read; totemsrp.c reset_token_warning")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -17,14 +17,14 @@ enum TokenTooHighRule: Rule {
     if timers.token.rawValue > 1_789_569_600 {
       return oneFinding(
         at: token.range,
-        "a token timeout of \(timers.token) is too high for corosync to compute with; write less")
+        "a token timeout of \(timers.token) overflows corosync's timers; lower it")
     }
     let share = timers.token.rawValue.multipliedReportingOverflow(by: timers.tokenWarning)
     guard share.overflow else { return [] }
     let pause = Milliseconds(rawValue: share.partialValue / 100)
     return oneFinding(
       at: token.range,
-      "a token timeout of \(timers.token) is too high for corosync to compute with: it warns after "
-        + "\(pause) without a token; write less")
+      "a token timeout of \(timers.token) overflows corosync's timers, so it warns after \(pause) "
+        + "without a token; lower it")
   }
 }

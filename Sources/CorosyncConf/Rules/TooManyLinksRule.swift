@@ -3,7 +3,7 @@ enum TooManyLinksRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "More than one link with udp or udpu.",
-    why: "The daemon does not start: from corosync 3 on only knet has several links.",
+    why: "corosync does not start. Since corosync 3, only knet supports multiple links.",
     example: ExampleBuilder.udp("udpu") {
       $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 0...1) }
     },
@@ -18,6 +18,6 @@ enum TooManyLinksRule: Rule {
     let place = links.addresses(on: second).first?.range ?? links.settings[Int(second)]
     return oneFinding(
       at: place ?? 0..<0,
-      "transport \"\(transport.rawValue)\" has one link, not \(extra.count + 1); use knet")
+      "transport \"\(transport.rawValue)\" supports one link, not \(extra.count + 1); use knet")
   }
 }

@@ -3,15 +3,15 @@ enum TooManyNodesRule: Rule {
   static let severity = Diagnostic.Severity.error
   static let explanation = RuleExplanation(
     finds: "More than \(Node.highestCount) addresses on a link.",
-    why: "The daemon writes past the end of its list: it dies, or refuses the file with a message "
-      + "about something else.",
+    why: "corosync writes past the end of its member list. It crashes, or refuses the file with an "
+      + "unrelated message.",
     example: ExampleBuilder.with { file in
       file.nodes = (1...(Node.highestCount + 1)).map { id in
         let name = id == 1 ? "uno" : "n\(id)"
         return ["name: \(name)", "nodeid: \(id)", "ring0_addr: 10.0.\(id / 200).\(id % 200 + 1)"]
       }
     },
-    fix: "Divide the cluster; corosync is made for up to some 50 nodes.",
+    fix: "Split the cluster. corosync is designed for up to about 50 nodes.",
     source: "totem.h PROCESSOR_COUNT_MAX; totemconfig.c put_nodelist_members_to_config")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -24,8 +24,8 @@ enum TooManyNodesRule: Rule {
     return links.filter { $0.addresses.count > Node.highestCount }.map { link, addresses in
       finding(
         at: addresses.map(\.range).max { $0.lowerBound < $1.lowerBound } ?? 0..<0,
-        "link \(link) has \(counted(addresses.count, "address", "addresses")), and corosync has room for "
-          + "\(Node.highestCount)")
+        "link \(link) has \(counted(addresses.count, "address", "addresses")), but corosync "
+          + "supports at most \(Node.highestCount)")
     }
   }
 }

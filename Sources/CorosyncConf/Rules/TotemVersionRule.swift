@@ -3,10 +3,10 @@ enum TotemVersionRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds: "A totem.version that is missing or other than 2.",
-    why: "The daemon does not start. A running one does not check the key at a reload, so the "
-      + "fault shows at the next restart.",
+    why: "corosync does not start. A reload does not check the key, so the error appears only at "
+      + "the next restart.",
     example: ExampleBuilder.with { $0.setTotem("version", nil) },
-    fix: "Write \"version: 2\" in section totem.",
+    fix: "Set \"version: 2\" in the totem section.",
     source: "totemconfig.c totem_config_validate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -18,6 +18,6 @@ enum TotemVersionRule: Rule {
     if version.value == 2 { return [] }
     return oneFinding(
       at: version.range,
-      "version \"\(version.value)\" of the format is unknown to corosync; it must be 2")
+      "unknown file format version \"\(version.value)\"; it must be 2")
   }
 }

@@ -2,9 +2,9 @@ enum TrafficReadableRule: Rule {
   static let ids: [RuleID] = ["traffic-readable"]
   static let explanation = RuleExplanation(
     finds: "A crypto_hash without a crypto_cipher.",
-    why: "Nobody can forge the traffic, but everybody on the network can read it.",
+    why: "Traffic can't be forged, but anyone on the network can read it.",
     example: ExampleBuilder.with { $0.setTotem("crypto_cipher", "none") },
-    fix: "Write crypto_cipher: aes256.",
+    fix: "Set crypto_cipher: aes256.",
     source: "corosync.conf(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -17,6 +17,6 @@ enum TrafficReadableRule: Rule {
     if crypto.cipher == nil, subject.hasValue(at: "totem.crypto_cipher") { return [] }
     let refusal = crypto.cipher == nil ? "" : ", which the next corosync refuses"
     return oneFinding(
-      at: place.range, "the traffic is not encrypted\(refusal); write \"crypto_cipher: aes256\"")
+      at: place.range, "the traffic is not encrypted\(refusal); set \"crypto_cipher: aes256\"")
   }
 }

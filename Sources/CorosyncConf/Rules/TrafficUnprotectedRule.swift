@@ -3,12 +3,12 @@ enum TrafficUnprotectedRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A cluster of several nodes with knet that is neither encrypted nor authenticated, "
       + "which is the default.",
-    why: "Every host that can send packets to the nodes can join the cluster or disturb it. The "
-      + "next release does not start if the file says \"none\" or \"off\". If the file says "
-      + "nothing, that release encrypts, and an upgraded node can't join the others.",
+    why: "Any host that can send packets to the nodes can join or disrupt the cluster. The next "
+      + "version does not start if the file says \"none\" or \"off\". If the keys are not set, "
+      + "that version encrypts, and an upgraded node can't join the others.",
     example: ExampleBuilder.with { $0.removeCrypto() },
-    fix: "Make a key with corosync-keygen, copy it to all nodes, and write crypto_cipher: aes256 "
-      + "and crypto_hash: sha256.",
+    fix: "Generate an authkey with corosync-keygen, copy it to all nodes, and set crypto_cipher: "
+      + "aes256 and crypto_hash: sha256.",
     source: "corosync.conf(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -23,8 +23,8 @@ enum TrafficUnprotectedRule: Rule {
     return oneFinding(
       at: (crypto.cipher ?? crypto.hash ?? crypto.secauth)?.range
         ?? subject.place(ofSection: "totem"),
-      "nothing protects the traffic, \(effect)"
-        + "; copy one key to all nodes, write \"crypto_cipher: aes256\", \"crypto_hash: sha256\"")
+      "traffic is unprotected, \(effect); copy one authkey to all nodes, set "
+        + "\"crypto_cipher: aes256\", \"crypto_hash: sha256\"")
   }
 
   /// Returns true if the file asks for a cipher or hash that the daemon does not know, which

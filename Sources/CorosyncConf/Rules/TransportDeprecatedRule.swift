@@ -1,9 +1,9 @@
 enum TransportDeprecatedRule: Rule {
   static let ids: [RuleID] = ["transport-deprecated"]
   static let explanation = RuleExplanation(
-    finds: "From 3.1.9 on transport udp and udpu, from 3.1.10 on knet_transport sctp.",
-    why: "They are documented as deprecated; the builds that follow 3.1.10 leave them out unless "
-      + "asked for, and libknet 2 has no SCTP.",
+    finds: "The udp and udpu transports (since 3.1.9), and knet_transport sctp (since 3.1.10).",
+    why: "They are documented as deprecated. Builds after 3.1.10 omit them by default, and libknet "
+      + "2 has no SCTP support.",
     example: ExampleBuilder.udp("udpu") { _ in },
     fix: "Use transport knet, with knet_transport udp.",
     source: "corosync.conf(5) of 3.1.9; totemconfig.c get_interface_params")

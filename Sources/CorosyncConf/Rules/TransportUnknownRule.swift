@@ -3,11 +3,11 @@ enum TransportUnknownRule: Rule {
   static let stage = RuleStage.test
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A transport that corosync does not know; for the next release, also udp and udpu.",
-    why: "The daemon does not start. A running one ignores the change, so the fault shows at the "
-      + "next restart. Before 3.1.0 an unknown value silently meant the default.",
+    finds: "A transport that corosync does not know; for the next version, also udp and udpu.",
+    why: "corosync does not start. A running daemon ignores the change, so the error appears only "
+      + "at the next restart. Before 3.1.0 an unknown value silently selected the default.",
     example: ExampleBuilder.with { $0.setTotem("transport", "knt") },
-    fix: "Write knet, or leave the key out.",
+    fix: "Use knet, or remove the key.",
     source: "totemconfig.c totem_config_read")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -19,7 +19,7 @@ enum TransportUnknownRule: Rule {
     let choices = words.count > 1 ? "one of \(quoted(words))" : quoted(words)
     return oneFinding(
       at: name.range,
-      "transport \"\(redacted(name.value))\" is unknown to this release; write \(choices)",
+      "transport \"\(redacted(name.value))\" is not supported by this version; use \(choices)",
       fixIts: Catalogue.nearest(to: name.value, in: words).prefix(1).flatMap {
         subject.replacing(name.range, with: $0)
       })

@@ -2,7 +2,7 @@ enum TwoNodeCountRule: Rule {
   static let ids: [RuleID] = ["two-node-count"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "two_node in a cluster that has not exactly two nodes with one vote each.",
+    finds: "two_node in a cluster that does not have exactly two nodes with one vote each.",
     why: "One vote is enough for quorum whenever at most two nodes are visible: with three nodes, "
       + "both sides of a 2:1 split are quorate.",
     example: ExampleBuilder.quorum("two_node: 1"),

@@ -2,8 +2,8 @@ enum TwoNodeOnProxmoxRule: Rule {
   static let ids: [RuleID] = ["two-node-on-proxmox"]
   static let explanation = RuleExplanation(
     finds: "With --for proxmox, two_node in a cluster of two nodes.",
-    why: "If the nodes lose sight of each other, both keep quorum. Proxmox VE fences only a node "
-      + "without quorum, so both write to /etc/pve, and both may start the same guest.",
+    why: "If the nodes lose contact, both stay quorate (split brain). Proxmox VE fences only a "
+      + "node without quorum, so both write to /etc/pve, and both may start the same guest.",
     example: ExampleBuilder.with { file in
       file.nodes.removeLast()
       file.quorum.append("two_node: 1")
@@ -20,7 +20,7 @@ enum TwoNodeOnProxmoxRule: Rule {
     else { return [] }
     return oneFinding(
       at: place.range,
-      "with two_node both nodes go on if they lose each other, and Proxmox VE fences neither; "
+      "with two_node both nodes stay quorate if they lose contact, and Proxmox VE fences neither; "
         + "remove it, and add a QDevice: pvecm qdevice setup ADDRESS")
   }
 }

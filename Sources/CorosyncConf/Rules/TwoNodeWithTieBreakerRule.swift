@@ -2,8 +2,8 @@ enum TwoNodeWithTieBreakerRule: Rule {
   static let ids: [RuleID] = ["two-node-with-tie-breaker"]
   static let explanation = RuleExplanation(
     finds: "two_node together with auto_tie_breaker.",
-    why: "The daemon switches two_node off, with a critical message in the log; wait_for_all, "
-      + "which two_node switched on, stays on.",
+    why: "corosync disables two_node, and logs a critical message. wait_for_all, which two_node "
+      + "enabled, stays enabled.",
     example: ExampleBuilder.with { file in
       file.nodes.removeLast()
       file.quorum += ["two_node: 1", "auto_tie_breaker: 1"]
@@ -17,6 +17,6 @@ enum TwoNodeWithTieBreakerRule: Rule {
       let place = subject.quorum.twoNode
     else { return [] }
     return oneFinding(
-      at: place.range, "two_node is switched off by auto_tie_breaker; keep one of the two")
+      at: place.range, "two_node is disabled by auto_tie_breaker; keep one of the two")
   }
 }

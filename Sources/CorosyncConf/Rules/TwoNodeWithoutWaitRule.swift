@@ -3,12 +3,13 @@ enum TwoNodeWithoutWaitRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "two_node together with wait_for_all: 0.",
-    why: "After a power cut with a broken connection both nodes start alone, each with quorum.",
+    why: "If the nodes boot without a connection, for example after a power failure, both become "
+      + "quorate (split brain).",
     example: ExampleBuilder.with { file in
       file.nodes.removeLast()
       file.quorum += ["two_node: 1", "wait_for_all: 0"]
     },
-    fix: "Remove wait_for_all: two_node switches it on.",
+    fix: "Remove wait_for_all. two_node enables it.",
     source: "votequorum(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -16,7 +17,9 @@ enum TwoNodeWithoutWaitRule: Rule {
     guard quorum.isVoting, quorum.twoNode, let wait = subject.quorum.waitForAll, !wait.value
     else { return [] }
     return oneFinding(
-      at: wait.range, "with two_node both nodes may start alone; remove \"wait_for_all: 0\"",
+      at: wait.range,
+      "with two_node both nodes can become quorate on their own at startup; remove "
+        + "\"wait_for_all: 0\"",
       fixIts: subject.unsetting("quorum.wait_for_all"))
   }
 }

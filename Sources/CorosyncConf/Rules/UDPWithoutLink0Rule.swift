@@ -2,13 +2,13 @@ enum UDPWithoutLink0Rule: Rule {
   static let ids: [RuleID] = ["udp-without-link-0"]
   static let stage = RuleStage.start
   static let explanation = RuleExplanation(
-    finds: "With udp or udpu, a node list with another link than 0.",
-    why: "Both transports use the addresses of link 0 and no others: the daemon ends at its start, "
-      + "though corosync -t takes the file.",
+    finds: "With udp or udpu, a nodelist with a link other than 0.",
+    why: "Both transports use only the addresses of link 0. corosync -t passes, but corosync exits "
+      + "at startup.",
     example: ExampleBuilder.udp("udpu") {
       $0.nodes = (1...3).map { ExampleBuilder.node($0, links: 1...1) }
     },
-    fix: "Write ring0_addr.",
+    fix: "Use ring0_addr.",
     source: "totemudp.c, totemudpu.c")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -17,7 +17,7 @@ enum UDPWithoutLink0Rule: Rule {
     else { return [] }
     return oneFinding(
       at: first.range,
-      "transport \"\(transport.rawValue)\" uses \"ring0_addr\" only, which no node has; give all "
-        + "addresses that name")
+      "transport \"\(transport.rawValue)\" uses \"ring0_addr\" only, which no node has; rename the "
+        + "address keys")
   }
 }

@@ -2,12 +2,12 @@ enum UnknownKeyRule: Rule {
   static let ids: [RuleID] = ["unknown-key"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A key that no part of corosync reads in its section. In a section node other programs "
-      + "may have their own keys; there only misspelt names are found.",
-    why: "The daemon stores the key as text and never looks at it, so the setting has no effect. "
-      + "Names differ by case: Token is not token.",
+    finds: "A key that no corosync component reads in its section. Other programs may keep their "
+      + "own keys in a node section, so only misspellings are reported there.",
+    why: "corosync stores the key as a string and never reads it, so the setting has no effect. "
+      + "Names are case-sensitive: Token is not token.",
     example: ExampleBuilder.totem("tokne: 5000"),
-    fix: "Write the name as corosync.conf(5) has it, or remove the key.",
+    fix: "Spell the name as in corosync.conf(5), or remove the key.",
     source: "corosync.conf(5); coroparse.c main_config_parser_cb")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -2,12 +2,12 @@ enum UnknownSectionRule: Rule {
   static let ids: [RuleID] = ["unknown-section"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A section that no part of corosync reads.",
-    why: "The daemon stores its keys as text and never looks at them. Names differ by case: Totem "
-      + "is not totem.",
+    finds: "A section that no corosync component reads.",
+    why: "corosync stores its keys as strings and never reads them. Names are case-sensitive: "
+      + "Totem is not totem.",
     example: ExampleBuilder.tail("qourum {", "  two_node: 1", "}"),
     fix:
-      "Write the name as corosync.conf(5) has it, put the section where it belongs, or remove it.",
+      "Spell the name as in corosync.conf(5), move the section to where it belongs, or remove it.",
     source: "corosync.conf(5); coroparse.c main_config_parser_cb")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -3,7 +3,7 @@ enum UnlistedHostsAllowedRule: Rule {
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "block_unlisted_ips: no.",
-    why: "A node that was removed from the list and still runs can join again.",
+    why: "A node that was removed from the nodelist but is still running can rejoin.",
     example: ExampleBuilder.totem("block_unlisted_ips: no"),
     fix: "Remove the key.",
     source: "corosync.conf(5)")
@@ -12,7 +12,7 @@ enum UnlistedHostsAllowedRule: Rule {
     guard let block = subject.totem.blockUnlistedIPs, block.value == "no", subject.transport != .udp
     else { return [] }
     return oneFinding(
-      at: block.range, "hosts that are not in the node list can join; remove the key",
+      at: block.range, "hosts that are not in the nodelist can join; remove the key",
       fixIts: subject.unsetting("totem.block_unlisted_ips"))
   }
 }

@@ -5,9 +5,9 @@ enum UnreadableTextRule: Rule {
   static let stage = RuleStage.parse
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A file that was saved or copied in another form than corosync reads.",
-    why: "corosync reads plain text with line feeds, and every character of it counts. It refuses "
-      + "the file, or finds no section in it.",
+    finds: "A file that was saved or copied in a format that corosync can't read.",
+    why: "corosync reads plain text with line feeds, and every character is significant. It "
+      + "refuses the file, or finds no section in it.",
     example: ExampleBuilder().text.replacing("\n", with: "\r"),
     fix: "Save the file as plain text in UTF-8, with nothing but its own lines.",
     source: "coroparse.c parse_section")
@@ -22,18 +22,18 @@ enum UnreadableTextRule: Rule {
     "file-format": explanation.about(
       "A file that is not plain text, such as a Word document, an archive, the source of a mail or "
         + "a patch.",
-      fix: "Save the text that it shows as plain text.",
+      fix: "Save its content as plain text.",
       example: ExampleBuilder().text.replacing("\n", with: "=20\n")),
     "text-encoding": explanation.about(
       "A file in UTF-16 or UTF-32, as Notepad and PowerShell save it.",
       fix: "Save the file as UTF-8.",
       example: ExampleBuilder().text.reduce(into: "") { $0 += "\($1)\0" }),
     "line-ends": explanation.about(
-      "Lines that end in another way than with a line feed, as in files of old Macs.",
+      "Line endings other than a line feed, as in files from classic Mac OS.",
       fix: "Save the file with line feeds.",
       example: ExampleBuilder().text.replacing("\n", with: "\r")),
     "text-before-lines": explanation.about(
-      "The same text before each line, as added by a mail, a list or \"cat -n\".",
+      "The same prefix on every line, as added by mail quoting, a list or \"cat -n\".",
       fix: "Remove it from all lines.",
       example: ExampleBuilder().text.split(separator: "\n").map { "> \($0)\n" }.joined()),
   ]

@@ -7,12 +7,12 @@ enum UnrelatedFileRule: Rule {
   static let stage = RuleStage.test
   static let explanation = RuleExplanation(
     finds:
-      "A text of another kind: a file without corosync's sections, the output of a command, or a "
-      + "script, a page or YAML with a configuration in it.",
+      "A different kind of file: one without corosync sections, command output, or a script, page "
+      + "or YAML file with an embedded configuration.",
     why: "corosync does not start with it, and other findings about such a file would only "
       + "mislead.",
     example: "services:\n  web:\n    image: nginx\n",
-    fix: "Give the path of corosync's file, which is /etc/corosync/corosync.conf on most machines.",
+    fix: "Specify the path of the corosync configuration, usually /etc/corosync/corosync.conf.",
     source: "totemconfig.c totem_config_validate")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -39,7 +39,7 @@ enum UnrelatedFileRule: Rule {
     guard id == empty else { return explanation }
     return explanation.about(
       "A file that is empty or has only comments.",
-      fix: "Make a file with \"corosync-edit create\", or restore the one that was lost.",
+      fix: "Create a file with \"corosync-edit create\", or restore the one that was lost.",
       example: "")
   }
 }

@@ -3,8 +3,8 @@ enum ValueCutRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A name or value whose last character ends with the byte A0 in UTF-8, such as à, Š or a "
       + "no-break space.",
-    why: "Releases from 3.1.8 on take that byte for a blank and remove it, which leaves half a "
-      + "character; older ones keep it.",
+    why: "corosync 3.1.8 and later treat that byte as whitespace and strip it, which leaves half a "
+      + "character. Older versions keep it.",
     example: ExampleBuilder.with { $0.setTotem("cluster_name", "voil\u{E0}") },
     fix: "End the value with another character.",
     source: "coroparse.c remove_whitespace")
@@ -21,7 +21,8 @@ enum ValueCutRule: Rule {
       guard endsWithA0 || isCut else { return nil }
       return finding(
         at: key.valueRange,
-        "corosync 3.1.8 and later cut off the last character of this value; end it with another")
+        "corosync 3.1.8 and later truncate the last character of this value; end it with a "
+          + "different one")
     }
   }
 }

@@ -5,8 +5,8 @@ enum ValueEndsDaemonRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A netmtu of 1 to 90 bytes or above 2097242, a sum of window_size and max_messages "
       + "above 16384, or a send_join that is a multiple of 536870912.",
-    why: "corosync -t passes. The daemon then divides by zero, or computes an impossible size for "
-      + "its queues, and dies at its start by SIGABRT or SIGFPE, or with exit status 15.",
+    why: "corosync -t passes. corosync then divides by zero or computes an impossible queue size, "
+      + "and crashes at startup with SIGABRT or SIGFPE, or exits with status 15.",
     example: ExampleBuilder.totem("window_size: 20000"),
     fix: "Remove the key.",
     source: "totemsrp.c totemsrp_initialize, fcc_rtr_limit, memb_join_message_send")
@@ -39,7 +39,7 @@ enum ValueEndsDaemonRule: Rule {
     let isFatalToYKD = isYKD && (1...largestFatalToYKD).contains(size.value)
     guard isFatal(netMTU: size.value) || isFatalToYKD else { return nil }
     return finding(
-      at: size.range, "netmtu \"\(size.value)\" ends the daemon at its start; remove it",
+      at: size.range, "netmtu \"\(size.value)\" makes corosync fail at startup; remove it",
       fixIts: subject.unsetting("totem.netmtu"))
   }
 
@@ -50,8 +50,8 @@ enum ValueEndsDaemonRule: Rule {
     else { return nil }
     return finding(
       at: window.range,
-      "window_size \"\(window.value)\" ends the daemon at its start: with max_messages it may be "
-        + "16384 at most; remove it",
+      "window_size \"\(window.value)\" makes corosync fail at startup: window_size plus "
+        + "max_messages must not exceed 16384; remove it",
       fixIts: subject.unsetting("totem.window_size"))
   }
 
@@ -61,8 +61,8 @@ enum ValueEndsDaemonRule: Rule {
     else { return nil }
     return finding(
       at: delay.range,
-      "send_join \"\(delay.value)\" ends the daemon at its start: in microseconds it is 0 in 32 "
-        + "bits; remove it",
+      "send_join \"\(delay.value)\" makes corosync fail at startup: in microseconds it overflows "
+        + "32 bits to 0; remove it",
       fixIts: subject.unsetting("totem.send_join"))
   }
 }

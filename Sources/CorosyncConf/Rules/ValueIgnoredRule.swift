@@ -2,11 +2,11 @@ enum ValueIgnoredRule: Rule {
   static let ids: [RuleID] = ["value-ignored"]
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A value that the key does not take, and that the daemon or libknet ignores, replaces "
-      + "by the default or takes for another one: secauth: yes means off.",
-    why: "The daemon starts and does something else than the file says. At most the log shows it.",
+    finds: "An invalid value that corosync or libknet ignores, replaces with the default, or "
+      + "misinterprets. For example, secauth: yes means off.",
+    why: "corosync starts, but does not behave as the file says. At most it logs a message.",
     example: ExampleBuilder.totem("block_unlisted_ips: off"),
-    fix: "Write one of the key's values; \"explain KEY\" lists them.",
+    fix: "Use a valid value. \"explain KEY\" lists them.",
     source: "totemconfig.c totem_volatile_config_set_boolean_value; libknet")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -47,22 +47,22 @@ enum ValueIgnoredRule: Rule {
   ) -> String {
     // libknet keeps eight bits of the number, and refuses it only if they are all 0.
     if key.name == "knet_pong_count", let count = UInt32(value), count % 256 != 0 {
-      return "counts as \"\(count % 256)\""
+      return "is treated as \"\(count % 256)\""
     }
     return switch outcome {
-    case .countsAs(let word): "counts as \"\(word)\""
-    case .refusedByLibknet: "is refused by libknet, which only the log tells"
-    case .dropped: "is dropped without a word"
+    case .countsAs(let word): "is treated as \"\(word)\""
+    case .refusedByLibknet: "is refused by libknet, which is only logged"
+    case .dropped: "is silently ignored"
     default: "is ignored, and the default is used"
     }
   }
 
   private static func advice(_ values: ValueSet) -> String {
     switch values {
-    case .number(let min, let max): "write a number from \(min) to \(max)"
-    case .words(let words, _): "write one of \(quoted(words))"
-    case .text(let min, let max): "write \(min) to \(max) bytes"
-    default: "write another value"
+    case .number(let min, let max): "use a number from \(min) to \(max)"
+    case .words(let words, _): "use one of \(quoted(words))"
+    case .text(let min, let max): "use \(min) to \(max) bytes"
+    default: "use a different value"
     }
   }
 

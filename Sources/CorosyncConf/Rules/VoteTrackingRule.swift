@@ -4,9 +4,9 @@ enum VoteTrackingRule: Rule {
   static let explanation = RuleExplanation(
     finds: "allow_downscale or expected_votes_tracking.",
     why:
-      "allow_downscale is documented as incomplete and unsupported, and switches the tracking on. "
-      + "The tracking closes its file right after opening it and then writes to a file descriptor "
-      + "that may belong to something else; if the file can't be made, the daemon does not start.",
+      "allow_downscale is documented as incomplete and unsupported, and enables the tracking. The "
+      + "tracking closes its file right after opening it, and then writes to a file descriptor "
+      + "that may have been reused. If the file can't be created, corosync does not start.",
     example: ExampleBuilder.quorum("expected_votes_tracking: 1"),
     fix: "Remove the key.",
     source: "votequorum(5); votequorum.c load_ev_tracking_barrier")

@@ -1,10 +1,10 @@
 enum VotesZeroRule: Rule {
   static let ids: [RuleID] = ["votes-zero"]
   static let explanation = RuleExplanation(
-    finds: "quorum_votes: 0 at half of the nodes or more.",
-    why: "Quorum is then counted among few nodes or none: the loss of one can stop the cluster.",
+    finds: "quorum_votes: 0 on at least half of the nodes.",
+    why: "Quorum then depends on few nodes, or none, and the loss of one can stop the cluster.",
     example: ExampleBuilder.with { for i in 0..<2 { $0.nodes[i].append("quorum_votes: 0") } },
-    fix: "Remove quorum_votes: every node has one vote.",
+    fix: "Remove quorum_votes, so that every node has one vote.",
     source: "votequorum(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -43,7 +43,7 @@ public enum SourceEditError: Error, Hashable, CustomStringConvertible {
     case .overlap(let first, let second):
       "edits of bytes \(first.range) and \(second.range) overlap"
     case .outOfBounds(let edit, let count):
-      "edit of bytes \(edit.range) is outside of \(counted(count, "byte"))"
+      "edit of bytes \(edit.range) is outside \(counted(count, "byte"))"
     }
   }
 }

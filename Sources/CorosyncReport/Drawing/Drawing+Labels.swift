@@ -2,7 +2,7 @@ import CorosyncConf
 
 // The texts that all output formats of a picture share, escaped for terminals.
 extension Drawing {
-  var title: String { clusterName.map { escaped($0) } ?? "Cluster without a name" }
+  var title: String { clusterName.map { escaped($0) } ?? "Unnamed cluster" }
 
   var summary: String {
     var parts = [escaped(transport)]
@@ -40,7 +40,7 @@ extension Drawing {
     switch mode {
     case nil: nil
     case .active: "Traffic: every packet over all links at once"
-    case .rr: "Traffic: packets over all links in turn"
+    case .rr: "Traffic: round-robin over all links"
     case .passive:
       "Failover: " + failoverOrder.map { "link \($0.number)" }.joined(separator: ", then ")
     }
@@ -77,11 +77,11 @@ extension Drawing {
     return [
       (.own, "this node"),
       (.carrying, "connected, carries traffic"),
-      (.standby, "connected, stands by"),
+      (.standby, "connected, standby"),
       (.first, isShared || links.count < 2 ? "carries traffic" : "first choice"),
-      (.next, "stands by"),
+      (.next, "standby"),
       (.down, "NOT connected"),
-      (.unknown, "not known"),
+      (.unknown, "unknown"),
     ]
   }
 }

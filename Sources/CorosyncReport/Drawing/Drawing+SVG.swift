@@ -204,7 +204,7 @@ struct SVGLegend {
     }
     if drawing.device != nil {
       let sign: Sign = { x, y in ["<path class=\"votes\" d=\"M\(number(x)) \(number(y))h34\"/>"] }
-      entries.append((sign, SVGLabel("asks the quorum device", .small)))
+      entries.append((sign, SVGLabel("quorum device connection", .small)))
     }
     return entries
   }

@@ -4,7 +4,7 @@ extension Drawing {
   /// The lowest width of a text picture, in columns.
   public static let leastTextWidth = 30
 
-  /// Returns the picture as text for a terminal, with a line end behind every line.
+  /// Returns the picture as text for a terminal, with a newline after every line.
   ///
   /// No line is wider than `width` columns, or than ``leastTextWidth`` if that is more. Links that
   /// don't fit side by side are drawn below each other. Addresses and names that don't fit are

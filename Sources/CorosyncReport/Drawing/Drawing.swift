@@ -62,7 +62,7 @@ public struct Drawing: Sendable {
 
 /// The way in which links share the traffic: `totem.link_mode`.
 public enum LinkMode: String, Sendable, Hashable, Codable {
-  /// One link carries the traffic, and the others stand by.
+  /// One link carries the traffic, and the others are on standby.
   case passive
   /// Each packet is sent over all links.
   case active
@@ -78,7 +78,7 @@ public struct DrawnNode: Sendable, Hashable {
     case unknown
     /// The node is a member.
     case joined
-    /// The node is no member.
+    /// The node is not a member.
     case away
   }
 
@@ -115,13 +115,13 @@ public enum LinkState: String, Sendable, Hashable, Codable {
   case absent
   /// The link carries traffic when all links work; no daemon was asked.
   case first
-  /// The link stands by when all links work; no daemon was asked.
+  /// The link is on standby when all links work; no daemon was asked.
   case next
   /// The node is the one whose daemon was asked.
   case own
   /// The link is connected and carries traffic.
   case carrying
-  /// The link is connected and stands by.
+  /// The link is connected and on standby.
   case standby
   /// The link is not connected.
   case down

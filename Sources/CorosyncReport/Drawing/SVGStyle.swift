@@ -141,9 +141,9 @@ struct SVGLinkEndpoint {
   private static func remark(_ state: LinkState) -> SVGLabel? {
     switch state {
     case .carrying: SVGLabel("carries traffic", .small)
-    case .standby: SVGLabel("stands by", .small)
+    case .standby: SVGLabel("standby", .small)
     case .down: SVGLabel("NOT connected", .alarm)
-    case .unknown: SVGLabel("not known", .small)
+    case .unknown: SVGLabel("unknown", .small)
     case .absent, .first, .next, .own: nil
     }
   }

@@ -75,8 +75,8 @@ struct EditorText: Sendable {
     starts.prefixCount { $0 <= offset } - 1
   }
 
-  /// Returns the bytes of a line without its line end; an empty range at the end for a line that
-  /// the text doesn't have.
+  /// Returns the bytes of a line without its newline; an empty range at the end for a line that the
+  /// text doesn't have.
   func line(_ number: Int) -> Range<Int> {
     guard starts.indices.contains(number) else { return bytes.count..<bytes.count }
     let start = starts[number]
@@ -87,7 +87,7 @@ struct EditorText: Sendable {
 
   /// Returns the offset of a position.
   ///
-  /// A position behind the end of a line counts as the end of that line, and a position within a
+  /// A position after the end of a line counts as the end of that line, and a position within a
   /// character as the start of that character.
   func offset(of position: LSPPosition) -> Int {
     let line = line(position.line)
@@ -204,7 +204,7 @@ struct LSPMessageBuffer {
     length = nil
     return LanguageServerError(
       .invalidRequest,
-      "the message has \(counted(count, "byte")), and \(Self.limit) is the most that is read",
+      "the message has \(counted(count, "byte")), but the limit is \(Self.limit)",
       isChangeLost: true)
   }
 }

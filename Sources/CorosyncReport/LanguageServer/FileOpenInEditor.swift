@@ -120,8 +120,8 @@ final class FileOpenInEditor {
         != document.lineIndex(at: edit.range.upperBound - 1)
       return "\"\(excerpt)\(isLonger ? " …" : "")\""
     }
-    if texts.isEmpty { return " (may not be what was meant)" }
-    let verb = fix.edits.allSatisfy(\.replacement.isEmpty) ? "takes away" : "in place of"
+    if texts.isEmpty { return " (may not be what was intended)" }
+    let verb = fix.edits.allSatisfy(\.replacement.isEmpty) ? "removes" : "instead of"
     return " (\(verb) \(texts.prefix(3).joined(separator: ", "))\(texts.count > 3 ? ", …" : ""))"
   }
 }
@@ -158,7 +158,7 @@ extension FileOpenInEditor {
     let token = configuration.timers.token
     let surcharge = configuration.timers.tokenSurcharge
     if surcharge.rawValue == 0 { return "\(token)" }
-    return "\(token), \(surcharge) of it for the nodes above two"
+    return "\(token), including \(surcharge) from token_coefficient"
   }
 
   // MARK: Outline

@@ -34,7 +34,7 @@ struct LSPClientMessage: Decodable {
       return
     }
     guard let method = try? fields.decode(String.self, forKey: .method) else {
-      let error = LanguageServerError(.invalidRequest, "the message names no method")
+      let error = LanguageServerError(.invalidRequest, "the message has no method")
       if id == nil { throw error }
       call = .failure(error)
       return
@@ -44,7 +44,7 @@ struct LSPClientMessage: Decodable {
     } catch {
       call = .failure(
         LanguageServerError(
-          .invalidParameters, "the parameters of \"\(method)\" are not those of the protocol",
+          .invalidParameters, "invalid parameters for \"\(method)\"",
           isChangeLost: method == "textDocument/didChange"))
     }
   }

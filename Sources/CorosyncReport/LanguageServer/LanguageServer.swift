@@ -63,9 +63,9 @@ package struct LanguageServer {
     do {
       return try JSONDecoder().decode(LSPClientMessage.self, from: Data(message))
     } catch DecodingError.dataCorrupted {
-      throw LanguageServerError(.parseError, "the message is no JSON")
+      throw LanguageServerError(.parseError, "the message is not valid JSON")
     } catch {
-      throw LanguageServerError(.invalidRequest, "the message is none of JSON-RPC 2.0")
+      throw LanguageServerError(.invalidRequest, "the message is not valid JSON-RPC 2.0")
     }
   }
 
@@ -136,7 +136,7 @@ package struct LanguageServer {
       return LSPServerMessageBuilder.abilities(abilities.encoding)
     }
     guard let abilities else {
-      throw LanguageServerError(.notInitialized, "\"initialize\" comes first")
+      throw LanguageServerError(.notInitialized, "\"initialize\" must be sent first")
     }
     if hasEndedWell { throw LanguageServerError(.invalidRequest, "the server was shut down") }
     switch call {
@@ -156,9 +156,9 @@ package struct LanguageServer {
     case .format(let wanted): return try formatted(try file(wanted.textDocument))
     case .outline(let wanted): return try file(wanted.textDocument).outline
     case .unknown(let method):
-      throw LanguageServerError(.unknownMethod, "there is no \"\(method)\" here")
+      throw LanguageServerError(.unknownMethod, "unknown method \"\(method)\"")
     case .initialize, .exit, .open, .change, .close, .answer:
-      throw LanguageServerError(.invalidRequest, "this is nothing to ask for now")
+      throw LanguageServerError(.invalidRequest, "this request is not valid now")
     }
   }
 

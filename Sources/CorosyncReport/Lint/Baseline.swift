@@ -5,12 +5,12 @@ import CorosyncConf
 /// Its text has a line for each finding, sorted: the fingerprint, the rule and the file. Only the
 /// fingerprint counts; the rest is for people who compare two baselines.
 public struct Baseline: Sendable, Hashable {
-  /// An error that says why a text is no baseline.
+  /// The reason why a baseline can't be parsed.
   public struct ParsingError: Error, Sendable, Hashable, CustomStringConvertible {
-    /// The number of the faulty line, from 1.
+    /// The number of the invalid line, from 1.
     public let line: Int
 
-    /// The fault, in one clause.
+    /// The error message, in one clause.
     public let description: String
   }
 
@@ -28,7 +28,7 @@ public struct Baseline: Sendable, Hashable {
     }
   }
 
-  /// Reads the text of a baseline; throws ``ParsingError`` for the first faulty line.
+  /// Reads the text of a baseline; throws ``ParsingError`` for the first invalid line.
   public init(parsing text: String) throws(ParsingError) {
     // A checkout on Windows has other line ends.
     let lines = text.drop { $0 == "\u{FEFF}" }.split(omittingEmptySubsequences: false) {
@@ -53,7 +53,7 @@ public struct Baseline: Sendable, Hashable {
   /// Returns true if the baseline has the finding with this fingerprint.
   public func contains(_ fingerprint: Fingerprint) -> Bool { entries[fingerprint] != nil }
 
-  /// The text of the baseline, with a line end behind every line.
+  /// The text of the baseline, with a newline after every line.
   public var text: String {
     let lines = entries.sorted { ($0.value, $0.key) < ($1.value, $1.key) }
       .map { "\($0.key)  \($0.value)" }

@@ -21,7 +21,7 @@ public struct FileReport: Sendable {
   public let failure: String?
 
   /// The facts about the cluster that are compared between files; nil if the file was not read, or
-  /// is no configuration yet.
+  /// is not a configuration yet.
   public let traits: ClusterTraits?
 
   /// A hash of the file's content, which is the same for equal files.
@@ -100,7 +100,7 @@ public struct FileReport: Sendable {
   public var withoutFindings: FileReport { first(0) }
 }
 
-/// Finds faults between files; only the names, addresses and ports in the reports are compared.
+/// Finds conflicts between files; only the names, addresses and ports in the reports are compared.
 public struct CrossFileCheck: Sendable {
   /// The highest number of other files that are kept in memory for notes.
   private static let cacheLimit = 64

@@ -40,7 +40,7 @@ public struct FixRun: Sendable {
   ///
   /// - Parameters:
   ///   - source: The file.
-  ///   - linter: Finds the faults; findings that it does not show are not repaired.
+  ///   - linter: Finds the problems; findings that it does not show are not repaired.
   ///   - isUnsafeAllowed: True if repairs are allowed that may change the file's meaning.
   public init(_ source: LintSource, with linter: Linter, allowingUnsafe isUnsafeAllowed: Bool) {
     bytes = source.bytes

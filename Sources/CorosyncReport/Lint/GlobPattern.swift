@@ -1,7 +1,7 @@
 /// A pattern for paths: `*` stands for any characters except a slash, `?` for a single one, and
-/// `**` for any folders.
+/// `**` for any directories.
 ///
-/// A pattern without a slash matches the name of a file in any folder. Matching takes time in
+/// A pattern without a slash matches the name of a file in any directory. Matching takes time in
 /// proportion to the pattern's length times the path's length, at most.
 public struct GlobPattern: Sendable, Hashable {
   private let parts: [[UInt8]]

@@ -13,7 +13,7 @@ public struct LintFinding: Sendable, Hashable {
   /// The place of the finding.
   public let span: SourceSpan
 
-  /// The fault, in one clause without a full stop; values from the file are escaped.
+  /// The error message, in one clause without a full stop; values from the file are escaped.
   public let message: String
 
   /// Other places that explain the finding, in reading order; may be empty.
@@ -143,7 +143,7 @@ public struct SourceSpan: Sendable, Hashable {
     /// The column in bytes, from 1.
     public let column: Int
 
-    /// The column in Unicode scalars, from 1; a byte that is no UTF-8 counts as one.
+    /// The column in Unicode scalars, from 1; a byte that is not valid UTF-8 counts as one.
     public let character: Int
 
     public static func < (left: Point, right: Point) -> Bool {
@@ -154,7 +154,7 @@ public struct SourceSpan: Sendable, Hashable {
   /// The position of the first byte.
   public let start: Point
 
-  /// The position behind the last byte; equal to ``start`` if the span marks the place of something
+  /// The position after the last byte; equal to ``start`` if the span marks the place of something
   /// that is missing.
   public let end: Point
 }
@@ -189,7 +189,7 @@ public struct Excerpt: Sendable, Hashable {
   /// The marked part, escaped; empty if it marks the place of something that is missing.
   public let marked: String
 
-  /// The text behind the part, escaped.
+  /// The text after the part, escaped.
   public let after: String
 
   init(_ range: Range<Int>, in document: Document, _ secrets: Secrets) {

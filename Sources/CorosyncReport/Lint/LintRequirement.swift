@@ -38,7 +38,7 @@ struct LintRequirement: Sendable, Hashable {
   func findings(in configuration: Configuration) -> [Diagnostic] {
     actualValues(in: configuration).filter { !isMet(by: $0.value) }.map { actual in
       let wanted = comparison.map { "\($0.rawValue) \(escaped(values.joined(separator: ", ")))" }
-      var message = "\(actual.description), and the settings require \(wanted ?? "it")"
+      var message = "\(actual.description), but the settings require \(wanted ?? "it")"
       if !reason.isEmpty { message += ": \(escaped(reason))" }
       return Diagnostic(Self.id, .error, at: actual.range, message)
     }
@@ -87,9 +87,9 @@ struct LintRequirement: Sendable, Hashable {
 }
 
 extension LintRequirement {
-  private static let form = "write one such as \"totem.token >= 5000\" or \"links >= 2\""
+  private static let form = "use one such as \"totem.token >= 5000\" or \"links >= 2\""
 
-  /// Reads the text behind `require:`.
+  /// Reads the text after `require:`.
   init(parsing text: String) throws(InputError) {
     let parts = Array(text.utf8).split(
       separator: .numberSign, maxSplits: 1, omittingEmptySubsequences: false)
@@ -109,7 +109,7 @@ extension LintRequirement {
       }
     guard isComplete, !parts[0].includes("=>"), !parts[0].includes("=<"), !parts[0].includes("<>")
     else {
-      throw InputError("\"\(redacted(parts[0].trimmed))\" is no requirement; \(Self.form)")
+      throw InputError("\"\(redacted(parts[0].trimmed))\" is not a valid requirement; \(Self.form)")
     }
     for value in values { try check(value) }
   }
@@ -145,7 +145,7 @@ extension LintRequirement {
       needsNumber = isNumber || comparison?.needsNumbers == true
     }
     if needsNumber, Int128(value) == nil {
-      throw InputError("\"\(escaped(value))\" is no whole number; \(Self.form)")
+      throw InputError("\"\(escaped(value))\" is not an integer; \(Self.form)")
     }
   }
 }

@@ -16,7 +16,7 @@ public struct LintSettings: Sendable, Hashable {
   /// `severity`: the lowest severity that is shown.
   public var severity: Diagnostic.Severity?
 
-  /// `corosync`: the release that the files are for.
+  /// `corosync`: the corosync version that the files are for.
   public var release: Release?
 
   /// `for`: the tool or platform that the files also have to suit.
@@ -24,10 +24,10 @@ public struct LintSettings: Sendable, Hashable {
 
   /// `files`: patterns for other files that are configurations too.
   ///
-  /// Paths are relative to the folder of the settings file.
+  /// Paths are relative to the directory of the settings file.
   public var files: [GlobPattern] = []
 
-  /// `exclude`: patterns for files and folders that are not checked, relative like ``files``.
+  /// `exclude`: patterns for files and directories that are not checked, relative like ``files``.
   public var excluded: [GlobPattern] = []
 
   /// `fail-on`: the lowest severity of findings that fail the check.
@@ -55,10 +55,10 @@ extension LintOptions {
 
 /// An error that says why a settings file can't be used.
 public struct LintSettingsError: Error, Sendable, Hashable, CustomStringConvertible {
-  /// The number of the faulty line, from 1.
+  /// The number of the invalid line, from 1.
   public let line: Int
 
-  /// The fault, in one clause.
+  /// The error message, in one clause.
   public let description: String
 }
 
@@ -68,9 +68,9 @@ extension LintSettings {
   ]
 
   /// Reads the content of a settings file; throws ``LintSettingsError`` for the first line that
-  /// can't be understood.
+  /// can't be parsed.
   ///
-  /// The items of a list are separated by blanks or commas, and may be quoted. A list may have
+  /// The items of a list are separated by spaces or commas, and may be quoted. A list may have
   /// several lines, whose items are joined; any other key may only have one line.
   public init(parsing bytes: [UInt8]) throws(LintSettingsError) {
     try self.init(parsing: bytes, KnownRuleNames())
@@ -106,7 +106,7 @@ extension LintSettings {
     // An empty `select` would hide every finding.
     let selectsNothing = key == "select" && LintSettingsText.words(value).isEmpty
     if value.isEmpty || selectsNothing, Self.keys.contains(key) {
-      throw InputError("\"\(key)\" has no value; write it on the same line")
+      throw InputError("\"\(key)\" has no value; put it on the same line")
     }
     try set(key, value, names)
   }
@@ -127,7 +127,8 @@ extension LintSettings {
     case "corosync":
       let words = LintSettingsText.words(value)
       guard words.count == 1, let release = Release(words[0]) else {
-        throw InputError("\"\(escaped(value))\" is no release; write one such as \"3.1.7\"")
+        throw InputError(
+          "\"\(escaped(value))\" is not a corosync version; use one such as \"3.1.7\"")
       }
       self.release = release
     default:
@@ -154,7 +155,8 @@ extension LintSettings {
   }
 
   static func wrongValue(_ value: String, of key: String, taking words: [String]) -> InputError {
-    InputError("\"\(escaped(value))\" is no value of \"\(key)\", which takes \(list(words))")
+    InputError(
+      "\"\(escaped(value))\" is not a valid value of \"\(key)\", which accepts \(list(words))")
   }
 
   private static func list(_ words: [String]) -> String {

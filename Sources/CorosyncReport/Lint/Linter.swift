@@ -1,6 +1,6 @@
 public import CorosyncConf
 
-/// Lints single files or whole folders, from any thread.
+/// Lints single files or whole directories, from any thread.
 public struct Linter: Sendable {
   /// The options for the rules and for the findings that are shown.
   public internal(set) var options: LintOptions
@@ -15,7 +15,7 @@ public struct Linter: Sendable {
   /// Creates a linter.
   ///
   /// - Parameters:
-  ///   - options: The options; a folder's settings file overrides them.
+  ///   - options: The options; a directory's settings file overrides them.
   ///   - baseline: The findings to leave out.
   ///   - ownRules: Rules to check besides the standard ones. Settings files and comments can name
   ///     them like any other.
@@ -29,13 +29,13 @@ public struct Linter: Sendable {
     ruleNames = KnownRuleNames(own: RuleSet(ownRules).ids)
   }
 
-  /// Lints files, and the configuration files in folders, as `corosync-edit lint` does.
+  /// Lints files, and the configuration files in directories, as `corosync-edit lint` does.
   ///
   /// Settings files and suppressions apply, and the files are compared with each other. A file that
   /// can't be read is in ``LintResult/failures``; the others are still linted.
   ///
   /// - Parameters:
-  ///   - paths: Files and folders; `-` is the standard input.
+  ///   - paths: Files and directories; `-` is the standard input.
   ///   - base: A git revision, a directory or a file with the older content; the change is checked
   ///     too.
   ///   - baselineFile: A file with known findings, instead of ``baseline``. If it does not exist, it
@@ -189,7 +189,7 @@ struct ConfigurationWithFindings {
   /// The number of findings that are left out because the baseline has them.
   let knownCount: Int
 
-  /// True if the file is no configuration yet, or in a form that corosync can't read.
+  /// True if the file is not a configuration yet, or in a form that corosync can't read.
   let isDraft: Bool
 
   /// True if the file was checked as a template.
@@ -215,10 +215,10 @@ public struct LintOptions: Sendable {
 
   var checkedRequirements: [LintRequirement] { daemonOnly ? [] : requirements }
 
-  /// True if only the faults are shown for which the daemon itself refuses the file.
+  /// True if only the errors that make corosync refuse the file are shown.
   public var daemonOnly = false
 
-  /// The release of corosync that the files are for.
+  /// The corosync version that the files are for.
   public var release = Release.newest
 
   /// Facts and choices beyond the file that the rules take into account.
@@ -256,8 +256,8 @@ public enum LintRules {
     Catalogue.nearest(to: name, in: ids.lazy.map(\.rawValue))
   }
 
-  /// Returns the stage at which the fault of a rule first shows; nil for findings between files and
-  /// for those of linting itself.
+  /// Returns the stage at which the problem that a rule finds first appears; nil for findings
+  /// between files and for those of linting itself.
   public static func stage(of id: RuleID) -> RuleStage? { stages[id] }
 
   private static let known = Set(ids)

@@ -34,8 +34,8 @@ enum OldReleaseFileCheck {
     let effect = isRefused ? "does not start with it" : "ignores parts of it"
     let joined = Diagnostic(
       id, isRefused ? .error : .warning, at: first.range,
-      "the file is for corosync 1 or 2, and corosync 3 \(effect)"
-        + "; \"corosync-edit convert FILE\" makes a new one",
+      "the file is for corosync 1 or 2, and corosync 3 \(effect); run \"corosync-edit convert "
+        + "FILE\"",
       fixIts: repair(own.compactMap(\.fixIts.first)))
     return (findings.filter { !followers.contains($0.rule) } + [joined]).sortedByPosition()
   }
@@ -47,7 +47,7 @@ enum OldReleaseFileCheck {
     if selection.edits.isEmpty { return [] }
     return [
       Diagnostic.FixIt(
-        "remove or rename what only older releases read", isSafe: false, changesMap: true,
+        "remove or rename the legacy settings", isSafe: false, changesMap: true,
         edits: selection.edits)
     ]
   }
@@ -55,9 +55,9 @@ enum OldReleaseFileCheck {
 
 extension RuleExplanation {
   static let oldReleaseFile = RuleExplanation(
-    finds: "A file for corosync 1 or 2, of which corosync 3 does not read several lines.",
-    why: "Older releases found their nodes by the sections interface and member, and started "
-      + "services; corosync 3 has a list of nodes and transport knet.",
+    finds: "A file for corosync 1 or 2, with several lines that corosync 3 does not read.",
+    why: "Older versions found their nodes through interface and member sections, and started "
+      + "services. corosync 3 uses a nodelist and the knet transport.",
     example: """
       totem {
         version: 2
@@ -70,6 +70,7 @@ extension RuleExplanation {
       }
 
       """,
-    fix: "Make a new file with \"corosync-edit convert FILE\", which shows what it lacks.",
+    fix: "Convert the file with \"corosync-edit convert FILE\", which reports anything that is "
+      + "missing.",
     source: "corosync.conf(5) of the releases")
 }

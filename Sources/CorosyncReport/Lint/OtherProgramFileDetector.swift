@@ -89,7 +89,7 @@ struct OtherProgramFileDetector {
   private var configMap: Diagnostic? {
     finding(
       at: lines.first { $0.equals("kind: ConfigMap") },
-      "this is a ConfigMap of Kubernetes with a configuration in it; \(Self.useOwnFile)")
+      "this is a Kubernetes ConfigMap with a configuration in it; \(Self.useOwnFile)")
   }
 
   private var script: Diagnostic? {
@@ -120,7 +120,8 @@ struct OtherProgramFileDetector {
     else { return nil }
     return finding(
       at: item,
-      "the nodes are written as a list of YAML; corosync needs \"node {\" and \"}\" around the keys of each"
+      "the nodes are written as a YAML list; corosync needs \"node {\" and \"}\" around the keys "
+        + "of each"
     )
   }
 }

@@ -118,7 +118,7 @@ struct SuppressionList: Sendable {
       return [
         complaint(
           suppression.range,
-          "the comment suppresses nothing; write \"# corosync-edit: ignore RULE reason\"")
+          "the comment suppresses nothing; use \"# corosync-edit: ignore RULE reason\"")
       ]
     }
     let unused = suppression.targets.filter { !$0.isUsed && !idle.contains($0.rule) }
@@ -133,7 +133,7 @@ struct SuppressionList: Sendable {
         return complaint(target.range, "there is no rule \"\(name)\" to suppress\(suggestion)")
       }
       return complaint(
-        target.range, "rule \"\(name)\" finds nothing here that could be suppressed",
+        target.range, "rule \"\(name)\" has no finding here to suppress",
         fixIts: isWholeUnused ? [removal] : [])
     }
   }

@@ -1,7 +1,7 @@
 public import CorosyncConf
 
 /// A web page about a cluster: its nodes and links, the failures that it survives, its timers, the
-/// faults of its file, and the effect of a change.
+/// findings in its file, and the effect of a change.
 ///
 /// The page is a single HTML document without scripts, which loads nothing from elsewhere. It
 /// follows the reader's choice of a light or a dark page, has no secrets, and escapes all text of
@@ -12,7 +12,7 @@ public struct ClusterPage: Sendable {
     /// The name of the new file, as it was given.
     public let file: String
 
-    /// The effects in words, a sentence each; a line that starts with blanks belongs to the one
+    /// The effects in words, a sentence each; a line that starts with spaces belongs to the one
     /// before.
     public let lines: [String]
 
@@ -151,9 +151,9 @@ public struct ClusterPage: Sendable {
       if plan.isRefused {
         "a reload refuses it"
       } else if isDangerous {
-        "a reload takes it, and it does harm"
+        "a reload accepts it, but it is harmful"
       } else {
-        "a reload takes it"
+        "a reload accepts it"
       }
     return fact("change", "The change", text, plan.isRefused || isDangerous ? "bad" : "good")
   }

@@ -14,22 +14,22 @@ struct FailuresPageSection {
     isRefused = RuleSet.daemonOnly.check(configuration).contains { $0.severity == .error }
   }
 
-  var html: HTML { section("survives", "What it survives", content) }
+  var html: HTML { section("survives", "Fault tolerance", content) }
 
   private var content: HTML {
     if isRefused {
       return "<p>Corosync refuses this file; see <a href=\"#findings\">Findings</a>.</p>"
     }
     if !settings.isVoting {
-      return "<p>No quorum provider is set: every part of the cluster acts, whoever is away.</p>"
+      return "<p>No quorum provider is set, so every partition is considered quorate.</p>"
     }
     if configuration.nodes.isEmpty { return "<p>The file lists no nodes.</p>" }
     if configuration.nodes.count > Node.highestCount {
-      return "<p>Corosync does not take so many nodes.</p>"
+      return "<p>Corosync does not support this many nodes.</p>"
     }
     let table = SurvivedFailuresTable(QuorumSurvey(settings))
     let groups: [(title: String, rows: [SurvivedFailuresTable.Row])] = [
-      ("nodes that fail at once", table.failures),
+      ("simultaneous node failures", table.failures),
       ("the quorum device is lost", table.deviceFailures),
       ("a link fails", configuration.links.map(row(losing:))),
       ("the cluster splits in two", table.splits),
@@ -79,7 +79,7 @@ struct FailuresPageSection {
       case 0: .notQuorate
       case 1 where groups.count == 1: .quorate
       case 1: .part(NodeAndRoleLabels(settings).list(acting[0].quorate))
-      default: .other("\(counted(acting.count, "part")) act: split brain")
+      default: .other("\(counted(acting.count, "partition")) quorate: split brain")
       }
     return SurvivedFailuresTable.Row(
       what: "link \(link)", votes: votes ?? "", result: result, key: "link \(link)")

@@ -64,10 +64,10 @@ struct ChangePageSection {
       if change.findings.isEmpty {
         ""
       } else {
-        "<h3>Findings that come with it</h3>\n\(HTMLFindingList(change.findings).html)"
+        "<h3>New findings</h3>\n\(HTMLFindingList(change.findings).html)"
       }
     return section(
-      "change", "What the change would do",
+      "change", "Effect of the change",
       """
       <p class="muted">From <span class="path">\(escaped(file))</span> to \
       <span class="path">\(escaped(change.file))</span></p>

@@ -94,17 +94,18 @@ struct TimerPageSection {
   private var totem: [Row] {
     let timers = configuration.timers
     let surcharge = timers.tokenSurcharge.rawValue
-    let reason = surcharge == 0 ? "" : "\(surcharge) ms are added for the nodes above two"
+    let reason = surcharge == 0 ? "" : "token_coefficient adds \(surcharge) ms"
     let warning = UInt64(timers.token.rawValue) * UInt64(timers.tokenWarning) / 100
     return [
       Row(
-        what: "a silent node counts as lost", value: "\(timers.token)", key: "token", reason: reason
+        what: "an unresponsive node is declared failed", value: "\(timers.token)", key: "token",
+        reason: reason
       ),
       Row(
-        what: "the others start over if they don't agree on who is left",
+        what: "a new membership round starts if there is no consensus",
         value: "\(timers.consensus)", key: "consensus"),
       Row(
-        what: "a token that got lost is sent again", value: "\(timers.tokenRetransmit)",
+        what: "a lost token is retransmitted", value: "\(timers.tokenRetransmit)",
         key: "token_retransmit"),
       Row(
         what: "a late token is logged", value: timers.tokenWarning == 0 ? "never" : "\(warning) ms",
@@ -119,12 +120,12 @@ struct TimerPageSection {
     return pings.map(\.value).uniqued().flatMap { ping in
       let links = pings.filter { $0.value == ping }.map(\.key).phrase
       return [
-        Row(what: "\(links): the next ping", value: "\(ping.interval)", key: "knet_ping_interval"),
+        Row(what: "\(links): next ping", value: "\(ping.interval)", key: "knet_ping_interval"),
         Row(
-          what: "\(links): down without an answer", value: "\(ping.timeout)",
+          what: "\(links): marked down without a pong", value: "\(ping.timeout)",
           key: "knet_ping_timeout"),
         Row(
-          what: "\(links): up again", value: counted(ping.pongCount, "answer"),
+          what: "\(links): marked up again", value: counted(ping.pongCount, "answer"),
           key: "knet_pong_count"),
       ]
     }
@@ -141,8 +142,8 @@ struct TimerPageSection {
       return Row(what: what, value: value ?? "", key: name)
     }
     return [
-      row("a silent quorum device loses its vote", device.timeout?.value, "timeout"),
-      row("the same while nodes come or go", device.syncTimeout?.value, "sync_timeout"),
+      row("an unresponsive quorum device loses its vote", device.timeout?.value, "timeout"),
+      row("the same during a membership change", device.syncTimeout?.value, "sync_timeout"),
     ]
   }
 }

@@ -38,7 +38,7 @@ package struct QuorumOptionsText {
 
   private func text(_ device: QuorumDeviceSettings) -> String {
     let votes = settings.votesOfDevice.map { counted($0, "vote") } ?? "no votes"
-    guard let algorithm = device.algorithm else { return "\(votes), cast by nobody that is known" }
+    guard let algorithm = device.algorithm else { return "\(votes), not cast by any known device" }
     let breaker =
       switch device.tieBreaker {
       case .lowest: "lowest nodeid"
@@ -54,26 +54,27 @@ package struct QuorumOptionsText {
     var texts: [String] = []
     if settings.isTwoNodeInEffect {
       texts.append(
-        "two_node: one vote is enough while at most two nodes run. If the connection between them "
-          + "breaks, both go on, and fencing has to stop one of them.")
+        "two_node: one vote is enough while at most two nodes are online. If they lose contact, "
+          + "both stay quorate, and fencing has to stop one of them.")
     }
     if settings.isWaitingForAll {
-      let cause = settings.waitForAll == nil ? " (two_node switches it on)" : ""
+      let cause = settings.waitForAll == nil ? " (enabled by two_node)" : ""
       texts.append(
         "wait_for_all\(cause): a node that starts or has lost quorum becomes quorate only together "
-          + "with all others, or when it joins a quorate part.")
+          + "with all others, or when it joins a quorate partition.")
     }
     texts += tieBreaker
     if settings.isLastManStandingInEffect {
       texts.append(
-        "last_man_standing: \(settings.lastManStandingWindow.rawValue) ms after a failure, only the "
-          + "nodes that are left are expected, so that more can fail one after another.")
+        "last_man_standing: \(settings.lastManStandingWindow.rawValue) ms after a failure, "
+          + "expected votes are recalculated from the remaining nodes, so that more can fail one "
+          + "after another.")
     }
     if settings.allowDownscale || settings.expectedVotesTracking {
       let option = settings.allowDownscale ? "allow_downscale" : "expected_votes_tracking"
       texts.append(
-        "\(option): corosync then ignores expected_votes of the file, and never expects less than "
-          + "the sum of the node list.")
+        "\(option): corosync then ignores expected_votes in the file, and never expects fewer "
+          + "votes than the nodelist has.")
     }
     return texts + algorithm
   }
@@ -84,7 +85,9 @@ package struct QuorumOptionsText {
     case .off: return []
     case .lowest: winner = "the half with the lowest nodeid"
     case .highest: winner = "the half with the highest nodeid"
-    case .nodes(let ids): winner = "the half with the first that was there of \(names.list(ids))"
+    case .nodes(let ids):
+      winner =
+        "the half with the first previous member among \(names.list(ids))"
     }
     return ["auto_tie_breaker: if exactly half of the votes are left, \(winner) is quorate."]
   }
@@ -94,16 +97,17 @@ package struct QuorumOptionsText {
     case nil: []
     case .ffsplit:
       [
-        "ffsplit: the device votes for the majority; of two halves for the one with more nodes that "
-          + "reach it, then for the one it voted for before, then for the tie breaker's."
+        "ffsplit: the device votes for the majority. In an even split it prefers the partition "
+          + "with more nodes connected to it, then the one it voted for before, then the one with "
+          + "the tie breaker."
       ]
     case .lms:
       [
-        "lms: the device votes for the part with the most nodes that reach it, so that one node can "
-          + "go on alone; of equal parts the tie breaker decides."
+        "lms: the device votes for the partition with the most nodes connected to it, so a single "
+          + "node can stay quorate. The tie breaker decides between equal partitions."
       ]
     case .twoNodeLMS: ["2nodelms: as lms, for two nodes."]
-    case .test: ["test: the device votes for every part, which leads to split brain."]
+    case .test: ["test: the device votes for every partition, which leads to split brain."]
     }
   }
 }

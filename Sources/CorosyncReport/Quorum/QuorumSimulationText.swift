@@ -27,7 +27,7 @@ package enum QuorumSimulationText {
   private static func tables(_ survey: QuorumSurvey) -> [String] {
     guard survey.settings.isVoting, survey.settings.members.count > 1 else { return [] }
     let table = SurvivedFailuresTable(survey)
-    return titled("when these fail at once (votes left/needed):", table.failures)
+    return titled("simultaneous failures (votes left/needed):", table.failures)
       + titled("when the device is lost too:", table.deviceFailures)
       + titled("when the cluster splits in two:", table.splits)
       + [""] + table.sums.flatMap { $0.wrapped() }

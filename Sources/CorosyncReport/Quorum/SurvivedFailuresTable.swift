@@ -6,10 +6,10 @@ struct SurvivedFailuresTable {
   enum Outcome: Hashable, CustomStringConvertible {
     case quorate, notQuorate, neitherPart, splitBrain
 
-    /// The larger part of a split is quorate; its size is nil if the row covers several sizes.
+    /// The larger partition of a split is quorate; its size is nil if the row covers several sizes.
     case largerPart(size: Int?)
 
-    /// One part of a split is quorate, which the text names.
+    /// One partition of a split is quorate, which the text names.
     case part(String)
 
     /// Any other result, in words.
@@ -30,8 +30,8 @@ struct SurvivedFailuresTable {
       case .quorate: "quorate"
       case .notQuorate: "NOT quorate"
       case .neitherPart: "neither is quorate"
-      case .splitBrain: "BOTH act: split brain"
-      case .largerPart(let size): "quorate: the \(size.map { "\($0)" } ?? "larger part")"
+      case .splitBrain: "BOTH quorate: split brain"
+      case .largerPart(let size): "quorate: the \(size.map { "\($0)" } ?? "larger partition")"
       case .part(let text): "quorate: \(text)"
       case .other(let text): text
       }
@@ -123,7 +123,7 @@ struct SurvivedFailuresTable {
     guard rows.count > linesOfOneKind + 1, let first = rows.first else { return rows }
     let rest = rows.dropFirst(linesOfOneKind)
     return rows.prefix(linesOfOneKind)
-      + [Row(what: "… \(rest.count) other kinds", result: .other(summary(rest)), key: first.key)]
+      + [Row(what: "… \(rest.count) other cases", result: .other(summary(rest)), key: first.key)]
   }
 
   /// The smallest failure that loses quorum, in words.
@@ -132,9 +132,9 @@ struct SurvivedFailuresTable {
     let texts = [false, true].compactMap { losses[$0].map { text(ofLosses: $0) } }
     if !texts.isEmpty { return texts.joined(separator: "; or ") }
     if survey.lookedAt + 1 < survey.settings.members.count {
-      return "more than \(counted(survey.lookedAt, "node")); how many was not found out"
+      return "more than \(counted(survey.lookedAt, "node")); the exact number was not determined"
     }
-    return "nothing less than all nodes"
+    return "only the failure of all nodes"
   }
 
   /// Describes failures of the same number of nodes; the device fails in all of them or in none.
@@ -192,7 +192,7 @@ struct SurvivedFailuresTable {
     ) { rest in
       let acting = rest.count { $0.result != .neitherPart }
       let both = rest.count { $0.result == .splitBrain }
-      var text = "a part is quorate in \(acting)"
+      var text = "a partition is quorate in \(acting)"
       if both > 0 { text += "; \(Outcome.splitBrain) in \(both)" }
       return text
     }
@@ -239,20 +239,20 @@ extension SurvivedFailuresTable {
 
   private var start: String {
     guard let count = survey.neededToStart else {
-      return "start from nothing: " + (survey.isComplete ? "never quorate" : "not found out")
+      return "cold start: " + (survey.isComplete ? "never quorate" : "not determined")
     }
     if count == survey.settings.members.count {
-      return "start from nothing: quorate when all nodes have started and see each other"
+      return "cold start: quorate when all nodes have started and see each other"
     }
     let nodes = counted(count, "node has", "nodes have")
-    return "start from nothing: quorate when at least \(nodes) started"
+    return "cold start: quorate when at least \(nodes) started"
   }
 
   private var limits: [String] {
     if survey.isComplete { return [] }
     return [
-      "note: there are too many different cases; of nodes that fail at once up to "
-        + "\(survey.lookedAt) were looked at"
+      "note: there are too many cases, so simultaneous failures of only up to \(survey.lookedAt) "
+        + "nodes were simulated"
     ]
   }
 

@@ -137,7 +137,7 @@ struct SplitLab {
       if try areBothQuorate(half, of: nodes) { return "both parts act after a start" }
       try cluster.unsplit(0)
     }
-    guard try quorate([nodes]) == [true] else { return "there is never a quorum" }
+    guard try quorate([nodes]) == [true] else { return "the cluster can never be quorate" }
     // This is the purpose of two_node, with which fencing decides.
     let isPair = count == 2 && text.contains("two_node: 1") && !text.contains("quorum_votes")
     for part in isPair || count == 1 ? [] : Set([half, ["uno"], [nodes[count - 1]]]) {

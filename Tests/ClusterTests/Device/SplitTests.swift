@@ -124,7 +124,7 @@ extension DeviceTests {
         let added = try lab.edit(
           ["node", "add", "cuatro", "--addr", "10.10.0.4", "--nodeid", "4", "--yes"])
         #expect(added.status == 0, "\(added)")
-        #expect(added.errors.contains("'cuatro' has no vote of the device"), "\(added)")
+        #expect(added.errors.contains("'cuatro' has no vote from the quorum device"), "\(added)")
         #expect(try lab.file().withoutVersion == whole.withoutVersion)
         #expect(try listedNodes() == [1, 2, 3, 4])
         try lab.expect(quorate: Set(rest), of: rest)

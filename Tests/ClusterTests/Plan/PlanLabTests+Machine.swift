@@ -89,7 +89,7 @@ extension PlanLabTests {
     @Test func membersAndThisNodeAreKept() throws {
       expectRefusal(
         try refusal(of: try file().withoutNode("tres")), "member-removed",
-        "node 'tres' is removed while corosync runs there")
+        "node 'tres' is removed while corosync is running on it")
       try expectAccepted(of: try file().withoutNode("tres"), forcing: "member-removed")
       expectRefusal(
         try refusal(of: try file().withoutNode("uno")), "local-node-removed",
@@ -100,7 +100,7 @@ extension PlanLabTests {
       let candidate = try file().replacing("name: dos", with: "name: tres")
       expectRefusal(
         try refusal(of: candidate), "node-name-repeated",
-        "nodeid 2 and nodeid 3 both get the name 'tres'")
+        "nodeid 2 and nodeid 3 would both be named 'tres'")
       try expectAccepted(of: candidate, forcing: "node-name-repeated")
     }
 

@@ -85,19 +85,19 @@ struct AddDeviceTests {
   }
 
   static let refusals: [Refusal] = [
-    Refusal("already, with host \"q.example.org\"; change it", DeviceFile.withDevice()),
+    Refusal("already configured, with host \"q.example.org\"; change it", DeviceFile.withDevice()),
     Refusal(
-      "without \"model\", which corosync ignores",
+      "has no \"model\", so corosync ignores it",
       DeviceFile.text(quorum: ["device {", "  votes: 1", "}"])),
     Refusal(
-      "quorum.provider is not written; set it",
+      "quorum.provider is not set; set it",
       DeviceFile.text().replacing("  provider: corosync_votequorum\n", with: "")),
     Refusal(
       "quorum.provider is \"corosync_ykd\"; set it",
       DeviceFile.text().replacing("corosync_votequorum", with: "corosync_ykd")),
     Refusal("needs a nodelist", DeviceFile.text(nodes: 0)),
-    Refusal("needs totem.cluster_name", DeviceFile.text(cluster: "")),
-    Refusal("is empty; give its address", host: ""),
+    Refusal("requires totem.cluster_name", DeviceFile.text(cluster: "")),
+    Refusal("is empty; specify its IP address", host: ""),
     Refusal("host \"10.0.0.2\" is node 'n2'", host: "10.0.0.2"),
     Refusal("host \"::ffff:10.0.0.2\" is node 'n2'", host: "::ffff:10.0.0.2"),
     Refusal("host \"n1\" is node 'n1'", host: "n1"),
@@ -110,23 +110,23 @@ struct AddDeviceTests {
     Refusal("would have 0 votes", DeviceFile.text(nodes: 1), .lms),
     Refusal("would have 0 votes", DeviceFile.text(votes: [1: 0, 2: 0]), .lms),
     Refusal("would have 0 votes", DeviceFile.text(votes: [1: 1, 2: 0]), .lms),
-    Refusal("port \"0\" is out of range; corosync-qdevice takes 1 to 65535") { $0.port = 0 },
-    Refusal("timeout \"0\" is out of range; corosync-qdevice takes 1 and more") {
+    Refusal("port \"0\" is out of range; corosync-qdevice accepts 1 to 65535") { $0.port = 0 },
+    Refusal("timeout \"0\" is out of range; corosync-qdevice accepts 1 or more") {
       $0.timeout = Milliseconds(rawValue: 0)
     },
     Refusal(
-      "connect_timeout \"999\" is out of range; corosync-qdevice takes 1000 to 120000 ms"
+      "connect_timeout \"999\" is out of range; corosync-qdevice accepts 1000 to 120000 ms"
     ) { $0.connectTimeout = Milliseconds(rawValue: 999) },
     Refusal(
-      "command \"a.b\" can't be what is meant: its name must have letters and no dot"
+      "command \"a.b\" would not work as intended: its name must not be empty or contain a dot"
     ) { $0.heuristics.commands = [DeviceHeuristics.Command("a.b", "/bin/true")] },
     Refusal(
-      "command \"a\" can't be what is meant: it does not start with the path of a program"
+      "command \"a\" would not work as intended: it does not start with the path of a program"
     ) { $0.heuristics.commands = [DeviceHeuristics.Command("a", "ping x")] },
-    Refusal("command \"a\" can't be what is meant: it is given twice") {
+    Refusal("command \"a\" would not work as intended: it is given twice") {
       $0.heuristics.commands = ["/bin/true", "/bin/ls"].map { DeviceHeuristics.Command("a", $0) }
     },
-    Refusal("33 commands are more than 32") {
+    Refusal("33 commands exceed the limit of 32") {
       $0.heuristics.commands = (1...33).map { DeviceHeuristics.Command("c\($0)", "/bin/true") }
     },
   ]
@@ -187,7 +187,7 @@ struct AddDeviceTests {
   @Test(arguments: ["a {", " q", "a\nb", "a b", "10.0.0.300", "q..example", "-q", "q%eth0", "."])
   func aHostThatIsNoneIsRefused(_ host: String) throws {
     let operation = AddDevice(host: host, algorithm: .ffsplit)
-    try RefusalCase(host, operation, DeviceFile.text(), "neither an address nor a host name")
+    try RefusalCase(host, operation, DeviceFile.text(), "neither an IP address nor a host name")
       .expectRefusal()
   }
 

@@ -65,7 +65,7 @@ struct DocumentChangeTests {
 
   @Test(
     arguments: [
-      ("totem.token", "abc", "\"abc\""), ("totem.tokne", "5000", "write it as \"token\""),
+      ("totem.token", "abc", "\"abc\""), ("totem.tokne", "5000", "use \"token\""),
       ("nodelist.node[name=dos].nodeid", "1", "node id 1"),
     ] as [(ConfigurationPath, String, String)])
   func `a new mistake is refused`(_ path: ConfigurationPath, _ value: String, _ words: String) {
@@ -102,7 +102,7 @@ struct DocumentChangeTests {
     #expect(document[path] == nil)
     #expect(throws: EditError.noSuchKey(path)) { try document.change(UnsetKey(path)) }
     let error = #expect(throws: EditError.self) { try document.change(SetKey(path, to: "1")) }
-    #expect(error?.description.hasPrefix("\"\(path)\" can't be a name: ") == true)
+    #expect(error?.description.hasPrefix("\"\(path)\" is not a valid name: ") == true)
     #expect(document.text == Self.text)
   }
 }

@@ -207,7 +207,7 @@ import Testing
     let error = #expect(throws: EditError.self) {
       try Self.merge([Change("join: 60", "join: 70")]).applied(to: broken)
     }
-    #expect(error?.description.contains("can't read") == true)
+    #expect(error?.description.contains("can't parse") == true)
   }
 
   private static func values(_ text: String) -> Set<String> {

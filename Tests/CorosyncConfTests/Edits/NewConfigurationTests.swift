@@ -70,24 +70,30 @@ struct NewConfigurationTests {
     let one = LinkNumber(rawValue: 1)
     #expect(refusal(good) == nil)
     for name in [String(repeating: "x", count: 500), " a", "a{b", "a\nb"] {
-      #expect(refusal(good, name: name)?.hasPrefix("the cluster's name: ") == true, "\(name)")
+      #expect(refusal(good, name: name)?.hasPrefix("invalid cluster name: ") == true, "\(name)")
     }
     #expect(refusal(good, [NewLink(one, port: 5405)]) == nil, "corosync runs it")
     let two = ["a=10.0.0.1", "b=10.0.0.2"]
     let many = (0..<9).map { "10.\($0).0.1" }.joined(separator: ",")
     let refusals: [(String?, String)] = [
-      (refusal([]), "none is given"),
+      (refusal([]), "none was specified"),
       (refusal(["a=10.0.0.1", "a=10.0.0.2"]), "node \"a\" is given twice"),
-      (refusal(["a b=10.0.0.1", "c=10.0.0.2"]), "\"a b\" can't be a node's name"),
-      (refusal(["10.0.0.1=10.0.0.1", "c=10.0.0.2"]), "\"10.0.0.1\" can't be a node's name"),
+      (refusal(["a b=10.0.0.1", "c=10.0.0.2"]), "\"a b\" is not a valid node name"),
+      (refusal(["10.0.0.1=10.0.0.1", "c=10.0.0.2"]), "\"10.0.0.1\" is not a valid node name"),
       (refusal(["a=10.0.0.1", "b=10.0.0.2,10.1.0.2"]), "\"b\" has 2 addresses and \"a\" 1"),
       (refusal(["a=10.0.0.1", "b=host"]), "\"host\" of node \"b\" is neither"),
-      (refusal(["a=fd00::1", "b=fd00:0::1"]), "\"a\" and \"b\" have one address, \"fd00:0::1\""),
-      (refusal(["a=10.0.0.1", "b=fd00::1"]), "link 0 has \"10.0.0.1\" and \"fd00::1\""),
+      (
+        refusal(["a=fd00::1", "b=fd00:0::1"]),
+        "\"a\" and \"b\" have the same address, \"fd00:0::1\""
+      ),
+      (refusal(["a=10.0.0.1", "b=fd00::1"]), "link 0 mixes \"10.0.0.1\" and \"fd00::1\""),
       (refusal(good, [NewLink(LinkNumber(rawValue: 2))]), "addresses are for links 0 to 1"),
       (refusal(good, [NewLink(one), NewLink(one)]), "link 1 is given twice"),
-      (refusal(two, [NewLink(.lowest, priority: 2)]), "nothing that a priority would prefer"),
-      (refusal(["a=\(many)", "b=10.0.0.2"]), "node \"a\" has 9 addresses; corosync has 8 links"),
+      (refusal(two, [NewLink(.lowest, priority: 2)]), "priority has no effect with only one link"),
+      (
+        refusal(["a=\(many)", "b=10.0.0.2"]),
+        "node \"a\" has 9 addresses; corosync supports at most 8 links"
+      ),
     ]
     for (refusal, reason) in refusals {
       #expect(refusal?.contains(reason) == true, "\(refusal ?? "taken"): \(reason)")

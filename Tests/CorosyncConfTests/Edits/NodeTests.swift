@@ -121,44 +121,47 @@ struct AddNodeTests {
   }
 
   static let refusals = [
-    RefusalCase("id 0", tre(id: 0), SmallCluster.file(), "0 is no nodeid"),
+    RefusalCase("id 0", tre(id: 0), SmallCluster.file(), "0 is not a valid nodeid"),
     RefusalCase("id 65536", tre(id: 65536), SmallCluster.file(), "from 1 to 65535"),
     RefusalCase(
       "id in use", tre(id: 2), SmallCluster.file(),
-      "node due has the nodeid 2; give another one, such as 3"),
+      "node due already has nodeid 2; use a free one, such as 3"),
     RefusalCase(
       "no id left", tre(), SmallCluster.file().replacing("nodeid: 2", with: "nodeid: 65535"),
-      "nodeid 65535 is the highest possible one and was in use"),
-    RefusalCase("name in use", named("due"), SmallCluster.file(), "another node has the name due"),
-    RefusalCase("name in other letters", named("DUE"), SmallCluster.file(), "another node has the"),
+      "the highest possible nodeid, 65535, has already been used"),
+    RefusalCase(
+      "name in use", named("due"), SmallCluster.file(), "another node is already named due"),
+    RefusalCase(
+      "name in other letters", named("DUE"), SmallCluster.file(), "another node is already"),
     RefusalCase(
       "name that is an address", named("due-a"),
       SmallCluster.file().replacing("10.0.0.2", with: "due-a"), "is the address of node due"),
-    RefusalCase("no name", named(""), SmallCluster.file(), "can't be the name of a machine"),
-    RefusalCase("a brace", named("tre {"), SmallCluster.file(), "can't be the name of a machine"),
-    RefusalCase("an address", named("10.0.0.3"), SmallCluster.file(), "can't be the name"),
+    RefusalCase("no name", named(""), SmallCluster.file(), "is not a valid host name"),
+    RefusalCase("a brace", named("tre {"), SmallCluster.file(), "is not a valid host name"),
+    RefusalCase("an address", named("10.0.0.3"), SmallCluster.file(), "is not a valid host name"),
     RefusalCase(
       "no address", AddNode(name: "tre", id: nil, addresses: [:]), SmallCluster.file(),
       "node tre would have no address on link 0"),
     RefusalCase(
       "a link missing", tre(), SmallCluster.file(links: [0, 1]),
-      "no address on link 1, and corosync refuses nodes with other links than the rest; "
-        + "give one for each of the links 0, 1"),
+      "no address on link 1, and corosync requires the same links on all nodes; specify one for "
+        + "each of the links 0, 1"),
     RefusalCase(
       "a link more",
       AddNode(name: "tre", id: nil, addresses: [.lowest: "10.0.0.3", .one: "10.0.1.3"]),
       SmallCluster.file(), "the other nodes have no link 1"),
-    RefusalCase("another family", named("tre", "fd00::3"), SmallCluster.file(), "use one family"),
+    RefusalCase(
+      "another family", named("tre", "fd00::3"), SmallCluster.file(), "use one address family"),
     RefusalCase(
       "address in use", named("tre", "10.0.0.2"), SmallCluster.file(), "the address of node due"),
     RefusalCase(
       "one address twice",
       AddNode(name: "tre", id: nil, addresses: [.lowest: "10.0.0.3", .one: "10.0.0.3"]),
-      SmallCluster.file(links: [0, 1]), "is its address on link"),
+      SmallCluster.file(links: [0, 1]), "is also its address on link"),
     RefusalCase("host name", named("tre", "tre"), SmallCluster.file(), "is a host name"),
     RefusalCase("loopback", named("tre", "127.0.0.1"), SmallCluster.file(nodes: 1), "a loopback"),
     RefusalCase("nodes without ids", named("tre"), SmallCluster.file(ids: false), "has no nodeid"),
-    RefusalCase("no node list", named("tre"), "totem {\n}\n", "no node list"),
+    RefusalCase("no node list", named("tre"), "totem {\n}\n", "no nodelist"),
     RefusalCase(
       "a section in the last node", named("tre"),
       SmallCluster.file().replacing("10.0.0.2\n", with: "10.0.0.2\n    more {\n    }\n"),
@@ -229,14 +232,14 @@ struct RemoveNodeTests {
 
   static let refusals = [
     RefusalCase("no such node", remove(9), SmallCluster.file(), "the nodes have 1, 2"),
-    RefusalCase("the only one", remove(1), SmallCluster.file(nodes: 1), "no node would be left"),
+    RefusalCase("the only one", remove(1), SmallCluster.file(nodes: 1), "it is the last node"),
     RefusalCase(
       "two nodes", remove(1), SmallCluster.file().replacing("nodeid: 2", with: "nodeid: 1"),
-      "several nodes have the nodeid 1"),
+      "several nodes have nodeid 1"),
     RefusalCase(
       "a list that would be ignored", remove(1),
       "nodelist {\n node {\n nodeid: 1\n name: a\n }\n node {\n nodeid: 2\n ring1_addr: b\n }\n}\n",
-      "node nodeid 2 would be the first"),
+      "node nodeid 2 would be listed first"),
   ]
 
   @Test(arguments: refusals) func refuses(_ sample: RefusalCase) throws {
@@ -273,9 +276,10 @@ struct RenameNodeTests {
 
   static let refusals = [
     RefusalCase("no such node", rename(9, "x"), SmallCluster.file(), "the nodes have 1, 2"),
-    RefusalCase("in use", rename(2, "uno"), SmallCluster.file(), "another node has the name uno"),
-    RefusalCase("no name", rename(2, ""), SmallCluster.file(), "can't be the name of a machine"),
-    RefusalCase("two lines", rename(2, "a\nb"), SmallCluster.file(), "can't be the name"),
+    RefusalCase(
+      "in use", rename(2, "uno"), SmallCluster.file(), "another node is already named uno"),
+    RefusalCase("no name", rename(2, ""), SmallCluster.file(), "is not a valid host name"),
+    RefusalCase("two lines", rename(2, "a\nb"), SmallCluster.file(), "is not a valid host name"),
   ]
 
   @Test(arguments: refusals) func refuses(_ sample: RefusalCase) throws {

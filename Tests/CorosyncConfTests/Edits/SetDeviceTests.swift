@@ -80,7 +80,7 @@ struct SetDeviceTests {
 
   @Test(arguments: [
     (DeviceFile.text(), "there is no quorum device"),
-    (DeviceFile.text(quorum: ["device {", "}"]), "without \"model\""),
+    (DeviceFile.text(quorum: ["device {", "}"]), "has no \"model\""),
     (DeviceFile.withDevice().replacing("model: net", with: "model: disk"), "has model \"disk\""),
   ])
   func whatCanNotWorkIsRefused(file: String, reason: String) throws {

@@ -74,8 +74,8 @@ struct SetQuorumTests {
   }
 
   @Test(arguments: [
-    ("nodelist {\n}\n", "votequorum is off: quorum.provider is not set"),
-    ("quorum {\nprovider: corosync_votequorum\n", "corosync can't read the file"),
+    ("nodelist {\n}\n", "votequorum is not enabled: quorum.provider is not set"),
+    ("quorum {\nprovider: corosync_votequorum\n", "corosync can't parse the file"),
   ])
   func otherFilesAreRefused(_ text: String, _ reason: String) {
     let error = #expect(throws: EditError.self) {

@@ -248,7 +248,7 @@ struct ClusterHazardTests {
     let plan = Plan(from: Self.file.configuration, to: new.configuration, cluster: Self.cluster())
     #expect(
       plan.hazards.map(\.message) == [
-        "the cluster loses its quorum: the members have 3 votes, and 5 are needed after the change"
+        "the cluster loses quorum: the members have 3 votes, and 5 are needed after the change"
       ])
   }
 
@@ -259,7 +259,7 @@ struct ClusterHazardTests {
         .configuration, cluster: Self.cluster())
     #expect(
       plan.hazards.map(\.message) == [
-        "the cluster loses its quorum: the members have 3 votes, and they wait for all 6 after the "
+        "the cluster loses quorum: the members have 3 votes, and they wait for all 6 after the "
           + "change"
       ])
   }

@@ -20,8 +20,8 @@ struct DeviceCertificateOutdatedTests {
     #expect(plain.map(\.id) == ["device-certificate-outdated"])
     #expect(
       plain.map(\.message) == [
-        "the quorum device is lost at its next start: its certificate has the cluster's old name, "
-          + "\"grove\""
+        "the quorum device will fail at its next start: its certificate is for the old cluster "
+          + "name \"grove\""
       ])
     #expect(
       plain.map(\.advice) == [

@@ -22,8 +22,8 @@ struct DeviceEndedTests {
     let found = Self.messages(from: Self.file([]), to: Self.file(["\(key): \(value)"]))
     #expect(
       found == [
-        "corosync-qdevice ends on every node at the reload, and its votes are lost: it refuses "
-          + "\"\(value)\" for quorum.device.heuristics.\(key)"
+        "corosync-qdevice refuses \"\(value)\" for quorum.device.heuristics.\(key), so it exits on "
+          + "all nodes at the reload and its votes are lost"
       ])
   }
 
@@ -73,7 +73,7 @@ struct DeviceEndedByVotesTests {
   }
 
   private static func message(_ whose: String, _ votes: Int) -> String {
-    "corosync-qdevice ends on every node at the reload, and its votes are lost: with ffsplit, "
+    "corosync-qdevice exits on all nodes at the reload, and its votes are lost: with ffsplit, "
       + "\(whose) must have 1 vote, not \(votes)"
   }
 
@@ -163,11 +163,11 @@ struct DeviceNodesTests {
   @Test func eachNodeThatComesOrGoesIsNamed() {
     #expect(
       Self.messages(from: Self.file([1, 2]), to: Self.file([1, 2, 3])) == [
-        "'n3' has no vote of the device until corosync-qdevice has certificates and runs there"
+        "'n3' has no vote from the quorum device until corosync-qdevice has certificates and is running there"
       ])
     #expect(
       Self.messages(from: Self.file([1, 2, 3, 4]), to: Self.file([1, 2])) == [
-        "stop corosync-qdevice for good on 'n3' and 'n4'"
+        "stop and disable corosync-qdevice on 'n3' and 'n4'"
       ])
   }
 

@@ -196,15 +196,20 @@ struct HazardTests {
     let hazard = try #require(plan.hazards.first)
     #expect(
       hazard.message
-        == "nodeid 1 and nodeid 2 both get the name 'dos'; after a restart the machine "
-        + "of this name takes nodeid 1 for itself, and is cut off")
+        == "nodeid 1 and nodeid 2 would both be named 'dos', so after a restart that host "
+        + "identifies itself as nodeid 1 and is cut off")
     #expect(hazard.advice.contains("\"corosync-edit node rename\""))
   }
 
   /// Only knet can add and remove links while it runs.
   @Test(arguments: [
-    ("udpu", "stop corosync on all nodes for the change, or convert the cluster to knet, where "),
-    ("udp", "stop corosync on all nodes for the change, or convert the cluster to knet, where "),
+    (
+      "udpu",
+      "stop corosync on all nodes for the change, or convert the cluster to knet, which can "
+    ),
+    (
+      "udp", "stop corosync on all nodes for the change, or convert the cluster to knet, which can "
+    ),
     ("knet", "add a link with the new addresses, "),
   ]) func theAdviceForAnotherAddressFitsTheTransport(_ transport: String, _ advice: String) throws {
     let old = Self.file.with { $0.totem += "\ntransport: \(transport)" }

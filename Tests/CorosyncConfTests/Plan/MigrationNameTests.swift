@@ -4,7 +4,7 @@ import Testing
 /// The steps for changes of addresses that are host names or are written differently.
 struct MigrationNameTests {
   private static let steps = [
-    "add links 1 and 2 for the time of the change", "remove link 0",
+    "add temporary links 1 and 2", "remove link 0",
     "add link 0 with its new settings",
     "remove links 1 and 2",
   ]

@@ -31,7 +31,7 @@ struct MigrationTests {
       name: "the only link goes to another network", old: file([0: "10.0.0"]),
       new: file([0: "10.0.1"]),
       titles: [
-        "add links 1 and 2 for the time of the change", "remove link 0",
+        "add temporary links 1 and 2", "remove link 0",
         "add link 0 with its new settings",
         "remove links 1 and 2",
       ]),
@@ -43,7 +43,7 @@ struct MigrationTests {
       name: "two links are swapped", old: file([0: "10.0.0", 1: "10.0.1"]),
       new: file([0: "10.0.1", 1: "10.0.0"]),
       titles: [
-        "add links 2 and 3 for the time of the change", "remove links 0 and 1",
+        "add temporary links 2 and 3", "remove links 0 and 1",
         "add links 0 and 1 with their new settings", "remove links 2 and 3",
       ]),
     Case(
@@ -54,7 +54,7 @@ struct MigrationTests {
       name: "one link moves, and another comes", old: file([0: "10.0.0"]),
       new: file([0: "10.0.1", 1: "10.0.5"]),
       titles: [
-        "add link 2 for the time of the change", "add link 1", "remove link 0",
+        "add temporary link 2", "add link 1", "remove link 0",
         "add link 0 with its new settings", "remove link 2",
       ]),
     Case(
@@ -64,7 +64,7 @@ struct MigrationTests {
       name: "another port", old: file([0: "10.0.0"]),
       new: file([0: "10.0.0"], interface("linknumber: 0\nmcastport: 5500")),
       titles: [
-        "add link 1 for the time of the change", "remove link 0",
+        "add temporary link 1", "remove link 0",
         "add link 0 with its new settings",
         "remove link 1",
       ]),
@@ -77,13 +77,13 @@ struct MigrationTests {
       old: file([0: "10.0.0"], interface("linknumber: 0\nmcastport: 5406")),
       new: file([0: "10.0.1"], interface("linknumber: 0\nmcastport: 5406")),
       titles: [
-        "add links 2 and 3 for the time of the change", "remove link 0",
+        "add temporary links 2 and 3", "remove link 0",
         "add link 0 with its new settings",
         "remove links 2 and 3",
       ]),
     Case(
       name: "only the token", old: file([0: "10.0.0"]), new: file([0: "10.0.0"], "token: 5000"),
-      titles: ["put the new content in place"]),
+      titles: ["apply the new configuration"]),
     Case(
       name: "a move together with another key", old: file([0: "10.0.0", 1: "10.0.5"]),
       new: file([0: "10.0.1", 1: "10.0.5"], "token: 5000"),
@@ -92,7 +92,7 @@ struct MigrationTests {
       name: "a move while one node goes and another comes", old: file([0: "10.0.0"]),
       new: file([0: "10.0.1"]).with { $0.nodes[2] = "name: seis\nnodeid: 6\nring0_addr: 10.0.1.6" },
       titles: [
-        "remove node tres", "add links 1 and 2 for the time of the change", "remove link 0",
+        "remove node tres", "add temporary links 1 and 2", "remove link 0",
         "add link 0 with its new settings", "remove links 1 and 2, and add node seis",
       ]),
   ]

@@ -21,11 +21,11 @@ struct PlanTextTests {
     #expect(
       text.changes == [
         "nodelist.node[nodeid=3].ring0_addr: \"10.0.0.3\" -> \"10.0.0.9\" (reload fails)",
-        "totem.interface.0.mcastport: none -> 5500 (half of it live)",
-        "totem.netmtu: none -> 1400 (at the next start of corosync)",
-        "totem.token: none -> 5000 (live)", "totem.nobody: none -> \"1\" (nothing reads it)",
-        "in effect: token 3650 ms -> 5650 ms: 650 ms are added for the nodes above two",
-        "restart corosync on all nodes, one at a time: n1, n2 and n3; quorum is kept",
+        "totem.interface.0.mcastport: none -> 5500 (only partly live)",
+        "totem.netmtu: none -> 1400 (needs a restart of corosync)",
+        "totem.token: none -> 5000 (live)", "totem.nobody: none -> \"1\" (never read)",
+        "in effect: token 3650 ms -> 5650 ms (token_coefficient adds 650 ms)",
+        "rolling restart of corosync: n1, n2 and n3; quorum is kept",
       ])
     let first = text.risks.filter { !$0.hasPrefix(" ") }.map { $0.prefix { $0 != ":" } }
     #expect(first == ["refused", "danger"])
@@ -37,7 +37,7 @@ struct PlanTextTests {
     let text = text { $0.rest = $0.rest.replacing("\n}", with: "\ndevice {\nmodel: net\n}\n}") }
     #expect(
       text.changes.prefix(2) == [
-        "quorum.device.model: none -> \"net\" (live for votequorum, at its next start for",
+        "quorum.device.model: none -> \"net\" (live for votequorum, needs a restart of",
         "  corosync-qdevice)",
       ], "\(text.changes)")
   }
@@ -88,7 +88,7 @@ struct PlanTextTests {
     let text = text { file in for number in 1...40 { file.rest += "\nother {\nkey\(number): 1\n}" }
     }
     #expect(text.changes.count == 13)
-    #expect(text.changes.last == "and 28 more (nothing reads it)")
+    #expect(text.changes.last == "and 28 more (never read)")
   }
 
   @Test func secretsAndHostileValuesAreNotPrinted() {

@@ -26,8 +26,8 @@ struct VotesJumpTests {
     let (even, uneven) = (Self.file([1, 1, 1]), Self.file([3, 1, 1]))
     #expect(
       jump(even, uneven)?.message
-        == "if the network cuts 'n1' off from the others while one reload makes this change, both "
-        + "parts can be quorate")
+        == "if the network cuts 'n1' off from the others during a single reload with this change, "
+        + "both partitions can be quorate")
     #expect(jump(uneven, even)?.message.contains("cuts 'n2' and 'n3' off from 'n1'") == true)
   }
 

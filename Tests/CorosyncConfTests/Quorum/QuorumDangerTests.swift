@@ -17,46 +17,47 @@ struct QuorumDangerTests {
   static let dangers = [
     Case(
       new: quorumFile(3, ["two_node: 1"]), hazard: "split-brain",
-      advice: "leave two_node out: it is for two nodes with one vote each"),
+      advice: "remove two_node: it is for two nodes with one vote each"),
     Case(
       new: quorumFile(5, ["expected_votes: 2"]), hazard: "split-brain",
-      advice: "leave expected_votes out: corosync adds the votes up"),
+      advice: "remove expected_votes: corosync calculates it"),
     Case(
       new: quorumFile(4, ["auto_tie_breaker: 1", "auto_tie_breaker_node: 3 1"]),
       hazard: "split-brain", advice: "set wait_for_all to 1 in the same change"),
     Case(
       new: quorumFile(
         3, ["auto_tie_breaker: 1", "auto_tie_breaker_node: highest", "wait_for_all: 1"],
-        votes: [1: 3]), hazard: "split-brain", advice: "leave auto_tie_breaker out"),
+        votes: [1: 3]), hazard: "split-brain", advice: "remove auto_tie_breaker"),
     Case(
       new: quorumFile(4, device: device, net: ["algorithm: test"]), hazard: "split-brain",
-      advice: "give the device the algorithm ffsplit or lms"),
+      advice: "use the ffsplit or lms algorithm for the quorum device"),
     Case(
       new: quorumFile(4, votes: [1: 2], device: device, net: ["algorithm: ffsplit"]),
       hazard: "split-brain", advice: "give every node one vote"),
     Case(
       new: quorumFile(3).with {
         $0.rest = $0.rest.replacing("provider: corosync_votequorum", with: "")
-      }, hazard: "split-brain", advice: "keep \"provider: corosync_votequorum\" in section quorum"),
+      }, hazard: "split-brain",
+      advice: "keep \"provider: corosync_votequorum\" in the quorum section"),
     Case(
       old: quorumFile(2, ["two_node: 1"]), new: quorumFile(2, ["two_node: 1", "wait_for_all: 0"]),
-      hazard: "split-brain", advice: "leave \"wait_for_all: 0\" out"),
+      hazard: "split-brain", advice: "remove \"wait_for_all: 0\""),
     Case(
       old: quorumFile(2, ["two_node: 1"]),
       new: quorumFile(2, ["two_node: 1", "expected_votes: 1"]),
-      hazard: "split-brain", advice: "leave expected_votes out: corosync adds the votes up"),
+      hazard: "split-brain", advice: "remove expected_votes: corosync calculates it"),
     Case(
       new: quorumFile(300, ["expected_votes: 2"]), hazard: "split-brain",
-      advice: "leave expected_votes out: corosync adds the votes up"),
+      advice: "remove expected_votes: corosync calculates it"),
     Case(
       new: quorumFile(5, ["last_man_standing: 1"]), hazard: "split-brain",
       advice: "set wait_for_all to 1 in the same change"),
     Case(
       new: quorumFile(4, ["expected_votes: 5", "wait_for_all: 1"]), hazard: "never-quorate",
-      advice: "leave expected_votes out: corosync adds the votes up"),
+      advice: "remove expected_votes: corosync calculates it"),
     Case(
       new: quorumFile(3, ["expected_votes: 6"]), hazard: "never-quorate",
-      advice: "leave expected_votes out: corosync adds the votes up"),
+      advice: "remove expected_votes: corosync calculates it"),
     Case(
       old: quorumFile(1), new: quorumFile(1, votes: [1: 0]), hazard: "never-quorate",
       advice: "give every node one vote"),

@@ -189,7 +189,9 @@ struct QuorumEffectTests {
       $0.rest = $0.rest.replacing("provider: corosync_votequorum", with: "")
     }
     let effect = QuorumEffect(from: quorumFile(3).configuration, to: off.configuration)
-    #expect(effect.description == "quorum 2 of 3 votes, 1 node can fail -> off, every part acts")
+    #expect(
+      effect.description
+        == "quorum 2 of 3 votes, 1 node can fail -> disabled, every partition is quorate")
     #expect(off.quorumFindings == ["quorum-provider-missing"])
   }
 

@@ -93,7 +93,7 @@ struct FieldMistakeTests {
   @Test func aRetiredHomeIsNotProposed() {
     let text = ExampleBuilder.with { $0.tail = ["nodelist {", "nodeid: 1", "}"] }
     let message = findings(text).first { $0.rule == "misplaced-key" }?.message
-    #expect(message?.hasSuffix("it belongs to section \"nodelist.node\"") == true)
+    #expect(message?.hasSuffix("it belongs in section \"nodelist.node\"") == true)
   }
 
   /// The times are those of 40 nodes with the file of Proxmox VE before 9.2.
@@ -107,7 +107,7 @@ struct FieldMistakeTests {
     #expect(found(text).map(\.rule) == ["fenced-while-forming"])
     #expect(
       finding.message.hasPrefix(
-        "when a node fails, the others need 60.9 s to form the cluster anew, and Proxmox VE"))
+        "when a node fails, the others need 60.9 s to form a new membership, and Proxmox VE"))
     let mended = try finding.fixIts.flatMap(\.edits).apply(to: Array(text.utf8))
     #expect(found(String(decoding: mended, as: UTF8.self)).map(\.rule) == ["many-nodes"])
     #expect(findings(text).allSatisfy { $0.rule != "fenced-while-forming" })

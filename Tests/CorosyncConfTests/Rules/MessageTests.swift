@@ -32,7 +32,7 @@ struct MessageTests {
   ]) func theSectionThatIsTooManyIsNamed(_ lines: [String], _ path: String) throws {
     let (message, marked) = try only(
       "section-crashes-daemon", ExampleBuilder.with { $0.interfaces = [lines] })
-    #expect(message.contains("\"\(path)\" makes"))
+    #expect(message.contains("\"\(path)\" crashes"))
     #expect(marked == path.split(separator: ".").last.map(String.init))
   }
 
@@ -40,7 +40,7 @@ struct MessageTests {
     let (message, marked) = try only(
       "section-crashes-daemon",
       ExampleBuilder.tail("logging {", "logger_subsys {", "subsys: QB", "more {", "}", "}", "}"))
-    #expect(message.contains("\"logging.logger_subsys.more\" makes"))
+    #expect(message.contains("\"logging.logger_subsys.more\" crashes"))
     #expect(marked == "more")
   }
 
@@ -66,7 +66,8 @@ struct MessageTests {
   }
 
   @Test(arguments: [
-    ("257", "counts as \"1\""), ("1000", "counts as \"232\""), ("512", "is refused by libknet"),
+    ("257", "is treated as \"1\""), ("1000", "is treated as \"232\""),
+    ("512", "is refused by libknet"),
   ]) func eightBitsOfThePongCountCount(_ count: String, _ what: String) throws {
     let text = ExampleBuilder.with { $0.interfaces = [["knet_pong_count: \(count)"]] }
     #expect(try only("value-ignored", text).message.contains(what))
@@ -74,14 +75,14 @@ struct MessageTests {
 
   @Test(arguments: ["uid", "gid"]) func anEmptyNameIsMissing(_ key: String) {
     let found = findings(ExampleBuilder.tail("uidgid {", "\(key):", "}"))
-    #expect(found.map(\.message).allSatisfy { $0.contains("is missing; write it") })
+    #expect(found.map(\.message).allSatisfy { $0.contains("is missing; add it") })
     #expect(found.count == 1)
   }
 
   @Test(arguments: [
     (["name: noz0", "ipprefix: 24"], "\"ipaddr\" is missing", "nozzle"),
     (["name: noz0", "ipaddr: fd00::"], "\"ipprefix\" is missing", "nozzle"),
-    (["name: noz0", "ipaddr: 10.66.0.0", "ipprefix: 31"], "is too long for an IPv4", "31"),
+    (["name: noz0", "ipaddr: 10.66.0.0", "ipprefix: 31"], "is too long for IPv4", "31"),
     (["name: noz0", "ipaddr: foo", "ipprefix: 24"], "\"foo\" is neither", "foo"),
   ]) func whatANozzleLacksIsTold(_ lines: [String], _ what: String, _ place: String) throws {
     let text = ExampleBuilder.with { $0.tail = ["nozzle {"] + lines + ["}"] }
@@ -96,7 +97,7 @@ struct MessageTests {
     let found = RuleSet.standard.check(configuration(text), replacing: configuration(goodFile))
       .filter { $0.rule == "config-version-not-raised" }
     let finding = try #require(found.first)
-    #expect(finding.message.hasSuffix("write a higher one than 1, that of the file it replaces"))
+    #expect(finding.message.hasSuffix("set it higher than 1, the version of the file it replaces"))
     #expect(String(decoding: Array(text.utf8)[finding.range], as: UTF8.self) == "totem")
   }
 }
@@ -155,7 +156,7 @@ struct CrossFileTests {
     let second = other.replacing("10.9.0.2", with: "10.0.0.2")
     let findings = CrossFileRules.check([first, second].map { ClusterTraits(configuration($0)) })
     let message = try #require(findings.first).diagnostic.message
-    #expect(message.contains("of a node of a cluster without a name"), "\(message)")
+    #expect(message.contains("by a node of a cluster without a name"), "\(message)")
   }
 
   @Test func copiesWithOneVersionAndOtherContentsAreFound() {

@@ -9,17 +9,17 @@ struct ProxmoxMisreadLineFinderTests {
   }
 
   @Test(arguments: [
-    ("quorum {\nauto_tie_breaker_node: 1 2\n}\n", "a value of several words; write one word"),
-    ("heuristics {\nexec_up: /bin/test -e /a\n}\n", "put the command into a script"),
+    ("quorum {\nauto_tie_breaker_node: 1 2\n}\n", "a value of several words; use a single word"),
+    ("heuristics {\nexec_up: /bin/test -e /a\n}\n", "put the command in a script"),
     ("totem {\ncluster_name: a b # c\n}\n", "a value of several words"),
     ("totem {\ncluster_name: a\u{0C}b\n}\n", "a value of several words"),
     ("totem {\ncluster_name:\n}\n", "a key without a value"),
     ("totem {\ncluster_name: #1\n}\n", "a key without a value"),
-    ("totem {\ntoken:5000\n}\n", "a colon without a blank behind it"),
-    ("totem {\ntoken : 5000\n}\n", "a blank before the colon"),
-    ("totem{\n}\n", "a \"{\" without a blank before it"),
+    ("totem {\ntoken:5000\n}\n", "a colon without a space after it"),
+    ("totem {\ntoken : 5000\n}\n", "a space before the colon"),
+    ("totem{\n}\n", "a \"{\" without a space before it"),
     ("totem: {\n}\n", "a colon before \"{\""),
-    ("my notes {\n}\n", "a name with a blank"),
+    ("my notes {\n}\n", "a name with a space"),
     ("totem {\n}\n\0\n", "an invisible character"),
     ("uidgid {\n}\nuidgid {\n}\n", "a second section of this name"),
     ("totem {\ninterface {\nmember {\n}\nmember {\n}\n}\n}\n", "a second section of this name"),

@@ -113,6 +113,6 @@ struct SectionsSharingBracesTests {
       $0.totem += ["token: 3000", "token: 5000"]
     }
     let fixIts = findings(text).flatMap(\.fixIts)
-    #expect(fixIts.map(\.title) == ["divide the section"])
+    #expect(fixIts.map(\.title) == ["split the section"])
   }
 }

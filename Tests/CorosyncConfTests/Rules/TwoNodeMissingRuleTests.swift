@@ -5,7 +5,7 @@ struct TwoNodeMissingRuleTests {
   /// One of two nodes may continue alone only if fencing stops the other one.
   @Test(
     arguments: [
-      (nil, "add a quorum device, or write \"two_node: 1\" if fencing works"),
+      (nil, "add a quorum device, or set \"two_node: 1\" if fencing works"),
       (.proxmox, "add a QDevice: pvecm qdevice setup ADDRESS"),
     ] as [(Profile?, String)])
   func theAdviceIsThatOfThePlatform(_ profile: Profile?, _ advice: String) {
@@ -15,6 +15,7 @@ struct TwoNodeMissingRuleTests {
       + "quorum {\nprovider: corosync_votequorum\n}\n"
     let findings = RuleSet.standard.only(["two-node-missing"]).check(
       Configuration(Document(Array(text.utf8))), options: RuleOptions(profile: profile))
-    #expect(findings.map(\.message) == ["neither of two nodes has quorum alone; \(advice)"])
+    #expect(
+      findings.map(\.message) == ["neither of the two nodes is quorate on its own; \(advice)"])
   }
 }

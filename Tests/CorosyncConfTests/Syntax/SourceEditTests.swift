@@ -84,7 +84,7 @@ struct SourceEditTests {
   @Test func errorsNameTheirRanges() {
     #expect(
       SourceEditError.outOfBounds(edit(5..<7, ""), count: 6).description
-        == "edit of bytes 5..<7 is outside of 6 bytes")
+        == "edit of bytes 5..<7 is outside 6 bytes")
     #expect(
       SourceEditError.overlap(edit(0..<3, ""), edit(2..<4, "")).description
         == "edits of bytes 0..<3 and 2..<4 overlap")

@@ -108,7 +108,7 @@ struct DrawingTests {
 
   @Test func aFileWithNothingInItIsAPictureToo() {
     let drawing = Drawing(Configuration(Document([])))
-    #expect(drawing.text().hasPrefix("Cluster without a name\n"))
+    #expect(drawing.text().hasPrefix("Unnamed cluster\n"))
     #expect(drawing.svg.hasSuffix("</svg>\n"))
   }
 }

@@ -53,29 +53,35 @@ struct KnownMessageTests {
       "Nov 28 03:04:05 uno corosync[911]:   [MAIN  ] Could not open /etc/ha/key: No such file or "
         + "directory", "key file"
     ), ("Nov 28 03:04:05 uno corosync[911]:   [KNET  ] link: host: 2 link: 0 is down", "pong"),
-    ("Nov 28 03:04:05 [9] uno corosync info [KNET  ] host: host: 5 has no active links", "lost"),
+    (
+      "Nov 28 03:04:05 [9] uno corosync info [KNET  ] host: host: 5 has no active links",
+      "declared failed"
+    ),
     (
       "[TOTEM ] A processor failed, forming new configuration: token timed out (3650ms), waiting "
-        + "4380ms for consensus.", "no token"
+        + "4380ms for consensus.", "token timed out"
     ), ("corosync[7]: [TOTEM ] A new membership (2.1f) was formed. Members joined: 4", "joined"),
-    ("corosync[7]:   [CFG   ] Node 3 was shut down by sysadmin", "stopped in order"),
+    ("corosync[7]:   [CFG   ] Node 3 was shut down by sysadmin", "shut down cleanly"),
     ("[VOTEQ ] waiting for quorum device Qdevice poll (but maximum for 9000 ms)", "has voted"),
     (
       "corosync[7]: [MAIN  ] Corosync main process was not scheduled (@1700000000123) for "
         + "5012.2500 ms (threshold is 2920.0000 ms). Consider token timeout increase.",
-      "did not let"
+      "was not scheduled for that long"
     ), ("corosync[7]: [KNET  ] nsscrypto: Incorrect packet size.", "key"),
     ("[TOTEM ] Incoming packet has different crypto type. Rejecting", "encryption"),
     ("[TOTEM ] Invalid packet data", "encryption"),
     (
       "Nov 28 03:04:05.123 critical [VOTEQ ] quorum device is registered, disabling two_node",
-      "exclude each other"
+      "incompatible"
     ),
     (
       "error   [TOTEM ] knet_link_set enable(off) for nodeid 167772161, link 1 failed: Invalid "
         + "argument (22)", "did not have"
     ), ("error   [KNET  ] link: Unable to find host 70001: Invalid argument", "did not have"),
-    ("debug   [KNET  ] udp: tx_sock_error, subsys=9, recv_err=-1, recv_errno=90", "too big"),
+    (
+      "debug   [KNET  ] udp: tx_sock_error, subsys=9, recv_err=-1, recv_errno=90",
+      "message too long"
+    ),
     ("corosync[7]:   [MAIN  ] Can't autogenerate multicast address", "multicast"),
     (
       "corosync: totemsrp.c:4801: main_iface_change_fn: Assertion "
@@ -84,7 +90,7 @@ struct KnownMessageTests {
     (
       "corosync[7]: [SERV  ] Service engine 'corosync_quorum' failed to load for reason "
         + "'configuration error: nodelist or quorum.expected_votes must be configured!'",
-      "node list"
+      "nodelist"
     ), ("crypto_cipher & crypto_hash are only valid for the Knet transport", "encrypt"),
     ("Too much (33) heuristics execs defined (max is 32). Disabling heuristics.", "32"),
     ("Can't open logfile '/x/y' for reason: No such file or directory (2).", "appending"),
@@ -98,9 +104,9 @@ struct KnownMessageTests {
     ("WARNING: Qdevice's vote is 0, which simply means Qdevice can't talk to Qnetd(q1)", "reach"),
     ("Cannot initialize CMAP service", "no corosync answers"),
     ("Cannot initialise CFG service", "no corosync answers"),
-    ("pmxcfs[9]: [quorum] crit: quorum_initialize failed: 2", "does not run"),
-    ("pmxcfs[9]: [confdb] crit: cmap_dispatch failed: 2", "does not run"),
-    ("pmxcfs[9]: [dcdb] crit: can't initialize service", "does not run"),
+    ("pmxcfs[9]: [quorum] crit: quorum_initialize failed: 2", "is not running"),
+    ("pmxcfs[9]: [confdb] crit: cmap_dispatch failed: 2", "is not running"),
+    ("pmxcfs[9]: [dcdb] crit: can't initialize service", "is not running"),
     ("pmxcfs[9]: [status] crit: cpg_join failed: 14", "join"),
     ("pmxcfs[9]: [dcdb] crit: cpg_send_message failed: 6", "busy"),
     ("[status] notice: node lost quorum", "read-only"),
@@ -114,11 +120,11 @@ struct KnownMessageTests {
   /// Lines that users often ask about; each must have exactly one answer.
   @Test(arguments: [
     ("Could not open /etc/corosync/authkey: No such file or directory", "key file"),
-    ("[KNET  ] host: host: 7 has no active links", "no link"),
-    ("[KNET  ] host: host: 7 has 2 active links", "a link works"),
+    ("[KNET  ] host: host: 7 has no active links", "all links to that node are down"),
+    ("[KNET  ] host: host: 7 has 2 active links", "a link is up"),
     ("[TOTEM ] knet_link_set_config failed: Protocol not supported (93)", "SCTP"),
     ("watchdog-mux[81]: client (PID 4711) watchdog is about to expire", "reset"),
-    ("ipcc_send_rec[4] failed: Connection refused", "pmxcfs does not run"),
+    ("ipcc_send_rec[4] failed: Connection refused", "pmxcfs is not running"),
     ("permission denied - invalid PVE ticket (401)", "keys"),
     (
       "corosync.service - Corosync Cluster Engine was skipped because of an unmet condition check "
@@ -128,8 +134,8 @@ struct KnownMessageTests {
     (
       "no links given but multiple links found on other nodes, fallback only supported on "
         + "single-link clusters", "several links"
-    ), ("[TOTEM ] Received message corrupted...  ignoring.", "can't read"),
-    ("error: Could not connect to controller: Connection refused", "Pacemaker does not run"),
+    ), ("[TOTEM ] Received message corrupted...  ignoring.", "can't parse"),
+    ("error: Could not connect to controller: Connection refused", "Pacemaker is not running"),
     ("CS_ERR_INVALID_PARAM", "reload was refused"),
     ("waiting for quorum...OK", "does not reach the members yet"),
     ("warning: ring0_addr 'uno' for node 'uno' resolves to '10.0.0.1'", "a name in place of"),
@@ -145,7 +151,7 @@ struct KnownMessageTests {
     ("kernel: e1000e 0000:00:1f.6 enp0s31f6: Detected Hardware Unit Hang:", "driver hangs"),
     ("kernel: igb 0000:02:00.0 eno2: igb: eno2 NIC Link is Down", "carrier"),
     ("kernel: Out of memory: Killed process 812 (kvm) total-vm:9kB", "memory ran out"),
-    ("kernel: watchdog: BUG: soft lockup - CPU#2 stuck for 23s! [kvm:7]", "stood still"),
+    ("kernel: watchdog: BUG: soft lockup - CPU#2 stuck for 23s! [kvm:7]", "stalled"),
     ("systemd[1]: corosync.service: Main process exited, code=killed, status=6/ABRT", "crashed"),
     ("systemd[1]: corosync.service: Failed with result 'exit-code'.", "only the result"),
     ("systemd[1]: Dependency failed for corosync.service - Corosync Cluster Engine.", "a unit"),
@@ -153,7 +159,7 @@ struct KnownMessageTests {
     ("pacemaker-controld[9]: error: Corosync quorum is not configured", "quorum provider"),
     ("pacemaker-controld[9]: notice: Peer dos was terminated (reboot) by uno: OK", "reset"),
     ("watchdog-mux[9]: exit watchdog-mux with active connections", "resets"),
-    ("[TOTEM] Retransmit List: 1", "asked for again"),
+    ("[TOTEM] Retransmit List: 1", "being retransmitted"),
     ("[KNET]link: host: 2 link: 1 is down", "pong"),
   ]) func linesAroundAFailureAreKnown(line: String, word: String) {
     var log = LogSummary()
@@ -188,10 +194,13 @@ struct KnownMessageTests {
 
   /// Lines that were cut at the edge of a terminal, lack the full stop, or have other blanks.
   @Test(arguments: [
-    ("This node is within the non-primary component and will NOT provi", "too few votes"),
-    ("This node is within the non-primary component and will NOT provide any services", "too few"),
-    ("[TOTEM ]  a processor   failed, forming new configuration", "no token"),
-    ("Received config version (7) is different than my conf", "another config_version"),
+    ("This node is within the non-primary component and will NOT provi", "not quorate"),
+    (
+      "This node is within the non-primary component and will NOT provide any services",
+      "not quorate"
+    ),
+    ("[TOTEM ]  a processor   failed, forming new configuration", "token timed out"),
+    ("Received config version (7) is different than my conf", "different config_version"),
   ]) func cutAndCopiedLinesAreKnown(line: String, word: String) throws {
     #expect(DaemonMessage.find(line).first?.meaning.contains(word) == true)
   }

@@ -112,8 +112,8 @@ struct LanguageServerTests {
   }
 
   @Test(arguments: [
-    ("tokne: 5000", "rename the key to \"token\" (in place of \"tokne\")"),
-    ("rrp_mode: passive", "remove the key (takes away \"rrp_mode: passive\")"),
+    ("tokne: 5000", "rename the key to \"token\" (instead of \"tokne\")"),
+    ("rrp_mode: passive", "remove the key (removes \"rrp_mode: passive\")"),
   ]) func `an unsafe repair says what goes`(line: String, title: String) throws {
     var editor = try EditorSession()
     try editor.open(goodFile.replacing("  version: 2\n", with: "  version: 2\n  \(line)\n"))
@@ -132,7 +132,7 @@ struct LanguageServerTests {
     let error = #expect(throws: CommandFailure.self) {
       try editor.ask([EditorSession.Edit].self, "textDocument/formatting", file)
     }
-    #expect(error.map { "\($0)" }?.contains("no file of corosync") == true)
+    #expect(error.map { "\($0)" }?.contains("not a corosync configuration") == true)
   }
 
   @Test func `a text with too many lines is not checked`() throws {
@@ -171,8 +171,8 @@ struct LanguageServerTests {
     let hover = try editor.ask(EditorSession.Hover.self, "hover", line: 2, 4).contents.value
     #expect(hover.hasPrefix("totem.token: "))
     for line in [
-      "unit:        milliseconds", "in effect:   5650 ms, 650 ms of it for the nodes above two",
-      "reload:      takes effect at once",
+      "unit:        milliseconds", "in effect:   5650 ms, including 650 ms from token_coefficient",
+      "reload:      takes effect immediately",
     ] { #expect(hover.contains("\n  \(line)"), "\(hover)") }
     #expect(try editor.ask(EditorSession.Hover?.self, "hover", line: 8, 0) == nil)
   }

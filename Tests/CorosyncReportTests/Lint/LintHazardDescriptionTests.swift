@@ -67,13 +67,14 @@ struct LintHazardDescriptionTests {
       "quorum-lost", to: ExampleBuilder.with { $0.nodes = (1...7).map { ExampleBuilder.node($0) } },
       at: "nodeid: 4", "corosync-edit node add cuatro --nodeid 4 --addr 0=10.0.0.4 --start"),
     Change(
-      "never-quorate", to: ExampleBuilder.quorum("expected_votes: 9"), at: "votes: 9", "leave"),
+      "never-quorate", to: ExampleBuilder.quorum("expected_votes: 9"), at: "votes: 9",
+      "remove expected_votes"),
     Change(
       "split-brain", from: ExampleBuilder.with { $0.nodes.removeLast() },
       to: ExampleBuilder.with {
         $0.nodes.removeLast()
         $0.quorum += ["two_node: 1", "wait_for_all: 0"]
-      }, at: "wait_for_all", "leave"),
+      }, at: "wait_for_all", "remove \"wait_for_all"),
     Change(
       "votes-jump", to: ExampleBuilder.with { $0.nodes[0].append("quorum_votes: 5") },
       at: "nodelist",
@@ -81,7 +82,7 @@ struct LintHazardDescriptionTests {
     Change(
       "tie-breaker-removed", from: withTieBreaker,
       to: ExampleBuilder.with { $0.quorum += ["auto_tie_breaker: 1", "auto_tie_breaker_node: 1"] },
-      at: "quorum", "name another node"),
+      at: "quorum", "to another node"),
     Change(
       "device-ended", from: withDevice,
       to: ExampleBuilder.with {

@@ -35,10 +35,10 @@ struct OtherProgramFileDetectorTests {
     (
       "# Setup\n\nWrite this on every node.\n\n```\n\(goodFile)```\n\nThen start it.\n", "is a page"
     ),
-    (nodes, "list of YAML"), ("totem {\n  version: 2\n}\n" + nodes, "list of YAML"),
+    (nodes, "YAML list"), ("totem {\n  version: 2\n}\n" + nodes, "YAML list"),
     (
       "totem {\n  version: 2\n}\n" + nodes.replacing("nodelist:", with: "nodelist {") + "}\n",
-      "list of YAML"
+      "YAML list"
     ),
   ]
 

@@ -54,7 +54,7 @@ struct SuppressionTests {
     ("# corosync-edit: ignore nothing-like-it x", "there is no rule \"nothing-like-it\""),
     ("# corosync-edit: ignore", "suppresses nothing"),
     ("# corosync-edit: disable duplicate-node-id", "suppresses nothing"),
-    ("# corosync-edit: ignore totem-version x", "\"totem-version\" finds nothing here"),
+    ("# corosync-edit: ignore totem-version x", "\"totem-version\" has no finding here"),
   ]) func whatSuppressesNothingIsFound(comment: String, message: String) throws {
     let text = goodFile + comment + "\n"
     let findings = report(text).findings

@@ -23,16 +23,16 @@ struct TeamSettingsTests {
   }
 
   @Test(arguments: [
-    ("totem.token >= 5000", "1: totem.token is 3650 in effect, and the settings require >= 5000"),
+    ("totem.token >= 5000", "1: totem.token is 3650 in effect, but the settings require >= 5000"),
     (
       "links >= 2 # two switches",
-      "9: the cluster has 1 link, and the settings require >= 2: two switches"
+      "9: the cluster has 1 link, but the settings require >= 2: two switches"
     ),
-    ("nodelist.node.name != dos", "16: nodelist.node.name is dos, and the settings require != dos"),
-    ("quorum.device.model", "26: quorum.device.model is not set, and the settings require it"),
+    ("nodelist.node.name != dos", "16: nodelist.node.name is dos, but the settings require != dos"),
+    ("quorum.device.model", "26: quorum.device.model is not set, but the settings require it"),
     (
       "totem.interface.mcastport > 6000",
-      "1: totem.interface.mcastport of link 0 is 5405 in effect, and the settings require > 6000"
+      "1: totem.interface.mcastport of link 0 is 5405 in effect, but the settings require > 6000"
     ),
   ]) func `a requirement that is not met is a finding`(requirement: String, message: String) throws
   {
@@ -57,9 +57,10 @@ struct TeamSettingsTests {
   @Test(arguments: [
     ("totem.tokne > 1", "did you mean \"totem.token\"?"),
     ("token > 1", "did you mean \"totem.token\"?"),
-    ("totem.token >= 5s", "no whole number"), ("totem.token => 5", "no requirement"),
-    ("links", "no requirement"), ("two links", "links >= 2"), ("totem.key == abc", "is a secret"),
-    ("totem.crypto_cipher == aes265", "which takes"), ("#", "there is no key"),
+    ("totem.token >= 5s", "not an integer"), ("totem.token => 5", "not a valid requirement"),
+    ("links", "not a valid requirement"), ("two links", "links >= 2"),
+    ("totem.key == abc", "is a secret"),
+    ("totem.crypto_cipher == aes265", "which accepts"), ("#", "there is no key"),
   ]) func `a wrong requirement is refused`(requirement: String, message: String) {
     let error = #expect(throws: LintSettingsError.self) { try messages(requirement) }
     #expect(error?.description.contains(message) == true)

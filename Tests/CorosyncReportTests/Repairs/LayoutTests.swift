@@ -45,7 +45,7 @@ struct LayoutTests {
     expectOneFindingEach(text.replacing("\n", with: "\r\n"), 6, "brace-on-own-line")
     expectOneFindingEach(text.replacing("\n{", with: "\n\n  {"), 6, "brace-on-own-line")
     let message = RuleSet.standard.check(configuration(text)).first?.message
-    #expect(message == "\"{\" must stand on the line of \"totem\"")
+    #expect(message == "\"{\" must be on the same line as \"totem\"")
   }
 
   /// The good file with the lines of each node joined.
@@ -215,7 +215,7 @@ struct DraftTests {
   ]) func aTemplateIsToldOnce(_ lines: [String]) {
     let found = findings(text(lines))
     #expect(found.map(\.rule) == ["template"])
-    #expect(found.map(\.message) == ["this is a template; lint what it makes"])
+    #expect(found.map(\.message) == ["this is a template; lint the rendered file"])
     #expect(found.flatMap(\.fixIts).isEmpty)
   }
 

@@ -64,8 +64,7 @@ public struct ConvertToKnet: EditOperation {
   private func nothing(_ sign: AlreadyKnetEvidence) throws(EditError) -> Conversion {
     guard names.isEmpty, nodes.isEmpty else {
       throw .notConvertible([
-        "nothing is to be converted, since \(sign.reason); \"corosync-edit node\" names and adds "
-          + "nodes"
+        "nothing to convert: \(sign.reason); use \"corosync-edit node\" to name and add nodes"
       ])
     }
     return Conversion(edits: [], changes: [], needsKey: false, reasonForNone: sign.reason)
@@ -86,7 +85,8 @@ public struct ConvertToKnet: EditOperation {
     // Up to 3.1.9 the daemon reads a node with a section in it as two nodes, which share lines.
     if (try? draft.edits.apply(to: index.document.bytes)) == nil {
       throw .notConvertible([
-        "one line counts for several nodes or keys; is a \"}\" missing, or a section in a wrong place?"
+        "one line applies to several nodes or keys; check for a missing \"}\" or a misplaced "
+          + "section"
       ])
     }
     return Conversion(
@@ -181,12 +181,12 @@ enum AlreadyKnetEvidence: Equatable {
   /// The reason why there is nothing to convert: a clause.
   var reason: String {
     switch self {
-    case .transport: "it is for knet, and has nothing that only older releases read"
+    case .transport: "it already uses knet, and has no legacy settings"
     case .key(let name, let line):
-      "it is for knet already: line \(line) has \"\(name)\", which only corosync 3 reads"
+      "it already uses knet: line \(line) has \"\(name)\", which only corosync 3 reads"
     case .running: "the running corosync uses knet with it"
     case .nothingOlder:
-      "no line is only for older releases, and corosync 3 takes knet where no transport is named"
+      "it has no legacy settings, and corosync 3 defaults to knet"
     }
   }
 }
@@ -301,7 +301,7 @@ struct ConversionTypoCorrector {
       ConversionChange(
         line: line.map { document.lines[$0].number },
         change: "renamed \"\(document.text(range))\" to \"\(name)\"",
-        reason: "no corosync reads a \(kind) of the old name, and what is there counts from now on")
+        reason: "corosync never reads a \(kind) with the old name, so its settings now take effect")
     )
   }
 }

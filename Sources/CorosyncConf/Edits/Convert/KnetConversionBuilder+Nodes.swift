@@ -11,7 +11,7 @@ extension KnetConversionBuilder {
     if configuration.nodes.isEmpty {
       nodes = listedNodes(interfaces, operation.nodes)
     } else {
-      if !operation.nodes.isEmpty { miss("the file has a node list already; leave --node out") }
+      if !operation.nodes.isEmpty { miss("the file already has a nodelist; omit --node") }
       nodes = configuration.nodes.map { NodeBeingConverted($0) }
     }
     nodeCount = nodes.count
@@ -19,7 +19,7 @@ extension KnetConversionBuilder {
     check(nodes, links, interfaces)
     let complete = complete(nodes, links, &names)
     for address in names.keys.map(\.text).sorted() {
-      miss("no node has the address \"\(address)\" of a given name")
+      miss("no node has the address \"\(address)\", for which a name was given")
     }
     if !missing.isEmpty { return links.count }
     if configuration.nodes.isEmpty {
@@ -37,18 +37,18 @@ extension KnetConversionBuilder {
     guard !given.isEmpty else {
       if interfaces.members.isEmpty {
         miss(
-          "the file does not say which nodes there are: they found each other by multicast; give "
-            + "each with --node NAME=ADDRESS,... and its address on every ring")
+          "the file does not list its nodes, which used multicast discovery; specify each with "
+            + "--node NAME=ADDRESS,... and its address on every ring")
       }
       if let nodes = NodeBeingConverted.pairing(interfaces.members) { return nodes }
       miss(
-        "the sections \"member\" don't say which addresses on the rings belong to one node; give "
+        "the \"member\" sections don't say which ring addresses belong to the same node; specify "
           + "each with --node NAME=ADDRESS,ADDRESS")
       return []
     }
     let nodes = given.map { NodeBeingConverted($0) }
     for member in interfaces.members(outside: nodes) {
-      miss("the member \(quoted(member)) is in none of the nodes that were given")
+      miss("member \(quoted(member)) matches none of the specified nodes")
     }
     return nodes
   }
@@ -63,8 +63,8 @@ extension KnetConversionBuilder {
       for (link, address) in node.addresses.sorted(by: { $0.key < $1.key })
       where IPAddress(address) == nil && !HostNameValidator.isPlausible(address) {
         miss(
-          "\(quoted(address)) of \(node.label) on link \(link) is neither an address nor the name of a "
-            + "host")
+          "\(quoted(address)) of \(node.label) on link \(link) is neither an IP address nor a host "
+            + "name")
       }
     }
     guard !nodes.isEmpty else { return }
@@ -77,7 +77,7 @@ extension KnetConversionBuilder {
     if configuration.nodes.isEmpty { return }
     // Corosync uses the node list instead of the members, so these members would be lost.
     for member in interfaces.members(outside: nodes) {
-      miss("the member \(quoted(member)) is in no node of the node list")
+      miss("member \(quoted(member)) matches no node in the nodelist")
     }
   }
 
@@ -95,15 +95,15 @@ extension KnetConversionBuilder {
         names.removeValue(forKey: ComparableAddress(address)) ?? given
       }
       if let name = node.name, let given, name != given {
-        miss("node \(quoted(name)) was given another name, \"\(given)\"")
+        miss("node \(quoted(name)) was given a different name, \"\(given)\"")
       }
       node.name = node.name ?? given
       if let given, !HostNameValidator.isPlausible(given) {
-        miss("\"\(given)\" can't be the name of a host")
+        miss("\"\(given)\" is not a valid host name")
       }
       if node.name == nil, links.count > 1 {
         miss(
-          "\(node.label) has no name, which nodes with several links need; give it with "
+          "\(node.label) has no name, which is required with multiple links; specify it with "
             + "--name ADDRESS=NAME")
       }
       if node.id.map({ $0.rawValue > NodeIDAllocator.highest }) ?? true {
@@ -123,14 +123,14 @@ extension KnetConversionBuilder {
     let owners = Dictionary(grouping: nodes.filter { $0.name != nil }) { $0.name ?? "" }
     for (name, nodes) in owners.sorted(by: { $0.key < $1.key })
     where nodes.count > max(old.count { $0 == name }, 1) {
-      miss("\(counted(nodes.count, "node")) would have one name, \(quoted(name))")
+      miss("\(counted(nodes.count, "node")) would have the same name, \(quoted(name))")
     }
   }
 
   private mutating func refuseRepeatedNumbers(_ nodes: [NodeBeingConverted]) {
     let owners = Dictionary(grouping: nodes.filter { $0.id != nil }) { $0.id?.rawValue ?? 0 }
     for (id, nodes) in owners.sorted(by: { $0.key < $1.key }) where nodes.count > 1 {
-      miss("\(nodes.map(\.label).joined(separator: " and ")) have one nodeid, \(id)")
+      miss("\(nodes.map(\.label).joined(separator: " and ")) have the same nodeid, \(id)")
     }
   }
 
@@ -142,10 +142,11 @@ extension KnetConversionBuilder {
     let open = document.sections[section].openLine
     if let name = new.name, old.name == nil {
       added.append(("name", name))
-      note("added \"name: \(name)\" to \(old.label)", at: open, "as given")
+      note("added \"name: \(name)\" to \(old.label)", at: open, "as specified")
     }
     if let id = new.id, id != old.id {
-      let reason = "knet needs a number from 1 to 65535 of every node; the lowest free one"
+      let reason =
+        "knet requires a nodeid from 1 to 65535 for every node; this is the lowest free one"
       if let line {
         set(line: line, to: "\(id)", reason)
       } else {
@@ -160,8 +161,8 @@ extension KnetConversionBuilder {
   private mutating func writeList(_ nodes: [NodeBeingConverted]) {
     guard !nodes.isEmpty else { return }
     note(
-      "added a node list with \(counted(nodes.count, "node")), numbered from 1", at: nil,
-      "knet finds the nodes by it; the order of the numbers is that of the file")
+      "added a nodelist with \(counted(nodes.count, "node")), numbered from 1", at: nil,
+      "knet requires it to find the nodes; they are numbered in file order")
     let step = document.indentationStep
     let end = document.lineEnd
     var list: [UInt8] = []

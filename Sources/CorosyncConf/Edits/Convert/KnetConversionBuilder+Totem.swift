@@ -20,7 +20,7 @@ extension KnetConversionBuilder {
   mutating func convertTotem(links: Int) {
     let sections = index.sections("totem")
     guard let totem = sections.last else {
-      return miss("there is no section \"totem\"")
+      return miss("there is no \"totem\" section")
     }
     convertTransport(sections, totem)
     convertVersion(totem)
@@ -28,7 +28,7 @@ extension KnetConversionBuilder {
     for line in sections.flatMap({ index.pairs[$0] }) {
       switch name(ofLine: line) {
       case "rrp_mode": convert(ringMode: line, links: links, hasLinkMode: hasLinkMode)
-      case "nodeid": remove(line: line, "the numbers of all nodes stand in the node list")
+      case "nodeid": remove(line: line, "node IDs belong in the nodelist")
       case "transport", "version", "secauth", "crypto_cipher", "crypto_hash": break
       default: removeRetired(line: line, section: "totem")
       }
@@ -43,12 +43,14 @@ extension KnetConversionBuilder {
     let lines = lines(of: "transport", in: sections)
     for line in lines
     where !document[document.lines[line].value].elementsEqual(Transport.knet.rawValue.utf8) {
-      set(line: line, to: Transport.knet.rawValue, "udp and udpu have one link and no encryption")
+      set(
+        line: line, to: Transport.knet.rawValue,
+        "udp and udpu support only one link and no encryption")
     }
     guard lines.isEmpty else { return }
     note(
       "added \"transport: knet\"", at: nil,
-      "what corosync 3 takes without it, but 1.x and 2.x took udp")
+      "the default in corosync 3, while 1.x and 2.x defaulted to udp")
     // Not behind the last key: if that key is removed, the comment above it would seem to be about
     // the transport.
     insert(
@@ -63,7 +65,7 @@ extension KnetConversionBuilder {
     }
     guard let line = document.lineIndex(at: version.range.lowerBound), value(ofLine: line) != "2"
     else { return }
-    set(line: line, to: "2", "the only version of the file's format that corosync takes")
+    set(line: line, to: "2", "the only file format version that corosync accepts")
   }
 
   /// Removes a key that has no effect in current releases or with knet.
@@ -74,24 +76,26 @@ extension KnetConversionBuilder {
     if let retirement = key.retirement, retirement.kind == .removed {
       remove(line: line, retirement.explanation)
     } else if key.isUsed, !key.isUsed(by: .knet) {
-      remove(line: line, "without effect with knet")
+      remove(line: line, "has no effect with knet")
     }
   }
 
   private mutating func convert(ringMode line: Int, links: Int, hasLinkMode: Bool) {
     let mode = value(ofLine: line)
     let warning = mode == "none" ? "" : "; \(DLMState.rrpModeWarning)"
-    if hasLinkMode { return remove(line: line, "\"link_mode\" stands in its place\(warning)") }
+    if hasLinkMode { return remove(line: line, "replaced by \"link_mode\"\(warning)") }
     guard links > 1, mode == "active" || mode == "passive" else {
-      return remove(line: line, "replaced by \"link_mode\", which is for several links\(warning)")
+      return remove(
+        line: line,
+        "replaced by \"link_mode\", which applies only to multiple links\(warning)")
     }
     let how =
       if mode == "active" {
         "every packet goes over all links, as before"
       } else {
-        "one link carries the traffic and the others stand by, where rings took turns"
+        "one link carries the traffic and the others are on standby, whereas rings alternated"
       }
-    rename(line: line, to: "link_mode", "its name with knet: \(how)\(warning)")
+    rename(line: line, to: "link_mode", "the knet equivalent: \(how)\(warning)")
   }
 
   /// Writes the file's encryption settings as `crypto_cipher` and `crypto_hash`.
@@ -120,7 +124,7 @@ extension KnetConversionBuilder {
     }
     if cipher != "none", hash == "none" {
       hash = "sha256"
-      if let line = hashes.last { set(line: line, to: hash, "a cipher needs a hash") }
+      if let line = hashes.last { set(line: line, to: hash, "a cipher requires a hash") }
     }
     if !isForKnet {
       var added: [KeyValue] = []
@@ -128,7 +132,7 @@ extension KnetConversionBuilder {
       if hashes.isEmpty { added.append(("crypto_hash", hash)) }
       write(added, for: switches, in: totem)
     } else if hashes.isEmpty, hash != configuration.totem.crypto.effectiveHash {
-      note("added \"crypto_hash: \(hash)\"", at: nil, "a cipher needs a hash")
+      note("added \"crypto_hash: \(hash)\"", at: nil, "a cipher requires a hash")
       insert([("crypto_hash", hash)], inSection: totem)
     }
     return cipher != "none" || hash != "none"
@@ -140,7 +144,7 @@ extension KnetConversionBuilder {
   ) {
     for line in switches {
       remove(
-        line: line, "crypto_cipher and crypto_hash say the same in every release",
+        line: line, "crypto_cipher and crypto_hash mean the same in every version",
         for: line == switches.last ? keys : [])
     }
     if keys.isEmpty { return }
@@ -148,7 +152,7 @@ extension KnetConversionBuilder {
     note(
       "added " + keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and "), at: nil,
       switches.last.map { "what \"secauth: \(redacted(value(ofLine: $0)))\" meant in 1.x and 2.x" }
-        ?? "1.x and 2.x encrypted without being told to, corosync 3 does not")
+        ?? "1.x and 2.x encrypted by default, corosync 3 does not")
   }
 
   /// Removes sections and keys of openais and corosync 1.x; comments in them stay.
@@ -174,21 +178,21 @@ extension KnetConversionBuilder {
       let name = document.text(document.sections[inner].name)
       let line = document.sections[inner].openLine
       miss(
-        "\(line.map { "\(place($0)): " } ?? "")the section \(quoted(name)) stands in \(quoted(outer.last ?? "")), "
-          + "which goes; is a \"}\" missing before it?")
+        "\(line.map { "\(place($0)): " } ?? "")the section \(quoted(name)) is nested in "
+          + "\(quoted(outer.last ?? "")), which is removed; check for a missing \"}\" before it")
     }
     for line in index.pairs[section]
     where Catalogue.key(name(ofLine: line), inSection: outer.joined(separator: ".")) == nil {
       note(
         "removed \(quoted(name(ofLine: line)))", at: line,
-        "it stands in \(quoted(outer.last ?? "")), where no corosync reads it")
+        "it is inside \(quoted(outer.last ?? "")), where corosync never reads it")
     }
   }
 
   private static func reason(_ section: String) -> String {
     switch section {
-    case "service": "services are built in since 2.0, and Pacemaker is started by itself"
-    case "qb": "read under the name system.qb_ipc_type since 3.0; set that where it is needed"
+    case "service": "services are built in since 2.0, and Pacemaker is started separately"
+    case "qb": "renamed to system.qb_ipc_type in 3.0; set that if needed"
     default: "only openais and corosync 1.x read it"
     }
   }
@@ -207,9 +211,9 @@ extension KnetConversionBuilder {
       keys.append(("two_node", "1"))
     }
     let added = keys.map { "\"\($0.key): \($0.value)\"" }.joined(separator: " and ")
-    var reason = "without a provider every partition acts as quorate"
+    var reason = "without a provider every partition is considered quorate"
     if keys.count > 1 {
-      reason += "; two_node lets either of two nodes go on alone and needs fencing"
+      reason += "; two_node keeps either node quorate on its own, and requires fencing"
     }
     note("added \(added) to quorum", at: nil, reason)
     if let section = sections.last { return insert(keys, inSection: section) }

@@ -137,11 +137,11 @@ struct PreKnetInterfaceSections {
 
 extension KnetConversionBuilder {
   private static let gone = [
-    "bindnetaddr": "knet takes each node's address from the node list",
-    "mcastaddr": "knet sends to each node by itself, without multicast",
-    "broadcast": "knet sends to each node by itself, without broadcast",
+    "bindnetaddr": "knet takes each node's address from the nodelist",
+    "mcastaddr": "knet uses unicast, not multicast",
+    "broadcast": "knet uses unicast, not broadcast",
     "ttl": "only for multicast; corosync refuses it with knet",
-    "dynamic": "no release reads it",
+    "dynamic": "no version reads it",
   ]
 
   /// Converts sections about rings to sections about links, and removes the peers from them.
@@ -175,7 +175,7 @@ extension KnetConversionBuilder {
     guard let line else { return .lowest }
     guard let number = UInt8(value(ofLine: line)), number <= LinkNumber.highest.rawValue else {
       miss(
-        "\(place(line)): \(quoted(value(ofLine: line))) is no number of a link, which are 0 to 7")
+        "\(place(line)): \(quoted(value(ofLine: line))) is not a valid link number (0 to 7)")
       return nil
     }
     return LinkNumber(rawValue: number)
@@ -208,7 +208,7 @@ extension KnetConversionBuilder {
     for member in members {
       note(
         "removed the section \"member\"", at: document.sections[member].openLine,
-        "peers stand in the node list")
+        "peers are listed in the nodelist")
       tellOfStrangers(in: member)
     }
     for (line, reason) in gone { note("removed \"\(name(ofLine: line))\"", at: line, reason) }
@@ -216,7 +216,7 @@ extension KnetConversionBuilder {
     if isOld, kept == 0, others == 0, !hasComments(section) {
       note(
         "removed the section \"interface\"", at: document.sections[section].openLine,
-        "nothing is left in it that knet needs")
+        "it has no remaining settings that knet needs")
       dropAll(section)
       return
     }
@@ -224,9 +224,9 @@ extension KnetConversionBuilder {
     for (line, _) in gone { drop(line: line) }
     for line in renamed {
       if hasLinkNumber {
-        remove(line: line, "\"linknumber\" stands in its place")
+        remove(line: line, "replaced by \"linknumber\"")
       } else {
-        rename(line: line, to: "linknumber", "the name since corosync 3, which ignores the old one")
+        rename(line: line, to: "linknumber", "renamed in corosync 3, which ignores the old name")
       }
     }
   }

@@ -25,7 +25,7 @@ public struct NewConfiguration: Sendable, Hashable {
   ) throws(EditError) {
     try Self.check(clusterName: clusterName)
     guard !nodes.isEmpty else {
-      throw .refused("a cluster has one node or more, and none is given")
+      throw .refused("a cluster needs at least one node, and none was specified")
     }
     try Self.check(names: nodes.map(\.name))
     try Self.check(addressesOf: nodes, allowsHostNames)
@@ -50,7 +50,7 @@ public struct NewConfiguration: Sendable, Hashable {
       try ValueRoundTripCheck.check(
         value: name, lineLength: "\tcluster_name: ".utf8.count + name.utf8.count)
     } catch {
-      throw .refused("the cluster's name: \(error)")
+      throw .refused("invalid cluster name: \(error)")
     }
   }
 
@@ -59,8 +59,8 @@ public struct NewConfiguration: Sendable, Hashable {
     for name in names {
       guard HostNameValidator.isPlausible(name), IPAddress(name) == nil else {
         throw .refused(
-          "\"\(name)\" can't be a node's name: it has to be that of the host as \"uname -n\" prints "
-            + "it, with letters, digits, \"-\" and \".\" only")
+          "\"\(name)\" is not a valid node name: use the host name as printed by \"uname -n\", "
+            + "with only letters, digits, \"-\" and \".\"")
       }
       if !seen.insert(name).inserted { throw .refused("node \"\(name)\" is given twice") }
     }
@@ -77,7 +77,7 @@ public struct NewConfiguration: Sendable, Hashable {
       if count > 8 {
         throw .refused(
           "node \"\(node.name)\" has \(counted(count, "address", "addresses"))",
-          instead: "corosync has 8 links")
+          instead: "corosync supports at most 8 links")
       }
       if count != first.addresses.count {
         throw .refused(
@@ -93,18 +93,19 @@ public struct NewConfiguration: Sendable, Hashable {
         if let other = owners.updateValue(node.name, forKey: IPOrHostName(text).identity) {
           if other == node.name {
             throw .refused(
-              "node \"\(other)\" has the address \"\(text)\" twice; links need networks of their own"
+              "node \"\(other)\" has the address \"\(text)\" twice; each link needs its own network"
             )
           }
-          throw .refused("nodes \"\(other)\" and \"\(node.name)\" have one address, \"\(text)\"")
+          throw .refused(
+            "nodes \"\(other)\" and \"\(node.name)\" have the same address, \"\(text)\"")
         }
         guard let family = address?.family else { continue }
         let known = families[link] ?? (family, text)
         families[link] = known
         if known.family != family {
           throw .refused(
-            "link \(link) has \"\(known.text)\" and \"\(text)\": all addresses of a link are IPv4, or "
-              + "all are IPv6")
+            "link \(link) mixes \"\(known.text)\" and \"\(text)\": the addresses of a link must be "
+              + "all IPv4 or all IPv6")
         }
       }
     }
@@ -116,14 +117,14 @@ public struct NewConfiguration: Sendable, Hashable {
       if link.number.rawValue >= count {
         let present = count == 1 ? "link 0" : "links 0 to \(count - 1)"
         throw .refused(
-          "link \(link.number) has settings and no addresses",
+          "link \(link.number) has settings but no addresses",
           instead: "the nodes' addresses are for \(present)")
       }
       if !seen.insert(link.number).inserted {
         throw .refused("link \(link.number) is given twice")
       }
       if count == 1, link.priority != nil {
-        throw .refused("there is one link, and so nothing that a priority would prefer")
+        throw .refused("a link priority has no effect with only one link")
       }
     }
   }

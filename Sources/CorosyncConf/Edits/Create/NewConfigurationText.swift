@@ -86,10 +86,11 @@ struct NewConfigurationText {
     switch count {
     case 1:
       comment =
-        "# A single node decides alone. A second one needs two_node or a quorum device beside it."
+        "# A single node is always quorate. A second node needs two_node or a quorum device."
     case 2 where configuration.profile == .proxmox:
       comment =
-        "# Neither of two nodes has quorum alone. A third vote helps: pvecm qdevice setup ADDRESS"
+        "# Neither node is quorate on its own. Add a QDevice for a third vote: pvecm qdevice setup "
+        + "ADDRESS"
     case 2:
       comment = """
         # With two_node either of two nodes may go on alone: this needs fencing. After a start each waits
@@ -97,10 +98,11 @@ struct NewConfigurationText {
         """
       options = "\ttwo_node: 1\n"
     default:
-      comment = "# More than half of all votes are needed to act."
+      comment = "# Quorum requires a majority of all votes."
       if count.isMultiple(of: 2) {
         options =
-          "\n\t# Of two halves the one with the lowest nodeid goes on.\n\tauto_tie_breaker: 1\n"
+          "\n\t# In an even split, the partition with the lowest nodeid stays "
+          + "quorate.\n\tauto_tie_breaker: 1\n"
       }
     }
     return """

@@ -50,7 +50,7 @@ public struct AddDevice: EditOperation {
     if let device = configuration.quorum.device {
       let host = device.net.host.map { ", with host \"\(redacted($0.value))\"" } ?? ""
       throw .refused(
-        "there is a quorum device already\(host)",
+        "a quorum device is already configured\(host)",
         instead: "change it with \"qdevice set\", or remove it first")
     }
     if !configuration.index.sections(.device).isEmpty { throw .deviceWithoutModel }
@@ -132,7 +132,7 @@ public struct SetDevice: EditOperation {
     }
     if device.model.value != "net" {
       throw .refused(
-        "the quorum device has model \"\(redacted(device.model.value))\", which no program provides",
+        "the quorum device has model \"\(redacted(device.model.value))\", which is not supported",
         instead: "remove it, and add one with \"qdevice add\"")
     }
     if !hasSection { throw .deviceWrittenOtherwise }
@@ -168,8 +168,8 @@ private struct DeviceRequirementsCheck {
     let provider = configuration.quorum.provider?.value
     guard provider == "corosync_votequorum" else {
       throw .refused(
-        "a quorum device needs votequorum, and quorum.provider is "
-          + (provider.map { "\"\(redacted($0))\"" } ?? "not written"),
+        "a quorum device requires votequorum, but quorum.provider is "
+          + (provider.map { "\"\(redacted($0))\"" } ?? "not set"),
         instead: "set it to corosync_votequorum and restart corosync on all nodes first")
     }
     if configuration.nodes.isEmpty {
@@ -179,7 +179,8 @@ private struct DeviceRequirementsCheck {
     }
     if configuration.totem.clusterName?.value.isEmpty ?? true {
       throw .refused(
-        "a quorum device needs totem.cluster_name, by which corosync-qnetd tells clusters apart",
+        "a quorum device requires totem.cluster_name, which corosync-qnetd uses to identify the "
+          + "cluster",
         instead: "set it and restart corosync on all nodes first")
     }
   }
@@ -192,8 +193,8 @@ private struct DeviceRequirementsCheck {
     let all = algorithm == .ffsplit ? 1 : max(quorum.votesOfNodes, 1) - 1
     if (asked ?? all) == 0 {
       throw .refused(
-        "the device would have 0 votes, with which it decides nothing",
-        instead: "give it votes (with algorithm lms it has those of all nodes but one)")
+        "the quorum device would have 0 votes, and so no effect",
+        instead: "give it votes (with the lms algorithm it has those of all nodes but one)")
     }
     // If the file has `expected_votes`, the daemon needs the device's votes in the file too.
     let isKnown =
@@ -217,26 +218,29 @@ private struct DeviceRequirementsCheck {
       guard let time, !range.contains(time.rawValue) else { continue }
       let allowed = "\(range.lowerBound) to \(range.upperBound) ms"
       throw Self.outOfRange(
-        name, time.rawValue, range.upperBound == .max ? "1 and more" : allowed)
+        name, time.rawValue, range.upperBound == .max ? "1 or more" : allowed)
     }
     try check(settings.heuristics.commands)
   }
 
   private static func outOfRange(_ setting: String, _ value: UInt32, _ range: String) -> EditError {
     .refused(
-      "\(setting) \"\(value)\" is out of range", instead: "corosync-qdevice takes \(range)")
+      "\(setting) \"\(value)\" is out of range", instead: "corosync-qdevice accepts \(range)")
   }
 
   private func check(host: String, _ known: [IPAddress]) throws(EditError) {
     if host.isEmpty {
-      throw .refused("the host of corosync-qnetd is empty", instead: "give its address or name")
+      throw .refused(
+        "the corosync-qnetd host is empty",
+        instead:
+          "specify its IP address or host name")
     }
     // An IPv6 address may name its interface, and a host name may end with the dot of the DNS root.
     let name = host.hasSuffix(".") ? String(host.dropLast()) : host
     guard IPAddress(host) != nil || HostNameValidator.isPlausible(name) else {
       throw .refused(
-        "host \"\(redacted(host))\" is neither an address nor a host name",
-        instead: "names have letters, digits, \"-\", \"_\" and dots")
+        "host \"\(redacted(host))\" is neither an IP address nor a host name",
+        instead: "a host name consists of letters, digits, \"-\", \"_\" and dots")
     }
     let identities = ([IPOrHostName(name)] + known.map(IPOrHostName.address)).map(\.identity)
     for node in configuration.nodes {
@@ -244,7 +248,7 @@ private struct DeviceRequirementsCheck {
       if texts.contains(where: { identities.contains(IPOrHostName($0).identity) }) {
         throw .refused(
           "host \"\(redacted(host))\" is node '\(escaped(node.label))' of this cluster",
-          instead: "corosync-qnetd must run outside of it")
+          instead: "corosync-qnetd must run outside the cluster")
       }
     }
   }
@@ -254,8 +258,8 @@ private struct DeviceRequirementsCheck {
     let count = Set(former + commands.map(\.name)).count
     if count > DeviceHeuristics.limit {
       throw .refused(
-        "\(counted(count, "command")) are more than \(DeviceHeuristics.limit), and corosync-qdevice would run "
-          + "none")
+        "\(counted(count, "command")) exceed the limit of \(DeviceHeuristics.limit), so "
+          + "corosync-qdevice would run none")
     }
     var names: Set<String> = []
     for command in commands {
@@ -263,12 +267,13 @@ private struct DeviceRequirementsCheck {
         if !names.insert(command.name).inserted {
           "it is given twice"
         } else if command.name.isEmpty || command.name.contains(".") {
-          "its name must have letters and no dot"
+          "its name must not be empty or contain a dot"
         } else {
           HeuristicsCommand(command.line.utf8).flaw?.description
         }
       if let reason {
-        throw .refused("command \"\(redacted(command.name))\" can't be what is meant: \(reason)")
+        throw .refused(
+          "command \"\(redacted(command.name))\" would not work as intended: \(reason)")
       }
     }
   }
@@ -276,14 +281,14 @@ private struct DeviceRequirementsCheck {
 
 extension EditError {
   fileprivate static let deviceWithoutModel = EditError.refused(
-    "there is a section \"quorum.device\" without \"model\", which corosync ignores",
+    "the \"quorum.device\" section has no \"model\", so corosync ignores it",
     instead: "remove it first with \"qdevice remove\"")
 
   fileprivate static let noDevice = EditError.refused(
-    "there is no quorum device", instead: "\"corosync-edit qdevice setup\" sets one up")
+    "there is no quorum device", instead: "set one up with \"corosync-edit qdevice setup\"")
 
   fileprivate static let deviceWrittenOtherwise = EditError.refused(
-    "keys of the quorum device stand outside of a section \"device\"",
+    "quorum device keys are set outside a \"device\" section",
     instead: "move them there first")
 }
 

@@ -56,7 +56,7 @@ public struct AddLink: EditOperation {
 
   private func checkPlace(in nodes: EditableNodes) throws(EditError) {
     guard link <= .highest else {
-      throw .refused("there is no link \(link)", instead: "corosync has links 0 to 7")
+      throw .refused("there is no link \(link)", instead: "corosync supports links 0 to 7")
     }
     let present = nodes.configuration.links
     if let node = nodes.nodes.first(where: { $0.addresses[link] != nil }) {
@@ -69,12 +69,12 @@ public struct AddLink: EditOperation {
     guard !present.isEmpty || link != .lowest else { return }
     if nodes.configuration.totem.transport != .knet {
       throw .refused(
-        "transport \(nodes.configuration.totem.transportName?.value ?? "") has link 0 only",
+        "transport \(nodes.configuration.totem.transportName?.value ?? "") supports only link 0",
         instead: "convert the cluster to knet first")
     }
     let reason =
       if present.isEmpty {
-        "without link 0 its daemon finds it by that alone"
+        "without link 0 corosync identifies the local node only by name"
       } else {
         "corosync refuses a second link without one"
       }
@@ -90,7 +90,7 @@ public struct AddLink: EditOperation {
         throw .refused(
           "node \(node.label) would have no address on link \(link)",
           instead:
-            "give one for every node, such as \(command: "--addr \(node.label + "=ADDRESS")")")
+            "specify one for every node, such as \(command: "--addr \(node.label + "=ADDRESS")")")
       }
       table.set(address, row: row, link: link)
     }
@@ -110,7 +110,7 @@ public struct AddLink: EditOperation {
       throw .refused(
         "node \(table.rows[row].label) would have the same address and port \(port) on links "
           + "\(other) and \(link)",
-        instead: "give link \(link) another port")
+        instead: "use a different port for link \(link)")
     }
   }
 
@@ -125,7 +125,7 @@ public struct AddLink: EditOperation {
     let document = nodes.document
     guard let neighbour = lower ?? higher else {
       guard let section = nodes.sections(of: node).last else {
-        throw .refused("node \(node.label) has no section", instead: "write one first")
+        throw .refused("node \(node.label) has no section", instead: "add one first")
       }
       return try nodes.index.inserting(link.addressKey, address, inSection: section)
     }

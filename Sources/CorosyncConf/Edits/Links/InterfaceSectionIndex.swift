@@ -75,7 +75,7 @@ struct InterfaceSectionIndex {
       let close = document.sections[totem].closeLine
     else {
       throw .refused(
-        "the file has no section totem", instead: "give it one with \"version: 2\" first")
+        "the file has no totem section", instead: "add one with \"version: 2\" first")
     }
     let template = SectionLayoutToCopy("interface", in: totem, of: index)
     return try template.insertion(of: pairs, behind: close - 1, in: document)
@@ -162,7 +162,7 @@ public struct RemoveLink: EditOperation {
     guard let stray else { return }
     let key = after.text(after.lines[stray.origin.line].name)
     throw .refused(
-      "corosync takes the key \"\(key)\" in a section interface for a setting of link 0",
+      "corosync treats the key \"\(key)\" in an interface section as a setting of link 0",
       instead: "remove that key first")
   }
 
@@ -175,7 +175,7 @@ public struct RemoveLink: EditOperation {
     }
     if present.count == 1 {
       throw .refused(
-        "link \(link) is the only one", instead: "add another link first, or move this one")
+        "link \(link) is the only link", instead: "add another link first, or move this one")
     }
     if let lonely = nodes.nodes.first(where: { $0.addresses.keys.allSatisfy { $0 == link } }) {
       throw .refused(
@@ -183,7 +183,9 @@ public struct RemoveLink: EditOperation {
         instead: "give it an address on link \(present.first { $0 != link } ?? .lowest) first")
     }
     if link == .lowest {
-      try nodes.requireNames(because: "without link 0 its daemon finds it by that alone")
+      try nodes.requireNames(
+        because:
+          "without link 0 corosync identifies the local node only by name")
     }
   }
 }

@@ -31,7 +31,8 @@ public struct LinkAddresses: Sendable, Hashable {
   /// there is neither an address nor a network, as after `IPNetwork("typo")`, which is nil.
   public func addresses(in configuration: Configuration) throws(EditError) -> [NodeID: String] {
     if given.isEmpty, network == nil {
-      throw .refused("the link has no addresses, and no network such as 10.20.20.0/24")
+      throw .refused(
+        "neither addresses nor a network such as 10.20.20.0/24 were specified for the link")
     }
     let nodes = try EditableNodes(configuration.index)
     try nodes.requireIDs()
@@ -51,7 +52,7 @@ public struct LinkAddresses: Sendable, Hashable {
       let id = try nodes.configuration.nodeID(of: text)
       if addresses.updateValue(address, forKey: id) != nil {
         throw .refused(
-          "two addresses are given for node \(text)", instead: "give one for each node")
+          "two addresses are given for node \(text)", instead: "specify one for each node")
       }
     }
     return addresses
@@ -70,8 +71,8 @@ public struct LinkAddresses: Sendable, Hashable {
       else { continue }
       if let kind = network.specialKind(of: new) {
         throw .refused(
-          "with the host part of \(old) node \(node.label) would get \(new), \(kind) address",
-          instead: "give its address with \(command: "--addr \(node.label + "=ADDRESS")")")
+          "keeping the host part of \(old) would give node \(node.label) \(new), \(kind) address",
+          instead: "specify its address with \(command: "--addr \(node.label + "=ADDRESS")")")
       }
       addresses[id] = "\(new)"
     }
@@ -89,7 +90,7 @@ public struct LinkAddresses: Sendable, Hashable {
     }
     throw .refused(
       "\(reason ?? "no node has an address"), so there are no host parts for \(network)",
-      instead: "give every node's address with --addr NAME=ADDRESS")
+      instead: "specify every node's address with --addr NAME=ADDRESS")
   }
 
   /// Returns the reason why a link provides no host parts for a network, as a clause; nil if it
@@ -103,14 +104,14 @@ public struct LinkAddresses: Sendable, Hashable {
         return "node \(node.label) has no address on link \(link)"
       }
       guard let address = IPAddress(text), address.family == network.address.family else {
-        return "\"\(redacted(text))\" of node \(node.label) on link \(link) is no "
+        return "\"\(redacted(text))\" of node \(node.label) on link \(link) is not an "
           + "\(network.address.family.rawValue) address"
       }
       let common = IPNetwork(
         containing: first ?? address, prefixLength: network.prefixLength)
       if let first, common?.contains(address) == false {
-        return "\(first) and \(address) on link \(link) are not in one network with a prefix of "
-          + "\(network.prefixLength) bits"
+        return "\(first) and \(address) on link \(link) are not in the same "
+          + "/\(network.prefixLength) network"
       }
       first = first ?? address
     }
@@ -127,7 +128,7 @@ public struct LinkAddresses: Sendable, Hashable {
       throw .refused(
         "nodes \(try nodes.node(other).label) and \(try nodes.node(id).label) would both get "
           + "\(address)",
-        instead: "give the address of one of them with --addr NAME=ADDRESS")
+        instead: "specify the address of one of them with --addr NAME=ADDRESS")
     }
   }
 }
@@ -204,8 +205,8 @@ struct EditedAddressesCheck {
 
   private func unreachable(_ cell: CellPosition, _ kind: String) -> EditError {
     .refused(
-      "\(subject(cell)) is \(kind) address, by which other nodes can't reach it",
-      instead: "give the node's own address in that network")
+      "\(subject(cell)) is \(kind) address, which other nodes can't reach",
+      instead: "specify the node's own address in that network")
   }
 
   // MARK: One address
@@ -215,16 +216,16 @@ struct EditedAddressesCheck {
     guard let address = IPAddress(text), !text.contains("%") else { return try checkName(cell) }
     if address.unmapped != address {
       throw .refused(
-        "\(subject(cell)) is an IPv4 address in IPv6 notation", instead: "write it as IPv4")
+        "\(subject(cell)) is an IPv4 address in IPv6 notation", instead: "use IPv4 notation")
     }
     if let kind = address.specialKind, !address.isLoopback || rows.count > 1 {
       throw unreachable(cell, kind)
     }
     if let ipVersion, ipVersion == (address.family == .v4 ? "ipv6" : "ipv4") {
       throw .refused(
-        "\(subject(cell)) is an \(address.family.rawValue) address, and the file has \"ip_version: "
+        "\(subject(cell)) is an \(address.family.rawValue) address, but the file has \"ip_version: "
           + "\(ipVersion)\"",
-        instead: "give an address of that family")
+        instead: "specify an address of that family")
     }
   }
 
@@ -232,18 +233,18 @@ struct EditedAddressesCheck {
     let name = text(cell)
     if name.contains("%") {
       throw .refused(
-        "\(subject(cell)) has a zone, which corosync drops",
-        instead: "give an address that is the same on all interfaces")
+        "\(subject(cell)) has a zone ID, which corosync ignores",
+        instead: "specify an address that is the same on all interfaces")
     }
     guard HostNameValidator.isPlausible(name) else {
       throw .refused(
-        "\(subject(cell)) is no IP address",
-        instead: "give one such as 10.20.20.1 or fd00::1")
+        "\(subject(cell)) is not an IP address",
+        instead: "specify one such as 10.20.20.1 or fd00::1")
     }
     if !allowsHostNames {
       throw .refused(
-        "\(subject(cell)) is a host name, which corosync looks up again at every reload",
-        instead: "give the IP address that it stands for")
+        "\(subject(cell)) is a host name, which corosync resolves again on every reload",
+        instead: "specify its IP address")
     }
   }
 
@@ -260,7 +261,7 @@ struct EditedAddressesCheck {
     throw .refused(
       "on link \(link) node \(first.label) would have an \(first.family.rawValue) address and node "
         + "\(other.label) an \(other.family.rawValue) one, which corosync refuses",
-      instead: "use one family for a link")
+      instead: "use one address family per link")
   }
 
   /// Throws if a new address ends in .0 or .255 and all IPv4 addresses of the link are in one /24
@@ -301,12 +302,13 @@ struct EditedAddressesCheck {
     if cell.row != other.row {
       throw .refused(
         "\(subject(cell)) is the address of node \(rows[other.row].label) on link \(other.link)",
-        instead: "give every node an address of its own")
+        instead: "give every node a unique address")
     }
     if !allowsSharedAddresses {
       throw .refused(
-        "\(subject(cell)) is its address on link \(other.link) too, and both would fail together",
-        instead: "give its address in another network")
+        "\(subject(cell)) is also its address on link \(other.link), so both links would fail "
+          + "together",
+        instead: "specify its address in a different network")
     }
   }
 }

@@ -103,19 +103,20 @@ extension LinkSettings {
   /// cluster's transport.
   func check(with cluster: Transport?) throws(EditError) {
     if port == 0 {
-      throw .refused("0 is no port", instead: "give a port from 1 to 65535")
+      throw .refused("0 is not a valid port", instead: "use a port from 1 to 65535")
     }
     if let transport, transport != "udp", transport != "sctp" {
       throw .refused(
-        "\"\(transport)\" is no knet_transport", instead: "give udp, or sctp if knet supports it")
+        "\"\(transport)\" is not a valid knet_transport",
+        instead: "use udp, or sctp if knet supports it")
     }
     if cluster != .knet, let other = pairs.first(where: { $0.key != "mcastport" }) {
       throw .refused(
-        "\(other.key) works with transport knet only", instead: "convert the cluster to knet first")
+        "\(other.key) requires the knet transport", instead: "convert the cluster to knet first")
     }
     for (key, value) in pairs where (UInt32(value) ?? 0) > UInt32(Int32.max) {
       throw .refused(
-        "corosync drops a \(key) of \(value)", instead: "give \(Int32.max) at most")
+        "corosync ignores a \(key) of \(value)", instead: "use at most \(Int32.max)")
     }
   }
 
@@ -129,9 +130,8 @@ extension LinkSettings {
     for (key, timer) in timers {
       guard let timer, timer < Self.lowestPing else { continue }
       throw .refused(
-        "libknet looks at its links every \(Self.lowestPing), so that a \(key) of \(timer) is too "
-          + "short",
-        instead: "give \(Self.lowestPing.rawValue) or more")
+        "libknet checks its links every \(Self.lowestPing), so a \(key) of \(timer) is too short",
+        instead: "use at least \(Self.lowestPing.rawValue)")
     }
   }
 
@@ -142,9 +142,9 @@ extension LinkSettings {
     let hasInterval = pingInterval != nil || older?.pingInterval != nil
     if hasInterval != (pingTimeout != nil || older?.pingTimeout != nil) {
       throw .refused(
-        "knet_ping_interval and knet_ping_timeout belong together: the missing one would follow "
-          + "the token timeout",
-        instead: "give both")
+        "knet_ping_interval and knet_ping_timeout must be set together, or the missing one is "
+          + "derived from the token timeout",
+        instead: "set both")
     }
   }
 }

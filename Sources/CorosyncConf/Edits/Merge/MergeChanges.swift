@@ -42,9 +42,9 @@ public struct MergeChanges: EditOperation {
   private func merged(with document: Document) throws(EditError) -> [UInt8] {
     if document.bytes == base.bytes { return mine.bytes }
     if mine.bytes == base.bytes { return document.bytes }
-    for (document, name) in [(base, "the former file"), (document, "the file"), (mine, "yours")]
+    for (document, name) in [(base, "the previous file"), (document, "the file"), (mine, "yours")]
     where !document.isWellFormed {
-      throw .notMergeable("\(name) has lines that corosync can't read")
+      throw .notMergeable("\(name) has lines that corosync can't parse")
     }
     let base = DocumentIndexForMerge(self.base)
     let mine = DocumentIndexForMerge(self.mine)
@@ -63,7 +63,7 @@ public struct MergeChanges: EditOperation {
     // The result must have exactly the planned values; otherwise nothing is changed.
     guard result.isWellFormed, DocumentIndexForMerge(result).keys.mapValues(\.value) == plan.values
     else {
-      throw .notMergeable("corosync would not read the result as it is meant")
+      throw .notMergeable("corosync would not read the result as intended")
     }
     return result.bytes
   }

@@ -69,8 +69,8 @@ public struct AddNode: EditOperation {
     let highest = configuration.nodeIDs.union(formerIDs).max()?.rawValue ?? 0
     guard highest < Self.limit(configuration) else {
       throw .refused(
-        "nodeid \(highest) is the highest possible one and was in use",
-        instead: "choose one that no node ever had")
+        "the highest possible nodeid, \(highest), has already been used",
+        instead: "choose one that has never been used")
     }
     return NodeID(rawValue: highest + 1)
   }
@@ -85,12 +85,12 @@ public struct AddNode: EditOperation {
     guard let id else { return try nextID(in: nodes.configuration) }
     let limit = Self.limit(nodes.configuration)
     guard (1...limit).contains(id.rawValue) else {
-      throw .refused("\(id) is no nodeid", instead: "give a number from 1 to \(limit)")
+      throw .refused("\(id) is not a valid nodeid", instead: "use a number from 1 to \(limit)")
     }
     if let other = nodes.configuration.node(id) {
       let next = try nextID(in: nodes.configuration)
       throw .refused(
-        "node \(other.label) has the nodeid \(id)", instead: "give another one, such as \(next)")
+        "node \(other.label) already has nodeid \(id)", instead: "use a free one, such as \(next)")
     }
     return id
   }
@@ -102,9 +102,10 @@ public struct AddNode: EditOperation {
     }
     if let missing = links.first(where: { addresses[$0] == nil }) {
       throw .refused(
-        "node \(name) would have no address on link \(missing), and corosync refuses nodes with "
-          + "other links than the rest",
-        instead: "give one for each of the links \(links.map { "\($0)" }.joined(separator: ", "))")
+        "node \(name) would have no address on link \(missing), and corosync requires the same "
+          + "links on all nodes",
+        instead: "specify one for each of the links "
+          + "\(links.map { "\($0)" }.joined(separator: ", "))")
     }
     if let other = addresses.keys.sorted().first(where: { !links.contains($0) }) {
       throw .refused(
@@ -140,13 +141,13 @@ extension EditableNodes {
   /// Returns the section behind which a new node is added, and the section whose layout it copies.
   fileprivate func lastSections() throws(EditError) -> (last: Int, model: Int) {
     guard let last = configuration.nodeSections.max(by: { $0.key < $1.key })?.value.last else {
-      throw .refused("the file has no node list", instead: "list its nodes in nodelist first")
+      throw .refused("the file has no nodelist", instead: "list its nodes in nodelist first")
     }
     if !index.children[last].isEmpty, !document.release.separatesSubsections {
       throw .refused(
-        "the last node has a section within it, which corosync \(document.release) counts as "
-          + "another node",
-        instead: "move the keys of the inner section out of it first")
+        "the last node has a nested section, which corosync \(document.release) counts as another "
+          + "node",
+        instead: "move the keys out of the nested section first")
     }
     let model = index.pairs[last].isEmpty ? nodes.last.flatMap { sections(of: $0).last } : last
     return (last, model ?? last)

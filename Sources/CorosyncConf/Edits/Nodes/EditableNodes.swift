@@ -20,7 +20,7 @@ struct EditableNodes {
     configuration = Configuration(index.document)
     guard !configuration.nodes.isEmpty else {
       throw .refused(
-        "the file has no node list", instead: "list its nodes in a section nodelist first")
+        "the file has no nodelist", instead: "list its nodes in a nodelist section first")
     }
     owners = Dictionary(grouping: configuration.nodes, by: \.id?.value)
     try refuseDividedSections()
@@ -31,9 +31,9 @@ struct EditableNodes {
     for node in nodes {
       for section in sections(of: node) where !seen.insert(section).inserted {
         throw .refused(
-          "node \(node.label) has a section within it, and corosync \(document.release) takes what "
-            + "follows for another node",
-          instead: "move the keys of the inner section out of it first")
+          "node \(node.label) has a nested section, and corosync \(document.release) treats what "
+            + "follows as another node",
+          instead: "move the keys out of the nested section first")
       }
     }
   }
@@ -51,12 +51,12 @@ struct EditableNodes {
     guard let node = owners[id]?.first else {
       let known = owners.keys.compactMap(\.self).sorted().map { "\($0)" }.joined(separator: ", ")
       throw .refused(
-        "no node has the nodeid \(id)",
+        "no node has nodeid \(id)",
         instead: known.isEmpty ? "give the nodes a nodeid first" : "the nodes have \(known)")
     }
     if owners[id]?.count != 1 {
       throw .refused(
-        "several nodes have the nodeid \(id)", instead: "give each node a nodeid of its own first")
+        "several nodes have nodeid \(id)", instead: "give each node a unique nodeid first")
     }
     return node
   }
@@ -67,12 +67,13 @@ struct EditableNodes {
       guard let id = node.id?.value else {
         throw .refused(
           "node \(node.label) has no nodeid",
-          instead: "give every node the one that it runs with (corosync-cmapctl runtime.members)")
+          instead: "give every node the nodeid that it currently uses (corosync-cmapctl "
+            + "runtime.members)")
       }
       if let other = owners[id]?.last, other !== node {
         throw .refused(
           "nodes \(node.label) and \(other.label) have the same nodeid \(id)",
-          instead: "give each node a nodeid of its own first")
+          instead: "give each node a unique nodeid first")
       }
     }
   }
@@ -82,12 +83,12 @@ struct EditableNodes {
     for (place, node) in nodes.enumerated() {
       if node.position != place {
         throw .refused(
-          "a section node without any key counts as a node without a name", instead: "remove it")
+          "an empty node section counts as a node without a name", instead: "remove it")
       }
       if node.name?.value.isEmpty ?? true {
         throw .refused(
           "node \(node.label) has no name, and \(reason)",
-          instead: "give every node its machine's host name first: "
+          instead: "set the name of every node to its host name first: "
             + "\(command: "corosync-edit set \("\(path(of: node)).name") HOST")")
       }
     }
@@ -114,7 +115,7 @@ struct EditableNodes {
       else { continue }
       throw .refused(
         "line \(document.lines[line].number) has the key \"\(name)\"",
-        instead: "write it ringX_addr with a link number X from 0 to 7 first")
+        instead: "rename it to ringX_addr first, where X is a link number from 0 to 7")
     }
   }
 
@@ -123,20 +124,20 @@ struct EditableNodes {
   func check(newName name: String, for node: Node? = nil) throws(EditError) {
     guard HostNameValidator.isPlausible(name) else {
       throw .refused(
-        "\"\(name)\" can't be the name of a machine",
-        instead: "give the node's host name as uname -n prints it there")
+        "\"\(name)\" is not a valid host name",
+        instead: "use the host name as printed by uname -n on that node")
     }
     let lowercased = name.lowercased()
     for other in nodes where other.position != node?.position {
       if other.name?.value.lowercased() == lowercased {
         throw .refused(
-          "another node has the name \(name)", instead: "give every node a name of its own")
+          "another node is already named \(name)", instead: "give every node a unique name")
       }
       if other.addresses[.lowest]?.value.lowercased() == lowercased {
         throw .refused(
-          "\(name) is the address of node \(other.label) on link 0, and a daemon takes either for "
-            + "its own",
-          instead: "give every node a name of its own")
+          "\(name) is the address of node \(other.label) on link 0, so corosync could identify "
+            + "either as the local node",
+          instead: "give every node a unique name")
       }
     }
   }
@@ -198,7 +199,7 @@ public struct RenameNode: EditOperation {
   private func insertion(for node: Node, in nodes: EditableNodes) throws(EditError) -> SourceEdit {
     let document = nodes.document
     guard let section = nodes.sections(of: node).first else {
-      throw .refused("node \(node.label) has no section", instead: "write one first")
+      throw .refused("node \(node.label) has no section", instead: "add one first")
     }
     let line = try KeyLineStyle(section: section, in: nodes.index).checkedLine("name", name)
     return InsertionPoint(behind: document.sections[section].openLine, in: document).insert(line)

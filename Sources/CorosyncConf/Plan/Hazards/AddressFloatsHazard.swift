@@ -17,9 +17,9 @@ enum AddressFloatsHazard: HazardRule {
           floating.contains(found)
         else { return nil }
         return hazard(
-          "link \(link) of node '\(escaped(node.label))' gets the address \(found), which "
-            + "Pacemaker moves between the nodes",
-          advice: "give an address that always stays on that machine", at: address.range)
+          "link \(link) of node '\(escaped(node.label))' would use \(found), a floating IP address "
+            + "managed by Pacemaker",
+          advice: "use a static address of that node", at: address.range)
       }
     }
   }

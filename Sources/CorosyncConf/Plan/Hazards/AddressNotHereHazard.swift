@@ -50,11 +50,12 @@ enum AddressNotHereHazard: HazardRule {
     let used = Set(new.nodes.flatMap(\.addresses.values).compactMap { IPAddress($0.value) })
     let free = usable.filter { !used.contains($0) }
     let have = usable.isEmpty ? "no address" : list(usable.map(\.description))
-    var advice = "give an interface of this machine the address first"
-    if !free.isEmpty { advice = "give \(list(free.map(\.description), "or")), or \(advice)" }
+    var advice = "configure the address on a local interface first"
+    if !free.isEmpty { advice = "use \(list(free.map(\.description), "or")), or \(advice)" }
     return hazard(
-      "link \(link) of this node, '\(escaped(node.label))', gets the address "
-        + "\"\(redacted(address.value))\", which this machine does not have: its interfaces have \(have)",
+      "link \(link) of this node, '\(escaped(node.label))', would use "
+        + "\"\(redacted(address.value))\", which is not a local address: the local interfaces have "
+        + "\(have)",
       advice: advice, at: address.range)
   }
 
@@ -62,8 +63,8 @@ enum AddressNotHereHazard: HazardRule {
     _ address: Sourced<String>, _ link: LinkNumber, of node: Node
   ) -> Hazard {
     hazard(
-      "link \(link) of node '\(escaped(node.label))' gets the address \"\(redacted(address.value))\", "
-        + "which this machine has",
-      advice: "give the address that the other machine has", at: address.range)
+      "link \(link) of node '\(escaped(node.label))' would use \"\(redacted(address.value))\", "
+        + "which is an address of this machine",
+      advice: "use an address of that node", at: address.range)
   }
 }

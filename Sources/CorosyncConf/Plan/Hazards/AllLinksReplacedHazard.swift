@@ -12,8 +12,8 @@ enum AllLinksReplacedHazard: HazardRule {
     }
     return [
       hazard(
-        "all links that work now are removed; if the new ones fail, every node is alone",
-        advice: "add the new link in one change, and remove the old one in the next, when the new "
+        "all working links are removed, so every node is isolated if the new links fail",
+        advice: "add the new link first, and remove the old one in a second change once the new "
           + "one is connected")
     ]
   }

@@ -17,8 +17,10 @@ enum CryptoChangedHazard: HazardRule {
     guard changesAlgorithm || changesModel || changesKey else { return [] }
     return [
       hazard(
-        "encryption changes; a node that is away now or has another key is cut off from the others",
-        advice: "make sure that every node is joined and has the same key file, then force it",
+        "the encryption settings change, so a node that is offline or has a different key is cut "
+          + "off from the cluster",
+        advice: "make sure that all nodes are online and have the same key file, then force the "
+          + "change",
         at: (after.cipher ?? after.hash ?? after.secauth)?.range)
     ]
   }

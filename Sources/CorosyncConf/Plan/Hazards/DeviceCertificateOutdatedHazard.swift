@@ -14,8 +14,8 @@ enum DeviceCertificateOutdatedHazard: HazardRule {
     else { return [] }
     return [
       hazard(
-        "the quorum device is lost at its next start: its certificate has the cluster's old name, "
-          + "\"\(redacted(former))\"",
+        "the quorum device will fail at its next start: its certificate is for the old cluster "
+          + "name \"\(redacted(former))\"",
         advice: "override this, then \(renewal(for: name.withoutSecret, device, subject))",
         at: name.range)
     ]

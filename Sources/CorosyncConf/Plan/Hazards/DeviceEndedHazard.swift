@@ -30,9 +30,10 @@ enum DeviceEndedHazard: HazardRule {
         key.constraint(.refusedByQdevice, brokenBy: value.value, in: release) != nil
       else { return nil }
       return hazard(
-        "corosync-qdevice ends on every node at the reload, and its votes are lost: it refuses "
-          + "\"\(redacted(value.value))\" for \(section).\(name)",
-        advice: "\"corosync-edit explain \(section).\(name)\" tells what it takes", at: value.range)
+        "corosync-qdevice refuses \"\(redacted(value.value))\" for \(section).\(name), so it exits "
+          + "on all nodes at the reload and its votes are lost",
+        advice: "run \"corosync-edit explain \(section).\(name)\" for the valid values",
+        at: value.range)
     }
   }
 
@@ -52,7 +53,7 @@ enum DeviceEndedHazard: HazardRule {
     }
     return voters.filter { $0.votes != 1 }.map { voter in
       hazard(
-        "corosync-qdevice ends on every node at the reload, and its votes are lost: with ffsplit, "
+        "corosync-qdevice exits on all nodes at the reload, and its votes are lost: with ffsplit, "
           + "\(voter.name) must have 1 vote, not \(voter.votes)",
         advice: advice(for: otherAlgorithm), at: voter.range)
     }

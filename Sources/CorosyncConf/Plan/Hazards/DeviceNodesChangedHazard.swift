@@ -18,16 +18,16 @@ enum DeviceNodesChangedHazard: HazardRule {
     if !added.isEmpty {
       let have = added.count == 1 ? "has" : "have"
       sentences.append(
-        "\(labels(added)) \(have) no vote of the device until "
-          + "corosync-qdevice has certificates and runs there")
+        "\(labels(added)) \(have) no vote from the quorum device until corosync-qdevice has "
+          + "certificates and is running there")
     }
     if !removed.isEmpty {
-      sentences.append("stop corosync-qdevice for good on \(labels(removed))")
+      sentences.append("stop and disable corosync-qdevice on \(labels(removed))")
     }
     return [
       hazard(
         sentences.joined(separator: "; "),
-        advice: "look at \"corosync-edit qdevice show\" on each node afterwards",
+        advice: "afterwards run \"corosync-edit qdevice show\" on each node",
         at: device.model.range)
     ]
   }

@@ -15,17 +15,18 @@ enum EncryptionSwitchedHazard: HazardRule {
       return [
         Hazard(
           "encryption-switched-on", .accepted,
-          "encryption is switched on; a node that is away now or lacks the key is cut off from the "
-            + "others",
-          advice: "make sure that every node is joined and has the same key file, then force it",
+          "encryption is enabled, so a node that is offline or lacks the key is cut off from the "
+            + "cluster",
+          advice: "make sure that all nodes are online and have the same key file, then force the "
+            + "change",
           at: range)
       ]
     }
     return [
       Hazard(
         "encryption-switched-off", .accepted,
-        "encryption is switched off; everyone on the network can read and forge what the nodes say, "
-          + "and a node that is away now is cut off from the others",
+        "encryption is disabled, so anyone on the network can read and forge cluster traffic, and "
+          + "a node that is offline is cut off from the cluster",
         advice: "keep crypto_cipher and crypto_hash", at: range)
     ]
   }

@@ -11,8 +11,8 @@ enum KeyFileUnusableHazard: HazardRule {
     else { return [] }
     return [
       hazard(
-        "the key file \"\(redacted(file.path))\" \(fault); a reload reads it and is refused",
-        advice: "put the same key file on every node first; corosync-keygen makes one",
+        "the key file \"\(redacted(file.path))\" \(fault), so the reload would fail",
+        advice: "install the same key file on every node first (corosync-keygen generates one)",
         at: subject.new.totem.crypto.keyFile?.range)
     ]
   }

@@ -29,7 +29,7 @@ package struct MisnamedKey: Sendable {
   /// The mistake, in one clause.
   let message: String
 
-  var advice: String { "write it as \(list(meant.map { "\"\($0)\"" }, "or"))" }
+  var advice: String { "use \(list(meant.map { "\"\($0)\"" }, "or"))" }
 
   /// The range of the name in the file.
   let range: Range<Int>
@@ -49,7 +49,7 @@ package struct MisnamedKey: Sendable {
     if meant.isEmpty { return nil }
     names = key.fullPath
     range = key.nameRange
-    message = "nothing reads a key \"\(secrets.redacted(key.name))\" \(key.place(secrets))"
+    message = "the key \"\(secrets.redacted(key.name))\" is never read \(key.place(secrets))"
   }
 
   private static func meant(by key: KeyInSection) -> [String] {

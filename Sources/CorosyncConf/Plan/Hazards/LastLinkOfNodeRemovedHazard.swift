@@ -16,8 +16,8 @@ enum LastLinkOfNodeRemovedHazard: HazardRule {
       return hazard(
         "\(text(of: links)) \(areOnlyOnes) connected to node "
           + "'\(escaped(node.label))', which would be cut off",
-        advice: "mend the links of '\(escaped(node.label))' that stay first (\"corosync-edit "
-          + "status\" shows them), then remove \(text(of: links))")
+        advice: "repair the remaining links of '\(escaped(node.label))' first (see \"corosync-edit "
+          + "status\"), then remove \(text(of: links))")
     }
   }
 }

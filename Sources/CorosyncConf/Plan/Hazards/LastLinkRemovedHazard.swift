@@ -15,8 +15,9 @@ enum LastLinkRemovedHazard: HazardRule {
     let them = isOne ? "it" : "them"
     return [
       hazard(
-        "\(text(of: loss.links)) \(areOnlyOnes) connected; without \(them) every node is alone",
-        advice: "mend the links that stay first (\"corosync-edit status\" shows them), then remove "
+        "\(text(of: loss.links)) \(areOnlyOnes) connected, and without \(them) every node is "
+          + "isolated",
+        advice: "repair the remaining links first (see \"corosync-edit status\"), then remove "
           + "\(text(of: loss.links))")
     ]
   }

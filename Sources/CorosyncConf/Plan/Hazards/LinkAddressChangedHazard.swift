@@ -16,13 +16,13 @@ enum LinkAddressChangedHazard: HazardRule {
         else { return nil }
         let change =
           if old == address.value {
-            "host name \"\(redacted(old))\" has another address now"
+            "host name \"\(redacted(old))\" now resolves to a different address"
           } else {
             "\"\(redacted(old))\" to \"\(redacted(address.value))\""
           }
         return hazard(
-          "link \(link) of node '\(escaped(node.label))' gets another address (\(change)), which a "
-            + "reload refuses",
+          "the address of node '\(escaped(node.label))' on link \(link) changes (\(change)), which "
+            + "a reload refuses",
           advice: advice(link, subject.old.totem.transport), at: address.range)
       }
     }
@@ -32,8 +32,8 @@ enum LinkAddressChangedHazard: HazardRule {
   private static func advice(_ link: LinkNumber, _ transport: Transport?) -> String {
     switch transport {
     case .udp, .udpu:
-      "stop corosync on all nodes for the change, or convert the cluster to knet, where a link can "
-        + "be added and removed while it runs"
+      "stop corosync on all nodes for the change, or convert the cluster to knet, which can add "
+        + "and remove links at runtime"
     case .knet, nil:
       "add a link with the new addresses, wait until it is connected, then remove link \(link); or "
         + "stop corosync on all nodes for the change"

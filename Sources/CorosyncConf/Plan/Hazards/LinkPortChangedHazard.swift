@@ -15,7 +15,7 @@ enum LinkPortChangedHazard: HazardRule {
       let oldPort = old.port(of: link)
       let newPort = new.port(of: link)
       return hazard(
-        "link \(link) gets port \(newPort) instead of \(oldPort); \(effect(in: old))",
+        "the port of link \(link) changes from \(oldPort) to \(newPort): \(effect(in: old))",
         advice: advice(in: old), at: new.interfaces[link]?.port?.range)
     }
   }
@@ -23,10 +23,10 @@ enum LinkPortChangedHazard: HazardRule {
   private static func effect(in old: Configuration) -> String {
     switch old.totem.transport {
     case .udpu:
-      "the nodes lose the token and form the cluster anew, without those that have the old file"
+      "the nodes lose the token and form a new membership without the nodes that have the old file"
     case .udp:
-      "the nodes keep the old port until they restart, and one that does so alone can't reach the "
-        + "others"
+      "the nodes keep the old port until they restart, and a node that restarts on its own can't "
+        + "reach the others"
     case .knet, nil:
       "links that are up keep the old port, and a node that joins later can't reach the others"
     }
@@ -34,7 +34,7 @@ enum LinkPortChangedHazard: HazardRule {
 
   private static func advice(in old: Configuration) -> String {
     switch old.totem.transport {
-    case .udpu: "make the change while every node is up and has the new file"
+    case .udpu: "make the change while all nodes are online and have the new file"
     case .udp: "stop corosync on all nodes, and start it with the new file"
     case .knet, nil:
       "remove the link from all nodes in one change, and add it again with the new port in the next"

@@ -12,7 +12,7 @@ enum LinkTransportChangedHazard: HazardRule {
       let before = old.transportName(of: link)
       let after = new.transportName(of: link)
       return hazard(
-        "link \(link) gets another knet_transport (\"\(redacted(before))\" to "
+        "the knet_transport of link \(link) changes (\"\(redacted(before))\" to "
           + "\"\(redacted(after))\"), which a reload refuses",
         advice: "remove the link from all nodes in one change, and add it again in the next",
         at: new.interfaces[link]?.transport?.range)

@@ -11,7 +11,7 @@ enum LoadTestHazard: HazardRule {
     else { return [] }
     return [
       hazard(
-        "\"pload.start\" starts corosync's load test, which ends with the daemons exiting",
+        "\"pload.start\" starts corosync's load test, after which corosync exits on all nodes",
         advice: "remove the section \"pload\"", at: start.origin.range)
     ]
   }

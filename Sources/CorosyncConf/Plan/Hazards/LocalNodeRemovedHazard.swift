@@ -12,9 +12,9 @@ enum LocalNodeRemovedHazard: HazardRule {
     else { return [] }
     return [
       hazard(
-        "the change removes this node, '\(escaped(node.label))'; its corosync goes on alone, and does "
-          + "not start again",
-        advice: "stop corosync here, and remove the node on one of the nodes that stay")
+        "the change removes this node, '\(escaped(node.label))': its corosync keeps running in "
+          + "isolation, and will not start again",
+        advice: "stop corosync on this node, then remove it from one of the remaining nodes")
     ]
   }
 }

@@ -16,8 +16,8 @@ enum MemberRemovedHazard: HazardRule {
       var advice = "stop corosync on '\(escaped(node.label))' first, then remove it"
       if subject.options.profile != .proxmox { advice += "; \"node remove --stop\" does both" }
       return hazard(
-        "node '\(escaped(node.label))' is removed while corosync runs there, and goes on as a cluster "
-          + "of its own",
+        "node '\(escaped(node.label))' is removed while corosync is running on it, and would form "
+          + "a separate cluster",
         advice: advice)
     }
   }

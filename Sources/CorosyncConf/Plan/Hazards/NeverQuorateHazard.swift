@@ -20,7 +20,7 @@ enum NeverQuorateHazard: HazardRule {
     let are = verdict.votes == 1 ? "is" : "are"
     return [
       hazard(
-        "there is never a quorum: with all nodes there \(are) "
+        "the cluster can never be quorate: with all nodes online there \(are) "
           + "\(counted(verdict.votes, "vote")), and \(need)",
         advice: change.advice, at: change.place)
     ]

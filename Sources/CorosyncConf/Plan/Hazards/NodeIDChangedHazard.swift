@@ -16,9 +16,9 @@ enum NodeIDChangedHazard: HazardRule {
         let formerID = former.id, formerID.value != id.value, !remaining.contains(formerID.value)
       else { return nil }
       return hazard(
-        "node '\(escaped(node.label))' gets nodeid \(id.value) instead of \(formerID.value); "
-          + "running daemons keep the old one and lose the node",
-        advice: "leave the nodeid as it is, or change it while corosync is stopped on all nodes",
+        "the nodeid of node '\(escaped(node.label))' changes from \(formerID.value) to "
+          + "\(id.value), but running daemons keep the old one and lose the node",
+        advice: "keep the nodeid, or change it while corosync is stopped on all nodes",
         at: id.range)
     }
   }

@@ -9,7 +9,7 @@ enum NodeListRemovedHazard: HazardRule {
     guard !subject.old.nodes.isEmpty, subject.new.nodes.isEmpty else { return [] }
     return [
       hazard(
-        "the file has no nodes any more; running daemons drop all members",
+        "the file no longer lists any nodes, so running daemons would drop all members",
         advice: "keep the section \"nodelist\"")
     ]
   }

@@ -31,10 +31,9 @@ enum NodeNameRepeatedHazard: HazardRule {
   private static func hazard(_ name: Sourced<String>, of first: Node, and second: Node) -> Hazard {
     let taken = number(of: first)
     return hazard(
-      "\(taken) and \(number(of: second)) both get the name '\(redacted(name.value))'; after a "
-        + "restart the machine of this name takes \(taken) for itself, and is cut off",
-      advice: "give every node the name of its machine; \"corosync-edit node rename\" renames one "
-        + "safely",
+      "\(taken) and \(number(of: second)) would both be named '\(redacted(name.value))', so after "
+        + "a restart that host identifies itself as \(taken) and is cut off",
+      advice: "name every node after its host (\"corosync-edit node rename\" does this safely)",
       at: name.range)
   }
 

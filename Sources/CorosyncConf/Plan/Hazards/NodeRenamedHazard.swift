@@ -16,20 +16,20 @@ enum NodeRenamedHazard: HazardRule {
       else { return nil }
       let advice =
         if before[id] == nil {
-          "first let it forget that node: \(command: "crm_node --remove \(former) --force")"
+          "first remove that node from Pacemaker: \(command: "crm_node --remove \(former) --force")"
         } else {
           order
         }
       return hazard(
-        "Pacemaker knows nodeid \(id) as '\(escaped(former))'; with the second name "
-          + "'\(redacted(name.value))' it stops managing resources on all nodes",
+        "Pacemaker knows nodeid \(id) as '\(escaped(former))', and with a second name, "
+          + "'\(redacted(name.value))', it stops managing resources on all nodes",
         advice: advice, at: name.range)
     }
   }
 
   /// The order in which a node is renamed while all resources keep running.
   private static let order =
-    "type here: crm_attribute -n maintenance-mode -v true; on all nodes: systemctl stop pacemaker; "
-    + "repeat this change; on all nodes: systemctl start pacemaker; "
-    + "when no constraint has the old name: crm_attribute -n maintenance-mode -D"
+    "(1) run here: crm_attribute -n maintenance-mode -v true (2) on all nodes: systemctl stop "
+    + "pacemaker (3) repeat this change (4) on all nodes: systemctl start pacemaker (5) when no "
+    + "constraint uses the old name: crm_attribute -n maintenance-mode -D"
 }

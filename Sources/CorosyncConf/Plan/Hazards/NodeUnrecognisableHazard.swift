@@ -28,8 +28,8 @@ enum NodeUnrecognisableHazard: HazardRule {
     let entry = "\(address?.description ?? "ADDRESS") \(node.label)"
     return [
       hazard(
-        "without link 0, corosync on host \"\(escaped(host))\" can't find its node, because the name "
-          + "'\(escaped(node.label))' does not resolve to that host",
+        "without link 0, corosync on host \"\(escaped(host))\" can't identify the local node, "
+          + "because the name '\(escaped(node.label))' does not resolve to that host",
         advice: "first run on \(escaped(host)): \(command: "echo \(entry) >>/etc/hosts")",
         at: name.range)
     ]
@@ -42,9 +42,9 @@ enum NodeUnrecognisableHazard: HazardRule {
         name != node.name?.value, node.addresses[.lowest] == nil
       else { return nil }
       return hazard(
-        "node '\(redacted(name))' gets another name and has no address on link 0; its corosync "
-          + "no longer finds itself in the file",
-        advice: "keep its name, or its \"ring0_addr\" until the machine has the new name too",
+        "node '\(redacted(name))' is renamed and has no address on link 0, so its corosync can no "
+          + "longer identify the local node",
+        advice: "keep its name, or keep its \"ring0_addr\" until the host has been renamed too",
         at: node.name?.range)
     }
   }

@@ -15,9 +15,11 @@ enum ProxmoxNodeInUseHazard: HazardRule {
   private static func replication(_ jobs: [String], of name: String) -> [Hazard] {
     jobs.map { job in
       hazard(
-        "replication job \(escaped(job)) uses node '\(escaped(name))', and can't be removed after it",
+        "replication job \(escaped(job)) uses node '\(escaped(name))', and can't be removed once "
+          + "the node is gone",
         advice:
-          "first: \(command: "pvesr delete \(job)"); if the node is off for good, add --force 1")
+          "first: \(command: "pvesr delete \(job)"); if the node is permanently offline, add "
+          + "--force 1")
     }
   }
 
@@ -31,15 +33,15 @@ enum ProxmoxNodeInUseHazard: HazardRule {
     }
     if !use.haRules.isEmpty {
       messages.append(
-        "take \(node) out of these HA rules and groups: \(list(use.haRules.map { escaped($0) }))")
+        "remove \(node) from these HA rules and groups: \(list(use.haRules.map { escaped($0) }))")
     }
     if use.hasCephMonitor {
       messages.append(
-        "\(node) has a monitor of Ceph, which counts for Ceph's quorum until it is removed")
+        "\(node) has a Ceph monitor, which counts towards Ceph quorum until it is removed")
     }
     if use.hasSSHKey {
       messages.append(
-        "\(node) can log in on all nodes until you remove its line from "
+        "\(node) can log in to all nodes until you remove its line from "
           + "/etc/pve/priv/authorized_keys")
     }
     return messages.map { Hazard(ids[1], .notice, $0, advice: "") }

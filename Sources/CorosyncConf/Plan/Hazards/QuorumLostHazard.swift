@@ -19,8 +19,8 @@ enum QuorumLostHazard: HazardRule {
       }
     return [
       hazard(
-        "the cluster loses its quorum: the members have \(counted(verdict.votes, "vote")), and "
-          + "\(need) after the change",
+        "the cluster loses quorum: the members have \(counted(verdict.votes, "vote")), and \(need) "
+          + "after the change",
         advice: advice(state, subject),
         at: subject.new.quorum.expectedVotes?.range)
     ]
@@ -31,14 +31,15 @@ enum QuorumLostHazard: HazardRule {
     if case .neverQuorate? = change.newDanger { return change.advice }
     if !state.joinedIDs.isSuperset(of: subject.old.nodeIDs) {
       return
-        "start the nodes that are away first, or remove all that are gone for good in the same change"
+        "start the offline nodes first, or remove all permanently failed nodes in the same change"
     }
     if subject.old.nodes.count == 1, QuorumSettings(subject.new).needsTwoNode {
       return
-        "write \"two_node: 1\" in section quorum along with the second node, as \"corosync-edit "
+        "set \"two_node: 1\" in the quorum section when adding the second node, as \"corosync-edit "
         + "node add\" does"
     }
     return
-      "change fewer votes at once, or override this and start corosync on the new nodes at once"
+      "change fewer votes at a time, or override this and start corosync on the new nodes "
+      + "immediately"
   }
 }

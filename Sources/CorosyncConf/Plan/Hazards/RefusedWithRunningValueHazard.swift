@@ -10,8 +10,8 @@ enum RefusedWithRunningValueHazard: HazardRule {
     FaultsAtReloadAndStart(of: subject.new, over: subject.old, options: subject.options).additions
       .map { fault in
         hazard(
-          "running daemons read the file with the transport and ip_version that they have, and refuse "
-            + "it: " + fault.message,
+          "running daemons validate the file against their current transport and ip_version, and "
+            + "refuse it: " + fault.message,
           advice: "stop corosync on all nodes for the change")
       }
   }

@@ -27,8 +27,8 @@ enum SBDNeedsTieBreakerHazard: HazardRule {
     guard canTie(new), !canTie(old) else { return [] }
     return [
       hazard(
-        "if the \(new.members.count) nodes split in halves, both lose quorum, and SBD without a "
-          + "disk resets all of them", advice: advice)
+        "if the \(new.members.count) nodes split evenly, both partitions lose quorum, and diskless "
+          + "SBD resets all nodes", advice: advice)
     ]
   }
 

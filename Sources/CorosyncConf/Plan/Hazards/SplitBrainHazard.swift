@@ -25,7 +25,7 @@ enum SplitBrainHazard: HazardRule {
       }
     return [
       hazard(
-        "split brain: if \(cause), both parts are quorate and write to the same data",
+        "split brain: if \(cause), both partitions are quorate and write to the same data",
         advice: change.advice, at: change.place)
     ]
   }

@@ -22,10 +22,10 @@ enum TieBreakerRemovedHazard: HazardRule {
       guard let id = node.id?.value else { return [] }
       return lost.filter { $0.nodes.contains(id) }.map { key, program, _ in
         hazard(
-          "node '\(escaped(node.label))' is the tie breaker (\(key)); without it no half of a split "
-            + "cluster goes on",
-          advice: "name another node in \(key) and restart \(program) on all nodes, one after the "
-            + "other, then remove the node")
+          "node '\(escaped(node.label))' is the tie breaker (\(key)), and without it neither "
+            + "partition of an even split stays quorate",
+          advice: "set \(key) to another node, do a rolling restart of \(program), then remove the "
+            + "node")
       }
     }
   }

@@ -13,8 +13,8 @@ enum TransportChangedHazard: HazardRule {
     guard before != after else { return [] }
     return [
       hazard(
-        "the transport changes from \"\(redacted(before))\" to \"\(redacted(after))\"; running "
-          + "daemons keep the old one, and the first node that restarts is alone",
+        "the transport changes from \"\(redacted(before))\" to \"\(redacted(after))\", but running "
+          + "daemons keep the old one, so the first node to restart is isolated",
         advice: "stop corosync on all nodes for the change",
         at: new.totem.transportName?.range)
     ]

@@ -9,8 +9,8 @@ enum UidgidFileInvalidHazard: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     (subject.host?.uidgidFaults ?? []).map {
       hazard(
-        "\($0); a reload reads it and is refused",
-        advice: "mend the file, or take it out of the folder")
+        "\($0), so the reload would fail",
+        advice: "fix the file, or move it out of the directory")
     }
   }
 }

@@ -18,18 +18,24 @@ enum VotesJumpHazard: HazardRule {
     guard [subject.old, subject.new].allSatisfy({ QuorumSettings($0).danger == nil })
     else { return [] }
     let message =
-      "if the network cuts \(change.name(part)) off from \(change.others(than: part)) while one "
-      + "reload makes this change, both parts can be quorate"
+      "if the network cuts \(change.name(part)) off from \(change.others(than: part)) during a "
+      + "single reload with this change, both partitions can be quorate"
     if votes.stages != nil {
       return [hazard(message, advice: "let corosync-edit change all nodes, which it does in steps")]
     }
     // A device that ends at the reload gives its new votes to no part.
     guard DeviceEndedHazard.hazards(of: subject).isEmpty else { return [] }
     if votes.dividesMembers {
-      let advice = "stop corosync on all nodes for the change, since no steps avoid this"
+      let advice =
+        "stop corosync on all nodes for the change, since no sequence of steps avoids this"
       return [Hazard(.votesJump, .accepted, message, advice: advice)]
     }
-    return [hazard(message, advice: "make sure that the nodes that are not members are off")]
+    return [
+      hazard(
+        message,
+        advice:
+          "make sure that the nodes that are not members are powered off")
+    ]
   }
 }
 

@@ -22,8 +22,8 @@ enum WatchdogTooShortHazard: HazardRule {
         }
       return [
         hazard(
-          "\(name) would be \(time(new)) ms, too long for \(watchdog): one lost node can reset all "
-            + "others",
+          "\(name) would be \(time(new)) ms, too long for \(watchdog): one failed node can reset "
+            + "all others",
           advice: "stay below \(limit) ms\(raising)", at: range)
       ]
     }
@@ -42,7 +42,7 @@ enum WatchdogTooShortHazard: HazardRule {
       }
     return timers
       + found(
-        "the sync_timeout of the quorum device", syncTimeout(of:), from: timeout,
+        "the quorum device's sync_timeout", syncTimeout(of:), from: timeout,
         at: new.quorum.device?.syncTimeout?.range)
   }
 

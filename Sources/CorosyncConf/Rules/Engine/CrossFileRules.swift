@@ -1,16 +1,17 @@
 /// Checks that compare files with each other, each of which may be valid by itself.
 public enum CrossFileRules {
   private static let explanations: KeyValuePairs<RuleID, String> = [
-    "cluster-name-shared": "Two clusters have one name. With transport udp they get one multicast "
-      + "address; corosync-qnetd takes them for one cluster; people mix them up.",
-    "address-shared": "A node of one cluster has the address of a node of another one. With the "
-      + "same ports each cluster gets packets of the other. A private address is reported only if "
-      + "exactly two clusters have it, and each has an address that the other lacks.",
-    "multicast-shared": "Two clusters with transport udp use one multicast address with one port, "
-      + "or with ports next to each other: udp also sends from the port below the configured one.",
-    "copies-differ": "Two files of one cluster have the same config_version and different "
-      + "contents. Daemons that read one or the other join each other unnoticed; other timers or "
-      + "keys are undefined behaviour.",
+    "cluster-name-shared": "Two clusters have the same name. With the udp transport they get the "
+      + "same multicast address. corosync-qnetd treats them as one cluster, and administrators "
+      + "confuse them.",
+    "address-shared": "Nodes of two clusters have the same address. With the same ports each "
+      + "cluster receives the other's packets. A private address is reported only if exactly two "
+      + "clusters have it, and each has an address that the other lacks.",
+    "multicast-shared": "Two clusters with the udp transport use the same multicast address with "
+      + "the same or adjacent ports. udp also sends from mcastport - 1.",
+    "copies-differ": "Two files of one cluster have the same config_version but different "
+      + "contents. Nodes that load them join each other unnoticed, and differing timers or keys "
+      + "cause undefined behaviour.",
   ]
 
   /// The names of the findings.
@@ -64,7 +65,7 @@ public enum CrossFileRules {
   ) -> CrossFileFinding {
     CrossFileFinding(
       file: cluster.file, diagnostic: Diagnostic(id, .warning, at: range, message),
-      otherFile: other.file, otherPlace: Diagnostic.Note(at: otherRange, "the other place"))
+      otherFile: other.file, otherPlace: Diagnostic.Note(at: otherRange, "also used here"))
   }
 
   /// Returns findings about clusters with the name of an earlier one, and about copies that differ.
@@ -81,7 +82,8 @@ public enum CrossFileRules {
       guard let other = known.first else { return nil }
       return finding(
         "cluster-name-shared", cluster, at: cluster.traits.nameRange,
-        "cluster name \"\(redacted(cluster.traits.name))\" is also that of a cluster with other nodes",
+        "cluster name \"\(redacted(cluster.traits.name))\" is also used by a cluster with "
+          + "different nodes",
         other, at: other.traits.nameRange)
     }
   }
@@ -95,7 +97,8 @@ public enum CrossFileRules {
     else { return nil }
     return finding(
       "copies-differ", copy, at: version.range,
-      "another file of this cluster has config_version \(version.value) too, and other contents",
+      "another file of this cluster also has config_version \(version.value), but different "
+        + "contents",
       original, at: known.range)
   }
 
@@ -118,7 +121,7 @@ public enum CrossFileRules {
         findings.append(
           finding(
             "address-shared", cluster, at: address.range,
-            "address \"\(redacted(address.value))\" is also that of a node of "
+            "address \"\(redacted(address.value))\" is also used by a node of "
               + "\(owner.cluster.label)\(samePort)",
             owner.cluster, at: owner.address.range))
       }
@@ -160,7 +163,7 @@ public enum CrossFileRules {
       guard let other, !cluster.isCopy(of: other) else { return nil }
       return finding(
         "multicast-shared", cluster, at: cluster.traits.nameRange,
-        "\(other.label) uses the same multicast address with the same port or the next one "
+        "\(other.label) uses the same multicast address with the same or an adjacent port "
           + "(\(own.port))", other, at: other.traits.nameRange)
     }
   }

@@ -127,7 +127,7 @@ extension Profile {
         token: 29000...30000, others: ["token_retransmits_before_loss_const": 6])
     case .gcp:
       PlatformGuide(
-        name: "Google's guide for SAP HANA on its cloud",
+        name: "the guide for SAP HANA on Google Cloud",
         source: "cloud.google.com/solutions/sap/docs/sap-hana-ha-config-sles",
         token: 20000...20000,
         others: ["token_retransmits_before_loss_const": 10, "join": 60, "max_messages": 20])

@@ -266,7 +266,7 @@ extension RuleSubject {
     _ range: Range<Int>, with text: String, isSafe: Bool = false, _ title: String? = nil
   ) -> [Diagnostic.FixIt] {
     let edit = SourceEdit(range: range, replacement: text.utf8)
-    let title = title ?? "write \"\(text)\""
+    let title = title ?? "change it to \"\(text)\""
     return [Diagnostic.FixIt(title, isSafe: isSafe, changesMap: true, edits: [edit])]
   }
 }

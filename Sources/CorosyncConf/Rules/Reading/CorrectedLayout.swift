@@ -127,8 +127,8 @@ extension CorrectedLayout.Fault {
       let isSecret = Secrets.hides(document.text(line.name))
       self.init(
         kind: .inlineComment, range: comment,
-        message: "\"#\" starts no comment here: the text is part of the value; write it on its own "
-          + "line",
+        message: "\"#\" does not start a comment here, so the text is part of the value; move it "
+          + "to its own line",
         edits: isSecret ? [] : Self.moving(comment, above: line, document))
       return
     }

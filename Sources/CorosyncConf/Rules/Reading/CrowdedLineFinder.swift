@@ -41,7 +41,7 @@ struct CrowdedLineFinder {
       faults.append(
         CorrectedLayout.Fault(
           kind: .braceOnOwnLine, range: last.range,
-          message: "\"{\" must stand on the line of \"\(name)\"",
+          message: "\"{\" must be on the same line as \"\(name)\"",
           edits: [SourceEdit(range: last.range.upperBound..<brace + 1, replacement: " {".utf8)]))
     }
     let edits = edits(parts, scanner.end, line)
@@ -50,7 +50,8 @@ struct CrowdedLineFinder {
       if parts.count > 1 {
         "\"name {\", \"key: value\", \"}\" and a comment each need a line of their own"
       } else {
-        "\";\" ends no line for corosync, but is part of it; remove it"
+        "\";\" does not end a statement in corosync.conf, and is read as part of the line; remove "
+          + "it"
       }
     faults.append(
       CorrectedLayout.Fault(

@@ -114,7 +114,7 @@ extension LookalikeCharacterFinder {
       let purpose = document.bytes[end - 1] == UInt8(ascii: "~") ? "pasted text" : "a color"
       add(
         .invisibleCharacter, range.lowerBound..<end, "",
-        "a terminal's code for \(purpose) stands here, which is text to corosync; remove it")
+        "corosync reads this terminal escape sequence for \(purpose) as text; remove it")
     } else if let code = garbledCharacter(at: range.lowerBound) {
       codeEnd = range.lowerBound + code.text.utf8.count
       add(.characterLookAlike, range.lowerBound..<codeEnd, code.meant, code.message)
@@ -124,19 +124,19 @@ extension LookalikeCharacterFinder {
       if range.lowerBound == endOfMarks ?? 0, character == "\u{FEFF}" {
         add(
           .byteOrderMark, range, "",
-          "the file starts with a byte order mark, which makes the first line another one for "
-            + "corosync; save it without")
+          "the file starts with a byte order mark, which corosync reads as part of the first line; "
+            + "save it without one")
       } else {
-        let advice = isSpace ? "write a blank" : "remove it"
+        let advice = isSpace ? "replace it with a space" : "remove it"
         add(
           .invisibleCharacter, range, isSpace ? " " : "",
-          "\(Self.name(of: character)) stands here, which is a letter to corosync; \(advice)")
+          "corosync reads \(Self.name(of: character)) here as an ordinary character; \(advice)")
       }
     } else if let text = meant(by: character, at: range.lowerBound) {
       let name = character.properties.name?.lowercased() ?? "another character"
       add(
         .characterLookAlike, range, text,
-        "\"\(character)\" (\(name)) is not \"\(text)\" to corosync; write \"\(text)\"")
+        "corosync does not read \"\(character)\" (\(name)) as \"\(text)\"; use \"\(text)\"")
     } else if character == "&" || character == "<", !isCommand {
       readCode(at: range.lowerBound)
     } else if character == "=", !isBehindEqualsSign {
@@ -144,7 +144,7 @@ extension LookalikeCharacterFinder {
       if standsForColon(at: range.lowerBound) {
         add(
           .characterLookAlike, range, ":",
-          "\"=\" does not separate a key from its value for corosync; write \":\"")
+          "corosync does not accept \"=\" between a key and its value; use \":\"")
       }
     }
   }
@@ -208,7 +208,7 @@ extension LookalikeCharacterFinder {
     switch character {
     case "\u{A0}", "\u{202F}": "a no-break space"
     case "\u{AD}": "a soft hyphen"
-    case "\u{200B}": "a space without width"
+    case "\u{200B}": "a zero-width space"
     case "\u{FEFF}": "a byte order mark"
     default: "an invisible character (U+\(String(character.value, radix: 16, uppercase: true)))"
     }
@@ -252,9 +252,12 @@ extension LookalikeCharacterFinder {
   }
 
   private static let garbled: [GarbledCharacter] = [
-    ("ï»¿", "", "\"ï»¿\" is a byte order mark that was read in a wrong encoding; remove it"),
-    ("Â\u{A0}", " ", "\"Â \" is a no-break space that was read in a wrong encoding; write a blank"),
-    ("\\_", "_", "\"\\_\" is how Markdown writes \"_\"; remove the backslash"),
+    ("ï»¿", "", "\"ï»¿\" is a byte order mark that was read in the wrong encoding; remove it"),
+    (
+      "Â\u{A0}", " ",
+      "\"Â \" is a no-break space that was read in the wrong encoding; replace it with a space"
+    ),
+    ("\\_", "_", "\"\\_\" is the Markdown escape for \"_\"; remove the backslash"),
   ]
 
   private static let lookAlikes: [Unicode.Scalar: String] = {
@@ -288,12 +291,12 @@ extension LookalikeCharacterFinder {
     let advice =
       switch text {
       case "": "remove it"
-      case " ": "write a blank"
-      default: "write \"\(text)\""
+      case " ": "replace it with a space"
+      default: "use \"\(text)\""
       }
     add(
       .htmlCode, place..<end + 1, text,
-      "\"\(redacted(document[place..<end + 1]))\" is code of HTML, which corosync does not read; "
+      "\"\(redacted(document[place..<end + 1]))\" is HTML, which corosync does not decode; "
         + advice)
   }
 

@@ -66,9 +66,11 @@ struct NonCorosyncFilePart {
     }
   }
 
-  static let noSections = "it has none of its sections, such as \"totem {\""
+  static let noSections = "it has no corosync section, such as \"totem {\""
 
-  static func otherProgram(_ why: String) -> String { "this is no file of corosync: \(why)" }
+  static func otherProgram(_ why: String) -> String {
+    "this is not a corosync configuration: \(why)"
+  }
 
   /// The number that a line of the corrected text has in the original file.
   private static func number(of line: Line, in meant: Document, as original: Document) -> Int {
@@ -171,7 +173,7 @@ extension Document {
     else {
       return nil
     }
-    return .refused("this is a template", instead: "change it by hand")
+    return .refused("this is a template", instead: "edit it manually")
   }
 }
 

@@ -69,25 +69,25 @@ struct ProxmoxMisreadLineFinder {
       let between = document[line.name.upperBound..<line.value.lowerBound]
       if let fault = Self.fault(ofName: name) { return fault }
       if between.first?.isBlank == true {
-        return .unreadable("a blank before the colon", instead: "remove it")
+        return .unreadable("a space before the colon", instead: "remove it")
       }
       if between.count == 1 && !value.isEmpty {
-        return .unreadable("a colon without a blank behind it", instead: "add one")
+        return .unreadable("a colon without a space after it", instead: "add one")
       }
       return Self.hiddenCharacter
     }
     switch words.count {
-    case 1: return .unreadable("a key without a value", instead: "write one, or remove the key")
+    case 1: return .unreadable("a key without a value", instead: "add one, or remove the key")
     case 2 where words[1] == value: return nil
-    case 2 where value.contains(.numberSign): return .misread("cuts a value off at \"#\"")
-    case 2: return .misread("reads another value, because of an invisible character")
+    case 2 where value.contains(.numberSign): return .misread("truncates a value at \"#\"")
+    case 2: return .misread("reads a different value because of an invisible character")
     default:
       let isCommand = name.starts(with: "exec_".utf8)
       let advice =
         if isCommand {
-          "put the command into a script, and write only its path"
+          "put the command in a script, and use only its path"
         } else {
-          "write one word, or remove the key"
+          "use a single word, or remove the key"
         }
       return .unreadable("a value of several words", instead: advice)
     }
@@ -97,24 +97,24 @@ struct ProxmoxMisreadLineFinder {
     let name = document[line.name]
     if words == [name, [.openBrace]] {
       guard name.contains(UInt8(ascii: ".")) else { return nil }
-      return .misread("takes a section whose name has a dot for another one")
+      return .misread("misreads a section whose name contains a dot as a different section")
     }
     if let fault = Self.fault(ofName: name) { return fault }
     let behind = document[line.name.upperBound..<line.contentEnd]
     if behind.contains(.colon) { return .unreadable("a colon before \"{\"", instead: "remove it") }
     if behind.first == .openBrace {
-      return .unreadable("a \"{\" without a blank before it", instead: "add one")
+      return .unreadable("a \"{\" without a space before it", instead: "add one")
     }
     return Self.hiddenCharacter
   }
 
   private static func fault(ofName name: ArraySlice<UInt8>) -> Fault? {
     guard name.contains(where: { $0.isBlank || $0 == .numberSign }) else { return nil }
-    return .unreadable("a name with a blank or \"#\" in it", instead: "write one word")
+    return .unreadable("a name with a space or \"#\" in it", instead: "use a single word")
   }
 
   private static let hiddenCharacter = Fault.unreadable(
-    "an invisible character in this line", instead: "type the line again")
+    "an invisible character in this line", instead: "retype the line")
 
   /// Records the name of a line, and returns the fault if that name is taken in its section.
   private mutating func clash(at line: Line) -> Fault? {

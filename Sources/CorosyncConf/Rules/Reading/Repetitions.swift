@@ -124,11 +124,11 @@ struct RepeatedNodeIDs: Sendable {
   private static func finding(_ candidate: Occurrence, _ other: Occurrence, isSeen: Bool) -> Finding
   {
     let isDerived = candidate.node.id == nil || candidate.node.hasDerivedID
-    let made = isDerived ? ", which is made of its address," : ""
+    let made = isDerived ? ", derived from its address," : ""
     return Finding(
       range: candidate.range,
       message: "node id \(candidate.id)\(made) is already used by node "
-        + "'\(escaped(other.node.label))'; give this node a number that no other node has or had",
+        + "'\(escaped(other.node.label))'; give this node a nodeid that has never been used",
       note: Diagnostic.Note(at: other.range, "first used here"), isSeen: isSeen)
   }
 }

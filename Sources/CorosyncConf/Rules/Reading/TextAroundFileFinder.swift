@@ -44,7 +44,7 @@ enum TextAroundFileFinder {
     }
     return CorrectedLayout.Fault(
       kind: .textAroundFile, range: mark.indices,
-      message: "\"\(escaped(mark))\" marks code in a forum, and is no part of the file; remove it",
+      message: "\"\(escaped(mark))\" is forum markup, not part of the file; remove it",
       edits: [.remove(mark.count == text.count ? line.range : mark.indices)])
   }
 
@@ -54,12 +54,12 @@ enum TextAroundFileFinder {
 
   /// The kinds of lines that can be told by their first characters.
   private static let kinds: KeyValuePairs = [
-    "a mark of Markdown": ["```", "~~~"],
-    "a tag of a web page": ["<pre>", "</pre>"],
-    "a heading of \"head\" or \"tail\"": ["==> "],
-    "a heading of a forum": ["Code:"],
-    "a heading of PuTTY's log": ["=~=~=~"],
-    "a header of a mail": ["From: ", "To: ", "Cc: ", "Date: ", "Sent: ", "Subject: "],
+    "Markdown markup": ["```", "~~~"],
+    "an HTML tag": ["<pre>", "</pre>"],
+    "a header from \"head\" or \"tail\"": ["==> "],
+    "a forum heading": ["Code:"],
+    "a PuTTY log header": ["=~=~=~"],
+    "a mail header": ["From: ", "To: ", "Cc: ", "Date: ", "Sent: ", "Subject: "],
     screen: ["GNU nano ", "^G ", "^X ", "(END)", "-- INSERT --"],
   ]
 
@@ -75,7 +75,7 @@ enum TextAroundFileFinder {
 
   /// Returns words for the kind of a line around copied text; nil for any other line.
   private static func name(ofMark line: ArraySlice<UInt8>) -> String? {
-    if endOfHereDocument(line) != nil { return "a command of a shell" }
+    if endOfHereDocument(line) != nil { return "a shell command" }
     for (name, starts) in kinds where starts.contains(where: { line.starts(with: $0.utf8) }) {
       return name
     }

@@ -58,12 +58,12 @@ enum TextFormatFaultFinder {
 // MARK: Formats and encodings
 
 extension TextFormatFaultFinder {
-  private static let asText = "save what it shows as plain text"
+  private static let asText = "save its content as plain text"
 
   /// The first bytes of other programs' files.
   private static let formats: [(start: [UInt8], name: String, advice: String)] = [
     ([0x50, 0x4B, 3, 4], "a Word document or another ZIP archive", asText),
-    ([0xD0, 0xCF, 0x11, 0xE0], "a document of an old Word", asText),
+    ([0xD0, 0xCF, 0x11, 0xE0], "a legacy Word document", asText),
     ([0x1F, 0x8B], "compressed with gzip", "unpack it with gunzip"),
     ([0xFD, 0x37, 0x7A, 0x58, 0x5A, 0], "compressed with xz", "unpack it with unxz"),
     ([0x28, 0xB5, 0x2F, 0xFD], "compressed with zstd", "unpack it with unzstd"),
@@ -92,8 +92,8 @@ extension TextFormatFaultFinder {
     else { return nil }
     return finding(
       .format, at: totem,
-      "each line begins with a capital letter, as a word processor writes it; use small letters",
-      "begin each line with a small letter",
+      "each line starts with a capital letter, as if edited in a word processor; use lower case",
+      "start each line in lower case",
       names.map {
         SourceEdit(range: $0.prefix(1), replacement: [document.bytes[$0.lowerBound] | 0x20])
       })
@@ -122,7 +122,7 @@ extension TextFormatFaultFinder {
     {
       return finding(
         .format, at: first.indices,
-        "the file is coded as Base64, as mails carry attachments; decode it: base64 -d")
+        "the file is Base64-encoded, like a mail attachment; decode it: base64 -d")
     }
     let equalsSign = UInt8(ascii: "=")
     // Soft line breaks (`=` at the end) are not enough: a mail also has codes such as `=20`.
@@ -140,7 +140,8 @@ extension TextFormatFaultFinder {
     guard let line = wrappedLines.first ?? codedLines.first else { return nil }
     return finding(
       .format, at: line.indices,
-      "the file is coded as quoted-printable, as mails are sent; save the text that the mail shows",
+      "the file is encoded as quoted-printable, like a raw mail; save the text that the mail "
+        + "client shows",
       "decode it", edits)
   }
 
@@ -187,15 +188,16 @@ extension TextFormatFaultFinder {
       guard places.count > 2 else { return nil }
       var edits = places.map { SourceEdit(range: $0, replacement: [.lineFeed]) }
       if separator.first == UInt8(ascii: "\\") { edits += unescaping(document.bytes) }
-      return wrongLineEnds("the lines end in \(name), so corosync reads the file as one", edits)
+      return wrongLineEnds(
+        "the lines end in \(name), so corosync reads the file as a single line", edits)
     }.first
   }
 
   private static let separators: [(bytes: [UInt8], name: String)] = [
-    (Array("\u{2028}".utf8), "another sign than a line feed (U+2028)"),
-    (Array("\u{2029}".utf8), "another sign than a line feed (U+2029)"),
-    (Array("\u{85}".utf8), "another sign than a line feed (U+85)"),
-    (Array("\u{B}".utf8), "another sign than a line feed (U+B)"),
+    (Array("\u{2028}".utf8), "U+2028 instead of a line feed"),
+    (Array("\u{2029}".utf8), "U+2029 instead of a line feed"),
+    (Array("\u{85}".utf8), "U+85 instead of a line feed"),
+    (Array("\u{B}".utf8), "U+B instead of a line feed"),
     (Array("\\r\\n".utf8), "\"\\r\\n\" as text"),
     (Array("\\n".utf8), "\"\\n\" as text"),
   ]
@@ -215,14 +217,14 @@ extension TextFormatFaultFinder {
     }
     return finding(
       .lineEnds, at: document.lines[0].content,
-      "\"$\" is behind each line, as \"cat -A\" prints it; copy the file without -A",
-      "write line ends and tabs", ends + tabs)
+      "each line ends in \"$\", as printed by \"cat -A\"; copy the file without -A",
+      "restore the line endings and tabs", ends + tabs)
   }
 
   /// Finds a sign that a terminal showed behind each line.
   private static func signBehindLines(_ document: Document) -> Diagnostic? {
     let lines = document.lines.lazy.filter { $0.kind != .blank }.map { document[$0.content] }
-    let signs = [("^M", "a line end of Windows"), ("\u{2502}", "the edge of a window")]
+    let signs = [("^M", "a Windows line ending"), ("\u{2502}", "the edge of a window")]
     for (sign, name) in signs {
       let length = sign.utf8.count
       guard lines.allSatisfy({ $0.suffix(length).elementsEqual(sign.utf8) }),
@@ -234,7 +236,7 @@ extension TextFormatFaultFinder {
       }
       return finding(
         .lineEnds, at: first.suffix(length).indices,
-        "\"\(sign)\" is behind each line, as a terminal shows \(name); remove it",
+        "each line ends in \"\(sign)\", which is how a terminal shows \(name); remove it",
         "remove it from all lines", Array(edits))
     }
     return nil
@@ -273,7 +275,7 @@ extension TextFormatFaultFinder {
     }
     if alone.count >= lines {
       return wrongLineEnds(
-        "the lines end in carriage returns alone, so corosync reads the file as one",
+        "the lines end in carriage returns alone, so corosync reads the file as a single line",
         alone + several)
     }
     if alone.count > 2, document.becomesReadable(with: alone + several) {
@@ -288,7 +290,7 @@ extension TextFormatFaultFinder {
 
   private static func wrongLineEnds(_ message: String, _ edits: [SourceEdit]) -> Diagnostic {
     finding(
-      .lineEnds, at: 0..<0, "\(message); save it with line feeds", "write line feeds", edits)
+      .lineEnds, at: 0..<0, "\(message); save it with line feeds", "convert to line feeds", edits)
   }
 
   /// Returns edits that remove the notation of JSON and programs: quotation marks around the text,
@@ -332,7 +334,7 @@ extension TextFormatFaultFinder {
     }
     guard edits.count > 2, edits.count * 2 > lines.count else { return nil }
     return finding(
-      .beforeLines, at: line, "\(prefix.name) is before each line; remove it",
+      .beforeLines, at: line, "each line starts with \(prefix.name); remove it",
       "remove it from all lines", edits)
   }
 
@@ -346,7 +348,8 @@ extension TextFormatFaultFinder {
     // A few numbers may be values that have slipped to the next line.
     guard numbers.count > 3, numbers.count * 3 > document.lines.count else { return nil }
     return finding(
-      .beforeLines, at: numbers[0].content, "a line with a number is before each line; remove it",
+      .beforeLines, at: numbers[0].content,
+      "each line is preceded by a line with a number; remove those lines",
       "remove the lines with numbers", numbers.map { .remove($0.range) })
   }
 
@@ -356,7 +359,7 @@ extension TextFormatFaultFinder {
     guard let first = lines.first(where: { $0.starts(with: "@@ -".utf8) }) else { return nil }
     let message =
       if first.starts(with: "@@ -0,0 ".utf8) {
-        "this is a patch that makes the file; remove its headers and the \"+\" before each line"
+        "this is a patch that creates the file; remove its headers and the \"+\" before each line"
       } else {
         "this is a patch; apply it to the file that it changes: patch corosync.conf THIS-FILE"
       }

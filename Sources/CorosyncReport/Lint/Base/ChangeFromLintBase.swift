@@ -51,7 +51,8 @@ struct ChangeFromLintBase {
     return found.filter { !current.suppress($0, in: new.document) }.map { finding in
       guard all.suppress(finding, in: new.document) else { return finding }
       let note =
-        "the comment above this line has no reason, or that of an earlier change; write a new reason"
+        "the comment above this line has no reason, or the reason of an earlier change; give a new "
+        + "reason"
       return Diagnostic(
         finding.rule, finding.severity, at: finding.range, finding.message,
         notes: [Diagnostic.Note(at: finding.range, note)] + finding.notes)
@@ -62,8 +63,8 @@ struct ChangeFromLintBase {
     guard old.document.objection(to: .rewrite) == nil else { return [] }
     guard Self.hasClearNodes(old) else {
       let message =
-        "the change can't be judged, because the former file has wrong syntax, nodeids or addresses; "
-        + "check it on a node: \(command: "corosync-edit apply \(name) --dry-run")"
+        "the change can't be checked, because the previous file has invalid syntax, nodeids or "
+        + "addresses; check it on a node: \(command: "corosync-edit apply \(name) --dry-run")"
       return [Diagnostic("change-not-judged", .warning, at: new.place(ofSection: "totem"), message)]
     }
     guard Self.hasClearNodes(new) else { return [] }
@@ -136,8 +137,8 @@ struct ChangeFromLintBase {
       }
       return Hazard(
         "node-id-changed", .accepted,
-        "the address of node '\(escaped(former.label))' gets another name and nodeid \(id.value); "
-          + "running daemons keep the old one and lose the node",
+        "the address of node '\(escaped(former.label))' gets a new name and nodeid \(id.value), "
+          + "but running daemons keep the old nodeid and lose the node",
         advice: "keep the nodeid", at: id.range)
     }
   }
@@ -151,7 +152,11 @@ struct ChangeFromLintBase {
     else { return [] }
     guard let verdict = QuorumCluster(loading: new, over: old, seen: nil).verdicts.first else {
       let advice = "replace one node at a time, with \"corosync-edit node add\" and \"node remove\""
-      return [Hazard("quorum-lost", .accepted, "none of the running nodes stays", advice: advice)]
+      return [
+        Hazard(
+          "quorum-lost", .accepted,
+          "the change replaces every running node", advice: advice)
+      ]
     }
     if verdict.isQuorate { return [] }
     let needed = verdict.waitsForAll ? verdict.expectedVotes : verdict.quorum
@@ -159,9 +164,9 @@ struct ChangeFromLintBase {
     return [
       Hazard(
         "quorum-lost", .accepted,
-        "the cluster loses its quorum: the running nodes have \(counted(verdict.votes, "vote")), and "
+        "the cluster loses quorum: the running nodes have \(counted(verdict.votes, "vote")), and "
           + "\(needed) are needed after the change",
-        advice: "change fewer votes at once",
+        advice: "change fewer votes at a time",
         at: new.nodes.first { !known.contains($0.id?.value) }?.id?.range)
     ]
   }

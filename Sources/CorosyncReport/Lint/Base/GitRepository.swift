@@ -7,7 +7,7 @@ import SystemPackage
 struct GitRepository: Sendable, Hashable {
   private static let largestOutput = 256 << 20
 
-  /// The folder with the files.
+  /// The directory with the files.
   let top: FilePath
 
   /// Finds the repository of a file; `path` is absolute and has no symbolic links.

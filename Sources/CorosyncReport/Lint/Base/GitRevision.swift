@@ -40,8 +40,8 @@ final class GitRevision: Sendable {
     if range.to != "HEAD", try !repository.run("merge-base", "--is-ancestor", end, "HEAD").isSuccess
     {
       throw InputError(
-        "lint reads the files that are checked out, and these are not from "
-          + "\"\(escaped(range.to))\"; run: \(command: "git checkout \(range.to)")")
+        "lint reads the working tree, which is not at \"\(escaped(range.to))\"; run: "
+          + "\(command: "git checkout \(range.to)")")
     }
     let start = range.isDirect ? target : try Self.mergeBase(target, end, in: repository)
     (files, links) = try repository.tree(of: start)
@@ -138,7 +138,7 @@ final class GitRevision: Sendable {
   ) throws(InputError) -> String {
     if let id = try repository.commit(name) { return id }
     if let remote = try repository.remote(), try repository.commit("\(remote)/\(name)") != nil {
-      throw InputError("there is no such branch here; write \"\(escaped("\(remote)/\(name)"))\"")
+      throw InputError("there is no such local branch; use \"\(escaped("\(remote)/\(name)"))\"")
     }
     let reason =
       if try repository.isShallow() {
@@ -157,7 +157,7 @@ final class GitRevision: Sendable {
     if answer.isSuccess, let id = answer.text.lastLine { return id }
     guard try repository.isShallow() else {
       throw InputError(
-        "the histories have no common commit; to compare with the revision itself, write REVISION.."
+        "the histories have no common commit; to compare with the revision itself, use REVISION.."
       )
     }
     throw InputError("this shallow clone lacks the merge base" + (try repository.adviceToFetch()))

@@ -16,12 +16,12 @@ enum LintBase: Sendable {
       self = .file(try InputReader.withinLimit(bytes, of: text))
       guard files.count > 1 else { return }
       throw InputError(
-        "--base with a file takes one file to lint; give a revision or a directory instead",
+        "--base with a file takes one file to lint; specify a revision or a directory instead",
         isWrongUsage: true)
     }
     if files.contains("-") {
       throw InputError(
-        "--base with a revision or a directory does not go with -; give a file instead",
+        "--base with a revision or a directory can't be used with -; specify a file instead",
         isWrongUsage: true)
     }
     if isDirectory, !Self.isRevision(text, around: settings.absolute(FilePath(files.first ?? text)))

@@ -22,23 +22,23 @@ package struct LintHazardDescription: Sendable {
   package static let all = [
     LintHazardDescription(
       id: "link-address-changed", section: "nodelist",
-      finds: "Another address for a node on an existing link. Every node refuses the reload.",
+      finds: "A changed node address on an existing link. Every node refuses the reload.",
       fix: inSteps),
     LintHazardDescription(
       id: "link-transport-changed", section: "totem",
-      finds: "Another knet_transport for an existing link. Every node refuses the reload.",
+      finds: "A changed knet_transport on an existing link. Every node refuses the reload.",
       fix: inSteps),
     LintHazardDescription(
       id: "link-port-changed", section: "totem",
-      finds: "Another port for an existing link. A node that joins later can't reach the others.",
+      finds: "A changed port on an existing link. A node that joins later can't reach the others.",
       fix: inSteps),
     LintHazardDescription(
       id: "all-links-replaced", section: "nodelist",
-      finds: "A change that keeps none of the links. If the new links fail, every node is alone.",
+      finds: "A change that replaces all links. If the new links fail, every node is isolated.",
       fix: inSteps),
     LintHazardDescription(
       id: "transport-changed", section: "totem",
-      finds: "Another transport. The first node that restarts is alone.",
+      finds: "A changed transport. The first node to restart is isolated.",
       fix: whileStopped),
     LintHazardDescription(
       id: "refused-with-running-value", section: "totem",
@@ -46,12 +46,11 @@ package struct LintHazardDescription: Sendable {
       fix: whileStopped),
     LintHazardDescription(
       id: "node-id-changed", section: "nodelist",
-      finds: "Another nodeid for a node. The other nodes lose it at the reload.",
+      finds: "A changed nodeid. The other nodes lose the node at the reload.",
       fix: "Stop corosync on the node, remove the node, and add it with the new nodeid."),
     LintHazardDescription(
       id: "node-unrecognisable", section: "nodelist",
-      finds: "Another name for a node without link 0. Its corosync no longer finds itself in "
-        + "the file.",
+      finds: "A renamed node without link 0. Its corosync can no longer identify the local node.",
       fix: "Keep the name, or an address on link 0."),
     LintHazardDescription(
       id: "quorum-lost", section: "nodelist",
@@ -64,41 +63,44 @@ package struct LintHazardDescription: Sendable {
       fix: quorumSetting),
     LintHazardDescription(
       id: "split-brain", section: "quorum",
-      finds: "A change after which two parts of the cluster can both have quorum.",
+      finds: "A change that allows split brain: two partitions can both be quorate.",
       fix: quorumSetting),
     LintHazardDescription(
       id: "votes-jump", section: "nodelist", severity: .warning,
-      finds: "A change of so many votes that two parts can have quorum if the network fails "
+      finds: "A change of so many votes that two partitions can be quorate if the network fails "
         + "during the reload.",
       fix: "Make the change with \"corosync-edit apply FILE\", which takes several steps."),
     LintHazardDescription(
       id: "tie-breaker-removed", section: "quorum",
-      finds: "The removal of the node that decides which half of a split cluster goes on.",
-      fix: "First name another node as the tie breaker, and restart all nodes."),
+      finds: "The removal of the tie breaker node, which decides which partition of an even split "
+        + "stays quorate.",
+      fix: "First make another node the tie breaker, and restart all nodes."),
     LintHazardDescription(
       id: "device-ended", section: "quorum.device",
-      finds: "Values for which corosync-qdevice ends at the reload, so that its votes are lost.",
+      finds: "Values that make corosync-qdevice exit at the reload, so that its votes are lost.",
       fix: quorumSetting),
     LintHazardDescription(
       id: "device-certificate-outdated", section: "totem",
-      finds: "Another name for a cluster with a quorum device, whose certificate has the old name.",
-      fix: "Keep the name, or make new certificates."),
+      finds: "A changed name of a cluster with a quorum device, whose certificate has the old "
+        + "name.",
+      fix: "Keep the name, or generate new certificates."),
     LintHazardDescription(
       id: "crypto-changed", section: "totem", severity: .warning,
-      finds: "Another cipher, hash or key. A node that loads the change later is cut off.",
+      finds: "A changed cipher, hash or key. A node that loads the change late is cut off.",
       fix: atOnce),
     LintHazardDescription(
       id: "encryption-switched-on", section: "totem", severity: .warning,
-      finds: "A change that switches encryption on. A node that loads it later is cut off.",
+      finds: "A change that enables encryption. A node that loads it late is cut off.",
       fix: atOnce),
     LintHazardDescription(
       id: "encryption-switched-off", section: "totem",
-      finds: "A change that switches encryption off. Everyone on the network can read and "
-        + "forge messages.",
+      finds: "A change that disables encryption. Anyone on the network can read and forge "
+        + "messages.",
       fix: "Keep crypto_cipher and crypto_hash."),
     LintHazardDescription(
       id: "change-not-judged", section: "totem", severity: .warning,
-      finds: "A change of a file whose nodes were unclear, so that its dangers can't be found.",
+      finds: "A change to a file whose nodes can't be determined, so that it can't be checked for "
+        + "hazards.",
       fix: "Check the change on a node, with \"corosync-edit apply FILE --dry-run\"."),
   ]
 

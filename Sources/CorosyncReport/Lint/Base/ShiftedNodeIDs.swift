@@ -21,9 +21,9 @@ struct ShiftedNodeIDs {
       findings.append(
         Diagnostic(
           "node-id-changed", .error, at: id.range,
-          "node '\(escaped(node.label))' gets nodeid \(id.value) instead of \(formerID), and a running "
-            + "cluster can't pass a nodeid from one node to another; keep nodeid \(formerID), and "
-            + "don't number nodes by their position"))
+          "the nodeid of node '\(escaped(node.label))' changes from \(formerID) to \(id.value), "
+            + "but a running cluster can't reassign a nodeid to another node; keep nodeid "
+            + "\(formerID), and don't number nodes by their position"))
       consequences.insert(id.range)
       for affected in [node, owners[formerID] ?? node] {
         consequences.formUnion(affected.addresses.map(\.value.range))

@@ -63,7 +63,7 @@ struct TemplateChange {
     if key == "nodeid" {
       return Diagnostic(
         "node-id-changed", .error, at: new.range,
-        "\(change); running daemons keep the old one and lose the node; keep the nodeid")
+        "\(change), but running daemons keep the old one and lose the node; keep the nodeid")
     }
     return Diagnostic(
       "link-address-changed", .error, at: new.range,

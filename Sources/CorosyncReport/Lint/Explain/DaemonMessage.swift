@@ -9,7 +9,7 @@ public struct DaemonMessage: Sendable, Hashable {
   public enum Severity: String, Sendable, Hashable, CaseIterable {
     /// A node or the cluster stops, or does not start.
     case critical
-    /// A part does not work, or a change was refused.
+    /// A component does not work, or a change was refused.
     case error
     /// Everything works, but trouble may follow.
     case warning

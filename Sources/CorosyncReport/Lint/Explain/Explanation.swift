@@ -57,7 +57,7 @@ public enum Explanation: Sendable {
   }
 }
 
-/// The description of a rule, for people and programs.
+/// The description of a rule, as text or JSON.
 public struct RuleDescription: Sendable, Encodable {
   /// The name of the rule.
   public let rule: String
@@ -68,13 +68,13 @@ public struct RuleDescription: Sendable, Encodable {
   /// The stage at which the daemon refuses the file: `parse`, `test`, `start` or `reload`; nil if
   /// the daemon accepts the file.
   public let daemon: String?
-  /// The fault that the rule finds: one sentence.
+  /// The problem that the rule finds: one sentence.
   public let finds: String
-  /// The consequences of the fault; nil if the finding needs no more explanation.
+  /// The consequences of the problem; nil if the finding needs no more explanation.
   public let why: String?
-  /// A complete configuration with the fault; nil if there is none.
+  /// A complete configuration with the problem; nil if there is none.
   public let example: String?
-  /// The way to correct the fault; nil if the finding's message already says how.
+  /// How to correct the problem; nil if the finding's message already says how.
   public let fix: String?
 
   /// The effect of repairs by `--fix` on what the daemon loads: `none` if there is no repair,
@@ -108,9 +108,9 @@ public struct RuleDescription: Sendable, Encodable {
       repair = RuleRepair.changesMap.rawValue
     } else if id == LintRequirement.id {
       severity = "error"
-      finds = "A value in effect that does not meet a line \"require:\" of the settings file."
-      why = "Your team has asked for it in .corosync-edit; corosync itself accepts the file."
-      fix = "Write a value that meets the requirement, or suppress the finding with your reason."
+      finds = "An effective value that violates a \"require:\" line of the settings file."
+      why = "Your team requires it in .corosync-edit. corosync itself accepts the file."
+      fix = "Use a value that meets the requirement, or suppress the finding with a reason."
       daemon = nil
       example = nil
       source = nil
@@ -119,8 +119,8 @@ public struct RuleDescription: Sendable, Encodable {
       severity = "warning"
       finds = "A comment \"# corosync-edit: ignore RULE reason\" that suppresses nothing."
       why =
-        "The fault is gone, or the comment is at the wrong line or names a rule that does not "
-        + "exist; the next fault of that kind would go unseen."
+        "The problem has been fixed, the comment is on the wrong line, or it names an unknown "
+        + "rule. It could hide the next problem of that kind."
       fix = "Remove the comment, or put it right above the line of the finding."
       daemon = nil
       example = nil

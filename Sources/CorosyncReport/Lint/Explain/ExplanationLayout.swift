@@ -4,7 +4,7 @@ import CorosyncConf
 package enum ExplanationLayout {
   private static let width = 80
 
-  /// Returns a line as it is, or broken between words; the text behind a label such as `do:` stays
+  /// Returns a line as it is, or broken between words; the text after a label such as `do:` stays
   /// in its column.
   package static func lines(of line: String) -> [String] {
     let line = printable(line, asOneLine: true)

@@ -1,6 +1,6 @@
 public import CorosyncConf
 
-/// The explanation of a key for one release, for people and programs.
+/// The explanation of a key for one corosync version, as text or JSON.
 public struct KeyExplanation: Sendable, Encodable {
   /// The path of the key, such as `totem.token`.
   public let key: String
@@ -16,7 +16,7 @@ public struct KeyExplanation: Sendable, Encodable {
   public let unit: String?
   /// The default that applies if the key is missing, in words.
   public let absent: String
-  /// The first release that knows the key, for each release line of corosync.
+  /// The first version that supports the key, for each release series of corosync.
   public let since: [String]
   /// The transports with which the key has an effect.
   public let transports: [String]
@@ -29,7 +29,7 @@ public struct KeyExplanation: Sendable, Encodable {
   /// The function of the daemon that reads the key.
   public let source: String
 
-  /// Creates the explanation of a key for a release.
+  /// Creates the explanation of a key for a corosync version.
   public init(_ key: CatalogueKey, in release: Release) {
     self.key = key.fullName
     summary = key.summary
@@ -83,19 +83,19 @@ extension ValueSet {
     case .number(let min, let max): "\(min) to \(max)"
     case .anyBaseNumber(let min, let max):
       "\(min) to \(max), decimal, octal (010) or hexadecimal (0x8)"
-    case .fraction: "a number, also with a fraction"
+    case .fraction: "a decimal number"
     case .words(let words, let ignoringCase):
-      words.joined(separator: ", ") + (ignoringCase ? " (in any case)" : "")
-    case .nodeIDs: "node ids separated by blanks"
+      words.joined(separator: ", ") + (ignoringCase ? " (case-insensitive)" : "")
+    case .nodeIDs: "node IDs separated by spaces"
     case .address: "an address, or a name that resolves to one"
     case .multicastAddress: "a multicast address"
-    case .networkAddress: "the address of a network"
-    case .hardwareAddress: "a hardware address such as 02:00:00:00:00:01"
+    case .networkAddress: "a network address"
+    case .hardwareAddress: "a MAC address such as 02:00:00:00:00:01"
     case .path: "a path"
-    case .user: "the name or number of a user"
-    case .group: "the name or number of a group"
+    case .user: "a user name or UID"
+    case .group: "a group name or GID"
     case .command: "a command with its arguments"
-    case .text(let min, let max): "a text of \(min) to \(max) bytes"
+    case .text(let min, let max): "a string of \(min) to \(max) bytes"
     case .oneOf(let sets): sets.map(\.plainWords).joined(separator: "; or ")
     }
   }
@@ -103,7 +103,7 @@ extension ValueSet {
   /// The values in words, for a set within another one; inner sets are joined by commas.
   private var plainWords: String {
     if case .oneOf = self { return words.joined(separator: ", ") }
-    return inWords ?? "any text"
+    return inWords ?? "any string"
   }
 }
 
@@ -111,7 +111,7 @@ extension CatalogueKey.DefaultValue {
   fileprivate var words: String {
     switch self {
     case .none: "none"
-    case .required: "none; the daemon does not work without the key"
+    case .required: "none; the key is required"
     case .literal(let value): value
     case .computed(let words): words
     }
@@ -121,15 +121,15 @@ extension CatalogueKey.DefaultValue {
 extension CatalogueKey.ReloadEffect {
   fileprivate var words: String {
     switch self {
-    case .live: "takes effect at once"
-    case .restartWithNotice: "takes effect at the next start; a line in the log says so"
-    case .restartSilently: "takes effect at the next start; the map shows the new value before"
+    case .live: "takes effect immediately"
+    case .restartWithNotice: "takes effect after a restart, and corosync logs a notice"
+    case .restartSilently: "takes effect after a restart, although cmap already shows the new value"
     case .refusedOnExistingLink:
-      "takes effect for new links; for a link that stays, the reload is refused"
+      "takes effect for new links; for an existing link, the reload is refused"
     case .refused: "the reload is refused"
     case .qdeviceRestart: "takes effect when corosync-qdevice is restarted"
-    case .dangerous: "is accepted, and harms the running cluster"
-    case .none: "nothing reads the key"
+    case .dangerous: "is accepted, but harms the running cluster"
+    case .none: "the key is never read"
     }
   }
 }

@@ -3,29 +3,29 @@ extension KnownLogMessages {
   static let device = #"""
     == corosync-qdevice
     Can't read quorum.device.model cmap key | Configured device model * is not supported
-      error: the file has no quorum device that corosync-qdevice knows, and it ends
-      do: add "model: net" to section quorum.device, as "corosync-edit qdevice add" does
+      error: the file has no quorum device that corosync-qdevice knows, and it exits
+      do: add "model: net" to the quorum.device section, as "corosync-edit qdevice add" does
     heuristics.timeout must be valid number in range
     heuristics.sync_timeout must be valid number in range
     heuristics.interval must be valid number in range
     connect_timeout must be valid number in range
-      error: the time is outside of its limits, in milliseconds, and corosync-qdevice ends
+      error: the time is outside of its limits, in milliseconds, and corosync-qdevice exits
       do: remove the key for its default
       rules: device-value-refused
     quorum.device.heuristics.mode value is not valid
-      error: mode is an unknown word
-      do: write on, sync or off
+      error: mode has an invalid value
+      do: use on, sync or off
       rules: device-value-refused
     * key is not correct heuristics exec name. Ignoring
       warning: the NAME of exec_NAME has a dot, and its command does not run
-      do: write a name without a dot
+      do: use a name without a dot
       rules: heuristics-without-command
     Can't store value of * key into list. Ignoring | Can't get value of * key. Ignoring
-      warning: the command can't be taken apart, and does not run
-      do: look at its quotation marks
+      warning: the command can't be parsed, and does not run
+      do: check its quotation marks
       rules: heuristics-without-command
     * key is not of string type. Ignoring
-      warning: a command was set through the map with another type, and does not run
+      warning: a command was set in cmap with the wrong type, and does not run
       do: set it with the type str
     No valid heuristics execs defined. Disabling heuristics
       warning: there is no command that could run, so the device votes without heuristics
@@ -36,93 +36,95 @@ extension KnownLogMessages {
       do: put several into one script
       rules: heuristics-without-command
     Can't execute command
-      error: a command of the heuristics did not start; it counts as failed
-      do: write its full path: commands are looked for in no folder
+      error: a heuristics command could not be executed, and counts as failed
+      do: use its full path: PATH is not searched
       rules: heuristics-without-command
     process * finished with | process * killed by signal | Not all heuristics execs finished on time
     Not all process exited | Heuristics result changed from
-      warning: a command of the heuristics failed or took too long, and qnetd may give the votes to
-        other nodes
+      warning: a heuristics command failed or took too long, and qnetd may give the votes to other
+        nodes
       do: run the command by hand on this node, as root; "corosync-edit qdevice show" has the last
         result
     Heuristics are enabled but not supported by | Server doesn't support heuristics
     Server doesn't support required decision algorithm | Server accepts maximum * bytes message but
     Server may send message up to * bytes message but
-      error: corosync-qnetd on the other machine is too old for what section quorum.device asks for
-      do: install the newest corosync-qnetd there, or remove section heuristics
+      error: corosync-qnetd on the other machine is too old for what the quorum.device section asks
+        for
+      do: install the newest corosync-qnetd there, or remove the heuristics section
     quorum.device.net.* value is not valid
-      error: the key has an unknown word
-      do: "corosync-edit explain" with the key shows the words
+      error: the key has an invalid value
+      do: run "corosync-edit explain" with the key to list the valid values
       rules: device-value-refused
     quorum.device.net.port must be in range 1-
-      error: port is no such number
-      do: remove the key for 5403, or write a number
+      error: port is not a valid port number
+      do: remove the key for 5403, or use a number
       rules: device-value-refused
     force_ip_version must be one of
-      error: force_ip_version is another word
-      do: write 0, 4 or 6
+      error: force_ip_version has an invalid value
+      do: use 0, 4 or 6
       rules: device-value-refused
     Heartbeat interval too * Adjusting to
       warning: 0.8 times quorum.device.timeout is outside of 1000 to 120000 ms and was replaced
-      do: write a timeout from 1250 to 150000
+      do: use a timeout from 1250 to 150000
       rules: device-timers
     Test algorithm is not enabled | Unknown decision algorithm
-      error: algorithm is an unknown word, or test, which is for developers
-      do: write ffsplit for an even number of nodes, lms for an odd one
+      error: algorithm is invalid, or is test, which is for developers
+      do: use ffsplit for an even number of nodes, lms for an odd one
       rules: device-value-refused
     Cant find nodeid or ring0_addr for a node
-      error: a node has a name, but neither nodeid nor ring0_addr, and corosync-qdevice ends
+      error: a node has a name, but neither nodeid nor ring0_addr, and corosync-qdevice exits
       do: give every node its nodeid
       rules: device-incomplete
     Qdevice net daemon address is not defined
-      error: section quorum.device.net has no host
+      error: the quorum.device.net section has no host
       do: add host: the name or address of the machine with corosync-qnetd
     Cluster name (totem.cluster_name) has to be defined
       error: corosync-qnetd tells clusters apart by their names
       do: set totem.cluster_name
     tie_breaker must be lowest|highest|valid_node_id
       error: tie_breaker names no node
-      do: write lowest, highest or the nodeid of a node
+      do: use lowest, highest or the nodeid of a node
     50:50 split algorithm works only if
-      error: ffsplit needs one vote for each node and one for the device, and corosync-qdevice ends
-        without
-      do: set votes: 1 in section device, and remove quorum_votes of the nodes; then start
+      error: ffsplit needs one vote for each node and one for the device, and corosync-qdevice exits
+        otherwise
+      do: set votes: 1 in the device section, and remove quorum_votes of the nodes; then start
         corosync-qdevice
     No configured nodes found - configuration without node list is not supported
     Can't get configuration node list
-      error: corosync-qdevice reads the nodes from the node list
-      do: add a node list
+      error: corosync-qdevice reads the nodes from the nodelist
+      do: add a nodelist
     logging.debug value is not valid | logging.logger_subsys.* value is not valid
-      warning: debug has an unknown word, and is off
-      do: write on or off
+      warning: debug has an invalid value, and is off
+      do: use on or off
     Allow of master wins is requested | Disallow of master wins is requested
       notice: an option on corosync-qdevice's command line overrides what its algorithm wants
-      do: nothing if you set it; else remove it from /etc/default/corosync-qdevice or /etc/sysconfig
+      do: nothing if you set it; otherwise remove it from /etc/default/corosync-qdevice or
+        /etc/sysconfig
     Can't connect to qnetd host | Can't initialize non blocking client connection | Connect timeout
     Server didn't send echo reply message on time | Disconnecting from server
     Unhandled error when reading from server | Unhandled error when sending message to server
     POLL_ERR (*) on main socket | Unable to close connection
     Unable to close non-blocking client connection | WARNING: Qdevice's vote is 0
-      error: this node does not reach corosync-qnetd, and counts without the device's vote: the
-        cluster survives fewer failures; it tries again by itself
+      error: this node can't reach corosync-qnetd and has lost the vote of the quorum device, so the
+        cluster tolerates fewer failures; it retries automatically
       do: check whether corosync-qnetd runs on its host, and whether its port (TCP 5403) is open
         from this node; "corosync-edit qdevice show" names the host
     Server certificate is expired | Server certificate verification failure | Can't start TLS
     Incompatible tls configuration
     Required tls_supported or tls_client_cert_required option is unset | Can't init nss
     Can't initialize nss
-      error: this node and corosync-qnetd don't trust each other: a certificate is missing, too old
-        or made for another cluster name, or only one side wants encryption
-      do: look at both machines' clocks first; then, while all nodes are up, make the certificates
-        anew: on Proxmox VE with "pvecm qdevice remove" and "pvecm qdevice setup HOST", else with
-        corosync-qdevice-net-certutil
+      error: this node and corosync-qnetd don't trust each other: a certificate is missing, expired
+        or issued for another cluster name, or only one side requires TLS
+      do: check both machines' clocks first; then, while all nodes are up, regenerate the
+        certificates: on Proxmox VE with "pvecm qdevice remove" and "pvecm qdevice setup HOST", else
+        with corosync-qdevice-net-certutil
     Received init reply message with error code | Received server error
     Duplicate node id may be result of | Configured tie-breaker differs in cluster
     Configured algorithm differs in cluster | Algorithm returned error
-      error: corosync-qnetd did not take this node: it still has its old connection, another cluster
-        has the same name, or the nodes' settings of the device differ
+      error: corosync-qnetd rejected this node: it still has its old connection, another cluster has
+        the same name, or the nodes' quorum device settings differ
       do: wait a minute; then check whether every node has the same file and was restarted:
-        "systemctl restart corosync-qdevice", one node after the other
+        "systemctl restart corosync-qdevice", one node at a time
     Received unexpected | Received message doesn't contain seq_number
     Received init reply message without | Received server error without error code
     Received echo reply message | Received node list reply message without
@@ -131,8 +133,8 @@ extension KnownLogMessages {
     Server sent unsupported msg type | Server wants to send too long message
     Can't store message from server | Can't store message header from server
       error: corosync-qdevice does not understand what came from the host's port: another program is
-        there, or corosync-qnetd of another release
-      do: look at host and port of section quorum.device.net, and install the same release on both
+        there, or corosync-qnetd of another version
+      do: check host and port of the quorum.device.net section, and install the same version on both
         sides
     Failed to initialize the cmap API | Failed to initialize the votequorum API
     Can't dispatch cmap messages | Can't dispatch votequorum messages | Can't * cmap
@@ -141,9 +143,9 @@ extension KnownLogMessages {
     Unable to unregister votequorum device | Unable to finalize votequorum | Can't set master wins
     Can't start tracking votequorum changes | Can't stop tracking votequorum changes
     Fatal error. Can't get * context
-      error: corosync-qdevice lost corosync on this node, or never found it, and ends; without
-        corosync there is nothing to vote for
-      do: look why corosync ended, start it, then "systemctl start corosync-qdevice"
+      error: corosync-qdevice lost its connection to corosync on this node, or never connected, and
+        exits; without corosync there is nothing to vote for
+      do: find out why corosync exited, start it, then run "systemctl start corosync-qdevice"
     Lost connection with | Heuristics worker | Unhandled error when reading from heuristics
     Unhandled error in during sending message to heuristics | Heuristics sent too long
     Parsing of heuristics log line failed | Log entry sent to syslog instead of parent process
@@ -155,9 +157,8 @@ extension KnownLogMessages {
     Timeout waiting for initial heuristics exec result | Initial heuristics exec result poll failed
     Undefined heuristics mode | qdevice_heuristics_ | qdevice_net_heuristics_
     Inconsistent algorithm result
-      error: the part of corosync-qdevice that runs the commands of the heuristics ended or did not
-        answer
-      do: "systemctl restart corosync-qdevice"; if it comes back, remove section heuristics
+      error: the heuristics worker of corosync-qdevice exited or did not respond
+      do: "systemctl restart corosync-qdevice"; if it recurs, remove the heuristics section
     == corosync-qnetd
     NSS error | NSS warning | Can't open NSS DB directory
       error: corosync-qnetd finds no certificates that it can read, and does not start
@@ -165,16 +166,16 @@ extension KnownLogMessages {
         if there is none make it with "corosync-qnetd-certutil -i", then set up the device on the
         cluster again
     Client * doesn't sent any message during
-      warning: a node was silent for so long that corosync-qnetd takes it for lost: its cluster may
-        now count without this vote there
+      warning: a node was silent for so long that corosync-qnetd considers it dead, so it may have
+        lost the vote of the quorum device
       do: check that the named node runs, and check the network between the two; the node connects
         again by itself
     Client doesn't sent valid certificate | Client doesn't sent certificate with valid CN
     TLS is required but doesn't started yet | Can't start TLS
-      error: a node came without a certificate for its cluster's name
-      do: while all nodes are up, make the certificates anew: on Proxmox VE with "pvecm qdevice
-        remove" and "pvecm qdevice setup HOST", else with corosync-qdevice-net-certutil; after
-        another totem.cluster_name, too
+      error: a node connected without a certificate for its cluster name
+      do: while all nodes are up, regenerate the certificates: on Proxmox VE with "pvecm qdevice
+        remove" and "pvecm qdevice setup HOST", else with corosync-qdevice-net-certutil; this is
+        also needed after changing totem.cluster_name
     * node id which is duplicate of other node in cluster
       error: corosync-qnetd has a node of this id and cluster already: another cluster with this
         name, or an old connection
@@ -182,16 +183,16 @@ extension KnownLogMessages {
     Received init message contains tie-breaker which differs
     Received init message contains algorithm which differs | ffsplit: Received
     Algorithm for client * returned error code | Algorithm returned error code
-      error: the nodes of a cluster have different settings of the device or different node lists,
+      error: the nodes of a cluster have different settings of the device or different nodelists,
         and a node was refused
-      do: give all nodes the same file ("corosync-edit verify"), then restart corosync-qdevice on
-        one after the other
+      do: give all nodes the same file ("corosync-edit verify"), then restart corosync-qdevice one
+        node at a time
     algo-test: Client * initiated test algorithm
-      warning: a cluster uses the algorithm test, with which two parts can be quorate at once
-      do: write ffsplit or lms
+      warning: a cluster uses the test algorithm, with which two partitions can be quorate (split
+        brain)
+      do: use ffsplit or lms
     Maximum clients reached. Not accepting connection | max clients value
-      error: corosync-qnetd was started with a limit of clients (option -m), and it is reached or no
-        number
+      error: the client limit of corosync-qnetd (option -m) has been reached, or is not a number
       do: raise it in /etc/default/corosync-qnetd or /etc/sysconfig, or remove it
     Received * before * Sending | Received * without * Sending
     Received * message. Sending back error message | Client requested
@@ -201,22 +202,23 @@ extension KnownLogMessages {
     Unhandled error when sending message to client | Can't accept connection
     Can't set client socket to non blocking mode | Can't convert client address to string
     Can't store port to client addr str
-      warning: something came to corosync-qnetd's port that is not a corosync-qdevice, or one of
-        another release, or the connection broke
-      do: nothing for a single line; else allow the port (TCP 5403) to the cluster's nodes only
+      warning: the client on corosync-qnetd's port is not corosync-qdevice or has a different
+        version, or the connection broke
+      do: nothing if it occurs only once; otherwise allow the port (TCP 5403) to the cluster's nodes
+        only
     Can't initialize qnetd | Can't add server socket
-      critical: corosync-qnetd can't use its port, and ends: no cluster gets its vote
+      critical: corosync-qnetd can't use its port, and exits: no cluster gets its vote
       do: look with "ss -tlpn" for another program at TCP 5403, then "systemctl restart
         corosync-qnetd"
     host port must be in range | tls must be one of on, off, req | client_cert_required should be
-      critical: corosync-qnetd was started with an option that it does not take, and ends
-      do: look at its options in /etc/default/corosync-qnetd or /etc/sysconfig
+      critical: corosync-qnetd was started with an option that it does not take, and exits
+      do: check its options in /etc/default/corosync-qnetd or /etc/sysconfig
     == corosync corosync-qdevice corosync-qnetd
     Unable to find memory for node | Unable to allocate | Can't alloc* | Can't clone
     not enough memory | Out of memory trying to allocate | strdup failed | * Can't clone
     * Can't alloc exec list entry | Can't create child process
-      error: the program got no memory, or could not start another process
-      do: look at "free -m", and with "journalctl -k" for "Out of memory"; then restart the program
+      error: the program could not allocate memory, or could not start another process
+      do: check "free -m", and with "journalctl -k" for "Out of memory"; then restart the program
         that said so
     == corosync-qdevice corosync-qnetd
     POLL_ERR (*) on listening socket | qdevice_ | Unhandled nss_sock_non_blocking_client_succeeded
@@ -230,23 +232,25 @@ extension KnownLogMessages {
     send_buffer_list_get_active | Failed to register | Unknown error occurred when decoding message
     Can't add * main poll loop | Can't add client to list | Can't add client to cluster list
     Can't initialize logging
-      error: a fault inside the program, not of your settings
-      do: restart it with systemctl; if it comes back, install the newest package and report it with
-        the lines before
+      error: an internal error, not a configuration problem
+      do: restart it with systemctl; if it recurs, install the newest package and report it with the
+        preceding lines
     Another instance is running | Can't acquire lock
       error: the program runs already, or can't write its lock file in /run
-      do: nothing if "systemctl status" shows it as running; else start it as root by systemd
+      do: nothing if "systemctl status" shows it as running; otherwise start it as root through
+        systemd
     Unknown option | Invalid value * for option | Option * is deprecated and has no effect anymore
       error: the program was started with an option that it does not know
-      do: look at its options in /etc/default or /etc/sysconfig
+      do: check its options in /etc/default or /etc/sysconfig
     Received message with option with invalid | Received inconsistent msg
-      warning: a message of the other side was damaged, or the releases don't fit together
-      do: install the same release of corosync-qdevice and corosync-qnetd
+      warning: a message from the peer was corrupt, or the versions are incompatible
+      do: install the same version of corosync-qdevice and corosync-qnetd
     Can't create unix socket | Can't close local IPC | Can't destroy local IPC
     Can't accept local IPC connection | Maximum IPC clients reached | Can't send ipc
     Can't store message from IPC client | Can't receive message from IPC client
     Can't send message to IPC client
-      warning: corosync-qdevice-tool or corosync-qnetd-tool got no answer; the votes are not touched
+      warning: corosync-qdevice-tool or corosync-qnetd-tool got no answer; the votes are not
+        affected
       do: ask again; if it never answers, restart the program
     """#
 }

@@ -7,8 +7,8 @@ extension KnownLogMessages {
     corosync is already running, is this node already in a cluster
       error: this machine is or was in a cluster: its old files are still here, and it can't join
       do: if it belongs to no cluster, stop corosync here, remove /etc/corosync/corosync.conf and
-        /etc/corosync/authkey, and join again without --force; Proxmox advises to install the
-        machine anew
+        /etc/corosync/authkey, and join again without --force; Proxmox recommends reinstalling the
+        machine
     this host already contains virtual guests
       error: a machine that joins gets the cluster's /etc/pve in place of its own, and would lose
         the configuration of its guests
@@ -18,15 +18,15 @@ extension KnownLogMessages {
     WARNING : detected error but forced to continue | unable to add node: command failed
     can't rsync data from host
       error: the machine did not join the cluster, or only by force
-      do: the lines beside it, mostly with a "*" before them, name the reason: explain those
+      do: the lines beside it, usually with a "*" before them, name the reason: explain those
     waiting for quorum | waiting for pmxcfs mount to appear and get quorate
       warning: the machine has joined, and its corosync does not reach the members yet; for up to a
         minute this is normal
-      do: if it stays so, run "corosync-edit doctor" on this machine: mostly a firewall stops UDP
+      do: if it persists, run "corosync-edit doctor" on this machine: usually a firewall stops UDP
         ports 5405 to 5412, or a link has a wrong address
     500 Can't connect to
       error: the member that was named does not answer at port 8006, where its web interface is
-      do: check the address; on the member look at "systemctl status pveproxy" and its firewall
+      do: check the address; on the member check "systemctl status pveproxy" and its firewall
     no links given but multiple links found on other nodes
     cluster has * links, but only 1 given
     corosync: link * exists in cluster config but wasn't specified for new node
@@ -48,18 +48,18 @@ extension KnownLogMessages {
     cannot use IP '*', not found on local node | * cannot use '*':
     cannot get the cluster IP for node
       error: the address of a link is not on this machine, or its name can't be resolved
-      do: look at "ip addr" and /etc/hosts, and give --link0 an address of this machine
+      do: check "ip addr" and /etc/hosts, and give --link0 an address of this machine
     can't add existing node
       error: the cluster's file has a node of this name already
       do: remove the old node on a member with "pvecm delnode NAME", then join again
     Cannot delete myself from cluster
-      error: a node is removed from another one
-      do: run the command on another node, after this one was shut down for good
+      error: a node can't remove itself
+      do: run the command on another node, after this one has been shut down permanently
     * is not a known host of the cluster | no such cluster node | unknown node '*'
       error: the cluster's file has no node of this name
       do: "pvecm nodes" lists the names
     All nodes must be online! Node * is offline, aborting
-      error: a quorum device is set up or removed on all nodes at once, and one is away
+      error: a quorum device is set up or removed on all nodes at once, and one is offline
       do: start that node, or remove it with "pvecm delnode NAME", then try again
     QDevice already configured | Qdevice already configured, must be removed before
     QDevice certificate store already initialised, set force to delete
@@ -69,12 +69,12 @@ extension KnownLogMessages {
       warning: the cluster has no quorum device, so none can be removed
       do: nothing
     Clusters with an odd node count are not officially supported
-      error: with an odd number of nodes the device gets many votes, and its failure with that of
-        one node takes quorum away
+      error: with an odd number of nodes the device gets many votes, so quorum is lost if it fails
+        together with one node
       do: leave it out: an odd number of nodes has no two equal halves
     incompatible join API version on cluster | unsupported old API version on joining node
-      error: the machine and the cluster have releases of Proxmox VE that can't join
-      do: update both to one release, then join again
+      error: the machine and the cluster run incompatible versions of Proxmox VE
+      do: update both to one version, then join again
     Navigate out of * before running 'pvecm add'
       error: /etc/pve is replaced when the machine joins, and your shell is in it
       do: run "cd", then the command again
@@ -83,17 +83,17 @@ extension KnownLogMessages {
       do: "pvecm create NAME" makes one, "pvecm add ADDRESS" joins one
     Authorization key must be generated as root | key file '*' already exists
     no authentication key available
-      error: the cluster's key could not be made or is not there
+      error: the authkey could not be generated, or is missing
       do: run the command as root; copy /etc/corosync/authkey of a member if it is missing, and
         never make another one for a cluster that runs
     unable to resolve ring* for node
-      error: the file has a name in place of a node's address, and nothing knows the name here: this
-        node's corosync does not start again
-      do: write the address: corosync-edit set 'nodelist.node[name=NODE].ring0_addr' ADDRESS
+      error: the file has a host name instead of a node's address, and the name does not resolve
+        here, so corosync will not start again on this node
+      do: use the address: corosync-edit set 'nodelist.node[name=NODE].ring0_addr' ADDRESS
     ring* for node * resolves to
       warning: the file has a name in place of a node's address, and corosync depends on DNS or
         /etc/hosts at each start
-      do: write the address: corosync-edit set 'nodelist.node[name=NODE].ring0_addr' ADDRESS
+      do: use the address: corosync-edit set 'nodelist.node[name=NODE].ring0_addr' ADDRESS
     authentication/encryption is not explicitly enabled
       warning: the file does not say that the cluster's traffic is encrypted, so it is not
       do: run "corosync-edit lint --for proxmox /etc/pve/corosync.conf", which names the lines to add
@@ -108,13 +108,13 @@ extension KnownLogMessages {
     CA expires in less than 2 weeks, unable to generate certificate
     can't create shared ssh key database | can't create symlink for ssh | rename /root/.ssh
     can't parse /etc/ssh
-      error: the node's certificates or ssh keys could not be made, and the other nodes may not
+      error: the node's certificates or ssh keys could not be generated, and the other nodes may not
         reach its web interface
-      do: look at "df -h /" and the clock, then run "pvecm updatecerts --force"
+      do: check "df -h /" and the clock, then run "pvecm updatecerts --force"
     failed to create backup | failed to set mode for backup dir | failed to remove old config database
     failed to rename old config database | failed to clean up | unable to create dir*
       error: a file below /var/lib/pve-cluster or /etc/pve could not be written
-      do: look at "df -h /" and "journalctl -k" for a full or broken disk, then try again
+      do: check "df -h /" and "journalctl -k" for a full or broken disk, then try again
     missing command | cannot use --run-command with --get_migration_ip
     no IP specified | no ip address specified | no node name specified
       error: the command was given too few arguments, or two that exclude each other
@@ -123,36 +123,37 @@ extension KnownLogMessages {
       error: this node has no address, or several, in the network that is set for migrations
       do: compare "ip addr" with "migration" in /etc/pve/datacenter.cfg
     * command timed out - aborting
-      warning: a command held a lock of the cluster for too long and was ended
-      do: try again; if it goes on, look with "corosync-edit status" for nodes that are slow or away
+      warning: a command held a cluster lock for too long and was aborted
+      do: try again; if it persists, check "corosync-edit status" for slow or offline nodes
     * already exists on node '*'
-      error: a guest of this number is on another node
-      do: choose another number
+      error: a guest with this VMID exists on another node
+      do: choose another VMID
     ==
     ipcc_send_rec*Connection refused | ipcc_send_rec*Transport endpoint is not connected
     ipcc_send_rec*failed | Unable to load access control list: Connection refused
     pve configuration filesystem (pmxcfs) not mounted | pmxcfs isn't mounted (/etc/pve)
     pve cluster filesystem not online
-      critical: pmxcfs does not run on this node, so that /etc/pve is empty and no command of
-        Proxmox VE works
+      critical: pmxcfs is not running on this node, so /etc/pve is empty and no Proxmox VE command
+        works
       do: "systemctl status pve-cluster" shows why; then "systemctl restart pve-cluster"
     no quorum - unable to update files
-      critical: this node has no quorum, so that /etc/pve is read-only
-      do: "corosync-edit status" shows which nodes are away; bring them or the network back
+      critical: this node has no quorum, so /etc/pve is read-only
+      do: "corosync-edit status" shows which nodes are offline; bring them back online, or repair
+        the network
     permission denied - invalid PVE ticket (401)
-      error: this node and the one that was asked don't share their keys: a node without quorum or
-        with an old corosync.conf has those of before; or their clocks differ
+      error: the two nodes have different keys (a node without quorum or with an old corosync.conf
+        still has the old ones), or their clocks differ
       do: "corosync-edit status" on both shows whether each is a member; then compare "date"
     client * watchdog is about to expire | watchdog update failed
-      critical: the HA services could not say that this node is healthy, mostly for want of quorum:
-        it is reset within about 10 s
-      do: when it is back, look at the lines of corosync and "node lost quorum" in the minute before
+      critical: the HA services could not update the watchdog, usually for lack of quorum: this node
+        is reset within about 10 s
+      do: when it is back, check the lines of corosync and "node lost quorum" in the minute before
     corosync.service - * skipped because of * condition check (ConditionPathExists=
     Corosync Cluster Engine was skipped because of an unmet condition check
     Condition check resulted in Corosync Cluster Engine being skipped
       error: there is no /etc/corosync/corosync.conf on this node, and corosync is not started
-      do: on a node of a plain cluster run "corosync-edit sync --from NODE"; else the machine has to
-        join a cluster first
+      do: on a node of a plain cluster run "corosync-edit sync --from NODE"; otherwise the machine
+        has to join a cluster first
     Dependency failed for Pacemaker High Availability Cluster Manager
     Dependency failed for Corosync Qdevice daemon | pacemaker.service: Job * failed with result 'dependency'
       error: corosync did not start, and so this was not started either
@@ -170,17 +171,18 @@ extension KnownLogMessages {
       error: corosync-qdevice is not running on this node (NA), so the quorum device casts no vote
       do: run "systemctl status corosync-qdevice" on that node
     Can't connect to QDevice socket | Can't open QDevice socket fd
-      error: corosync-qdevice does not run on this node
-      do: "systemctl status corosync-qdevice" shows why; it needs corosync, and a section device in
-        section quorum
+      error: corosync-qdevice is not running on this node
+      do: "systemctl status corosync-qdevice" shows why; it needs corosync, and a device section in
+        the quorum section
     Can't connect to qnetd socket | Can't open QNetd socket fd
-      error: corosync-qnetd does not run on this machine, or this is not the device's server
+      error: corosync-qnetd is not running on this machine, or this is not the device's server
       do: run the command on the server that "host" in quorum.device.net names; there "systemctl
         status corosync-qnetd" shows more
     Could not connect to controller: Connection refused | Could not connect to the CIB
     crm_mon: Error: cluster is not available on this node | cluster is not available on this node
-      error: Pacemaker does not run on this machine, or stopped since corosync has no quorum provider
-      do: "systemctl status corosync pacemaker" shows which of them failed; section quorum needs
+      error: Pacemaker is not running on this machine, or stopped since corosync has no quorum
+        provider
+      do: "systemctl status corosync pacemaker" shows which of them failed; the quorum section needs
         "provider: corosync_votequorum"
     """#
 }

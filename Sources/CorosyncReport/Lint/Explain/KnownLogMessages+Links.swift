@@ -3,41 +3,41 @@ extension KnownLogMessages {
   static let links = #"""
     == corosync
     host: * link: * is down
-      warning: no pong came over this link from that node for knet_ping_timeout; other links go on
-      do: look at the network of the link, from this host to that node's address; "corosync-edit
-        link list" shows all links
+      warning: no pong was received from that node on this link within knet_ping_timeout; other
+        links are not affected
+      do: check the network of the link, from this host to that node's address; "corosync-edit link
+        list" shows all links
     host: * has no active links
-      warning: no link to that node works: when the token timeout is over it is taken for lost; for
-        some seconds after a start of corosync this is normal
-      do: if it stays so, check that the node runs, then check every network between the two
+      warning: all links to that node are down, and it is declared failed when the token timeout
+        expires; this is normal for a few seconds after corosync starts
+      do: if it persists, check that the node runs, then check every network between the two
     * link: * is up | host: * (passive) best link: | host: * has * active links
     Resetting MTU for link | PMTUD link change for host | Global data MTU changed to
     MTU manually set to | Configuring link | Configured link number
-      notice: a link works, and corosync chose the one that carries the traffic and the size of its
-        packets
+      notice: a link is up, and corosync selected the active link and its MTU
       do: nothing
     Packet rejected | Invalid fragment | Invalid link_id in packet | Decompressed size
     Receiving unknown messages from socket | Received truncated message from sock
-      warning: a packet came from an address that no node of the node list has, or that does not fit
-        the links of this node, and was thrown away
+      warning: a packet was dropped because its source address is not in the nodelist, or does not
+        match the links of this node
       do: look for a node with another address than its ringX_addr, for one whose file is newer or
         older, or for another cluster at the same port
       rules: address-shared
     possible MTU misconfiguration detected | This can be caused by this node interface MTU too big
     Aborting PMTUD process
-      warning: big packets get lost on the way to that node: a switch, VPN or interface between
-        takes less than this node's interface sends
-      do: give all interfaces and switch ports of the link one MTU; test it with "ping -M do -s 1472
-        ADDRESS", or 8972 for jumbo frames
+      warning: large packets to that node are lost: a switch, VPN or interface on the path has a
+        lower MTU than this node's interface
+      do: give all interfaces and switch ports of the link the same MTU; test it with "ping -M do -s
+        1472 ADDRESS", or 8972 for jumbo frames
     tx_sock_error, subsys
-      notice: a packet could not be sent; recv_errno shows why: 90 is "too big", which is normal
-        while the size of packets is tried out, 101 and 113 are "no way there"
-      do: nothing for 90; else look at "ip route" and the link's interface
+      notice: a packet could not be sent, and recv_errno shows why: 90 (message too long) is normal
+        during path MTU discovery, 101 and 113 mean that there is no route
+      do: nothing for 90; otherwise check "ip route" and the link's interface
     knet_link_set enable(off) for node* | knet_link_clear_config for node* | Unable to find host
     host * link * is not configured | Unable to remove host
       warning: corosync removed a link or node that its network layer did not have, often after a
         reload that was refused or a file whose nodeid was changed
-      do: nothing if "corosync-edit verify" finds nothing; else bring the file in order and run
+      do: nothing if "corosync-edit verify" finds nothing; otherwise correct the file and run
         "corosync-edit reload"
     knet_host_add: | knet_host_get_host_list | knet_set_policy failed
     knet_link_set_priority for node* | knet_link_set_enable for node* | Unable to add host
@@ -55,28 +55,29 @@ extension KnownLogMessages {
         IPv4 and IPv6 on one link
     Unable to resolve host: * link
       error: an address of the link can't be used or resolved on this host
-      do: write the address itself in place of a host name, or look at /etc/hosts and DNS
+      do: use the address itself in place of a host name, or check /etc/hosts and DNS
     host: * link: * interval: * too small | host: * link: * pong timeout: * too small
-      error: the ping timers of the link are below 200 ms, which is how often libknet looks
-      do: raise totem.token, from which they are made, or give the link knet_ping_interval and
+      error: the ping timers of the link are below 200 ms, which is how often libknet checks its
+        links
+      do: raise totem.token, from which they are derived, or give the link knet_ping_interval and
         knet_ping_timeout of 200 or more
     reconnect internval
-      warning: libknet was told an odd time between two attempts to connect a link over SCTP
+      warning: libknet was given an unusual reconnect interval for an SCTP link
       do: nothing, or use udp for the link
     totemknet: knet_*failed | totemknet_ifaces_get: Cannot get link status | Cannot get knet * list
     knet_handle_get_* failed | knet_link_get_* failed
     Unable to free handle: host(s) or listener(s) are still active
     Internal error. * list is not empty
-      warning: corosync could not ask or close its network layer, mostly while it ended
-      do: nothing if corosync was being stopped; else "corosync-edit link list" shows whether all
-        links work
+      warning: corosync could not query or close its network layer, usually during shutdown
+      do: nothing if corosync was being stopped; otherwise "corosync-edit link list" shows whether
+        all links work
     Failed to set socket buffer via | Error * socket buffer via option
     Socket option * returned unexpected size
     Continuing regardless, as the handle is not privileged | Unable to set * receive buffer
     Unable to set * send buffer | Unable to set * priority
-      warning: the system does not give corosync the buffers it wants for its sockets, and packets
-        may get lost under load
-      do: start corosync as root by systemd; in a container raise net.core.rmem_max and
+      warning: corosync did not get the socket buffer sizes that it requested, so packets may be
+        lost under load
+      do: start corosync as root through systemd; in a container raise net.core.rmem_max and
         net.core.wmem_max of the host to 8388608
     Unable to set FREEBIND | Unable to set BINDANY | Unable to set * IPv6 only
     Unable to set PMTUDISC | Unable to set DONTFRAG | Unable to set RECVERR
@@ -92,7 +93,7 @@ extension KnownLogMessages {
     Pipes are not supported. knet | send local failed
       error: the system refused libknet something that it needs to work: memory, threads, open files
         or an option of a socket; the reason is at the end
-      do: start corosync as root by systemd, look at "free -m" and at the limits of a container;
+      do: start corosync as root through systemd, check "free -m" and the limits of a container;
         then restart it
     send local failed. error=Resource temporarily unavailable
       warning: corosync is not reading its own messages fast enough and some are dropped, usually
@@ -109,7 +110,7 @@ extension KnownLogMessages {
     No kernel support for the necessary notifications | Failed to allocate event subscribe buffer
     Unable to set CLOEXEC on * epollfd | Unable to init * socketpair
     Unable to add *sockfd[0] to * epoll | Unable to start sctp * thread
-      error: a link over SCTP does not work: the kernel has no SCTP, or a firewall takes it away
+      error: a link over SCTP does not work: the kernel has no SCTP, or a firewall blocks it
       do: use udp, the default: "corosync-edit link set LINK --transport udp"
     unable to dlopen | unable to dlinfo | unable to map symbol | ABI mismatch loading module
     Unable to load library | Unable to load * lib | model * not supported
@@ -117,17 +118,17 @@ extension KnownLogMessages {
     Received packet with unknown compress model
     Received packet compressed with * but support is not built in
       error: libknet of this host lacks the module for encryption or compression that the file or
-        another node uses, or has one of another release
-      do: install the same release of libknet and its plugins on all nodes, then restart corosync
+        another node uses, or has one of another version
+      do: install the same version of libknet and its plugins on all nodes, then restart corosync
         here
     Compression failed | Unable to decompress packet | bzip2 *compress | lz4 *compression error
     lz4hc compression error | lzma *compress | lzo2 internal *compression error
     lzo2 unable to allocate work memory | Unknown lzo2 internal compress method | zlib *compress
     zlib unknown | Unable to create * context | Unable to create compression context
     Too many compress methods | Unable to create decompression context | error *compressing packet
-      warning: a packet could not be packed or unpacked: with a wrong key or a damaged packet, or
-        for want of memory
-      do: if it goes on, switch compression off: "corosync-edit unset totem.knet_compression_model"
+      warning: a packet could not be compressed or decompressed, because of a wrong key, a corrupt
+        packet or lack of memory
+      do: if it persists, disable compression: "corosync-edit unset totem.knet_compression_model"
     knet_handle_crypto | invalid crypto_model | unknown crypto cipher type requested
     unknown crypto hash type requested | crypto communication requires hash specified
     Import symmetric key failed | Unable to find security slot | Unable to generate wrapping key
@@ -141,7 +142,7 @@ extension KnownLogMessages {
     Test of *crypt operation failed
       critical: encryption could not be set up or changed on this node: it can't talk to nodes that
         encrypt
-      do: look at the key file and at crypto_model, crypto_cipher and crypto_hash: a system in FIPS
-        mode refuses md5, and OpenSSL some old ones; "corosync-edit verify" compares the nodes
+      do: check the key file and crypto_model, crypto_cipher and crypto_hash: a system in FIPS mode
+        refuses md5, and OpenSSL some old ones; "corosync-edit verify" compares the nodes
     """#
 }

@@ -5,8 +5,8 @@ extension KnownLogMessages {
     == systemd
     corosync.service: Main process exited, code=killed | corosync.service: Main process exited, code=dumped
     corosync.service: Failed with result 'signal' | corosync.service: Failed with result 'core-dump'
-      critical: a signal ended corosync: with SEGV, ABRT, BUS or ILL it crashed, and with KILL
-        somebody or the kernel killed it
+      critical: corosync was terminated by a signal: with SEGV, ABRT, BUS or ILL it crashed, and
+        with KILL somebody or the kernel killed it
       do: after a crash, "coredumpctl info corosync" shows where, and newer packages of corosync and
         libknet often help; after KILL look for "Out of memory" in "journalctl -k"
     corosync.service: Failed with result 'oom-kill'
@@ -16,37 +16,37 @@ extension KnownLogMessages {
     corosync.service: start operation timed out | corosync.service: Failed with result 'timeout'
     corosync.service: State 'stop-sigterm' timed out | corosync.service: Stopping timed out
     corosync.service: Killing process
-      error: corosync did not start or stop in time, and systemd ended it; at a start it mostly
+      error: corosync did not start or stop in time, and systemd killed it; at startup it usually
         waits for a host name or an address
       do: run "corosync-edit doctor" on this machine
     corosync.service: Main process exited, code=exited | corosync.service: Control process exited
     corosync.service: Failed with result | Failed to start Corosync Cluster Engine
     Failed to start corosync.service | corosync.service: Unit entered failed state
     Unit corosync.service entered failed state
-      error: corosync has ended or did not start; this line is only the result
+      error: corosync has exited or did not start; this line is only the result
       do: explain corosync's own lines just before, or run "corosync-edit doctor" on this machine
     corosync.service: Start request repeated too quickly
       error: corosync failed so often that systemd no longer starts it
       do: correct the first failure, then run "systemctl reset-failed corosync"
     Dependency failed for Corosync Cluster Engine | Dependency failed for corosync.service
     corosync.service: Job * failed with result 'dependency' | Job corosync.service/start failed
-      critical: corosync was not started, since a unit that it needs failed: mostly the network, or
+      critical: corosync was not started, since a unit that it needs failed: usually the network, or
         pve-cluster on Proxmox VE
       do: "systemctl --failed" names that unit
     pve-cluster.service: Failed with result | pve-cluster.service: Main process exited
     pve-cluster.service: Control process exited | pve-cluster.service: Start request repeated too quickly
     Failed to start The Proxmox VE cluster filesystem | Failed to start pve-cluster.service
-      error: pmxcfs has ended or did not start, so that /etc/pve is empty
+      error: pmxcfs has exited or did not start, so /etc/pve is empty
       do: explain the lines of pmxcfs just before, then run "systemctl restart pve-cluster"
     pacemaker.service: Failed with result | pacemaker.service: Main process exited
     Failed to start Pacemaker High Availability | Failed to start pacemaker.service
     Dependency failed for pacemaker.service
-      error: Pacemaker has ended or did not start, mostly because corosync has
+      error: Pacemaker has exited or did not start, usually because corosync has
       do: run "corosync-edit doctor" on this machine
     corosync-qdevice.service: Failed with result | corosync-qdevice.service: Main process exited
     Failed to start Corosync Qdevice daemon | Failed to start corosync-qdevice.service
     Dependency failed for corosync-qdevice.service
-      error: corosync-qdevice has ended or did not start, and the quorum device has no vote here
+      error: corosync-qdevice has exited or did not start, and the quorum device has no vote here
       do: explain its own lines just before, or run "corosync-edit doctor" on this machine
     ==
     Job for corosync.service failed because
@@ -55,61 +55,61 @@ extension KnownLogMessages {
     == kernel
     Detected Hardware Unit Hang | Detected Tx Unit Hang | Reset adapter unexpectedly
     NETDEV WATCHDOG | * transmit queue * timed out
-      critical: a network card or its driver hangs: it sends nothing although its cable is in, and
-        the other nodes lose this one
-      do: with Intel's e1000e, "ethtool -K CARD tso off gso off" mostly ends it; else try another
-        kernel or firmware, and give corosync a second link on another card
+      critical: a NIC or its driver hangs: it has a carrier but sends nothing, and the other nodes
+        lose this one
+      do: with Intel's e1000e, "ethtool -K NIC tso off gso off" usually fixes it; otherwise try
+        another kernel or firmware, and give corosync a second link on another NIC
     * NIC Link is Down | * Link is Down | Link down | link status definitely down
     now running without any active interface
-      error: a network card lost its carrier: its cable was pulled, or the switch or its port went
-        off; this matters if a link of corosync uses the card
-      do: compare the card with "corosync-edit link list"; look at the cable and the switch's log
+      error: a NIC lost its carrier because its cable was pulled, or the switch or its port went
+        down; this matters if a corosync link uses that NIC
+      do: compare the NIC with "corosync-edit link list"; check the cable and the switch's log
     received packet on * with own address as source address
       error: this machine's own packets come back to it: the network has a loop, or a bond does not
-        fit its switch
-      do: look at the cables between the switches, at STP, and at the mode of the bond
+        match the switch configuration
+      do: check the cabling between the switches, STP, and the bond mode
     duplicate address * detected
       error: another device has an address of this machine
       do: give one of them another address; "corosync-edit doctor" shows if a link has it
     nf_conntrack: table full | neighbor table overflow | neighbour table overflow
-      error: a table of the kernel is full, and new packets are dropped, also those of corosync
+      error: a kernel table is full, so new packets are dropped, including those of corosync
       do: raise net.netfilter.nf_conntrack_max, or net.ipv4.neigh.default.gc_thresh3 for neighbours
     dropped over-mtu packet
-      warning: a packet was too big for an interface of a bridge, and was dropped
-      do: give the bridge and all its ports one MTU
+      warning: a packet exceeded the MTU of a bridge port, and was dropped
+      do: give the bridge and all its ports the same MTU
     Out of memory: Kill* process | Memory cgroup out of memory | * invoked oom-killer
-      critical: memory ran out, and the kernel killed a process; before that the machine mostly
-        stands still for so long that the other nodes lose it
+      critical: memory ran out, and the kernel killed a process; before that the machine usually
+        stalls for so long that the other nodes lose it
       do: find what used the memory, and leave some free for the host
     soft lockup - CPU | * detected hard LOCKUP | * detected stalls on CPU | * self-detected stall on CPU
-      critical: a processor did not get to its work for many seconds, so corosync may have stood
-        still: a fault of the kernel, or a host that does not run this virtual machine
-      do: look at the lines that follow, and at the load, backups and snapshots of the host
+      critical: a CPU was stuck for many seconds, so corosync may have stalled: a kernel bug, or a
+        hypervisor that did not schedule this VM
+      do: check the lines that follow, and the load, backups and snapshots of the host
     task * blocked for more than * seconds
       warning: a program has waited for minutes for a disk or a file system, such as /etc/pve
         without a working cluster
-      do: look for errors of disks before this line, and run "corosync-edit doctor"
+      do: look for disk errors before this line, and run "corosync-edit doctor"
     corosync[*]: segfault at | traps: corosync[
       critical: corosync crashed
       do: "coredumpctl info corosync" shows where; newer packages of corosync and libknet often help
     watchdog did not stop | Initiating system reboot
       critical: nothing feeds the watchdog any more, and it resets this machine, unless the machine
         is shutting down anyway
-      do: look at the lines of corosync, watchdog-mux or sbd in the minute before
+      do: check the lines of corosync, watchdog-mux or sbd in the minute before
     == corosync
     shm connection FAILED | couldn't allocate file | couldn't create file for mmap
     couldn't create circular mmap | qb_rb_open | Error in connection setup
       error: a program could not connect to corosync: if the reason at the end is "No space left",
-        /dev/shm is full; else the program has no right to, or ended meanwhile
-      do: look at "df -h /dev/shm"; in a container give it 256 MB or more
+        /dev/shm is full; otherwise the program lacks permission, or has exited
+      do: check "df -h /dev/shm"; in a container give it 256 MB or more
     Type of received message is wrong
-      error: a packet came that is no message of this cluster: the sender has other encryption or
-        another release, or belongs to another cluster at the same port
+      error: a packet does not belong to this cluster: the sender uses different encryption or a
+        different version, or belongs to another cluster on the same port
       do: compare the files and "corosync -v" on all nodes; give each cluster a port of its own
     Source host * not reachable yet
       warning: packets come from that node, but it does not answer this one: normal for a moment
         when it joins, else only one direction works
-      do: if it goes on, run "corosync-edit doctor"
+      do: if it persists, run "corosync-edit doctor"
     == watchdog-mux
     exit watchdog-mux with active connections | client did not stop watchdog
     disable watchdog updates
@@ -117,15 +117,16 @@ extension KnownLogMessages {
       do: when it is back, run "corosync-edit doctor --since 1h"
     == pve-ha-lrm pve-ha-crm
     lost lock 'ha_ | status change * => lost_agent_lock | status change * => lost_manager_lock
-      critical: the HA services can't write to /etc/pve, mostly for want of quorum; the node is reset
-        if that lasts for a minute
+      critical: the HA services can't write to /etc/pve, usually for lack of quorum; the node is
+        reset if that lasts for a minute
       do: run "corosync-edit doctor"
     node '*': state changed from 'unknown' => 'fence' | fencing: acknowledged
-      error: that node was away for so long that it counts as reset, and its guests start elsewhere
+      error: that node was offline for so long that it is considered fenced, and its guests are
+        started elsewhere
       do: "corosync-edit doctor --since 1h" shows why it was lost
     loop take too long
       warning: the HA services had to wait for /etc/pve or for a disk
-      do: look at corosync's lines of that time
+      do: check corosync's lines of that time
     == sbd
     Rebooting system | * is outdated (age: | Quorum lost | Connection to corosync terminated
       critical: sbd does not find this node healthy, and has the watchdog reset it if that lasts
@@ -139,12 +140,12 @@ extension KnownLogMessages {
     Could not connect to Corosync | Lost connection to cluster layer | Lost connection to Corosync
     Connection to cluster failed | Connection to the Quorum API failed | Corosync connection lost
     Could not connect to Cluster Configuration Database API
-      error: Pacemaker can't reach corosync, which has ended or never started; Pacemaker ends too,
+      error: Pacemaker can't reach corosync, which has exited or never started; Pacemaker exits too,
         and the other nodes may fence this one
-      do: "corosync-edit doctor" on this machine shows why corosync is away
+      do: "corosync-edit doctor" on this machine shows why corosync is not running
     Peer * was terminated ( | Cluster node * will be fenced | Scheduling Node * for STONITH
     Scheduling node * for fencing | Requesting fencing ( | We were allegedly just fenced
-      error: Pacemaker has a node reset or switched off, mostly since corosync has lost it
+      error: Pacemaker is fencing a node (reset or power off), usually because corosync has lost it
       do: "corosync-edit doctor --since 1h" shows why it was lost
     Peer * was not terminated ( | No fence device | Cannot fence unclean node
       critical: a lost node could not be fenced, and its resources start nowhere else until it is
@@ -155,8 +156,8 @@ extension KnownLogMessages {
       warning: corosync has told Pacemaker that a node left
       do: if nobody stopped it, "corosync-edit doctor --since 1h" shows why
     Quorum lost | Fencing and resource management disabled due to lack of quorum
-      error: too few nodes are here, and Pacemaker stops its resources or does what no-quorum-policy
-        says
+      error: the partition has lost quorum, and Pacemaker stops its resources or applies
+        no-quorum-policy
       do: run "corosync-edit doctor"
     """#
 }

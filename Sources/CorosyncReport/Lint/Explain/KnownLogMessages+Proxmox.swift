@@ -3,18 +3,18 @@ extension KnownLogMessages {
   static let proxmox = #"""
     == pmxcfs
     unable to parse cluster config_version
-      error: pmxcfs found no config_version in the file, and gives it to no node
-      do: add config_version to section totem
+      error: pmxcfs found no config_version in the file, and does not distribute it
+      do: add config_version to the totem section
       rules: config-version-missing
     local corosync.conf is newer
-      error: this node's own /etc/corosync/corosync.conf has a higher config_version than
-        /etc/pve/corosync.conf, and this node takes no change of the cluster's file
-      do: look with "diff /etc/corosync/corosync.conf /etc/pve/corosync.conf" what is to stay; then
-        copy the right one to /etc/pve/corosync.conf.new, give it a config_version above both, and
-        rename it to corosync.conf there
+      error: the local copy, /etc/corosync/corosync.conf, has a higher config_version than
+        /etc/pve/corosync.conf, so this node ignores changes to the cluster's file
+      do: run "diff /etc/corosync/corosync.conf /etc/pve/corosync.conf" to decide which to keep,
+        then copy the right one to /etc/pve/corosync.conf.new, give it a config_version above both,
+        and rename it to corosync.conf there
     unable to read cluster config file
-      error: this node's own /etc/corosync/corosync.conf is there and can't be read
-      do: look at its rights and at the disk with "journalctl -k"
+      error: the local copy, /etc/corosync/corosync.conf, exists but can't be read
+      do: check its permissions, and "journalctl -k" for disk errors
     corosync-cfgtool -R failed with exit code
       error: the new corosync.conf is on all nodes, and the daemons were not told or refused it
       do: run "corosync-edit lint" on the file, then "corosync-edit reload"
@@ -27,23 +27,24 @@ extension KnownLogMessages {
     cpg_initialize failed | cpg_dispatch failed | cpg_leave failed | cpg_local_get failed
     cpg_context_ | cpg_fd_get failed | can't initialize service | qb_loop_poll_add failed
     leaving CPG group
-      critical: corosync does not run on this node or was restarted: until it is back /etc/pve is
-        read-only here, and if HA runs the node is reset after a minute
-      do: "systemctl status corosync" shows why it is away; when it runs again pmxcfs connects by
-        itself
+      critical: corosync is not running on this node or was restarted: until it is back /etc/pve is
+        read-only here, and if HA is active the node is reset after a minute
+      do: "systemctl status corosync" shows why; pmxcfs reconnects automatically once corosync is
+        running
     cpg_join failed | cpg_join retry | cpg_leave retry | cpg_dispatch retry | quorum_dispatch retry
-      error: pmxcfs can't join its group again, mostly since corosync has not yet let go of its old
-        connection
-      do: wait a minute; if it goes on run "systemctl restart pve-cluster" on this node: guests run
-        on
+      error: pmxcfs can't join its CPG group again, usually since corosync has not yet released its
+        old connection
+      do: wait a minute; if it persists run "systemctl restart pve-cluster" on this node: guests
+        keep running
     cpg_send_message failed | cpg_send_message retry | cpg_send_message retried
-      warning: corosync was busy and took no message: the nodes were just finding together, or the
+      warning: corosync was busy and did not accept a message: a membership was forming, or the
         network is slow
-      do: look at corosync's own lines of that time, such as "link: host" and "Retransmit List"
+      do: check corosync's own lines of that time, such as "link: host" and "Retransmit List"
     node lost quorum
-      critical: too few nodes are here: /etc/pve is read-only, guests can't be started or changed,
-        and if HA runs this node is reset after a minute
-      do: "corosync-edit status" shows which nodes are away; bring them or the network back
+      critical: this partition has too few votes: /etc/pve is read-only, guests can't be started or
+        changed, and if HA is active this node is reset after a minute
+      do: "corosync-edit status" shows which nodes are offline; bring them back online, or repair
+        the network
     node has quorum | start cluster connection | starting data syncronisation
     all data is up to date | waiting for updates from leader | data verification successful
     received sync request | received all states | update cluster info | members: | synced members:
@@ -51,7 +52,7 @@ extension KnownLogMessages {
     update complete - trying to commit | resolved node name | skip verification
     delay verify request | remove message from non-member | queue not emtpy | * queue length
     we (*) left the process group
-      notice: the nodes of Proxmox VE bring /etc/pve to one state
+      notice: the Proxmox VE nodes are synchronizing /etc/pve
       do: nothing
     received log | ignore insert of duplicate cluster log
       notice: another node added a line to the cluster log, for example for a login or a task
@@ -64,7 +65,7 @@ extension KnownLogMessages {
       do: when you are done, stop that pmxcfs and run "systemctl start pve-cluster"
     detected newer protocol - please update this node | received message with protocol version
       critical: another node has a newer Proxmox VE, and this one no longer takes part in /etc/pve
-      do: update this node to the release of the others
+      do: update this node to the version of the others
     serious internal error - stop cluster connection | dfsm_ | no dfsm_sync_info | wrong checksum
     unable to compute data checksum | received state for non-member
     received duplicate state for member | received unknown | ignore sync request from wrong member
@@ -75,10 +76,10 @@ extension KnownLogMessages {
     received unexpected | * received unexpected update message | unterminated string in log message
     cpg received verify | cant parse | unable to merge log files | internal error | memdb index
     wrong lock csum | log pointer is NULL
-      error: this node's copy of /etc/pve and the others' did not fit together, and pmxcfs starts
-        over by itself
-      do: nothing if "all data is up to date" follows; else run "systemctl restart pve-cluster" on
-        this node: guests run on
+      error: this node's copy of /etc/pve is inconsistent with the others, and pmxcfs resynchronizes
+        automatically
+      do: nothing if "all data is up to date" follows; otherwise run "systemctl restart pve-cluster"
+        on this node: guests keep running
     splite3_open_v2 failed | sqlite3_ | unable to set WAL mode | unable to set synchronous mode
     init database failed | delete_inode | begin transaction failed | commit transaction failed
     rollback transaction failed | select returned error | chmod failed | memdb_open failed
@@ -86,15 +87,16 @@ extension KnownLogMessages {
     Failed to write file | Failed to close file | Failed to rename file | could not create directory
       critical: pmxcfs can't read or write its database below /var/lib/pve-cluster, or a file in
         /etc/corosync: the disk is full, read-only or broken
-      do: look at "df -h /" and "journalctl -k"; make room, then "systemctl restart pve-cluster"
+      do: check "df -h /" and "journalctl -k"; free up space, then run "systemctl restart
+        pve-cluster"
     no such inode | inode has | root inode has unexpected name | directory inode contains data
     parent is not a directory | found strange placeholder | found entry with duplicate name
     missing directory inode | new index | cant encode new index | memdb_recreate_vmlist failed
       critical: the database /var/lib/pve-cluster/config.db is damaged, and /etc/pve is not there on
         this node
       do: if the other nodes have quorum, run "systemctl stop pve-cluster" here, move config.db to
-        another folder and keep it, and start pve-cluster: the node gets all from the others; on a
-        node without others ask the makers for help first
+        another directory and keep it, and start pve-cluster: it resynchronizes from the other
+        nodes; on a standalone node, ask Proxmox for help first
     Unable to resolve node name | Unable to read local node name
       critical: this machine's name does not resolve to one of its addresses, and /etc/pve is not
         mounted
@@ -111,15 +113,16 @@ extension KnownLogMessages {
       do: check whether something is still in /etc/pve or uses it ("fuser -vm /etc/pve"), then
         "systemctl restart pve-cluster"
     detected duplicate VMID
-      error: two nodes have a guest of this number, and /etc/pve can show only one
+      error: two nodes have a guest with this VMID, and /etc/pve can show only one
       do: find both files with "ls /etc/pve/nodes/*/*/NUMBER.conf"; keep the one whose guest runs,
         and move the other out of /etc/pve
     connection from bad user | qb_ipcs_
-      warning: a program without the right to do so, or that ended meanwhile, asked pmxcfs
-      do: nothing for a single line
+      warning: a client of pmxcfs lacks permission, or has exited
+      do: nothing if it occurs only once
     RRD create error | RRD update error | RRDC update error
-      warning: the curves of load in the web interface were not written; nothing else is touched
-      do: if it goes on, look at the clock and at "df -h /var", then "systemctl restart rrdcached"
+      warning: the RRD data for the graphs in the web interface was not written; nothing else is
+        affected
+      do: if it persists, check the clock and "df -h /var", then "systemctl restart rrdcached"
     == pve-guests pvesh
     waiting for quorum ...
       warning: this node has no quorum yet, so its guests are not started; a short wait is normal
@@ -132,17 +135,18 @@ extension KnownLogMessages {
       do: run "corosync-edit doctor"; after a change of address, correct /etc/hosts on that node
         and run "systemctl restart pve-cluster pveproxy" there
     cfs-lock * no quorum | * cfs lock * no quorum | * cluster not ready - no quorum
-      critical: this node has no quorum, so that /etc/pve is read-only and nothing can be started,
+      critical: this node has no quorum, so /etc/pve is read-only and nothing can be started,
         changed or replicated
-      do: "corosync-edit status" shows which nodes are away; bring them or the network back
+      do: "corosync-edit status" shows which nodes are offline; bring them back online, or repair
+        the network
     cfs-lock * got lock request timeout | got lock request timeout
       warning: another program or node held the lock on a file of /etc/pve for too long, or quorum
         is missing
       do: try again in two minutes, when a lock that nobody holds has run out
     * client watchdog expired
-      critical: the HA services could not say in time that this node is healthy, mostly for want of
-        quorum: it is reset within seconds
-      do: when it is back, look at the lines of corosync and "node lost quorum" in the minute before
+      critical: the HA services did not update the watchdog in time, usually for lack of quorum:
+        this node is reset within seconds
+      do: when it is back, check the lines of corosync and "node lost quorum" in the minute before
     Cannot initialize CMAP service | Cannot initialise CFG service
     Cannot initialize QUORUM service | Cannot initialise QUORUM service
     Cannot initialize VOTEQUORUM service | Could not initialize corosync configuration API

@@ -72,7 +72,7 @@ public struct LogSummary: Sendable {
     add(rest)
   }
 
-  /// Ends the log; its last line may have no line end.
+  /// Ends the log; its last line need not end in a newline.
   public mutating func finish() {
     if !pending.isEmpty { endLine() }
   }
@@ -149,7 +149,7 @@ extension LogSummary.Entry: Encodable {
     if let last, count > 1 { seen += " to \(last)" }
     if isOfStart {
       return [
-        "notice: \(text)", "  seen:   \(seen)", "  means:  this is usual while corosync starts",
+        "notice: \(text)", "  seen:   \(seen)", "  means:  this is normal while corosync starts",
       ]
     }
     return ["\(message.severity.rawValue): \(text)", "  seen:   \(seen)"] + message.explanation
@@ -170,10 +170,10 @@ struct LogLine {
   /// The name of the program that printed the line; nil if the line doesn't show it.
   let program: String?
 
-  /// The text behind time, host and program.
+  /// The text after time, host and program.
   let message: ArraySlice<UInt8>
 
-  /// Splits the bytes of a line, given without its line end.
+  /// Splits the bytes of a line, given without its newline.
   init(_ bytes: [UInt8]) {
     let length = Self.timeLength(bytes)
     time = length > 0 ? bytes[..<length] : nil

@@ -4,7 +4,7 @@ import CorosyncConf
 ///
 /// Source: GitHub's documentation, "Workflow commands for GitHub Actions".
 public enum GitHubCommands {
-  /// Returns the command for a finding: a line without its line end.
+  /// Returns the command for a finding: a line without its newline.
   public static func line(_ finding: LintFinding) -> String {
     let span = finding.span
     var properties = [
@@ -88,7 +88,7 @@ public struct JUnitReport: Sendable {
   /// Creates the document for some reports.
   public init(_ reports: [FileReport]) { self.reports = reports }
 
-  /// The document, with a line end behind every line.
+  /// The document, with a newline after every line.
   public var text: String {
     let tests = reports.reduce(0) { $0 + Self.tests($1) }
     let failures = reports.reduce(0) { $0 + $1.findings.count }

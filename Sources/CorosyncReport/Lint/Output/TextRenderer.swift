@@ -1,6 +1,7 @@
 import CorosyncConf
 
-/// Formats findings as text for people: the place, the line, and carets under the faulty part.
+/// Formats findings as human-readable text: the location, the source line, and carets under the
+/// affected range.
 public struct TextRenderer: Sendable {
   /// True if the text is for a terminal that shows colors.
   public let usesColors: Bool
@@ -8,7 +9,7 @@ public struct TextRenderer: Sendable {
   /// Creates a renderer, with colors for a terminal that shows them.
   public init(usesColors: Bool = false) { self.usesColors = usesColors }
 
-  /// Returns the lines about a finding, without line ends.
+  /// Returns the lines about a finding, without newlines.
   public func lines(_ finding: LintFinding) -> [String] {
     let color: Color = finding.severity == .error ? .error : .warning
     let severity = paint(finding.severity.rawValue, color)
@@ -70,7 +71,7 @@ extension TextRenderer {
 /// A finding for other programs, in the stable format of `lint --format json`.
 ///
 /// Members without a value are null. Lines and columns count from 1, columns in bytes, and the end
-/// is the position behind the last byte.
+/// is the position after the last byte.
 public struct LintFindingJSON: Encodable, Sendable {
   private let finding: LintFinding
 

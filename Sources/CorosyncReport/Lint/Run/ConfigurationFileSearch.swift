@@ -2,7 +2,7 @@ import CorosyncConf
 import CorosyncStore
 import SystemPackage
 
-/// The configuration files at some paths, and in the folders among them.
+/// The configuration files at some paths, and in the directories among them.
 struct ConfigurationFileSearch {
   enum Scope {
     /// A file that is given directly, not through its directory, may have any name and content.
@@ -19,11 +19,11 @@ struct ConfigurationFileSearch {
   /// first path.
   private(set) var files: [String] = []
 
-  /// The reports about folders that could not be searched.
+  /// The reports about directories that could not be searched.
   private var failures: [FileReport] = []
   private var emptyFolders: [String] = []
 
-  /// The number of files and folders that settings files exclude.
+  /// The number of files and directories that settings files exclude.
   private(set) var excludedCount = 0
 
   /// True if a symbolic link was found, which can lead to a file that was found elsewhere too.
@@ -59,7 +59,8 @@ struct ConfigurationFileSearch {
     files = paths.count > 1 || hasLinks ? distinct(sorted) : sorted
   }
 
-  /// The folders without files and those that can't be searched, as reports of unreadable files.
+  /// The directories without files and those that can't be searched, as reports of unreadable
+  /// files.
   var unsearched: [FileReport] {
     emptyFolders.map {
       FileReport(file: $0, failure: "there is no configuration file in \"\(escaped($0))\"")
@@ -108,7 +109,7 @@ struct ConfigurationFileSearch {
 
   /// True if `left` is sorted before `right`.
   ///
-  /// Slashes come before all other bytes, so that the files of a folder stay together.
+  /// Slashes come before all other bytes, so that the files of a directory stay together.
   private static func isBefore(_ left: String, _ right: String) -> Bool {
     func rank(_ byte: UInt8) -> UInt8 { byte == UInt8(ascii: "/") ? 0 : byte }
     let leftText = left.utf8

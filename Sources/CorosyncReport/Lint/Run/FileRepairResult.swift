@@ -59,8 +59,9 @@ package struct FileRepairResult: Sendable {
       if target.realPath == request.daemonFile || target.realPath.starts(with: "/etc/pve") {
         let path = target.path.string
         let reason =
-          "\"\(escaped(path))\" is the file of the running cluster, and was not changed; repair a copy: "
-          + "\(command: "corosync-edit lint --fix - <\(path) >NEW"); then: corosync-edit apply NEW"
+          "\"\(escaped(path))\" is the live configuration, and was not changed; fix a copy: "
+          + "\(command: "corosync-edit lint --fix - <\(path) >NEW"), then run: corosync-edit apply "
+          + "NEW"
         refusal = (reason, false)
         return
       }

@@ -1,6 +1,6 @@
 package import CorosyncConf
 
-/// The result of linting files and folders; it is encoded as `lint --format json` prints it.
+/// The result of linting files and directories; it is encoded as `lint --format json` prints it.
 public struct LintResult: Sendable, Encodable {
   /// The highest number of findings of one file that are encoded or printed.
   package static let shownLimit = 1000
@@ -8,10 +8,10 @@ public struct LintResult: Sendable, Encodable {
   /// A report for each file, sorted by path.
   public internal(set) var files: [FileReport] = []
 
-  /// The folders that have no configuration file or can't be searched.
+  /// The directories that have no configuration file or can't be searched.
   package internal(set) var unsearched: [FileReport] = []
 
-  /// The number of files and folders that settings files exclude.
+  /// The number of files and directories that settings files exclude.
   package internal(set) var excludedCount = 0
 
   /// The number of checked files that the base does not have; 0 if no base was given.
@@ -32,7 +32,7 @@ public struct LintResult: Sendable, Encodable {
   /// The findings of all files, by file and position.
   public var findings: [LintFinding] { files.flatMap(\.findings) }
 
-  /// The reasons why files or folders were not checked, one clause for each.
+  /// The reasons why files or directories were not checked, one clause for each.
   public var failures: [String] { (unsearched + files).compactMap(\.failure) }
 
   /// True if every file was checked and nothing was found.

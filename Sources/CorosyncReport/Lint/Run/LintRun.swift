@@ -24,7 +24,7 @@ package struct LintRun: Sendable {
   /// The baseline that has to be written; nil if there is none, or if it stays.
   private var newBaselineFile: String?
 
-  /// The folder to which the paths in fingerprints are relative.
+  /// The directory to which the paths in fingerprints are relative.
   private let home: FilePath
 
   /// Reads the baseline; throws if it can't be used.
@@ -91,7 +91,7 @@ package struct LintRun: Sendable {
     return result
   }
 
-  /// The linter for a file, with the settings of its folder; throws if these can't be used.
+  /// The linter for a file, with the settings of its directory; throws if these can't be used.
   package func linter(for file: String) throws -> Linter {
     let entry = settings.entry(for: LintSettingsFinder.folder(of: FilePath(file).string))
     if let failure = entry.failure { throw InputError(failure) }

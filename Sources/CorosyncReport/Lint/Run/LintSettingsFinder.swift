@@ -4,16 +4,16 @@ import Glibc
 import Synchronization
 import SystemPackage
 
-/// Finds and reads the settings for folders.
+/// Finds and reads the settings for directories.
 ///
-/// The settings file is in the folder itself or in the nearest one above it, up to the top of the
-/// repository or of the file system.
+/// The settings file is in the directory itself or in the nearest one above it, up to the top of
+/// the repository or of the file system.
 final class LintSettingsFinder: Sendable {
-  /// The settings of a folder; a class, because many folders have the same ones.
+  /// The settings of a directory; a class, because many directories have the same ones.
   final class FolderSettings: Sendable {
     let settings: LintSettings
 
-    /// The absolute path of the folder with the settings file; nil if there is none.
+    /// The absolute path of the directory with the settings file; nil if there is none.
     let home: FilePath?
     let failure: String?
 
@@ -24,7 +24,8 @@ final class LintSettingsFinder: Sendable {
     }
   }
 
-  /// The cached entries by folder; each is stored under the given path and under the absolute path.
+  /// The cached entries by directory; each is stored under the given path and under the absolute
+  /// path.
   private let known = Mutex<[String: FolderSettings]>([:])
 
   private let workingDirectory = (try? BoundedFileSystem().resolve(".")) ?? "/"
@@ -52,7 +53,8 @@ final class LintSettingsFinder: Sendable {
     return result
   }
 
-  /// Returns true if a settings file above a path excludes it, or one of the folders that it is in.
+  /// Returns true if a settings file above a path excludes it, or one of the directories that it is
+  /// in.
   func excludes(_ path: FilePath) -> Bool {
     let path = absolute(path)
     var folder = Self.folder(of: path.string)
@@ -70,7 +72,7 @@ final class LintSettingsFinder: Sendable {
     return false
   }
 
-  /// The path of the parent folder; empty for `/`, and for a name without a slash.
+  /// The path of the parent directory; empty for `/`, and for a name without a slash.
   static func folder(of path: String) -> String {
     guard let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")), path != "/" else { return "" }
     return slash == path.startIndex ? "/" : String(path[..<slash])
@@ -81,7 +83,8 @@ final class LintSettingsFinder: Sendable {
     let names = try? BoundedFileSystem().names(in: FilePath(folder)).map(\.string)
     if let other = misnamedFile(in: folder, among: names ?? []) {
       let failure =
-        "\"\(escaped(other))\" is not read; settings are in a file named \"\(LintSettings.fileName)\", with lines \"key: value\": move them there"
+        "\"\(escaped(other))\" is ignored; move the settings to a file named "
+        + "\"\(LintSettings.fileName)\", as \"key: value\" lines"
       return FolderSettings(home: FilePath(folder), failure: failure)
     }
     // A folder that can't be listed may still have the file.

@@ -100,7 +100,7 @@ struct Template {
     }
     if let block = open.last {
       throw TemplateError(
-        range: block.tag.range, message: "this block of the template is never ended; add its end")
+        range: block.tag.range, message: "this template block is never closed; add its end tag")
     }
   }
 
@@ -117,10 +117,10 @@ struct Template {
       root.parts.append(.placeholder(placeholder))
     case .trimmedNewline: root.parts.append(.trimmedNewline(token.range))
     case .silent: break
-    case .inherits: throw fault("the template is part of another one; lint what they make")
+    case .inherits: throw fault("the template is part of another one; lint the rendered file")
     case .open(let kind):
       guard open.count < Self.depthLimit else {
-        throw fault("more than \(Self.depthLimit) blocks are nested; lint what the template makes")
+        throw fault("more than \(Self.depthLimit) blocks are nested; lint the rendered file")
       }
       open.append(OpenBlock(tag: token, kind: kind, conditions: [token.code]))
       outerBranches.append(root)
@@ -131,7 +131,7 @@ struct Template {
       }
     case .branch(let isLast):
       guard !open.isEmpty else {
-        throw fault("this branch is in no condition; remove it, or open one above")
+        throw fault("this branch is outside any conditional; remove it, or open one above")
       }
       open[open.count - 1].branches.append(root)
       open[open.count - 1].hasElse = isLast
@@ -139,11 +139,12 @@ struct Template {
       startBranch()
     case .close(let name):
       guard let block = open.popLast() else {
-        throw fault("this tag ends no block; remove it, or open one above")
+        throw fault("this tag has no matching block; remove it, or open one above")
       }
       if let name, name != block.tag.name {
         throw fault(
-          "this tag does not end the open \"\(block.tag.name)\"; write \"end\(block.tag.name)\" first"
+          "this tag does not close the open \"\(block.tag.name)\"; add \"end\(block.tag.name)\" "
+            + "first"
         )
       }
       try close(block, at: token.range)
@@ -228,7 +229,7 @@ struct Template {
       throw TemplateError(
         range: tag.range,
         message:
-          "more than \(Self.variantLimit) branches exclude each other; lint what the template makes"
+          "more than \(Self.variantLimit) branches are mutually exclusive; lint the rendered file"
       )
     }
   }

@@ -145,20 +145,22 @@ struct TemplateFindingFilter {
   private func message(of finding: Diagnostic) -> String {
     switch finding.rule {
     case TemplateCheck.id where document[finding.range].has("<"):
-      "a placeholder was not replaced; write the value, or name the file as a template, such as corosync.conf.in"
+      "a placeholder was not replaced; fill in the value, or name the file as a template, such as "
+        + "corosync.conf.in"
     case TemplateCheck.id:
-      "this is neither a value nor a whole tag of the template; correct its marks"
+      "this is neither a value nor a complete template tag; correct its delimiters"
     case "not-a-statement":
-      "the line is no \"key: value\", no \"section {\" and no \"}\"; complete it, or make it a comment with \"#\""
+      "the line is not \"key: value\", \"section {\" or \"}\"; complete it, or comment it out with "
+        + "\"#\""
     case "text-after-opening-brace": "\"{\" must be the last thing on its line"
-    case "text-around-closing-brace": "\"}\" must stand alone on its line"
+    case "text-around-closing-brace": "\"}\" must be alone on its line"
     case "value-out-of-range" where touchesUnknown(finding.range):
       "the value must be a plain number; remove the text around the placeholder"
     case "address-invalid" where touchesUnknown(finding.range),
       "interface-address-invalid" where touchesUnknown(finding.range):
       "the value must be a plain address or host name, without a prefix length or port; remove the extra text"
     case "node-id-missing" where line(at: finding.range)?.kind == .pair:
-      "a node gets nodeid 0, which counts as none; number the nodes from 1"
+      "a node gets nodeid 0, which is treated as unset; number the nodes from 1"
     case "node-id-missing": "the node has no nodeid; give it a unique number from 1 to 65535"
     case "votes-zero": "at least half of the nodes have no vote; remove \"quorum_votes\""
     case "node-name-missing":

@@ -110,7 +110,7 @@ struct TemplateRepetitionCheck {
       return finding(
         "duplicate-key", at: variant.origin(of: previous.value),
         "this value is overridden by a later line with the same key",
-        notes: [Diagnostic.Note(at: variant.origin(of: line.value), "this one counts")])
+        notes: [Diagnostic.Note(at: variant.origin(of: line.value), "this value takes effect")])
     }
   }
 
@@ -140,7 +140,7 @@ struct TemplateRepetitionCheck {
       let alternative = identifier(of: line) == .address ? ", or number the links" : ""
       return finding(
         "sections-grown-together", at: place,
-        "the loop repeats this key within one \(section), so only its last value counts; "
+        "the loop repeats this key within one \(section), so only its last value takes effect; "
           + "move \"\(section) {\" and \"}\" into the loop\(alternative)")
     }
   }

@@ -44,7 +44,9 @@ struct TemplateScanner {
       !hasRubyEnd && ["<%= $", "<%=$", "if $", "if !$"].contains { bytes[...].includes($0) }
     if let first = lines.first, first.has("#jinja2:"), first.includes("_string") {
       throw TemplateError(
-        range: first.indices, message: "the template has its own marks for tags; lint what it makes"
+        range: first.indices,
+        message:
+          "the template uses custom tag delimiters; lint the rendered file"
       )
     }
     while position < bytes.count { if try !readTag() { readByte() } }

@@ -81,8 +81,9 @@ struct ConvertCorpusTests {
 
   private static func kind(_ missing: [String]) -> String {
     let kinds = [
-      "syntax": "syntax", "which nodes there are": "no nodes", "neither an address": "addresses",
-      "belong to one node": "pairing", "have one nodeid": "nodeid", "on ring": "ring",
+      "syntax": "syntax", "does not list its nodes": "no nodes",
+      "neither an IP address": "addresses",
+      "belong to the same node": "pairing", "have the same nodeid": "nodeid", "on ring": "ring",
     ]
     return kinds.first { part, _ in missing.contains { $0.contains(part) } }?.value ?? "\(missing)"
   }

@@ -217,16 +217,16 @@ struct ConvertToKnetTests {
   @Test func everythingThatIsMissingIsNamed() throws {
     #expect(
       try missing(Self.rings) == [
-        "the node with the address \"10.0.0.1\" has no name, which nodes with several links need; "
-          + "give it with --name ADDRESS=NAME"
+        "the node with the address \"10.0.0.1\" has no name, which is required with multiple "
+          + "links; specify it with --name ADDRESS=NAME"
       ])
     #expect(
       try missing(Self.rings, names: ["10.1.0.1": "uno", "10.9.9.9": "otro"]) == [
-        "no node has the address \"10.9.9.9\" of a given name"
+        "no node has the address \"10.9.9.9\", for which a name was given"
       ])
     #expect(
       try missing(Self.rings, names: ["10.1.0.1": "uno", "10.1.0.3": "cuatro"]) == [
-        "node \"tres\" was given another name, \"cuatro\""
+        "node \"tres\" was given a different name, \"cuatro\""
       ])
     let gap = Self.rings.replacing("\t\tring1_addr: 10.1.0.2\n", with: "")
     #expect(
@@ -234,25 +234,25 @@ struct ConvertToKnetTests {
     let twice = Self.rings.replacing("nodeid: 2\n", with: "nodeid: 167772161\n")
     #expect(
       try missing(twice, names: ["10.0.0.1": "uno"]) == [
-        "the node with the address \"10.0.0.1\" and node \"tres\" have one nodeid, 167772161"
+        "the node with the address \"10.0.0.1\" and node \"tres\" have the same nodeid, 167772161"
       ])
     let lost = Self.members + "nodelist {\n node {\n  ring0_addr: 10.0.0.1\n }\n}\n"
-    #expect(try missing(lost) == ["the member \"10.0.0.2\" is in no node of the node list"])
+    #expect(try missing(lost) == ["member \"10.0.0.2\" matches no node in the nodelist"])
     let placeholder = Self.members.replacing("10.0.0.2", with: "<ip>")
     #expect(try missing(placeholder).count == 1)
     let ring = Self.members.replacing("ringnumber: 0", with: "ringnumber: 9")
-    #expect(try missing(ring).first == "line 14: \"9\" is no number of a link, which are 0 to 7")
+    #expect(try missing(ring).first == "line 14: \"9\" is not a valid link number (0 to 7)")
   }
 
   @Test func twoNodesGetNoCommonName() throws {
     #expect(
       try missing(Self.rings, names: ["10.0.0.1": "dos"]) == [
-        "2 nodes would have one name, \"dos\""
+        "2 nodes would have the same name, \"dos\""
       ])
     let unnamed = Self.rings.replacing("\t\tname: dos\n", with: "")
     #expect(
       try missing(unnamed, names: ["10.0.0.1": "x", "10.1.0.2": "x"]) == [
-        "2 nodes would have one name, \"x\""
+        "2 nodes would have the same name, \"x\""
       ])
     let twice = Self.rings.replacing("name: tres", with: "name: dos")
     #expect(try missing(twice, names: ["10.0.0.1": "uno"]) == [], "the file's own fault")
@@ -283,7 +283,7 @@ struct ConvertToKnetTests {
     #expect(
       text.contains("  node {\n    name: tres\n    nodeid: 3\n    ring0_addr: 10.0.0.3\n  }\n"))
     let nodesBesides = try missing(Self.rings, names: ["10.0.0.1": "uno"], nodes: nodes)
-    #expect(nodesBesides == ["the file has a node list already; leave --node out"])
+    #expect(nodesBesides == ["the file already has a nodelist; omit --node"])
   }
 
   @Test func membersOnTwoRingsArePairedByTheirLastPart() throws {
@@ -300,13 +300,13 @@ struct ConvertToKnetTests {
     #expect(text.contains("ring0_addr: 10.0.0.1\n    ring1_addr: 10.1.0.1\n"))
     #expect(text.contains("ring0_addr: 10.0.0.2\n    ring1_addr: 10.1.0.2\n"))
     let bad = file(["10.0.0.1", "10.0.0.2"], ["10.1.0.7", "10.1.0.1"])
-    #expect(try missing(bad).contains { $0.contains("belong to one node") })
+    #expect(try missing(bad).contains { $0.contains("belong to the same node") })
     let nodes = ["uno=10.0.0.1,10.1.0.7", "dos=10.0.0.2,10.1.0.1"].compactMap { NewNode($0) }
     #expect(try convert(bad, nodes: nodes).text.contains("ring1_addr: 10.1.0.7"))
     let other = ["uno=10.0.0.1,10.1.0.8", "dos=10.0.0.2,10.1.0.1"].compactMap { NewNode($0) }
     #expect(
       try missing(bad, nodes: other) == [
-        "the member \"10.1.0.7\" is in none of the nodes that were given"
+        "member \"10.1.0.7\" matches none of the specified nodes"
       ])
   }
 
@@ -419,7 +419,7 @@ struct ConvertToKnetTests {
     let file = Self.proxmox(totem, links: links)
     let (text, conversion) = try convert(file)
     #expect(text == file && conversion.changes.isEmpty, "\(conversion.changes)")
-    #expect(conversion.reasonForNone?.contains("for knet") == true)
+    #expect(conversion.reasonForNone?.contains("already uses knet") == true)
   }
 
   /// The packages of corosync 3 bring files without the key `transport`, which are not old.
@@ -435,7 +435,7 @@ struct ConvertToKnetTests {
         + "  provider: corosync_votequorum\n}\n"
       let (text, conversion) = try convert(file)
       #expect(text == file && conversion.changes.isEmpty, "\(conversion.changes)")
-      #expect(conversion.reasonForNone?.contains("older releases") == true)
+      #expect(conversion.reasonForNone?.contains("no legacy settings") == true)
     }
   }
 
@@ -467,7 +467,7 @@ struct ConvertToKnetTests {
     let line = Self.members.count { $0 == "\n" } + (section.hasPrefix("quorun") ? 1 : 2)
     let first = try #require(
       conversion.changes.first { $0.change.hasPrefix("renamed") && $0.line ?? 0 >= line })
-    #expect(first.reason.hasPrefix("no corosync reads"))
+    #expect(first.reason.hasPrefix("corosync never reads"))
   }
 
   @Test func misspeltEncryptionAndAddressesCountAsWell() throws {
@@ -484,8 +484,8 @@ struct ConvertToKnetTests {
       .replacing("    user: root\n}\n", with: "    user: root\n}\n}\n")
     #expect(
       try missing(file) == [
-        "line 33: the section \"aisexec\" stands in \"service\", which goes; is a \"}\" missing "
-          + "before it?"
+        "line 33: the section \"aisexec\" is nested in \"service\", which is removed; check for a "
+          + "missing \"}\" before it"
       ])
   }
 

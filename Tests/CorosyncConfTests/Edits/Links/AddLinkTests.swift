@@ -220,25 +220,25 @@ struct AddLinkTests {
       "address missing", adding("10.0.1.1"), SmallCluster.file(), "node due would have no"),
     RefusalCase(
       "unknown node", adding("10.0.1.1", "10.0.1.2", "10.0.1.3"), SmallCluster.file(),
-      "no node has the nodeid 3; the nodes have 1, 2"),
+      "no node has nodeid 3; the nodes have 1, 2"),
     RefusalCase(
       "udpu", adding("10.0.1.1", "10.0.1.2"), SmallCluster.file(totem: "  transport: udpu\n"),
-      "transport udpu has link 0 only; convert"),
+      "transport udpu supports only link 0; convert"),
     RefusalCase(
       "no names", adding("10.0.1.1", "10.0.1.2"), SmallCluster.file(names: false),
       "node nodeid 1 has no name, and corosync refuses a second link without one"),
     RefusalCase(
       "an empty node", adding("10.0.1.1", "10.0.1.2"),
       SmallCluster.file().replacing("nodelist {\n", with: "nodelist {\n  node {\n  }\n"),
-      "a section node without any key"),
+      "an empty node section"),
     RefusalCase(
       "no node ids", adding("10.0.1.1", "10.0.1.2"), SmallCluster.file(ids: false),
       "node uno has no nodeid"),
     RefusalCase(
       "one node id twice", adding("10.0.1.1", "10.0.1.2"),
       SmallCluster.file().replacing("nodeid: 2", with: "nodeid: 1"), "the same nodeid 1"),
-    RefusalCase("no nodes", adding("10.0.1.1"), "totem {\n  version: 2\n}\n", "no node list"),
-    RefusalCase("broken file", adding("10.0.1.1"), "totem {\n", "can't read the file"),
+    RefusalCase("no nodes", adding("10.0.1.1"), "totem {\n  version: 2\n}\n", "no nodelist"),
+    RefusalCase("broken file", adding("10.0.1.1"), "totem {\n", "can't parse the file"),
     RefusalCase(
       "mixed families", adding("10.0.1.1", "fd00::2"), SmallCluster.file(),
       "node uno would have an IPv4 address and node due an IPv6 one"),
@@ -253,7 +253,7 @@ struct AddLinkTests {
       "is the address of node due on link 0"),
     RefusalCase(
       "of another link", adding("10.0.0.1", "10.0.1.2"), SmallCluster.file(),
-      "is its address on link 0 too"),
+      "is also its address on link 0"),
     RefusalCase(
       "of another node, though sharing is allowed",
       AddLink(
@@ -270,13 +270,15 @@ struct AddLinkTests {
     RefusalCase(
       "host name", adding("uno", "due"), SmallCluster.file(),
       "\"uno\" for node uno on link 1 is a host name"),
-    RefusalCase("nonsense", adding("10.0.1", "10.0.1.2"), SmallCluster.file(), "is no IP address"),
-    RefusalCase("empty", adding("", "10.0.1.2"), SmallCluster.file(), "is no IP address"),
-    RefusalCase("octal", adding("010.0.1.1", "10.0.1.2"), SmallCluster.file(), "is no IP address"),
+    RefusalCase(
+      "nonsense", adding("10.0.1", "10.0.1.2"), SmallCluster.file(), "is not an IP address"),
+    RefusalCase("empty", adding("", "10.0.1.2"), SmallCluster.file(), "is not an IP address"),
+    RefusalCase(
+      "octal", adding("010.0.1.1", "10.0.1.2"), SmallCluster.file(), "is not an IP address"),
     RefusalCase("zone", adding("fe80::1%eth0", "fe80::2"), SmallCluster.file(), "has a zone"),
     RefusalCase(
       "mapped", adding("::ffff:10.0.1.1", "::ffff:10.0.1.2"), SmallCluster.file(),
-      "write it as IPv4"),
+      "use IPv4 notation"),
     RefusalCase("loopback", adding("127.0.0.1", "10.0.1.2"), SmallCluster.file(), "a loopback"),
     RefusalCase("multicast", adding("239.0.0.1", "10.0.1.2"), SmallCluster.file(), "a multicast"),
     RefusalCase("IPv6 multicast", adding("ff02::1", "fd00::2"), SmallCluster.file(), "a multicast"),
@@ -290,15 +292,15 @@ struct AddLinkTests {
       "a broadcast address"),
     RefusalCase(
       "port 0", AddLink(.one, addresses: two, settings: LinkSettings(port: 0)), SmallCluster.file(),
-      "0 is no port"),
+      "0 is not a valid port"),
     RefusalCase(
       "transport of a link",
       AddLink(.one, addresses: two, settings: LinkSettings(transport: "tcp")),
-      SmallCluster.file(), "\"tcp\" is no knet_transport"),
+      SmallCluster.file(), "\"tcp\" is not a valid knet_transport"),
     RefusalCase(
       "a number that corosync drops",
       AddLink(.one, addresses: two, settings: LinkSettings(pongCount: 3_000_000_000)),
-      SmallCluster.file(), "corosync drops a knet_pong_count of 3000000000"),
+      SmallCluster.file(), "corosync ignores a knet_pong_count of 3000000000"),
     RefusalCase(
       "an odd spelling", adding("10.0.1.1", "10.0.1.2"),
       SmallCluster.file().replacing("ring0_addr: 10.0.0.2", with: "ring00_addr: 10.0.0.2"),

@@ -66,12 +66,12 @@ struct LinkAddressesTests {
     (
       LinkAddresses(network: IPNetwork("10.20.20.0/24")),
       SmallCluster.file().replacing("10.0.0.2", with: "10.0.7.2"),
-      "10.0.0.1 and 10.0.7.2 on link 0 are not in one network with a prefix of 24 bits"
+      "10.0.0.1 and 10.0.7.2 on link 0 are not in the same /24 network"
     ),
     (
       LinkAddresses(network: IPNetwork("10.20.20.0/24")),
       SmallCluster.file().replacing("10.0.0.2", with: "due"),
-      "\"due\" of node due on link 0 is no IPv4 address"
+      "\"due\" of node due on link 0 is not an IPv4 address"
     ),
     (
       LinkAddresses(network: IPNetwork("10.20.20.0/24"), hostPartLink: .one), SmallCluster.file(),
@@ -79,7 +79,7 @@ struct LinkAddressesTests {
     ),
     (
       LinkAddresses(network: IPNetwork("10.20.20.0/31")), SmallCluster.file(nodes: 3),
-      "are not in one network with a prefix of 31 bits"
+      "are not in the same /31 network"
     ),
     (
       LinkAddresses(given: ["uno": "10.20.20.2"], network: IPNetwork("10.20.20.0/24")),
@@ -144,7 +144,7 @@ struct ReaddressLinkTests {
       "node uno has no address on link 1; add the link first (the file has link 0)"),
     RefusalCase(
       "no such node", ReaddressLink(.lowest, addresses: [NodeID(rawValue: 7): "10.9.0.1"]),
-      SmallCluster.file(), "no node has the nodeid 7"),
+      SmallCluster.file(), "no node has nodeid 7"),
     RefusalCase(
       "the other node's", ReaddressLink(.lowest, addresses: SmallCluster.addresses("10.0.0.2")),
       SmallCluster.file(), "is the address of node due on link 0"),
@@ -156,7 +156,7 @@ struct ReaddressLinkTests {
       "is the address of node due on link 0"),
     RefusalCase(
       "another family", ReaddressLink(.lowest, addresses: SmallCluster.addresses("fd00::1")),
-      SmallCluster.file(), "corosync refuses; use one family"),
+      SmallCluster.file(), "corosync refuses; use one address family"),
   ]
 
   @Test(arguments: refusals) func refuses(_ sample: RefusalCase) throws {

@@ -63,11 +63,11 @@ struct SetLinkTests {
     RefusalCase("no such link", set(.one, priority: 1), SmallCluster.file(), "no link 1"),
     RefusalCase(
       "a priority with udpu", set(.lowest, priority: 1),
-      SmallCluster.file(totem: "  transport: udpu\n"), "works with transport knet only"),
+      SmallCluster.file(totem: "  transport: udpu\n"), "requires the knet transport"),
     RefusalCase(
       "half of the ping timers",
       SetLink(.lowest, settings: LinkSettings(pingInterval: Milliseconds(rawValue: 500))),
-      SmallCluster.file(), "belong together"),
+      SmallCluster.file(), "must be set together"),
     RefusalCase(
       "a ping interval that is too short",
       SetLink(
@@ -84,7 +84,7 @@ struct SetLinkTests {
       SmallCluster.file(), "a knet_ping_timeout of 199 ms is too short"),
     RefusalCase(
       "an unwritable transport", SetLink(.lowest, settings: LinkSettings(transport: "udp {")),
-      SmallCluster.file(), "is no knet_transport"),
+      SmallCluster.file(), "is not a valid knet_transport"),
   ]
 
   @Test(arguments: refusals) func refuses(_ sample: RefusalCase) throws {
@@ -160,19 +160,21 @@ struct RemoveLinkTests {
   static let refusals = [
     RefusalCase(
       "no such link", RemoveLink(.two), SmallCluster.file(links: [0, 1]), "the file has links 0, 1"),
-    RefusalCase("the only one", RemoveLink(.lowest), SmallCluster.file(), "link 0 is the only one"),
+    RefusalCase(
+      "the only one", RemoveLink(.lowest), SmallCluster.file(), "link 0 is the only link"),
     RefusalCase(
       "the only one of a node", RemoveLink(.one),
       SmallCluster.file(links: [0, 1]).replacing("    ring0_addr: 10.0.0.2\n", with: ""),
       "node due has no other link"),
     RefusalCase(
       "link 0 of a node without a name", RemoveLink(.lowest),
-      SmallCluster.file(links: [0, 1], names: false), "without link 0 its daemon finds it"),
+      SmallCluster.file(links: [0, 1], names: false),
+      "without link 0 corosync identifies the local node"),
     RefusalCase(
       "link 0, which a stray key brings back", RemoveLink(.lowest),
       SmallCluster.file(
         links: [0, 1], totem: "  interface {\n    linknumber: 1\n    x.y: z\n  }\n"),
-      "corosync takes the key \"x.y\" in a section interface for a setting of link 0"),
+      "corosync treats the key \"x.y\" in an interface section as a setting of link 0"),
     RefusalCase(
       "an odd spelling", RemoveLink(.one),
       SmallCluster.file(links: [0, 1]).replacing(
