@@ -43,7 +43,7 @@ if [ "$1" = 0 ]; then systemctl --quiet disable corosync-edit-guard.service || :
 
 %files
 %license LICENSE LICENSES-LINKED
-%doc README.md CHANGELOG.md Documentation Examples Grammar
+%doc README.md SECURITY.md CHANGELOG.md Documentation Examples Grammar
 /usr/bin/corosync-edit
 %ghost /usr/sbin/corosync-edit
 /usr/lib/systemd/system/corosync-edit-guard.service
