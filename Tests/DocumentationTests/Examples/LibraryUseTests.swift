@@ -116,8 +116,8 @@ struct LibraryUseTests {
     let outcome = try editor.change(SetKey("totem.token", to: "5000"))
     switch outcome.result {
     case .unchanged, .verified: print("all nodes use this token")
-    case .rolledBack(let reasons): print("the old file is back:", reasons)
-    case .uncertain(let reasons): print("look at the cluster:", reasons)
+    case .rolledBack(let reasons): print("rolled back:", reasons)
+    case .uncertain(let reasons): print("check the cluster:", reasons)
     default: print("no running corosync uses the file")
     }
   }

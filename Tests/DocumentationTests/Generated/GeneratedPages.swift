@@ -165,7 +165,9 @@ enum KeysPage {
 enum MessagesPage {
   static var text: String {
     let head = """
-      # Troubleshooting by message
+      # Log messages
+
+      **To diagnose or repair a cluster, start with [Troubleshooting and recovery](recovery.md).**
 
       This page explains the log messages of corosync, its network library, the quorum device and Proxmox VE. Search this
       page for a few words of the message; `*` stands for what varies. Or have the program read the log:
@@ -174,7 +176,7 @@ enum MessagesPage {
       journalctl -b | corosync-edit explain -
       ```
 
-      This page is made of the program's own tables. See also: [after a failure](recovery.md).
+      This page is made of the program's own tables.
 
       """
     return head + DaemonMessage.Severity.allCases.map(section).joined()
