@@ -12,6 +12,6 @@ struct ReadToken: ParsableCommand {
       throw ValidationError("cannot read \"\(file)\"")
     }
     let timers = Configuration(Document(Array(bytes))).timers
-    print("\(timers.token), of which \(timers.tokenSurcharge) for the nodes above two")
+    print("\(timers.token), of which \(timers.tokenSurcharge) from token_coefficient")
   }
 }

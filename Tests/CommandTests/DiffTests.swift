@@ -69,7 +69,7 @@ import Testing
     let result = try run(
       Bench.content("transport: knet", "transport: udpu")
         .replacing("10.0.0.2", with: "10.0.0.9"))
-    #expect(result.output.contains("\ninstead: add a link with the new addresses"), "\(result)")
+    #expect(result.output.contains("\nhint: add a link with the new addresses"), "\(result)")
     #expect(!result.output.contains("possible in"))
   }
 

@@ -46,7 +46,7 @@ public struct PlanText: Sendable {
   /// The advice for changes that a reload refuses, without repetitions.
   public var advice: [String] {
     plan.hazards.filter { $0.kind == .refusedByReload }.map(\.advice).uniqued()
-      .prefix(Self.hazardLimit).flatMap { "instead: \($0)".wrapped(width) }
+      .prefix(Self.hazardLimit).flatMap { "hint: \($0)".wrapped(width) }
   }
 
   private func lines(of kind: Hazard.Kind, _ word: String) -> [String] {
@@ -56,7 +56,7 @@ public struct PlanText: Sendable {
       counts[hazard.id, default: 0] += 1
       if counts[hazard.id, default: 0] > Self.hazardLimit { continue }
       lines += "\(word): \(hazard.message) [\(hazard.id)]".wrapped(width)
-      if hazard.kind == .accepted { lines += "instead: \(hazard.advice)".wrapped(width, indent: 2) }
+      if hazard.kind == .accepted { lines += "hint: \(hazard.advice)".wrapped(width, indent: 2) }
     }
     for (id, count) in counts.sorted(by: { $0.key.rawValue < $1.key.rawValue })
     where count > Self.hazardLimit {

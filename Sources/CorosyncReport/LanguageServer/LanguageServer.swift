@@ -218,7 +218,7 @@ package enum EditorCheckMode: Sendable {
         $0.kind != .notice
           && (options.profile == .proxmox || !Hazard.ID.harmlessTogether.contains($0.id))
       }.map {
-        Diagnostic($0.id, .error, at: $0.range ?? 0..<0, "\($0.message); instead: \($0.advice)")
+        Diagnostic($0.id, .error, at: $0.range ?? 0..<0, "\($0.message); hint: \($0.advice)")
       }
       return (findings + hazards).sortedByPosition()
     }

@@ -30,7 +30,7 @@ struct PlanTextTests {
     let first = text.risks.filter { !$0.hasPrefix(" ") }.map { $0.prefix { $0 != ":" } }
     #expect(first == ["refused", "danger"])
     #expect(text.risks.last?.hasPrefix("  ") == true)
-    #expect(text.advice.first?.hasPrefix("instead: add a link with the new addresses") == true)
+    #expect(text.advice.first?.hasPrefix("hint: add a link with the new addresses") == true)
   }
 
   @Test func whatVotequorumAndTheDeviceTakeOverIsTold() {

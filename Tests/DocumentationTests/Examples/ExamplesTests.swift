@@ -11,7 +11,7 @@ struct ExamplesTests {
 
   @Test func `read-token prints the token in effect`() throws {
     let run = try run("read-token", Self.file)
-    #expect(run.output == "3650 ms, of which 650 ms for the nodes above two\n")
+    #expect(run.output == "3650 ms, of which 650 ms from token_coefficient\n")
     #expect(run.status == 0)
   }
 
