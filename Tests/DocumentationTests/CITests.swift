@@ -182,7 +182,7 @@ import Testing
     for base in ["origin/main..", "origin/main..topic"] {
       expect(try lint(base), finds: "link-address-changed")
     }
-    #expect(try lint("main").errors.contains("write \"origin/main\""))
+    #expect(try lint("main").errors.contains("use \"origin/main\""))
     try follow(try lint("topic...origin/main"), in: pipeline)
     expect(try lint("topic...origin/main"), finds: "link-address-changed")
   }

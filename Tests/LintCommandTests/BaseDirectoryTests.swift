@@ -64,7 +64,7 @@ struct BaseDirectoryTests {
 
     let removed = try lint(after: "sed -i /dos:/,+2d inventory.yml")
     #expect(
-      removed.status == 1 && removed.output.contains("'tres' gets nodeid 2 instead of 3"),
+      removed.status == 1 && removed.output.contains("'tres' changes from 3 to 2"),
       "\(removed)")
     #expect(!removed.output.contains("--in-steps"), "\(removed)")
     let moved = try lint(after: "sed -i s/0.2/0.9/ host_vars/dos.yml")

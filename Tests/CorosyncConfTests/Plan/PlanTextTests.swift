@@ -73,7 +73,7 @@ struct PlanTextTests {
         + ["name: n4\nnodeid: 4\nring0_addr: 10.9.0.4"]
     }
     #expect(text.risks.count { $0.hasPrefix("refused") } == 3)
-    #expect(text.advice.count { $0.hasPrefix("instead") } == 1)
+    #expect(text.advice.count { $0.hasPrefix("hint") } == 1)
     let many = PlanFile().with { file in
       file.nodes = (1...9).map { "name: n\($0)\nnodeid: \($0)\nring0_addr: 10.0.0.\($0)" }
     }
