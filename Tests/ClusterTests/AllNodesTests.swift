@@ -37,7 +37,7 @@ extension PlainClusterTests {
         """
       let program = try CommandProcess.path(ofProduct: "corosync-edit")
       let result = try lab.run(["sh", "-c", script, program])
-      #expect(result.status == 0 && result.lines.last?.hasSuffix("with sudo") == true, "\(result)")
+      #expect(result.status == 0 && result.lines.first?.hasSuffix("with sudo") == true, "\(result)")
     }
 
     @Test func aNetworkThatNoMachineHasIsNamedWithOneThatAllHave() throws {
