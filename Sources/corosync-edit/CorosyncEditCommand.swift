@@ -64,7 +64,7 @@ struct CorosyncEditCommand: ParsableCommand {
           LongWaitNotice.show { [console] names in
             console.progress("waiting for \(list(names.map { escaped($0) }))")
           }
-          if command is any ReadOnlyCommand { ProgressLine.showIfSilent() }
+          if (command as? any ReadOnlyCommand)?.isReadOnly == true { ProgressLine.showIfSilent() }
         }
       }
       do {

@@ -117,7 +117,7 @@ public struct HostFacts: Sendable, Hashable {
     }
 
     /// The lowest number of bytes that the daemon accepts.
-    static let minimum = 128
+    package static let minimum = 128
 
     /// The reason why the daemon can't use the file, as the end of a sentence; nil if it can.
     package var fault: String? {

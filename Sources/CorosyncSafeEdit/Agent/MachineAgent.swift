@@ -9,7 +9,7 @@ package import SystemPackage
 package struct MachineAgent {
   /// The permissions of key files, strict because anyone with the key can read and forge all
   /// traffic.
-  private static let keyPermissions: UInt32 = 0o400
+  static let keyPermissions: UInt32 = 0o400
 
   private let machine: any JobMachineEnvironment
   private let state: StateDirectory
@@ -94,6 +94,8 @@ package struct MachineAgent {
     case .service(let service, let action): try perform(action, service)
     case .device(let task): return .output(Data(try machine.perform(task)))
     case .pacemaker(let task): return .output(Data(try machine.perform(task)))
+    case .repair(let task):
+      return .output(try MachineRepairer(machine: machine, state: state).perform(task))
     case .putPacemakerSnapshot(let snapshot): try folder.write(snapshot)
     case .readPacemakerSnapshot:
       return .output(try JSONEncoder().encode(folder.pacemakerSnapshot()))
@@ -287,12 +289,7 @@ extension MachineAgent {
         bytes, at: FilePath(LocalDaemonProcess.defaultFile), permissions: hasKey ? 0o600 : 0o644)
       return []
     }
-    if hasKey {
-      // The file is made readable only for its owner before it contains a secret.
-      let file = try files.open(path, for: .reading)
-      defer { files.close(file) }
-      try files.setPermissions(of: file, to: 0o600)
-    }
+    if hasKey { try files.makePrivate(path) }
     // Only the sender knows what the user has forced, so it must check any content that the cluster
     // has never run: that of a new cluster, of a restart with a change, and of a moved network.
     var options = EditOptions()

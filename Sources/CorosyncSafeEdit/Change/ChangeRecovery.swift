@@ -101,17 +101,9 @@ struct ChangeRecovery: UsesEditContext {
 
   /// Closes this node's records of unfinished changes of all nodes.
   func leaveToOthers() throws(SafeEditError) {
-    let journal = store.journal
     for entry in try rethrowing(store.openEntries()) where entry.isOfAllNodes {
-      if let held = try rethrowing(journal.hold(entry.id)) {
-        defer { held.release() }
-        try rethrowing(
-          held.advance(to: .abandoned, note: "it was replaced by the file of another node"))
-      } else {
-        // The guard of the change waits for a corosync that does not run.
-        try rethrowing(journal.leave(.told, for: entry.id))
-        _ = try rethrowing(journal.waitUntilReleased(entry.id, within: .seconds(15)))
-      }
+      try rethrowing(
+        store.journal.close(entry, note: "it was replaced by the file of another node"))
     }
   }
 

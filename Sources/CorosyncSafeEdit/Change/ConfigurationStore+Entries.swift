@@ -39,3 +39,22 @@ extension HeldEntry {
     }
   }
 }
+
+extension Journal {
+  /// Closes an unfinished change without loading or undoing it, because its file will be replaced.
+  func close(_ entry: JournalEntry, note: String) throws(StoreError) {
+    if let held = try hold(entry.id) {
+      defer { held.release() }
+      try held.advance(to: .abandoned, note: note)
+    } else {
+      // The guard of the change waits for nodes that do not answer.
+      try leave(.told, for: entry.id)
+      _ = try waitUntilReleased(entry.id, within: .seconds(15))
+    }
+  }
+}
+
+extension JournalEntry {
+  /// The `job` of the changes that a repair makes.
+  static let repairJob = "repair"
+}

@@ -72,6 +72,8 @@ package struct Cause: Sendable, Hashable {
     case pmxcfsLocal = "pmxcfs-local"
     case copyOutdated = "copy-outdated"
     case sharedFileUnreadable = "shared-file-unreadable"
+    case hostNameDiffers = "host-name-differs"
+    case managementAddressMissing = "management-address-missing"
 
     // Votes.
     case noQuorumProvider = "no-quorum-provider"
@@ -146,6 +148,19 @@ package struct Cause: Sendable, Hashable {
   /// working member.
   var needsRestart = false
 
-  /// True if the commands of the previous cause solve this problem too.
-  var isMendedAbove = false
+  /// True if a repair corrects the problem; that can be started on any node.
+  var isRepairable = false
+}
+
+extension Cause {
+  /// Returns a problem that `doctor --fix` corrects.
+  ///
+  /// `source` names a node of the cluster, for a machine that knows none.
+  static func repairable(_ kind: Kind, _ message: String, from source: String? = nil) -> Cause {
+    let repair: ShellCommand = "corosync-edit doctor --fix"
+    let command = repair.appending(source.map { ["--from", $0] } ?? [])
+    return Cause(
+      kind: kind, message: message, commands: [ShellCommandPrefix.here.line(command)],
+      isRepairable: true)
+  }
 }

@@ -5,6 +5,7 @@ import Glibc
 /// The search for the reasons why corosync does not start, a node does not join, or a link is bad.
 ///
 /// It changes nothing, and works on any node, even if corosync does not run there.
+/// ``JobRunner/repair(from:)`` corrects the faults of files, keys and daemons.
 public struct Doctor: Sendable {
   /// The reason why no machine can be examined.
   public enum Failure: Error, Hashable, CustomStringConvertible {
@@ -51,8 +52,15 @@ public struct Doctor: Sendable {
       throw .fileTooLarge(path)
     }
     if let name, SSHTarget(name) == nil { throw .invalidNode(name) }
-    let (picture, named) = picture(with: name, since: since)
+    let repair = BackgroundResult(onThread: true) { reach.flatMap(SurveyAndPlan.init) }
+    var (picture, named) = picture(with: name, since: since)
+    picture.repair = repair.value
     return DoctorReportBuilder(picture, since: since).report(on: named)
+  }
+
+  /// Returns the problems of all machines, for a repair that has its own plan.
+  func findingsOnAllNodes() -> [DoctorReport.Finding] {
+    DoctorReportBuilder(picture(with: nil, since: nil).0).report(showsAll: true).causes
   }
 
   /// Asks all machines; also returns the position of the one with this name in the picture.

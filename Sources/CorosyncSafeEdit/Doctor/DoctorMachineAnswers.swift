@@ -28,6 +28,9 @@ struct DoctorMachineAnswers {
   /// This machine's file; nil if it has none.
   let file: Configuration?
 
+  /// The plan that decides which files and keys are right; nil if none was made.
+  var repair: SurveyAndPlan?
+
   init(here: Machine, others: [Machine], file: Configuration?) {
     self.file = file
     let hostName = here.state?.hostName
@@ -77,7 +80,9 @@ struct DoctorMachineAnswers {
         MachineCheckInput.OtherMachine(label: other.label, state: $0)
       }
     }
-    return MachineCheckInput(state, others: others, isHere: index == 0)
+    var input = MachineCheckInput(state, others: others, isHere: index == 0)
+    input.verdict = repair?.verdict(on: state)
+    return input
   }
 
   /// The events of all machines, on the clock of this one.

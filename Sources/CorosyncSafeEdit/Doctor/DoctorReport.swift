@@ -21,26 +21,44 @@ public struct DoctorReport: Sendable, Encodable {
     public var commands: [String] { cause.commands.map(\.description) }
 
     /// The machine on which to run the commands; nil for this one.
-    public var commandsOn: String? { cause.place ?? node }
+    public var commandsOn: String? { cause.isRepairable ? nil : cause.place ?? node }
+
+    /// True if the cluster is not whole and quorate while the problem exists.
+    var isFatal: Bool {
+      let kinds: [Cause.Kind] = [
+        .notQuorate, .waitsForAll, .pmxcfsStopped, .pmxcfsDead, .pmxcfsLocal,
+      ]
+      return !cause.isNote && (isBlocking || kinds.contains(cause.kind))
+    }
+
+    /// Returns the finding with the name of this machine, if it is about this machine.
+    func placed(on here: String) -> Finding {
+      node == nil && concerned.isEmpty ? Finding(node: here, cause: cause) : self
+    }
 
     private var severity: String {
       if cause.isNote { return "note" }
       return isBlocking ? "error" : "warning"
     }
 
-    /// The problem and what to do about it, as one line.
-    public var description: String {
+    /// The commands or the advice, as one clause; nil if there is neither.
+    var remedy: String? {
+      if commands.isEmpty { return cause.advice }
       let place = commandsOn.map { " on \(escaped($0))" } ?? ""
-      let step =
-        if commands.isEmpty {
-          cause.advice.map { "; \($0)" } ?? ""
-        } else {
-          "; type\(place): \(ShellCommand(inOrder: cause.commands))"
-        }
+      return "run\(place): \(ShellCommand(inOrder: cause.commands))"
+    }
+
+    private var headline: String {
       // The message of a problem of the network names its nodes.
       let subject = concerned.isEmpty ? node.map { "\(escaped($0)): " } : nil
-      return "\(severity): \(subject ?? "")\(cause.message)\(step)"
+      return "\(severity): \(subject ?? "")\(cause.message)"
     }
+
+    /// The problem and what to do about it, as one line.
+    public var description: String { headline + (remedy.map { "; \($0)" } ?? "") }
+
+    /// The problem, and below it what to do.
+    package var lines: [String] { [headline] + [remedy].compactMap { $0.map { "  \($0)" } } }
 
     /// Encodes the finding as an element of `causes`.
     public func encode(to encoder: any Encoder) throws {
@@ -74,6 +92,9 @@ public struct DoctorReport: Sendable, Encodable {
   /// The incidents in the past; nil if they were not asked for.
   package let history: PastIncidentsReport?
 
+  /// What `doctor --fix` would do; nil if it has nothing to do or to ask.
+  package internal(set) var plan: RepairPlan?
+
   init(
     _ findings: [Finding], notAsked: [UnreachableNode], soundSubjects: [String], machineCount: Int,
     history: PastIncidentsReport?
@@ -87,11 +108,12 @@ public struct DoctorReport: Sendable, Encodable {
     self.history = history
   }
 
-  /// Encodes the report with the fields `healthy`, `causes`, `notes`, `right` and `notAsked`.
+  /// Encodes the report with the fields `healthy`, `causes`, `notes`, `right`, `notAsked` and `plan`.
   public func encode(to encoder: any Encoder) throws {
     let json: JSONObject = [
       "healthy": causes.isEmpty, "causes": causes, "notes": notes, "right": soundSubjects,
       "notAsked": notAsked.map { ["node": $0.label, "reason": $0.reason] }, "history": history,
+      "plan": plan,
     ]
     try json.encode(to: encoder)
   }

@@ -41,10 +41,10 @@ struct DoctorReportBuilder {
   }
 
   /// Returns the report on the machine at a position of the picture, or on the whole cluster.
-  func report(on position: Int? = nil) -> DoctorReport {
+  func report(on position: Int? = nil, showsAll: Bool = false) -> DoctorReport {
     let all = Array(picture.machines.indices)
     // A machine that can't take part has to be repaired first.
-    let isAlone = position == nil && diagnoses[0]?.isBlocked == true
+    let isAlone = position == nil && !showsAll && diagnoses[0]?.isBlocked == true
     let shown = position.map { [$0] } ?? (isAlone ? [0] : all)
     let labels = Set(shown.map { picture.machines[$0].label })
     var findings = network.findings.filter { !$0.concerned.isDisjoint(with: labels) }
@@ -64,13 +64,25 @@ struct DoctorReportBuilder {
     if findings.contains(where: { !$0.concerned.isEmpty }) {
       findings.removeAll { $0.cause.kind == .notAsked && $0.node.map(hit.contains) == true }
     }
+    var plan = picture.repair?.plan
+    if position == nil, let plan {
+      findings =
+        plan.findingsOfCluster.filter { own in
+          plan.question != nil || !findings.contains { $0.cause.kind == own.cause.kind }
+        } + findings
+    }
     // Until the file has the new addresses, all other advice would lead back to the old ones.
-    if let renumbering { findings = [Finding(node: nil, cause: renumbering)] }
+    if let renumbering, plan?.machines.isEmpty != false {
+      findings = [Finding(node: nil, cause: renumbering)]
+      plan = nil
+    }
     if !showsHistory, let note = history.note { findings.append(Finding(node: nil, cause: note)) }
-    return DoctorReport(
+    var report = DoctorReport(
       findings, notAsked: picture.machines.compactMap(\.failure),
       soundSubjects: soundSubjects(on: position.map { [$0] } ?? all),
       machineCount: shown.count { diagnoses[$0] != nil }, history: showsHistory ? history : nil)
+    if !report.causes.isEmpty, plan?.hasWork == true || plan?.question != nil { report.plan = plan }
+    return report
   }
 
   /// Returns the subjects that were looked at on all these machines, and have no problem.

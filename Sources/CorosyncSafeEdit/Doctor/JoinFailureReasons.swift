@@ -13,6 +13,9 @@ package struct JoinFailureReasons: Sendable {
   /// The commands to run on the machine, in this order; empty if no command helps.
   package private(set) var commands: [ShellCommand] = []
 
+  /// True if ``commands`` is the repair of the cluster, which runs on any node.
+  package private(set) var isRepairable = false
+
   /// The nodes whose reports are missing, because they could not be asked.
   package let notAsked: [UnreachableNode]
 
@@ -27,7 +30,9 @@ package struct JoinFailureReasons: Sendable {
     let input = MachineCheckInput(machine, others: others, isHere: isHere)
     let causes = MachineCheckResults(input).causes.filter(\.kind.isBlocking)
     problems = causes.map(\.message)
-    commands = causes.filter { $0.place == nil }.flatMap(\.commands)
+    let own = causes.filter { $0.place == nil && !$0.isRepairable }.flatMap(\.commands)
+    commands = own + (causes.first(where: \.isRepairable)?.commands ?? [])
+    isRepairable = own.isEmpty && !commands.isEmpty
     guard problems.isEmpty else { return }
     let reached = (machine.cluster?.members.count ?? 0) - 1
     let nodes = reached > 0 ? "only \(counted(reached, "other node"))" : "no other node"

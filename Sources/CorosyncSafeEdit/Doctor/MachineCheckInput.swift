@@ -19,7 +19,12 @@ struct MachineCheckInput {
 
   let others: [OtherMachine]
 
-  /// A member of the largest cluster, whose files count as correct; nil if there is none.
+  /// What the plan for the cluster has decided for this machine; nil if there is no plan.
+  var verdict: SurveyAndPlan.Verdict?
+
+  /// The member with which differences are described; nil if there is none.
+  ///
+  /// It is one that has quorum, or else one of the largest partition. Only a plan decides who is right.
   let member: OtherMachine?
 
   /// True if the machine is the one on which this program runs.
@@ -41,16 +46,19 @@ struct MachineCheckInput {
     state = machine
     self.others = others
     self.isHere = isHere
-    let running = others.filter { $0.state.cluster != nil && $0.state.file != nil }
+    let running = others.filter {
+      $0.state.cluster != nil && $0.state.file != nil && !$0.state.runsExample
+    }
     // If one member has another file or key file than the rest, the files of the rest count as
     // correct; in a tie, the later content does.
     var states = running.map(\.state)
     if machine.cluster != nil { states.append(machine) }
-    func weight(_ state: MachineState) -> (Int, Int, UInt64) {
+    func weight(_ state: MachineState) -> (Int, Int, Int, UInt64) {
       let alike = states.count {
         $0.file == state.file && $0.keyFile?.checksum == state.keyFile?.checksum
       }
-      return (state.cluster?.members.count ?? 0, alike, state.cluster?.version ?? 0)
+      let quorum = state.cluster?.isQuorate == true && !state.runsExample ? 1 : 0
+      return (quorum, state.cluster?.members.count ?? 0, alike, state.cluster?.version ?? 0)
     }
     member = running.max { weight($0.state) < weight($1.state) }
     outweighsMember = member.map { weight(machine) > weight($0.state) } ?? false
@@ -59,21 +67,21 @@ struct MachineCheckInput {
     let configuration = machine.configuration(for: release)
     self.configuration = configuration
     let facts = machine.facts(names: diagnostics?.names)
-    node = configuration.flatMap { $0.node(machine.nodeID) ?? facts.node(in: $0) }
+    node = configuration.flatMap { facts.node(in: $0) ?? $0.node(machine.nodeID) }
   }
 
   /// The facts about the machine, in the form that the rules need.
   var facts: RuleOptions.Machine { state.facts(names: diagnostics?.names) }
 
-  /// Returns the command that copies the member's files; empty if there is no member.
-  func bringFiles(withKey: Bool) -> [ShellCommand] {
-    guard let member else { return [] }
-    let sync: ShellCommand = "corosync-edit sync --from \(member.label)"
-    return [sync.appending(withKey ? ["--with-key"] : [])]
+  /// Returns a problem of this machine that a repair corrects.
+  func repairable(_ kind: Cause.Kind, _ message: String) -> Cause {
+    let knowsCluster = !isHere || configuration?.describesCluster == true
+    return .repairable(kind, message, from: knowsCluster ? nil : member?.label)
   }
 
   /// Returns the commands of a cause as the user has to type them on their machine.
   func lines(for cause: Cause) -> [ShellCommand] {
+    if cause.isRepairable { return cause.commands }
     let place = cause.place.map { place in others.first { $0.label == place }?.state } ?? state
     return cause.commands.map { place?.line($0) ?? $0 }
   }

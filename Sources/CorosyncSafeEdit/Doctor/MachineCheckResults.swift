@@ -36,6 +36,7 @@ package struct MachineCheckResults: Sendable {
       if !causes.contains(where: { $0.kind == .changeUnfinished }) { causes.append(progress) }
       sound.removeAll { $0 == UnfinishedChangeCheck.subject }
     }
+    if let verdict = machine.verdict { follow(verdict, machine) }
     causes.sort { $0.kind < $1.kind }
     // Problems that only follow from another one are left out.
     if machine.state.isRunning, causes.contains(where: { $0.kind == .pmxcfsDead }) {
@@ -44,16 +45,37 @@ package struct MachineCheckResults: Sendable {
     let reason = causes.first { $0.kind.isBlocking && !$0.kind.isEnding }
     let ending = reason == nil ? causes.first(where: \.kind.isEnding) : nil
     causes.removeAll { $0.kind.isEnding && $0 != ending }
-    for index in causes.indices.dropFirst()
-    where !causes[index].commands.isEmpty
-      && causes[index - 1].commands.suffix(causes[index].commands.count)
-        .elementsEqual(causes[index].commands)
-    {
-      causes[index].commands = []
-      causes[index].isMendedAbove = true
-    }
     start(machine)
     for index in causes.indices { causes[index].commands = machine.lines(for: causes[index]) }
+  }
+
+  /// Keeps the faults of file, key and daemon only as far as the plan for the cluster confirms them.
+  private mutating func follow(_ verdict: SurveyAndPlan.Verdict, _ machine: MachineCheckInput) {
+    let planned = verdict.steps?.cause
+    // The checks know more details, but only if they have compared with the right file.
+    let areChecksRight =
+      planned != nil && planned?.kind != .exampleRuns && machine.member?.state.bytes == verdict.file
+    if !areChecksRight { causes.removeAll(where: \.isRepairable) }
+    if verdict.steps?.replacedFile != nil {
+      causes.removeAll {
+        [.fileRefused, .fileMissing, .nodeUnknown, .addressMissing].contains($0.kind)
+          && !$0.isRepairable
+      }
+    }
+    if verdict.steps?.replacesKey == true {
+      causes.removeAll { $0.kind == .keyMissing && !$0.isRepairable }
+    }
+    // The way in which corosync has ended says more than that it is not running.
+    if let planned, planned.kind != .corosyncNotStarted, !causes.contains(where: \.isRepairable) {
+      causes.append(planned)
+    }
+    if let obstacle = verdict.obstacle, !causes.contains(where: \.kind.isBlocking) {
+      causes.append(obstacle)
+    }
+    if verdict.steps?.replacedFile != nil {
+      sound.removeAll { $0 == ConfigurationFileCheck.subject }
+    }
+    if verdict.steps?.replacesKey == true { sound.removeAll { $0 == KeyFileCheck.subject } }
   }
 
   /// Adds the command that starts corosync, after all commands that must run before the start.
@@ -61,9 +83,9 @@ package struct MachineCheckResults: Sendable {
     let manager = machine.diagnostics?.manager ?? .systemd
     let state = machine.state
     let start = manager == .systemd ? state.systemctl(.start) : manager.start("corosync")
-    let blocking = causes.indices.filter {
-      causes[$0].kind.isBlocking && !causes[$0].isMendedAbove
-    }
+    let blocking = causes.indices.filter { causes[$0].kind.isBlocking }
+    // A repair starts corosync by itself.
+    if blocking.contains(where: { causes[$0].isRepairable }) { return }
     if machine.state.isRunning {
       // Stopping corosync also stops everything that runs on top of it.
       if machine.isWorkingMember { return }
@@ -80,10 +102,7 @@ package struct MachineCheckResults: Sendable {
       causes[last].commands.append(start)
     } else if machine.state.hasCorosync {
       guard let last = blocking.last else {
-        let cause = Cause(
-          kind: .corosyncNotStarted, message: "corosync is not started",
-          commands: [start])
-        causes.insert(cause, at: 0)
+        causes.insert(machine.repairable(.corosyncNotStarted, "corosync is not running"), at: 0)
         return
       }
       let canStart = blocking.allSatisfy { index in

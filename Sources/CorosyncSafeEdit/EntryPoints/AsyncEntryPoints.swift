@@ -70,6 +70,13 @@ extension JobRunner {
     }
   }
 
+  /// The asynchronous form of ``repair(from:)``; once it has begun, a repair runs to its end.
+  public func repairAsync(from node: String? = nil) async throws(SafeEditError) -> RepairOutcome {
+    try await onOwnThread(observedBy: observer) { observer throws(SafeEditError) in
+      try observed(by: observer).repair(from: node)
+    }
+  }
+
   private func observed(by observer: any EditObserver) -> JobRunner {
     var runner = self
     runner.observer = observer

@@ -66,8 +66,7 @@ extension SafeEditor {
   ) throws(SafeEditError) -> FileOutcome {
     // A cluster that has lost its network needs a repair, because no reload reaches its nodes.
     if let (link, addresses) = request.movedLink, !options.isPreview,
-      let outcome = try MovedNetworkRepair(context: context, link: link, request: request).run(
-        addresses)
+      let outcome = try MovedNetwork(context: context, link: link, request: request).run(addresses)
     {
       return .single(outcome)
     }

@@ -72,8 +72,9 @@ struct NodeAbsentAtKeyRenewal {
           + "\(here: "corosync-edit doctor \(node.label)")")
     }
     let check = JoinFailureReasons(state, besides: runner.machine.report(), in: live)
+    let verb = check.isRepairable ? "run" : "run there"
     return Objection(
       node: node.label, message: "it is away: \(check.problems.joined(separator: "; "))",
-      advice: check.commands.isEmpty ? "" : "run there: \(ShellCommand(inOrder: check.commands))")
+      advice: check.commands.isEmpty ? "" : "\(verb): \(ShellCommand(inOrder: check.commands))")
   }
 }

@@ -16,6 +16,7 @@ enum MachineTask: Codable, Hashable, Sendable {
   case service(SystemService, SystemService.Action)
   case device(DeviceTask)
   case pacemaker(PacemakerTask)
+  case repair(RepairTask)
 
   /// Store the state of Pacemaker until the record is closed.
   case putPacemakerSnapshot(PacemakerSnapshot)

@@ -13,7 +13,10 @@ package struct ReachedMachine: Sendable {
   /// The name of the machine for messages.
   package var label: String { connection.label }
 
-  var isHere: Bool { connection.target == nil }
+  /// The ssh target at which the machine has answered; nil for this machine.
+  var target: SSHTarget? { connection.target }
+
+  var isHere: Bool { target == nil }
 
   /// True unless the connection is known to be lost.
   var isAlive: Bool { connection.isAlive }
@@ -85,10 +88,18 @@ extension NodeReach {
   func machines(
     at destinations: [MachineToReach], from local: NodeID?, state: FilePath
   ) -> (machines: [ReachedMachine], missing: [UnreachableNode]) {
+    let (machines, missing) = machinesOrFailures(at: destinations, from: local, state: state)
+      .valuesAndErrors()
+    return (machines, missing)
+  }
+
+  /// Connects like ``machines(at:from:state:)``; returns a result for each destination.
+  func machinesOrFailures(
+    at destinations: [MachineToReach], from local: NodeID?, state: FilePath
+  ) -> [Result<ReachedMachine, UnreachableNode>] {
     let connections = connect(
       to: destinations.map { $0.asked(as: .machine) }, from: local, state: state)
-    let (machines, missing) = zip(destinations, connections).map(reachedMachine).valuesAndErrors()
-    return (machines, missing)
+    return zip(destinations, connections).map(reachedMachine)
   }
 
   /// Returns the reports of machines, whatever cluster they are in.

@@ -83,7 +83,7 @@ public struct ConfigurationStore: Sendable {
     switch objection {
     case .nodeCopy(_, let shared): store.sharedFile = shared
     case .pveClusterStopped(Pmxcfs().nodeCopy):
-      store.sharedFile = Pmxcfs().root.appending("corosync.conf")
+      store.sharedFile = Pmxcfs().sharedFile
     default: return self
     }
     store.objection = nil

@@ -58,6 +58,9 @@ public struct Pmxcfs: Sendable {
   /// The copy of `corosync.conf` that the daemon of each node reads.
   public let nodeCopy: FilePath
 
+  /// The `corosync.conf` that all nodes share.
+  package var sharedFile: FilePath { root.appending("corosync.conf") }
+
   /// The time for which a call that fails with `EBUSY` is repeated.
   let busyLimit: Duration
 
@@ -114,7 +117,7 @@ public struct Pmxcfs: Sendable {
     to path: FilePath, in fileSystem: any FileSystem
   ) throws(StoreError) -> StoreError? {
     let usual = Pmxcfs()
-    let shared = usual.root.appending("corosync.conf")
+    let shared = usual.sharedFile
     guard path == usual.nodeCopy || path == shared,
       (try? fileSystem.status(at: database)) != nil
     else { return nil }

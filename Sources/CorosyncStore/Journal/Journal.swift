@@ -14,6 +14,15 @@ public struct Journal: Sendable {
   let pmxcfs: Pmxcfs?
   let clock: any StoreClock
 
+  package init(
+    directory: StateDirectory, process: ProcessFacts, pmxcfs: Pmxcfs? = nil, clock: any StoreClock
+  ) {
+    self.directory = directory
+    self.process = process
+    self.pmxcfs = pmxcfs
+    self.clock = clock
+  }
+
   var fileSystem: any FileSystem { directory.fileSystem }
 
   private var folder: RecordFolder {

@@ -67,6 +67,9 @@ struct JobPrinter {
     console.note(warnings)
     console.complain(outcome.reasons.flatMap(\.lines))
     guard outcome.result == .uncertain else { return }
+    if outcome.isRepair {
+      return console.complain("to try again: \(here: "corosync-edit doctor --fix")")
+    }
     let ways = [("finish it", []), ("undo it", ["--back"]), ("leave all as it is", ["--keep"])]
     for (way, options) in ways where options != ["--back"] || !outcome.isPastReturn {
       let command = ShellCommand(words: ["corosync-edit", "recover"] + options)

@@ -4,8 +4,10 @@ import SystemPackage
 
 /// Asks the user about a job, and shows its progress and its result.
 struct JobReporter {
-  private let runner: JobRunner
-  private let asks: Bool
+  let runner: JobRunner
+
+  /// True if the user is asked before the first step.
+  let asks: Bool
   let printer: JobPrinter
 
   init(
@@ -69,7 +71,8 @@ struct JobReporter {
     try refusing(runner.resume(direction))
   }
 
-  private func refusing<Value>(_ body: @autoclosure () throws(SafeEditError) -> Value) throws
+  /// Calls a function; if that is refused, prints why and ends the command.
+  func refusing<Value>(_ body: @autoclosure () throws(SafeEditError) -> Value) throws
     -> Value
   {
     do throws(SafeEditError) {

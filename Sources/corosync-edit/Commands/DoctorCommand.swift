@@ -1,16 +1,22 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncSafeEdit
+import Glibc
 
 struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor",
-    abstract: "Find out why corosync fails, a node is lost or a link is bad.",
+    abstract: "Find out why corosync fails or a node is lost, and repair it.",
     discussion: """
-      The first line has the cause and the commands to type. You can type this on any node, even if \
-      corosync does not run there. It changes nothing, and asks the other nodes with ssh.
+      The first line has the cause and the command to run. This works on any node, even if corosync \
+      is not running there, and asks the other nodes over ssh. Without --fix it changes nothing.
+
+      --fix gives every node the cluster's corosync.conf and key, and starts or restarts corosync \
+      where needed. It shows the plan first, and backs up everything that it replaces. It never \
+      changes addresses, firewalls or host names, and never forces quorum.
 
         corosync-edit doctor
+        corosync-edit doctor --fix
         corosync-edit doctor --since yesterday
       """)
 
@@ -32,6 +38,22 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
     })
   var since: LocalDateTime?
 
+  @Flag(help: "Repair the files, keys and daemons of all nodes.")
+  var fix = false
+
+  @Option(
+    help: ArgumentHelp(
+      "With --fix: the node whose configuration wins, if there is a choice.", valueName: "node"))
+  var from: String?
+
+  @Flag(help: "With --fix: show the plan, and change nothing.")
+  var dryRun = false
+
+  @Flag(name: .shortAndLong, help: "With --fix: don't ask before the first step.")
+  var yes = false
+
+  @OptionGroup var overridden: ForceOptions
+  @OptionGroup var proof: TimeoutOptions
   @OptionGroup var nodes: HereOrSSHOptions
   @OptionGroup var output: OutputOptions
 
@@ -39,9 +61,33 @@ struct DoctorCommand: CommandWithOutputOptions, ReadOnlyCommand {
     if nodes.here, node != nil {
       throw ValidationError("--here and the name of a node exclude each other")
     }
+    try overridden.check()
+    if fix, node != nil || since != nil || nodes.here {
+      throw ValidationError("--fix repairs the whole cluster, and takes no node, --since or --here")
+    }
+    if !fix, from != nil || dryRun || yes || !overridden.force.isEmpty {
+      throw ValidationError("--from, --dry-run, --yes and --force need --fix")
+    }
   }
 
-  func run() throws {
+  var isReadOnly: Bool { !fix }
+
+  func run() throws { try fix ? repair() : examine() }
+
+  private func repair() throws {
+    guard geteuid() == 0 else {
+      throw CommandError(
+        .files, "only root can repair a cluster", hints: ["sudo corosync-edit doctor --fix"])
+    }
+    guard let reach = nodes.reach(for: console) else {
+      throw CommandError(.refused, "a repair needs all nodes", hints: ["unset COROSYNC_EDIT_HERE"])
+    }
+    let options = EditOptions(
+      reach: reach, forced: overridden.force, limit: proof.limit, isDryRun: dryRun)
+    try JobReporter(options, nil, console, isConfirmed: yes).repair(from: from)
+  }
+
+  private func examine() throws {
     let report: DoctorReport
     do {
       report = try Doctor(reach: nodes.reach(for: console)).examine(node, since: since)
@@ -71,6 +117,7 @@ extension DoctorReport {
     }
     lines += causes.map(\.description)
     lines += notes.map(\.description)
+    lines += plan?.lines(showsDifferences: false) ?? []
     if !soundSubjects.isEmpty {
       lines.append("no problem with: \(soundSubjects.joined(separator: ", "))")
     }

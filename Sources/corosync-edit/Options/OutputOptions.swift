@@ -51,7 +51,14 @@ protocol CommandWithConsole: ParsableCommand {
 }
 
 /// A command that changes nothing and asks no questions.
-protocol ReadOnlyCommand: CommandWithConsole {}
+protocol ReadOnlyCommand: CommandWithConsole {
+  /// False if an option makes the command change something; by default true.
+  var isReadOnly: Bool { get }
+}
+
+extension ReadOnlyCommand {
+  var isReadOnly: Bool { true }
+}
 
 /// A command with the usual options for its output.
 protocol CommandWithOutputOptions: CommandWithConsole {

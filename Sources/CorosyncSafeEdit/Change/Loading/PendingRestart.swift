@@ -72,13 +72,16 @@ extension ReadsLocalNode {
       let path = journal.path(of: entry.id).appending(RecordedContent.old.rawValue)
       return (try? journal.directory.fileSystem.status(at: path).modified) ?? .zero > start
     }
-    return later.last(where: store.isAbout).flatMap { try? journal.oldBytes(of: $0.id) }
+    guard let first = later.last(where: store.isAbout) else { return nil }
+    // A repair replaces an edit that was never loaded with the content that the daemon runs.
+    let isRepair = first.change.job == JournalEntry.repairJob
+    return try? journal.content(isRepair ? .new : .old, of: first)
   }
 }
 
 extension Document {
   /// Returns the document in which changed keys have their old values.
-  fileprivate func undoing(_ changes: some Sequence<ConfigurationDifference.Change>) throws
+  func undoing(_ changes: some Sequence<ConfigurationDifference.Change>) throws
     -> Document
   {
     try changes.sorted { $0.name < $1.name }.reduce(self) { document, change in

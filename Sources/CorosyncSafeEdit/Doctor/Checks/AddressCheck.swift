@@ -60,6 +60,7 @@ enum AddressCheck: MachineCheck {
   private static func addition(of address: IPAddress, to machine: MachineCheckInput)
     -> [ShellCommand]
   {
+    if machine.others.contains(where: { $0.state.ipAddresses.contains(address) }) { return [] }
     for other in machine.others.lazy.compactMap({ $0.diagnostics?.interfaces }).joined() {
       for own in other.addresses {
         guard own.address?.family == address.family, !other.isLoopback, let network = own.network,

@@ -16,14 +16,11 @@ enum ConfigurationFileCheck: MachineCheck {
         advice: "replace it with the file of another node")
     }
     guard let file = machine.configuration else {
-      // `sync` can only replace a file, so an empty one is made first.
-      let making: ShellCommand = "touch \(machine.state.path)"
-      let fetching = machine.bringFiles()
+      let message = "\(escaped(machine.state.path)) is missing"
+      if machine.member != nil { return .found([machine.repairable(.fileMissing, message)]) }
       return .problem(
-        .fileMissing, "\(escaped(machine.state.path)) is missing",
-        commands: fetching.isEmpty ? [] : [making] + fetching,
-        advice:
-          "if the machine is a node that has lost it: \(making) && corosync-edit sync --from NODE")
+        .fileMissing, message,
+        advice: "if it is a node of a cluster: \(here: "corosync-edit doctor --fix --from NODE")")
     }
     if let cause = difference(file, machine) { return .found([cause]) }
     if machine.state.runsExample, machine.member == nil {
@@ -91,10 +88,8 @@ enum ConfigurationFileCheck: MachineCheck {
     else { return nil }
     let label = escaped(member.label)
     if machine.state.runsExample {
-      return Cause(
-        kind: .exampleRuns,
-        message: "corosync runs the example of its package, not \(label)'s file",
-        commands: machine.bringFiles(), needsRestart: true)
+      return machine.repairable(
+        .exampleRuns, "corosync runs the example of its package, not \(label)'s file")
     }
     if let cause = removal(machine) { return cause }
     let version = file.configVersion
@@ -102,9 +97,8 @@ enum ConfigurationFileCheck: MachineCheck {
     let isOther = version == running
     // A member that runs the same `config_version` as the others needs only their file, no restart.
     if machine.isMember, machine.state.cluster?.version == running {
-      return Cause(
-        kind: .fileNotLoaded, message: "\(machine.own) file differs from that of \(label)",
-        commands: machine.bringFiles(withKey: false))
+      return machine.repairable(
+        .fileNotLoaded, "\(machine.own) file differs from that of \(label)")
     }
     let message =
       if isOther {
@@ -113,11 +107,7 @@ enum ConfigurationFileCheck: MachineCheck {
         "\(label) runs config_version \(versionText(running)), "
           + "\(machine.own) file has \(versionText(version))"
       }
-    return Cause(
-      kind: isOther ? .fileDiffers : .fileOutdated,
-      message: message,
-      commands: machine.isWorkingMember ? machine.bringFiles(withKey: false) : machine.bringFiles(),
-      needsRestart: true)
+    return machine.repairable(isOther ? .fileDiffers : .fileOutdated, message)
   }
 
   /// Checks that corosync runs with the `config_version` of its file.
@@ -127,11 +117,10 @@ enum ConfigurationFileCheck: MachineCheck {
     guard machine.hasOtherVersion, machine.isMember, !machine.state.runsExample else {
       return .sound
     }
-    return .problem(
-      .versionNotLoaded,
+    let message =
       "corosync runs config_version \(versionText(machine.state.cluster?.version)), and "
-        + "\(machine.own) file has \(versionText(file.configVersion))",
-      commands: ["corosync-edit reload"])
+      + "\(machine.own) file has \(versionText(file.configVersion))"
+    return .found([machine.repairable(.versionNotLoaded, message)])
   }
 
   /// Returns the cause if the members have removed the node; nil if they still have it.
@@ -159,14 +148,5 @@ enum ConfigurationFileCheck: MachineCheck {
 }
 
 extension MachineCheckInput {
-  /// Returns the commands that copy the member's file, and its key file if that is missing or
-  /// different.
-  fileprivate func bringFiles() -> [ShellCommand] {
-    guard let key = KeyFileCheck.fault(self), key.place == nil else {
-      return bringFiles(withKey: false)
-    }
-    return key.commands
-  }
-
   fileprivate var ownEdit: [ShellCommand] { ["corosync-edit edit --here"] }
 }

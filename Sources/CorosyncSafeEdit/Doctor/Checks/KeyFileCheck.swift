@@ -26,29 +26,22 @@ enum KeyFileCheck: MachineCheck {
     let other = machine.member?.state.keyFile
     guard let wanted = other ?? machine.state.keyFile, machine.usesKey else { return nil }
     let path = redacted(wanted.path)
-    // A member's daemon already uses the same key as the others, and only its key file is wrong. A
-    // renewal gives all nodes the same key file again.
-    let place = machine.isMember ? machine.member?.label : nil
-    let fetching = place == nil ? machine.bringFiles(withKey: true) : ["corosync-edit key renew"]
-    let advice = "copy it from another node, mode 0400; for a new cluster: corosync-keygen"
-    let aside: [ShellCommand] = place == nil ? ["mv \(wanted.path) \(wanted.path + ".old")"] : []
+    func unusable(_ fault: String) -> Cause {
+      let message = "the key file \(path) \(fault)"
+      if machine.member != nil { return machine.repairable(.keyMissing, message) }
+      return Cause(
+        kind: .keyMissing, message: message,
+        advice: "copy it from another node with mode 0400; for a new cluster, run corosync-keygen")
+    }
     guard let key = machine.state.keyFile, let checksum = key.checksum else {
       let fault = machine.state.keyFile?.fault.map { "can't be read: \(escaped($0))" }
-      return Cause(
-        kind: .keyMissing, message: "the key file \(path) \(fault ?? "is missing")",
-        commands: fetching, advice: advice, place: place, needsRestart: true)
+      return unusable(fault ?? "is missing")
     }
     if let member = machine.member, let other = other?.checksum, other != checksum {
-      return Cause(
-        kind: .keyDiffers,
-        message: "the key file \(path) differs from that of \(escaped(member.label))",
-        commands: aside + fetching, place: place, needsRestart: true)
+      return machine.repairable(
+        .keyDiffers, "the key file \(path) differs from that of \(escaped(member.label))")
     }
-    guard let fault = key.facts.fault else { return nil }
-    return Cause(
-      kind: .keyMissing, message: "the key file \(path) \(fault)",
-      commands: fetching.isEmpty ? [] : aside + fetching, advice: advice, place: place,
-      needsRestart: true)
+    return key.facts.fault.map(unusable)
   }
 }
 

@@ -30,20 +30,63 @@ enum ProxmoxCheck: MachineCheck {
         .pmxcfsLocal, "pmxcfs runs for this node alone, as \"pmxcfs -l\" starts it for a repair",
         commands: [InitSystem.ending(process), start])
     }
+    return .found(identityFaults(machine, proxmox) + fileFaults(machine, proxmox))
+  }
+
+  private static func fileFaults(_ machine: MachineCheckInput, _ proxmox: PmxcfsState) -> [Cause] {
     // Without quorum the files in /etc/pve are old, and can't be changed.
-    if diagnostics.daemon?.quorum?.isQuorate == false { return .skipped }
-    guard let file = proxmox.file else { return .sound }
+    guard machine.diagnostics?.daemon?.quorum?.isQuorate != false, let file = proxmox.file else {
+      return []
+    }
     let unreadable = Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
       Cause(kind: .sharedFileUnreadable, message: $0, commands: ["corosync-edit edit"])
     }
     // If corosync does not run, its file is compared with those of the members instead.
     guard machine.isMember, machine.state.fileFault == nil, file != machine.state.file else {
-      return .found(unreadable)
+      return unreadable
     }
-    let outdated = Cause(
-      kind: .copyOutdated,
-      message: "\(machine.own) /etc/corosync/corosync.conf is not the file in /etc/pve",
-      advice: "\"corosync-edit verify\" on the node says which to keep, and how")
-    return .found(unreadable + [outdated])
+    let message = "\(machine.own) /etc/corosync/corosync.conf is not the file in /etc/pve"
+    return unreadable + [machine.repairable(.copyOutdated, message)]
+  }
+
+  /// Returns the faults of the host name and of its address, by which Proxmox VE finds a node.
+  ///
+  /// corosync works in spite of them, but the web interface and migrations do not.
+  private static func identityFaults(_ machine: MachineCheckInput, _ proxmox: PmxcfsState)
+    -> [Cause]
+  {
+    guard proxmox.file != nil else { return [] }
+    let host = machine.state.hostName
+    let shortName = String(host.prefix { $0 != "." })
+    if let name = machine.node?.name?.value, name != shortName {
+      return [
+        Cause(
+          kind: .hostNameDiffers,
+          message:
+            "the host name \"\(escaped(shortName))\" is not the node name \"\(escaped(name))\"",
+          advice: "restore it in /etc/hostname and /etc/hosts, then reboot")
+      ]
+    }
+    func isMissing(_ address: IPAddress) -> Bool { !machine.state.ipAddresses.contains(address) }
+    let resolved = (machine.diagnostics?.names?[host] ?? []).compactMap { IPAddress($0) }
+      .filter { !$0.isLoopback }
+    let restart = machine.state.line("systemctl restart pve-cluster")
+    if let address = resolved.first, resolved.allSatisfy(isMissing) {
+      return [
+        Cause(
+          kind: .managementAddressMissing,
+          message: "the host name resolves to \(address), which no interface has",
+          advice: "correct /etc/hosts, then run: \(restart)")
+      ]
+    }
+    guard let address = proxmox.address.flatMap({ IPAddress($0) }), isMissing(address) else {
+      return []
+    }
+    return [
+      Cause(
+        kind: .managementAddressMissing,
+        message: "/etc/pve/.members has the address \(address), which no interface has",
+        commands: ["systemctl restart pve-cluster"])
+    ]
   }
 }

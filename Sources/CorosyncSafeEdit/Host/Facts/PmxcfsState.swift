@@ -20,6 +20,9 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   /// The names of the nodes whose pmxcfs takes no part in the file system; nil if that is not known.
   var offlineNodes: [String]?
 
+  /// The address at which the other nodes manage this one; nil if that is not known.
+  var address: String?
+
   /// Returns the state of this node; nil if the machine has no pmxcfs database.
   static func here() -> PmxcfsState? {
     let files = BoundedFileSystem()
@@ -33,7 +36,9 @@ struct PmxcfsState: Codable, Sendable, Hashable {
       _ = try files.status(at: "/etc/pve/corosync.conf")
       let file = isMounted ? try? FileReader.readInTime("/etc/pve/corosync.conf") : nil
       state.file = file.map { Data($0) }
-      if file != nil { state.offlineNodes = ProxmoxMembers.here()?.offlineNodes }
+      let members = file == nil ? nil : ProxmoxMembers.here()
+      state.offlineNodes = members?.offlineNodes
+      state.address = members?.address(of: String(hostName().prefix { $0 != "." }))
     } catch {
       state.isDead = isMounted && error.isOfDeadFileSystem
     }

@@ -13,14 +13,17 @@ extension ClusterJob {
   /// resource, it stays in maintenance mode, and the result is `uncertain`.
   ///
   /// - Parameters:
-  ///   - allAtOnce: True to stop all nodes before the first one starts.
+  ///   - allAtOnce: True to stop all nodes before the first one starts. If the cluster has
+  ///     fallen apart, that includes the nodes that are not members: see ``JobRunner/repair(from:)``.
   ///   - onlyIfNeeded: True to restart only the nodes that will use a value of the file after a
   ///     restart, and all of them at once if that value needs it.
   /// - Returns: The job; its result is `unchanged` if no node needs it.
   public static func restart(allAtOnce: Bool = false, onlyIfNeeded: Bool = false) -> ClusterJob {
-    ClusterJob(subject: "restart") { context throws(StepFailure) in
+    var job = ClusterJob(subject: "restart") { context throws(StepFailure) in
       try RestartPlanner(context).plan(allAtOnce: allAtOnce, onlyIfNeeded: onlyIfNeeded)
     }
+    job.restartsAllNodes = allAtOnce && !onlyIfNeeded
+    return job
   }
 
   /// Stops all nodes, changes their file, and starts them: see ``PreparedEdit/needsAllStopped``.

@@ -6,6 +6,9 @@ public struct ClusterJob: Sendable {
   /// The machines, if they are known without a running cluster.
   var machines: [Participant] = []
 
+  /// True if a repair does the work in a cluster that has fallen apart.
+  var restartsAllNodes = false
+
   /// Connects to the machines, checks them and returns the plan; changes nothing.
   let plan: @Sendable (JobContext) throws(StepFailure) -> JobPlan
 }

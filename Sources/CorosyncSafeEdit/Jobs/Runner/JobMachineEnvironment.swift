@@ -17,6 +17,15 @@ protocol JobMachineEnvironment: MachineEnvironment {
   func live(path: String?, state: FilePath?, command: String) throws(StoreError)
     -> StoreAndDaemon
 
+  /// The running corosync; nil if none runs, or if this program can't ask it.
+  var daemon: (any ClusterRuntime)? { get }
+
+  /// Returns true unless a file is known to be as it was when the running corosync started.
+  func hasChangedSinceDaemonStart(_ path: String) -> Bool
+
+  /// Returns the problems that the ``Doctor`` finds on all nodes.
+  func diagnose(by reach: NodeReach) -> [DoctorReport.Finding]
+
   func report() -> MachineState
   func randomBytes(_ count: Int) -> [UInt8]
 
@@ -48,6 +57,29 @@ extension RealMachineEnvironment: JobMachineEnvironment {
     path: String?, state: FilePath?, command: String
   ) throws(StoreError) -> StoreAndDaemon {
     try StoreAndDaemon(path: path, state: state, command: command)
+  }
+
+  var daemon: (any ClusterRuntime)? {
+    #if Runtime
+    LocalDaemonProcess.find().map { _ in LocalCluster() }
+    #else
+    nil
+    #endif
+  }
+
+  func hasChangedSinceDaemonStart(_ path: String) -> Bool {
+    var status = stat()
+    guard stat(path, &status) == 0,
+      let start = LocalDaemonProcess.find().flatMap({ ProcessStatus(of: $0.processID) })?.startTime
+    else { return true }
+    // Unlike the time of modification, this one can't be kept by `cp -p`.
+    let changed = Duration.seconds(status.st_ctim.tv_sec) + .nanoseconds(status.st_ctim.tv_nsec)
+    // The start is known only to a clock tick.
+    return changed > start + .milliseconds(10)
+  }
+
+  func diagnose(by reach: NodeReach) -> [DoctorReport.Finding] {
+    Doctor(reach: reach).findingsOnAllNodes()
   }
 
   func report() -> MachineState { .here() }

@@ -73,6 +73,9 @@ public struct JobOutcome: Sendable {
 
   /// The error with which the job was refused after its checks, before any file was changed.
   package let refusal: SafeEditError?
+
+  /// True if a repair did the work, which `doctor --fix` continues.
+  package var isRepair = false
 }
 
 extension JobOutcome: Encodable {

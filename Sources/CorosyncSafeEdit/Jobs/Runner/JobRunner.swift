@@ -79,6 +79,9 @@ public struct JobRunner: Sendable {
   package func prepare(_ job: ClusterJob) throws(SafeEditError) -> PreparedJob {
     let context = JobContext(self)
     let stored = try storedRecord(context)
+    if job.restartsAllNodes, stored == nil || stored?.kind == RepairRecord.kind, isSplit(context) {
+      return PreparedJob(try PreparedRepair(self, RepairGoal(restartsAll: true)).settled(), context)
+    }
     do throws(StepFailure) {
       let record =
         stored ?? context.look(at: job.machines).compactMap { try? $0.get().record }.first
@@ -107,6 +110,9 @@ public struct JobRunner: Sendable {
   public func resume(_ direction: SeriesDirection = .onward) throws(SafeEditError) -> JobOutcome? {
     let context = JobContext(self)
     if let record = try storedRecord(context) {
+      if record.kind == RepairRecord.kind, direction == .onward {
+        return JobOutcome(try PreparedRepair(self).settled().run())
+      }
       let prepared = try rethrowing(
         PreparedJob(resuming: record, direction, context), as: \StepFailure.error)
       return try prepared.run()
@@ -138,8 +144,18 @@ public struct JobRunner: Sendable {
     return if case .success(nil) = job { false } else { true }
   }
 
+  /// True if corosync runs here without some nodes, and is alone or has no quorum.
+  private func isSplit(_ context: JobContext) -> Bool {
+    guard let (live, state) = try? context.cluster() else { return false }
+    return state.isSplit(from: live)
+  }
+
   private func storedRecord(_ context: JobContext) throws(SafeEditError) -> JobRecord? {
     try rethrowing(context.folder.record()) { .objected([Objection($0)]) }
+  }
+
+  func newJobID() -> String {
+    String(machine.randomBytes(6).reduce(UInt64(1)) { $0 << 8 | UInt64($1) }, radix: 36)
   }
 
   private func newRecord(
@@ -148,9 +164,9 @@ public struct JobRunner: Sendable {
     guard let details = try? JSONEncoder().encode(plan.job) else {
       throw StepFailure("the job can't be recorded")
     }
-    let id = String(machine.randomBytes(6).reduce(UInt64(1)) { $0 << 8 | UInt64($1) }, radix: 36)
     return JobRecord(
-      run: JobRecord.Run(job: id, number: 0, node: "", process: 0), kind: type(of: plan.job).name,
+      run: JobRecord.Run(job: newJobID(), number: 0, node: "", process: 0),
+      kind: type(of: plan.job).name,
       details: details, subject: subject, command: origin.command, machines: context.machines,
       forced: options.forced, isPastReturn: plan.isPastReturn)
   }

@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import FoundationEssentials
 import SystemPackage
 
 /// A job that is ready to run, with the one order in which every job is recorded, done and undone.
@@ -16,6 +17,9 @@ package struct PreparedJob {
   private let direction: SeriesDirection
   private var record: JobRecord
   var job: any Job { plan.job }
+
+  /// The repair that does the work, because the cluster is too broken for a job; nil otherwise.
+  private var repair: PreparedRepair?
 
   /// The effects of the job that the user should know, one clause each.
   package var notes: [String] { plan.notes }
@@ -36,11 +40,22 @@ package struct PreparedJob {
     direction = .onward
   }
 
+  init(_ repair: PreparedRepair, _ context: JobContext) {
+    let record = JobRecord(
+      run: JobRecord.Run(job: "", node: "", process: 0), kind: RepairRecord.kind, details: Data(),
+      subject: "", command: "", machines: [], forced: [])
+    self.init(
+      JobPlan(job: JobOfOtherVersion(), notes: repair.plan.lines(showsDifferences: true)), record,
+      context)
+    self.repair = repair
+  }
+
   init(
     resuming record: JobRecord, _ direction: SeriesDirection, _ context: JobContext
   ) throws(StepFailure) {
     let unfinished = UnfinishedJob(record, isRunning: false)
-    guard let job = record.job ?? (direction == .stay ? JobOfOtherVersion() : nil) else {
+    let canBeClosed = direction == .stay || record.kind == RepairRecord.kind
+    guard let job = record.job ?? (canBeClosed ? JobOfOtherVersion() : nil) else {
       throw StepFailure(
         "\(unfinished), and another version of this program has recorded it",
         advice:
@@ -57,6 +72,7 @@ package struct PreparedJob {
 
   /// Runs the job; throws if it is refused, and nothing was changed.
   package func run() throws(SafeEditError) -> JobOutcome {
+    if let repair { return JobOutcome(try repair.run()) }
     if !hasWork { return outcome(.unchanged) }
     if context.runner.options.isDryRun { return outcome(.dryRun) }
     var run = self

@@ -1,0 +1,211 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+import FoundationEssentials
+import SystemPackage
+
+/// The part of a ``MachineAgent`` that carries out ``RepairTask``s.
+///
+/// Unlike a change, it needs no file, no running corosync and no pmxcfs.
+struct MachineRepairer {
+  /// The number of the journal's changes that a repair looks at.
+  private static let changeLimit = 12
+
+  /// The seconds after which a change that a program still holds counts as stalled.
+  private static let stallSeconds = 180
+
+  let machine: any JobMachineEnvironment
+  let state: StateDirectory
+
+  private var files: any FileSystem { state.fileSystem }
+
+  /// Carries out a request; returns its output.
+  func perform(_ task: RepairTask) throws -> Data {
+    var path: String?
+    switch task {
+    case .readFacts(let request): return try JSONEncoder().encode(facts(request))
+    case .closeChanges: try closeChanges()
+    case .replaceFile(let bytes, let file, let copies, let command):
+      path = try save(FilePath(file), as: "corosync.conf", in: copies)
+      try write(Array(bytes), to: FilePath(file), by: command)
+    case .replaceKey(let key, let file, let copies):
+      path = try save(FilePath(file), as: "authkey", in: copies)
+      let place = try tolerating(.noSuchFileOrDirectory, try files.resolve(FilePath(file)))
+      try files.putWhole(
+        Array(key), at: place ?? FilePath(file), permissions: MachineAgent.keyPermissions)
+    case .replaceSharedFile(let bytes, let copies):
+      path = try replaceSharedFile(with: Array(bytes), copies: copies)
+    case .saveDatabase(let copies):
+      path = try save(Pmxcfs.database, as: "config.db", in: copies)
+      _ = try save(FilePath("\(Pmxcfs.database)-wal"), as: "config.db-wal", in: copies)
+    case .saveEdit(let bytes, let name, let copies):
+      path = try store(Array(bytes), as: name, in: copies)
+    case .putPacemakerAside: path = try machine.putPacemakerAside()
+    case .reload:
+      guard try machine.daemon?.reload(within: .seconds(20)) == .accepted else {
+        throw NodeRefusal("corosync did not accept the reload")
+      }
+    }
+    return Data((path ?? "").utf8)
+  }
+
+  private func process(_ command: String = NodeAgent.command) -> ProcessFacts {
+    ProcessFacts(id: machine.identity.process, command: command, node: machine.identity.host)
+  }
+
+  private var journal: Journal {
+    Journal(directory: state, process: process(), clock: machine.clock)
+  }
+
+  /// Returns the changes of the file that corosync reads, or of the shared file; newest first.
+  private func entries() throws -> [JournalEntry] {
+    let path = FilePath(machine.report().path)
+    let paths = [path, try? files.resolve(path), Pmxcfs().sharedFile]
+    return try journal.list().entries.filter { paths.contains($0.file) }
+  }
+}
+
+// MARK: Reading
+
+extension MachineRepairer {
+  private func facts(_ request: RepairFacts.Request) throws -> RepairFacts {
+    var facts = RepairFacts()
+    if let map = try? machine.daemon?.configuration(within: LocalDaemonProcess.askLimit) {
+      facts.running = Data(Configuration(cmap: map, release: .newest).document.bytes)
+    }
+    for path in request.keyPaths.sorted() {
+      guard let key = try? files.contentIfPresent(of: FilePath(path)),
+        key.count >= HostFacts.KeyFile.minimum
+      else { continue }
+      facts.keys[path] = RepairFacts.Key(
+        checksum: Checksum(key).text,
+        isInUse: facts.running != nil && !machine.hasChangedSinceDaemonStart(path))
+    }
+    for name in request.hostNames.sorted().prefix(64) {
+      facts.names[name] = Resolver.system?.addresses(of: name).map(\.description)
+    }
+    let entries = try entries()
+    facts.changes = entries.prefix(Self.changeLimit).compactMap(change)
+    facts.openChange = try entries.first(where: \.isOpen).map(state(of:))
+    facts.proxmox = proxmox()
+    facts.hasRemovedFile = !files.isMissing(FilePath("\(LocalDaemonProcess.defaultFile).removed"))
+    return facts
+  }
+
+  private func change(_ entry: JournalEntry) -> RepairFacts.Change? {
+    guard let old = try? journal.oldBytes(of: entry.id),
+      let new = try? journal.newBytes(of: entry.id)
+    else { return nil }
+    let result: RepairFacts.Change.Result =
+      switch entry.stage {
+      case .verified, .stands: .verified
+      case .rolledBack: .rolledBack
+      default: .other
+      }
+    return RepairFacts.Change(old: Data(old), new: Data(new), result: result)
+  }
+
+  private func state(of entry: JournalEntry) throws -> RepairFacts.OpenChange {
+    let now = machine.clock.now()
+    if entry.secondsForWord(at: now) != nil, ![.confirmed, .stands].contains(entry.stage) {
+      return .unconfirmed
+    }
+    let isRecent = entry.id.time.seconds(until: now) < Self.stallSeconds
+    return try isRecent && journal.isHeldByLivingProcess(entry.id) ? .inProgress : .stalled
+  }
+
+  private func proxmox() -> RepairFacts.Proxmox? {
+    guard (try? files.status(at: Pmxcfs.database)) != nil else { return nil }
+    let path = Pmxcfs().sharedFile
+    do {
+      guard try ConfigurationBackend(holding: path, in: files).distributes else {
+        return .init(isMounted: false, sharedFile: nil)
+      }
+      return .init(
+        isMounted: true, sharedFile: try files.contentIfPresent(of: path).map { Data($0) })
+    } catch {
+      return .init(isMounted: false, sharedFile: nil)
+    }
+  }
+}
+
+// MARK: Writing
+
+extension MachineRepairer {
+  private func closeChanges() throws {
+    for entry in try entries() where entry.isOpen {
+      try journal.close(entry, note: "it was replaced by a repair")
+    }
+    guard try !entries().contains(where: \.isOpen) else {
+      throw NodeRefusal(NodeAnswer.busyMessage)
+    }
+  }
+
+  /// Copies a file to the directory of a repair; returns the new path, nil if there is no file.
+  private func save(_ path: FilePath, as name: String, in copies: String) throws -> String? {
+    try files.contentIfPresent(of: path).map { try store($0, as: name, in: copies) }
+  }
+
+  private func store(_ bytes: [UInt8], as name: String, in copies: String) throws -> String {
+    var directory = state.path
+    try state.prepare()
+    for component in ["replaced", copies] {
+      directory.append(component)
+      try StateDirectory(path: directory, user: state.user, fileSystem: files).prepare()
+    }
+    let path = directory.appending(name)
+    try files.putWhole(bytes, at: path, permissions: 0o600)
+    return path.string
+  }
+
+  /// Replaces the file that corosync reads, and records that in the journal.
+  private func write(_ bytes: [UInt8], to path: FilePath, by command: String) throws {
+    let new = Configuration(Document(bytes))
+    let hasKey = new.totem.crypto.key != nil
+    guard let existing = try tolerating(.noSuchFileOrDirectory, try files.resolve(path)) else {
+      return try files.putWhole(bytes, at: path, permissions: hasKey ? 0o600 : 0o644)
+    }
+    if hasKey { try files.makePrivate(existing) }
+    let store = try ConfigurationStore(
+      path: path, state: state, process: process(command), backend: .directory,
+      clock: machine.clock)
+    let lock = try store.lock()
+    defer { lock.release() }
+    let snapshot = try store.read()
+    let change = Change(
+      command: command,
+      oldVersion: Configuration(Document(snapshot.bytes)).configVersion.map { "\($0)" },
+      newVersion: new.configVersion.map { "\($0)" }, user: state.user)
+    let written = try store.write(
+      bytes, over: snapshot, as: change.inJob(JournalEntry.repairJob), under: lock)
+    try written.entry.advance(to: .completed)
+  }
+
+  private func replaceSharedFile(with bytes: [UInt8], copies: String) throws -> String? {
+    let store = try ConfigurationStore(
+      path: Pmxcfs().sharedFile, state: state, process: process(), clock: machine.clock)
+    guard let file = try SharedFile(of: store) else { throw NodeRefusal("pmxcfs is not running") }
+    try file.lock(waiting: .seconds(5), isPatient: false)
+    defer { file.unlock() }
+    let snapshot = try file.read()
+    if snapshot.bytes == bytes { return nil }
+    guard
+      ProxmoxVersion(firstIn: snapshot.bytes)?.value ?? 0 < ProxmoxVersion(firstIn: bytes)?.value
+        ?? 0
+    else { throw NodeRefusal("someone else has changed \(Pmxcfs().sharedFile)") }
+    let copy = try self.store(snapshot.bytes, as: "pve-corosync.conf", in: copies)
+    try file.replace(
+      snapshot, with: bytes, as: EntryID(time: machine.clock.now(), number: 1),
+      keepingBackup: false)
+    return copy
+  }
+}
+
+extension FileSystem {
+  /// Makes a file readable only for its owner, as it must be before it contains a secret.
+  func makePrivate(_ path: FilePath) throws(FileSystemError) {
+    let file = try open(path, for: .reading)
+    defer { close(file) }
+    try setPermissions(of: file, to: 0o600)
+  }
+}

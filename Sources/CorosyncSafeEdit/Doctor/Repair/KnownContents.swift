@@ -1,0 +1,120 @@
+import CorosyncConf
+import FoundationEssentials
+
+/// All contents of the file that the machines of a cluster have, and what is known about them.
+struct KnownContents {
+  /// A content with which corosync can start.
+  struct Content {
+    let file: Configuration
+
+    /// The machines that have it as their file or as the shared file; empty if only a journal does.
+    let holders: [String]
+
+    var bytes: [UInt8] { file.document.bytes }
+  }
+
+  /// The machines of the cluster.
+  private let machines: [SurveyedMachine]
+
+  /// The contents of the machines' files; those that more machines have come first.
+  let ofFiles: [Content]
+
+  /// A content of the cluster, by which those of other clusters are recognized.
+  private let sample: Configuration?
+
+  init(_ survey: Survey) {
+    machines = survey.machines.filter { [.own, .blank].contains($0.kinship) }
+    let sample = machines.first { $0.kinship == .own }?.configurations.first
+    self.sample = sample
+    let files = machines.flatMap { machine in
+      [machine.file, machine.sharedFile].compactMap(\.self).map { (machine.label, $0) }
+    }
+    ofFiles = files.map(\.1).uniqued(on: \.document.bytes)
+      .filter { $0.isUsable && sample.map($0.isOfSameCluster) != false }
+      .map { file in
+        let holders = files.filter { $0.1.document.bytes == file.document.bytes }.map(\.0)
+        return Content(file: file, holders: holders)
+      }
+      .sorted { $0.holders.count > $1.holders.count }
+  }
+
+  /// The contents that only journals have, the highest `config_version` first.
+  var ofJournals: [Content] {
+    machines.flatMap(\.journalContents).uniqued()
+      .filter { bytes in !ofFiles.contains { $0.bytes.elementsEqual(bytes) } }
+      .map(Configuration.init(ofClusterNode:))
+      .filter { $0.isUsable && sample.map($0.isOfSameCluster) != false }
+      .sorted { $0.version > $1.version }
+      .map { Content(file: $0, holders: []) }
+  }
+
+  /// Returns the file that a machine's corosync runs; nil if it is lost.
+  ///
+  /// If every copy was edited, the edit is undone in one of them.
+  func content(runBy machine: SurveyedMachine) -> Configuration? {
+    guard let running = machine.running else { return nil }
+    let version = machine.state.cluster?.version ?? 0
+    func first(_ contents: [Content], _ match: RunningConfiguration.Match) -> Configuration? {
+      contents.first { $0.file.version == version && running.match($0.file) == match }?.file
+    }
+    if let file = first(ofFiles, .exact) { return file }
+    let journals = ofJournals
+    // A member that has refused a reload lacks keys that the file before that reload has.
+    if let file = first(journals, .exact) ?? first(journals + ofFiles, .incomplete) { return file }
+    return ofFiles.lazy.compactMap { running.undoingEdit(of: $0.file) }.first(where: \.isUsable)
+  }
+
+  // MARK: History
+
+  private var changes: [RepairFacts.Change] { machines.flatMap(\.facts.changes) }
+
+  /// True if a corosync runs the content, or a journal says that the cluster has run it.
+  func hasRun(_ file: Configuration) -> Bool {
+    isVerified(file) || machines.contains { $0.runs(file) }
+  }
+
+  private func isVerified(_ file: Configuration) -> Bool {
+    changes.contains { $0.result == .verified && $0.new.elementsEqual(file.document.bytes) }
+  }
+
+  func wasRolledBack(_ file: Configuration) -> Bool {
+    !isVerified(file)
+      && changes.contains { $0.result == .rolledBack && $0.new.elementsEqual(file.document.bytes) }
+  }
+
+  /// True if the content was written on a machine whose corosync runs on with an earlier one.
+  func wasNeverLoaded(_ content: Content) -> Bool {
+    !hasRun(content.file)
+      && machines.contains { machine in
+        content.holders.contains(machine.label) && machine.runsOwnCluster
+          && machine.state.cluster?.version ?? 0 <= content.file.version
+      }
+  }
+
+  /// True if the cluster was changed to `lower` in one partition, and to `higher` in another one.
+  func haveDiverged(_ lower: Content, _ higher: Content) -> Bool {
+    let journals = machines.filter { higher.holders.contains($0.label) }
+    guard isVerified(lower.file),
+      !journals.contains(where: { $0.journalContents.contains(Data(lower.bytes)) })
+    else { return false }
+    return journals.flatMap(\.facts.changes).contains { change in
+      change.result == .verified
+        && Configuration(ofClusterNode: change.old).version < lower.file.version
+    }
+  }
+
+  // MARK: Addresses
+
+  /// Returns the highest number of machines that have their address on one link of a file.
+  func machinesConnected(by file: Configuration) -> Int {
+    let links = machines.map { $0.links(in: file) }
+    return file.links.map { link in links.count { $0.contains(link) } }.max() ?? 0
+  }
+}
+
+extension SurveyedMachine {
+  /// True if its corosync runs a file, with its `config_version`.
+  func runs(_ file: Configuration) -> Bool {
+    runsOwnCluster && state.cluster?.version ?? 0 == file.version && running?.match(file) == .exact
+  }
+}

@@ -1,0 +1,135 @@
+import CorosyncConf
+
+/// Finds the steps that bring each repairable machine to a ``RepairTarget``.
+struct MachineStepPlanner {
+  typealias Steps = RepairPlan.MachineSteps
+
+  let target: RepairTarget
+  let key: KeyChoice?
+  let machines: [SurveyedMachine]
+  let restartsAll: Bool
+  let isSplitBrain: Bool
+
+  private var file: Configuration { target.file }
+  private func isMember(_ machine: SurveyedMachine) -> Bool {
+    target.working?.contains(machine) == true
+  }
+
+  /// The steps of all machines, even if they are empty.
+  var steps: [Steps] {
+    var all = machines.map(steps(for:))
+    // A reload reaches all members, and makes them read their key files again.
+    let needsProvenKey =
+      key?.isInUse == false && all.contains { $0.startsCorosync || $0.replacesKey }
+    if needsProvenKey || all.contains(where: { $0.daemon == .reload }) {
+      for index in all.indices where isMember(machines[index]) && all[index].daemon == nil {
+        all[index].daemon = .reload
+      }
+    }
+    return all
+  }
+
+  private func steps(for machine: SurveyedMachine) -> Steps {
+    var steps = Steps(label: machine.label)
+    if machine.state.bytes != file.document.bytes { steps.replacedFile = machine.state.bytes }
+    steps.replacesKey = key != nil && machine.key(for: file)?.checksum != key?.checksum
+    steps.closesChanges = machine.facts.openChange != nil
+    steps.daemon = daemonAction(on: machine, replacesKey: steps.replacesKey)
+    steps.savesDatabase = isSplitBrain && machine.isQuorate && machine.facts.proxmox != nil
+    if steps.daemon == .restart {
+      steps.stoppedServices = [.pacemaker, .device].filter { machine.state[$0].isRunning }
+    }
+    steps.putsPacemakerAside = steps.startsCorosync && hasForeignCIB(machine)
+    steps.startedServices = services(toStartOn: machine, steps)
+    steps.cause = cause(of: steps, on: machine)
+    return steps
+  }
+
+  // MARK: corosync
+
+  private func daemonAction(on machine: SurveyedMachine, replacesKey: Bool) -> Steps.DaemonAction? {
+    guard let running = machine.running else { return .start }
+    if restartsAll { return .restart }
+    if isMember(machine) {
+      if machine.runs(file) { return nil }
+      return running.match(file) != .different || canReload(running) ? .reload : .restart
+    }
+    let hasOtherKey = key != nil && (replacesKey || machine.key(for: file)?.isInUse != true)
+    let isWithAll = machine.state.cluster?.members.count ?? 0 >= file.nodes.count
+    let isRight = machine.runs(file) && !machine.isQuorate && (!hasOtherKey || isWithAll)
+    return isRight ? nil : .restart
+  }
+
+  /// True if a daemon loads the file without any risk.
+  private func canReload(_ running: RunningConfiguration) -> Bool {
+    let plan = Plan(from: running.configuration, to: file)
+    return plan.refusals.isEmpty && plan.hazards.allSatisfy { $0.kind == .notice }
+  }
+
+  // MARK: Services
+
+  private func services(toStartOn machine: SurveyedMachine, _ steps: Steps) -> [SystemService] {
+    let state = machine.state
+    func canStart(_ service: SystemService) -> Bool {
+      let own = state[service]
+      return own.isInstalled && !own.isMasked && (!own.isRunning || steps.daemon == .restart)
+    }
+    let interrupted = machine.repairRecord?.services[machine.label] ?? []
+    var services: [SystemService] = []
+    if file.quorum.device != nil, canStart(.device) { services.append(.device) }
+    let needsPacemaker =
+      steps.startsCorosync && usesPacemaker(machine) || interrupted.contains(.pacemaker)
+    if needsPacemaker, canStart(.pacemaker) { services.append(.pacemaker) }
+    let units = steps.daemon == .restart ? state.dependents.value?.unmanaged ?? [] : []
+    return (services + units + interrupted.filter { !SystemService.stack.contains($0) }).uniqued()
+  }
+
+  private func usesPacemaker(_ machine: SurveyedMachine) -> Bool {
+    func wantsPacemaker(_ machine: SurveyedMachine) -> Bool {
+      machine.state[.pacemaker].isRunning || machine.state[.pacemaker].isEnabled
+    }
+    // Debian starts Pacemaker with the example, which says nothing about the cluster.
+    if machine.kinship == .own, !machine.runsExample, wantsPacemaker(machine) { return true }
+    return machines.contains { $0.runsOwnCluster && $0.state[.pacemaker].isRunning }
+  }
+
+  /// True if the machine has a CIB that is not the cluster's, and could replace it.
+  private func hasForeignCIB(_ machine: SurveyedMachine) -> Bool {
+    guard let name = machine.state.pacemaker?.clusterName, name != file.totem.clusterName?.value
+    else { return false }
+    return machines.contains { other in
+      guard isMember(other), let pacemaker = other.state.pacemaker else { return false }
+      return pacemaker.isRunning && pacemaker.clusterName != name
+    }
+  }
+
+  // MARK: The reason
+
+  private func cause(of steps: Steps, on machine: SurveyedMachine) -> Cause? {
+    let source = escaped(target.source)
+    let (kind, message): (Cause.Kind, String)
+    if machine.runsExample {
+      (kind, message) = (.exampleRuns, "corosync runs the example configuration of its package")
+    } else if machine.isQuorate, !isMember(machine), target.working != nil {
+      (kind, message) = (.fileDiffers, "it has quorum apart from \(source)")
+    } else if machine.state.file == nil {
+      (kind, message) = (.fileMissing, "\(escaped(machine.state.path)) is missing")
+    } else if steps.replacedFile != nil, machine.file?.runsLike(file) != true {
+      kind = isMember(machine) ? .fileNotLoaded : .fileDiffers
+      message = "corosync.conf differs from the configuration of \(source)"
+    } else if steps.replacesKey {
+      kind = machine.key(for: file) == nil ? .keyMissing : .keyDiffers
+      message = "the key file is not that of \(escaped(key?.holder ?? target.source))"
+    } else if steps.daemon == .start {
+      (kind, message) = (.corosyncNotStarted, "corosync is not running")
+    } else if steps.daemon != nil, machine.running?.match(file) != .exact || !isMember(machine) {
+      kind = isMember(machine) ? .versionNotLoaded : .fileOutdated
+      message = "corosync has not loaded the cluster's configuration and key"
+    } else if steps.startedServices.contains(.device), steps.daemon == nil {
+      (kind, message) = (.deviceStopped, "corosync-qdevice is not running")
+    } else {
+      return nil
+    }
+    return .repairable(kind, message)
+  }
+}

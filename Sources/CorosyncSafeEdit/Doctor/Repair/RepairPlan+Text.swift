@@ -1,0 +1,113 @@
+import CorosyncConf
+import CorosyncStore
+import SystemPackage
+
+extension RepairPlan {
+  /// The plan for people: the file and why, and the steps of each machine; empty if there are none.
+  ///
+  /// `showsDifferences` adds the lines that each replaced file loses and gains.
+  package func lines(showsDifferences: Bool) -> [String] {
+    if let question { return Self.lines(asking: question.candidates, question.reason) }
+    guard hasWork else { return [] }
+    var lines: [String] = []
+    if let target {
+      lines.append("repair plan: use \(Self.name(of: target)) (\(target.reason))")
+    }
+    for entry in entries {
+      lines += entry.steps.map { "  \(escaped(entry.node)): \($0)" }
+      if showsDifferences { lines += entry.difference.map { "    \($0)" } }
+    }
+    lines += edits.map { edit in
+      "note: \(escaped(edit.holder)) has an edit that was never loaded; it is saved, and can be "
+        + "applied afterwards"
+    }
+    return lines + warnings.map { "warning: \($0)" }
+  }
+
+  private static func name(of target: RepairTarget) -> String {
+    let version = target.file.configVersion.map { ", config_version \($0)" } ?? ""
+    return "the configuration of \(escaped(target.source))\(version)"
+  }
+
+  private static func lines(asking candidates: [RepairTarget], _ reason: String) -> [String] {
+    var lines = ["cannot choose a configuration: \(reason)"]
+    for candidate in candidates {
+      let command: ShellCommand = "corosync-edit doctor --fix --from \(candidate.source)"
+      let kept = candidate.working.map { "the partition of \($0.names)" }
+      let isSplit = Set(candidates.map(\.working?.ids)).count > 1
+      lines.append("  to keep \(isSplit ? kept ?? "" : name(of: candidate)): \(here: command)")
+    }
+    guard let first = candidates.first else { return lines }
+    for other in candidates.dropFirst() {
+      let difference = LineDifference(
+        from: first.file.document.bytes, to: other.file.document.bytes
+      ).lines
+      if difference.isEmpty { continue }
+      lines.append("  from \(escaped(first.source)) to \(escaped(other.source)):")
+      lines += difference.map { "    \($0)" }
+    }
+    return lines
+  }
+
+  /// The steps of one machine in the imperative, with the lines that change in its file.
+  struct Entry: Encodable, Sendable {
+    let node: String
+    let steps: [String]
+    let difference: [String]
+  }
+
+  /// The steps of all machines.
+  var entries: [Entry] {
+    func difference(from bytes: [UInt8]?) -> [String] {
+      guard let bytes, !bytes.isEmpty, let target else { return [] }
+      return LineDifference(from: bytes, to: target.file.document.bytes).lines
+    }
+    var entries = machines.map { steps in
+      Entry(
+        node: steps.label, steps: titles(of: steps),
+        difference: difference(from: steps.replacedFile)
+      )
+    }
+    if let (writer, bytes) = sharedFile {
+      entries.append(
+        Entry(
+          node: writer, steps: ["replace \(Pmxcfs().sharedFile)"],
+          difference: difference(from: bytes)))
+    }
+    return entries
+      + staleRecords.filter { self[$0] == nil }.map {
+        Entry(node: $0, steps: ["close the record of an interrupted repair"], difference: [])
+      }
+  }
+
+  private func titles(of steps: MachineSteps) -> [String] {
+    func names(_ services: [SystemService]) -> String { list(services.map { escaped($0.name) }) }
+    var titles: [String] = []
+    if steps.closesChanges { titles.append("close the unfinished change") }
+    if steps.savesDatabase { titles.append("back up the pmxcfs database") }
+    if steps.daemon == .restart {
+      titles.append("stop \(names(steps.stoppedServices + [.corosync]))")
+    }
+    if steps.putsPacemakerAside { titles.append("move the CIB of another cluster aside") }
+    if steps.replacesKey { titles.append("copy the key file from \(escaped(keyHolder ?? ""))") }
+    if let bytes = steps.replacedFile {
+      titles.append(bytes.isEmpty ? "create corosync.conf" : "replace corosync.conf")
+    }
+    if steps.daemon == .reload { titles.append("reload corosync") }
+    let started = (steps.startsCorosync ? [.corosync] : []) + steps.startedServices
+    if !started.isEmpty { titles.append("start \(names(started))") }
+    return titles
+  }
+}
+
+extension RepairPlan: Encodable {
+  /// Encodes the plan as the field `plan` of `doctor`.
+  package func encode(to encoder: any Encoder) throws {
+    let json: JSONObject = [
+      "source": target?.source, "configVersion": target?.file.configVersion,
+      "reason": target?.reason ?? question?.reason, "choices": choices, "machines": entries,
+      "interruptsQuorum": interruptsQuorum, "warnings": warnings,
+    ]
+    try json.encode(to: encoder)
+  }
+}

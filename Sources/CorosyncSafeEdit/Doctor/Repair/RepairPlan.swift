@@ -1,0 +1,100 @@
+import CorosyncConf
+
+/// The steps that make a broken cluster whole, as ``RepairPlanner`` finds them.
+package struct RepairPlan: Sendable {
+  /// The steps for one machine.
+  struct MachineSteps: Equatable {
+    enum DaemonAction {
+      case start, restart
+      /// The machine stays a member, and loads the file along with the other members.
+      case reload
+    }
+
+    let label: String
+
+    /// The fault that the steps correct; nil if they are only needed for the sake of other machines.
+    var cause: Cause?
+
+    /// The bytes of the file that is replaced, empty if it is missing; nil if the file stays.
+    var replacedFile: [UInt8]?
+    var replacesKey = false
+    var closesChanges = false
+    var savesDatabase = false
+    var putsPacemakerAside = false
+    var daemon: DaemonAction?
+
+    /// The running services that are stopped before corosync, in this order.
+    var stoppedServices: [SystemService] = []
+
+    /// The services that are started after corosync, in this order.
+    var startedServices: [SystemService] = []
+
+    var isEmpty: Bool { self == MachineSteps(label: label, cause: cause) }
+    var startsCorosync: Bool { daemon == .start || daemon == .restart }
+  }
+
+  /// A content that somebody has written and no cluster has loaded; the repair replaces it.
+  struct UnloadedEdit {
+    let holder: String
+    let file: Configuration
+  }
+
+  /// The file that the cluster should run; nil if there is none, or if the user has to choose.
+  var target: RepairTarget?
+
+  /// The files between which the user has to choose, with the reason as one clause.
+  var question: (candidates: [RepairTarget], reason: String)?
+
+  /// The machine whose key file the others get; nil if the cluster has none.
+  var keyHolder: String?
+
+  /// The machines that have steps.
+  var machines: [MachineSteps] = []
+
+  /// The labels of all machines that should be members at the end.
+  var expectedMembers: [String] = []
+
+  /// True if no more daemons may start once one has failed to join.
+  var startsOneByOne = false
+
+  /// The machine that writes `/etc/pve/corosync.conf`, with what it has now; nil if that file stays.
+  var sharedFile: (writer: String, bytes: [UInt8])?
+
+  /// The machines on which an interrupted repair has left its record.
+  var staleRecords: [String] = []
+  var edits: [UnloadedEdit] = []
+
+  /// The faults that the repair does not touch.
+  var causes: [DoctorReport.Finding] = []
+
+  /// The risks that only the user can accept.
+  var objections: [Objection] = []
+
+  /// The effects that the user should know before agreeing, one clause each.
+  var warnings: [String] = []
+
+  /// True if nodes that have quorum may lose it.
+  var interruptsQuorum = false
+
+  /// True if there is anything to do.
+  package var hasWork: Bool { !machines.isEmpty || sharedFile != nil || !staleRecords.isEmpty }
+
+  /// The names that `--from` accepts to settle the ``question``.
+  var choices: [String] { question?.candidates.map(\.source) ?? [] }
+
+  subscript(label: String) -> MachineSteps? { machines.first { $0.label == label } }
+
+  /// True if the user, who has agreed to `other`, has agreed to this plan too.
+  func isCovered(by other: RepairPlan) -> Bool {
+    func withoutCause(_ steps: MachineSteps) -> MachineSteps {
+      var steps = steps
+      steps.cause = nil
+      return steps
+    }
+    let agreed = other.machines.map(withoutCause)
+    return target?.file.document.bytes == other.target?.file.document.bytes
+      && machines.map(withoutCause).allSatisfy(agreed.contains)
+      && (sharedFile == nil || sharedFile?.bytes == other.sharedFile?.bytes)
+      && (other.interruptsQuorum || !interruptsQuorum)
+  }
+}

@@ -1,0 +1,98 @@
+import CorosyncConf
+
+/// The dangers of a repair's steps for quorum and for workloads.
+struct RepairRisks {
+  let survey: Survey
+  let target: RepairTarget
+
+  private var settings: QuorumSettings { QuorumSettings(target.file) }
+
+  /// Adds the warnings and objections to a plan, and chooses the order in which daemons start.
+  func assess(_ plan: inout RepairPlan) {
+    assessStops(&plan)
+    assessReload(&plan)
+    assessStarts(&plan)
+  }
+
+  private func ids(_ steps: [RepairPlan.MachineSteps]) -> Set<NodeID> {
+    Set(steps.compactMap { survey[$0.label]?.node(in: target.file)?.id?.value })
+  }
+
+  private func assessStops(_ plan: inout RepairPlan) {
+    let stopped = plan.machines.filter { $0.daemon == .restart }
+      .compactMap { survey[$0.label] }.filter(\.isQuorate)
+    guard !stopped.isEmpty else { return }
+    plan.interruptsQuorum = true
+    plan.warnings.append(
+      "corosync is stopped on \(list(stopped.map { escaped($0.label) })) in spite of quorum")
+    for machine in stopped {
+      let workloads =
+        machine.state.workloads.value
+        ?? Workloads(readFailures: machine.state.workloads.failure.map { [$0.message] })
+      var objections = workloads.objectionsToStop(costsQuorum: false)
+      if target.working?.contains(machine) == true, machine.state[.pacemaker].isRunning {
+        objections.append(
+          Objection(
+            forcedBy: Workloads.CheckID.resourcesDisrupted,
+            "corosync has to restart on this member, which stops Pacemaker and its resources",
+            advice: "move the resources away first"))
+      }
+      plan.objections += objections.map { $0.on(machine.label) }
+    }
+    if plan.machines.contains(where: \.savesDatabase) {
+      plan.warnings.append(
+        "pmxcfs keeps the database of one partition, and changes to /etc/pve in the other are lost")
+    }
+  }
+
+  /// A member that the repair does not touch would load whatever file and key it has.
+  private func assessReload(_ plan: inout RepairPlan) {
+    guard let working = target.working, plan.machines.contains(where: { $0.daemon == .reload })
+    else { return }
+    let untouched = working.machines.map(\.label).filter { !plan.expectedMembers.contains($0) }
+    let names = (working.unreachedMembers + untouched).map { escaped($0) }
+    guard !names.isEmpty else { return }
+    plan.objections.append(
+      Objection(
+        forcedBy: Preflight.Check.members,
+        "the members have to reload, and the files of \(list(names)) can't be checked or repaired",
+        advice: "make ssh work there, or give the address with --ssh NODE=HOST"))
+  }
+
+  /// A daemon that starts may fail to reach the others, and form a second quorate partition.
+  private func assessStarts(_ plan: inout RepairPlan) {
+    let starting = ids(plan.machines.filter(\.startsCorosync))
+    guard !starting.isEmpty else { return }
+    let settings = settings
+    func becomeQuorate(_ ids: Set<NodeID>) -> Bool {
+      settings.canBeQuorate(ids, withDevice: false, after: .coldStart)
+    }
+    let kept = target.working?.ids.subtracting(starting) ?? []
+    let absent = Set(survey.absentNodes(of: target.file).compactMap(\.id?.value))
+    let stopped = survey.machines.filter { !$0.runsOwnCluster }
+      .compactMap { $0.node(in: target.file)?.id?.value }
+    let bystanders = settings.ids.subtracting(kept).subtracting(starting).subtracting(stopped)
+    let isRisky: Bool
+    if kept.isEmpty {
+      let mayHaveQuorum = settings.canBeQuorate(absent, withDevice: false)
+      let reached = settings.ids.subtracting(absent)
+      isRisky =
+        mayHaveQuorum && becomeQuorate(reached)
+        || reached.count > 1 && reached.count { becomeQuorate([$0]) } > 1
+    } else {
+      plan.startsOneByOne = becomeQuorate(bystanders.union(starting))
+      isRisky = starting.contains { becomeQuorate(bystanders.union([$0])) }
+      // A joining node brings back the expected votes that were lowered by hand.
+      if !settings.canBeQuorate(kept, withDevice: true), !plan.interruptsQuorum {
+        plan.interruptsQuorum = true
+        plan.warnings.append("quorum is lost until enough nodes have joined")
+      }
+    }
+    guard isRisky else { return }
+    plan.objections.append(
+      Objection(
+        forcedBy: Preflight.Check.members,
+        "a node that starts and does not reach all others would form a second quorate partition",
+        advice: "first make sure that the cluster network works, or that the other nodes are down"))
+  }
+}

@@ -1,0 +1,124 @@
+import CorosyncConf
+
+/// The machines that a repair may touch, and the reasons why it leaves the others alone.
+struct RepairableMachines {
+  private(set) var machines: [SurveyedMachine] = []
+  private(set) var causes: [DoctorReport.Finding] = []
+
+  private let target: RepairTarget
+  private let key: KeyChoice?
+
+  /// The names of the unreachable nodes if they may be a working cluster; otherwise empty.
+  private var possibleCluster: [String] = []
+
+  private var file: Configuration { target.file }
+
+  init(_ survey: Survey, target: RepairTarget, key: KeyChoice?, forced: Set<String>) {
+    self.target = target
+    self.key = key
+    let absent = survey.absentNodes(of: file)
+    if target.working == nil, !forced.contains(Preflight.Check.members.rawValue),
+      QuorumSettings(file).canBeQuorate(Set(absent.compactMap(\.id?.value)), withDevice: true)
+    {
+      possibleCluster = absent.map { escaped($0.label) }
+    }
+    for machine in survey.machines {
+      if let cause = exclusion(of: machine) ?? obstacle(on: machine) ?? doubt(about: machine) {
+        causes.append(DoctorReport.Finding(node: machine.label, cause: cause))
+      } else {
+        machines.append(machine)
+      }
+    }
+  }
+
+  /// Returns the reason why the machine is not a node that may get the cluster's files.
+  private func exclusion(of machine: SurveyedMachine) -> Cause? {
+    let isMember = target.working?.contains(machine) == true
+    guard let node = machine.node(in: file) else {
+      guard machine.kinship == .own,
+        let former = machine.configurations.lazy.compactMap(machine.node).first
+      else {
+        return Cause(
+          kind: .nodeUnknown, message: "no node of the cluster has its host name or addresses",
+          advice: "if it is a node, give it back its host name and address",
+          isNote: machine.kinship == .foreign)
+      }
+      return Cause(
+        kind: .nodeRemoved, message: "it was removed from the cluster, and is left alone",
+        advice: "to add it again, run on a member: "
+          + "\(command: "corosync-edit node add \(former.label) --addr ADDRESS --start")",
+        isNote: true)
+    }
+    if machine.kinship == .separated || machine.kinship == .foreign {
+      let sign = machine.kinship == .foreign ? "belongs to another" : "was separated from the"
+      let removal: ShellCommand = "corosync-edit node remove \(node.nameOrID ?? node.label)"
+      return Cause(
+        kind: .nodeSeparated, message: "it \(sign) cluster, and is left alone",
+        advice: "if that is intended, run on a member: \(command: removal)")
+    }
+    if isMember { return nil }
+    if machine.links(in: file).isEmpty {
+      return Cause(
+        kind: .addressMissing,
+        message:
+          "no interface has its address \(list(node.addresses.texts.map { redacted($0) }, "or"))",
+        advice: "restore the address; if the nodes have moved: "
+          + "\(here: "corosync-edit link move LINK --network NETWORK")")
+    }
+    let hasKey = key != nil && machine.key(for: file)?.checksum == key?.checksum
+    guard machine.kinship == .blank, !hasKey, let name = node.name?.value,
+      name.prefix(while: { $0 != "." }) != machine.state.hostName.prefix(while: { $0 != "." })
+    else { return nil }
+    return Cause(
+      kind: .nodeUnknown,
+      message: "the machine at its address has neither the cluster's files nor its host name",
+      advice: "if \"\(escaped(machine.state.hostName))\" is this node, correct its host name")
+  }
+
+  /// Returns the fault of the machine that the user has to correct first.
+  private func obstacle(on machine: SurveyedMachine) -> Cause? {
+    let state = machine.state
+    if !state.hasCorosync {
+      return Cause(
+        kind: .corosyncMissing, message: "corosync is not installed", advice: "install it")
+    }
+    if state.isRunning, state.cluster == nil || machine.running == nil {
+      return Cause(
+        kind: state.isUnasked ? .corosyncNotAsked : .corosyncSilent,
+        message: "corosync is running, but does not answer", advice: "stop it, then try again")
+    }
+    if let fault = state.unreadableFile {
+      return Cause(kind: .fileRefused, message: fault.message, advice: fault.advice)
+    }
+    if !state.isRunning, state[.corosync].isMasked {
+      return Cause(
+        kind: .serviceMasked, message: "the corosync service is masked, and is left alone",
+        commands: [state.line("systemctl unmask corosync")])
+    }
+    if let refusal = machine.refusal {
+      return Cause(kind: .fileRefused, message: refusal, advice: "correct that, then try again")
+    }
+    if file.keyPath != nil, key == nil, target.working?.contains(machine) != true {
+      return Cause(
+        kind: .keyMissing, message: "no node that answers has the key file",
+        advice: "restore it from a backup, or run corosync-keygen on one node, then try again")
+    }
+    guard let fault = state.diskFault, state.bytes != file.document.bytes else { return nil }
+    return Cause(kind: .diskFull, message: escaped(fault), advice: "correct that, then try again")
+  }
+
+  /// Returns the reason not to give the machine other votes, addresses or another key.
+  private func doubt(about machine: SurveyedMachine) -> Cause? {
+    guard !possibleCluster.isEmpty else { return nil }
+    let hasOtherKey = machine.key(for: file).map { $0.checksum != key?.checksum } ?? false
+    let hasOtherNodes = machine.configurations.first.map { own in
+      !ConfigurationDifference(from: own, to: file, in: ["nodelist", "quorum"]).changes.isEmpty
+    }
+    guard hasOtherKey || hasOtherNodes == true else { return nil }
+    return Cause(
+      kind: .fileDiffers,
+      message: "its nodes, votes or key differ from those of \(escaped(target.source)), and "
+        + "\(list(possibleCluster)) may have quorum with either",
+      advice: "if those nodes are down: \(here: "corosync-edit doctor --fix --force members")")
+  }
+}

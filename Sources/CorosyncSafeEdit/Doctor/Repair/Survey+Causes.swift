@@ -1,0 +1,150 @@
+import CorosyncConf
+import FoundationEssentials
+
+/// The faults that a survey shows, and that no repair can correct.
+extension Survey {
+  typealias Finding = DoctorReport.Finding
+
+  /// Returns the nodes of a file whose machines were not found.
+  func absentNodes(of file: Configuration) -> [Node] {
+    file.nodes.filter { node in !machines.contains { $0.label == node.label } }
+  }
+
+  /// A change that must end before a repair may begin; nil if there is none.
+  var workInProgress: Finding? {
+    for machine in machines where machine.isQuorate {
+      let cause: Cause
+      switch machine.facts.openChange {
+      case .inProgress:
+        cause = Cause(
+          kind: .changeUnfinished, message: "a change is in progress",
+          advice: "try again when it has ended")
+      case .unconfirmed:
+        cause = Cause(
+          kind: .changeUnfinished, message: "a change is waiting for confirmation",
+          advice: "run \"corosync-edit confirm\" or \"corosync-edit rollback\" first")
+      case .stalled, nil: continue
+      }
+      return Finding(node: machine.label, cause: cause)
+    }
+    return nil
+  }
+
+  /// The causes if no machine has a file with which corosync starts.
+  var causesWithoutFile: [Finding] {
+    let fromNode = "if it is a node of a cluster: \(here: "corosync-edit doctor --fix --from NODE")"
+    let own = machines.map { machine in
+      let cause =
+        if machine.kinship == .separated {
+          Cause(kind: .nodeSeparated, message: "it was separated from its cluster")
+        } else if machine.state.file == nil {
+          Cause(
+            kind: .fileMissing, message: "\(escaped(machine.state.path)) is missing",
+            advice: fromNode)
+        } else if machine.file?.isExample == true, machine.file?.nodes.isEmpty == false {
+          Cause(
+            kind: .exampleRuns, message: "it has only the example configuration", advice: fromNode)
+        } else {
+          Cause(
+            kind: .fileRefused, message: "corosync refuses its file, and no node has a better one",
+            commands: [machine.state.line("corosync-edit edit --here")])
+        }
+      return Finding(node: machine.label, cause: cause)
+    }
+    return own + unreachable.map { finding(for: $0, isMember: false) }
+  }
+
+  /// Returns the faults that a plan leaves; `repaired` are the machines that it may touch.
+  func remainingCauses(
+    after plan: RepairPlan, _ target: RepairTarget, _ repaired: [SurveyedMachine]
+  ) -> [Finding] {
+    let members = Set(machines.filter(\.runsOwnCluster).flatMap { $0.state.cluster?.members ?? [] })
+    var findings = absentNodes(of: target.file).map { node in
+      let failure =
+        unreachable.first { $0.label == node.label }
+        ?? UnreachableNode(label: node.label, reason: "it has no address", advice: nil)
+      return finding(for: failure, isMember: members.contains { $0 == node.id?.value.rawValue })
+    }
+    for machine in repaired {
+      var causes = machine.faults(with: target.file)
+      if causes.isEmpty, !plan.machines.contains(where: \.startsCorosync) {
+        causes += separation(of: machine, from: repaired, target.file).map { [$0] } ?? []
+      }
+      findings += causes.map { Finding(node: machine.label, cause: $0) }
+    }
+    if let machine = repaired.first(where: { $0.state.job != nil && $0.repairRecord == nil }),
+      let job = machine.state.job
+    {
+      let cause = Cause(
+        kind: .changeUnfinished, message: "\(job)",
+        commands: [machine.state.line("corosync-edit recover")])
+      findings.append(Finding(node: machine.label, cause: cause))
+    }
+    if findings.allSatisfy({ !$0.isBlocking }), plan.machines.isEmpty, target.working == nil {
+      let cause = Cause(kind: .notQuorate, message: "the cluster has no quorum")
+      findings.append(Finding(node: nil, cause: cause))
+    }
+    return findings
+  }
+
+  private func finding(for node: UnreachableNode, isMember: Bool) -> Finding {
+    let problem = "it \(node.problem): \(escaped(node.reason))"
+    let cause = Cause(
+      kind: isMember ? .notAsked : .machineAway,
+      message: isMember ? "its files were not checked, because \(problem)" : problem,
+      advice: node.solution)
+    return Finding(node: node.label, cause: cause)
+  }
+
+  /// Returns the cause if a machine has the right files, and is still not in the largest partition.
+  private func separation(
+    of machine: SurveyedMachine, from all: [SurveyedMachine], _ file: Configuration
+  ) -> Cause? {
+    func size(_ machine: SurveyedMachine) -> Int { machine.state.cluster?.members.count ?? 0 }
+    let members = machine.state.cluster?.members ?? []
+    let others = all.filter { other in
+      other.state.cluster.map { !members.contains($0.node) } ?? false
+    }
+    guard !machine.isQuorate, others.contains(where: { $0.isQuorate || size($0) >= size(machine) })
+    else { return nil }
+    return Cause(
+      kind: .networkCut,
+      message: "corosync has the right configuration and key, but does not reach "
+        + list(others.map { escaped($0.label) }),
+      advice: "check cables, switches and firewalls for UDP port "
+        + list(file.links.map { "\(file.port(of: $0))" }))
+  }
+}
+
+extension SurveyedMachine {
+  /// The details of an interrupted repair; nil if the machine has no record of one.
+  var repairRecord: RepairRecord? {
+    guard let record = state.record, record.kind == RepairRecord.kind else { return nil }
+    return (try? JSONDecoder().decode(RepairRecord.self, from: record.details)) ?? RepairRecord()
+  }
+
+  /// Returns the faults of its addresses and of pmxcfs.
+  fileprivate func faults(with file: Configuration) -> [Cause] {
+    var causes: [Cause] =
+      node(in: file)?.addresses.compactMap { link, text in
+        facts.names.address(of: text.value).flatMap { AddressCheck.fault(of: $0, on: link, state) }
+      } ?? []
+    if facts.proxmox?.isMounted == false {
+      causes.append(
+        Cause(
+          kind: .pmxcfsStopped, message: "pmxcfs is not running, or does not answer",
+          commands: [state.line("systemctl restart pve-cluster")]))
+    }
+    return causes
+  }
+}
+
+/// What a repair stores in its ``JobRecord``, for the next one if it is interrupted.
+///
+/// It has no steps, because the next repair makes its own plan.
+struct RepairRecord: Codable {
+  static let kind = "repair"
+
+  /// The services that the repair has to start after corosync, by the labels of their machines.
+  var services: [String: [SystemService]] = [:]
+}

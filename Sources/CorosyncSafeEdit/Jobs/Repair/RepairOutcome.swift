@@ -1,0 +1,130 @@
+import CorosyncConf
+
+/// The result of a repair, from a survey of the machines after its last step.
+///
+/// Its JSON is that of `corosync-edit doctor --fix`; `corosync-edit-json(8)` describes it.
+public struct RepairOutcome: Sendable {
+  /// The result of a repair.
+  public enum Result: String, Encodable, Sendable {
+    /// The cluster was whole, and nothing was changed.
+    case healthy
+    /// The cluster is whole now.
+    case repaired
+    /// A fault remains; ``RepairOutcome/remaining`` and ``RepairOutcome/reasons`` name it.
+    case incomplete
+    /// Nothing was changed, because the caller has to name one of ``RepairOutcome/choices``.
+    case needsChoice = "needs-choice"
+    /// There is something to repair, and nothing was changed.
+    case dryRun = "dry-run"
+  }
+
+  /// An edit that was written but never loaded, and that the repair has replaced.
+  public struct SavedEdit: Encodable, Sendable {
+    /// The node on which the edit is saved.
+    public let node: String
+
+    /// The path of the saved file.
+    public let path: String
+
+    /// The command that applies the edit as an ordinary change, to be run on ``node``.
+    public let command: String
+  }
+
+  /// The result of the repair.
+  public internal(set) var result: Result
+
+  /// The faults that the repair can't correct, the most important first.
+  public internal(set) var remaining: [DoctorReport.Finding]
+
+  /// The steps that failed.
+  public internal(set) var reasons: [Objection] = []
+
+  /// The edits that the repair has saved for the user to apply.
+  public internal(set) var savedEdits: [SavedEdit] = []
+
+  /// The paths of the copies of all that was replaced, by the names of their nodes.
+  public internal(set) var backups: [String: [String]] = [:]
+
+  package let plan: RepairPlan
+
+  /// The machines as they were seen last.
+  var machines: [JobOutcome.Machine] = []
+
+  /// The nodes between whose configurations the caller has to choose; empty if there is no choice.
+  public var choices: [String] { plan.choices }
+
+  /// True if the plan stops nodes that have quorum, or costs them their quorum for a while.
+  public var interruptsQuorum: Bool { plan.interruptsQuorum }
+
+  /// The result as one clause.
+  public var summary: String {
+    let version = plan.target?.file.configVersion.map { "config_version \($0)" }
+    let count = plan.target?.file.nodes.count ?? 0
+    let state =
+      (count == 1 ? "the node runs" : "all \(count) nodes are members and run")
+      + " \(version ?? "the same configuration")"
+    return switch result {
+    case .healthy: "nothing to repair: \(state)"
+    case .repaired: "repaired: \(state)"
+    case .incomplete where plan.hasWork: "incomplete: faults remain after the repair"
+    case .incomplete: "nothing was changed: the remaining faults need manual work"
+    case .needsChoice: "nothing was changed: choose a node with --from"
+    case .dryRun: "dry run: nothing was changed"
+    }
+  }
+}
+
+extension RepairOutcome: Encodable {
+  /// Encodes the outcome as the JSON of `corosync-edit doctor --fix`.
+  public func encode(to encoder: any Encoder) throws {
+    let json: JSONObject = [
+      "result": result, "summary": summary, "plan": plan, "choices": choices,
+      "remaining": remaining, "reasons": reasons.map(\.description), "savedEdits": savedEdits,
+      "backups": backups,
+    ]
+    try json.encode(to: encoder)
+  }
+}
+
+extension RepairOutcome {
+  /// The failed steps and the faults that keep the cluster from being whole.
+  var objections: [Objection] { reasons + remaining.filter(\.isFatal).map { Objection($0) } }
+}
+
+extension Objection {
+  init(_ finding: DoctorReport.Finding) {
+    self.init(
+      node: finding.node ?? "", id: finding.id, message: finding.cause.message,
+      advice: finding.remedy ?? "")
+  }
+}
+
+extension JobOutcome {
+  /// Describes a repair that a job's command has run.
+  init(_ repair: RepairOutcome) {
+    let result: Result =
+      switch repair.result {
+      case .healthy: .unchanged
+      case .repaired: .done
+      case .dryRun: .dryRun
+      case .incomplete, .needsChoice: .uncertain
+      }
+    let steps = repair.plan.entries.flatMap { entry in
+      entry.steps.map { title in
+        Step(
+          title: "\(escaped(entry.node)): \(title)",
+          isDone: result == .uncertain ? nil : result == .done)
+      }
+    }
+    self.init(
+      result: result, summary: repair.summary, steps: steps, machines: repair.machines,
+      reasons: repair.objections,
+      warnings: repair.savedEdits.map { edit in
+        Objection(
+          node: edit.node, message: "an edit that was never loaded is saved",
+          advice: "to apply it, run there: \(edit.command)")
+      },
+      file: LocalDaemonProcess.defaultFile, isPastReturn: true, place: nil, change: nil,
+      refusal: nil, isRepair: true)
+  }
+}

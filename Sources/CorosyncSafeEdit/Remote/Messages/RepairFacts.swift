@@ -1,0 +1,88 @@
+import FoundationEssentials
+
+/// What a repair has to know about a machine besides its ``MachineState``.
+struct RepairFacts: Codable, Hashable, Sendable {
+  /// The key files and host names that occur in the files of the cluster.
+  struct Request: Codable, Hashable, Sendable {
+    var keyPaths: Set<String> = []
+    var hostNames: Set<String> = []
+  }
+
+  struct Key: Codable, Hashable, Sendable {
+    let checksum: String
+
+    /// True if corosync runs and the file has not changed since its start, so that it uses this key.
+    let isInUse: Bool
+  }
+
+  /// A change in the machine's journal.
+  struct Change: Codable, Hashable, Sendable {
+    enum Result: String, Codable { case verified, rolledBack, other }
+
+    let old: Data
+    let new: Data
+    let result: Result
+  }
+
+  /// The state of the unfinished changes in the machine's journal.
+  enum OpenChange: String, Codable, Sendable {
+    /// A program has just begun a change, and is working on it.
+    case inProgress
+    /// A change is rolled back unless the user confirms it.
+    case unconfirmed
+    /// No program works on a change, or its guard has long been waiting for other nodes.
+    case stalled
+  }
+
+  struct Proxmox: Codable, Hashable, Sendable {
+    /// True if pmxcfs is mounted and answers.
+    let isMounted: Bool
+
+    /// The content of `/etc/pve/corosync.conf`; nil if there is none, or if pmxcfs is not mounted.
+    let sharedFile: Data?
+  }
+
+  /// The keys that corosync has loaded, written as a file; nil if no corosync answers.
+  var running: Data?
+
+  /// Those of the requested key files that corosync could use, by their paths.
+  var keys: [String: Key] = [:]
+
+  /// The addresses of the requested host names.
+  var names: [String: [String]] = [:]
+
+  /// The last changes of the file, newest first.
+  var changes: [Change] = []
+  var openChange: OpenChange?
+
+  /// The state of pmxcfs; nil unless the machine runs Proxmox VE.
+  var proxmox: Proxmox?
+
+  /// True if `node remove` has put the machine's file aside.
+  var hasRemovedFile = false
+}
+
+/// A request of a repair to a machine.
+///
+/// A request that replaces something first copies it to the directory `replaced/COPIES` in the state
+/// directory, and returns the path of the copy.
+enum RepairTask: Codable, Hashable, Sendable {
+  /// Return the ``RepairFacts`` as JSON.
+  case readFacts(RepairFacts.Request)
+
+  /// Close the journal's unfinished changes, which ends their guards.
+  case closeChanges
+
+  case replaceFile(Data, path: String, copies: String, command: String)
+  case replaceKey(Data, path: String, copies: String)
+  case replaceSharedFile(Data, copies: String)
+
+  /// Copy the database of pmxcfs.
+  case saveDatabase(copies: String)
+  /// Store a content that the user may apply later.
+  case saveEdit(Data, name: String, copies: String)
+  case putPacemakerAside
+
+  /// Make all members of the machine's partition read their files and key files again.
+  case reload
+}
