@@ -65,7 +65,7 @@ struct DoctorLab {
 
   /// Causes a problem, checks both reports, and runs the printed commands.
   ///
-  /// They start corosync only if `isStarted` is true: most of the time would go into that.
+  /// corosync is left stopped unless `isStarted` is true.
   func show(
     _ fault: Fault, isStarted: Bool = true, sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
@@ -86,15 +86,16 @@ struct DoctorLab {
     #expect(
       first.message.contains(fault.words) && first.node == "tres", sourceLocation: sourceLocation)
     let typed = first.commands.joined(separator: " && ")
-    if !line.contains("--from NODE") {
+    if !line.contains("--from") {
       #expect(line.hasSuffix(typed), "\(line)", sourceLocation: sourceLocation)
     }
     guard fault.isFollowed else { return }
     let followed = first.commands.filter { isStarted || !$0.hasPrefix("systemctl start") }
     // The option takes the place of the user's answer.
     let answered = followed.joined(separator: " && ")
-      .replacing(#/corosync-edit (sync|node add)/#) { "\($0.0) --yes" }
-    if !answered.isEmpty { try shell(answered, on: first.commandsOn ?? "tres") }
+      .replacing(#/corosync-edit (doctor --fix|node add)/#) { "\($0.0) --yes" }
+    if !answered.isEmpty { try shell(answered, on: first.commandsOn ?? "uno") }
+    if !isStarted, answered.contains("--fix") { try shell("systemctl stop corosync") }
   }
 
   /// Checks that a node finds nothing wrong, at the latest after a minute.

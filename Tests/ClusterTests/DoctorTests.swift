@@ -10,7 +10,7 @@ extension JobTests {
 
     /// Problems while corosync is stopped on the node.
     private static let stopped = [
-      Fault(cause: "corosync-not-started", words: "corosync is not started", make: "true"),
+      Fault(cause: "corosync-not-started", words: "corosync is not running", make: "true"),
       Fault(
         cause: "file-outdated", words: "runs config_version 1",
         make: "sed -i 's/version: 1/version: 0/' $c"),
@@ -19,8 +19,7 @@ extension JobTests {
         make: "sed -i 's/hires/on/' $c"),
       Fault(cause: "key-missing", words: "the key file", make: "rm $k"),
       Fault(
-        cause: "key-differs", words: "differs from that of", make: "head -c 256 /dev/zero >$k",
-        mend: "rm $k.old"),
+        cause: "key-differs", words: "differs from that of", make: "head -c 256 /dev/zero >$k"),
       Fault(
         cause: "node-unknown", words: "has the name \"vier\" or an address of the machine",
         make: "hostname vier; ip addr del 10.10.0.3/24 dev net0",
@@ -245,7 +244,7 @@ extension JobTests {
       try lab.unsplit(0)
       try bench.expectHealth("a network that is whole again")
       for node in ["dos", "tres"] { try bench.shell("systemctl stop corosync", on: node) }
-      try expect("dos: corosync is not started; type on dos: systemctl start corosync")
+      try expect("dos: corosync is not running; run: corosync-edit doctor --fix")
       try expect("the cluster has 1 vote of 3, and needs 2", of: ["uno"])
       try bench.shell("systemctl start corosync", on: "dos")
       try lab.ssh("stop", "tres")

@@ -120,7 +120,7 @@ struct DoctorReportBuilderTests {
     Case("no node reaches another one on link 0") {
       for (node, peer) in [(1, 2), (1, 3), (2, 3)] as [(UInt32, UInt32)] { $0.cut(node, peer) }
     },
-    Case("5405 is blocked to tres, while other packets pass; type on tres: ufw allow 5405/udp") {
+    Case("5405 is blocked to tres, while other packets pass; run on tres: ufw allow 5405/udp") {
       for node: UInt32 in [1, 2] { $0.drop(from: node, to: 3, passesOthers: true) }
       $0.states[3]?.firewall = .ufw
     },

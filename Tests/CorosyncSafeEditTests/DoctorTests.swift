@@ -92,7 +92,7 @@ struct DoctorTests {
     Case(kind: .pmxcfsDead, commands: ["systemctl restart pve-cluster"]) {
       $0.proxmox = PmxcfsState(isMounted: true, isDead: true, localProcess: nil)
     },
-    Case(kind: .versionNotLoaded, commands: ["corosync-edit reload"]) {
+    Case(kind: .versionNotLoaded, commands: ["corosync-edit doctor --fix"]) {
       $0.report = state(3, running: 6).report
     },
     Case(kind: .clockWrong, commands: ["timedatectl set-ntp true"]) { $0.time = 2000 },
@@ -173,8 +173,8 @@ struct DoctorTests {
       $0.report = state(3, running: 6).report
       $0.openChange = .init(id: "1", isWorkedOn: false)
     },
-    Case(kind: .versionNotLoaded, commands: ["/var/lib/x/corosync-edit reload"]) {
-      $0.report = state(3, running: 6).report
+    Case(kind: .changeUnfinished, commands: ["/var/lib/x/corosync-edit recover"]) {
+      $0.openChange = .init(id: "1", isWorkedOn: false)
       $0.report.program = "/var/lib/x/corosync-edit"
     },
     Case(kind: .fileRefused) { $0 = state(3, file: Data(repeating: 0x0A, count: 1 << 24)) },
@@ -188,7 +188,15 @@ struct DoctorTests {
       stop(&$0)
       $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: nil)
     },
-    Case(kind: .corosyncNotStarted, commands: [start]) { stop(&$0) },
+    Case(kind: .managementAddressMissing, commands: ["systemctl restart pve-cluster"]) {
+      $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: $0.report.file)
+      $0.proxmox?.address = "192.0.2.3"
+    },
+    Case(kind: .managementAddressMissing) {
+      $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: $0.report.file)
+      $0.names = [$0.report.hostName: ["192.0.2.3"]]
+    },
+    Case(kind: .corosyncNotStarted, commands: ["corosync-edit doctor --fix"]) { stop(&$0) },
     Case(kind: .startLimit, commands: ["systemctl reset-failed corosync", start]) {
       stop(&$0)
       $0.services?["corosync"] = SystemdUnitState(
@@ -241,7 +249,7 @@ struct DoctorTests {
     let causes = MachineCheckResults(MachineCheckInput(machine, others: members, isHere: true))
       .causes
     #expect(causes.map(\.kind) == (index == 1 ? [.keyDiffers] : []), "\(causes)")
-    #expect(causes.flatMap(\.commands) == (index == 1 ? ["corosync-edit key renew"] : []))
+    #expect(causes.flatMap(\.commands) == (index == 1 ? ["corosync-edit doctor --fix"] : []))
   }
 
   /// Diagnoses tres beside uno, a member with the usual file.
@@ -256,7 +264,7 @@ struct DoctorTests {
       return Self.state(3, file: file, running: version).report
     }
     let behind = Self.causes(besideUno: member(6))
-    #expect(behind.flatMap(\.commands) == ["corosync-edit sync --from uno"], "\(behind)")
+    #expect(behind.flatMap(\.commands) == ["corosync-edit doctor --fix"], "\(behind)")
     // The later content is the right one, and the cause is reported for uno.
     #expect(Self.causes(besideUno: member(8)) == [])
   }

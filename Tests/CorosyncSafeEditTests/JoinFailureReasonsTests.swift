@@ -39,25 +39,24 @@ struct JoinFailureReasonsTests {
     var testDescription: String { problem }
   }
 
-  private static let start: ShellCommand = "systemctl start corosync"
-  private static let sync: ShellCommand = "corosync-edit sync --from uno"
+  private static let repair: ShellCommand = "corosync-edit doctor --fix"
 
   static let cases = [
-    Case(machine: tres(), problem: "corosync is not started", commands: [start]),
+    Case(machine: tres(), problem: "corosync is not running", commands: [repair]),
     Case(
       machine: tres(), version: 8, problem: "uno runs config_version 8, this machine's file has 7",
-      commands: [sync, start]),
+      commands: [repair]),
     Case(
       machine: tres(file: nil), problem: "/etc/corosync/corosync.conf is missing",
-      commands: ["touch /etc/corosync/corosync.conf", sync, start]),
+      commands: ["\(repair) --from uno"]),
     Case(
       machine: tres(key: nil),
       problem: "the key file /etc/corosync/authkey can't be read: No such file or directory",
-      commands: ["\(sync) --with-key", start]),
+      commands: [repair]),
     Case(
       machine: tres(key: "b"),
       problem: "the key file /etc/corosync/authkey differs from that of uno",
-      commands: ["mv /etc/corosync/authkey /etc/corosync/authkey.old", "\(sync) --with-key", start]),
+      commands: [repair]),
     Case(
       machine: tres(hostName: "vier", addresses: ["10.9.0.3"]),
       problem: "no node in this machine's file has the name \"vier\" or an address of the machine",

@@ -179,7 +179,7 @@ import Testing
     let messages = try verify(bench)
     #expect(messages.count == 1)
     #expect(messages.first?.contains("has config_version 30, and gets no updates") == true)
-    #expect(messages.first?.hasSuffix("corosync-edit set totem.config_version 31") == true)
+    #expect(messages.first?.hasSuffix("corosync-edit doctor --fix") == true)
     let outcome = try bench.setToken()
     #expect(outcome.result == .verified)
     #expect(outcome.version == 31)
@@ -361,12 +361,9 @@ import Testing
     try bench.overwrite(try backup(bench))
     let messages = try verify(bench)
     #expect(messages.count == 1)
-    let ways = try #require(messages.first).split(separator: "; ").suffix(2)
-    #expect(ways.first == "to keep 8: corosync-edit sync --from uno")
-    #expect(ways.last?.hasSuffix(": corosync-edit set totem.config_version 9") == true)
-    #expect(
-      try bench.refusal { try bench.setToken(6000) }?.preflight.first?.advice
-        == ways.joined(separator: "; "))
+    let advice = "to repair: corosync-edit doctor --fix"
+    #expect(messages.first?.hasSuffix(advice) == true)
+    #expect(try bench.refusal { try bench.setToken(6000) }?.preflight.first?.advice == advice)
     if keepsRunning {
       // `sync` does the same.
       let running = try #require(try bench.editor().nodeCopy(of: "uno", by: NodeReach()))

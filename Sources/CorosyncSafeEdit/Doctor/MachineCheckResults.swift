@@ -65,6 +65,7 @@ package struct MachineCheckResults: Sendable {
     if verdict.steps?.replacesKey == true {
       causes.removeAll { $0.kind == .keyMissing && !$0.isRepairable }
     }
+    if verdict.steps?.daemon == .restart { causes.removeAll { $0.kind == .restartNeeded } }
     // The way in which corosync has ended says more than that it is not running.
     if let planned, planned.kind != .corosyncNotStarted, !causes.contains(where: \.isRepairable) {
       causes.append(planned)

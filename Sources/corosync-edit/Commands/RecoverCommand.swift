@@ -130,10 +130,7 @@ extension Recovery.Result {
         "to leave the file as it is: \(here: "corosync-edit recover --keep")",
       ]
     case .waitingForOthers:
-      [
-        "fetch the file from a running node: \(here: "corosync-edit sync --from NODE"); "
-          + "then start corosync"
-      ]
+      ["to bring this node back: \(here: "corosync-edit doctor --fix")"]
     case .waiting(_, let version):
       ["start corosync on this node, then run \"\(here: "corosync-edit recover")\""]
         + (version.map { Self.adviceAfterStop($0) } ?? [])

@@ -9,7 +9,7 @@ struct SyncCommand: ChangingCommand {
     abstract: "Copy the file of one node to all nodes.",
     discussion: """
       If corosync runs on this node, all members get the file, and load it. Otherwise only this node \
-      gets it, for the next start of corosync.
+      gets it, for the next start of corosync. To repair a cluster, use "doctor --fix".
 
         corosync-edit sync --from uno
       """)
@@ -53,6 +53,11 @@ struct SyncCommand: ChangingCommand {
     runner.unifiesFiles = true
     let isJoining = try change.output == nil && editor.joinsWithPacemaker(by: bytes)
     if isJoining { runner.beforehand = [PacemakerFacts.announcement(for: "this machine")] }
+    if change.output == nil {
+      var options = EditOptions()
+      options.reach = reach
+      runner.beforehand += try workspace.editor(options).differencesOnOtherNodes(to: bytes)
+    }
     if workspace.cluster == nil {
       try runner.run(.copy(bytes))
     } else {

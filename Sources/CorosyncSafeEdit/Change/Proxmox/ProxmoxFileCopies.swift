@@ -131,19 +131,9 @@ struct ProxmoxFileCopies: ReadsLocalNode {
       } else {
         "is not the cluster's file"
       }
-    let next = max(version, shared, file.configVersion ?? 0).addingReportingOverflow(1)
-    let toKeepIt = "to keep \(version): \(here: "corosync-edit sync --from \(node)")"
-    let toLoadTheFile =
-      "to give all nodes the cluster's file: corosync-edit set totem.config_version "
-      + "\(next.partialValue)"
-    // A file that corosync refuses is not a solution.
-    var ways: [String] = []
-    if isNewer, startFault.isEmpty { ways.append(toKeepIt) }
-    if self.startFault(in: file.document.bytes).isEmpty { ways.append(toLoadTheFile) }
-    if ways.isEmpty { ways.append("correct the file: corosync-edit edit") }
     return ProxmoxCopyFault(
       node: node, reason: "\(name) \(difference)\(startFault)",
-      advice: ways.joined(separator: "; "),
+      advice: "to repair: \(here: "corosync-edit doctor --fix")",
       version: version, copy: copy, isNewer: isNewer)
   }
 

@@ -116,7 +116,8 @@ struct MachineStepPlanner {
       (kind, message) = (.fileMissing, "\(escaped(machine.state.path)) is missing")
     } else if steps.replacedFile != nil, machine.file?.runsLike(file) != true {
       kind = isMember(machine) ? .fileNotLoaded : .fileDiffers
-      message = "corosync.conf differs from the configuration of \(source)"
+      let right = target.working == nil ? "configuration of \(source)" : "running configuration"
+      message = "corosync.conf differs from the \(right)"
     } else if steps.replacesKey {
       kind = machine.key(for: file) == nil ? .keyMissing : .keyDiffers
       message = "the key file is not that of \(escaped(key?.holder ?? target.source))"

@@ -11,22 +11,35 @@ extension RepairPlan {
     guard hasWork else { return [] }
     var lines: [String] = []
     if let target {
-      lines.append("repair plan: use \(Self.name(of: target)) (\(target.reason))")
+      lines += ["repair plan: use \(Self.name(of: target))", "  (\(target.reason))"]
     }
-    for entry in entries {
-      lines += entry.steps.map { "  \(escaped(entry.node)): \($0)" }
-      if showsDifferences { lines += entry.difference.map { "    \($0)" } }
+    // Machines with the same steps and the same difference are shown together.
+    func shown(_ entry: Entry) -> [[String]] {
+      [entry.steps, showsDifferences ? entry.difference : []]
     }
-    lines += edits.map { edit in
-      "note: \(escaped(edit.holder)) has an edit that was never loaded; it is saved, and can be "
-        + "applied afterwards"
+    let entries = entries
+    for entry in entries.uniqued(on: shown) {
+      let nodes = entries.filter { shown($0) == shown(entry) }.map { escaped($0.node) }
+      lines.append("  \(nodes.joined(separator: ", ")):")
+      for step in entry.steps {
+        lines.append("    \(step)")
+        guard showsDifferences, step == entry.stepWithDifference else { continue }
+        lines += entry.difference.map { "      \($0)" }
+      }
+    }
+    if !edits.isEmpty {
+      let count = counted(edits.count, "edit that was", "edits that were")
+      lines.append("note: \(count) never loaded will be saved, to be applied afterwards")
     }
     return lines + warnings.map { "warning: \($0)" }
   }
 
   private static func name(of target: RepairTarget) -> String {
-    let version = target.file.configVersion.map { ", config_version \($0)" } ?? ""
-    return "the configuration of \(escaped(target.source))\(version)"
+    let version = target.file.configVersion.map { " as config_version \($0)" } ?? ""
+    let source = escaped(target.source)
+    let name =
+      target.working == nil ? "the configuration of \(source)" : "what \(source) is running"
+    return name + version
   }
 
   private static func lines(asking candidates: [RepairTarget], _ reason: String) -> [String] {
@@ -54,7 +67,12 @@ extension RepairPlan {
     let node: String
     let steps: [String]
     let difference: [String]
+
+    /// The step that replaces the file.
+    var stepWithDifference: String? { steps.first { $0 == RepairPlan.replaceTitle } ?? steps.first }
   }
+
+  private static let replaceTitle = "replace corosync.conf"
 
   /// The steps of all machines.
   var entries: [Entry] {
@@ -91,7 +109,7 @@ extension RepairPlan {
     if steps.putsPacemakerAside { titles.append("move the CIB of another cluster aside") }
     if steps.replacesKey { titles.append("copy the key file from \(escaped(keyHolder ?? ""))") }
     if let bytes = steps.replacedFile {
-      titles.append(bytes.isEmpty ? "create corosync.conf" : "replace corosync.conf")
+      titles.append(bytes.isEmpty ? "create corosync.conf" : Self.replaceTitle)
     }
     if steps.daemon == .reload { titles.append("reload corosync") }
     let started = (steps.startsCorosync ? [.corosync] : []) + steps.startedServices
