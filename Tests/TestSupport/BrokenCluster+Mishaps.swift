@@ -1,0 +1,162 @@
+extension BrokenCluster {
+  /// One thing that goes wrong, on one machine or on all.
+  enum Mishap: CaseIterable {
+    case daemonStopped
+    case rebooted
+    case offlineDuringChange
+    case cutOffDuringChange
+    case reloadMissed
+    case backupRestored
+    case editedByHand
+    case editCopiedToAll
+    case changedAlone
+    case versionRemoved
+    case fileBroken
+    case fileDeleted
+    case foreignFileCopied
+    case reinstalled
+    case exampleStillRuns
+    case movedToOtherCluster
+    case keyReplaced
+    case keyDeleted
+    case addressLost
+    case cableCut
+    case sshLost
+    case poweredOff
+    case deviceStopped
+    case allStopped
+    case renumbered
+    case addressesEditedInPlace
+    case sharedFileOutdated
+
+    /// The relative frequency in a cluster; 0 if it can't happen there.
+    func weight(in cluster: BrokenCluster) -> Int {
+      switch self {
+      case .daemonStopped, .offlineDuringChange: 10
+      case .rebooted, .editedByHand, .keyReplaced: 8
+      case .fileBroken, .cableCut: 6
+      case .reloadMissed, .backupRestored, .fileDeleted, .keyDeleted, .allStopped: 4
+      case .cutOffDuringChange, .changedAlone, .addressLost, .sshLost, .poweredOff: 3
+      case .editCopiedToAll, .movedToOtherCluster, .renumbered: 2
+      case .versionRemoved, .foreignFileCopied: 1
+      case .reinstalled: cluster.isOnPmxcfs ? 0 : 7
+      case .exampleStillRuns: cluster.isOnPmxcfs ? 0 : 3
+      case .deviceStopped: cluster.hasDevice ? 12 : 0
+      case .addressesEditedInPlace: cluster.isOnPmxcfs ? 8 : 2
+      case .sharedFileOutdated: cluster.isOnPmxcfs ? 5 : 0
+      }
+    }
+
+    var strikesAll: Bool {
+      [.editCopiedToAll, .allStopped, .renumbered, .addressesEditedInPlace, .sharedFileOutdated]
+        .contains(self)
+    }
+  }
+
+  mutating func suffer(_ mishap: Mishap, on index: Int, using random: inout SplitMix64) {
+    history.append(mishap.strikesAll ? "\(mishap)" : "\(mishap) \(index + 1)")
+    switch mishap {
+    case .editCopiedToAll:
+      putOnAllNodes(random.pick([.edited, .newer]))
+    case .allStopped:
+      for index in machines.indices { machines[index].runs = nil }
+    case .renumbered:
+      addresses = .new
+      if random.chance(50) {
+        putOnAllNodes(.renumbered)
+      } else if random.chance(50) {
+        machines[index].file = .renumbered
+      }
+      guard random.chance(50) else { return }
+      for index in machines.indices { machines[index].restart() }
+    case .addressesEditedInPlace:
+      if addresses == .old, random.chance(70) { addresses = .oldAndNew }
+      putOnAllNodes(.renumbered)
+      if isOnPmxcfs { sharedFile = .renumbered }
+    case .sharedFileOutdated:
+      sharedFile = .older
+    default:
+      machines[index].suffer(mishap, using: &random)
+    }
+  }
+
+  private mutating func putOnAllNodes(_ content: Content) {
+    for index in machines.indices where machines[index].file != .foreign {
+      machines[index].file = content
+    }
+  }
+}
+
+extension BrokenCluster.Machine {
+  /// Starts corosync from the files, which fails if they are unusable.
+  fileprivate mutating func restart() {
+    let canStart = file == .example || file != .broken && key != .missing
+    runs = canStart ? file : nil
+    runningKey = key
+    wasRestarted = true
+  }
+
+  fileprivate mutating func suffer(_ mishap: BrokenCluster.Mishap, using random: inout SplitMix64) {
+    switch mishap {
+    case .daemonStopped:
+      runs = nil
+    case .rebooted:
+      restart()
+    case .offlineDuringChange:
+      file = .older
+      restart()
+    case .cutOffDuringChange:
+      file = .older
+      if keepsRunning { runs = .older }
+    case .reloadMissed:
+      if keepsRunning { runs = .older }
+    case .changedAlone:
+      file = .newer
+      if keepsRunning { runs = .newer }
+    case .backupRestored:
+      file = .older
+    case .foreignFileCopied:
+      file = .foreign
+    case .editedByHand, .versionRemoved, .fileBroken, .fileDeleted, .keyReplaced, .keyDeleted:
+      damageFiles(by: mishap, using: &random)
+      if random.chance(mishap == .editedByHand ? 25 : 60) { restart() }
+    case .reinstalled:
+      file = .example
+      key = .missing
+      restart()
+      if random.chance(25) { runs = nil }
+    case .exampleStillRuns:
+      runs = .example
+      wasRestarted = true
+    case .movedToOtherCluster:
+      file = .foreign
+      key = .other
+      restart()
+    case .addressLost, .cableCut:
+      let state: BrokenCluster.Link = mishap == .cableCut ? .cableCut : .addressLost
+      let struck = random.chance(50) ? Array(links.indices) : [random.pick(Array(links.indices))]
+      for link in struck { links[link] = state }
+    case .sshLost:
+      hasSSH = false
+    case .poweredOff:
+      runs = nil
+      hasSSH = false
+    case .deviceStopped:
+      isDeviceStopped = true
+    case .editCopiedToAll, .allStopped, .renumbered, .addressesEditedInPlace, .sharedFileOutdated:
+      preconditionFailure("\(mishap) strikes all machines")
+    }
+  }
+
+  private mutating func damageFiles(by mishap: BrokenCluster.Mishap, using random: inout SplitMix64)
+  {
+    switch mishap {
+    case .editedByHand: file = random.pick([.edited, .newer])
+    case .versionRemoved: file = .unversioned
+    case .fileBroken: file = .broken
+    case .fileDeleted: file = nil
+    case .keyReplaced: key = .other
+    default: key = .missing
+    }
+  }
+}

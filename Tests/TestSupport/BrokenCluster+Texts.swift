@@ -1,0 +1,132 @@
+extension BrokenCluster {
+  /// The text of each content, made from the file of a healthy cluster.
+  public struct Texts: Sendable {
+    /// The file that Debian's package installs, without its comments.
+    public static let example = """
+      totem {
+      \tversion: 2
+      \tcluster_name: debian
+      \tcrypto_cipher: none
+      \tcrypto_hash: none
+      }
+
+      logging {
+      \tto_stderr: yes
+      \tto_logfile: yes
+      \tlogfile: /var/log/corosync/corosync.log
+      \tto_syslog: yes
+      }
+
+      quorum {
+      \tprovider: corosync_votequorum
+      }
+
+      nodelist {
+      \tnode {
+      \t\tname: node1
+      \t\tnodeid: 1
+      \t\tring0_addr: 127.0.0.1
+      \t}
+      }
+
+      """
+
+    /// The lines of the base text, with the quorum settings of the cluster.
+    private let lines: [String]
+
+    /// Returns the address that replaces an IPv4 address in a renumbering: 30 more in the last byte.
+    public static func newAddress(for address: String) -> String {
+      let bytes = address.split(separator: ".").compactMap { Int($0) }
+      return (bytes.dropLast() + [(bytes.last ?? 0) + 30]).map(String.init).joined(separator: ".")
+    }
+
+    fileprivate init(of cluster: BrokenCluster, base: String, deviceHost: String) {
+      var quorum: [String] = []
+      if cluster.hasTwoNode { quorum = ["two_node: 1"] }
+      if cluster.hasDevice {
+        quorum = [
+          "device {", "  model: net", "  votes: 1", "  net {", "    host: \(deviceHost)",
+          "    algorithm: ffsplit", "  }", "}",
+        ]
+      }
+      lines = base.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+        .replacingLine(of: "provider") { ["provider: \($0)"] + quorum }
+    }
+
+    /// Returns the text of a content on the machine at a position, counted from 0.
+    public func text(of content: Content, on machine: Int) -> String {
+      let result: [String] =
+        switch content {
+        case .current: version(5, token: 3000)
+        case .older: version(4, token: 2000)
+        case .newer: version(6, token: 4000)
+        case .edited: version(5, token: 3000, adding: ["max_messages: 20"])
+        case .renumbered: renumbered
+        case .unversioned: version(5, token: 3000).replacingLine(of: "config_version") { _ in [] }
+        case .broken: broken
+        case .foreign: foreign(on: machine)
+        case .example: [Self.example]
+        }
+      return result.joined(separator: "\n")
+    }
+
+    private func version(_ version: Int, token: Int, adding more: [String] = []) -> [String] {
+      lines.replacingLine(of: "config_version") { _ in
+        ["config_version: \(version)", "token: \(token)"] + more
+      }
+    }
+
+    private var renumbered: [String] {
+      ["ring0_addr", "ring1_addr"].reduce(version(6, token: 3000)) { lines, key in
+        lines.replacingLine(of: key) { ["\(key): \(Self.newAddress(for: $0))"] }
+      }
+    }
+
+    private var broken: [String] {
+      var lines = version(5, token: 3000)
+      if let brace = lines.lastIndex(of: "}") { lines.remove(at: brace) }
+      return lines
+    }
+
+    private func foreign(on machine: Int) -> [String] {
+      let name = lines.compactMap { $0.value(of: "name") }[machine]
+      let address = lines.compactMap { $0.value(of: "ring0_addr") }[machine]
+      let text = Self.example
+        .replacing("cluster_name: debian", with: "cluster_name: other\n\tconfig_version: 9")
+        .replacing("cipher: none", with: "cipher: aes256")
+        .replacing("hash: none", with: "hash: sha256")
+        .replacing("node1", with: name)
+        .replacing("127.0.0.1", with: address)
+      return [text]
+    }
+  }
+
+  /// Returns the texts of this cluster's files.
+  ///
+  /// - Parameters:
+  ///   - base: A file with this cluster's nodes and links, IPv4 addresses, encryption and a
+  ///     `config_version`, but no `token`, `two_node` or quorum device.
+  ///   - deviceHost: The address of corosync-qnetd.
+  /// - Returns: The texts.
+  public func texts(from base: String, deviceHost: String) -> Texts {
+    Texts(of: self, base: base, deviceHost: deviceHost)
+  }
+}
+
+extension String {
+  /// The value in this line of a file; nil unless the line sets the key.
+  fileprivate func value(of key: String) -> String? {
+    let line = drop(while: \.isWhitespace)
+    return line.hasPrefix("\(key): ") ? String(line.dropFirst(key.count + 2)) : nil
+  }
+}
+
+extension [String] {
+  /// Replaces each line that sets a key with lines made from its value, and keeps the indentation.
+  fileprivate func replacingLine(of key: String, with new: (String) -> [String]) -> [String] {
+    flatMap { line in
+      guard let value = line.value(of: key) else { return [line] }
+      return new(value).map { line.prefix(while: \.isWhitespace) + $0 }
+    }
+  }
+}

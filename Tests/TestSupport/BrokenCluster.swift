@@ -1,0 +1,161 @@
+/// A cluster after some mishaps, chosen by a seed, for the simulation and for the lab.
+///
+/// To bring a cluster into this state:
+///
+/// 1. Start all nodes with ``Content/older`` and the right key, and wait until they are members.
+/// 2. Give each node its ``Machine/reloadedContent``, and reload once. On pmxcfs, write
+///    ``sharedFile`` as well.
+/// 3. Change the addresses and cut the cables. Stop each daemon unless it ``Machine/keepsRunning``.
+/// 4. Start those that have ``Machine/runs``, with that content and ``Machine/runningKey``. A daemon
+///    may fail to start, or exit when it meets a higher version.
+/// 5. Put each ``Machine/file`` and ``Machine/key`` in place, and stop services and ssh.
+public struct BrokenCluster: Sendable, Equatable {
+  /// A content of corosync.conf; ``Texts`` has the text.
+  public enum Content: String, Sendable, CaseIterable {
+    /// Version 5, which the cluster ran before the mishaps.
+    case current
+    /// Version 4, with another token.
+    case older
+    /// Version 6, with another token.
+    case newer
+    /// The current content with one more setting, and the same version.
+    case edited
+    /// Version 6, with the new addresses on all links.
+    case renumbered
+    /// The current content without `config_version`.
+    case unversioned
+    /// The current content without a closing brace.
+    case broken
+    /// Version 9 of the cluster `other`, whose only node is this machine, with nodeid 1.
+    case foreign
+    /// Debian's example: cluster `debian`, nodeid 1 at 127.0.0.1, no version and no encryption.
+    case example
+  }
+
+  /// A key file; the other key is different on each machine.
+  public enum Key: String, Sendable {
+    case right
+    case other
+    case missing
+  }
+
+  /// The state of a machine's NIC on one link.
+  public enum Link: String, Sendable {
+    case working
+    /// The NIC has no address of the cluster, neither old nor new.
+    case addressLost
+    case cableCut
+  }
+
+  /// The addresses that all machines have; ``Texts/newAddress(for:)`` gives the new ones.
+  public enum Addresses: String, Sendable {
+    case old
+    case oldAndNew
+    case new
+  }
+
+  /// One node. It has the nodeid of its position, counted from 1.
+  public struct Machine: Sendable, Equatable {
+    /// The content of `/etc/corosync/corosync.conf`; nil if the file is missing.
+    public var file: Content? = .current
+
+    /// The content that corosync runs; nil if it is stopped.
+    public var runs: Content? = .current
+
+    /// True if corosync was restarted after the cables were cut, and has met nobody before.
+    public var wasRestarted = false
+
+    public var key = Key.right
+
+    /// The key that corosync has read; not the right one only if it ``wasRestarted``.
+    public var runningKey = Key.right
+
+    /// The state of each link, by its number.
+    public var links: [Link]
+
+    /// True if ssh to and from the machine works. It does not use the links of corosync.
+    public var hasSSH = true
+
+    /// True if corosync-qdevice is stopped even if corosync runs.
+    public var isDeviceStopped = false
+
+    /// True if the daemon from before the mishaps still runs.
+    public var keepsRunning: Bool { runs != nil && !wasRestarted }
+
+    /// The content that the node loads in the last reload before the mishaps.
+    public var reloadedContent: Content { keepsRunning ? runs ?? .current : .current }
+  }
+
+  public let seed: UInt64
+  public let isOnPmxcfs: Bool
+
+  /// True if Pacemaker is enabled on all nodes. It runs wherever corosync ``Machine/keepsRunning``.
+  public let hasPacemaker: Bool
+
+  /// True if there is a quorum device with one vote and the algorithm ffsplit.
+  public let hasDevice: Bool
+  public let hasTwoNode: Bool
+
+  /// The number of links, 1 or 2.
+  public let linkCount: Int
+
+  public internal(set) var machines: [Machine]
+  public internal(set) var addresses = Addresses.old
+
+  /// The content of `/etc/pve/corosync.conf`; nil on a plain cluster.
+  ///
+  /// It is `current`, `older`, or `renumbered`, which the reload has refused. A machine that has
+  /// moved to another cluster has that cluster's file there.
+  public internal(set) var sharedFile: Content?
+
+  /// The mishaps in the order in which they happened, with the position of the machine.
+  public internal(set) var history: [String] = []
+
+  public init(seed: UInt64) {
+    var random = SplitMix64(seed: seed ^ 0xB20C_E2C1)
+    self.seed = seed
+    let count = random.pick([2, 2, 3, 3, 3, 3, 4, 4, 5])
+    isOnPmxcfs = random.chance(30)
+    hasPacemaker = !isOnPmxcfs && random.chance(40)
+    hasDevice = count.isMultiple(of: 2) && random.chance(40)
+    hasTwoNode = count == 2 && !hasDevice && random.chance(isOnPmxcfs ? 30 : 90)
+    linkCount = random.chance(30) ? 2 : 1
+    let healthy = Machine(links: Array(repeating: .working, count: linkCount))
+    machines = Array(repeating: healthy, count: count)
+    sharedFile = isOnPmxcfs ? .current : nil
+    let mishaps = random.chance(10) ? random.number(4...8) : random.pick([1, 1, 2, 2, 2, 3, 3])
+    for _ in 0..<mishaps {
+      let choices = Mishap.allCases.flatMap { repeatElement($0, count: $0.weight(in: self)) }
+      suffer(random.pick(choices), on: random.number(0...count - 1), using: &random)
+    }
+  }
+}
+
+extension BrokenCluster: CustomStringConvertible {
+  public var description: String {
+    var traits = ["\(machines.count) nodes", linkCount == 1 ? "1 link" : "\(linkCount) links"]
+    if let sharedFile { traits.append("pmxcfs with the \(sharedFile) file") }
+    if hasPacemaker { traits.append("Pacemaker") }
+    if hasDevice { traits.append("quorum device") }
+    if hasTwoNode { traits.append("two_node") }
+    if addresses != .old { traits.append("addresses \(addresses)") }
+    let lines = machines.enumerated().map { index, machine in "  node \(index + 1): \(machine)" }
+    let head = "state \(seed): \(traits.joined(separator: ", "))"
+    return ([head, "  after: \(history.joined(separator: ", "))"] + lines).joined(separator: "\n")
+  }
+}
+
+extension BrokenCluster.Machine: CustomStringConvertible {
+  public var description: String {
+    var facts = ["file \(file?.rawValue ?? "missing")"]
+    facts.append(runs.map { "\(wasRestarted ? "restarted with" : "runs") \($0)" } ?? "stopped")
+    if key != .right { facts.append("key file \(key)") }
+    if runs != nil, runningKey != key { facts.append("running key \(runningKey)") }
+    for (number, link) in links.enumerated() where link != .working {
+      facts.append("link \(number) \(link)")
+    }
+    if !hasSSH { facts.append("no ssh") }
+    if isDeviceStopped { facts.append("corosync-qdevice stopped") }
+    return facts.joined(separator: ", ")
+  }
+}
