@@ -54,7 +54,7 @@ public struct BrokenCluster: Sendable, Equatable {
     case new
   }
 
-  /// One node. It has the nodeid of its position, counted from 1.
+  /// One node, whose nodeid is its position, counted from 1.
   public struct Machine: Sendable, Equatable {
     /// The content of `/etc/corosync/corosync.conf`; nil if the file is missing.
     public var file: Content? = .current
@@ -73,7 +73,7 @@ public struct BrokenCluster: Sendable, Equatable {
     /// The state of each link, by its number.
     public var links: [Link]
 
-    /// True if ssh to and from the machine works. It does not use the links of corosync.
+    /// True if ssh to and from the machine works; it does not use the links of corosync.
     public var hasSSH = true
 
     /// True if corosync-qdevice is stopped even if corosync runs.
@@ -89,7 +89,7 @@ public struct BrokenCluster: Sendable, Equatable {
   public let seed: UInt64
   public let isOnPmxcfs: Bool
 
-  /// True if Pacemaker is enabled on all nodes. It runs wherever corosync ``Machine/keepsRunning``.
+  /// True if Pacemaker is enabled on all nodes; it runs wherever corosync ``Machine/keepsRunning``.
   public let hasPacemaker: Bool
 
   /// True if there is a quorum device with one vote and the algorithm ffsplit.
