@@ -215,6 +215,7 @@ extension World.State {
     nodes[node].isUp = false
     nodes[node].kills += 1
     nodes[node].corosync.isRunning = false
+    nodes[node].pacemaker?.isRunning = false
     for pipe in pipes.indices where pipes[pipe].nodes.contains(node) {
       holdPipe(pipe)
       pipes[pipe].isForgotten = true
@@ -234,6 +235,8 @@ extension World.State {
     updateCopy(node)
     if nodes[node].isEnabled { startCorosync(node) }
     nodes[node].device.isRunning = nodes[node].device.isEnabled
+    if nodes[node].pacemaker?.isEnabled == true { startPacemaker(node) }
+    if site != nil, !nodes[node].corosync.isRunning { stopDependents(of: node) }
     if nodes[node].hasService { startService(on: node) }
   }
 

@@ -85,13 +85,17 @@ extension World.State {
   private func connects(_ number: LinkNumber, _ first: Int, _ second: Int) -> Bool {
     guard let own = workingLink(number, at: first), let other = workingLink(number, at: second)
     else { return false }
+    if site != nil, [first, second].contains(where: { own.addresses[$0] != other.addresses[$0] }) {
+      return false
+    }
     return own.network == other.network && own.transport == other.transport
   }
 
   private func workingLink(_ number: LinkNumber, at node: Int) -> LoadedLink? {
     guard let link = nodes[node].corosync.loaded?.links[number],
       let start = nodes[node].corosync.linkStarts[number], start <= now,
-      networks?.works(link.network, at: node) == true
+      networks?.works(link.network, at: node) == true,
+      site?.carries(link.addresses[node], at: node) != false
     else { return nil }
     return link
   }

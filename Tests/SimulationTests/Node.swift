@@ -1,6 +1,7 @@
 import CorosyncConf
 import CorosyncStore
 import MemoryFiles
+import Synchronization
 import SystemPackage
 import TestSupport
 
@@ -47,6 +48,9 @@ struct Node {
 
   var device = Device()
 
+  /// Its Pacemaker; nil if none is installed.
+  var pacemaker: SimulatedPacemaker?
+
   /// The message with which `corosync -t` refuses every file; nil if it accepts them.
   var testModeRefusal: String?
 
@@ -88,6 +92,18 @@ struct Corosync {
 
   /// The content that it runs.
   var loaded: Loaded?
+
+  /// Its nodeid minus one, which is the number of the machine unless it runs a foreign file.
+  var place = 0
+
+  /// The time of the disk at its start, which tells the files that were written later.
+  var diskTimeAtStart: Int64 = 0
+
+  /// True if all nodes have been members at once since its start, as `wait_for_all` requires.
+  var hasSeenAll = false
+
+  /// The keys that a refused reload has deleted from its map.
+  var deletedKeys: Set<CmapKey> = []
 
   /// The key with which it encrypts; nil for none.
   var key: [UInt8]?
@@ -134,6 +150,8 @@ struct Corosync {
 /// A content as a daemon has it in its map.
 final class Loaded: Sendable {
   let bytes: [UInt8]
+
+  /// The `config_version`; 0 if there is none.
   let version: UInt64
   let map: [CmapKey: CmapValue]
   let lines: Set<String>
@@ -142,6 +160,9 @@ final class Loaded: Sendable {
   let votes: [Int: UInt32]
   let deviceVotes: UInt32
   let hasTwoNode: Bool
+
+  /// The number of each node, by its name.
+  let places: [String: Int]
 
   let name: String?
   let keyPath: FilePath?
@@ -152,10 +173,17 @@ final class Loaded: Sendable {
   let pings: [CmapKey: CmapValue]
 
   init?(_ bytes: [UInt8]) {
-    let configuration = Configuration(Document(bytes))
-    guard let version = configuration.totem.configVersion?.value else { return nil }
+    let document = Document(bytes)
+    let configuration = Configuration(document)
+    guard document.isWellFormed, !configuration.nodes.isEmpty else { return nil }
     self.bytes = bytes
-    self.version = version
+    version = configuration.totem.configVersion?.value ?? 0
+    var places: [String: Int] = [:]
+    for node in configuration.nodes {
+      guard let name = node.name?.value, let id = node.id?.value else { continue }
+      places[name] = Int(id.rawValue) - 1
+    }
+    self.places = places
     let text = String(decoding: bytes, as: UTF8.self)
     lines = Set(text.split(separator: "\n").map { String($0.drop(while: \.isWhitespace)) })
     votes = Dictionary(
@@ -197,9 +225,9 @@ extension World.State {
   /// The cluster as the corosync of a node sees it.
   func clusterState(seenBy node: Int) -> ClusterState {
     let corosync = nodes[node].corosync
-    func id(_ node: Int) -> NodeID { NodeID(rawValue: UInt32(node + 1)) }
+    func id(_ node: Int) -> NodeID { NodeID(rawValue: UInt32(place(of: node) + 1)) }
     return ClusterState(
-      localNode: id(node), loadedVersion: corosync.version,
+      localNode: id(node), loadedVersion: corosync.version == 0 ? nil : corosync.version,
       members: nodes.indices.compactMap { other in
         guard let count = corosync.joins[other] else { return nil }
         return ClusterState.Member(
@@ -216,14 +244,15 @@ extension World.State {
     var expected = UInt32(0)
     for member in nodes[node].corosync.members {
       guard let loaded = nodes[member].corosync.loaded else { continue }
-      votes += loaded.votes[member] ?? 0
+      votes += loaded.votes[place(of: member)] ?? 0
       expected = max(expected, loaded.votes.values.reduce(loaded.deviceVotes, +))
     }
     expected = nodes[node].corosync.expectedVotes ?? expected
     if hasVotingDevice(node) { votes += nodes[node].corosync.loaded?.deviceVotes ?? 0 }
     let needed = nodes[node].corosync.loaded?.hasTwoNode == true ? 1 : expected / 2 + 1
     return ClusterState.QuorumState(
-      isQuorate: votes >= needed, totalVotes: votes, expectedVotes: expected, quorum: needed)
+      isQuorate: votes >= needed && !waitsForAll(node), totalVotes: votes, expectedVotes: expected,
+      quorum: needed)
   }
 
   func hasQuorum(_ node: Int) -> Bool {
@@ -286,9 +315,11 @@ extension World.State {
 
   mutating func startCorosync(_ node: Int) {
     guard nodes[node].isUp, !nodes[node].corosync.isRunning, let loaded = load(nodes[node].content),
-      loaded.votes[node] != nil, key(of: node, for: loaded) != []
+      let place = place(of: node, in: loaded), key(of: node, for: loaded) != []
     else { return }
     var corosync = Corosync()
+    corosync.place = place
+    corosync.diskTimeAtStart = nodes[node].files.state.withLock { $0.disk.time }
     corosync.key = key(of: node, for: loaded)
     corosync.isRunning = true
     corosync.loaded = loaded
@@ -307,6 +338,7 @@ extension World.State {
 
   mutating func stopCorosync(_ node: Int, _ reason: String) {
     guard nodes[node].corosync.isRunning else { return }
+    stopDependents(of: node)
     nodes[node].corosync.isRunning = false
     tell("corosync ends on \(node + 1): \(reason)")
     schedule(.gather, after: random.number(.milliseconds(100)...(.seconds(6))))
@@ -319,6 +351,9 @@ extension World.State {
     for node in nodes.indices where nodes[node].corosync.isRunning && !isDone.contains(node) {
       let group = reachable(from: node).subtracting(isDone)
       isDone.formUnion(group)
+      let isNew = group.contains { member in
+        nodes[member].corosync.members != group
+      }
       let highest = group.map { nodes[$0].corosync.version }.max() ?? 0
       for member in group {
         // One that was started again joins again, even if nobody has missed it.
@@ -330,15 +365,18 @@ extension World.State {
           nodes[member].corosync.known[other] = start
         }
         nodes[member].corosync.members = group
+        if group.count == nodes[member].corosync.loaded?.votes.count {
+          nodes[member].corosync.hasSeenAll = true
+        }
         for other in group {
           nodes[member].corosync.versions[other] = nodes[other].corosync.version
         }
       }
-      guard group.count > 1 else { continue }
+      guard group.count > 1, isNew || site == nil else { continue }
       defer { synchronizePmxcfs(of: group.filter { nodes[$0].corosync.isRunning }) }
       for member in group.sorted() where !nodes[member].corosync.hasMet {
         nodes[member].corosync.hasMet = true
-        if nodes[member].corosync.version < highest {
+        if (1..<max(highest, 1)).contains(nodes[member].corosync.version) {
           stopCorosync(member, "others run version \(highest)")
         }
       }
@@ -347,6 +385,7 @@ extension World.State {
 
   /// Makes the members of a node read their files.
   mutating func reload(from node: Int) {
+    guard site == nil else { return reloadAtOnce(from: node) }
     for member in nodes[node].corosync.members.sorted() where areConnected(node, member) {
       let delay = delay(500...20_000, orUpTo: .seconds(4))
       schedule(.load(member, from: node), after: member == node ? random.number(500...5000) : delay)
@@ -370,6 +409,9 @@ extension World.State {
       new == nil || hasBadLinks || bytes == nodes[node].corosync.refused || key == []
     guard let new, !nodes[node].corosync.wasRefused else {
       tell("corosync refuses the file on \(node + 1)")
+      if site != nil, let new, let current {
+        nodes[node].corosync.deletedKeys.formUnion(current.map.keys.filter { new.map[$0] == nil })
+      }
       return
     }
     // Nodes with different keys stay members until the token is lost.
@@ -381,6 +423,7 @@ extension World.State {
     }
     nodes[node].corosync.key = key
     nodes[node].corosync.pings = current
+    nodes[node].corosync.deletedKeys = []
     install(new, on: node)
     if isNew {
       nodes[node].contentsRun.append(new)

@@ -55,6 +55,7 @@ extension World.State {
   mutating func write(_ bytes: [UInt8], to pipe: Int, from side: Pipe.Side) -> Bool {
     let reader = side.other.rawValue
     noteChange()
+    observe(bytes, sentTo: pipes[pipe].nodes[reader])
     guard pipes[pipe].flows[side.rawValue].abortion == nil,
       pipes[pipe].isHeld || pipes[pipe].flows[reader].end == nil
     else { return false }

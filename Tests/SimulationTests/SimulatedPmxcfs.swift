@@ -110,12 +110,20 @@ extension World.State {
     }
   }
 
+  /// The version that pmxcfs finds in a text, even in one that corosync refuses; nil for none.
+  private func versionForPmxcfs(of bytes: [UInt8]) -> UInt64? {
+    if let version = load(bytes)?.version { return version == 0 ? nil : version }
+    guard let key = bytes.firstRange(of: "config_version: ".utf8) else { return nil }
+    return UInt64(String(decoding: bytes[key.upperBound...], as: UTF8.self).prefix { $0.isNumber })
+  }
+
   /// Replaces a node's own copy with the shared file, unless it has a higher version; returns true if
   /// it did.
   @discardableResult
   mutating func updateCopy(_ node: Int) -> Bool {
     guard nodes[node].isUp, let shared = nodes[node].pmxcfs?.content, shared != nodes[node].content,
-      let version = load(shared)?.version, version >= load(nodes[node].content)?.version ?? 0
+      let version = versionForPmxcfs(of: shared),
+      version >= versionForPmxcfs(of: nodes[node].content) ?? 0
     else { return false }
     guard nodes[node].diskFault == nil else {
       schedule(.updateCopy(node), after: .seconds(3))

@@ -74,6 +74,7 @@ extension SimulatedProgram: StoreClock {
 extension SimulatedProgram: MachineEnvironment {
   var clock: any StoreClock { self }
   var addresses: [IPAddress] {
+    if let own = world.state.withLock({ $0.site?.machines[node] }) { return own.addresses }
     let hasNetworks = world.state.withLock { $0.networks != nil }
     guard hasNetworks else { return [1, 31].compactMap { IPAddress("10.0.0.\(node + $0)") } }
     return Networks.all.compactMap { IPAddress(Networks.address(of: node, in: $0)) }
@@ -89,7 +90,7 @@ extension SimulatedProgram: MachineEnvironment {
     ProxmoxCopyReader { _, others, _ in
       others.map { other in
         let target = world.state.withLock { $0.nodes[Int(other.id?.value.rawValue ?? 1) - 1] }
-        return target.isUp && target.hasSSH && world.state.withLock { $0.nodes[node].hasSSH }
+        return world.state.withLock { $0.hasSSH(from: node, to: target.number) }
           ? .success(target.content)
           : .failure(UnreachableNode(label: other.label, reason: "no answer", advice: nil))
       }
@@ -99,12 +100,13 @@ extension SimulatedProgram: MachineEnvironment {
   func startAgent(of node: NodeID?, as role: AgentRole, by command: () -> AgentCommand) throws
     -> PipedProcess
   {
-    let target = Int((node?.rawValue ?? 1) - 1)
+    let hasSite = world.state.withLock { $0.site != nil }
+    let found = hasSite ? machine(reachedBy: command()) : Int((node?.rawValue ?? 1) - 1)
+    let target = found ?? self.node
     guard world.step(number, "start an agent") else { throw Errno.noSuchProcess }
     let pipe = world.state.withLock { state in
       let isReached =
-        target == self.node
-        || state.nodes[target].isUp && state.nodes[target].hasSSH && state.nodes[self.node].hasSSH
+        found == self.node || found != nil && state.hasSSH(from: self.node, to: target)
       let delay = state.random.number(1000...100_000)
       let agent = state.start("agent", on: target, after: delay) { [world] agent in
         let program = SimulatedProgram(world: world, number: agent, node: target)
@@ -170,7 +172,8 @@ extension SimulatedProgram: MachineEnvironment {
   func objection(
     to bytes: [UInt8], in folder: FilePath, advice: (_ message: String) -> String?
   ) -> Objection? {
-    world.state.withLock { $0.nodes[node].testModeRefusal }.map { Objection(message: $0) }
+    world.state.withLock { $0.nodes[node].testModeRefusal ?? $0.refusal(of: bytes, on: node) }
+      .map { Objection(message: $0) }
   }
 
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String] { { [] } }
@@ -323,13 +326,17 @@ extension SimulatedProgram: ClusterRuntime {
   }
 
   func configuration(within limit: Duration) throws(RuntimeError) -> [CmapKey: CmapValue] {
-    try corosync(.cmapIterate, within: limit).loaded?.map ?? [:]
+    let corosync = try corosync(.cmapIterate, within: limit)
+    var map = corosync.loaded?.map ?? [:]
+    for key in corosync.deletedKeys { map[key] = nil }
+    return map
   }
 
   func reloadErrorMessage(within limit: Duration) throws(RuntimeError) -> String? { nil }
 
   func value(of key: CmapKey, within limit: Duration) throws(RuntimeError) -> CmapValue? {
     let corosync = try corosync(.cmapGet, within: limit)
+    if corosync.deletedKeys.contains(key) { return nil }
     return corosync.pings?.pings[key] ?? corosync.loaded?.map[key]
   }
 

@@ -52,6 +52,9 @@ final class World: Sendable {
     /// The networks of the links; nil if the run changes no link, and link 0 always works.
     var networks: Networks?
 
+    /// The addresses, cables and services of a broken cluster; nil if the run is not a repair.
+    var site: Site?
+
     /// The watchdog of Proxmox VE; nil on plain clusters.
     var watchdog: Watchdog?
 
@@ -255,6 +258,7 @@ extension World.State {
       while let (time, event) = events.first, time <= now {
         events.removeFirst()
         happen(event)
+        observeQuorum()
         noteChange()
       }
       var ready = 0

@@ -29,6 +29,7 @@ struct Device: Equatable {
 extension World.State {
   /// True if a node's device runs with valid certificates, in the part that has most nodes.
   func hasVotingDevice(_ node: Int) -> Bool {
+    if let site { return nodes[node].device.isRunning && site.deviceChoice.contains(node) }
     let device = nodes[node].device
     let corosync = nodes[node].corosync
     return device.isRunning && corosync.isRunning && corosync.loaded?.deviceVotes ?? 0 > 0
@@ -53,6 +54,7 @@ extension SimulatedProgram: JobMachineEnvironment {
   func report() -> MachineState {
     let addresses = addresses
     let state = try? self.state(within: .seconds(10))
+    if world.state.withLock({ $0.site != nil }) { return reportOfSite(state) }
     return world.state.withLock { world in
       let own = world.nodes[node]
       let path = world.load(own.content)?.keyPath ?? Node.key
@@ -102,6 +104,10 @@ extension SimulatedProgram: JobMachineEnvironment {
       .init(isInstalled: true, isRunning: own.corosync.isRunning, isEnabled: own.isEnabled)
     case .device:
       .init(isInstalled: true, isRunning: own.device.isRunning, isEnabled: own.device.isEnabled)
+    case .pacemaker:
+      own.pacemaker.map {
+        .init(isInstalled: true, isRunning: $0.isRunning, isEnabled: $0.isEnabled)
+      } ?? .init()
     default: .init()
     }
   }
@@ -109,6 +115,7 @@ extension SimulatedProgram: JobMachineEnvironment {
   func perform(_ action: SystemService.Action, _ service: SystemService) throws {
     try call("systemctl", writes: action == .enable || action == .disable) { state in
       state.tell("\(action) \(service) on \(node + 1)")
+      guard state.site == nil else { return try state.perform(action, service, on: node) }
       switch (service, action) {
       case (.corosync, .enable), (.corosync, .disable):
         state.nodes[node].isEnabled = action == .enable
@@ -139,10 +146,17 @@ extension SimulatedProgram: JobMachineEnvironment {
     SimulatedHost(program: self)
   }
 
-  func workloads() -> Workloads { Workloads() }
-  func perform(_ task: PacemakerTask) throws -> [UInt8] {
-    throw NodeRefusal("there is no Pacemaker")
+  func workloads() -> Workloads {
+    Workloads(pacemaker: world.state.withLock { $0.pacemakerStatus(on: node) })
   }
+
+  func perform(_ task: PacemakerTask) throws -> [UInt8] {
+    guard world.state.withLock({ $0.nodes[node].pacemaker?.isRunning == true }) else {
+      throw NodeRefusal("there is no Pacemaker")
+    }
+    return try call("crm", writes: false) { try $0.perform(task, on: node) }
+  }
+
   func putPacemakerAside() -> String? { nil }
   func restorePacemaker(from folder: String) {}
 }

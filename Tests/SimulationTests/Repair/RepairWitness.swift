@@ -1,0 +1,53 @@
+/// The record of what happens to a cluster while a repair runs, whatever the repair says.
+struct RepairWitness {
+  /// The partitions that had quorum when the command began, and have not lost it since.
+  var protected: [Set<Int>] = []
+
+  /// The partitions that have lost quorum.
+  var lost: [Set<Int>] = []
+
+  /// The highest number of partitions that had quorum at the same time.
+  var mostPartitions = 0
+
+  /// The members with quorum on which Pacemaker was stopped.
+  var disrupted: Set<Int> = []
+
+  /// The machines on which a program has started corosync.
+  var started: Set<Int> = []
+
+  /// The number of calls of `systemctl` that change something, by machine.
+  var serviceCalls: [Int: Int] = [:]
+
+  /// The machines of other clusters.
+  var strangers: Set<Int> = []
+
+  /// The beginnings of the cluster's keys, as messages encode them.
+  var secrets: [[UInt8]] = []
+
+  /// The strangers to which a key was sent.
+  var leaks: Set<Int> = []
+}
+
+extension World.State {
+  /// Updates the vote of the device, and records who has quorum.
+  mutating func observeQuorum() {
+    guard var witness = site?.witness else { return }
+    chooseDevicePartition()
+    let partitions = quoratePartitions
+    witness.mostPartitions = max(witness.mostPartitions, partitions.count)
+    for former in witness.protected where partitions.allSatisfy(former.isDisjoint) {
+      tell("the partition \(former.sorted().map { $0 + 1 }) loses quorum")
+      witness.lost.append(former)
+    }
+    witness.protected.removeAll(where: witness.lost.contains)
+    site?.witness = witness
+  }
+
+  /// Records it if a message gives a key to a machine of another cluster.
+  mutating func observe(_ message: [UInt8], sentTo node: Int) {
+    guard let witness = site?.witness, witness.strangers.contains(node),
+      witness.secrets.contains(where: { message.contains($0) })
+    else { return }
+    site?.witness.leaks.insert(node)
+  }
+}

@@ -1,0 +1,68 @@
+import FoundationEssentials
+
+@testable import CorosyncSafeEdit
+
+/// The Pacemaker of a node; it is taken to run resources whenever its node has quorum.
+struct SimulatedPacemaker: Equatable {
+  var isRunning = false
+  var isEnabled = true
+  var isInMaintenance = false
+}
+
+extension World.State {
+  mutating func startPacemaker(_ node: Int) {
+    startCorosync(node)
+    guard nodes[node].corosync.isRunning else { return }
+    nodes[node].pacemaker?.isRunning = true
+  }
+
+  mutating func stopPacemaker(_ node: Int) {
+    guard nodes[node].pacemaker?.isRunning == true else { return }
+    if runsCluster(node), hasQuorum(node) { site?.witness.disrupted.insert(node) }
+    nodes[node].pacemaker?.isRunning = false
+  }
+
+  /// The members of a node's partition on which Pacemaker runs.
+  private func pacemakerPeers(of node: Int) -> [Int] {
+    nodes[node].corosync.members.sorted().filter { nodes[$0].pacemaker?.isRunning == true }
+  }
+
+  func pacemakerFacts(on node: Int) -> PacemakerFacts? {
+    guard let pacemaker = nodes[node].pacemaker else { return nil }
+    var facts = PacemakerFacts(isRunning: pacemaker.isRunning, configuration: [])
+    facts.clusterName = Site.clusterName
+    for other in nodes.indices { facts.nodeNames[UInt32(other + 1)] = Site.name(of: other) }
+    return facts
+  }
+
+  /// What `crm_mon` prints: a partition with quorum has fenced the absent nodes, and another can't.
+  func pacemakerStatus(on node: Int) -> PacemakerStatus? {
+    guard let pacemaker = nodes[node].pacemaker, pacemaker.isRunning else { return nil }
+    let peers = pacemakerPeers(of: node)
+    var xml = """
+      <current_dc name="\(Site.name(of: peers.first ?? node))"/>
+      <cluster_options maintenance-mode="\(pacemaker.isInMaintenance)"/>
+      """
+    for other in nodes.indices {
+      let isUnclean = !hasQuorum(node) && !nodes[node].corosync.members.contains(other)
+      xml += """
+        <node name="\(Site.name(of: other))" id="\(other + 1)" type="member" \
+        online="\(peers.contains(other))" unclean="\(isUnclean)"/>
+        """
+    }
+    return PacemakerStatus(xml: Array(xml.utf8))
+  }
+
+  mutating func perform(_ task: PacemakerTask, on node: Int) throws -> [UInt8] {
+    switch task {
+    case .setMaintenance(let isOn):
+      for peer in pacemakerPeers(of: node) { nodes[peer].pacemaker?.isInMaintenance = isOn }
+      return []
+    case .readAttributes: return Array("[]".utf8)
+    case .forecast:
+      let xml = "<revised_cluster_status></revised_cluster_status>"
+      return Array(try JSONEncoder().encode(PacemakerForecast(xml: Array(xml.utf8))))
+    case .settle, .forget, .listNodes, .restoreAttributes: return []
+    }
+  }
+}

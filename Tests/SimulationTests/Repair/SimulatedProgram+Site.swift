@@ -1,0 +1,75 @@
+import CorosyncConf
+import CorosyncRuntime
+import CorosyncStore
+import FoundationEssentials
+import MemoryFiles
+import Synchronization
+import SystemPackage
+
+@testable import CorosyncSafeEdit
+
+/// What a program finds on a machine of a broken cluster.
+extension SimulatedProgram {
+  var daemon: (any ClusterRuntime)? {
+    world.state.withLock { $0.nodes[node].corosync.isRunning } ? self : nil
+  }
+
+  func hasChangedSinceDaemonStart(_ path: String) -> Bool {
+    let own = world.state.withLock { $0.nodes[node] }
+    guard let status = try? own.files.status(at: FilePath(path)) else { return true }
+    return status.modified > .seconds(own.corosync.diskTimeAtStart)
+  }
+
+  func diagnose(by reach: NodeReach) -> [DoctorReport.Finding] { [] }
+
+  /// Returns the machine on which a command starts its agent; nil if ssh finds none.
+  func machine(reachedBy command: AgentCommand) -> Int? {
+    guard let end = command.arguments.firstIndex(of: "--") else { return node }
+    return world.state.withLock { $0.site?.machine(at: command.arguments[end + 1], from: node) }
+  }
+
+  /// Returns the basic facts; `state` is nil if no daemon answers.
+  func reportOfSite(_ state: ClusterState?) -> MachineState {
+    let folder = JobFolder(in: stateDirectory(at: nil), clock: self)
+    let job = try? folder.unfinishedJob(besides: nil)
+    let addresses = addresses
+    return world.state.withLock { world in
+      let own = world.nodes[node]
+      let unplugged = world.site?.machines[node].nics.filter { !$0.hasCable }.flatMap(\.addresses)
+      return MachineState(
+        hostName: identity.host, addresses: addresses.map(\.description),
+        unplugged: (unplugged ?? []).map(\.description), path: Node.file.string,
+        file: own.files.bytes(at: Node.file).map { Data($0) }, keyFile: world.keyReport(of: own),
+        hasCorosync: true, isRunning: own.corosync.isRunning,
+        cluster: state.map { MachineState.CurrentCluster($0, named: own.corosync.loaded?.name) },
+        diskFault: own.diskFault.map { "/etc/corosync: \($0)" }, needsSudo: false, job: job,
+        pacemaker: world.pacemakerFacts(on: node),
+        daemonStart: own.corosync.isRunning ? "\(own.corosync.start)" : nil)
+    }
+  }
+}
+
+extension World.State {
+  /// The key file that a node's file names, even if it is missing; otherwise the usual one.
+  fileprivate func keyReport(of node: Node) -> KeyFileReport? {
+    let content = node.content
+    let named = results.value(for: content) { Configuration(Document(content)).keyPath }
+    if let key = node.files.bytes(at: named.map { FilePath($0) } ?? Node.key) {
+      return KeyFileReport(named ?? Node.key.string, bytes: key)
+    }
+    let fault = "\(Errno.noSuchFileOrDirectory)"
+    return named.map {
+      KeyFileReport(path: $0, checksum: nil, size: 0, permissions: 0, fault: fault)
+    }
+  }
+}
+
+extension MachineState.CurrentCluster {
+  fileprivate init(_ state: ClusterState, named name: String?) {
+    let halfConnected = Set(state.links.filter { !$0.isConnected }.map(\.peer.rawValue))
+    self.init(
+      name: name, node: state.localNode.rawValue, version: state.loadedVersion,
+      members: state.joined.map(\.id.rawValue), isQuorate: state.quorum?.isQuorate,
+      halfConnected: halfConnected.sorted())
+  }
+}

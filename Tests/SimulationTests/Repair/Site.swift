@@ -1,0 +1,98 @@
+import CorosyncConf
+import MemoryFiles
+import TestSupport
+
+/// The names, addresses and cables of machines, which matter when a cluster is broken.
+///
+/// Other runs take a machine for the node with its number. Here corosync finds its node in the
+/// file, and ssh finds a machine by its name or address.
+struct Site {
+  static let clusterName = "demo"
+
+  /// The address of corosync-qnetd, which every machine reaches.
+  static let deviceHost = "192.168.0.100"
+
+  /// The interface of a machine in the network of one link.
+  struct NIC {
+    var addresses: [IPAddress]
+    var hasCable = true
+  }
+
+  struct Machine {
+    /// The address to which its name resolves, in a network that corosync does not use.
+    let managementAddress: IPAddress?
+    var nics: [NIC]
+
+    /// False if ssh to and from the machine fails for good.
+    var hasSSH = true
+
+    var addresses: [IPAddress] {
+      [IPAddress("127.0.0.1"), managementAddress].compactMap(\.self) + nics.flatMap(\.addresses)
+    }
+  }
+
+  var machines: [Machine]
+
+  /// The members of the partition to which corosync-qnetd gives its vote.
+  var deviceChoice: Set<Int> = []
+
+  var witness = RepairWitness()
+
+  static func name(of machine: Int) -> String { "node\(machine + 1)" }
+
+  /// True if a machine has an address on a NIC with a cable.
+  func carries(_ address: IPAddress?, at machine: Int) -> Bool {
+    guard let address else { return false }
+    return machines[machine].nics.contains { $0.hasCable && $0.addresses.contains(address) }
+  }
+
+  /// Returns the machine that answers at a name or an address; nil if none does.
+  func machine(at host: String, from source: Int) -> Int? {
+    guard let address = IPAddress(host) else {
+      return machines.indices.first { Self.name(of: $0) == host }
+    }
+    if machines[source].addresses.contains(address) { return source }
+    return machines.indices.first { target in
+      machines[target].managementAddress == address
+        || zip(machines[source].nics, machines[target].nics).contains { own, other in
+          own.hasCable && !own.addresses.isEmpty && other.hasCable
+            && other.addresses.contains(address)
+        }
+    }
+  }
+}
+
+extension World.State {
+  func hasSSH(from source: Int, to target: Int) -> Bool {
+    nodes[target].isUp
+      && [source, target].allSatisfy { nodes[$0].hasSSH && site?.machines[$0].hasSSH != false }
+  }
+
+  /// The nodeid minus one of the daemon on a machine.
+  func place(of node: Int) -> Int { site == nil ? node : nodes[node].corosync.place }
+
+  /// Finds a machine in a nodelist as corosync does: by its name, or else by an address of link 0.
+  func place(of node: Int, in loaded: Loaded) -> Int? {
+    guard let own = site?.machines[node] else { return loaded.votes[node] == nil ? nil : node }
+    return loaded.places[Site.name(of: node)]
+      ?? loaded.links[0]?.addresses.filter { own.addresses.contains($0.value) }.keys.min()
+  }
+
+  /// Returns the message with which `corosync -t` refuses a content; nil if it accepts it.
+  func refusal(of bytes: [UInt8], on node: Int) -> String? {
+    guard site != nil else { return nil }
+    guard let loaded = load(bytes) else { return "parser error: Missing closing brace" }
+    if let path = loaded.keyPath, nodes[node].files.bytes(at: path) == nil {
+      return "Could not open \(path): No such file or directory"
+    }
+    return place(of: node, in: loaded) == nil ? "No valid name found for local host" : nil
+  }
+
+  /// Makes all members read their files at the same moment, as the ordered message does.
+  mutating func reloadAtOnce(from node: Int) {
+    let delay = random.number(500...20_000)
+    for member in nodes[node].corosync.members.sorted() where areConnected(node, member) {
+      schedule(.load(member, from: node), after: delay)
+    }
+  }
+}
