@@ -1,4 +1,3 @@
-import Glibc
 import TestSupport
 import Testing
 
@@ -6,62 +5,40 @@ import Testing
 
 /// Changes of all nodes in simulated clusters; `README.md` says how it works.
 @Suite struct SimulationTests {
-  /// The only run that is wanted; nil for many.
-  private static let chosen = number("COROSYNC_EDIT_SEED")
-
-  /// The number of runs that `make simulate` asks for; nil for a few.
-  private static let wanted = number("COROSYNC_EDIT_SIMULATE")
-
-  /// The first seeds of two series, which run in parallel: always the same two, but
-  /// `make simulate` takes a new second one each time.
-  ///
-  /// `COROSYNC_EDIT_FROM` asks for one series.
-  private static let starts: [UInt64] =
-    (chosen ?? number("COROSYNC_EDIT_FROM")).map { [$0] } ?? [
-      1_000_000_000, wanted == nil ? 1_500_000_000 : .random(in: 2_000_000_000...9_000_000_000),
-    ]
-
   /// The number of failed runs after which the others are not made.
   private static let failureLimit = 20
-
-  /// The number of runs to make, of which `make test-all` makes `full`.
-  private static func runs(_ full: Int) -> UInt64 {
-    wanted ?? UInt64(TestRun.rounds(full, few: full / 20))
-  }
-
-  private static func number(_ name: String) -> UInt64? {
-    getenv(name).flatMap { UInt64(String(cString: $0)) }
-  }
 
   /// The known results must not change a run either.
   @Test func aSeedAlwaysGivesTheSameRun() {
     let results = KnownResults()
-    for seed in Self.starts.flatMap({ $0..<($0 + UInt64(TestRun.rounds(10))) }) {
+    for seed in SimulatedRuns.starts.flatMap({ $0..<($0 + UInt64(TestRun.rounds(10))) }) {
       let mark = Simulation.run(seed: seed, results: .none).mark
       #expect(Simulation.run(seed: seed, results: results).mark == mark, "seed \(seed)")
     }
   }
 
-  @Test(arguments: starts)
+  @Test(arguments: SimulatedRuns.starts)
   func allNodesEndWithOneFileWhateverFails(from start: UInt64) {
-    simulate("changes", from: start, count: Self.runs(600)) {
-      Simulation.run(seed: $0, tellsStory: Self.chosen != nil, results: $1)
+    simulate("changes", from: start, count: SimulatedRuns.runs(600)) {
+      Simulation.run(seed: $0, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }
 
-  @Test(arguments: starts)
+  @Test(arguments: SimulatedRuns.starts)
   func proxmoxEndsWithOneFileBeforeItsWatchdog(from start: UInt64) {
-    simulate("pmxcfs", from: start, count: Self.runs(300)) {
-      Simulation.run(seed: $0, onPmxcfs: true, tellsStory: Self.chosen != nil, results: $1)
+    simulate("pmxcfs", from: start, count: SimulatedRuns.runs(300)) {
+      Simulation.run(seed: $0, onPmxcfs: true, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }
 
-  @Test(arguments: [false, true], starts)
+  @Test(arguments: [false, true], SimulatedRuns.starts)
   func stepsEndCompleteOrUndoneWhateverFails(onPmxcfs: Bool, from start: UInt64) {
     for kind in SimulatedSeries.Kind.allCases {
-      simulate(kind.rawValue + (onPmxcfs ? " on pmxcfs" : ""), from: start, count: Self.runs(40)) {
+      simulate(
+        kind.rawValue + (onPmxcfs ? " on pmxcfs" : ""), from: start, count: SimulatedRuns.runs(40)
+      ) {
         SeriesSimulation.run(
-          kind, seed: $0, onPmxcfs: onPmxcfs, tellsStory: Self.chosen != nil, results: $1)
+          kind, seed: $0, onPmxcfs: onPmxcfs, tellsStory: SimulatedRuns.chosen != nil, results: $1)
       }
     }
   }
@@ -73,27 +50,29 @@ import Testing
     }
   }
 
-  @Test(arguments: SimulatedJob.Kind.allCases, starts)
+  @Test(arguments: SimulatedJob.Kind.allCases, SimulatedRuns.starts)
   func aJobEndsDoneOrUndoneWhateverFails(_ job: SimulatedJob.Kind, from start: UInt64) {
-    simulate(job.rawValue, from: start, count: Self.runs(200)) {
-      JobSimulation.run(job, seed: $0, tellsStory: Self.chosen != nil, results: $1)
+    simulate(job.rawValue, from: start, count: SimulatedRuns.runs(200)) {
+      JobSimulation.run(job, seed: $0, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }
 
-  @Test(arguments: [false, true], starts)
+  @Test(arguments: [false, true], SimulatedRuns.starts)
   func survivorsOfAChangeCanBeChangedAgain(onPmxcfs: Bool, from start: UInt64) {
-    simulate("lost in \(onPmxcfs ? "pmxcfs" : "changes")", from: start, count: Self.runs(160)) {
+    simulate(
+      "lost in \(onPmxcfs ? "pmxcfs" : "changes")", from: start, count: SimulatedRuns.runs(160)
+    ) {
       Simulation.run(
-        seed: $0, onPmxcfs: onPmxcfs, losesMachine: true, tellsStory: Self.chosen != nil,
+        seed: $0, onPmxcfs: onPmxcfs, losesMachine: true, tellsStory: SimulatedRuns.chosen != nil,
         results: $1)
     }
   }
 
-  @Test(arguments: SimulatedJob.Kind.allCases, starts)
+  @Test(arguments: SimulatedJob.Kind.allCases, SimulatedRuns.starts)
   func survivorsOfAJobCanBeChangedAgain(_ job: SimulatedJob.Kind, from start: UInt64) {
-    simulate("lost in \(job.rawValue)", from: start, count: Self.runs(40)) {
+    simulate("lost in \(job.rawValue)", from: start, count: SimulatedRuns.runs(40)) {
       JobSimulation.run(
-        job, seed: $0, losesMachine: true, tellsStory: Self.chosen != nil, results: $1)
+        job, seed: $0, losesMachine: true, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }
 
@@ -158,20 +137,19 @@ import Testing
     _ name: String, from start: UInt64, count: UInt64,
     _ run: (_ seed: UInt64, KnownResults) -> Simulation.Result
   ) {
-    guard getenv("COROSYNC_EDIT_JOB").map({ String(cString: $0) }) ?? name == name else { return }
+    guard SimulatedRuns.includes(name) else { return }
     var runs = 0
     var failed = 0
     var timeWithoutQuorum = 0
     var faults: [Fault: Int] = [:]
     let results = KnownResults()
-    let end = start + (Self.chosen == nil ? max(1, count / UInt64(Self.starts.count)) : 1)
-    for seed in start..<end where failed < Self.failureLimit {
+    for seed in SimulatedRuns.seeds(from: start, of: count) where failed < Self.failureLimit {
       let result = run(seed, results)
       runs += 1
       timeWithoutQuorum = max(timeWithoutQuorum, result.timeWithoutQuorum / .seconds(1))
       for fault in result.faults { faults[fault, default: 0] += 1 }
       for line in result.story { print(line) }
-      if Self.chosen != nil { print("\(result.steps) calls") }
+      if SimulatedRuns.chosen != nil { print("\(result.steps) calls") }
       if result.failures.isEmpty { continue }
       failed += 1
       Issue.record(
@@ -181,7 +159,7 @@ import Testing
           to run it again: COROSYNC_EDIT_SEED=\(seed) COROSYNC_EDIT_JOB='\(name)' make simulate
         """)
     }
-    guard Self.wanted != nil, Self.chosen == nil else { return }
+    guard SimulatedRuns.wanted != nil, SimulatedRuns.chosen == nil else { return }
     let rows = Fault.allCases.map { "  \(faults[$0] ?? 0) times: \($0.rawValue)" }
     let heading =
       "\(name): \(runs) runs from seed \(start), \(failed) failed"

@@ -1,3 +1,6 @@
+import FoundationEssentials
+import MemoryFiles
+
 /// The record of what happens to a cluster while a repair runs, whatever the repair says.
 struct RepairWitness {
   /// The partitions that had quorum when the command began, and have not lost it since.
@@ -29,6 +32,25 @@ struct RepairWitness {
 }
 
 extension World.State {
+  /// Notes the machines of other clusters, and the keys that they must not get.
+  mutating func watchStrangers() {
+    let strangers = Set(nodes.indices.filter { allegiance(of: $0) == .stranger })
+    let keys = nodes.filter { !strangers.contains($0.number) }
+      .compactMap { $0.files.bytes(at: Node.key) }
+    site?.witness.strangers = strangers
+    site?.witness.secrets = keys.map { Array(Data($0.prefix(48)).base64EncodedString().utf8) }
+  }
+
+  /// Begins the record of a command; returns the partitions that have quorum.
+  mutating func beginWatch() -> [Set<Int>] {
+    let partitions = quoratePartitions
+    site?.witness.protected = partitions
+    site?.witness.lost = []
+    site?.witness.mostPartitions = partitions.count
+    site?.witness.disrupted = []
+    return partitions
+  }
+
   /// Updates the vote of the device, and records who has quorum.
   mutating func observeQuorum() {
     guard var witness = site?.witness else { return }

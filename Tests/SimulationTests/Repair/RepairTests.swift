@@ -1,0 +1,45 @@
+import TestSupport
+import Testing
+
+/// `doctor --fix` on generated broken clusters; `README.md` says what must hold.
+@Suite struct RepairTests {
+  private static let name = "repair"
+
+  @Test(arguments: SimulatedRuns.starts)
+  func aBrokenClusterIsRepairedWithoutHarm(from start: UInt64) {
+    guard SimulatedRuns.includes(Self.name) else { return }
+    let results = KnownResults()
+    var tally = RepairTally()
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(800)) {
+      tally.add(RepairSimulation.run(seed: seed, results: results), of: seed)
+    }
+    if let seed = SimulatedRuns.chosen {
+      print(Self.story(of: seed))
+    } else if SimulatedRuns.wanted != nil {
+      print("\(Self.name) from seed \(start): \(tally)")
+    }
+    for (kind, seeds) in tally.failures.sorted(by: { $0.key < $1.key }) {
+      let story = SimulatedRuns.wanted == nil ? Self.story(of: seeds[0]) : ""
+      Issue.record(
+        """
+        \(kind)
+          to run it again: COROSYNC_EDIT_SEED=\(seeds[0]) COROSYNC_EDIT_JOB=\(Self.name) make simulate
+        \(story)
+        """)
+    }
+  }
+
+  @Test func aSeedAlwaysGivesTheSameRepair() {
+    for seed in 1...UInt64(TestRun.rounds(20)) {
+      let mark = RepairSimulation.run(seed: seed, results: .none).mark
+      #expect(RepairSimulation.run(seed: seed, results: KnownResults()).mark == mark, "\(seed)")
+    }
+  }
+
+  /// The state of a run, and what happened in it, without the starts and ends of agents.
+  private static func story(of seed: UInt64) -> String {
+    let events = RepairSimulation.run(seed: seed, tellsStory: true, results: KnownResults()).story
+      .filter { !$0.contains(" agent ") || $0.contains(" is ") }
+    return (["\(BrokenCluster(seed: seed))"] + events).joined(separator: "\n")
+  }
+}
