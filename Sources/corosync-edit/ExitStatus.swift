@@ -31,14 +31,17 @@ struct CommandError: Error, CustomStringConvertible {
   let status: ExitStatus
 
   /// The error in one clause.
-  let description: String
+  let message: String
 
   /// What to do about the error, one line each.
   let hints: [String]
 
-  init(_ status: ExitStatus, _ description: String, hints: [String] = []) {
+  /// The error with its hints, for formats that have only one line for it.
+  var description: String { ([message] + hints).joined(separator: "; ") }
+
+  init(_ status: ExitStatus, _ message: String, hints: [String] = []) {
     self.status = status
-    self.description = description
+    self.message = message
     self.hints = hints
   }
 

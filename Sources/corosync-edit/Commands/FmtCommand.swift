@@ -38,7 +38,7 @@ struct FmtCommand: CommandWithConsole {
         status = try format(path, for: release)
       } catch {
         guard let failure = CommandError(error) else { throw error }
-        console.complain("error: \(failure)")
+        console.complain(error: failure.message, hints: failure.hints)
         status = failure.status
       }
       if status.rawValue > worst.rawValue { worst = status }
