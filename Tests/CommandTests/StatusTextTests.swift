@@ -9,8 +9,9 @@ import Testing
   /// A cluster with two links, of which link 1 has the higher priority.
   private static func cluster(
     votes: [UInt32] = [1, 1, 1], online: [UInt32], needed: UInt32 = 2, isQuorate: Bool = true,
-    hasDownLink: Bool = false, prefix: String = "10.0."
+    hasDownLink: Bool = false, prefix: String = "10.0.", options: String = ""
   ) -> FileWithClusterState {
+    let names = ["uno", "dos", "tres", "cuatro", "cinco"]
     var text = """
       totem {
       version: 2
@@ -20,11 +21,15 @@ import Testing
       knet_link_priority: 9
       }
       }
+      quorum {
+      provider: corosync_votequorum
+      \(options)
+      }
       nodelist {
 
       """
     for (index, count) in votes.enumerated() {
-      text += "node {\nname: \(["uno", "dos", "tres"][index])\nnodeid: \(index + 1)\n"
+      text += "node {\nname: \(names[index])\nnodeid: \(index + 1)\n"
       text += "ring0_addr: \(prefix)0.\(index + 1)\nring1_addr: \(prefix)1.\(index + 1)\n"
       text += "quorum_votes: \(count)\n}\n"
     }
@@ -62,8 +67,27 @@ import Testing
       Self.cluster(online: [1], isQuorate: false).verdict
         == ColoredLine("demo: NOT quorate, 1 of 3 nodes online", .red))
     #expect(Self.cluster(votes: [1, 1, 3], online: [1, 2, 3], needed: 3).toleratedFailures == 0)
-    #expect(Self.cluster(votes: [1, 1], online: [1, 2], needed: 1).toleratedFailures == 1)
-    #expect(Self.cluster(votes: [1, 1], online: [1], needed: 1).toleratedFailures == 0)
+    for (online, failures) in [([1, 2], 1), ([1], 0)] as [([UInt32], Int)] {
+      let pair = Self.cluster(votes: [1, 1], online: online, needed: 1, options: "two_node: 1")
+      #expect(pair.toleratedFailures == failures)
+    }
+  }
+
+  /// Half of the votes are enough if the tie breaker is among them.
+  @Test func `auto_tie_breaker counts for the tolerated failures`() {
+    func failures(_ options: String) -> Int? {
+      Self.cluster(votes: [1, 2, 1], online: [1, 2, 3], needed: 3, options: options)
+        .toleratedFailures
+    }
+    #expect(failures("") == 0)
+    #expect(failures("auto_tie_breaker: 1") == 1)
+    #expect(failures("auto_tie_breaker: 1\nauto_tie_breaker_node: 2") == 0)
+  }
+
+  @Test func `a cluster with an offline node tolerates fewer failures`() {
+    let votes: [UInt32] = [1, 1, 1, 1, 1]
+    #expect(Self.cluster(votes: votes, online: [1, 2, 3, 4, 5], needed: 3).toleratedFailures == 2)
+    #expect(Self.cluster(votes: votes, online: [1, 3, 4, 5], needed: 3).toleratedFailures == 1)
   }
 
   @Test func `wait_for_all is named if it withholds quorum`() throws {

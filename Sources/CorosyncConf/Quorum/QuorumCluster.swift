@@ -299,7 +299,7 @@ extension QuorumCluster {
   /// Values that can differ from the settings are taken from the report, such as expected votes
   /// that were set by hand or by `last_man_standing`. The device keeps its current vote, because
   /// its server is not simulated.
-  private init(_ settings: QuorumSettings, seen state: ClusterState) {
+  init(_ settings: QuorumSettings, seen state: ClusterState) {
     self = .running(settings)
     device = nil
     form([state.joinedIDs])

@@ -131,8 +131,12 @@ public struct QuorumRole: Sendable, Hashable {
 
 extension QuorumSettings {
   /// The nodes grouped by role; each node that breaks ties has a role of its own.
-  public var roles: [QuorumRole] {
-    let special = tieBreakers
+  public var roles: [QuorumRole] { roles(among: ids) }
+
+  /// The ``roles`` if only these nodes are running.
+  func roles(among running: Set<NodeID>) -> [QuorumRole] {
+    let members = members.filter { running.contains($0.id) }
+    let special = tieBreakers(among: members)
     let plain = Dictionary(grouping: members.filter { !special.contains($0.id) }, by: \.votes)
     let alone = members.filter { special.contains($0.id) }.map {
       QuorumRole(nodes: [$0], breaksTies: true)
@@ -141,7 +145,7 @@ extension QuorumSettings {
       .sorted { ($0.nodes.first?.id.rawValue ?? 0) < ($1.nodes.first?.id.rawValue ?? 0) }
   }
 
-  private var tieBreakers: Set<NodeID> {
+  private func tieBreakers(among members: [QuorumMember]) -> Set<NodeID> {
     let lowest = members.prefix(1).map(\.id)
     let highest = members.suffix(1).map(\.id)
     let ids =

@@ -2,14 +2,26 @@ struct QuorumSurveyor {
   let settings: QuorumSettings
   let roles: [QuorumRole]
   private let running: QuorumCluster
+
+  /// The running nodes.
+  private let ids: Set<NodeID>
+  private let count: Int
   private let limit: Int
   private(set) var isComplete = true
 
   init(_ settings: QuorumSettings) {
-    self.settings = settings
-    roles = settings.roles
-    limit = QuorumSurvey.caseLimit(nodes: settings.members.count, roles: roles.count)
-    running = .running(settings)
+    self.init(.running(settings), roles: settings.roles)
+  }
+
+  /// Surveys a cluster in which only the nodes of `roles` are running.
+  init(_ running: QuorumCluster, roles: [QuorumRole]) {
+    self.running = running
+    self.roles = roles
+    settings = running.settings
+    let nodes = roles.flatMap(\.nodes)
+    ids = Set(nodes.map(\.id))
+    count = nodes.count
+    limit = QuorumSurvey.caseLimit(nodes: count, roles: roles.count)
   }
 
   /// The decision of the whole cluster; all its numbers are 0 if the cluster has no nodes.
@@ -19,8 +31,6 @@ struct QuorumSurveyor {
         nodes: [], quorate: [], votes: 0, expectedVotes: 0, quorum: 0, hasDeviceVotes: false,
         waitsForAll: false)
   }
-
-  private var count: Int { settings.members.count }
 
   /// Simultaneous failures, ordered by the number of nodes, as far as the limit allows.
   mutating func failures() -> ([QuorumSurvey.Failure], lookedAt: Int) {
@@ -42,7 +52,7 @@ struct QuorumSurveyor {
   private func failure(_ kind: NodeCountsByRole, losesDevice: Bool) -> QuorumSurvey.Failure {
     let lost = kind.nodes(of: roles)
     var cluster = running
-    cluster.form([settings.ids.subtracting(lost)], device: losesDevice ? [] : nil)
+    cluster.form([ids.subtracting(lost)], device: losesDevice ? [] : nil)
     return QuorumSurvey.Failure(
       nodes: lost.sorted(), counts: kind.counts, isDeviceLost: losesDevice,
       verdict: cluster.verdicts.first)
@@ -70,7 +80,7 @@ struct QuorumSurveyor {
 
   private func split(_ kind: NodeCountsByRole) -> QuorumSurvey.Split {
     let small = kind.nodes(of: roles)
-    let groups = [settings.ids.subtracting(small), small]
+    let groups = [ids.subtracting(small), small]
     var cluster = running
     cluster.form(groups)
     return QuorumSurvey.Split(
@@ -139,7 +149,7 @@ struct QuorumSurveyor {
             return survived
           }
           var rest = cluster
-          rest.form([settings.ids.subtracting(kind.nodes(of: roles))])
+          rest.form([ids.subtracting(kind.nodes(of: roles))])
           rest.passWindow()
           guard rest.hasQuorum else { return survived }
           next[kind] = rest

@@ -43,22 +43,8 @@ package struct FileWithClusterState {
     return connected.mapValues { links in Set(order.filter(links.contains).prefix(1)) }
   }
 
-  /// The number of members that can fail at once, whichever they are, without a loss of quorum.
-  ///
-  /// A quorum device is assumed to keep its vote. Nil without quorum or without a quorum provider.
-  package var toleratedFailures: Int? {
-    guard let state, let quorum = state.quorum, quorum.isQuorate else { return nil }
-    let votes = state.joined.map { Int(configuration.node($0.id)?.voteCount ?? 1) }
-    var spare = Int(quorum.totalVotes) - Int(quorum.quorum)
-    var failures = 0
-    // The worst case loses the nodes with the most votes, and one node has to remain.
-    for lost in votes.sorted(by: >).dropLast() {
-      spare -= lost
-      if spare < 0 { break }
-      failures += 1
-    }
-    return failures
-  }
+  /// The number of members that can fail at once; nil without quorum or without a ``state``.
+  package var toleratedFailures: Int? { state?.toleratedFailures(with: configuration) }
 
   /// The links on which this node has an address that no interface of this machine has, sorted.
   package var linksWithoutAddress: [LinkNumber] {
