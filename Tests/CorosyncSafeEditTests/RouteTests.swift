@@ -74,6 +74,7 @@ struct RouteTests {
     #expect(try bench.editor().apply(Bench.move, allowing: .steps).isSuccess)
     let changes = try bench.store().entries().map(\.change)
     #expect(changes.map(\.step?.number) == [4, 3, 2, 1])
+    #expect(changes.map(\.step?.count) == [4, 4, 4, 4])
     for change in changes {
       #expect(Change(command: change.command, user: 0).seriesStep == change.step)
     }

@@ -90,8 +90,7 @@ package struct ChangesOfOneCommand {
       let step = reached.change.seriesStep
     else { return end.stage }
     if step.isUndone { return step.number == 1 ? .rolledBack : nil }
-    let count = SeriesStepJournalCommand.stepCount(in: reached.change.command)
-    return step.number == count ? reached.stage : nil
+    return step.number == step.count ? reached.stage : nil
   }
 
   /// True if the change has replaced the key, which is not in the file and is not kept.

@@ -7,12 +7,16 @@ extension Change {
     /// The number of the step, from 1.
     package let number: Int
 
+    /// The number of steps in the series; nil in entries of earlier versions.
+    package let count: Int?
+
     /// True if the change undoes the step.
     package let isUndone: Bool
 
-    package init(purpose: String, number: Int, isUndone: Bool) {
+    package init(purpose: String, number: Int, count: Int?, isUndone: Bool) {
       self.purpose = purpose
       self.number = number
+      self.count = count
       self.isUndone = isUndone
     }
 
@@ -26,12 +30,15 @@ extension Change.Step {
   init?(_ text: KeyValueText) throws(EntryDamage) {
     guard let purpose = text.text("series") else { return nil }
     let number = try text.required("step") { Int($0) }
-    self.init(purpose: purpose, number: number, isUndone: text.text("step-undone") == "yes")
+    let count = try text.optional("step-count") { Int($0) }
+    let isUndone = text.text("step-undone") == "yes"
+    self.init(purpose: purpose, number: number, count: count, isUndone: isUndone)
   }
 
   func append(to text: inout KeyValueText) {
     text.append("series", purpose.utf8)
     text.append("step", String(number).utf8)
+    if let count { text.append("step-count", String(count).utf8) }
     if isUndone { text.append("step-undone", "yes".utf8) }
   }
 }

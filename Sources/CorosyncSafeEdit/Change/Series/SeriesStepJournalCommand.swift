@@ -2,7 +2,7 @@ import CorosyncStore
 
 /// The command that the journal records for a step of a series.
 ///
-/// Its form must stay, because the guards of earlier releases parse it.
+/// Its form must stay, because the guards of earlier versions parse it.
 enum SeriesStepJournalCommand {
   private static let mark = " (step "
   private static let undo = "undo \""
@@ -12,24 +12,21 @@ enum SeriesStepJournalCommand {
     return "\(purpose)\(mark)\(step.number) of \(step.count): \(title))"
   }
 
-  /// Returns the number of steps in the series of a step's command; nil for other commands.
-  static func stepCount(in text: String) -> Int? {
-    guard let mark = text.ranges(of: mark).last else { return nil }
-    let words = text[mark.upperBound...].split(separator: " ", maxSplits: 3)
-    return words.count == 4 ? Int(words[2].dropLast()) : nil
-  }
-
   /// Returns nil if the command is not that of a step.
   fileprivate static func step(in text: String) -> Change.Step? {
     guard text.hasSuffix(")"), let mark = text.ranges(of: mark).last else { return nil }
     let words = text[mark.upperBound...].split(separator: " ", maxSplits: 3)
     guard words.count == 4, let number = Int(words[0]), words[1] == "of" else { return nil }
     return Change.Step(
-      purpose: String(text[..<mark.lowerBound]), number: number, isUndone: words[3].hasPrefix(undo))
+      purpose: String(text[..<mark.lowerBound]), number: number, count: Int(words[2].dropLast()),
+      isUndone: words[3].hasPrefix(undo))
   }
 }
 
 extension Change {
-  /// The place of the change in a series, which earlier releases recorded only in the command.
-  var seriesStep: Step? { step ?? SeriesStepJournalCommand.step(in: command) }
+  /// The place of the change in a series, which earlier versions recorded only in the command.
+  var seriesStep: Step? {
+    if step?.count != nil { return step }
+    return SeriesStepJournalCommand.step(in: command) ?? step
+  }
 }

@@ -79,7 +79,8 @@ struct SeriesStepLoop: UsesEditContext {
     var mode = mode
     mode.series = held.series
     mode.step = Change.Step(
-      purpose: held.series.plan.purpose, number: step.number, isUndone: step.isUndone)
+      purpose: held.series.plan.purpose, number: step.number, count: step.count,
+      isUndone: step.isUndone)
     // The user confirms the series as a whole, and so only its last step.
     if step.isUndone || step.number < step.count { mode.confirmWithin = nil }
     if step.isUndone {
