@@ -1,5 +1,8 @@
+import ArgumentParser
 import TestSupport
 import Testing
+
+@testable import corosync_edit
 
 /// Timers that are given with a unit.
 @Suite struct DurationTests {
@@ -27,6 +30,17 @@ import Testing
     let bench = try Bench()
     #expect(try run("set \(assignment)", on: bench).status == 1)
     #expect(try bench.text() == Bench.content)
+  }
+
+  @Test(arguments: [("90", 90), ("90s", 90), ("5m", 300), ("5min", 300), ("1.5m", 90)])
+  func `--confirm-within takes the same units as --timeout`(text: String, count: Int) throws {
+    #expect(try ChangeOptions.parse(["--confirm-within", text]).confirmWithin == count)
+    #expect(try TimeoutOptions.parse(["--timeout", text]).timeout.count == count)
+  }
+
+  @Test(arguments: ["4s", "61m", "5500ms", "1h", "m"])
+  func `--confirm-within takes whole seconds from 5s to 60m`(text: String) {
+    #expect(throws: (any Error).self) { try ChangeOptions.parse(["--confirm-within", text]) }
   }
 
   private func run(_ command: String, on bench: Bench) throws -> CommandResult {

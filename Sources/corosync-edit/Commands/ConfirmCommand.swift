@@ -17,7 +17,7 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
     help: ArgumentHelp(
       "Don't confirm yet, but reset the deadline to this time from now, such as 90s or 5m.",
       valueName: "time"),
-    transform: seconds(of:))
+    transform: Seconds.toConfirm)
   var more: Int?
 
   @OptionGroup var nodes: HereOrSSHOptions

@@ -53,7 +53,7 @@ struct ChangeOptions: ParsableArguments {
       discussion:
         "Give a time such as 90s or 5m. Use this if the change may cut your ssh session.",
       valueName: "time"),
-    transform: seconds(of:))
+    transform: Seconds.toConfirm)
   var confirmWithin: Int?
 
   @OptionGroup var nodes: HereOrSSHOptions
@@ -126,21 +126,6 @@ struct ForceOptions: ParsableArguments {
 }
 
 struct TimeoutOptions: ParsableArguments {
-  /// A number of seconds, or a duration with its unit.
-  struct Seconds: ExpressibleByArgument {
-    let count: Int
-
-    var defaultValueDescription: String { "\(count)" }
-
-    init(_ count: Int) { self.count = count }
-
-    init?(argument: String) {
-      let withUnit = Milliseconds(withUnit: argument)?.wholeSeconds.map { Int($0) }
-      guard let count = Int(argument) ?? withUnit else { return nil }
-      self.count = count
-    }
-  }
-
   @Option(
     help: ArgumentHelp(
       "How long to wait for the cluster to load a file, 1 to 3600 seconds.", valueName: "seconds"))
@@ -198,17 +183,6 @@ struct SSHOptions: ParsableArguments {
     }
     return pairs
   }
-}
-
-/// The number of seconds in a text such as `90`, `90s` or `5m`, from 5 seconds to an hour.
-func seconds(of text: String) throws -> Int {
-  let digits = text.prefix { $0.isNumber }
-  let unit = ["": 1, "s": 1, "m": 60][String(text.dropFirst(digits.count))]
-  guard let unit, let number = Int(digits), number <= 3600, (5...3600).contains(number * unit)
-  else {
-    throw ValidationError("give a time from 5s to 60m, such as 90s or 5m")
-  }
-  return number * unit
 }
 
 /// The parts of `NAME=VALUE`; nil for a text without a name.
