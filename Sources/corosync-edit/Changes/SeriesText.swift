@@ -40,7 +40,8 @@ struct SeriesText {
 
   var summary: String {
     switch outcome.ending {
-    case .completed where outcome.position == count: "done: \(result)\(extent)"
+    case .completed where outcome.position == count:
+      "done: \(Self.result(of: outcome.series.contents, network: network))\(extent)"
     case .completed: "done: all steps are rolled back"
     case .unconfirmed: "rolled back: the change was not confirmed in time"
     case .dropped: "\(positionText); the remaining steps are cancelled"
@@ -54,10 +55,10 @@ struct SeriesText {
     }
   }
 
-  /// What is true after the last step.
-  private var result: String {
-    let old = Configuration(Document(outcome.series.contents[0]))
-    let new = Configuration(Document(outcome.series.contents[count]))
+  /// What is true after the last step of a series with these contents.
+  static func result(of contents: [[UInt8]], network: IPNetwork?) -> String {
+    let old = Configuration(Document(contents.first ?? []))
+    let new = Configuration(Document(contents.last ?? []))
     let moved = new.links.filter { link in
       new.nodes.contains { node in
         node.addresses[link]?.value != old.node(node.id?.value)?.addresses[link]?.value

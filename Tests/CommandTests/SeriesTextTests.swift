@@ -1,0 +1,21 @@
+import CorosyncConf
+import Testing
+
+@testable import corosync_edit
+
+@Suite struct SeriesTextTests {
+  private func content(_ address: String) -> [UInt8] {
+    Array("nodelist {\nnode {\nnodeid: 1\nring0_addr: \(address)\n}\n}\n".utf8)
+  }
+
+  @Test func `the result compares the first content with the last`() {
+    let contents = ["10.0.0.1", "10.0.5.1", "10.0.9.1"].map(content)
+    let network = IPNetwork("10.0.9.0/24")
+    #expect(SeriesText.result(of: contents, network: network) == "link 0 now uses 10.0.9.0/24")
+    #expect(SeriesText.result(of: contents, network: nil) == "link 0 now uses the new addresses")
+  }
+
+  @Test func `missing contents don't end the program`() {
+    #expect(SeriesText.result(of: [], network: nil) == "the new link settings are in effect")
+  }
+}
