@@ -58,6 +58,21 @@ extension MovingClusterTests {
       #expect(try lab.joinCounts(on: "uno") == ["1", "1", "1"])
     }
 
+    @Test func stepsStayInALogButNotOnATerminal() throws {
+      let lab = try LabCluster(["--shared"])
+      let move = ["link", "move", "0", "--yes", "--network"]
+      let logged = try lab.edit(move + ["10.10.1.0/24"])
+      let lines = logged.errors.split(separator: "\n").filter { $0.hasPrefix("step ") }
+      #expect(logged.status == 0 && lines.count == 4, "\(logged)")
+
+      let command = try ["env", "TERM=xterm"] + LabCluster.program + move + ["10.10.0.0/24"]
+      let terminal = try lab.terminal(command, on: "uno")
+      #expect(try terminal.end() == 0, "\(terminal.screen)")
+      // A line keeps only what was written after it was last erased.
+      let kept = terminal.screen.replacing(/[^\r\n]*\r\u{1B}\[K/, with: "")
+      #expect(terminal.screen.contains("step 4 of 4") && !kept.contains("step 4"), "\(kept)")
+    }
+
     @Test func aDryRunShowsTheVersionOfEachStep() throws {
       let lab = try LabCluster(["--shared"])
       let result = try lab.edit("link", "move", "0", "--network", "10.10.1.0/24", "--dry-run")

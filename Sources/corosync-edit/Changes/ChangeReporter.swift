@@ -41,6 +41,11 @@ struct ChangeReporter: EditObserver {
 
   func willWrite() { signals?.willWrite() }
 
+  /// Completes the list of steps when a job has ended.
+  func didEnd(_ job: JobOutcome) {
+    if job.result == .done { progress.finish(steps: job.steps.count) }
+  }
+
   func willWait(forCommandOn machine: String) {
     console.note("waiting for another corosync-edit command on \(escaped(machine)) to finish")
   }
@@ -53,7 +58,7 @@ struct ChangeReporter: EditObserver {
   func confirmRestart(_ restart: PreparedRestart) -> Bool {
     let question = restart.edit == nil ? "Restart?" : "Stop all nodes for this?"
     let asks = !isConfirmed && !restart.wasAnnounced
-    return JobPrinter(path: path, console: console)
+    return JobPrinter(path: path, console: console, showsLines: showsLines)
       .confirm(restart.edit, notes: restart.notes, asking: asks ? question : nil)
   }
 

@@ -90,7 +90,9 @@ struct ChangeRunner {
     reporter.mayWait = editOptions.reach != nil && options.confirmWithin == nil
     reporter.showFileOutcome = printer.showText
     let editor = workspace.editor(editOptions, observer: reporter)
-    try printer.show(explainingErrors(of: editor.apply(request, allowing: methods), source))
+    let outcome = try explainingErrors(of: editor.apply(request, allowing: methods), source)
+    if case .ran(let job) = outcome.restart { reporter.didEnd(job) }
+    try printer.show(outcome)
   }
 
   private func refuseImpossibleOptions() throws {

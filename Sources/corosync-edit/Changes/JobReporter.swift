@@ -5,6 +5,7 @@ import SystemPackage
 /// Asks the user about a job, and shows its progress and its result.
 struct JobReporter {
   private let runner: JobRunner
+  private let reporter: ChangeReporter
   private let asks: Bool
   let printer: JobPrinter
 
@@ -18,11 +19,11 @@ struct JobReporter {
     printer = JobPrinter(path: path, console: console)
     asks = !isConfirmed && !options.isDryRun
     let signals = StopSignals(ofJob: console)
+    reporter = ChangeReporter(path: path, isConfirmed: true, console: console, signals: signals)
     runner = try JobRunner(
       for: EditRequest(.operations([])), path: files?.file,
       state: files?.stateDir.map { FilePath($0) }, options: options,
-      observer: JobProgress(
-        base: ChangeReporter(path: path, isConfirmed: true, console: console, signals: signals)))
+      observer: JobProgress(base: reporter))
   }
 
   /// Sets up the runner of a job that changes the running cluster of a workspace.
@@ -56,6 +57,7 @@ struct JobReporter {
   /// With `refusesLate`, a job whose first change is refused counts as refused, not as rolled back.
   func run(_ job: PreparedJob, refusesLate: Bool = true) throws -> JobOutcome {
     let outcome = try refusing(job.run())
+    reporter.didEnd(outcome)
     if refusesLate, let refusal = outcome.refusal { try printer.refuse(refusal) }
     guard outcome.exitStatus == .done else {
       try printer.show(outcome)
@@ -66,7 +68,9 @@ struct JobReporter {
 
   /// Ends the unfinished job of this machine; returns nil if there is none.
   func resume(_ direction: SeriesDirection) throws -> JobOutcome? {
-    try refusing(runner.resume(direction))
+    let outcome = try refusing(runner.resume(direction))
+    if let outcome { reporter.didEnd(outcome) }
+    return outcome
   }
 
   private func refusing<Value>(_ body: @autoclosure () throws(SafeEditError) -> Value) throws
