@@ -72,7 +72,7 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
     case .noQuorumProvider:
       "no quorum provider: corosync runs without 'quorum.provider: corosync_votequorum'"
     case .unexpectedAnswer(let site):
-      "\(site): the answer does not fit its type, corosync may be newer than this program"
+      "\(site): the reply does not match its type, corosync may be newer than this program"
     case .noLibrary(let site):
       "\(site): corosync's libraries are missing on this machine or too old, install corosync or"
         + " the packages libcmap4, libcfg7 and libvotequorum8"
@@ -86,17 +86,17 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
     case (.library, let call) where call.opensConnection:
       "corosync is not running on this node, start it first"
     case (.library, _):
-      "the connection to corosync was lost, check that it still runs"
+      "the connection to corosync was lost, check that it is still running"
     case (.tryAgain, _):
       "corosync is starting or busy, try again later"
     case (.access, let call) where call.opensConnection:
-      "this user may not talk to corosync, run as root or add a 'uidgid' section"
+      "this user is not allowed to connect to corosync, run as root or add a 'uidgid' section"
     case (.access, .cmapSet), (.access, .cmapDelete):
       "the key is read-only, change corosync.conf and reload instead"
     case (.invalidParameter, .cmapSet):
       "the value does not fit its type or has more than 16384 bytes"
     case (.notSupported, .cmapSet), (.notSupported, .cmapDelete):
-      "the map of statistics cannot be changed"
+      "the statistics map is read-only"
     case (.failedOperation, .cfgNodeStatus):
       "corosync knows no such node"
     default:

@@ -8,7 +8,7 @@ extension NodeAgent {
   func stage(_ staging: ChangeSentToNodes) throws {
     guard staged == nil else { throw NodeRefusal("a change is already in progress") }
     guard let snapshot, let id = EntryID(staging.entry) else {
-      throw NodeRefusal("it got an unexpected request")
+      throw NodeRefusal("it received an unexpected request")
     }
     let editor = editor(proof: .seconds(staging.proofSeconds))
     let old = editor.configuration(snapshot.bytes)
@@ -39,7 +39,7 @@ extension NodeAgent {
       before: before, starter: NodeID(rawValue: staging.starter),
       log: live.machine.faultLog(old.logging.settings))
     guard watcher.isRunning(within: .seconds(5)) else {
-      throw NodeRefusal("the program that watches over the change can't be started there")
+      throw NodeRefusal("cannot start the guard process there")
     }
   }
 
@@ -71,7 +71,7 @@ extension NodeAgent {
     // Anybody can reload at any time, and the other nodes don't see it if this one is cut off.
     let running = try cluster.state(within: LocalDaemonProcess.askLimit).loadedVersion
     guard running != staged.new.configVersion else {
-      throw NodeRefusal("it has loaded the new content")
+      throw NodeRefusal("it has already loaded the new configuration")
     }
     try staged.held.advance(to: .staged, note: "nothing was loaded")
     return warnings
@@ -111,11 +111,11 @@ extension NodeAgent {
     }
     let rejoined = members.filter { state.joining(of: $0) != staged.before.joining(of: $0) }
     if let node = rejoined.min() {
-      return "\(staged.new.label(of: node)) left the cluster and came back"
+      return "\(staged.new.label(of: node)) left the cluster and rejoined"
     }
     let isLoaded = state.loadedVersion == staged.new.configVersion
     if isLoaded || clock.uptime() - start < .seconds(8) { return nil }
-    return "its daemon did not take the new file; its log says why"
+    return "its corosync rejected the new file; see its log for the reason"
   }
 
   /// Returns a known error from the daemon's log, with its solution; nil if there is none.
@@ -123,7 +123,7 @@ extension NodeAgent {
     // While the encryption changes, a slow node can't read some packets of the others.
     let encryptsAnew = staged.old.encryptsDifferently(than: staged.new)
     return staged.log().lazy.filter { !encryptsAnew || !$0.contains("crypto") }.compactMap { text in
-      self.advice(text).map { "its corosync says \"\(redacted(text))\"; what to do: \($0)" }
+      self.advice(text).map { "its corosync reports \"\(redacted(text))\"; hint: \($0)" }
     }.first
   }
 
@@ -132,7 +132,7 @@ extension NodeAgent {
     guard try store.liveContent(of: staged.held.entry).content == .new,
       try cluster.state(within: LocalDaemonProcess.askLimit).loadedVersion == version
     else {
-      throw NodeRefusal("it does not run the new content")
+      throw NodeRefusal("it has not loaded the new configuration")
     }
     try staged.held.advance(to: .stands)
   }
@@ -178,10 +178,10 @@ extension NodeAgent {
     let now = try journal.entry(id)
     if decision.isFollowed(by: now, from: start, to: clock.now()) { return }
     switch decision {
-    case .stands: throw NodeRefusal("it does not run the new content")
+    case .stands: throw NodeRefusal("it has not loaded the new configuration")
     case .back where now.stage != .abandoned, .wait where now.stage == .stands:
       throw NodeRefusal("the change is already confirmed")
-    default: throw NodeRefusal("the time to confirm the change is over")
+    default: throw NodeRefusal("the confirmation deadline has passed")
     }
   }
 
@@ -206,7 +206,7 @@ extension NodeAgent {
       let held = try journal.hold(entry.id)
     else { return false }
     defer { held.release() }
-    try held.advance(to: .prepared, note: "going back")
+    try held.advance(to: .prepared, note: "rolling back")
     return true
   }
 }

@@ -104,7 +104,8 @@ package final class NodeAgent {
         answer = .busy
       } catch SafeEditError.unfinished(let entry, _) {
         answer = .refused(
-          "change \(entry.id) could not be finished or undone; run there: \(here: "corosync-edit recover")"
+          "change \(entry.id) could not be completed or rolled back; run there: "
+            + "\(here: "corosync-edit recover")"
         )
       } catch {
         answer = .refused("\(error)")
@@ -169,7 +170,7 @@ package final class NodeAgent {
       return .key(Data(try FileReader.read(path)))
     case .verify:
       guard let proof = try editor().runningProof() else {
-        throw NodeRefusal("no corosync runs there")
+        throw NodeRefusal("corosync is not running there")
       }
       return .sight(NodeSight(proof))
     case .join, .leave, .machine: throw NodeRefusal("it was asked as a node, not as a machine")
@@ -177,7 +178,7 @@ package final class NodeAgent {
     case .stage(let staging): try stage(staging)
     case .endSeries(let id): try endSeries(id)
     case .excuseOfflineNodes(let entry):
-      guard let id = EntryID(entry) else { throw NodeRefusal("it got an unexpected request") }
+      guard let id = EntryID(entry) else { throw NodeRefusal("it received an unexpected request") }
       try store.journal.markClosedWithoutOfflineNodes(id)
     case .word(let decision, let entry): try pass(decision, entry)
     case .place:
@@ -190,11 +191,11 @@ package final class NodeAgent {
       let staged = try change()
       try staged.held.advance(to: .reloaded)
       guard try cluster.reload(within: staged.options.proofLimit) == .accepted else {
-        throw NodeRefusal("the daemon of this node refused the reload; its log says why")
+        throw NodeRefusal("corosync on this node refused the reload; see its log for the reason")
       }
     case .prove: return .proof(try verify(try change()))
     case .goBack(isPlaced: true):
-      try? change().held.advance(to: .prepared, note: "going back")
+      try? change().held.advance(to: .prepared, note: "rolling back")
       return .done(doubts: try place(.wayBack))
     case .goBack(isPlaced: false): return .done(doubts: try restoreExactContent(try change()))
     case .stand: try stand(try change())

@@ -268,7 +268,7 @@ extension ChangeRecovery {
       before: try expectedState(held.entry)?.withoutJoinCounts)
     warnings += load.warnings
     guard load.reasons.isEmpty else { return .failed(reasons: load.reasons) }
-    held.record(.rolledBack, note: "someone else put the old content back", &warnings)
+    held.record(.rolledBack, note: "someone else restored the old content", &warnings)
     return .rolledBack(reasons: [])
   }
 

@@ -62,9 +62,10 @@ extension UsesEditContext {
   func requireAskableDaemon() throws(SafeEditError) {
     guard let reason = options.unaskedDaemon else { return }
     throw .impossible(
-      "a running corosync uses this file, and can't be asked: \(reason)",
+      "corosync is running with this file, but can't be queried: \(reason)",
       instead:
-        "run the program of the package or of \"make install\" as root; to change only this "
-        + "node's file, give --here --no-reload")
+        "run the full build (from the package or \"make install\") as root, or add --here "
+        + "--no-reload to change only this node's file"
+    )
   }
 }

@@ -10,8 +10,8 @@ struct KeyFileComparer: ReadsLocalNode {
   let reader: ProxmoxCopyReader
 
   static let otherKey =
-    "its key file differs from that of this node, so it would be cut off at the next "
-    + "reload; make them the same first"
+    "its key file differs from this node's, so the next reload would cut it off; install the same "
+    + "key on all nodes first"
 
   /// Throws if another member's key file differs from the one that the current file names.
   func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {

@@ -72,8 +72,8 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
     case .seriesBusy(let series):
       "process \(series.process.id) is working on \"\(series.plan.purpose)\""
     case .seriesNeedsCluster(let series):
-      "start corosync first: \"\(series.plan.purpose)\" can go on only with a running corosync; "
-        + "if other nodes went on meanwhile, fetch their file first: "
+      "start corosync first: \"\(series.plan.purpose)\" can't continue without it; if other nodes "
+        + "have continued meanwhile, fetch their file first: "
         + "\(here: "corosync-edit sync --from NODE")"
     case .refused, .objected: "the change is refused"
     case .staleCandidate(_, _, let reason): reason
@@ -82,12 +82,12 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
     case .unreachable(let nodes, _):
       "\(list(nodes.map { escaped($0.label) })) can't be reached"
     case .differentFiles(let files) where files.count == 1:
-      "\(escaped(files[0].label)) has another file than this node"
+      "\(escaped(files[0].label)) has a different file from this node"
     case .differentFiles(let files):
-      "\(list(files.map { escaped($0.label) })) have another file than this node"
+      "\(list(files.map { escaped($0.label) })) have a different file from this node"
     case .nodeRefused(let node, let reason): "\(escaped(node)): \(reason)"
     case .awaitsWord(let entry, let seconds):
-      "change \(entry) waits \(seconds) s more to be confirmed"
+      "change \(entry) is waiting for confirmation (\(seconds) s left)"
     case .declined: "nothing was written"
     case .interrupted(let reason): reason
     case .outrun(let tries):
@@ -95,7 +95,7 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
     case .busy(let entry):
       "process \(entry.process.id) is working on change \(entry.id)"
     case .unfinished(let entry, _):
-      "change \(entry.id) was left unfinished, and could not be finished or undone"
+      "change \(entry.id) was left unfinished, and could not be completed or rolled back"
     }
   }
 
@@ -106,14 +106,14 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   /// The place where a series of changes stopped, as one clause; empty for other errors.
   public var seriesProgress: String {
     if case .seriesElsewhere(let series, let node) = self {
-      return "\"\(series.plan.purpose)\" was begun on \(escaped(node)) and is not finished"
+      return "\"\(series.plan.purpose)\" was started on \(escaped(node)) and is not finished"
     }
     guard case .unfinishedSeries(let series, let position) = self else { return "" }
     return "\"\(series.plan.purpose)\" stopped \(Self.place(position, in: series))"
   }
 
   private static func place(_ position: Int?, in series: ChangeSeries) -> String {
-    guard let position else { return "half-way, and someone else changed the file since" }
+    guard let position else { return "partway, and someone else has changed the file since" }
     if position == 0 { return "before its first step" }
     return "after step \(position) of \(series.plan.titles.count)"
   }

@@ -42,8 +42,8 @@ struct SingleChange: UsesEditContext {
     // A job overrides checks because it changes all nodes at the same time.
     guard mode.confirmWithin == nil, options.job == nil, !mode.needsOwnCopies else {
       throw .impossible(
-        "the nodes could not undo this change by themselves: \(obstacle)",
-        instead: "correct that first; to see all nodes: \(here: "corosync-edit verify")")
+        "the nodes could not roll this change back automatically: \(obstacle)",
+        instead: "fix that first; to check all nodes: \(here: "corosync-edit verify")")
     }
     // The copies also differ from the shared file during a step of somebody's series.
     if mode.series == nil, !options.unifiesFiles { try context.seriesRecords.refuseDuringSeries() }
@@ -101,10 +101,11 @@ struct SingleChange: UsesEditContext {
     if let files = try FilesOfAllNodes(for: edit, request, context, mode) { return files }
     guard mode.confirmWithin == nil else {
       throw .impossible(
-        "a change can wait for confirmation only if it is made on several nodes, with ssh",
+        "--confirm-within requires a change on several nodes over ssh",
         instead:
-          "make it without --confirm-within; if it moves the network that you are connected over, log in "
-          + "over another one first")
+          "leave the option out; if the change affects the network of your session, log in over "
+          + "another network first"
+      )
     }
     return OneFile(context: context, mode: mode, request: request, isRepeated: isRepeated)
   }

@@ -77,14 +77,14 @@ package struct StoreAndDaemon: Sendable {
     #if Runtime
     guard let daemon else {
       if DaemonProcess.isHidden() {
-        return "only root may ask the running corosync; type the command with sudo"
+        return "only root can query the running corosync; run the command with sudo"
       }
       return "no running corosync was found on this machine"
     }
     if daemon.uses(store) { return nil }
     return "the running corosync uses \(daemon.configurationFile), not this file"
     #else
-    return "this program was built without the parts that talk to corosync"
+    return "this build of corosync-edit can't connect to corosync"
     #endif
   }
 

@@ -18,7 +18,8 @@ package enum UndoCommand: Sendable {
     case .rollback: "to roll back the unconfirmed change: \(here: "corosync-edit rollback")"
     case .recoverBack:
       "to roll back the unfinished change: \(here: "corosync-edit recover --back")"
-    case .recover: "to settle the unfinished change: \(here: "corosync-edit recover")"
+    case .recover:
+      "to complete or roll back the unfinished change: \(here: "corosync-edit recover")"
     case .restore: "to undo the last change: \(here: "corosync-edit restore last")"
     }
   }

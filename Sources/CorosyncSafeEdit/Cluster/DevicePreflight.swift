@@ -33,9 +33,9 @@ package enum DevicePreflight {
     else { return nil }
     return Objection(
       forcedBy: CheckID.host,
-      "the host \"\(redacted(host))\" is not known on this machine, and corosync-qdevice would "
-        + "not reach it",
-      advice: "give its address, or a name that every node can look up")
+      "the host name \"\(redacted(host))\" does not resolve on this machine, so corosync-qdevice "
+        + "could not connect",
+      advice: "use its IP address, or a name that resolves on every node")
   }
 
   private static func programs(_ settings: DeviceSettings) -> [Objection] {
@@ -45,12 +45,12 @@ package enum DevicePreflight {
         let path = words.words.first.map({ String(decoding: $0, as: UTF8.self) }),
         access(path, X_OK) != 0
       else { return nil }
-      let problem = access(path, F_OK) == 0 ? "can't be run" : "is not there"
+      let problem = access(path, F_OK) == 0 ? "is not executable" : "does not exist"
       return Objection(
         forcedBy: CheckID.program,
         "the program \"\(escaped(path))\" of exec_\(escaped(command.name)) \(problem)"
-          + " on this machine, and a command that fails counts against its node",
-        advice: "install it on every node first, or give its right path")
+          + " on this machine, so the heuristics would fail",
+        advice: "install it on every node first, or correct the path")
     }
   }
 
@@ -63,8 +63,8 @@ package enum DevicePreflight {
     }
     return Objection(
       forcedBy: CheckID.certificates,
-      "there are no certificates in \(database), so corosync-qdevice does not start on this node",
-      advice: "make them with corosync-qdevice-net-certutil, or give --tls off")
+      "there are no certificates in \(database), so corosync-qdevice can't start on this node",
+      advice: "create them with corosync-qdevice-net-certutil, or add --tls off")
   }
 
   /// Returns an objection if corosync runs with an option that excludes a device.
@@ -83,8 +83,8 @@ package enum DevicePreflight {
     }
     return Objection(
       forcedBy: CheckID.runningOption,
-      "corosync runs with \(option), which excludes a quorum device, and keeps it until it "
-        + "is restarted",
-      advice: "remove quorum.\(option) and restart corosync on all nodes, one after the other")
+      "\(option) is incompatible with a quorum device, and stays in effect until corosync is "
+        + "restarted",
+      advice: "remove quorum.\(option), then do a rolling restart of corosync")
   }
 }

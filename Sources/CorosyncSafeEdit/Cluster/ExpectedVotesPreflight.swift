@@ -36,12 +36,12 @@ package struct ExpectedVotesPreflight {
     let refusal: String? =
       if isBlocked {
         "corosync always expects the \(counted(status.deviceVotes, "vote")) of the quorum "
-          + "device, which does not vote, so no number gives quorum"
+          + "device, which is not voting, so no value restores quorum"
       } else if isWaiting, votes > total {
         "wait_for_all withholds quorum until all expected votes are present, and the "
           + "running members have \(total)"
       } else if votes < total {
-        "the running members have \(counted(total, "vote")); expect at least as many"
+        "the running members have \(counted(total, "vote")), and expected votes can't be lower"
       } else if needed > total {
         "\(counted(needed, "vote")) would be needed, and the running members have \(total): "
           + effectOfTooMany
@@ -51,15 +51,18 @@ package struct ExpectedVotesPreflight {
       objections.append(
         Objection(
           id: Self.otherPartition,
-          message: "\(names.list(away)) can be quorate without this part: they have "
-            + "\(counted(other.votes, "vote")) and need \(other.quorum); if they still run, both parts act",
+          message: "\(names.list(away)) can be quorate without this partition: they have "
+            + "\(counted(other.votes, "vote")) and need \(other.quorum), so this is a split brain "
+            + "if they are still running",
           isForcible: true))
     }
     if let manager, !away.isEmpty, !status.isQuorate {
       objections.append(
         Objection(
           id: Self.workloadsElsewhere,
-          message: "with quorum, \(manager) starts here what \(names.list(away)) may still run",
+          message:
+            "with quorum, \(manager) starts resources here that may still be running on "
+            + "\(names.list(away))",
           isForcible: true))
     }
     self.objections = objections
@@ -68,7 +71,7 @@ package struct ExpectedVotesPreflight {
 
   private static func adviceOnDevice(_ rescue: WayToRegainQuorum, _ members: String) -> [String] {
     [
-      "first take the device's votes away, on \(members): \(WayToRegainQuorum.silencingDevice)",
+      "first remove the device's votes, on \(members): \(WayToRegainQuorum.silencingDevice)",
       "then, on one node: \(rescue.command)",
       "when the others and the device are back, on one node: corosync-cfgtool -R",
       "and then on every node: systemctl restart corosync-qdevice",
@@ -94,15 +97,17 @@ package struct ExpectedVotesPreflight {
       "expected votes: \(status.highestExpectedVotes) -> \(votes); needed: \(status.quorum) -> \(needed)"
     ]
     if !status.isQuorate && needed <= status.totalVotes {
-      risks.append("this part becomes quorate, and services that wait for quorum start at once")
+      risks.append(
+        "this partition becomes quorate, and services that wait for quorum start immediately")
     }
     if !away.isEmpty {
       risks.append(
-        "\(away.joined(separator: ", ")) must be switched off: if they still run, both parts write to "
-          + "the same data and destroy it")
+        "\(away.joined(separator: ", ")) must be powered off, or both partitions write to the "
+          + "same data and corrupt it"
+      )
     }
     risks.append(
-      "this holds until the next reload or restart of corosync; the file stays as it is"
+      "this lasts until the next reload or restart of corosync, and does not change the file"
     )
     return risks
   }

@@ -6,7 +6,7 @@ import CorosyncConf
 struct NewLinkTrial {
   /// The name with which `--force` turns the faults into warnings.
   static let checkName = "link-quality"
-  static let override = "to use it anyway, give --force \(checkName)"
+  static let override = "to use it anyway, add --force \(checkName)"
 
   private let configuration: Configuration
   private let latencyLimit: Double
@@ -60,16 +60,17 @@ struct NewLinkTrial {
   private func fault(of path: PathSample) -> String? {
     if let loss = path.scatteredLoss { return "loses \(loss)% of the packets" }
     if path.pingsLost >= 2 { return "lost \(path.pingsLost) of corosync's pings within seconds" }
-    if path.wasInterrupted { return "was interrupted for a moment" }
+    if path.wasInterrupted { return "went down briefly" }
     guard let echo = path.echo else { return nil }
     if let size = echo.lostSize {
       return
-        "loses frames of \(size) bytes, the MTU of the interface, while \(echo.passedSize) pass"
+        "drops packets of \(size) bytes, the MTU of the interface, while \(echo.passedSize) bytes "
+        + "get through"
     }
     // A network is not refused for a distance that the cluster already has.
     let former = old.filter { $0.peer == path.peer }.compactMap(\.echo?.latency).min() ?? 0
     guard let latency = echo.latency, latency > max(latencyLimit, 1.5 * former) else { return nil }
-    return "takes \(millisecondsText(latency)) for an answer, and should take less than "
+    return "has a latency of \(millisecondsText(latency)), which should be below "
       + millisecondsText(latencyLimit)
   }
 
@@ -83,10 +84,10 @@ struct NewLinkTrial {
     let port = "UDP port \(configuration.port(of: link))"
     if path.echo?.refusal == .noRoute { return ": there is no route to \(address), \(port)" }
     if path.isAnswered {
-      return ": \(address) answers, but not at \(port); open it in the firewalls"
+      return ": \(address) responds, but not on \(port); open that port in the firewalls"
     }
-    if path.isHeard { return ": packets come from \(address), but none get there, at \(port)" }
-    return ": nothing answers at \(address), \(port); check cables, switch and VLAN"
+    if path.isHeard { return ": packets arrive from \(address), but none reach it on \(port)" }
+    return ": no response from \(address), \(port); check cables, switch and VLAN"
   }
 }
 

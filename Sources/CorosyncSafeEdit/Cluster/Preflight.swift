@@ -58,7 +58,7 @@ public enum Preflight {
   private static func quorum(_ state: ClusterState, isNeeded: Bool) -> Finding? {
     guard let quorum = state.quorum, !quorum.isQuorate else { return nil }
     let advice =
-      "if no other part of the cluster runs: corosync-edit quorum expected \(quorum.totalVotes)"
+      "if no other partition is running: corosync-edit quorum expected \(quorum.totalVotes)"
     let waiting =
       quorum.isWaitingForAll ? ", but wait_for_all requires all nodes to join first" : ""
     return Finding(
@@ -66,7 +66,7 @@ public enum Preflight {
       message:
         "the cluster is not quorate: it has \(counted(quorum.totalVotes, "vote")) of "
         + "\(quorum.expectedVotes) and needs \(quorum.quorum)\(waiting)",
-      risk: "another part of the cluster may run with the old configuration",
+      risk: "another partition may be running with the old configuration",
       advice: isNeeded ? advice : nil, isForcible: !isNeeded)
   }
 
@@ -78,10 +78,12 @@ public enum Preflight {
     return Finding(
       check: .members,
       message:
-        "not every node is a member: \(list(away.map { escaped($0.label) })) \(away.count > 1 ? "are" : "is") away",
-      risk: "a node that comes back with the old file stops when it sees the new version; copy the "
-        + "new file to it before corosync starts there",
-      advice: "find out why: \(away.doctorCommand)")
+        "not every node is a member: \(list(away.map { escaped($0.label) })) "
+        + "\(away.count > 1 ? "are" : "is") offline",
+      risk:
+        "corosync exits on a node that rejoins with the old file, so copy the new file there "
+        + "before you start it",
+      advice: "to find the cause: \(away.doctorCommand)")
   }
 
   static var adviceToReload: String { "load the file first: \(here: "corosync-edit reload")" }
@@ -92,9 +94,10 @@ public enum Preflight {
     guard file != running else { return nil }
     return Finding(
       check: .version,
-      message: "the daemon runs config_version \(running), and the file has \(file)",
-      risk: "the reload brings all differences between the file and the running configuration "
-        + "into effect, not only this change",
+      message: "corosync runs config_version \(running), but the file has \(file)",
+      risk:
+        "the reload applies all differences between the file and the running configuration, not "
+        + "only this change",
       advice: adviceToReload)
   }
 
@@ -112,8 +115,8 @@ public enum Preflight {
     return Finding(
       check: .links,
       message: "not every link is connected: \(list(names))",
-      risk: "a change of the remaining links can cut nodes off",
-      advice: "find out why: "
+      risk: "changing the remaining links can cut nodes off",
+      advice: "to find the cause: "
         + "\(configuration.nodes(in: Set(down.map(\.peer))).doctorCommand)")
   }
 }

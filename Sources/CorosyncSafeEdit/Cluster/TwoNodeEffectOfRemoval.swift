@@ -8,8 +8,8 @@ package enum TwoNodeEffectOfRemoval: Equatable {
   case needThirdVote(isOfProxmox: Bool)
 
   package static let meaning =
-    "note: either of the two nodes can go on alone, which needs fencing; after a start each waits until "
-    + "it has seen the other (wait_for_all)"
+    "note: either node stays quorate alone, which requires fencing; at startup, each waits for "
+    + "the other (wait_for_all)"
 
   /// Predicts the effect; nil if more or fewer votes are left, or if the removals fail.
   package init?(after removals: [any EditOperation], from old: Configuration, isOfProxmox: Bool) {
@@ -26,11 +26,11 @@ package enum TwoNodeEffectOfRemoval: Equatable {
   /// The notes for the user before the change.
   package var notes: [String] {
     guard case .needThirdVote(let isOfProxmox) = self else {
-      return ["note: two_node is switched on, since two nodes are left", Self.meaning]
+      return ["note: two_node is enabled, because two nodes remain", Self.meaning]
     }
     let program = isOfProxmox ? "pvecm" : "corosync-edit"
     return [
-      "note: neither of the two nodes that are left has quorum alone; a third vote helps: "
+      "note: neither of the two remaining nodes is quorate alone; to add a third vote: "
         + "\(program) qdevice setup ADDRESS"
     ]
   }

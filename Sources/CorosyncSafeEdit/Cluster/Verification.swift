@@ -126,25 +126,25 @@ extension Verification.Failure {
     case .memberVersion(let id, let found):
       "\(configuration.label(of: id)) runs config_version \(versionText(found)), not \(version)"
     case .memberLost(let id): "\(configuration.label(of: id)) is no longer a member"
-    case .memberRejoined(let id): "\(configuration.label(of: id)) left the cluster and came back"
+    case .memberRejoined(let id): "\(configuration.label(of: id)) left the cluster and rejoined"
     case .linkDown(let link, let id):
       "link \(link) to \(configuration.label(of: id)) is not connected"
     case .notQuorate: "the cluster is no longer quorate"
     case .deviceSilent(.missing):
-      "the quorum device does not vote: corosync-qdevice does not run on this node"
+      "the quorum device is not voting: corosync-qdevice is not running on this node"
     case .deviceSilent:
-      "the quorum device does not vote for this node; \"corosync-edit qdevice show\" tells more"
+      "the quorum device is not voting for this node; for details, run \"corosync-edit qdevice "
+        + "show\""
     case .keyDiffers(let key):
-      "corosync runs a different value of \"\(name(key))\" than the file has"
+      "the running value of \"\(name(key))\" differs from the file"
     case .keyWaits(let key):
-      "corosync uses the file's \"\(name(key))\" only after a restart; \"corosync-edit restart "
-        + "--if-needed\" makes it"
+      "\"\(name(key))\" takes effect only after a restart; run \"corosync-edit restart "
+        + "--if-needed\""
     case .keyNotInFile(let key):
-      "corosync runs with \"\(name(key))\", which the file does not have; \"corosync-edit reload\" "
-        + "removes it"
+      "\"\(name(key))\" is set in the running corosync, but not in the file; run \"corosync-edit "
+        + "reload\""
     case .pingsDiffer(let link):
-      "link \(link) still uses the ping timers from before the file changed; \"corosync-edit reload\" "
-        + "sets the new ones"
+      "link \(link) still uses the previous ping timers; run \"corosync-edit reload\""
     case .notApplied(let message):
       "corosync could not apply everything: \"\(configuration.secrets.hidden(in: escaped(message)))\""
     }

@@ -172,12 +172,12 @@ extension ClusterStatus {
       configVersion = node.sight?.version
       quorate = node.sight?.isQuorate
       members = node.sight?.members
-      messages = node.sight?.messages ?? ["its corosync gives no answer"]
+      messages = node.sight?.messages ?? ["its corosync does not respond"]
     }
 
     init(_ node: UnreachableNode) {
       name = node.label
-      messages = ["can't be asked: \(node.reason)"]
+      messages = ["can't be queried: \(node.reason)"]
     }
   }
 }

@@ -10,7 +10,7 @@ struct ChangeRestarter {
     var options = editor.options
     guard options.isLoaded, !options.leavesOthers, options.confirmWithin == nil else {
       throw .impossible(
-        "a restart needs a change that all nodes load, and that waits for no confirmation",
+        "a restart requires a change that all nodes load without waiting for confirmation",
         instead: "make the change first, and restart when it is final")
     }
     options.unifiesFiles = false

@@ -65,7 +65,7 @@ final class CommandTurn {
     while let machine = attempt() {
       if let reason = observer.interruption { throw .interrupted(reason) }
       guard clock.uptime() < deadline else {
-        throw .nodeRefused(machine, reason: "another command there has not ended for an hour")
+        throw .nodeRefused(machine, reason: "another command has been running there for an hour")
       }
       attempts += 1
       // In the first attempts, the other command may just be about to let go.

@@ -41,7 +41,7 @@ enum CorosyncTestModeRun {
     guard let reason else { return nil }
     return Objection(
       id: name,
-      message: "its own corosync refuses the file" + (reason.isEmpty ? "" : ": \(escaped(reason))"),
+      message: "its corosync rejects the file" + (reason.isEmpty ? "" : ": \(escaped(reason))"),
       advice: advice(reason)
         ?? "remove the setting that it names, or install a newer corosync there",
       isForcible: true)

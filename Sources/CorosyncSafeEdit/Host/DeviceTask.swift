@@ -144,7 +144,7 @@ enum DeviceTask: Codable, Hashable, Sendable {
       """
       corosync-quorumtool -s 2>/dev/null | grep -q " A,V,.*(local)" && exit 0
       s=$(corosync-qdevice-tool -s 2>&1 | sed -n "s/^State:[[:space:]]*//p")
-      echo "${s:-corosync-qdevice does not run}"
+      echo "${s:-corosync-qdevice is not running}"
       """
     }
   }

@@ -91,7 +91,7 @@ struct JobFolder: Sendable {
     if makingFolder { try prepare() }
     if files.isMissing(path) { return try body() }
     guard let value = try locking(path, for: .directory, within: .seconds(30), body) else {
-      throw Objection(message: "another program is working on a job there")
+      throw Objection(message: "another process is running a job there")
     }
     return value
   }

@@ -18,7 +18,7 @@ package enum QdeviceStatusReader {
       switch error {
       case .notInstalled: throw Objection(message: "\(name) is not installed on this node")
       case .timedOut(_, let seconds, _):
-        throw Objection(message: "corosync-qdevice did not answer within \(seconds) s")
+        throw Objection(message: "corosync-qdevice did not respond within \(seconds) s")
       case .notRun(_, let reason): throw Objection(message: "\(name) failed: \(escaped(reason))")
       }
     }
@@ -26,7 +26,7 @@ package enum QdeviceStatusReader {
     // The socket is missing, or is that of a killed process.
     let absences = ["No such file or directory", "Connection refused"]
     if result.status == 3, absences.contains(where: result.errors.contains) {
-      throw Objection(message: "corosync-qdevice does not run on this node")
+      throw Objection(message: "corosync-qdevice is not running on this node")
     }
     let reason = result.errors.split(separator: "\n").first ?? "status \(result.status)"
     throw Objection(message: "\(name) failed: \(escaped(String(reason)))")

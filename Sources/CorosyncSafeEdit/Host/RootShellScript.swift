@@ -28,12 +28,12 @@ struct RootShellScript {
       guard result.isSuccess else { throw NodeRefusal(Self.reason(result.text, result.status)) }
       return result.output
     } catch ExternalProgram.Failure.timedOut {
-      throw NodeRefusal("a command there did not end within \(limit) s")
+      throw NodeRefusal("a command there timed out after \(limit) s")
     }
   }
 
   /// Returns the reason why a script failed, from its output.
   static func reason(_ output: String, _ status: Int32) -> String {
-    output.lastLine ?? "a command ended with status \(status)"
+    output.lastLine ?? "a command exited with status \(status)"
   }
 }

@@ -105,7 +105,7 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
       } else {
         try Self.run("service", name, action.rawValue)
       }
-    guard result.isSuccess else { throw refusal("did not \(action.rawValue)", result) }
+    guard result.isSuccess else { throw refusal("failed to \(action.rawValue)", result) }
   }
 
   private func refusal(_ what: String, _ result: ExternalProgram.Result) -> NodeRefusal {
@@ -118,7 +118,7 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
     do {
       return try ExternalProgram(program, arguments, limit: limit + extraSeconds).run()
     } catch .notInstalled {
-      throw NodeRefusal("there is no command \(program) that starts services")
+      throw NodeRefusal("cannot manage services: \(program) was not found")
     } catch {
       throw NodeRefusal(error.description)
     }

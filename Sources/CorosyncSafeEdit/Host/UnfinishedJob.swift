@@ -18,7 +18,7 @@ public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertibl
     let place = node.map { " on \(escaped($0))" } ?? ""
     return "\"\(escaped(command))\" "
       + (process.map { "is running\(place), as process \($0)" }
-        ?? "was begun\(place) and is not finished")
+        ?? "was started\(place) and is not finished")
   }
 
   /// True if the job may still be undone.
@@ -37,7 +37,7 @@ public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertibl
     if canBeUndone { ways += "; or \(way("undo", "corosync-edit recover --back"))" }
     return Objection(
       id: Self.objectionID, message: description,
-      advice: process != nil ? "wait until it has ended" : "unless it still runs, \(ways)")
+      advice: process != nil ? "wait for it to finish" : "unless it is still running, \(ways)")
   }
 
   package static let objectionID = "job-unfinished"

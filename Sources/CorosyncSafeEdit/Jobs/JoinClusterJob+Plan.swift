@@ -104,7 +104,7 @@ extension JoinClusterJob {
     _ context: JobContext
   ) throws(StepFailure) -> (live: Configuration, state: ClusterState) {
     guard try !context.editor().store.isOfProxmox else {
-      throw StepFailure("on Proxmox VE a machine joins by itself, with \"pvecm add\"")
+      throw StepFailure("on Proxmox VE, run \"pvecm add\" on the new machine instead")
     }
     return try context.settledCluster()
   }
@@ -192,8 +192,8 @@ extension JoinClusterJob {
     }
     let names = context.outsiders.map { escaped($0.name) }
     notes.append(
-      "\(list(names)) will get the file and the key, and corosync will be "
-        + "started there, now and at boot")
+      "\(list(names)) will get the file and the key, and corosync will be enabled and started there"
+    )
     let isCarried = try context.states(of: context.members, services: [.pacemaker])
       .contains { $0.state[.pacemaker].isRunning }
     // In a new cluster, the job only starts again what it has stopped.
@@ -204,7 +204,7 @@ extension JoinClusterJob {
         job.pacemakers = (job.pacemakers ?? []) + [machine.name]
         notes.append("Pacemaker will be started on \(name), with the cluster's key")
       } else {
-        notes.append("warning: the members run Pacemaker, and it is not installed on \(name)")
+        notes.append("warning: the members run Pacemaker, but it is not installed on \(name)")
       }
     }
     try context.requireSBD(on: job.pacemakerMachines(context))

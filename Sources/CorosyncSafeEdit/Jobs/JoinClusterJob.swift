@@ -57,7 +57,7 @@ struct JoinClusterJob: Job {
         let runsAsNode = state.nodeID == id && state.cluster?.name == live.totem.clusterName?.value
         guard cluster.joinedIDs.contains(id), !runsAsNode else { return nil }
         return Objection(
-          node: machine.name, message: "another machine is a member with its nodeid",
+          node: machine.name, message: "another machine has joined with its nodeid",
           advice: "stop corosync on the old machine")
       }
     }
@@ -77,10 +77,11 @@ struct JoinClusterJob: Job {
 
   func summary(on names: [String]) -> String {
     if let newcomer {
-      return "\(escaped(newcomer)) is a member, and all \(names.count) run the file"
+      return
+        "\(escaped(newcomer)) has joined, and all \(names.count) nodes run the new configuration"
     }
     let name = configuration.totem.clusterName.map { " \"\(redacted($0.value))\"" } ?? ""
-    return "cluster\(name) runs on \(list(names)), and has quorum"
+    return "cluster\(name) is running on \(list(names)), and is quorate"
   }
 
   private var configuration: Configuration {
@@ -143,7 +144,7 @@ private struct Newcomer {
 /// The step that stops a cluster in which a new machine is alone, and the services that need it.
 private struct StopServicesOnNewcomers: JobStep {
   let job: JoinClusterJob
-  let title = "stop what runs there alone"
+  let title = "stop any standalone corosync there"
 
   private func running(_ context: JobContext) throws(StepFailure) -> [Newcomer] {
     try job.newcomers(context, services: SystemService.stack).filter { newcomer in
@@ -213,7 +214,7 @@ private struct SendFilesToNewcomers: JobStep {
 ///
 /// It is undone with ``SendFilesToNewcomers``.
 private struct StartCorosync: JobStep {
-  let title = "start corosync, and wait until all are members"
+  let title = "start corosync, and wait until all nodes have joined"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.missingMembers(on: context.outsiders, of: context.machines).isEmpty
@@ -253,7 +254,7 @@ private struct StartPacemaker: JobStep {
       // A Pacemaker that has exited because it can't be fenced stays up at its second start.
       let caution = Objection(
         message:
-          "Pacemaker is not started a second time, in case it has exited to protect the cluster",
+          "Pacemaker was not started again, because it may have exited to protect the cluster",
         advice: "before you finish the job, run there: journalctl -u pacemaker")
       throw StepFailure(error.reasons + [caution], allowsRetry: false)
     }

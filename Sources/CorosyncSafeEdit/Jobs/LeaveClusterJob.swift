@@ -36,7 +36,8 @@ struct LeaveClusterJob: Job {
 
   var steps: [any JobStep] {
     [
-      StopAndDisableServices(title: "stop \(nodes), now and at boot", former: former),
+      StopAndDisableServices(
+        title: "stop and disable the cluster services on \(nodes)", former: former),
       ChangeFile(title: "remove \(nodes) from the file", contents: contents),
     ]
   }
@@ -52,7 +53,7 @@ struct LeaveClusterJob: Job {
 
   func summaryOfUndoing(_ context: JobContext) -> String? {
     former.stoppedDependents(on: context.outsiders, context).first
-      .map { "the cluster is as before, but on \($0)" }
+      .map { "the cluster is unchanged, but on \($0)" }
   }
 
   func summary(on _: [String]) -> String {
@@ -80,7 +81,7 @@ extension LeaveClusterJob {
     try context.refuse(states.compactMap { $0.state.unreadableFile?.on($0.machine.name) })
     for (machine, seen) in states
     where seen.cluster?.node != machine.id || !seen.runs(live) {
-      throw StepFailure("the machine that answers as \(escaped(machine.name)) is not that member")
+      throw StepFailure("the machine reached as \(escaped(machine.name)) is not that member")
     }
     let preflight = try LeavePreflight(context)
     try preflight.checkWorkloads(live)
@@ -91,12 +92,12 @@ extension LeaveClusterJob {
       hasPacemaker: preflight.hasPacemaker)
     let stop =
       if job.hasPacemaker {
-        "Pacemaker will move the resources of \(job.nodes) away; then it and corosync will be "
-          + "stopped there"
+        "resources will be moved off \(job.nodes), then Pacemaker and corosync will be stopped "
+          + "there"
       } else {
         "corosync will be stopped on \(job.nodes)"
       }
-    var notes = ["\(stop), and won't start at boot any more"]
+    var notes = ["\(stop) and disabled"]
     if puttingFilesAside {
       notes.append("the file and the key will be renamed there, to *.removed")
     }
@@ -109,7 +110,7 @@ extension LeaveClusterJob {
   ) throws(StepFailure) -> [NodeID] {
     guard try !context.editor().store.isOfProxmox else {
       throw StepFailure(
-        "on Proxmox VE, move the guests away and switch the machine off; then leave out --stop")
+        "on Proxmox VE, migrate the guests and power the node off, then run this without --stop")
     }
     var ids: [NodeID] = []
     for label in labels {
@@ -119,7 +120,7 @@ extension LeaveClusterJob {
       }
       guard state.joinedIDs.contains(id) else {
         throw StepFailure(
-          "\(escaped(label)) is no member, and need not be stopped; leave out --stop")
+          "\(escaped(label)) is not a member, so there is nothing to stop; leave out --stop")
       }
       if !ids.contains(id) { ids.append(id) }
     }
@@ -169,7 +170,7 @@ private struct StopAndDisableServices: JobStep {
         throw StepFailure(failures)
       }
       return states.filter { $0.state.pacemaker?.isRunning == true }
-        .map { Objection(node: $0.machine.name, message: "its Pacemaker has not ended") }
+        .map { Objection(node: $0.machine.name, message: "its Pacemaker has not stopped") }
     }
   }
 
@@ -195,7 +196,7 @@ private struct StopAndDisableServices: JobStep {
 
 /// The step that makes the Pacemakers of all members forget the machines that have left.
 private struct RemoveNodesFromPacemaker: JobStep {
-  let title = "make Pacemaker forget the node"
+  let title = "remove the node from Pacemaker"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try known(context).isEmpty }
 
@@ -206,7 +207,7 @@ private struct RemoveNodesFromPacemaker: JobStep {
       try context.perform(.pacemaker(.forget(name)), on: [member])
       return [
         Objection(
-          node: member.name, message: "its Pacemaker still knows \(escaped(name))",
+          node: member.name, message: "its Pacemaker still lists \(escaped(name))",
           advice: "run there: \(PacemakerTool.forget(name).command)")
       ]
     }
@@ -217,7 +218,7 @@ private struct RemoveNodesFromPacemaker: JobStep {
     _ context: JobContext
   ) throws(StepFailure) -> [(member: Participant, name: String)] {
     let carriers = try context.workloads(of: context.members).filter { $0.value.pacemaker != nil }
-    if carriers.isEmpty { throw StepFailure("Pacemaker answers on no member") }
+    if carriers.isEmpty { throw StepFailure("Pacemaker does not respond on any member") }
     // The cache can have a node that the configuration has lost.
     let caches = try context.outputs(of: .pacemaker(.listNodes), on: carriers.map(\.machine))
     return zip(carriers, caches).flatMap { carrier, cache in

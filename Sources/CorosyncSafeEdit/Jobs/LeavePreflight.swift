@@ -21,9 +21,9 @@ struct LeavePreflight {
     guard rest.hasQuorum else {
       let advice =
         if ids.count > 1 {
-          "remove one node after the other"
+          "remove the nodes one at a time"
         } else {
-          "first give the other nodes enough votes to go on alone"
+          "first give the other nodes enough votes to stay quorate"
         }
       throw StepFailure("the other nodes would lose quorum when these stop", advice: advice)
     }
@@ -44,7 +44,7 @@ struct LeavePreflight {
     guard hasPacemaker else { return }
     let staying = workloads.filter { $0.machine.isMember && $0.value.pacemaker != nil }
     guard let status = staying.first?.value.pacemaker else {
-      throw StepFailure("Pacemaker runs on no node that stays, so all resources would stop")
+      throw StepFailure("none of the remaining nodes runs Pacemaker, so all resources would stop")
     }
     try context.refuse(Self.objections(of: status, to: context.outsiders))
     if context.isForced(Workloads.CheckID.resourcesDisrupted) { return }
@@ -62,7 +62,7 @@ struct LeavePreflight {
       objections.append(
         Objection(
           forcedBy: Workloads.CheckID.watchdogArmed, Workloads.twoNodeReset,
-          advice: "first give SBD a disk, or disable it"))
+          advice: "first configure an SBD device, or disable SBD"))
     }
     return objections.map { $0.on(machine.name) }
   }
@@ -94,8 +94,8 @@ struct LeavePreflight {
     let unmanaged = holding.map { node in
       Objection(
         node: node.name,
-        message: "it has resources that Pacemaker does not manage now, and would leave running",
-        advice: "first end the maintenance mode, or stop them; to see them: crm_mon -1")
+        message: "it has unmanaged resources, which Pacemaker would leave running",
+        advice: "first leave maintenance mode, or stop them; to see them: crm_mon -1")
     }
     return status.objections + unmanaged
   }

@@ -51,8 +51,8 @@ package struct NewcomerPreflight {
     }
     if report.cannotAsk == true, isStarted || report.isRunning {
       add(
-        "corosync-not-asked", "the program there was built without the parts that talk to corosync",
-        "use the program of the package or of \"make install\"")
+        "corosync-not-asked", "the build of corosync-edit there can't connect to corosync",
+        "use the full build, from the package or \"make install\"")
       return
     }
     if let unreadable = report.unreadableFile {
@@ -65,11 +65,11 @@ package struct NewcomerPreflight {
     if report.isRunning, !isMember, !canStop { addCluster() }
     if service?.isMasked == true {
       add(
-        "service-masked", "its service corosync is masked",
+        "service-masked", "its corosync service is masked",
         "\(machine.line("systemctl unmask corosync"))")
     }
     if let fault = report.diskFault {
-      add("disk-unusable", "it can't store the file: \(escaped(fault))", "solve that first")
+      add("disk-unusable", "it can't store the file: \(escaped(fault))", "fix that first")
     }
     // A file can name a key file that is not there.
     if let key, let other = report.keyFile, other.path == key.path, let checksum = other.checksum,
@@ -77,8 +77,8 @@ package struct NewcomerPreflight {
     {
       let move: ShellCommand = "mv \(key.path) \(key.path + ".old")"
       add(
-        "other-key", "it has another key file",
-        "move that away: \(machine.line(move))")
+        "other-key", "it has a different key file",
+        "rename that file: \(machine.line(move))")
     }
     addAddresses(addresses)
   }
@@ -89,7 +89,7 @@ package struct NewcomerPreflight {
       node: machine.label, id: "unreachable",
       message: "it \(machine.problem), and would get no file: \(escaped(machine.reason))",
       advice: (machine.advice.map { "\($0); " } ?? "")
-        + "or leave --with-key out, and copy the files",
+        + "or leave out --with-key, and copy the files yourself",
       isForcible: false)
   }
 
@@ -105,8 +105,9 @@ package struct NewcomerPreflight {
     let stop = machine.line("systemctl stop corosync")
     if report.runsExample {
       add(
-        Self.otherCluster, "its package has started corosync: \(report.clusterText), its example",
-        "stop it, nothing needs it: \(stop)")
+        Self.otherCluster,
+        "corosync is running there with the package's example configuration: \(report.clusterText)",
+        "it is safe to stop: \(stop)")
       return
     }
     let nodes = report.configuration?.nodes ?? []

@@ -34,9 +34,9 @@ struct NodeAbsentAtKeyRenewal {
       let hasOtherInlineKey = inFile != nil && inFile != live.totem.crypto.key?.value
       var obstacle: String?
       if report.isRunning {
-        obstacle = "corosync runs there"
+        obstacle = "corosync is running there"
       } else if hasOtherKeyFile || hasOtherInlineKey {
-        obstacle = "it has another key"
+        obstacle = "it has a different key"
       }
       return NodeAbsentAtKeyRenewal(node: node, obstacle: obstacle, machine: machine)
     }
@@ -46,9 +46,9 @@ struct NodeAbsentAtKeyRenewal {
   var note: String {
     let label = escaped(node.label)
     guard let obstacle else {
-      return "\(label) is away; it gets the new key and the file for its next start"
+      return "\(label) is offline, and will get the new key and the file for its next start"
     }
-    return "\(label) is away, and does not get the key that it needs to join again: "
+    return "\(label) is offline, and won't get the key that it needs to rejoin: "
       + escaped(obstacle)
   }
 
@@ -68,12 +68,12 @@ struct NodeAbsentAtKeyRenewal {
     guard let state = try? machine?.state() else {
       return Objection(
         node: node.label, message: "it can't join without the new key",
-        advice: "when ssh reaches that node, this says what to type: "
+        advice: "once ssh can reach that node, run: "
           + "\(here: "corosync-edit doctor \(node.label)")")
     }
     let check = JoinFailureReasons(state, besides: runner.machine.report(), in: live)
     return Objection(
-      node: node.label, message: "it is away: \(check.problems.joined(separator: "; "))",
+      node: node.label, message: "it is offline: \(check.problems.joined(separator: "; "))",
       advice: check.commands.isEmpty ? "" : "run there: \(ShellCommand(inOrder: check.commands))")
   }
 }

@@ -66,7 +66,7 @@ struct RenewKeyJob: Job {
   func finish(_ context: JobContext) -> [Objection] {
     guard let (live, state) = try? context.cluster() else {
       let warning = Objection(
-        message: "corosync does not answer, so offline nodes were not given the new key",
+        message: "corosync does not respond, so offline nodes were not given the new key",
         advice: "check all nodes: \(here: "corosync-edit doctor")")
       return [warning]
     }
@@ -117,7 +117,7 @@ extension RenewKeyJob {
         ["\(list(names)) will get a new key, and no member will leave"]
       }
     if !crypto.isOn {
-      notes.append("traffic is not encrypted now: aes256 and sha256 will be switched on")
+      notes.append("traffic is not encrypted now: aes256 and sha256 will be enabled")
     }
     return JobPlan(job: job, notes: notes + away.map(\.note), isPastReturn: begun != nil)
   }
@@ -129,12 +129,12 @@ extension RenewKeyJob {
     // The other nodes may have undone an interrupted renewal, and then this node needs its old key.
     if state.quorum?.isQuorate == false, !forced.contains(Preflight.Check.quorum.rawValue) {
       throw .impossible(
-        "the cluster is not quorate, and other nodes may use another key",
-        instead: "find out why: \(here: "corosync-edit doctor")")
+        "the cluster is not quorate, and other nodes may use a different key",
+        instead: "to find the cause: \(here: "corosync-edit doctor")")
     }
     guard live.totem.transport == .knet else {
       throw .impossible(
-        "only knet encrypts traffic", instead: "change to it first: corosync-edit convert")
+        "only knet encrypts traffic", instead: "convert to knet first: corosync-edit convert")
     }
     try editor.refuseDuringSeries()
   }
@@ -161,7 +161,7 @@ extension RenewKeyJob {
 /// The step that gives all members the new key in a file of its own, which no daemon reads yet.
 private struct WriteTemporaryKey: JobStep {
   let job: RenewKeyJob
-  let title = "give all members a new key"
+  let title = "copy a new key to all members"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     let keys = Set(try context.states(of: context.members, keys: [job.path]).map(\.state.keys))
@@ -190,7 +190,7 @@ private struct WriteTemporaryKey: JobStep {
     // A member of Proxmox VE that is cut off does not see that the shared file names the new key.
     let states = context.mayHaveChangedFile ? try context.statesWithFiles(of: context.members) : []
     for (machine, state) in states where state.configuration?.namesNewKeyFile == true {
-      throw StepFailure("its file still names the new key", on: machine.name)
+      throw StepFailure("its file still refers to the temporary key file", on: machine.name)
     }
     try RemoveTemporaryKey(job: job).run(context)
   }

@@ -54,7 +54,7 @@ struct SetUpDeviceJob: Job {
   }
 
   func summary(on names: [String]) -> String {
-    "the device at \(redacted(host)) votes on \(list(names))"
+    "the device at \(redacted(host)) is voting on \(list(names))"
   }
 
   fileprivate func reachHost(_ context: JobContext) throws(StepFailure) -> any DeviceHost {
@@ -82,7 +82,7 @@ extension SetUpDeviceJob {
     let (live, state) = try context.cluster()
     if let node = live.nodes(awayFrom: state).first {
       throw StepFailure(
-        "\(escaped(node.label)) is away, and the device needs all nodes; to find out why: "
+        "\(escaped(node.label)) is offline, and the setup needs all nodes; to find the cause: "
           + "\([node].doctorCommand)")
     }
     try checkCluster(live, for: settings, context)
@@ -110,8 +110,9 @@ extension SetUpDeviceJob {
     notes.append("service: corosync-qdevice will be enabled and started on \(names)")
     if isOdd {
       notes.append(
-        "note: \(live.nodes.count) nodes are an odd number, so algorithm lms is used: the last node "
-          + "goes on with the device, but without the device no node may fail")
+        "note: algorithm lms is used for an odd number of nodes (\(live.nodes.count)): with the "
+          + "device, even the last node stays quorate, but without it no node may fail"
+      )
     }
     return JobPlan(job: job, notes: notes, change: change)
   }
@@ -145,7 +146,7 @@ extension SetUpDeviceJob {
     guard device.net.host?.value == host else {
       let other = device.net.host.map { "\"\(redacted($0.value))\"" } ?? "no host"
       throw StepFailure(
-        "the cluster has a quorum device already, with \(other); remove it first: "
+        "the cluster already has a quorum device, with \(other); remove it first: "
           + "\(here: "corosync-edit qdevice remove --with-service")")
     }
     var asked = settings
@@ -171,13 +172,13 @@ extension SetUpDeviceJob {
         let command: ShellCommand
         switch words.first {
         case "missing":
-          message = "it lacks the package \(escaped(words.last ?? ""))"
+          message = "the package \(escaped(words.last ?? "")) is not installed"
           command = ShellCommand(words: Array(words.dropFirst()))
         case "uncertified":
           message = "corosync-qnetd has no certificates"
           command = "corosync-qnetd-certutil -i"
         case "stopped":
-          message = "corosync-qnetd does not run"
+          message = "corosync-qnetd is not running"
           command = "systemctl enable --now corosync-qnetd"
         default: return nil
         }
@@ -198,7 +199,7 @@ extension SetUpDeviceJob {
     guard closed.isEmpty else {
       throw StepFailure(
         "\(list(closed)) can't reach corosync-qnetd at \(redacted(host)), TCP port \(port)",
-        advice: "open that port in the firewalls, or name another one with --port")
+        advice: "open that port in the firewalls, or choose another one with --port")
     }
   }
 }
@@ -208,7 +209,7 @@ extension SetUpDeviceJob {
 /// The step that gives all nodes the same certificate, signed by the host; the old ones are kept.
 private struct MakeCertificates: JobStep {
   let job: SetUpDeviceJob
-  let title = "make the certificates"
+  let title = "create the certificates"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     guard let cluster = job.cluster else { return true }

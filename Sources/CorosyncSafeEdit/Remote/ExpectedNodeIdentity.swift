@@ -44,14 +44,14 @@ struct ExpectedNodeIdentity: Sendable {
   /// Returns the reason why a machine is not the node, as one clause; nil if it is the node.
   func mismatch(with report: MachineState) -> String? {
     if isMember, report.cluster == nil {
-      return "the machine that answers runs no corosync, so it is not this member"
+      return "corosync is not running on the host that answered, so it is not this member"
     }
     if let other = report.cluster?.node, let id, other != id.rawValue {
-      return "the machine that answers is nodeid \(other), not \(id)"
+      return "the host that answered is nodeid \(other), not \(id)"
     }
-    if let fault = report.fileFault { return "on the machine that answers, \(fault)" }
+    if let fault = report.fileFault { return "on the host that answered, \(fault)" }
     guard let file = report.configuration else {
-      return "the machine that answers has no corosync.conf"
+      return "the host that answered has no corosync.conf"
     }
     return mismatch(file, key: report.keyFile?.checksum, report.addresses)
   }
@@ -68,18 +68,18 @@ struct ExpectedNodeIdentity: Sendable {
     let name = file.totem.clusterName?.value
     // A member's file may be damaged; it can be repaired if it has no other cluster's name.
     if !clusterNames.contains(name), !(isMember && (hasKey || name == nil)) {
-      return "the machine that answers has the file of another cluster"
+      return "the host that answered has the file of another cluster"
         + (name.map { ", \"\($0)\"" } ?? "")
     }
     if !addresses.isEmpty, !interfaces.isEmpty,
       addresses.isDisjoint(with: interfaces.compactMap { IPAddress($0) })
     {
-      return "the machine that answers has none of this node's addresses"
+      return "the host that answered has none of this node's addresses"
     }
     let hasNode = file.nodes.contains { $0.id?.value == id }
     if isMember { return nil }
     if hasNode, hasKey || knowsThisNode(file) { return nil }
-    return "the machine that answers has a file with other nodes"
+    return "the host that answered has a file with other nodes"
   }
 
   /// True if a file has this machine's node, with one of its addresses.

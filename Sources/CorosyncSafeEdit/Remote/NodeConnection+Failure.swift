@@ -40,14 +40,14 @@ extension NodeConnection.Failure {
   /// Recognizes a failure by the exit status of ssh, and by the last message of ssh or sudo.
   init(of ssh: ExternalProgram.Result) {
     guard ssh.status == SSHCommand.ownFailure else {
-      self.init(reason: ssh.lastError ?? "the program there ended without a message")
+      self.init(reason: ssh.lastError ?? "the remote command exited without a message")
       isOfSudo = ssh.lastError?.contains("sudo:") ?? false
       return
     }
     switch ssh.lastError {
     case nil:
       // ssh prints nothing if sshd falls silent after the authentication.
-      self.init(reason: "its sshd is too slow, or has stopped answering", kind: .slow)
+      self.init(reason: "its sshd is too slow, or has stopped responding", kind: .slow)
     case let message?
     where message.contains("Host key verification failed") || message.contains("host key is known"):
       self.init(reason: "its host key is not known here, or has changed", kind: .hostKey)

@@ -129,11 +129,11 @@ final class NodeConnection: Sendable {
           state.isLost = true
           state.unanswered = state.number
         }
-        return .refused("it does not answer any more")
+        return .refused("it has stopped responding")
       }
     }
     let message = process.end(within: .milliseconds(200))?.lastError
-    return .refused("the connection broke" + (message.map { ": \($0)" } ?? ""))
+    return .refused("the connection was lost" + (message.map { ": \($0)" } ?? ""))
   }
 }
 
@@ -219,7 +219,7 @@ extension NodeConnection {
     }
     guard id == expected else {
       throw Failure(
-        reason: "the machine that answers is nodeid \(id), not \(expected)", kind: .stranger)
+        reason: "the host that answered is nodeid \(id), not \(expected)", kind: .stranger)
     }
   }
 }

@@ -100,14 +100,14 @@ package enum SSHCommand {
       "$p" \(arguments) \(condition); r=$?; [ $r = 64 ] || { rm -f \(copies); exit $r; }; fi;
       unfit() { echo "$1; install corosync-edit $v there$2" >&2; exit 1; };
       [ "$(uname -m)" = \(processor) ] ||
-      unfit "its processor is $(uname -m), and this program is for \(processor)";
+      unfit "its architecture is $(uname -m), but this build is for \(processor)";
       u=$(umask); umask 077; echo program; read -r h || exit 1;
       for d in \(folders.joined(separator: " ")); do
       for t in "$d"/.*.*; do [ -e "/proc/${t##*.}" ] || rm -f "$t"; done;
       t=$d/.$h.$$; mkdir -p "$d" && [ -O "$d" ] && chmod 700 "$d" &&
       : >"$t" && chmod 700 "$t" && "$t" && break;
       rm -f "$t"; t=; done 2>/dev/null;
-      [ "$t" ] || unfit "no program can run in \(folders[0])";
+      [ "$t" ] || unfit "cannot execute programs in \(folders[0])";
       sum() { openssl sha256 -r <"$1" 2>/dev/null || sha256sum <"$1"; };
       has() { [ "$(sum "$1" | cut -c 1-64)" = "$h" ]; };
       if has "$d/$h" 2>/dev/null; then rm -f "$t";

@@ -29,8 +29,8 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
 
   /// The thing that the user can do, as one clause.
   package var solution: String {
-    if isReached { return "correct that first" }
-    return advice ?? "give its address for ssh: \(command: "--ssh \(label + "=HOST")")"
+    if isReached { return "fix that first" }
+    return advice ?? "specify its ssh address: \(command: "--ssh \(label + "=HOST")")"
   }
 }
 
@@ -51,7 +51,7 @@ extension UnreachableNode {
       if failure.kind == .hostKey { advice = target.line("true") }
       if target.host != label { reason = "at \(target) \(reason)" }
     case (.machine, _) where failure.isOfSudo:
-      reason += "; a user other than root needs sudo without a password there"
+      reason += "; a user other than root needs passwordless sudo there"
     default: break
     }
     self.init(

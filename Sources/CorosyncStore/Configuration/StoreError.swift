@@ -52,7 +52,7 @@ public indirect enum StoreError: Error, Sendable, CustomStringConvertible {
     case .notDurable(let path, let error):
       "the new content of \(quoted(path)) is in place but may not survive a power failure: \(error)"
     case .notKept(let path, let lost):
-      "\(quoted(path)) could not keep all of its attributes: "
+      "\(quoted(path)) lost some of its attributes: "
         + lost.map(\.description).joined(separator: "; ")
     case .changedMeanwhile(let now):
       "\(quoted(now.path)) was changed since it was read; nothing was written"
@@ -61,30 +61,30 @@ public indirect enum StoreError: Error, Sendable, CustomStringConvertible {
     case .otherHardLinks(let path, let count):
       "\(quoted(path)) has \(count) hard links, and the others would keep the old content"
     case .protected(let path, let protection): protection.explained(for: path)
-    case .tooLarge(let path, let limit): "\(quoted(path)) may have \(limit >> 20) MiB at most"
+    case .tooLarge(let path, let limit): "\(quoted(path)) exceeds the limit of \(limit >> 20) MiB"
     case .unsettled(let path, let tries):
       "\(quoted(path)) changed while it was read, \(tries) times in a row"
     case .locked(let path, let waited, let holder):
       "\(quoted(path)) is still locked after \(waited.inSeconds)"
         + (holder.map { " by process \($0.id), \(quoted($0.command))" } ?? "")
     case .clusterLocked(let path, let waited, let holder):
-      (holder.map { $0.inWords } ?? "another program in the cluster")
+      (holder.map { $0.inWords } ?? "another process in the cluster")
         + " still holds \(quoted(path)) after \(waited.inSeconds);"
-        + " the lock of a dead program expires after 120 s"
+        + " a stale lock expires after 120 s"
     case .nodeCopy(let path, let shared):
-      "\(quoted(path)) is this node's copy of \(quoted(shared)), which overwrites it at the next"
-        + " change: change that one, with --file \(shared)"
+      "\(quoted(path)) is the local copy of \(quoted(shared)), and is overwritten at its next "
+        + "change: edit the shared file, with --file \(shared)"
     case .pveClusterStopped(let path):
       "pve-cluster is not running on this node, so \(quoted(path)) can't be changed:"
         + " start it with \"systemctl start pve-cluster\", then try again"
     case .lockReleased: "the write lock was released before the change"
     case .entryDamaged(let path, let damage): "cannot read \(quoted(path)): \(damage)"
     case .unsafeStateDirectory(let path, let status):
-      "\(quoted(path)) must be a directory of yours or root's that nobody else can write to,"
-        + " but is a \(status.kind.rawValue) of user \(status.user)"
+      "\(quoted(path)) must be a directory owned by you or root and not writable by others, but "
+        + "is a \(status.kind.rawValue) owned by user \(status.user)"
         + " with mode 0\(String(status.permissions, radix: 8))"
     case .noStateDirectory:
-      "set HOME or XDG_STATE_HOME to an absolute path to say where the journal is kept"
+      "set HOME or XDG_STATE_HOME to an absolute path, under which the journal is stored"
     }
   }
 }
@@ -123,8 +123,8 @@ public struct WriteFailure: Error, Hashable, Sendable, CustomStringConvertible {
     switch backendError {
     case nil: break
     case .notQuorate(let members, let isSeen):
-      text += "; the cluster is \(isSeen ? "" : "probably ")not quorate and the file system"
-      text += " therefore read-only, see \"quorate\" in \(quoted(members))"
+      text += "; the cluster is \(isSeen ? "" : "probably ")not quorate, so the file system"
+      text += " is read-only (see \"quorate\" in \(quoted(members)))"
     case .busy(let waited):
       text += "; the cluster file system was still synchronizing after"
       text += " \(waited.inSeconds), try again when it has finished"
@@ -132,11 +132,11 @@ public struct WriteFailure: Error, Hashable, Sendable, CustomStringConvertible {
     switch liveContent {
     case .old: text += "; the old content of \(quoted(file)) is in place"
     case .new: text += "; the new content of \(quoted(file)) is in place"
-    default: text += "; which content of \(quoted(file)) is in place is not known"
+    default: text += "; it is unknown which content \(quoted(file)) has now"
     }
     for leftover in leftovers { text += "; left behind: \(quoted(leftover))" }
     if case .notQuorate = backendError {
-      text += "; bring the offline nodes back, or if no other part of the cluster runs:"
+      text += "; bring the offline nodes back, or if no other partition is running:"
       text += " corosync-edit quorum expected VOTES, with the votes of the remaining members"
     }
     return text

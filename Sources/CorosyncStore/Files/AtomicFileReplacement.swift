@@ -212,11 +212,11 @@ public enum LostAttribute: Hashable, Sendable, CustomStringConvertible {
   /// The loss in one clause.
   public var description: String {
     switch self {
-    case .owner(let old, let now): "its owner is user \(now) now and was user \(old)"
+    case .owner(let old, let now): "its owner changed from user \(old) to user \(now)"
     case .group(let old, let now):
-      "its group is \(now) now and was \(old), and has no more rights than other users"
-    case .accessControlList: "its access control list is gone"
-    case .securityLabel: "it has another SELinux label"
+      "its group changed from \(old) to \(now), which gets no more permissions than other users"
+    case .accessControlList: "its ACL was lost"
+    case .securityLabel: "its SELinux label changed"
     }
   }
 }

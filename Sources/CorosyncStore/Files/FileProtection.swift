@@ -17,11 +17,11 @@ public enum FileProtection: Hashable, Sendable, CaseIterable {
   func explained(for path: FilePath) -> String {
     switch self {
     case .immutable:
-      "\(quoted(path)) is made immutable; to allow changes: chattr -i \(quoted(path))"
+      "\(quoted(path)) is immutable; to allow changes: chattr -i \(quoted(path))"
     case .appendOnly:
-      "\(quoted(path)) can only be appended to; to allow changes: chattr -a \(quoted(path))"
+      "\(quoted(path)) is append-only; to allow changes: chattr -a \(quoted(path))"
     case .mounted:
-      "\(quoted(path)) is mounted as a single file, which can't be replaced; mount the folder "
+      "\(quoted(path)) is a bind-mounted file, which can't be replaced; mount the directory "
         + "\(quoted(path.removingLastComponent())) instead"
     }
   }

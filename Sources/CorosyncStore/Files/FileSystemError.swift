@@ -25,9 +25,10 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
   /// The call, the paths and the reason, in one clause.
   public var description: String {
     if isOfDeadFileSystem {
-      let reason = errno == .timedOut ? "hangs" : "has ended"
+      let reason = errno == .timedOut ? "hangs" : "is disconnected"
       return
-        "\(quoted(path)) does not answer, since its file system \(reason); on Proxmox VE type: systemctl "
+        "\(quoted(path)) is not accessible, because its file system \(reason); on Proxmox VE, "
+        + "run: systemctl "
         + "restart pve-cluster"
     }
     // `realpath` is the first call for every file, so a missing file is reported here.

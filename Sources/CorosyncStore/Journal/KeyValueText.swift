@@ -147,8 +147,8 @@ public enum EntryDamage: Error, Hashable, Sendable, CustomStringConvertible {
     case .brokenLine: "a line is broken or incomplete"
     case .badValue(let key): "the key \(quoted(key)) is missing or has no valid value"
     case .unknownFormat(let version):
-      "it is in format \(quoted(version)), which a later release of corosync-edit reads"
-    case .wrongID(let id): "it says that its id is \(quoted(id.description))"
+      "it is in format \(quoted(version)), which requires a newer version of corosync-edit"
+    case .wrongID(let id): "it contains the wrong id, \(quoted(id.description))"
     }
   }
 }

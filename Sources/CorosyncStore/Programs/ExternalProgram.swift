@@ -47,7 +47,7 @@ package struct ExternalProgram: Sendable {
       switch self {
       case .notInstalled(let name): "\(escaped(name)) is not installed"
       case .notRun(let name, let reason): "\(escaped(name)) can't be run: \(escaped(reason))"
-      case .timedOut(let name, let seconds, _): "\(escaped(name)) did not end within \(seconds) s"
+      case .timedOut(let name, let seconds, _): "\(escaped(name)) timed out after \(seconds) s"
       }
     }
   }

@@ -203,7 +203,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     if let failure = share(.wayBack) {
       // The change stays open, so the guards take over when the connections end.
       warnings.append(
-        "\(failure); the nodes write it as soon as they can, unless it has somebody's edit")
+        "\(failure); the nodes write it as soon as they can, unless someone edits it first")
     } else {
       _ = group.ask(.close, within: Self.stepLimit)
     }
@@ -237,9 +237,9 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     let states = views().map { node, view, isLost in
       guard let view else {
         let running = state?.joined.first { $0.id == node.node }?.configVersion
-        return "\(node.label) can't be asked"
+        return "\(node.label) does not respond"
           + (running.map { ", and its corosync runs config_version \($0)" } ?? "")
-          + "; if its disk hangs, restart the machine"
+          + "; if its disk hangs, reboot it"
       }
       let version = Configuration(Document(Array(view.file))).versionText ?? "none"
       let mayHang = isLost && view.open?.isGuarded == false
@@ -248,14 +248,14 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
         + (process.map { "; if its process \($0) hangs, \(Self.wayToEnd($0))" } ?? "")
     }
     let advice =
-      "the nodes finish or undo the change by themselves within a minute, as soon as no process hangs; "
-      + "\"\(here: "corosync-edit verify")\" tells how it ended"
+      "unless a process hangs, the nodes complete or roll back the change within a minute; to "
+      + "check the result: \(here: "corosync-edit verify")"
     return outcome(.uncertain(reasons: reasons + states + [advice]), version)
   }
 
   /// Returns advice on how to end a process on another node, as a clause.
   static func wayToEnd(_ process: Int32) -> String {
-    "\"kill -9 \(process)\" there ends it; if its disk hangs, restart the machine"
+    "run \"kill -9 \(process)\" there, or reboot the node if its disk hangs"
   }
 
   /// Returns the file and record of each node; a lost node is asked again with a new connection.

@@ -73,11 +73,11 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
     }
   }
 
-  static let stillWaits = "the change is taken back when its time is over, unless you confirm it"
-  static let isUndone = "all nodes take the change back"
+  static let stillWaits = "the change is rolled back at its deadline unless you confirm it"
+  static let isUndone = "all nodes are rolling the change back"
   static var isSettled: String {
-    "the nodes finish or undo the change by themselves; "
-      + "\"\(here: "corosync-edit verify")\" tells how it ended"
+    "the nodes complete or roll back the change automatically; to check the result: "
+      + "\(here: "corosync-edit verify")"
   }
 }
 
@@ -87,7 +87,7 @@ extension [NodeConnection] {
     of decision: UserDecision, about entry: String
   ) -> [(node: NodeConnection, reason: String)] {
     ask(.word(decision, entry: entry), within: .seconds(20)).compactMap { node, answer in
-      answer.isDone ? nil : (node, answer.refusal ?? "it gives no answer")
+      answer.isDone ? nil : (node, answer.refusal ?? "it does not respond")
     }
   }
 }

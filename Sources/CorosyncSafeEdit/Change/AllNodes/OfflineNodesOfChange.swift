@@ -49,6 +49,7 @@ struct OfflineNodesOfChange {
     return Objection(
       id: Preflight.Check.members.rawValue,
       message: "change \(entry) is still open, because \(names) \(verb) offline",
-      advice: "bring \(names) back, or continue without: \(here: ShellCommand(inOrder: commands))")
+      advice:
+        "bring \(names) back online, or continue anyway: \(here: ShellCommand(inOrder: commands))")
   }
 }

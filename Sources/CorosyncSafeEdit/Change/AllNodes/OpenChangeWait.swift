@@ -170,7 +170,7 @@ extension SafeEditError {
           + "\(here: "corosync-edit doctor")")
     }
     let process = first.change.process.map {
-      "; process \($0) there is working on it, and if it hangs, \(ChangeOfAllNodes.wayToEnd($0))"
+      "; process \($0) is working on it there: if it hangs, \(ChangeOfAllNodes.wayToEnd($0))"
     }
     return .nodeRefused(
       first.node, reason: "change \(first.change.entry) is not finished yet\(process ?? "")")

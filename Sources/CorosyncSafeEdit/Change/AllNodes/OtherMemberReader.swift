@@ -128,8 +128,8 @@ struct OtherMemberReader: ReadsLocalNode {
   ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode]) {
     if lacksProgram {
       throw .impossible(
-        "each node has its own file, and corosync-edit, which changes them, is not installed here",
-        instead: "install it on this node, in /usr/bin or in a folder of PATH")
+        "changing the files of the other nodes requires corosync-edit to be installed here",
+        instead: "install it on this node, in /usr/bin or in a directory in PATH")
     }
     return reach.connect(to: nodes, from: local, state: store.journal.directory.path)
   }
@@ -165,7 +165,7 @@ struct OtherMemberReader: ReadsLocalNode {
       // The file of a new machine does not know the cluster yet, so no nodeid is expected.
       destination = MachineToReach(label: name, id: nil, targets: [target])
     } else {
-      throw .nodeRefused(name, reason: "this node's file has no node of this name")
+      throw .nodeRefused(name, reason: "no such node in this node's file")
     }
     let results = reach.connect(to: [destination], from: nil, state: store.journal.directory.path)
     return try rethrowing(results[0].get()) { (failure: NodeConnection.Failure) in

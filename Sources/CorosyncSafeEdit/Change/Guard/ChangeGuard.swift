@@ -230,7 +230,7 @@ package struct ChangeGuard: ReadsLocalNode {
     case .new: close(.verified, nil, .verified)
     case .wayBack:
       close(
-        .rolledBack, "taken back on all nodes",
+        .rolledBack, "rolled back on all nodes",
         .rolledBack(reasons: [Self.reasonForRollback(of: entry)]))
     case .old: close(.abandoned, "it was not started on all nodes", .notWritten)
     }
@@ -241,7 +241,7 @@ package struct ChangeGuard: ReadsLocalNode {
     if let deadline = entry.deadline, deadline.secondsSince1970 > 0 {
       return "the change was not confirmed on all nodes"
     }
-    return "the program that made the change ended before all nodes were seen to run it"
+    return "the command exited before the change was verified on all nodes"
   }
 
   private func close(
@@ -265,7 +265,7 @@ package struct ChangeGuard: ReadsLocalNode {
   private func act(_ action: GuardRule.Action) -> Bool {
     do {
       if action == .goBack {
-        try? held.advance(to: .prepared, note: "going back")
+        try? held.advance(to: .prepared, note: "rolling back")
         let file = try store.ownCopy()
         let lock = try file.lock(waiting: lockLimit)
         defer { lock.release() }
@@ -294,7 +294,7 @@ package struct ChangeGuard: ReadsLocalNode {
       case .confirmed where isOpen: try held.advance(to: .confirmed)
       case .stands where rule?.canStand == true: try held.advance(to: .stands)
       case .back where isOpen || ![.confirmed, .stands].contains(entry.stage):
-        try held.advance(to: .prepared, note: "going back")
+        try held.advance(to: .prepared, note: "rolling back")
       case .wait(let seconds) where isOpen:
         try held.set(deadline: clock.now().adding(seconds: seconds))
         // From now on the change is not confirmed, even if it was.

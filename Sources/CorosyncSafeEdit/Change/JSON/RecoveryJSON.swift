@@ -19,7 +19,7 @@ extension Recovery: Encodable {
   /// The result in words.
   package var explanation: String {
     if result == .verified, entry.change.undoes != nil {
-      return "the old content is back, and every member was seen to run it"
+      return "the old content is restored, and verified on all members"
     }
     return result.nameAndText.text
   }
@@ -31,26 +31,25 @@ extension Recovery.Result {
     switch self {
     case .notWritten: ("not-written", "the file has the old content, and the change is closed")
     case .verified:
-      ("verified", "the new content is in place, and every member was seen to run it")
+      ("verified", "the new content is in place, and verified on all members")
     case .completed: ("completed", "the new content is in place")
-    case .rolledBack: ("rolled-back", "the old content is back")
+    case .rolledBack: ("rolled-back", "the old content is restored")
     case .overtaken: ("overtaken", "someone else changed the file since; the change is closed")
-    case .failed: ("failed", "it could be neither proved nor undone")
+    case .failed: ("failed", "it could be neither verified nor rolled back")
     case .waiting(.old, _):
       (
         "waiting",
-        "the old content is in the file for the next start of corosync, which does not run here; "
-          + "until then the change stays open"
+        "the old content is restored, but the change stays open until corosync is started here"
       )
     case .waiting:
-      ("waiting", "corosync does not run here, so the content of the file can't be proved yet")
+      ("waiting", "corosync is not running here, so the file can't be verified yet")
     case .waitingForOthers:
       (
         "waiting",
-        "it was made on all nodes, and corosync does not run here; the others know which file is right"
+        "corosync is not running here, and only the other nodes know how this change ended"
       )
     case .kept: ("kept", "the change is closed without verification, and the file stays as it is")
-    case .inProgress: ("in-progress", "another program is working on it")
+    case .inProgress: ("in-progress", "another process is working on it")
     }
   }
 }

@@ -36,7 +36,9 @@ extension ContentLoader {
       }
       guard clock.uptime() - lastReload >= timeToSpread else { return nil }
       let faults = copies.faultsOfOthers(besides: configuration, of: Set(outdated.map(\.id))).faults
-      if faults.contains(where: \.isNewer) { return "a node keeps a newer file of its own" }
+      if faults.contains(where: \.isNewer) {
+        return "the local copy of a node is newer than the shared file"
+      }
       _ = reload(as: .reloading)
       lastReload = clock.uptime()
       return nil

@@ -141,7 +141,8 @@ struct ContentLoader: ReadsLocalNode {
     do throws(RuntimeError) {
       guard try cluster.reload(within: localNode.timeLimit) == .refused else { return nil }
       return LoadFailure(
-        reason: "the daemon of this node refused the reload; its log says why", isSent: true)
+        reason: "corosync on this node refused the reload; see its log for the reason", isSent: true
+      )
     } catch {
       // If only the answer is missing, the state of the cluster will show the result.
       if error.outcomeIsUnknown { return nil }

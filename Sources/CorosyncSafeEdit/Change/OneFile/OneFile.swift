@@ -8,8 +8,8 @@ import CorosyncStore
 struct OneFile: FilesToChange, UsesEditContext {
   /// The warning for a change that the cluster runs, but whose record could not be closed.
   static let staysOpen =
-    "the next change checks this one again, and undoes it if that fails; "
-    + "run \"corosync-edit recover\" when the disk works"
+    "the next change verifies this one again, and rolls it back if that fails; fix the disk, then "
+    + "run \"corosync-edit recover\""
 
   let context: EditContext
   let mode: PerChangeOptions

@@ -73,8 +73,8 @@ struct OneFileRollback: UsesEditContext {
   }
 
   static let waitsForStart =
-    "corosync does not answer on this node, and the old content is in the file for its next start: "
-    + "start it, then run \"corosync-edit recover\""
+    "the old content is restored, but corosync does not respond on this node: start it, then run "
+    + "\"corosync-edit recover\""
 
   /// Writes the old content, and makes the cluster run it.
   ///
@@ -199,7 +199,7 @@ struct OneFileRollback: UsesEditContext {
       undo = written.entry
     } catch {
       return Outcome(
-        reasons: ["the old content could not be put back: \(error)"],
+        reasons: ["the old content could not be restored: \(error)"],
         version: contents.new.configVersion)
     }
     switch loading {

@@ -30,7 +30,7 @@ struct OtherNodesPreflight: ReadsLocalNode {
       besides: live, of: state.joinedIDs.subtracting([state.localNode]))
     return NewerCopies(
       copies: faults.filter(\.isNewer),
-      warnings: missing.map { warning($0, about: "its own copy of the file") }
+      warnings: missing.map { warning($0, about: "its local copy") }
     )
   }
 
@@ -73,6 +73,6 @@ struct OtherNodesPreflight: ReadsLocalNode {
   private static let missingAddress: Hazard.ID = "address-not-here"
 
   private func warning(_ node: UnreachableNode, about subject: String) -> String {
-    "\(escaped(node.label)) was not asked for \(subject): \(escaped(node.reason))"
+    "\(escaped(node.label)): could not check \(subject): \(escaped(node.reason))"
   }
 }

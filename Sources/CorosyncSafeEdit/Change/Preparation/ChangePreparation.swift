@@ -157,7 +157,7 @@ struct ChangePreparation: UsesEditContext {
       guard own <= max(highest, UInt64(Int64.max)) else {
         throw .impossible(
           "config_version \(own) is too high to leave room for later changes",
-          instead: "give a number a little above \(highest)")
+          instead: "use a number slightly above \(highest)")
       }
       return document
     }

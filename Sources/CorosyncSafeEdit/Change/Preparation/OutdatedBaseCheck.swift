@@ -13,7 +13,7 @@ struct OutdatedBaseCheck: ReadsLocalNode {
       guard base != snapshot.bytes else { return }
       throw .staleCandidate(
         base: base, live: snapshot,
-        reason: "the file was changed by someone else since the new one was made from it")
+        reason: "the file was changed by someone else since the new one was derived from it")
     }
     let candidate = Configuration(candidate)
     guard let version = candidate.configVersion,
@@ -28,7 +28,7 @@ struct OutdatedBaseCheck: ReadsLocalNode {
       throw .staleCandidate(
         base: nil, live: snapshot,
         reason:
-          "the new file was made from config_version \(version), and the live one has \(current)")
+          "the new file is based on config_version \(version), but the live file has \(current)")
     }
     if let last, let before, lacks(before.changes(to: live), candidate) {
       throw .staleCandidate(

@@ -6,7 +6,7 @@ extension ProxmoxClusterLogWriter {
     let result =
       switch outcome.result {
       case .verified: "all members run \(version)"
-      case .rolledBack: "the change was taken back; the file has \(version)"
+      case .rolledBack: "the change was rolled back; the file has \(version)"
       case .uncertain: "the outcome is uncertain; the file has \(version)"
       case .written, .unconfirmed, .unchanged, .dryRun: "the file has \(version)"
       }

@@ -33,10 +33,12 @@ struct ProxmoxFileChoice: ReadsLocalNode {
     }
     let live = try liveConfiguration()
     guard ProxmoxVersion(firstIn: live.document.bytes)?.value == live.configVersion else {
-      return Objection(message: "Proxmox VE reads another config_version in the file than corosync")
+      return Objection(
+        message: "Proxmox VE and corosync read different config_versions from the file")
     }
     for (node, view) in zip(group, views) where !view.file.elementsEqual(live.document.bytes) {
-      return Objection(message: "the own copy of \(escaped(node.label)) is not the shared file")
+      return Objection(
+        message: "the local copy on \(escaped(node.label)) differs from the shared file")
     }
     return nil
   }

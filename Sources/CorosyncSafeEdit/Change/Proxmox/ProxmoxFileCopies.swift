@@ -73,12 +73,12 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     if found.range == real.range {
       throw .impossible(
         "Proxmox VE would keep the old content, which has config_version \(highest)",
-        instead: "give a number above that")
+        instead: "use a higher number")
     }
     let line = document.position(of: found.range.lowerBound).line
     throw .impossible(
-      "Proxmox VE takes the \(found.value) in line \(line) of the new content for its version, and "
-        + "would keep the old one, which has \(highest)",
+      "Proxmox VE takes the \(found.value) in line \(line) of the new content as its version, and "
+        + "would keep the old content, which has \(highest)",
       instead: "write that line without \"config_version:\"")
   }
 
@@ -106,7 +106,7 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     let state = try clusterState()
     let label = file.node(state?.localNode)?.label ?? store.journal.process.node ?? "NODE"
     return fault(
-      of: bytes, "this node's own \(escaped(path.string))", node: label, besides: file,
+      of: bytes, "this node's \(escaped(path.string))", node: label, besides: file,
       mayDiffer: state?.quorum?.isQuorate == false)
   }
 
@@ -117,8 +117,9 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     guard copy != file.document.bytes else { return nil }
     guard let copy else {
       return ProxmoxCopyFault(
-        node: node, reason: "\(name) is missing, and corosync does not start without it",
-        advice: "\"systemctl restart pve-cluster\" on the node writes it", version: 0, copy: nil)
+        node: node, reason: "\(name) is missing, and corosync can't start without it",
+        advice: "to recreate it, run on that node: systemctl restart pve-cluster", version: 0,
+        copy: nil)
     }
     let version = ProxmoxVersion(firstIn: copy)?.value ?? 0
     let shared = ProxmoxVersion(firstIn: file.document.bytes)?.value ?? 0
@@ -127,14 +128,15 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     let isNewer = version > shared
     let difference =
       if isNewer {
-        "has config_version \(version), and gets no updates from the cluster's file, which has \(shared)"
+        "has config_version \(version), so it is not updated from the shared file, which has "
+          + "\(shared)"
       } else {
-        "is not the cluster's file"
+        "differs from the shared file"
       }
     let next = max(version, shared, file.configVersion ?? 0).addingReportingOverflow(1)
     let toKeepIt = "to keep \(version): \(here: "corosync-edit sync --from \(node)")"
     let toLoadTheFile =
-      "to give all nodes the cluster's file: corosync-edit set totem.config_version "
+      "to copy the shared file to all nodes: corosync-edit set totem.config_version "
       + "\(next.partialValue)"
     // A file that corosync refuses is not a solution.
     var ways: [String] = []
@@ -222,8 +224,8 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     guard let path = store.backend.pmxcfs?.nodeCopy, let bytes = fault.copy else { return nil }
     let place = (try? save(bytes, fault.version, beside: path)).map { "; it is kept here as \($0)" }
     return
-      "\(escaped(fault.node)) had a file of its own with config_version \(fault.version), which was "
-      + "replaced" + (place ?? "")
+      "the local copy on \(escaped(fault.node)), with config_version \(fault.version), was replaced"
+      + (place ?? "")
   }
 
   private func save(

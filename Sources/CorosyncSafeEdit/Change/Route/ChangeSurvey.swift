@@ -93,7 +93,7 @@ struct ChangeSurveyor: UsesEditContext {
         check: .version,
         message:
           "the file already has this change and others, but the cluster has not loaded them",
-        risk: "the reload brings all of them into effect", advice: Preflight.adviceToReload)
+        risk: "the reload applies all of them", advice: Preflight.adviceToReload)
     var refused = edit
     refused.objections = Objections(findings: [], hazards: [], preflight: [finding])
     return refused

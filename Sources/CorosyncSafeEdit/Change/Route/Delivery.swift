@@ -25,11 +25,11 @@ package enum Delivery: Sendable, Equatable {
     switch self {
     case .oneFile, .allNodes: []
     case .sharedFileOnly(let obstacle):
-      ["if this change costs the quorum, it can't be rolled back: \(obstacle)"]
+      ["if this change causes a loss of quorum, it can't be rolled back: \(obstacle)"]
     case .whileStopped:
       [
-        "the nodes have lost their old addresses, so corosync restarts on all of them, and with it "
-          + "Pacemaker if it runs or is enabled"
+        "the nodes have lost their old addresses, so corosync restarts on all of them, as does "
+          + "Pacemaker if it is running or enabled"
       ]
     }
   }

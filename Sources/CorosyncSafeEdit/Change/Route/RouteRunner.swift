@@ -157,7 +157,7 @@ struct RouteRunner: UsesEditContext {
       return EditOutcome(.unchanged, edit, state: edit.state)
     }
     let warning =
-      "the file already had this change, but the cluster did not run it; it is loaded now"
+      "the file already had this change, and the cluster has now loaded it"
     return EditOutcome(
       reloaded.reasons.isEmpty ? .verified : .uncertain(reasons: reloaded.reasons), edit,
       state: reloaded.state, warnings: [warning])

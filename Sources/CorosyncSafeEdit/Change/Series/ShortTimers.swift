@@ -66,7 +66,8 @@ struct ShortTimers {
     ].filter { !$1.isEmpty }.map { command, words -> ShellCommand in
       "corosync-edit \(command) \(words)"
     }
-    return "the file still has the short timers of this change, which do no harm; to end them: "
+    return
+      "the file still has the short timers of this change, which are harmless; to remove them: "
       + "\(ShellCommand(inOrder: commands))"
   }
 

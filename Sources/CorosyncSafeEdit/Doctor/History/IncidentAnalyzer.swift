@@ -78,16 +78,16 @@ struct IncidentAnalyzer {
     }
     let who = name(node)
     let memory = first(.outOfMemory).map {
-      ", when the kernel killed \"\(escaped($0.event.name ?? ""))\" for lack of memory"
+      ", when the OOM killer killed \"\(escaped($0.event.name ?? ""))\""
     }
     if let entry = first(.watchdog) { return found(.watchdog, entry, "the watchdog reset \(who)") }
     if let entry = first(.crash) {
       let ending = escaped(entry.event.name ?? "an error")
-      let verb = ending.hasPrefix("SIG") && ending != "SIGKILL" ? "crashed" : "ended"
+      let verb = ending.hasPrefix("SIG") && ending != "SIGKILL" ? "crashed" : "exited"
       return found(.crash, entry, "corosync on \(who) \(verb) with \(ending)\(memory ?? "")")
     }
     if let entry = first(.shutdown, lead: 4 * Self.lead) {
-      return found(.shutdown, entry, "\(who) was shut down or rebooted in order")
+      return found(.shutdown, entry, "\(who) was shut down or rebooted cleanly")
     }
     if let entry = first(.stop, .peerStop) {
       // The time of a planned stop has whole seconds, so it can seem older than `since`.
@@ -102,12 +102,14 @@ struct IncidentAnalyzer {
       let length = secondsText(entry.event.amount)
       return found(
         .pause, entry,
-        "\(who) was paused or starved: corosync did not run for \(length)\(reason ?? "")")
+        "\(who) was paused or starved of CPU: corosync was not scheduled for "
+          + "\(length)\(reason ?? "")"
+      )
     }
     guard let entry = first(.cardHang, .cardDown) else { return nil }
-    let card = entry.event.name.map { "the card \(escaped($0))" } ?? "a network card"
+    let card = entry.event.name.map { "NIC \(escaped($0))" } ?? "a NIC"
     return found(
-      .card, entry, "\(card) of \(who) \(entry.kind == .cardHang ? "hung" : "lost its carrier")")
+      .card, entry, "\(card) of \(who) \(entry.kind == .cardHang ? "hung" : "lost carrier")")
   }
 
   /// The origin if the file was changed just before.
@@ -119,7 +121,7 @@ struct IncidentAnalyzer {
       )
     }
     return recent.last { $0.kind == .reload }.map {
-      (.change, nil, $0.time, "corosync loaded its file again")
+      (.change, nil, $0.time, "corosync reloaded its configuration")
     }
   }
 
@@ -141,12 +143,12 @@ struct IncidentAnalyzer {
     case .boot:
       return (
         .reset, node, start,
-        "\(who) rebooted without a shutdown: a reset, a power failure or a crash of its kernel"
+        "\(who) rebooted without a shutdown: a reset, a power failure or a kernel crash"
       )
     case .start:
       return (
         .crash, node, start,
-        "corosync on \(who) ended without being stopped: it crashed, or was killed"
+        "corosync on \(who) exited unexpectedly: it crashed or was killed"
       )
     // Only a node that says goodbye leaves without a lost token.
     case nil where departure?.event.nodes == [node] && !signs.contains { $0.kind == .tokenLost }:
@@ -154,10 +156,10 @@ struct IncidentAnalyzer {
     case nil where idle.contains(node):
       return (
         .silence, node, start,
-        "corosync on \(who) fell silent, and has logged nothing since: it crashed, or hangs"
+        "corosync on \(who) stopped responding, and has logged nothing since: it crashed or hangs"
       )
     case nil where !asked.contains(node) && (scope == .node(node) || names.count == 2):
-      return (.silence, node, start, "\(who) fell silent: it went off, or was cut off")
+      return (.silence, node, start, "\(who) stopped responding: it lost power or its network")
     default: return nil
     }
   }
@@ -168,7 +170,8 @@ struct IncidentAnalyzer {
     guard !lost.isEmpty, lost.isDisjoint(with: asked), departure != nil else { return nil }
     return (
       .silence, nil, start,
-      "\(names(lost)) fell silent: power or network may have failed, but no log from there was read"
+      "\(names(lost)) stopped responding: power or network may have failed, but the logs there "
+        + "were not read"
     )
   }
 
@@ -192,7 +195,7 @@ struct IncidentAnalyzer {
     if let entry = signs.first(where: { $0.kind == .bigFramesLost }) {
       return (
         .bigFrames, hub ?? entry.node, start,
-        "big frames from \(name(entry.node)) got lost: an MTU on the way is probably too small"
+        "large packets from \(name(entry.node)) were lost: the path MTU is probably too small"
       )
     }
     // After a cut, messages are sent again only for a moment.
@@ -201,25 +204,28 @@ struct IncidentAnalyzer {
     if let place, signs.retransmits >= 10 && (downs.isEmpty || isLasting) {
       return (
         .overload, hub ?? missingNode, start,
-        "\(place) was full or lost packets: messages were sent again \(signs.retransmits) times"
+        "\(place) was saturated or lost packets: \(signs.retransmits) retransmits"
       )
     }
     if let place, !downs.isEmpty {
-      let part = hub == nil ? "a switch on the way" : "its cable, card or switch port"
+      let part = hub == nil ? "a switch in between" : "its cable, NIC or switch port"
       return (
         .linkDown, hub, start,
-        "\(place) went down while the nodes ran: probably \(part) failed, or it was full"
+        "\(place) went down while the nodes were running: probably \(part) failed, or it was "
+          + "saturated"
       )
     }
     if let entry = signs.first, entry.kind == .fenced {
       return (.fence, nil, start, text(of: entry) ?? "")
     }
     if let hub {
-      return (.unknown, hub, start, "\(name(hub)) dropped out while it ran, and no log says why")
+      return (
+        .unknown, hub, start, "\(name(hub)) dropped out while running, and the logs show no cause"
+      )
     }
     return (
       .unknown, nil, start,
-      "the token came late, and no log says why: a node was slow, or packets got lost"
+      "the token was late, and the logs show no cause: a node was slow, or packets were lost"
     )
   }
 
@@ -287,7 +293,7 @@ struct IncidentAnalyzer {
       entry.kind == .linkUp && entry.time >= time
         && downs.contains { $0.pair == entry.pair && $0.event.link == entry.event.link }
     }.map {
-      .init(time: $0.time, text: "link \($0.event.link ?? 0) was up again; no member had left")
+      .init(time: $0.time, text: "link \($0.event.link ?? 0) came back up, and no member had left")
     }
   }
 
@@ -301,7 +307,7 @@ struct IncidentAnalyzer {
     }
     return [
       boot.map { .init(time: $0.time, text: "\(name(node)) booted") },
-      back.map { .init(time: $0.time, text: "\(name(node)) was a member again") },
+      back.map { .init(time: $0.time, text: "\(name(node)) rejoined") },
     ].compactMap(\.self)
   }
 }

@@ -34,10 +34,12 @@ package struct PastIncidentsReport: Sendable, Encodable {
     }
     if lines.isEmpty {
       let logs = gaps.isEmpty ? "the logs" : "the logs that were read"
-      lines.append("\(logs) show no trouble since \(since)")
+      lines.append("\(logs) show no incidents since \(since)")
     }
     let rest = ordered.dropFirst(Self.limit).joined().count
-    if rest > 0 { lines.append("and \(counted(rest, "more incident")); --format json has all") }
+    if rest > 0 {
+      lines.append("and \(counted(rest, "more incident")); --format json lists all of them")
+    }
     return lines + gaps.map { "note: \($0)" }
   }
 

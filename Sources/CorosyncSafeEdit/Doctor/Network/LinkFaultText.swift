@@ -23,11 +23,12 @@ struct LinkFaultText {
     case .slow:
       Cause(
         kind: .linkSlow, message: "\(subject) is slow: \(latencyText)",
-        advice: "look for other traffic on the way, or use a shorter one")
+        advice: "check for competing traffic, or use a network with lower latency")
     case .full:
       Cause(
-        kind: .linkFull, message: "\(subject) seems to be full: \(latencyText), \(trafficText)",
-        advice: "limit that traffic, or give corosync a network of its own: corosync-edit link add")
+        kind: .linkFull,
+        message: "\(subject) seems to be saturated: \(latencyText), \(trafficText)",
+        advice: "limit that traffic, or give corosync a dedicated network: corosync-edit link add")
     }
   }
 
@@ -72,9 +73,9 @@ struct LinkFaultText {
   private var partsToCheck: String {
     switch fault.scope {
     case .node where isHubAlone:
-      "check its card, cable and switch port: the other nodes reach each other well"
-    case .node: "check its card, cable and switch port, and then the switch"
-    case .between where picture.nodes.count == 2: "check the cards, cables and switch ports of both"
+      "check its NIC, cable and switch port: the other nodes have no problem with each other"
+    case .node: "check its NIC, cable and switch port, and then the switch"
+    case .between where picture.nodes.count == 2: "check the NICs, cables and switch ports of both"
     case .between: "check the switches, bonds and routes between them"
     case .everywhere: "check the switch and the VLAN"
     }
@@ -103,27 +104,29 @@ struct LinkFaultText {
   private var cutMessage: String {
     switch (fault.scope, oneWay) {
     case (.node(let id), let way?) where way.from == [id]:
-      return "nothing that \(hubName) sends on \(linkText) arrives, though it hears the other nodes"
+      return
+        "nothing that \(hubName) sends on \(linkText) arrives, though it receives from the other "
+        + "nodes"
     case (.node, .some):
-      return "\(hubName) receives nothing on \(linkText), though the other nodes hear it"
+      return "\(hubName) receives nothing on \(linkText), though its own packets arrive"
     case (.node, nil): return "\(hubName) reaches no other node on \(linkText)"
     case (.between, let way?):
       return
-        "packets from \(names(way.from)) to \(names(way.to)) get lost on \(linkText), while the "
+        "packets from \(names(way.from)) to \(names(way.to)) are lost on \(linkText), while the "
         + "other direction works"
     case (.between(let near, let far), nil) where near.count + far.count == 2:
       let deaf = fault.pairs.first { $0.samples.count == 1 }.flatMap { pair in
         pair.forth == nil ? (pair.second, pair.first) : (pair.first, pair.second)
       }
-      return "\(names(near + far)) do not reach each other on \(linkText)"
+      return "\(names(near + far)) can't reach each other on \(linkText)"
         + (deaf.map {
-          ": \($0.name) hears nothing from \($1.name), and the other direction is unknown"
+          ": \($0.name) receives nothing from \($1.name), and the other direction is unknown"
         }
           ?? "")
     case (.between(let near, let far), nil):
       return "the network of \(linkText) is split, with \(names(near)) on one side, and "
         + "\(names(far)) on the other"
-    case (.everywhere, _): return "no node reaches another one on \(linkText)"
+    case (.everywhere, _): return "no node can reach any other on \(linkText)"
     }
   }
 
@@ -138,8 +141,9 @@ struct LinkFaultText {
             "\(node.name) has no route to \(escaped(address)): check \"ip addr\" and \"ip route\" there"
         }
         if sample.echo?.refusal == .firewall || node.packetFilter.named.contains(address) {
-          return "the firewall of \(node.name) drops packets for or from \(escaped(address)): "
-            + "\"nft list ruleset\" there shows its rules"
+          return
+            "the firewall of \(node.name) drops packets to or from \(escaped(address)): check "
+            + "\"nft list ruleset\" there"
         }
       }
     }
@@ -169,7 +173,7 @@ struct LinkFaultText {
       if !walled.isEmpty {
         "open it in the firewall of \(list(walled.map(\.name))); \"nft list ruleset\" shows its rules"
       } else if candidates.allSatisfy({ $0.watch != nil }) {
-        "no rule of a node's firewall was found: look for a filter on the way"
+        "no matching firewall rule was found on the nodes: look for a filter between them"
       } else {
         "open it in the firewalls; \"nft list ruleset\" shows their rules"
       }
@@ -189,9 +193,9 @@ struct LinkFaultText {
     let losses = samples.compactMap(\.scatteredLoss)
     guard !losses.isEmpty else {
       let lost = samples.map { max($0.pingsLost, $0.pingsSent - $0.pongsReceived) }.reduce(0, +)
-      return "loses packets of corosync: \(counted(lost, "ping")) got no answer within seconds"
+      return "loses corosync's packets: \(counted(lost, "ping")) went unanswered within seconds"
     }
-    return "loses packets: \(losses.reduce(0, +) / losses.count)% of the pings get no answer"
+    return "loses packets: \(losses.reduce(0, +) / losses.count)% of the pings go unanswered"
   }
 
   private var flapText: String {
@@ -199,14 +203,14 @@ struct LinkFaultText {
       fault.pairs.map { picture.flaps(between: $0.ids, on: link) }
     }
     guard let count = counts.max(), count >= 2 else {
-      return "goes down and up: it did so just now"
+      return "is flapping: it went down and came back just now"
     }
-    return "goes down and up: it was down \(count) times in the last 10 minutes"
+    return "is flapping: it went down \(count) times in the last 10 minutes"
   }
 
   private var latencyText: String {
     let latency = samples.compactMap(\.latency).max() ?? 0
-    return "an answer takes \(millisecondsText(latency)) instead of at most "
+    return "the latency is \(millisecondsText(latency)), and should be at most "
       + millisecondsText(picture.latencyLimit)
   }
 
@@ -217,7 +221,7 @@ struct LinkFaultText {
       }
     }
     guard let busiest = loads.max(by: { $0.traffic < $1.traffic }) else { return "" }
-    return "while \(busiest.name) moves \(Int(min(busiest.traffic, 1e9).rounded(.up))) Mbit/s"
+    return "while \(busiest.name) transfers \(Int(min(busiest.traffic, 1e9).rounded(.up))) Mbit/s"
   }
 
   private var bigFrames: Cause {
@@ -227,8 +231,8 @@ struct LinkFaultText {
     return Cause(
       kind: .bigFramesLost,
       message:
-        "\(subject) has too small an MTU on the way: frames of \(lost) bytes get lost, while "
-        + "\(passed) pass",
-      advice: "give the switch ports and all interfaces of the link the same MTU")
+        "\(subject) has an MTU mismatch: packets of \(lost) bytes are lost, while \(passed) bytes "
+        + "get through",
+      advice: "set the same MTU on the switch ports and on all interfaces of the link")
   }
 }

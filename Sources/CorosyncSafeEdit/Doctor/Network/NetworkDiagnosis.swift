@@ -72,7 +72,7 @@ struct NetworkDiagnosis {
       kind: .addressTaken,
       message: "two devices have \(escaped(address ?? "")), the address of "
         + "\(owner) on link \(path.link): \(evidence)",
-      advice: "give the other device another address")
+      advice: "assign a different address to the other device")
   }
 
   /// Returns the cause if a node's corosync has just stood still, or does so again and again.
@@ -90,9 +90,9 @@ struct NetworkDiagnosis {
       }
     return Cause(
       kind: .nodePaused,
-      message: "\(subject) is paused or starved: corosync did not run \(when)",
+      message: "\(subject) is paused or starved of CPU: corosync was not scheduled \(when)",
       advice: "look for a backup, snapshot or migration of the machine, for swapping, and for a "
-        + "limit on its processor")
+        + "CPU limit")
   }
 
   /// Returns the cause if a node's corosync sends to an address that the other one does not use.
@@ -128,8 +128,9 @@ struct NetworkDiagnosis {
       case .noRoute: "it has no route to them: check \"ip addr\" and \"ip route\""
       case .firewall: "its firewall drops the packets: \"nft list ruleset\" shows the rules"
       case nil where own.packetFilter.drops:
-        "unless they are all off, check its card, cable, switch port and VLAN, and its firewall"
-      case nil: "unless they are all off, check its card, cable, switch port and VLAN"
+        "unless they are all powered off, check its NIC, cable, switch port and VLAN, and its "
+          + "firewall"
+      case nil: "unless they are all powered off, check its NIC, cable, switch port and VLAN"
       }
     let cause = Cause(
       kind: .networkCut,
@@ -151,10 +152,14 @@ struct NetworkDiagnosis {
     return Cause(
       kind: .messagesLost,
       message:
-        "messages of corosync get lost\(suspect.map { ", probably on the way to \($0.name)" } ?? ""): "
-        + "\(counted(count, "was", "were")) sent again within \(secondsText(watches.map(\.seconds).max() ?? 0))",
-      advice: "pings pass, so look for a filter or a limit for UDP or for big packets, and for a "
-        + "node that is too slow")
+        "corosync messages are being "
+        + "lost\(suspect.map { ", probably on the way to \($0.name)" } ?? ""): "
+        + "\(counted(count, "was", "were")) retransmitted within "
+        + "\(secondsText(watches.map(\.seconds).max() ?? 0))",
+      advice:
+        "pings get through, so look for a filter or rate limit on UDP or large packets, or for an "
+        + "overloaded node"
+    )
   }
 
   /// The cause if nodes reach each other on all links, and still are not in one cluster.
@@ -168,16 +173,17 @@ struct NetworkDiagnosis {
         return Cause(
           kind: .membersDiffer,
           message:
-            "corosync on \(node.name) waits for the other nodes, and answers no program",
-          advice: "pings pass, so look for a filter or a limit for UDP or for big packets; "
+            "corosync on \(node.name) is waiting for the other nodes, and does not respond to "
+            + "clients",
+          advice: "pings get through, so look for a filter or rate limit on UDP or large packets; "
             + "\"corosync-edit doctor --since 1h\" shows how it began")
       }
       if absent.isEmpty { continue }
       return Cause(
         kind: .membersDiffer,
         message:
-          "\(node.name) reaches \(list(absent.map(\.name))), but they are not in one cluster",
-        advice: "they may be joining just now; if it stays so, \"corosync-edit doctor --since 1h\" "
+          "\(node.name) reaches \(list(absent.map(\.name))), but they have not formed a membership",
+        advice: "they may still be joining; if this persists, \"corosync-edit doctor --since 1h\" "
           + "shows how it began")
     }
     return nil

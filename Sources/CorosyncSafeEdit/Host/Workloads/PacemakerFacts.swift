@@ -50,7 +50,7 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   package static func putConfigurationAside() throws -> String? {
     guard let pacemaker = here() else { return nil }
     guard !pacemaker.isRunning else {
-      throw NodeRefusal("Pacemaker runs there; stop it first: systemctl stop pacemaker")
+      throw NodeRefusal("Pacemaker is running there; stop it first: systemctl stop pacemaker")
     }
     let aside = try putAside(folder) { name throws(FileSystemError) in
       try LocalFileSystem().makeDirectory(name, permissions: 0o700)
@@ -106,8 +106,8 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
 
   /// Returns the line that tells the user of ``putConfigurationAside()`` on a machine.
   package static func announcement(for label: String) -> String {
-    "\(escaped(label)) has a configuration of Pacemaker, which could replace the cluster's: "
-      + "\(folder) is put aside there"
+    "\(escaped(label)) has its own CIB, which could replace the cluster's, so \(folder) will be "
+      + "renamed there"
   }
 }
 

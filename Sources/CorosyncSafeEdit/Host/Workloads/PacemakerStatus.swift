@@ -67,7 +67,7 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   /// The reasons why Pacemaker does not manage the cluster now, one clause each.
   var problems: [String] {
     guard controller != nil else { return ["Pacemaker has no DC"] }
-    return nodes.filter(\.isUnclean).map { "\(escaped($0.name)) is unclean for Pacemaker" }
+    return nodes.filter(\.isUnclean).map { "\(escaped($0.name)) is UNCLEAN in Pacemaker" }
   }
 
   /// The ``problems`` as objections to stopping a node.
@@ -75,7 +75,7 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
     problems.map {
       Objection(
         forcedBy: Workloads.CheckID.pacemakerUnsettled, $0,
-        advice: "wait until Pacemaker has settled; to see it: crm_mon -1")
+        advice: "wait until Pacemaker has settled; to check: crm_mon -1")
     }
   }
 

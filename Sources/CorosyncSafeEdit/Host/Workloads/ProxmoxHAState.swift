@@ -26,8 +26,8 @@ struct ProxmoxHAState {
   }
 
   static let wayToDisarm =
-    "first: ha-manager crm-command disarm-ha freeze; afterwards: ha-manager crm-command arm-ha; "
-    + "if that is unknown, stop pve-ha-lrm on all nodes, and then pve-ha-crm"
+    "run \"ha-manager crm-command disarm-ha freeze\" first, and \"ha-manager crm-command arm-ha\" "
+    + "afterwards; on versions without these, stop pve-ha-lrm on all nodes, then pve-ha-crm"
 
   /// True if a node resets itself after a minute without quorum.
   let isArmed: Bool

@@ -41,14 +41,14 @@ package struct Workloads: Codable, Sendable, Hashable {
   /// Returns the program that starts the workloads of lost nodes here; nil if there is none.
   static func manager(in files: WorkloadFileReader) -> String? {
     if PacemakerFacts.isRunning(in: files) == true { return "Pacemaker" }
-    if !ProxmoxHAState(in: files).nodesOfResources.isEmpty { return "the HA of Proxmox VE" }
+    if !ProxmoxHAState(in: files).nodesOfResources.isEmpty { return "Proxmox VE HA" }
     return files.failures.first.map { "a resource manager, if there is one (\($0))," }
   }
 
   /// The workloads in a few words each; empty if there are none.
   package var descriptions: [String] {
     [
-      pacemaker?.description, watchdog?.description, hasSBDDisk ? "SBD with a disk" : nil,
+      pacemaker?.description, watchdog?.description, hasSBDDisk ? "disk-based SBD" : nil,
       lockspaces.isEmpty ? nil : "DLM (\(counted(lockspaces.count, "lockspace")))",
       readFailures?.first.map { "unknown workloads: \($0)" },
     ].compactMap(\.self)
@@ -89,7 +89,7 @@ extension Workloads {
         advice: ProxmoxHAState.wayToDisarm)
     case .sbd where costsQuorum:
       object(
-        .watchdogArmed, "the other nodes lose quorum meanwhile, and SBD without a disk resets them",
+        .watchdogArmed, "the other nodes would lose quorum, and diskless SBD would reset them",
         advice: stopTogether)
     case .sbd where leavesTwoNodePeer:
       object(.watchdogArmed, Self.twoNodeReset, advice: stopTogether)
@@ -98,8 +98,8 @@ extension Workloads {
     if !lockspaces.isEmpty {
       object(
         .dlmRunning,
-        "DLM has the lockspaces \(list(lockspaces.map { escaped($0) })), and gets a node fenced "
-          + "whose corosync stops",
+        "DLM has the lockspaces \(list(lockspaces.map { escaped($0) })), so a node is fenced if "
+          + "its corosync stops",
         advice: "first stop the resources that use them, such as GFS2 and shared volume groups")
     }
     return objections

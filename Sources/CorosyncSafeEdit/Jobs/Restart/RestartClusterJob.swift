@@ -56,8 +56,8 @@ struct RestartClusterJob: Job {
     guard let hasFormerFile = try? hasFormerFile(context) else {
       return "all nodes were started again, but their files could not be read afterwards"
     }
-    if hasFormerFile { return "all nodes run again, and the file has the values from before" }
-    return "all nodes run again, but not all were restarted"
+    if hasFormerFile { return "all nodes are running again, with the previous configuration" }
+    return "all nodes are running again, but not all were restarted"
   }
 
   /// Covers an earlier program that died just before it started the dependent units.
@@ -261,7 +261,7 @@ private struct StopAndStartNodes: JobStep {
     if names.count == 1 {
       "restart \(escaped(names[0]))"
     } else if job.replacesFile {
-      "stop all nodes, give them the file, and start them"
+      "stop all nodes, install the file, and start them"
     } else {
       "stop all nodes, and start them"
     }
@@ -302,7 +302,7 @@ private struct StopAndStartNodes: JobStep {
 
 private struct WaitForRestartedNodes: JobStep {
   let job: RestartClusterJob
-  let title = "wait until all nodes are back"
+  let title = "wait until all nodes have rejoined"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     guard try (job.otherFiles(context) + job.problems(context)).isEmpty else { return false }

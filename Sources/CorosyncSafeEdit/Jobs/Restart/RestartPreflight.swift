@@ -91,8 +91,8 @@ struct RestartPreflight {
     let verdicts = QuorumSettings(file).verdicts(
       of: [state.joinedIDs], device: state.quorum?.device == .cast ? nil : [], after: .coldStart)
     let waiting = Objection(
-      message: "after their start, the members would get no quorum without \(list(away))",
-      advice: "first bring all nodes back")
+      message: "after the restart, the members would not be quorate without \(list(away))",
+      advice: "first bring all nodes back online")
     return verdicts.contains(where: \.isQuorate) ? checks : checks + [waiting]
   }
 
@@ -106,13 +106,13 @@ struct RestartPreflight {
       func object(_ message: String, _ advice: String) {
         objections.append(Objection(node: machine.name, message: message, advice: advice))
       }
-      let doctor = "to see what helps: \(here: "corosync-edit doctor \(machine.name)")"
+      let doctor = "to find the cause: \(here: "corosync-edit doctor \(machine.name)")"
       if let unreadable = state.unreadableFile {
         object(unreadable.message, unreadable.advice)
       } else if state.bytes != live.document.bytes {
-        object("it has another file than this node", doctor)
+        object("it has a different file from this node", doctor)
       } else if state.keys != ownKey || file.keyPath != nil && state.keys.isEmpty {
-        object("its key file is missing, or is not that of this node", doctor)
+        object("its key file is missing, or differs from this node's", doctor)
       }
       if !state[.corosync].isRunning {
         object("its corosync was not started as a service", "stop it there, and start the service")
@@ -120,7 +120,7 @@ struct RestartPreflight {
       let own = state.addresses.compactMap { IPAddress($0) }
       let addresses = file.node(NodeID(rawValue: machine.id))?.addresses.texts ?? []
       for address in addresses.compactMap({ IPAddress($0) }) where !own.contains(address) {
-        object("it does not have the address \(address)", "give it to one of its interfaces first")
+        object("it does not have the address \(address)", "add it to one of its interfaces first")
       }
     }
     let refusals = context.answers(of: context.members, to: .checkFile(Data(file.document.bytes)))
@@ -140,7 +140,8 @@ struct RestartPreflight {
       if member.state[.pacemaker].isRunning == answers { continue }
       objections.append(
         Objection(
-          node: member.machine.name, message: "its Pacemaker does not answer, or is no service",
+          node: member.machine.name,
+          message: "its Pacemaker does not respond, or was not started as a service",
           advice: "to see its state there: crm_mon -1"))
     }
     guard isAll else { return objections }

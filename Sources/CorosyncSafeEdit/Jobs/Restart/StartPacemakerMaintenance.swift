@@ -21,7 +21,7 @@ struct StartPacemakerMaintenance: JobStep {
 /// The step that ends the maintenance mode of Pacemaker.
 struct EndPacemakerMaintenance: JobStep {
   let job: RestartClusterJob
-  let title = "let Pacemaker manage its resources again"
+  let title = "take Pacemaker out of maintenance mode"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     // A node that is left out may run resources, which Pacemaker would start a second time.
@@ -61,9 +61,9 @@ struct EndPacemakerMaintenance: JobStep {
 
 extension RestartClusterJob {
   fileprivate static let maintenanceLeft = Objection(
-    message: "Pacemaker stays in maintenance mode, and does not watch its resources",
+    message: "Pacemaker stays in maintenance mode, and does not monitor its resources",
     advice:
-      "when every node is online or switched off: \(PacemakerTool.setMaintenance(false).command)")
+      "when every node is online or powered off: \(PacemakerTool.setMaintenance(false).command)")
 
   /// Returns warnings of lost attributes, and of a maintenance mode that is not seen to be off.
   func leftoversOfPacemaker(_ context: JobContext) -> [Objection] {
@@ -97,7 +97,9 @@ extension RestartClusterJob {
     try context.perform(.pacemaker(.setMaintenance(isOn)), on: first)
     try context.wait { () throws(StepFailure) in
       try maintenance(context).filter { $0.isOn != isOn }.map {
-        Objection(node: $0.machine.name, message: "its Pacemaker has not switched its mode")
+        Objection(
+          node: $0.machine.name,
+          message: "its Pacemaker has not applied the maintenance-mode setting")
       }
     }
     // A resource that was on its way to another node must arrive before a node stops.

@@ -94,7 +94,8 @@ final class JobContext {
   }
 
   static let noCluster = StepFailure(
-    refused: .impossible("no corosync runs here", instead: "start it, or run this on a member"))
+    refused: .impossible(
+      "corosync is not running here", instead: "start it, or run this on a member"))
 
   /// Returns this node's file and its cluster; throws if no corosync runs here.
   func cluster() throws(StepFailure) -> (live: Configuration, state: ClusterState) {

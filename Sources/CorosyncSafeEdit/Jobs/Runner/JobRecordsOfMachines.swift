@@ -55,6 +55,6 @@ struct JobRecordsOfMachines {
   }
 
   static let otherRunner = Objection(
-    id: UnfinishedJob.objectionID, message: "another program runs a job",
-    advice: "wait until it has ended")
+    id: UnfinishedJob.objectionID, message: "another process is running a job",
+    advice: "wait for it to finish")
 }

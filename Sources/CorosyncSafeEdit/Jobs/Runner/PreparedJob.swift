@@ -42,11 +42,11 @@ package struct PreparedJob {
     let unfinished = UnfinishedJob(record, isRunning: false)
     guard let job = record.job ?? (direction == .stay ? JobOfOtherVersion() : nil) else {
       throw StepFailure(
-        "\(unfinished), and another version of this program has recorded it",
+        "\(unfinished), and was recorded by another version of corosync-edit",
         advice:
           "use that version, or only close the record: \(here: "corosync-edit recover --keep")")
     }
-    plan = JobPlan(job: job, notes: ["\(unfinished); it is continued"])
+    plan = JobPlan(job: job, notes: ["\(unfinished); resuming it"])
     self.record = record
     self.context = context
     self.direction = direction
@@ -152,14 +152,14 @@ package struct PreparedJob {
   private func requireMachines(_ survey: JobRecordsOfMachines) throws(StepFailure) {
     if direction == .back, record.isPastReturn {
       throw StepFailure(
-        "\"\(escaped(record.command))\" can no longer be undone",
+        "\"\(escaped(record.command))\" can no longer be rolled back",
         advice: "finish it: \(here: "corosync-edit recover")")
     }
     if let member = context.members.first, context.here?.isMember != true {
       let command: ShellCommand =
         direction == .back ? "corosync-edit recover --back" : "corosync-edit recover"
       throw StepFailure(
-        "only a member can end \"\(escaped(record.command))\"",
+        "only a member can finish or roll back \"\(escaped(record.command))\"",
         advice: "run on \(escaped(member.name)): \(context.place(member.name).line(command))")
     }
     if !context.members.isEmpty, !job.stopsMembers { _ = try context.cluster() }
@@ -170,7 +170,7 @@ package struct PreparedJob {
     {
       throw StepFailure(
         "it has no record of the job", on: machine.name,
-        advice: "undo the job: \(here: "corosync-edit recover --back")")
+        advice: "roll the job back: \(here: "corosync-edit recover --back")")
     }
     try leaveOutOrRequire(survey.lost)
   }
@@ -206,7 +206,7 @@ package struct PreparedJob {
       } else {
         Objection(
           id: Preflight.Check.members.rawValue, message: "the job can't be finished without it",
-          advice: "bring it back, or \(alternative)")
+          advice: "bring it back online, or \(alternative)")
       }
     throw StepFailure(needed.map(\.reason) + [wayOut])
   }
@@ -225,7 +225,7 @@ package struct PreparedJob {
       try step.run(context)
     }
     for step in steps where try !step.isDone(context) {
-      throw StepFailure("a later look shows that this step is not done: \(step.title)")
+      throw StepFailure("verification failed for this step: \(step.title)")
     }
   }
 
@@ -248,7 +248,7 @@ package struct PreparedJob {
       problems.append(
         Objection(
           id: Preflight.Check.members.rawValue, message: "the rollback did not reach all machines",
-          advice: "bring them back, or go on without: \(Self.forcedRollback)"))
+          advice: "bring them back online, or continue without them: \(Self.forcedRollback)"))
     }
     return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + problems))
   }
@@ -266,7 +266,8 @@ package struct PreparedJob {
     guard let entry = try? context.editor().unconfirmedEntry() else { return [] }
     return [
       Objection(
-        message: "the members undo change \(entry.id) within minutes, unless it is confirmed",
+        message:
+          "the members will roll back change \(entry.id) within minutes unless it is confirmed",
         advice: "to keep it: \(here: "corosync-edit confirm")")
     ]
   }
@@ -339,11 +340,11 @@ package struct PreparedJob {
     case .dryRun: return "dry run: nothing was changed"
     case .rolledBack where context.machines != record.machines:
       let names = context.machines.map { escaped($0.name) }
-      return "rolled back: \(list(names)) \(names.count == 1 ? "is" : "are") as before"
+      return "rolled back: \(list(names)) \(names.count == 1 ? "is" : "are") unchanged"
     case .rolledBack:
-      return "rolled back: \(job.summaryOfUndoing(context) ?? "all machines are as before")"
+      return "rolled back: \(job.summaryOfUndoing(context) ?? "all machines are unchanged")"
     case .uncertain: return "uncertain: \(command) is not finished"
-    case .closed: return "the record of \(command) is closed, and the machines stay as they are"
+    case .closed: return "the record of \(command) is closed, and the machines are left as they are"
     }
   }
 }

@@ -44,7 +44,7 @@ struct ChangeFile: JobStep {
       try context.note(try refusing(editor.run(request)))
     }
     guard next(after: try context.cluster().live, through: contents) == nil else {
-      throw StepFailure("the file has not got the content of this step: \(title)")
+      throw StepFailure("the file does not contain the result of this step: \(title)")
     }
     try context.wait { () throws(StepFailure) in
       try problems(context, allowsOpenChange: isGuarded && !isUndo)
@@ -83,7 +83,7 @@ struct ChangeFile: JobStep {
     let file = try? context.states(of: [machine]).first?.state.configuration
     guard let version = file?.configVersion, version < live.configVersion ?? 0,
       let own = context.here, let reached = context[machine]
-    else { return "find out why: \(here: "corosync-edit doctor \(machine.name)")" }
+    else { return "to find the cause: \(here: "corosync-edit doctor \(machine.name)")" }
     let commands: [ShellCommand] = [
       reached.report.systemctl(.stop), "corosync-edit sync --from \(own.name) --yes",
       reached.report.systemctl(.start),
@@ -127,7 +127,7 @@ struct ChangeFile: JobStep {
         if state.mayHaveOpenChange, !allowsOpenChange {
           state.hasOpenChange.failure?.message ?? "a change of its file is unfinished"
         } else {
-          state.runs(live) ? nil : "it does not run the file of this node"
+          state.runs(live) ? nil : "its running configuration differs from this node's file"
         }
       return problem.map { Objection(node: machine.name, message: $0) }
     }
@@ -158,7 +158,7 @@ struct ConfirmChangeStep: JobStep {
   func run(_ context: JobContext) throws(StepFailure) {
     let editor = try context.editor()
     guard try refusing(editor.decide(.confirmed)) != nil else {
-      throw StepFailure("the job took too long, and the members have undone its change")
+      throw StepFailure("the job took too long, and the members have rolled its change back")
     }
     try context.wait { () throws(StepFailure) in
       try isDone(context) ? [] : [Objection(message: "not all members have closed the change")]

@@ -4,7 +4,7 @@ struct EnableService: JobStep {
   let machines: (JobContext) -> [Participant]
   let former: ServiceStatesBeforeJob
 
-  var title: String { "start \(service) at every boot" }
+  var title: String { "enable \(service) at boot" }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     try context.states(of: machines(context), services: [service])

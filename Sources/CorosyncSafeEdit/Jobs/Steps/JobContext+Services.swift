@@ -12,14 +12,14 @@ extension JobContext {
       return names.isEmpty ? nil : list(names)
     }
     func problem(of state: MachineState.CurrentCluster?) -> String? {
-      guard let state else { return "no corosync runs there" }
+      guard let state else { return "corosync is not running there" }
       if let absent = names(where: { !state.members.contains($0) }) {
-        return "its corosync runs, and does not reach \(absent)"
+        return "its corosync is running, but can't reach \(absent)"
       }
       if needsLinks, let peers = names(where: (state.halfConnected ?? []).contains) {
         return "not all of its links to \(peers) are connected"
       }
-      return needsQuorum && state.isQuorate == false ? "it has no quorum" : nil
+      return needsQuorum && state.isQuorate == false ? "it is not quorate" : nil
     }
     return try states(of: machines).compactMap { machine, state in
       problem(of: state.cluster).map { Objection(node: machine.name, message: $0) }
@@ -35,7 +35,7 @@ extension JobContext {
   func silentDevices(on machines: [Participant]) throws(StepFailure) -> [Objection] {
     zip(machines, try outputs(of: .device(.readVote), on: machines)).compactMap { machine, output in
       String(decoding: output, as: UTF8.self).split(separator: "\n").last.map {
-        Objection(node: machine.name, message: "the device does not vote: \(escaped(String($0)))")
+        Objection(node: machine.name, message: "the device is not voting: \(escaped(String($0)))")
       }
     }
   }
@@ -51,7 +51,9 @@ extension JobContext {
     _ task: PacemakerTask, on machines: [Participant]
   ) throws(StepFailure) -> Value {
     let answers = try values(Value.self, of: .pacemaker(task), on: Array(machines.prefix(1)))
-    guard let answer = answers.first else { throw StepFailure("Pacemaker answers on no member") }
+    guard let answer = answers.first else {
+      throw StepFailure("Pacemaker does not respond on any member")
+    }
     return answer.value
   }
 
@@ -98,12 +100,12 @@ extension JobContext {
   func offlinePacemakers(on machines: [Participant]) throws(StepFailure) -> [Objection] {
     try workloads(of: machines).compactMap { machine, workloads in
       guard let status = workloads.pacemaker, status.controller != nil else {
-        let problem = workloads.pacemaker == nil ? "does not answer" : "has no DC"
+        let problem = workloads.pacemaker == nil ? "does not respond" : "has no DC"
         return Objection(node: machine.name, message: "its Pacemaker \(problem)")
       }
       let offline = machines.filter { !status.isOnline($0.id) }.map { escaped($0.name) }
       if offline.isEmpty { return nil }
-      return Objection(node: machine.name, message: "its Pacemaker waits for \(list(offline))")
+      return Objection(node: machine.name, message: "its Pacemaker is waiting for \(list(offline))")
     }
   }
 

@@ -44,7 +44,7 @@ struct ServiceStatesBeforeJob: Codable {
       dependentsNotSeenRunning(on: machine, context).map { unit in
         Objection(
           node: machine.name,
-          message: "\(escaped(unit.name)) depends on corosync, and was not seen running again",
+          message: "\(escaped(unit.name)) depends on corosync, and has not come back up",
           advice: "run there: \(InitSystem.systemd.start(unit.name))")
       }
     }
