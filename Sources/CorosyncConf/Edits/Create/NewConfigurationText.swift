@@ -10,27 +10,27 @@ struct NewConfigurationText {
 
   private var head: String {
     """
-    # The cluster "\(configuration.clusterName)". Every option is explained in corosync.conf(5) and votequorum(5).
-    # This file is the same on every node.
+    # Cluster "\(configuration.clusterName)". See corosync.conf(5) and votequorum(5).
+    # This file must be identical on all nodes.
     """
   }
 
   private var totem: String {
     """
     totem {
-    \t# The version of this format: always 2.
+    \t# The version of the file format, always 2.
     \tversion: 2
 
-    \t# Two clusters on one network need different names. It can't be changed while the cluster runs.
+    \t# Must be unique on the network, and can't be changed at runtime.
     \tcluster_name: \(configuration.clusterName)
 
-    \t# Higher after every change.
+    \t# Increment this with every change.
     \tconfig_version: 1
 
-    \t# knet is the only transport with encryption and with more than one link.
+    \t# knet is the only transport that supports encryption and multiple links.
     \ttransport: knet
 
-    \t# The key is /etc/corosync/authkey, the same on every node and readable by root alone.
+    \t# All nodes need the same /etc/corosync/authkey, readable only by root.
     \tcrypto_cipher: aes256
     \tcrypto_hash: sha256
     \(timers)\(links)}
@@ -40,15 +40,15 @@ struct NewConfigurationText {
   private var timers: String {
     guard let guide = configuration.profile?.guide else { return "" }
     let values = [("token", guide.token.upperBound)] + guide.others.map { ($0.key, $0.value) }
-    return "\n\t# As \(guide.name) asks.\n" + values.map { "\t\($0): \($1)\n" }.joined()
+    return "\n\t# As recommended by \(guide.name).\n" + values.map { "\t\($0): \($1)\n" }.joined()
   }
 
   private var links: String {
     guard linkCount > 1 || !configuration.links.isEmpty else { return "" }
     let mode = """
 
-      \t# One link carries the traffic: of those that work the one with the highest priority, of equal
-      \t# ones the one with the lowest number.
+      \t# Traffic uses the working link with the highest priority. If priorities are
+      \t# equal, the lowest link number wins.
       \tlink_mode: passive
 
       """
@@ -65,8 +65,8 @@ struct NewConfigurationText {
   private var nodelist: String {
     let nodes = configuration.nodes.map(node).joined(separator: "\n")
     return """
-      # Each node with the name of its host, as "uname -n" prints it, a number that no other node has or
-      # had, and an address on every link.
+      # Each node needs its host name ("uname -n"), a nodeid that no other node has
+      # ever used, and an address on every link.
       nodelist {
       \(nodes)}
       """
@@ -93,8 +93,8 @@ struct NewConfigurationText {
         + "ADDRESS"
     case 2:
       comment = """
-        # With two_node either of two nodes may go on alone: this needs fencing. After a start each waits
-        # until it has seen the other one once (wait_for_all, which two_node switches on).
+        # With two_node, either node stays quorate alone, so fencing is required. It also
+        # enables wait_for_all: at startup, each node waits until it has seen the other.
         """
       options = "\ttwo_node: 1\n"
     default:

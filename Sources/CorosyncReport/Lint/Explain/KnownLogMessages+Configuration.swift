@@ -145,8 +145,8 @@ extension KnownLogMessages {
       warning: the old name still works
       do: use to_logfile for to_file and syslog_priority for syslog_level
     Cannot chdir to state directory
-      critical: the directory for cores and state is missing or not accessible; exit status 16
-      do: create /var/lib/corosync, or what system.state_dir says
+      critical: the state directory is missing or not accessible, and corosync exits with status 16
+      do: create /var/lib/corosync, or the directory set in system.state_dir
     Invalid transport type. Should be
       critical: totem.transport has an invalid value
       do: use knet, or remove the key: it is the default
@@ -157,21 +157,21 @@ extension KnownLogMessages {
       rules: cipher-without-hash
     corosync is compiled to require enabled encryption
       critical: this build refuses traffic without encryption
-      do: for a new cluster, set crypto_cipher and crypto_hash; otherwise downgrade this node,
-        enable encryption on all nodes, then upgrade, because a node that encrypts while the others
-        don't is isolated
+      do: for a new cluster, set crypto_cipher and crypto_hash. In an existing one, a node that
+        encrypts alone is isolated, so downgrade this node, enable encryption on all nodes, then
+        upgrade
     Could not open *: | Could only read * bits of minimum | Could not read *:
     can't load private key | key is too long
       critical: encryption is on, and this node's key file is missing, too short (fewer than 128
         bytes) or not readable
-      do: copy the key file from another node, with mode 0400; only for a new cluster generate one
-        with corosync-keygen, and copy it to all nodes
+      do: copy the key file from another node, with mode 0400. Generate a key with corosync-keygen
+        only for a new cluster, and copy it to all nodes
     totem.link_mode is too long | The Knet link mode "*" specified is invalid
       critical: link_mode has an invalid value
       do: use passive, active or rr
       rules: link-mode-unknown
     WARNING SCTP transport is deprecated
-      warning: the link still works; a later version has no SCTP
+      warning: the link still works; SCTP will be removed in a later version
       do: remove knet_transport
       rules: transport-deprecated
     member section is deprecated | member section is used together with nodelist. Members ignored
@@ -201,8 +201,8 @@ extension KnownLogMessages {
       do: use a multicast address of the family of the nodes
       rules: interface-address-invalid, multicast-address-invalid
     failed to parse node address '*'
-      critical: an address of a node is not of the wanted family and cannot be resolved on this
-        host; a reload is refused for it too, also for a node that did not change
+      critical: a node's address is not of the configured IP family and does not resolve on this
+        host. This also makes a reload fail, even if that node did not change
       do: use an address instead of a name, or check DNS, /etc/hosts and totem.ip_version
       rules: address-invalid
     Unrecognised knet_transport
@@ -216,7 +216,7 @@ extension KnownLogMessages {
       rules: node-id-missing
     Knet requires nodeid to be less than
       critical: the nodeid is too high
-      do: use numbers from 1 to 65535; changing that of a running node needs its restart
+      do: use numbers from 1 to 65535; a running node must be restarted to change its nodeid
       rules: node-id-out-of-range
     An IPV6 network requires that a node ID be specified
       critical: a missing nodeid is derived from the IPv4 address, and there is none
@@ -293,7 +293,8 @@ extension KnownLogMessages {
       rules: address-families-mixed
     Nodeid * appears twice in corosync.conf
       critical: two nodes have the same nodeid (a missing nodeid is derived from the IPv4 address)
-      do: give each node its own; with eleven nodes or more the daemon does not see every case
+      do: give each node a unique nodeid (with eleven or more nodes, corosync misses some
+        duplicates)
       rules: duplicate-node-id, duplicate-node-id-unseen
     * is too many configured interfaces for non-Knet transport
       critical: udp and udpu have one link
@@ -331,10 +332,10 @@ extension KnownLogMessages {
       critical: the quorum section has an error, and the daemon exits with status 20
       do: the next lines show which
     nodelist or quorum.expected_votes must be configured
-      critical: at start: there is no nodelist, or this host was not found in it, often because its
-        name resolves to 127.0.1.1; while it runs: a reload was refused before
-      do: compare "uname -n" and /etc/hosts with the nodelist; after a refused reload load a correct
-        file
+      critical: at startup, the nodelist is missing or this host was not found in it, often because
+        its name resolves to 127.0.1.1. At runtime, an earlier reload was refused
+      do: compare "uname -n" and /etc/hosts with the nodelist, or load a correct file if a reload
+        was refused
       rules: node-list-missing, node-list-ignored, local-node-missing
     two_node and quorum device cannot be configured at the same time
       critical: the device replaces two_node; the daemon does not start with both
@@ -361,7 +362,7 @@ extension KnownLogMessages {
     Due to this ambiguity, corosync will fail to start
       critical: auto_tie_breaker and last_man_standing are incompatible with an odd number of votes,
         and corosync does not start
-      do: remove one of them; best keep auto_tie_breaker and add wait_for_all: 1
+      do: remove one of them, preferably last_man_standing, and add wait_for_all: 1
       rules: tie-breaker-with-last-man-standing
     auto_tie_breaker_nodes is not valid
       error: the list is neither lowest, highest nor node ids with spaces between; a comma ends it
@@ -371,8 +372,8 @@ extension KnownLogMessages {
       do: remove the option
       rules: incompatible-with-device
     quorum.device.votes must be specified when
-      critical: the device's votes cannot be computed if expected_votes is set or nodes have other
-        votes than 1
+      critical: the device's votes cannot be computed if expected_votes is set or a node does not
+        have exactly one vote
       do: set votes in the device section
       rules: device-votes-missing
     quorum.device.votes is too high or expected_votes is too low

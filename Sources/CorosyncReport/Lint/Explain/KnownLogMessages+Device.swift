@@ -115,16 +115,16 @@ extension KnownLogMessages {
     Can't initialize nss
       error: this node and corosync-qnetd don't trust each other: a certificate is missing, expired
         or issued for another cluster name, or only one side requires TLS
-      do: check both machines' clocks first; then, while all nodes are up, regenerate the
-        certificates: on Proxmox VE with "pvecm qdevice remove" and "pvecm qdevice setup HOST", else
-        with corosync-qdevice-net-certutil
+      do: check the clocks of both machines. Then regenerate the certificates while all nodes are
+        up: on Proxmox VE with "pvecm qdevice remove" and "pvecm qdevice setup HOST", elsewhere with
+        corosync-qdevice-net-certutil
     Received init reply message with error code | Received server error
     Duplicate node id may be result of | Configured tie-breaker differs in cluster
     Configured algorithm differs in cluster | Algorithm returned error
       error: corosync-qnetd rejected this node: it still has its old connection, another cluster has
         the same name, or the nodes' quorum device settings differ
-      do: wait a minute; then check whether every node has the same file and was restarted:
-        "systemctl restart corosync-qdevice", one node at a time
+      do: wait a minute. If it persists, check that all nodes have the same file, and run "systemctl
+        restart corosync-qdevice" on one node at a time
     Received unexpected | Received message doesn't contain seq_number
     Received init reply message without | Received server error without error code
     Received echo reply message | Received node list reply message without
@@ -162,23 +162,23 @@ extension KnownLogMessages {
     == corosync-qnetd
     NSS error | NSS warning | Can't open NSS DB directory
       error: corosync-qnetd finds no certificates that it can read, and does not start
-      do: check whether /etc/corosync/qnetd/nssdb has cert9.db and belongs to the user that runs it;
-        if there is none make it with "corosync-qnetd-certutil -i", then set up the device on the
-        cluster again
+      do: check whether /etc/corosync/qnetd/nssdb has cert9.db and belongs to the user that runs
+        corosync-qnetd. If it is missing, create it with "corosync-qnetd-certutil -i", then set up
+        the device on the cluster again
     Client * doesn't sent any message during
       warning: a node was silent for so long that corosync-qnetd considers it dead, so it may have
         lost the vote of the quorum device
-      do: check that the named node runs, and check the network between the two; the node connects
-        again by itself
+      do: check that the node is running, and the network between the two. The node reconnects
+        automatically
     Client doesn't sent valid certificate | Client doesn't sent certificate with valid CN
     TLS is required but doesn't started yet | Can't start TLS
       error: a node connected without a certificate for its cluster name
       do: while all nodes are up, regenerate the certificates: on Proxmox VE with "pvecm qdevice
-        remove" and "pvecm qdevice setup HOST", else with corosync-qdevice-net-certutil; this is
-        also needed after changing totem.cluster_name
+        remove" and "pvecm qdevice setup HOST", elsewhere with corosync-qdevice-net-certutil. This
+        is also needed after changing totem.cluster_name
     * node id which is duplicate of other node in cluster
-      error: corosync-qnetd has a node of this id and cluster already: another cluster with this
-        name, or an old connection
+      error: corosync-qnetd already has a client with this nodeid and cluster name, either from
+        another cluster or from a stale connection
       do: give each cluster its own cluster_name
     Received init message contains tie-breaker which differs
     Received init message contains algorithm which differs | ffsplit: Received
@@ -204,22 +204,21 @@ extension KnownLogMessages {
     Can't store port to client addr str
       warning: the client on corosync-qnetd's port is not corosync-qdevice or has a different
         version, or the connection broke
-      do: nothing if it occurs only once; otherwise allow the port (TCP 5403) to the cluster's nodes
-        only
+      do: nothing if it occurs only once; otherwise restrict TCP port 5403 to the cluster's nodes
     Can't initialize qnetd | Can't add server socket
       critical: corosync-qnetd can't use its port, and exits: no cluster gets its vote
-      do: look with "ss -tlpn" for another program at TCP 5403, then "systemctl restart
+      do: check with "ss -tlpn" whether TCP port 5403 is in use, then run "systemctl restart
         corosync-qnetd"
     host port must be in range | tls must be one of on, off, req | client_cert_required should be
-      critical: corosync-qnetd was started with an option that it does not take, and exits
+      critical: corosync-qnetd was started with an invalid option, and exits
       do: check its options in /etc/default/corosync-qnetd or /etc/sysconfig
     == corosync corosync-qdevice corosync-qnetd
     Unable to find memory for node | Unable to allocate | Can't alloc* | Can't clone
     not enough memory | Out of memory trying to allocate | strdup failed | * Can't clone
     * Can't alloc exec list entry | Can't create child process
       error: the program could not allocate memory, or could not start another process
-      do: check "free -m", and with "journalctl -k" for "Out of memory"; then restart the program
-        that said so
+      do: check "free -m", look for "Out of memory" in "journalctl -k", then restart the program
+        that logged this
     == corosync-qdevice corosync-qnetd
     POLL_ERR (*) on listening socket | qdevice_ | Unhandled nss_sock_non_blocking_client_succeeded
     net_socket_read in skipping msg state | Can't initialize qdevice-net instance
@@ -236,7 +235,7 @@ extension KnownLogMessages {
       do: restart it with systemctl; if it recurs, install the newest package and report it with the
         preceding lines
     Another instance is running | Can't acquire lock
-      error: the program runs already, or can't write its lock file in /run
+      error: the program is already running, or can't write its lock file in /run
       do: nothing if "systemctl status" shows it as running; otherwise start it as root through
         systemd
     Unknown option | Invalid value * for option | Option * is deprecated and has no effect anymore
@@ -251,6 +250,6 @@ extension KnownLogMessages {
     Can't send message to IPC client
       warning: corosync-qdevice-tool or corosync-qnetd-tool got no answer; the votes are not
         affected
-      do: ask again; if it never answers, restart the program
+      do: try again, and restart the daemon if it never responds
     """#
 }

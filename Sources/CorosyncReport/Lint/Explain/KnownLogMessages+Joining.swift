@@ -7,7 +7,7 @@ extension KnownLogMessages {
     corosync is already running, is this node already in a cluster
       error: this machine is or was in a cluster: its old files are still here, and it can't join
       do: if it belongs to no cluster, stop corosync here, remove /etc/corosync/corosync.conf and
-        /etc/corosync/authkey, and join again without --force; Proxmox recommends reinstalling the
+        /etc/corosync/authkey, and join again without --force. Proxmox recommends reinstalling the
         machine
     this host already contains virtual guests
       error: a machine that joins gets the cluster's /etc/pve in place of its own, and would lose
@@ -18,15 +18,16 @@ extension KnownLogMessages {
     WARNING : detected error but forced to continue | unable to add node: command failed
     can't rsync data from host
       error: the machine did not join the cluster, or only by force
-      do: the lines beside it, usually with a "*" before them, name the reason: explain those
+      do: pass the adjacent lines to "corosync-edit explain": they give the reason, and usually
+        start with "*"
     waiting for quorum | waiting for pmxcfs mount to appear and get quorate
       warning: the machine has joined, and its corosync does not reach the members yet; for up to a
         minute this is normal
-      do: if it persists, run "corosync-edit doctor" on this machine: usually a firewall stops UDP
+      do: if it persists, run "corosync-edit doctor" on this machine: usually a firewall blocks UDP
         ports 5405 to 5412, or a link has a wrong address
     500 Can't connect to
-      error: the member that was named does not answer at port 8006, where its web interface is
-      do: check the address; on the member check "systemctl status pveproxy" and its firewall
+      error: the given member does not respond on port 8006, the port of its API and web interface
+      do: check the address, and on the member check "systemctl status pveproxy" and its firewall
     no links given but multiple links found on other nodes
     cluster has * links, but only 1 given
     corosync: link * exists in cluster config but wasn't specified for new node
@@ -63,7 +64,7 @@ extension KnownLogMessages {
       do: start that node, or remove it with "pvecm delnode NAME", then try again
     QDevice already configured | Qdevice already configured, must be removed before
     QDevice certificate store already initialised, set force to delete
-      error: the cluster has a quorum device, or what an older one left on the nodes
+      error: the cluster has a quorum device, or leftovers of an earlier one
       do: "pvecm qdevice remove" first; if it finds none, add --force to "pvecm qdevice setup"
     No QDevice configured
       warning: the cluster has no quorum device, so none can be removed
@@ -79,13 +80,13 @@ extension KnownLogMessages {
       error: /etc/pve is replaced when the machine joins, and your shell is in it
       do: run "cd", then the command again
     Corosync config '*' does not exist - is this node part of a cluster
-      error: this machine is in no cluster
-      do: "pvecm create NAME" makes one, "pvecm add ADDRESS" joins one
+      error: this machine is not part of a cluster
+      do: "pvecm create NAME" creates one, "pvecm add ADDRESS" joins one
     Authorization key must be generated as root | key file '*' already exists
     no authentication key available
       error: the authkey could not be generated, or is missing
       do: run the command as root; copy /etc/corosync/authkey of a member if it is missing, and
-        never make another one for a cluster that runs
+        never generate a new one for a running cluster
     unable to resolve ring* for node
       error: the file has a host name instead of a node's address, and the name does not resolve
         here, so corosync will not start again on this node
@@ -156,7 +157,7 @@ extension KnownLogMessages {
         has to join a cluster first
     Dependency failed for Pacemaker High Availability Cluster Manager
     Dependency failed for Corosync Qdevice daemon | pacemaker.service: Job * failed with result 'dependency'
-      error: corosync did not start, and so this was not started either
+      error: corosync did not start, so this unit was not started either
       do: "journalctl -b -u corosync | corosync-edit explain -" shows why corosync failed
     Node *: UNCLEAN
       critical: Pacemaker lost this node and has not fenced it yet, so its resources are not started
@@ -180,7 +181,7 @@ extension KnownLogMessages {
         status corosync-qnetd" shows more
     Could not connect to controller: Connection refused | Could not connect to the CIB
     crm_mon: Error: cluster is not available on this node | cluster is not available on this node
-      error: Pacemaker is not running on this machine, or stopped since corosync has no quorum
+      error: Pacemaker is not running on this machine, or stopped because corosync has no quorum
         provider
       do: "systemctl status corosync pacemaker" shows which of them failed; the quorum section needs
         "provider: corosync_votequorum"

@@ -20,8 +20,8 @@ extension KnownLogMessages {
     Receiving unknown messages from socket | Received truncated message from sock
       warning: a packet was dropped because its source address is not in the nodelist, or does not
         match the links of this node
-      do: look for a node with another address than its ringX_addr, for one whose file is newer or
-        older, or for another cluster at the same port
+      do: look for a node that does not use its ringX_addr, a node with a different version of the
+        file, or another cluster on the same port
       rules: address-shared
     possible MTU misconfiguration detected | This can be caused by this node interface MTU too big
     Aborting PMTUD process
@@ -91,10 +91,10 @@ extension KnownLogMessages {
     Adding datafd requires sock notify callback | requested datafd | User-provided * not supported
     User-provided * must be connected or bound | Unable to inspect file descriptor
     Pipes are not supported. knet | send local failed
-      error: the system refused libknet something that it needs to work: memory, threads, open files
-        or an option of a socket; the reason is at the end
-      do: start corosync as root through systemd, check "free -m" and the limits of a container;
-        then restart it
+      error: libknet could not get memory, a thread, a file descriptor or a socket option; the
+        reason is at the end of the line
+      do: start corosync as root through systemd, check "free -m" and any container limits, then
+        restart it
     send local failed. error=Resource temporarily unavailable
       warning: corosync is not reading its own messages fast enough and some are dropped, usually
         during a burst of retransmits or membership changes
@@ -142,7 +142,7 @@ extension KnownLogMessages {
     Test of *crypt operation failed
       critical: encryption could not be set up or changed on this node: it can't talk to nodes that
         encrypt
-      do: check the key file and crypto_model, crypto_cipher and crypto_hash: a system in FIPS mode
-        refuses md5, and OpenSSL some old ones; "corosync-edit verify" compares the nodes
+      do: check the key file and crypto_model, crypto_cipher and crypto_hash: FIPS mode rejects md5,
+        and OpenSSL rejects some older algorithms. "corosync-edit verify" compares the nodes
     """#
 }

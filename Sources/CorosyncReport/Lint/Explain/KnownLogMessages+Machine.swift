@@ -8,7 +8,7 @@ extension KnownLogMessages {
       critical: corosync was terminated by a signal: with SEGV, ABRT, BUS or ILL it crashed, and
         with KILL somebody or the kernel killed it
       do: after a crash, "coredumpctl info corosync" shows where, and newer packages of corosync and
-        libknet often help; after KILL look for "Out of memory" in "journalctl -k"
+        libknet often help. After SIGKILL, look for "Out of memory" in "journalctl -k"
     corosync.service: Failed with result 'oom-kill'
     corosync.service: A process of this unit has been killed by the OOM killer
       critical: the kernel killed corosync for lack of memory
@@ -24,7 +24,8 @@ extension KnownLogMessages {
     Failed to start corosync.service | corosync.service: Unit entered failed state
     Unit corosync.service entered failed state
       error: corosync has exited or did not start; this line is only the result
-      do: explain corosync's own lines just before, or run "corosync-edit doctor" on this machine
+      do: pass corosync's preceding lines to "corosync-edit explain", or run "corosync-edit doctor"
+        on this machine
     corosync.service: Start request repeated too quickly
       error: corosync failed so often that systemd no longer starts it
       do: correct the first failure, then run "systemctl reset-failed corosync"
@@ -37,7 +38,8 @@ extension KnownLogMessages {
     pve-cluster.service: Control process exited | pve-cluster.service: Start request repeated too quickly
     Failed to start The Proxmox VE cluster filesystem | Failed to start pve-cluster.service
       error: pmxcfs has exited or did not start, so /etc/pve is empty
-      do: explain the lines of pmxcfs just before, then run "systemctl restart pve-cluster"
+      do: pass the preceding lines of pmxcfs to "corosync-edit explain", then run "systemctl restart
+        pve-cluster"
     pacemaker.service: Failed with result | pacemaker.service: Main process exited
     Failed to start Pacemaker High Availability | Failed to start pacemaker.service
     Dependency failed for pacemaker.service
@@ -47,7 +49,8 @@ extension KnownLogMessages {
     Failed to start Corosync Qdevice daemon | Failed to start corosync-qdevice.service
     Dependency failed for corosync-qdevice.service
       error: corosync-qdevice has exited or did not start, and the quorum device has no vote here
-      do: explain its own lines just before, or run "corosync-edit doctor" on this machine
+      do: pass its preceding lines to "corosync-edit explain", or run "corosync-edit doctor" on this
+        machine
     ==
     Job for corosync.service failed because
       error: corosync did not start, and systemctl does not know why
@@ -107,8 +110,8 @@ extension KnownLogMessages {
         different version, or belongs to another cluster on the same port
       do: compare the files and "corosync -v" on all nodes; give each cluster a port of its own
     Source host * not reachable yet
-      warning: packets come from that node, but it does not answer this one: normal for a moment
-        when it joins, else only one direction works
+      warning: packets come from that node, but it does not respond to this one. That is normal
+        while it joins, and otherwise means that only one direction works
       do: if it persists, run "corosync-edit doctor"
     == watchdog-mux
     exit watchdog-mux with active connections | client did not stop watchdog
@@ -148,7 +151,8 @@ extension KnownLogMessages {
       error: Pacemaker is fencing a node (reset or power off), usually because corosync has lost it
       do: "corosync-edit doctor --since 1h" shows why it was lost
     Peer * was not terminated ( | No fence device | Cannot fence unclean node
-      critical: a lost node could not be fenced, and its resources start nowhere else until it is
+      critical: a lost node could not be fenced, so its resources are not recovered until fencing
+        succeeds
       do: check the fence device with "stonith_admin --history '*'"
     == pacemakerd pacemaker-controld pacemaker-based pacemaker-attrd pacemaker-fenced pacemaker-schedulerd crmd pengine
     Node * state is now lost | Our DC node (*) left the cluster | Node * is unclean

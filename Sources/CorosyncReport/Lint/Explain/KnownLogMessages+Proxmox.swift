@@ -95,17 +95,17 @@ extension KnownLogMessages {
       critical: the database /var/lib/pve-cluster/config.db is damaged, and /etc/pve is not there on
         this node
       do: if the other nodes have quorum, run "systemctl stop pve-cluster" here, move config.db to
-        another directory and keep it, and start pve-cluster: it resynchronizes from the other
-        nodes; on a standalone node, ask Proxmox for help first
+        another directory and keep it, and start pve-cluster, which resynchronizes from the other
+        nodes. On a standalone node, ask Proxmox for help first
     Unable to resolve node name | Unable to read local node name
       critical: this machine's name does not resolve to one of its addresses, and /etc/pve is not
         mounted
-      do: give the name of "uname -n" its address in /etc/hosts, not 127.0.1.1; then "systemctl
-        restart pve-cluster"
+      do: map the name from "uname -n" to its real address in /etc/hosts, not to 127.0.1.1, then run
+        "systemctl restart pve-cluster"
     unable to acquire pmxcfs lock | unable to create lock
       error: another pmxcfs runs, or /var/lib/pve-cluster can't be written to
-      do: "systemctl restart pve-cluster"; look with "pgrep -a pmxcfs" for one that was started by
-        hand
+      do: check with "pgrep -a pmxcfs" for an instance that was started by hand, then run "systemctl
+        restart pve-cluster"
     fuse_mount error | fuse_new error | pipe error | failed to daemonize program | read error
     child failed to send | cant create event loop | qb_ipcs_create failed
     Unable to get www-data group ID | option parsing failed | too many arguments
@@ -130,8 +130,8 @@ extension KnownLogMessages {
       do: unless "got quorum" follows, run "corosync-edit doctor"
     ==
     No route * (595) | Connection * (595)
-      error: the web interface can't reach port 8006 of another node: that node is down, or has
-        another address than /etc/pve/.members lists
+      error: the web interface can't reach port 8006 of another node: that node is down, or its
+        address differs from the one in /etc/pve/.members
       do: run "corosync-edit doctor"; after a change of address, correct /etc/hosts on that node
         and run "systemctl restart pve-cluster pveproxy" there
     cfs-lock * no quorum | * cfs lock * no quorum | * cluster not ready - no quorum
@@ -142,7 +142,7 @@ extension KnownLogMessages {
     cfs-lock * got lock request timeout | got lock request timeout
       warning: another program or node held the lock on a file of /etc/pve for too long, or quorum
         is missing
-      do: try again in two minutes, when a lock that nobody holds has run out
+      do: try again in two minutes, when a stale lock has expired
     * client watchdog expired
       critical: the HA services did not update the watchdog in time, usually for lack of quorum:
         this node is reset within seconds
@@ -150,8 +150,8 @@ extension KnownLogMessages {
     Cannot initialize CMAP service | Cannot initialise CFG service
     Cannot initialize QUORUM service | Cannot initialise QUORUM service
     Cannot initialize VOTEQUORUM service | Could not initialize corosync configuration API
-      error: no corosync answers on this machine, or this user may not ask it
-      do: "systemctl status corosync" shows whether it runs and why it ended; run the command as
-        root
+      error: corosync is not running on this machine, or this user may not connect to it
+      do: "systemctl status corosync" shows whether it is running and why it exited; run the command
+        as root
     """#
 }

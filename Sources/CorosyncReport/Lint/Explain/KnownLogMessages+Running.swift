@@ -16,7 +16,7 @@ extension KnownLogMessages {
     Couldn't initialize groups interface | Couldn't join group
       critical: corosync could not initialize a component: no privileges, too little locked memory,
         too few open files, or a missing libknet module
-      do: start it by "systemctl start corosync"; the preceding lines name the part
+      do: start it with "systemctl start corosync"; the preceding lines name the component
     knet_handle_new failed, trying unprivileged
       warning: libknet did not get all privileges, and corosync continues with smaller buffers
       do: start corosync as root through systemd
@@ -27,19 +27,18 @@ extension KnownLogMessages {
     Ignoring 'ip_dscp' option | knet_handle_setprio_dscp failed | Could not set IP_TOS bits
     Could not set traffic priority
       warning: packets are not marked for priority, and the cluster works anyway
-      do: remove totem.ip_dscp, or take a build with libknet 1.32 or later
+      do: remove totem.ip_dscp, or use a build with libknet 1.32 or later
     No IP address supplied for Nozzle device | No prefix supplied for Nozzle IP address
     nozzle IP address prefix must be | Failed to parse IPv4 nozzle IP address
     macaddr for nozzle device is not in the correct format
       error: the nozzle section lacks a value or has a wrong one, and the device is not created
-      do: give it ipaddr, a fitting ipprefix and name, and a macaddr only if it is needed
+      do: set ipaddr, a matching ipprefix and name, and a macaddr only if it is needed
     Unable to init nozzle device | Unable to add set nozzle | Unable to add nozzle FD to knet
     Unable to set nozzle interface UP | Can't find datafd for channel
     Can't remove datafd for nozzle channel | Can't set nozzle device down
     Can't close nozzle device | strdup failed in nozzle allocation
       error: the network device of the nozzle section could not be created, changed or removed
-      do: look with "ip link" whether another device has its name; remove the section if nobody uses
-        it
+      do: check with "ip link" whether the name is taken, or remove the section if it is unused
     knet_link_set_config failed: Protocol not supported
     Unable to create listener socket: Protocol not supported
     Unable to create recv/send socket: Protocol not supported
@@ -52,8 +51,8 @@ extension KnownLogMessages {
       do: check "ip addr", and "ss -ulpn" for another program on the port (5405 plus the link
         number)
     knet_link_set_ping_timers for node*
-      error: the ping timers do not suit libknet, which since 1.27 wants a timeout of 200 ms or
-        more; since 3.1.8 corosync does not start with them
+      error: libknet 1.27 and later require a ping timeout of at least 200 ms, and corosync 3.1.8
+        and later do not start with a shorter one
       do: raise totem.token, from which they are derived, or give the link knet_ping_interval and
         knet_ping_timeout of 200 or more
     knet_link_set_pong_count for node*
@@ -94,19 +93,19 @@ extension KnownLogMessages {
       critical: corosync can't write to its state directory, and exits
       do: check "df -h /var/lib/corosync" for a full disk, and whether it is mounted read-only
     Corosync Executive couldn't * lock file | Corosync Executive couldn't acquire lock
-      critical: corosync can't make or lock its file /run/corosync.pid, and does not start
+      critical: corosync can't create or lock its file /run/corosync.pid, and does not start
       do: start it as root through systemd; check whether /run is full
     Another Corosync instance is already running
       error: a second corosync was started on this host, and exits
       do: nothing, or stop the first one
     Unable to reopen log file
       warning: after the log file was rotated corosync could not open it again
-      do: check whether its directory is there and has room, then run "corosync-cfgtool -L"
+      do: check that its directory exists and has free space, then run "corosync-cfgtool -L"
     Corosync Cluster Engine exiting with status * at
-      critical: corosync exited for the reason in the preceding lines; status 7 is the logging
+      critical: corosync exited for the reason in the preceding lines. Status 7 is the logging
         section, 8 the configuration, 12 and 13 its own start, 15 the network layer, 16 the state
         directory, 17 and 18 the lock, 20 a service such as quorum, 21 the ring ID file
-      do: explain the error in the preceding line
+      do: pass the preceding error to "corosync-edit explain"
     Received config version (*) is different than my config version (*)! Exiting
       critical: this node started with a different config_version from the cluster, and exits
       do: give it the cluster's file before corosync is started there: on a plain cluster with
@@ -139,12 +138,12 @@ extension KnownLogMessages {
       do: check "free -m", then load the file again with "corosync-edit reload"
     Modified entry '*' in corosync.conf cannot be changed at run-time
       warning: the reload skipped this key: its new value needs a restart of corosync
-      do: run "corosync-edit diff running FILE" with the file's path: it shows what has to be
-        restarted, and whether a rolling restart is enough; after a change of transport, a node that
+      do: run "corosync-edit diff running FILE" with the file's path: it shows what must be
+        restarted, and whether a rolling restart is enough. After a change of transport, a node that
         restarts on its own is isolated
     Could not reload configuration. Error | CS_ERR_INVALID_PARAM
-      error: corosync-cfgtool was told by its own node that the reload was refused; 7 or
-        CS_ERR_INVALID_PARAM is a bad file, 6 try again
+      error: the local corosync refused the reload: 7 (CS_ERR_INVALID_PARAM) means an invalid file,
+        and 6 means try again
       do: the log of corosync shows why; since 3.1.9 the tool's exit status does not show it
     Config reload requested by node
       notice: a reload was requested, and each node reads its own file
@@ -152,8 +151,8 @@ extension KnownLogMessages {
     Failed to find node * for set extra info | Failed to set extra info, oversized
     Oversized extra info for node | Sending extra info notification for node * failed
     Sending mcast extra info for node * failed
-      warning: what a program wanted to tell the other nodes through votequorum was too long, or
-        about a node that has left; votes and quorum are not affected
+      warning: the extra info that a client sent through votequorum was too long, or concerned a
+        node that has left; votes and quorum are not affected
       do: nothing
     Can't inform other nodes about new config version
       warning: the other nodes were not told this node's config_version
@@ -163,7 +162,7 @@ extension KnownLogMessages {
       error: the token timed out: a node or all links to it failed, or a host was too busy to
         respond; the remaining members form a new membership
       do: look for the node that left in the next line of [QUORUM], and on it for lines of [KNET]
-        and "was not scheduled"; raise totem.token if hosts are slow, not if links fail
+        and "was not scheduled". Raise totem.token if hosts are slow, not if links fail
     A new membership (*) was formed | Failed to receive the leave message
       notice: nodes joined or left, and a new membership was formed; "failed" lists nodes that did
         not leave cleanly
@@ -187,7 +186,7 @@ extension KnownLogMessages {
       warning: messages were lost between the nodes and are being retransmitted, which is harmless
         if occasional
       do: if it persists, look for a node or link that is slower than the others and for packets
-        that are too large for the MTU; then lower window_size and max_messages
+        that are too large for the MTU. If there is neither, lower window_size and max_messages
     FAILED TO RECEIVE
       critical: this node gave up on messages that never came (totem.fail_recv_const), and leaves
         the membership
@@ -205,10 +204,10 @@ extension KnownLogMessages {
       warning: someone set runtime.force_gather, and the nodes form a new membership
       do: nothing, or find out who set it
     One of your ip addresses are now bound to localhost | The network interface is down
-      critical: with udp or udpu: the interface with this node's address is gone, and corosync
-        listens to itself alone
-      do: never take that interface down while corosync runs, nor let DHCP or NetworkManager do so;
-        bring it up, then restart corosync here
+      critical: with udp or udpu: the interface with this node's address is gone, and corosync has
+        bound to localhost
+      do: never take that interface down while corosync runs, nor let DHCP or NetworkManager do so.
+        Bring it up, then restart corosync here
     This node is within the non-primary component and will NOT provide any services
       critical: this partition is not quorate: cluster services stop on this node, and /etc/pve is
         read-only
@@ -279,14 +278,14 @@ extension KnownLogMessages {
     cannot select interface for multicast packets | Unable to create sockets, exiting
     Could not create socket for new member
       critical: with udp or udpu: corosync can't open its sockets: the address is not on this host,
-        the port is in use, or the interface does no multicast
-      do: compare "ip addr" with bindnetaddr and ring0_addr; look with "ss -ulpn" for another
-        program at the port
+        the port is in use, or the interface does not support multicast
+      do: compare "ip addr" with bindnetaddr and ring0_addr; check with "ss -ulpn" whether the port
+        is in use
     Could NOT use poll_period | Unable to get memory stats | Unable to get load stats
     resource "*" deleted from cmap | Could not change the Watchdog timeout
     No watchdog *, try modprobe | Watchdog * exists but couldn't be opened
     Set watchdog_timeout is out of range
-      warning: corosync's own watchdog, or a check of the resources section, has an odd value or
+      warning: corosync's own watchdog, or a check of the resources section, has an invalid value or
         can't work
       do: check the resources section; remove it if Pacemaker, sbd or Proxmox VE has a watchdog of
         its own
@@ -300,7 +299,7 @@ extension KnownLogMessages {
       critical: a check of the resources section failed, and the watchdog is about to reset this
         machine
       do: the preceding line names the resource, such as memory or load; remove the resources
-        section if nobody wants that
+        section if you don't want these checks
     Starting pload | pload size limited to | Unable to allocate pload buffer
     Stopping corosync the hard way
       critical: a pload section started a load test, after which corosync exits on all nodes
@@ -311,7 +310,7 @@ extension KnownLogMessages {
       do: repeat the request
     Unable to determine origin of the qdevice register call | A new qdevice with different name
     Registration request already in progress
-      warning: two programs want to be the quorum device, or one asked twice
+      warning: two programs tried to register as the quorum device, or one registered twice
       do: check whether a second corosync-qdevice runs, on this node or with another version on
         others
     * - qb_loop_timer_add error | Fsm: | get value of notified key * failed
