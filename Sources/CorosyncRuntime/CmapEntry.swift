@@ -7,7 +7,7 @@ public struct CmapEntry: Hashable, Sendable, CustomStringConvertible {
   /// The value at the time of reading.
   public let value: CmapValue
 
-  /// Makes an entry from a key and its value.
+  /// Creates an entry from a key and its value.
   public init(key: CmapKey, value: CmapValue) {
     self.key = key
     self.value = value

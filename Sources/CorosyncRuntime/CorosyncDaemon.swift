@@ -9,14 +9,13 @@ public import CorosyncConf
 /// are first needed, kept, and replaced after a restart of the daemon. The object can be used from
 /// several threads; their operations run one after another.
 ///
-/// All operations throw ``RuntimeError``: `.deadlinePassed` when the limit is over, and
-/// `.callFailed` with `CS_ERR_LIBRARY` if no daemon runs or with `CS_ERR_ACCESS` if the user is not
-/// allowed to connect. While the daemon is starting or busy, a call is repeated until the limit is
-/// over.
+/// All operations throw ``RuntimeError``: `.deadlinePassed` on a timeout, and `.callFailed` with
+/// `CS_ERR_LIBRARY` if no daemon runs or with `CS_ERR_ACCESS` if the user is not allowed to
+/// connect. While the daemon is starting or busy, a call is repeated until the timeout expires.
 public final class CorosyncDaemon: Sendable {
   let thread = DaemonCallDispatcher()
 
-  /// Makes an object without a connection; this can't fail.
+  /// Creates an object without a connection; this can't fail.
   public init() {}
 
   /// Reads a key of a map; returns nil if there is no such key.
@@ -79,7 +78,7 @@ public final class CorosyncDaemon: Sendable {
   /// Makes every member of the cluster read its own file again, and returns the result on this
   /// node.
   ///
-  /// Waits until this node has finished. If the limit is over, the reload can still happen: see
+  /// Waits until this node has finished. If the timeout expires, the reload can still happen: see
   /// ``RuntimeError/outcomeIsUnknown``. Source: corosync-cfgtool(8) option -R.
   public func reload(within limit: Duration) throws(RuntimeError) -> ReloadVerdict {
     try withCfg(within: limit) { (handle, policy) throws(RuntimeError) in
@@ -186,8 +185,8 @@ public final class CorosyncDaemon: Sendable {
   /// The condition is checked at the start, after each change of a key that starts with one of
   /// `prefixes`, after each `interval` without such a change (because not everything may report its
   /// changes), and at the end. The condition runs on the caller's thread and can use this object,
-  /// but needs limits for its own calls. Returns false if the limit is over before the condition is
-  /// true.
+  /// but needs limits for its own calls. Returns false if the timeout expires before the condition
+  /// is true.
   public func wait(
     forChangesUnder prefixes: [String], in map: CmapMap = .configuration,
     recheckingEvery interval: Duration = .seconds(1), within limit: Duration,
@@ -231,7 +230,7 @@ public final class CmapWatch: Sendable {
   /// Waits for changes and returns them; empty if there were none within `limit`.
   ///
   /// The longest limit is one day. Throws `.callFailed` with `CS_ERR_LIBRARY` after the daemon has
-  /// ended, and the watch is over then.
+  /// exited, which ends the watch.
   public func next(within limit: Duration) throws(RuntimeError) -> [CmapChange] {
     let wait = min(limit, .seconds(86_400))
     let end = ContinuousClock.Instant.after(wait)

@@ -6,7 +6,7 @@ public struct CorosyncErrorCode: RawRepresentable, Hashable, Sendable, CustomStr
   /// The number that the library returned.
   public let rawValue: UInt32
 
-  /// Makes a code from any number.
+  /// Creates a code from any number.
   public init(rawValue: UInt32) {
     self.rawValue = rawValue
   }

@@ -39,7 +39,7 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
   /// True if a change or a reload may have been carried out despite the error.
   ///
   /// This is so if the answer to `cmap_set`, `cmap_delete`, `corosync_cfg_reload_config` or
-  /// `votequorum_setexpected` is missing: the limit was over or the connection was lost after the
+  /// `votequorum_setexpected` is missing: the call timed out or the connection was lost after the
   /// request was sent. A reload goes to all nodes before this node reads its file. So, except for
   /// "try again", the errors of a reload say nothing about the other nodes.
   public var outcomeIsUnknown: Bool {
@@ -122,7 +122,7 @@ public struct CallSite: Hashable, Sendable, CustomStringConvertible {
   /// The subject of the call; nil if it has none, such as a reload.
   public let subject: Subject?
 
-  /// Makes a value for a call and its subject.
+  /// Creates a value for a call and its subject.
   public init(_ call: DaemonCall, _ subject: Subject? = nil) {
     self.call = call
     self.subject = subject

@@ -1,7 +1,7 @@
 /// All keys and sections that a corosync configuration can have.
 ///
 /// This is the only place in the package that knows the names, types, limits and defaults of keys.
-/// The catalogue describes the releases 3.1.x, and marks the keys that only older releases have.
+/// The catalogue describes the versions 3.1.x, and marks the keys that only older versions have.
 public enum Catalogue {
   /// All keys, grouped by section; their order has no other meaning.
   public static let keys: [CatalogueKey] = tables.joined().enumerated()

@@ -16,16 +16,16 @@ extension CatalogueKey {
     /// The transports to which the limit applies; nil for all.
     public var transports: Set<Transport>? { concerned.map(Set.init) }
 
-    /// The first release to which the limit applies; nil if it has always applied.
+    /// The first version to which the limit applies; nil if it has always applied.
     public let since: Release?
 
-    /// The first release to which the limit no longer applies; nil if it still does.
+    /// The first version to which the limit no longer applies; nil if it still does.
     public let before: Release?
 
     /// The outcome for all other values.
     public let otherwise: Outcome
 
-    /// True if the limit applies in a release.
+    /// True if the limit applies in a version.
     public func holds(in release: Release) -> Bool {
       (since.map { $0 <= release } ?? true) && (before.map { release < $0 } ?? true)
     }
@@ -155,7 +155,7 @@ extension CatalogueKey {
     /// The state of the key.
     public let kind: Kind
 
-    /// The first release in which the key has this state; nil if it is unknown.
+    /// The first version in which the key has this state; nil if it is unknown.
     public let since: Release?
 
     /// The name of the key to use instead, such as `totem.link_mode`.
@@ -166,14 +166,14 @@ extension CatalogueKey {
   }
 }
 
-/// A fact about corosync that can differ between releases.
+/// A fact about corosync that can differ between versions.
 ///
-/// Releases before the first change have the ``original`` value. Releases are compared by number.
-/// If two release lines differ, the value is that of the line 3.x.
+/// Versions before the first change have the ``original`` value. Versions are compared by number.
+/// If two release series differ, the value is that of 3.x.
 public struct ByRelease<Value: Sendable & Hashable>: Sendable, Hashable {
   /// A change of the fact.
   public struct Change: Sendable, Hashable {
-    /// The first release with the new value.
+    /// The first version with the new value.
     public let since: Release
     /// The new value.
     public let value: Value
@@ -192,7 +192,7 @@ public struct ByRelease<Value: Sendable & Hashable>: Sendable, Hashable {
     self.later = later
   }
 
-  /// The value in a release.
+  /// The value in a version.
   public subscript(release: Release) -> Value {
     later.last { $0.since <= release }?.value ?? original
   }

@@ -1,6 +1,6 @@
 /// A key that a corosync configuration can have, with all that is known about it.
 ///
-/// The catalogue also has keys of the map that no file sets, and keys that only old releases know:
+/// The catalogue also has keys of the map that no file sets, and keys that only old versions know:
 /// see ``origin`` and ``retirement``. Source: the daemon's parser and the functions named in
 /// ``source``, corosync.conf(5), votequorum(5), corosync-qdevice(8), cmap_keys(7).
 public final class CatalogueKey: Sendable {
@@ -47,7 +47,7 @@ public final class CatalogueKey: Sendable {
   /// The limits on a value beyond its type, with the outcome for other values; may be empty.
   ///
   /// The first limit without ``Constraint/transports`` describes the value best. Each one applies
-  /// to certain releases only: see ``constraints(in:)``.
+  /// to certain versions only: see ``constraints(in:)``.
   public var constraints: [Constraint] { entry.constraints }
 
   /// True if the daemon treats the value 0 like a missing key.
@@ -68,7 +68,7 @@ public final class CatalogueKey: Sendable {
   /// True if any transport uses the key.
   package var isUsed: Bool { !entry.transports.isEmpty }
 
-  /// The first release with the key in each release line, lowest first.
+  /// The first version with the key in each release series, lowest first.
   ///
   /// Empty if the key is older than corosync or belongs to another program: see ``sinceNote``.
   public var since: [Release] { entry.since }
@@ -115,13 +115,13 @@ extension CatalogueKey: Hashable {
 }
 
 extension CatalogueKey {
-  /// The type in which the parser of a release stores the value.
+  /// The type in which the parser of a version stores the value.
   public func type(in release: Release) -> CmapType { types[release] }
 
-  /// The value that the daemon of a release uses if the key is missing.
+  /// The value that the daemon of a version uses if the key is missing.
   public func defaultValue(in release: Release) -> DefaultValue { defaults[release] }
 
-  /// The effect of a changed value when the daemon of a release reloads the file.
+  /// The effect of a changed value when the daemon of a version reloads the file.
   public func effect(in release: Release) -> ReloadEffect { effects[release] }
 
   /// True if a new value in the map takes effect at once in a release.
@@ -136,7 +136,7 @@ extension CatalogueKey {
   /// True if the entry stands for any name in its section.
   public var isWildcard: Bool { name == "*" }
 
-  /// The limits on a value that apply in a release, beyond its type.
+  /// The limits on a value that apply in a version, beyond its type.
   public func constraints(in release: Release) -> [Constraint] {
     constraints.filter { $0.holds(in: release) }
   }

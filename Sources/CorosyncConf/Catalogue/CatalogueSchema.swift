@@ -1,8 +1,8 @@
 /// The catalogue as data for other programs: its JSON is the file `Grammar/catalogue.json`.
 ///
 /// The top level has `format` (1; higher if the structure changes), `sections` and `keys`. The
-/// facts are those of the newest release. `earlier` lists older values, each with `before`, the
-/// first release that no longer had the value. Members without a value are left out.
+/// facts are those of the newest version. `earlier` lists older values, each with `before`, the
+/// first version that no longer had the value. Members without a value are left out.
 public struct CatalogueSchema: Sendable, Encodable {
   public func encode(to encoder: any Encoder) throws {
     let schema: JSONObject = [

@@ -23,7 +23,7 @@ public struct CatalogueSection: Sendable, Hashable {
   /// The purpose of the section, in one sentence.
   public let summary: String
 
-  /// True if only releases before 3 read the section.
+  /// True if only versions before 3 read the section.
   public let isLegacy: Bool
 
   init(

@@ -31,7 +31,7 @@ public struct Secrets: Sendable {
 
   /// Finds the secrets in the content of a configuration file.
   ///
-  /// Takes time in proportion to the number of bytes.
+  /// Takes time linear in the number of bytes.
   public init(in bytes: [UInt8]) {
     var ranges: [Range<Int>] = []
     var isOpen = false

@@ -17,7 +17,7 @@ public struct ClusterState: Sendable, Hashable {
     /// The addresses of the node when it first joined, as the daemon writes them; nil if unknown.
     public let addresses: String?
 
-    /// Makes a member from the values that the running cluster reports.
+    /// Creates a member from the values that the running cluster reports.
     public init(
       id: NodeID, isJoined: Bool, configVersion: UInt64?, joinCount: UInt32? = nil,
       addresses: String? = nil
@@ -44,7 +44,7 @@ public struct ClusterState: Sendable, Hashable {
     /// The other node's address on the link; nil if it is unknown.
     public let remoteAddress: IPAddress?
 
-    /// Makes a link from the local node to another node.
+    /// Creates a link from the local node to another node.
     public init(
       peer: NodeID, number: LinkNumber, isConnected: Bool, localAddress: IPAddress? = nil,
       remoteAddress: IPAddress? = nil
@@ -69,7 +69,7 @@ public struct ClusterState: Sendable, Hashable {
 
   /// The votes as votequorum reports them.
   public struct QuorumState: Sendable, Hashable {
-    /// True if this part of the cluster is quorate.
+    /// True if this partition is quorate.
     public let isQuorate: Bool
 
     /// The votes of all members, and of the device if it casts its votes.
@@ -93,7 +93,7 @@ public struct ClusterState: Sendable, Hashable {
     /// True if `wait_for_all` withholds quorum until all nodes have joined.
     package var isWaitingForAll: Bool { !isQuorate && (hasWaitForAll ?? (totalVotes >= quorum)) }
 
-    /// Makes a state from the values that votequorum reports.
+    /// Creates a state from the values that votequorum reports.
     public init(
       isQuorate: Bool, totalVotes: UInt32, expectedVotes: UInt32, quorum: UInt32,
       device: DeviceVote? = nil
@@ -121,7 +121,7 @@ public struct ClusterState: Sendable, Hashable {
   /// The votes; nil if no quorum provider is loaded, so that every partition acts as quorate.
   public let quorum: QuorumState?
 
-  /// Makes a state from the values that the daemon of one node reports.
+  /// Creates a state from the values that the daemon of one node reports.
   public init(
     localNode: NodeID, loadedVersion: UInt64?, members: [Member], links: [Link],
     quorum: QuorumState?

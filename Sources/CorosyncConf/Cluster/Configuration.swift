@@ -32,22 +32,22 @@ public final class Configuration: Sendable {
   /// The timers in effect.
   public let timers: Timers
 
-  /// True if the daemon uses the node list when it starts.
+  /// True if the daemon uses the nodelist when it starts.
   ///
-  /// The first node needs a name or an address on link 0. If it has neither, the daemon goes on as
-  /// if there were no node list. Source: the daemon's `totem_config_read`.
+  /// The first node needs a name or an address on link 0. If it has neither, the daemon continues
+  /// as if there were no nodelist. Source: the daemon's `totem_config_read`.
   public let nodeListCounts: Bool
 
   private let madeIndex = LazyValue<DocumentIndex>()
   private let madeSecrets = LazyValue<Secrets>()
   private let madeNodeSections = LazyValue<[Int: [Int]]>()
 
-  /// Makes a configuration from a parsed file.
+  /// Creates a configuration from a parsed file.
   public convenience init(_ document: Document) {
     self.init(document, projection: Projection(document))
   }
 
-  /// Makes a configuration from a parsed file and the projection that was made of it.
+  /// Creates a configuration from a parsed file and the projection that was made of it.
   public init(_ document: Document, projection: Projection) {
     self.document = document
     self.projection = projection
@@ -181,7 +181,7 @@ extension Configuration {
 }
 
 extension Configuration {
-  /// The work to do before any node is upgraded to the next release of corosync, as one clause.
+  /// The work to do before any node is upgraded to the next version of corosync, as one clause.
   ///
   /// Nil if an upgraded node can join the others without any change.
   public var taskBeforeUpgrade: String? {

@@ -13,7 +13,7 @@ public enum ConfigurationTree: Sendable, Hashable {
     /// The value of the key, or the content of the section.
     public let tree: ConfigurationTree
 
-    /// Makes a member from its name and content.
+    /// Creates a member from its name and content.
     public init(_ name: String, _ tree: ConfigurationTree) {
       self.name = name
       self.tree = tree
@@ -32,7 +32,7 @@ public enum ConfigurationTree: Sendable, Hashable {
   /// The members of a section, in the order of the map; each name occurs once.
   indirect case section([Member])
 
-  /// Makes the tree of a configuration.
+  /// Creates the tree of a configuration.
   ///
   /// Secrets such as `totem.key` are hidden unless `showsSecrets` is true.
   public init(_ projection: Projection, showsSecrets: Bool = false) {

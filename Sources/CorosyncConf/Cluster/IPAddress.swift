@@ -145,7 +145,8 @@ public struct IPNetwork: Sendable, Hashable, CustomStringConvertible {
   /// The number of bits at the start that all addresses of the network share.
   public let prefixLength: Int
 
-  /// Makes the network that contains an address; nil if the address has fewer bits than the prefix.
+  /// Creates the network that contains an address; nil if the address has fewer bits than the
+  /// prefix.
   public init?(containing address: IPAddress, prefixLength: Int) {
     guard (0...address.width).contains(prefixLength) else { return nil }
     self.prefixLength = prefixLength
@@ -163,7 +164,8 @@ public struct IPNetwork: Sendable, Hashable, CustomStringConvertible {
     self.init(containing: address, prefixLength: length)
   }
 
-  /// Parses an address with a prefix length; throws ``EditError`` with the text if it is no network.
+  /// Parses an address with a prefix length; throws ``EditError`` with the text if it is not a
+  /// network.
   public init(parsing text: String) throws(EditError) {
     guard let network = IPNetwork(text) else {
       throw .refused("\"\(redacted(text))\" is not a network such as 10.20.20.0/24")
@@ -178,7 +180,7 @@ public struct IPNetwork: Sendable, Hashable, CustomStringConvertible {
     other.family == address.family && other.number & ~hosts == address.number
   }
 
-  /// The bits of an address behind the prefix.
+  /// The host part of an address.
   public func hostPart(of other: IPAddress) -> UInt128 { other.number & hosts }
 
   /// The address with this host part; nil if the part needs more bits than the network has.

@@ -97,7 +97,7 @@ public struct Sourced<Value> {
   /// The bytes of the value in the document.
   public let range: Range<Int>
 
-  /// Makes a value with the range of its bytes in the document.
+  /// Creates a value with the range of its bytes in the document.
   public init(_ value: Value, range: Range<Int>) {
     self.value = value
     self.range = range

@@ -65,7 +65,7 @@ public final class LoggingSubsystem: Sendable {
 
 /// A section `logging.logging_daemon`: log settings of another program.
 ///
-/// Such sections are from releases in which several programs shared the file.
+/// Such sections are from versions in which several programs shared the file.
 ///
 /// corosync itself reads none of these settings.
 ///
@@ -152,7 +152,7 @@ public final class LogSettings: Sendable {
   /// `debug`: `on`, `off` or `trace`.
   public let debug: Sourced<String>?
 
-  /// `tags`, which no release since 0.98 reads.
+  /// `tags`, which no version since 0.98 reads.
   public let tags: Sourced<String>?
 
   /// Reads the settings whose keys start with `prefix`, which ends with a dot.

@@ -28,12 +28,12 @@ public final class Quorum: Sendable {
   /// `last_man_standing_window`: the time before the expected votes are lowered.
   public let lastManStandingWindow: Sourced<Milliseconds>?
 
-  /// `votes`: the votes of the local node, a key from the releases that had no node list.
+  /// `votes`: the votes of the local node, a key from the versions that had no nodelist.
   ///
   /// `nodelist.node.quorum_votes` takes precedence.
   public let votes: Sourced<UInt32>?
 
-  /// `allow_downscale`: the expected votes follow nodes that leave in an orderly way.
+  /// `allow_downscale`: the expected votes follow nodes that shut down cleanly.
   public let allowDownscale: Sourced<Bool>?
 
   /// `expected_votes_tracking`: the daemon remembers the highest expected votes on disk.
@@ -157,7 +157,7 @@ public final class Heuristics: Sendable {
   /// `sync_timeout`: the limit in place of ``timeout`` while a membership forms.
   public let syncTimeout: Sourced<String>?
 
-  /// `interval`: the time between two runs in milliseconds, 1000 to 3600000.
+  /// `interval`: the interval between runs in milliseconds, 1000 to 3600000.
   public let interval: Sourced<String>?
 
   /// `exec_NAME`: the command lines, by NAME; a node is healthy if all of them succeed.

@@ -4,28 +4,28 @@
 /// counts and the percentage `tokenWarning`. Source: the daemon's `totem_volatile_config_read` and
 /// `calc_knet_ping_timers`.
 public struct Timers: Sendable, Hashable {
-  /// The token timeout, including `token_coefficient` for each node above two.
+  /// The effective token timeout: `token + (nodes - 2) * token_coefficient`.
   public let token: Milliseconds
 
   /// The part of ``token`` that comes from `token_coefficient`.
   public let tokenSurcharge: Milliseconds
 
-  /// The time without a token after which a node sends the last one again.
+  /// The timeout after which a node retransmits the token.
   public let tokenRetransmit: Milliseconds
 
   /// `token_retransmits_before_loss_const`, a count.
   public let tokenRetransmitsBeforeLoss: UInt32
-  /// The time for which a node keeps the token if no node has anything to send.
+  /// The time for which a node holds the token on an idle ring.
   public let hold: Milliseconds
   /// The time for which nodes wait for join messages.
   public let join: Milliseconds
   /// The longest time that a node waits before it sends a join message.
   public let sendJoin: Milliseconds
-  /// The time in which nodes have to agree on a membership.
+  /// The timeout for reaching consensus on a membership.
   public let consensus: Milliseconds
-  /// The time that a node waits before it looks for other parts of the cluster.
+  /// The time that a node waits before it looks for other partitions.
   public let merge: Milliseconds
-  /// The time between two checks of a network interface that is down.
+  /// The interval between checks of a network interface that is down.
   public let downcheck: Milliseconds
   /// The expected delay of the token in the network; used for `heartbeat_failures_allowed`.
   public let maxNetworkDelay: Milliseconds
@@ -42,11 +42,11 @@ public struct Timers: Sendable, Hashable {
 
   /// The ping timers of one link.
   public struct Ping: Sendable, Hashable {
-    /// The time between two pings.
+    /// The interval between pings.
     public let interval: Milliseconds
-    /// The time without an answer after which a link is down.
+    /// The time without a pong after which a link is declared down.
     public let timeout: Milliseconds
-    /// The number of answers after which a link is up.
+    /// The number of pongs after which a link is declared up.
     public let pongCount: UInt32
   }
 
@@ -142,7 +142,7 @@ public struct RuntimeSettings: Sendable, Hashable {
 
   /// Computes the settings of a daemon that has just started.
   ///
-  /// Assumes the corosync release for which the document was parsed.
+  /// Assumes the corosync version for which the document was parsed.
   public init(_ configuration: Configuration) {
     let release = configuration.document.release
     var values = Self.computed(configuration.timers)

@@ -21,7 +21,7 @@ public final class Totem: Sendable {
   /// `ip_version` as written: the IP versions to which host names are resolved.
   public let ipVersion: Sourced<String>?
 
-  /// `link_mode` as written: the way in which several links share the traffic.
+  /// `link_mode` as written: `passive`, `active` or `rr`.
   public let linkMode: Sourced<String>?
 
   /// `netmtu`: the largest packet that the protocol sends, in bytes.
@@ -33,15 +33,15 @@ public final class Totem: Sendable {
   /// `token`: the base of the token timeout.
   public let token: Sourced<Milliseconds>?
 
-  /// `token_coefficient`: the time that is added to the token timeout for each node above two.
+  /// `token_coefficient`: the effective token timeout is `token + (nodes - 2) * token_coefficient`.
   public let tokenCoefficient: Sourced<Milliseconds>?
 
   /// `token_warning`, in percent of the token timeout.
   public let tokenWarning: Sourced<UInt32>?
 
-  /// `token_retransmit`: the time without a token after which a node sends the last one again.
+  /// `token_retransmit`: the timeout after which a node retransmits the token.
   public let tokenRetransmit: Sourced<Milliseconds>?
-  /// `hold`: the time for which a node keeps the token if no node has anything to send.
+  /// `hold`: the time for which a node holds the token on an idle ring.
   public let hold: Sourced<Milliseconds>?
 
   /// `token_retransmits_before_loss_const`, a count.
@@ -51,28 +51,29 @@ public final class Totem: Sendable {
   public let join: Sourced<Milliseconds>?
   /// `send_join`: the longest time that a node waits before it sends a join message.
   public let sendJoin: Sourced<Milliseconds>?
-  /// `consensus`: the time in which nodes have to agree on a membership.
+  /// `consensus`: the timeout for reaching consensus on a membership.
   public let consensus: Sourced<Milliseconds>?
-  /// `merge`: the time that a node waits before it looks for other parts of the cluster.
+  /// `merge`: the time that a node waits before it looks for other partitions.
   public let merge: Sourced<Milliseconds>?
-  /// `downcheck`: the time between two checks of a network interface that is down.
+  /// `downcheck`: the interval between checks of a network interface that is down.
   public let downcheck: Sourced<Milliseconds>?
   /// `max_network_delay`: the expected delay of the token in the network.
   public let maxNetworkDelay: Sourced<Milliseconds>?
 
-  /// `block_unlisted_ips` as written: `yes` drops packets from addresses outside of the node list.
+  /// `block_unlisted_ips` as written: `yes` drops packets from addresses outside of the nodelist.
   public let blockUnlistedIPs: Sourced<String>?
 
-  /// `window_size`: the most messages that all nodes together can send in one rotation of the
-  /// token.
+  /// `window_size`: the maximum number of messages that all nodes together can send in one rotation
+  /// of the token.
   public let windowSize: Sourced<UInt32>?
 
-  /// `max_messages`: the most messages that one node can send each time it has the token.
+  /// `max_messages`: the maximum number of messages that one node can send each time it has the
+  /// token.
   public let maxMessages: Sourced<UInt32>?
 
   private let hasOnlyKnet: Bool
 
-  /// The transport; knet if the key is missing, nil if the release has no transport of that name.
+  /// The transport; knet if the key is missing, nil if the version has no transport of that name.
   public var transport: Transport? {
     guard let transportName else { return .knet }
     let transport = Transport(rawValue: transportName.value)
@@ -188,15 +189,15 @@ public final class Interface: Sendable {
   /// traffic.
   public let priority: Sourced<UInt8>?
 
-  /// `knet_ping_interval`: the time between two pings.
+  /// `knet_ping_interval`: the interval between pings.
   public let pingInterval: Sourced<Milliseconds>?
-  /// `knet_ping_timeout`: the time without an answer after which the link is down.
+  /// `knet_ping_timeout`: the time without a pong after which the link is declared down.
   public let pingTimeout: Sourced<Milliseconds>?
 
   /// `knet_ping_precision` in samples.
   public let pingPrecision: Sourced<UInt32>?
 
-  /// `knet_pong_count`: the number of answers after which the link is up.
+  /// `knet_pong_count`: the number of pongs after which the link is declared up.
   public let pongCount: Sourced<UInt32>?
 
   /// `knet_transport` as written: the protocol below the link, `udp` or `sctp`.
@@ -205,7 +206,7 @@ public final class Interface: Sendable {
   /// `member.memberaddr` as written, in the order of the daemon's numbers: the last one in the file
   /// comes first.
   ///
-  /// Releases without a node list named the nodes in this way. A node list takes precedence.
+  /// Versions without a nodelist named the nodes in this way. A nodelist takes precedence.
   public let members: [Sourced<String>]
 
   /// True if the daemon's map has any key of the link.

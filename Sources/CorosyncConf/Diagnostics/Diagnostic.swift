@@ -93,7 +93,8 @@ extension Diagnostic {
     /// A value that the daemon ignores is often the one that was meant.
     public let isSafe: Bool
 
-    /// True if the daemon loads other keys or values afterwards, or accepts a file that it refused.
+    /// True if the daemon loads different keys or values afterwards, or accepts a file that it
+    /// refused.
     ///
     /// A repair can be safe and still change the map: it then writes the same setting in another
     /// way, or adds something that was certainly lost.

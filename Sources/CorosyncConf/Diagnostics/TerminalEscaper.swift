@@ -1,6 +1,6 @@
 /// Returns bytes from a file or a daemon as text that is safe to print.
 ///
-/// Printable characters stay as they are. Control characters, bytes that are no UTF-8, characters
+/// Printable characters stay as they are. Control characters, bytes that are not UTF-8, characters
 /// that change the direction of text, and blanks other than a space are written as `\t`, `\x1B`,
 /// `\u{202E}` or `\u{A0}`, so that no byte of a file can control a terminal or hide in it. A
 /// backslash is doubled.

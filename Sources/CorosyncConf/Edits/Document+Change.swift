@@ -1,5 +1,5 @@
 extension Document {
-  /// Makes changes one after the other, and raises `config_version` if the file has changed.
+  /// Applies operations in order, and raises `config_version` if the file has changed.
   ///
   /// ```swift
   /// var document = Document(bytes)
@@ -15,13 +15,13 @@ extension Document {
   ///
   /// - Returns: True if the file is different.
   /// - Throws: ``EditError`` if one of the changes can't be made, makes a new mistake, or sets a
-  ///   value that corosync would ignore. The document is as before then.
+  ///   value that corosync would ignore. The document is then unchanged.
   @discardableResult
   public mutating func change(_ operations: any EditOperation...) throws(EditError) -> Bool {
     try change(operations)
   }
 
-  /// Makes changes like ``change(_:)-(EditOperation...)``, from a list.
+  /// Applies operations like ``change(_:)-(EditOperation...)``, from a list.
   @discardableResult
   public mutating func change(_ operations: [any EditOperation]) throws(EditError) -> Bool {
     var document = try applying(operations)

@@ -24,9 +24,9 @@ extension EditOperation {
 
   /// Returns `document` with the change, without raising `config_version`.
   ///
-  /// Throws ``EditError`` if the change can't be made. Always throws if corosync sees other
-  /// sections in the text than a human reader does, since the right place for a change can't be
-  /// found then.
+  /// Throws ``EditError`` if the change can't be made. Always throws if corosync parses the
+  /// sections differently from how they appear, since the right place for a change can't be found
+  /// then.
   public func apply(to document: Document) throws(EditError) -> Document {
     if document.misopenedSection != nil || document.hidesSections {
       throw .notWellFormed(problems: max(1, document.problems.count))
@@ -67,10 +67,10 @@ public enum EditError: Error, Sendable, Hashable, CustomStringConvertible {
   case unwritableValue(String, reason: String)
   /// A section of this kind can't be made by setting a key; `instead` says how to add one.
   case notMade(ConfigurationPath, instead: String)
-  /// The daemon can't read the file, or sees other sections in it than a human reader does;
+  /// The daemon can't read the file, or parses its sections differently from how they appear;
   /// `problems` is the number of faulty lines.
   case notWellFormed(problems: Int)
-  /// The daemon would load other keys from the file after it was formatted.
+  /// The daemon would load different keys from the file after it was formatted.
   case wouldChangeMeaning
   /// The file lacks what a conversion needs; each element is a clause.
   case notConvertible([String])

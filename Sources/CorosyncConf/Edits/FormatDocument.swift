@@ -17,10 +17,10 @@ public struct FormatDocument: EditOperation {
 
   /// Returns the edits, which touch no names, values or texts of comments.
   ///
-  /// Takes time in proportion to the file.
+  /// Takes time linear in the file.
   ///
   /// Throws ``EditError/notWellFormed(problems:)`` for a file that the daemon can't read, and
-  /// ``EditError/wouldChangeMeaning`` if the daemon would load other keys afterwards.
+  /// ``EditError/wouldChangeMeaning`` if the daemon would load different keys afterwards.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     let document = index.document
     try document.requireWellFormed()

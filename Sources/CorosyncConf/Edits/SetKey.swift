@@ -178,7 +178,7 @@ public struct SetConfigVersion: EditOperation {
 
   /// Returns `document` with the new `config_version`.
   ///
-  /// If corosync sees other sections in the text than a human reader does, the document is returned
+  /// If corosync parses the sections differently from how they appear, the document is returned
   /// unchanged; rules report that fault.
   ///
   /// Throws ``EditError`` if the number can't be written.

@@ -83,13 +83,13 @@ public struct SetQuorum: EditOperation {
 ///
 /// The raw value is the key's name. Source: votequorum(5).
 public enum QuorumOption: String, Sendable, Hashable, CaseIterable {
-  /// Lets either of two nodes go on alone.
+  /// Lets either of two nodes stay quorate alone.
   case twoNode = "two_node"
   /// Withholds quorum after a start until all nodes have been seen.
   case waitForAll = "wait_for_all"
-  /// Lets one half of an evenly split cluster go on.
+  /// Lets one half of an evenly split cluster stay quorate.
   case autoTieBreaker = "auto_tie_breaker"
-  /// Selects the half that goes on.
+  /// Selects the half that stays quorate.
   case autoTieBreakerNode = "auto_tie_breaker_node"
   /// Lowers the expected votes when nodes are lost.
   case lastManStanding = "last_man_standing"

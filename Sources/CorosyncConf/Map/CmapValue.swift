@@ -8,14 +8,14 @@ public struct CmapKey: Hashable, Sendable, Comparable, CustomStringConvertible {
   /// The name's text, ASCII only.
   public let description: String
 
-  /// Makes a key from a name; nil if the map can't store it.
+  /// Creates a key from a name; nil if the map can't store it.
   public init?(_ name: some StringProtocol) {
     let name = String(name)
     guard CmapKey.isStorable(name.utf8) else { return nil }
     description = name
   }
 
-  /// Makes a key from the bytes of a name; nil if the map can't store it.
+  /// Creates a key from the bytes of a name; nil if the map can't store it.
   public init?(bytes: some Collection<UInt8>) {
     // Bytes that are not UTF-8 become U+FFFD, which no name can contain.
     self.init(String(decoding: bytes, as: UTF8.self))
@@ -57,7 +57,7 @@ public struct CmapKey: Hashable, Sendable, Comparable, CustomStringConvertible {
 }
 
 extension CmapKey: ExpressibleByStringLiteral, ExpressibleByStringInterpolation {
-  /// Makes a key from a name that is written in the program.
+  /// Creates a key from a name that is written in the program.
   ///
   /// A name that the map can't store is a programmer error, which traps in debug builds. Use the
   /// failable initializers for names from outside.

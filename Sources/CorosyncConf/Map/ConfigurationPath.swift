@@ -29,7 +29,7 @@ public struct ConfigurationPath: Sendable, Hashable, CustomStringConvertible {
     /// The choice among several sections with this name; nil for all of them.
     public let selector: Selector?
 
-    /// Makes a part of a path from a name and an optional selector.
+    /// Creates a part of a path from a name and an optional selector.
     public init(_ name: String, _ selector: Selector? = nil) {
       self.name = name
       self.selector = selector
@@ -41,7 +41,7 @@ public struct ConfigurationPath: Sendable, Hashable, CustomStringConvertible {
   /// The last part names a key or a section, all others name sections.
   public let components: [Component]
 
-  /// Makes a path from its parts; nil if there are none.
+  /// Creates a path from its parts; nil if there are none.
   public init?(_ components: [Component]) {
     guard !components.isEmpty else { return nil }
     self.components = components
@@ -152,7 +152,7 @@ extension ConfigurationPath {
 }
 
 extension ConfigurationPath: ExpressibleByStringLiteral {
-  /// Makes a path from a literal in the program, such as `"totem.token"`.
+  /// Creates a path from a literal in the program, such as `"totem.token"`.
   ///
   /// A literal that is not a path becomes a name that no key or section can have: reading it finds
   /// nothing, and setting it throws an ``EditError`` with the text. Parse texts from outside with

@@ -74,10 +74,10 @@ public struct KnetLibrary: Sendable, Hashable {
     case cryptoModels, compressionModels
   }
 
-  /// The values that `totem.crypto_model` can have from 3.1.3 on; older releases have a fixed list.
+  /// The values that `totem.crypto_model` can have from 3.1.3 on; older versions have a fixed list.
   public let cryptoModels: [String]
 
-  /// The values that `totem.knet_compression_model` can have from 3.1.3 on; older releases accept
+  /// The values that `totem.knet_compression_model` can have from 3.1.3 on; older versions accept
   /// any.
   public let compressionModels: [String]
 
@@ -106,11 +106,11 @@ public struct KnetLibrary: Sendable, Hashable {
 public struct ValueProblem: Sendable, Hashable {
   /// The reason why the daemon's parser refuses a value or section.
   public enum Kind: Error, Sendable, Hashable {
-    /// The value is not a whole number within these limits.
+    /// The value is not an integer within these limits.
     case integerRange(min: Int64, max: Int64)
     /// The value is not an unsigned 64-bit number.
     case unsignedInteger
-    /// The value is not an unsigned 64-bit number, and the release is 3.1.9 or older.
+    /// The value is not an unsigned 64-bit number, and the version is 3.1.9 or older.
     ///
     /// The daemon aborts at a failed assertion, also when it reloads the file.
     case unsignedAborts
@@ -152,7 +152,7 @@ public struct ValueProblem: Sendable, Hashable {
     case nestedLogger
     /// A section inside an `interface` section with a transport or member, up to 3.1.9.
     ///
-    /// The daemon frees memory twice, and aborts or goes on with wrong values.
+    /// The daemon frees memory twice, and aborts or continues with wrong values.
     case nestedInterface
     /// A `member` section written with a dot before the first `interface` section, up to 3.1.9.
     ///

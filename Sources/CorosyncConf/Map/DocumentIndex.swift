@@ -20,7 +20,7 @@ public struct DocumentIndex: Sendable {
   /// The `totem.interface` sections.
   private let interfaces: Set<Int>
 
-  /// Indexes a document; takes time in proportion to its size.
+  /// Indexes a document; takes time linear in its size.
   public init(_ document: Document) { self.init(document, document.fileSections) }
 
   /// Indexes a document whose sections were already looked up in the catalogue.
@@ -247,8 +247,8 @@ extension Document {
   /// nil, and `nodelist.node[name=uno].ring0_addr` is the address of one node. To set a value, use
   /// ``change(_:)-(EditOperation...)`` with ``SetKey``.
   ///
-  /// Takes time in proportion to the size of the file. ``Configuration`` has all values at once,
-  /// and the defaults.
+  /// Takes time linear in the size of the file. ``Configuration`` has all values at once, and the
+  /// defaults.
   public subscript(path: ConfigurationPath) -> String? {
     let found = DocumentIndex(self).values(ofKey: path)
     return found.count == 1 ? String(decoding: found[0].value, as: UTF8.self) : nil

@@ -2,8 +2,8 @@
 ///
 /// This is the configuration map right after `coroparse_configparse`, before the daemon adds
 /// defaults and keys of its own. If the daemon refuses a value, the projection leaves it out and
-/// goes on, so that the rest can still be shown and checked. Takes time in proportion to the size
-/// of the file.
+/// continues, so that the rest can still be shown and checked. Takes time linear in the size of the
+/// file.
 ///
 /// Source: `main_config_parser_cb` and `uidgid_config_parser_cb` in `exec/coroparse.c`, by the
 /// rules of ``Document/release``.
@@ -37,7 +37,7 @@ public struct Projection: Sendable {
   /// - Parameters:
   ///   - document: The main configuration file.
   ///   - uidgidFiles: The files of `uidgid.d`, in the order in which the daemon reads them, parsed
-  ///     for the same release.
+  ///     for the same version.
   ///   - users: The lookup for the names of users and groups in `uidgid` sections.
   ///   - knet: The libraries that libknet can use on the daemon's host.
   public init(
@@ -110,7 +110,7 @@ public struct Projection: Sendable {
   }
 }
 
-/// A file in the folder `uidgid.d` beside the configuration.
+/// A file in the directory `uidgid.d` beside the configuration.
 public struct UidgidFile: Sendable {
   /// The file's name, for messages.
   public let name: String
@@ -118,7 +118,7 @@ public struct UidgidFile: Sendable {
   /// The parsed file.
   public let document: Document
 
-  /// Makes a file from its name and its parsed content.
+  /// Creates a file from its name and its parsed content.
   public init(name: String, document: Document) {
     self.name = name
     self.document = document

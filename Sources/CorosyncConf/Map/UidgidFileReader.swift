@@ -109,7 +109,7 @@ public struct UserLookup: Sendable {
   let user: @Sendable (_ name: [UInt8]) -> Answer
   let group: @Sendable (_ name: [UInt8]) -> Answer
 
-  /// Makes a lookup from two functions that take the bytes of a name.
+  /// Creates a lookup from two functions that take the bytes of a name.
   public init(
     user: @escaping @Sendable (_ name: [UInt8]) -> Answer,
     group: @escaping @Sendable (_ name: [UInt8]) -> Answer

@@ -75,7 +75,7 @@ public protocol HazardRule: Sendable {
 
   /// Returns the hazards of a change, in any order.
   ///
-  /// Takes time in proportion to the length of the configurations.
+  /// Takes time linear in the length of the configurations.
   static func hazards(of subject: HazardSubject) -> [Hazard]
 }
 

@@ -136,7 +136,7 @@ public struct HostFacts: Sendable, Hashable {
   /// The faults that keep the daemon from reading the files of `uidgid.d`, a clause for each.
   public let uidgidFaults: [String]
 
-  /// The host as a node of the cluster; nil if the host is no node, or if its node is unknown.
+  /// The host as a node of the cluster; nil if the host is not a node, or if its node is unknown.
   public let machine: Machine?
 
   /// This machine as a node of the running cluster.

@@ -68,7 +68,7 @@ public final class Plan: Sendable {
     public let after: UInt32
   }
 
-  /// Creates the plan for daemons of the release that `new` was read for.
+  /// Creates the plan for daemons of the version that `new` was read for.
   ///
   /// `cluster` is the running cluster; nil if it could not be asked.
   public convenience init(
@@ -78,7 +78,7 @@ public final class Plan: Sendable {
     self.init(HazardSubject(from: old, to: new, cluster: cluster), rules: rules)
   }
 
-  /// Creates the plan for daemons of the release that the subject's new file was read for.
+  /// Creates the plan for daemons of the version that the subject's new file was read for.
   ///
   /// Only the top-level sections in `sections` are compared; nil compares all.
   public init(
@@ -152,7 +152,7 @@ extension Plan.Item {
 public struct Restart: Sendable {
   /// A way to restart the nodes.
   public enum Manner: String, Sendable, Hashable {
-    /// One node after the other; nodes with the old and the new value work together.
+    /// A rolling restart: nodes with the old and the new value work together.
     case oneAtATime = "one-at-a-time"
     /// All nodes are stopped before the first one is started: nodes with the old and the new value
     /// don't work together.

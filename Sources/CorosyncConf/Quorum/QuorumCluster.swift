@@ -23,7 +23,7 @@ public struct QuorumCluster: Sendable {
   /// The settings that the nodes read at their last start or reload.
   private var current: QuorumSettings
 
-  /// Makes a cluster in which no node runs yet.
+  /// Creates a cluster in which no node runs yet.
   public init(_ settings: QuorumSettings) {
     self.settings = settings
     current = settings
@@ -31,7 +31,7 @@ public struct QuorumCluster: Sendable {
     device = settings.deviceFault == nil ? settings.device.map { _ in SimulatedQnetd() } : nil
   }
 
-  /// Makes a cluster in which all nodes run, and see each other and the device.
+  /// Creates a cluster in which all nodes run, and see each other and the device.
   public static func running(_ settings: QuorumSettings) -> QuorumCluster {
     var cluster = QuorumCluster(settings)
     cluster.form([settings.ids])
@@ -40,7 +40,7 @@ public struct QuorumCluster: Sendable {
 }
 
 extension QuorumCluster {
-  /// Divides the cluster into groups of nodes that see only each other.
+  /// Splits the cluster into partitions, given as groups of nodes.
   ///
   /// A node in a group starts if it did not run, and a node in no group dies. The nodes in `device`
   /// see the device; nil means all of them. Unknown ids are ignored, and a node in two groups
@@ -80,7 +80,7 @@ extension QuorumCluster {
     reach.map { $0.contains(settings.members[place].id) } ?? true
   }
 
-  /// Shuts down nodes in an orderly way; without `allow_downscale` this is like a failure.
+  /// Shuts nodes down cleanly; without `allow_downscale` this is like a failure.
   public mutating func leave(_ ids: Set<NodeID>) {
     for place in nodes.places where ids.contains(settings.members[place].id) {
       guard nodes[place]?.rules.allowsDownscale == true else { continue }
@@ -242,7 +242,7 @@ extension QuorumCluster {
   }
 }
 
-/// The decision of a group of nodes that see each other.
+/// The quorum state of a partition.
 public struct QuorumVerdict: Sendable, Hashable {
   /// The nodes of the group, sorted by id.
   public let nodes: [NodeID]

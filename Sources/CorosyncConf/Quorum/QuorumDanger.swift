@@ -1,18 +1,19 @@
 /// A danger that the quorum settings of one file allow: split brain, or never having quorum.
 public enum QuorumDanger: Sendable, Hashable {
-  /// Two parts of the cluster that don't see each other are quorate at the same time.
+  /// Split brain: two partitions are quorate at the same time.
   case splitBrain(Split)
 
   /// The cluster is not quorate even if all nodes are present.
   case neverQuorate(QuorumVerdict)
 
-  /// A cluster in two parts, which are both quorate.
+  /// Two partitions that are both quorate.
   public struct Split: Sendable, Hashable {
-    /// The nodes of the smaller part; other nodes with the same roles would give the same result.
+    /// The nodes of the smaller partition; other nodes with the same roles would give the same
+    /// result.
     public let part: [NodeID]
     /// The state of the cluster before the split.
     public let history: QuorumSettings.History
-    /// True if the other nodes fail one after another, and then start without this part.
+    /// True if the other nodes fail one after another, and then start without this partition.
     public var isInARow = false
   }
 }
@@ -20,9 +21,9 @@ public enum QuorumDanger: Sendable, Hashable {
 extension QuorumSettings {
   /// The danger of these settings; nil if there is none or if corosync does not start with them.
   ///
-  /// Two nodes with `two_node` and one vote each both stay quorate when they lose sight of each
-  /// other. This is the purpose of the option, and is no danger because fencing stops one of them.
-  /// It is a danger if each of them can become quorate alone after a start.
+  /// Two nodes with `two_node` and one vote each both stay quorate when they lose contact. This is
+  /// the purpose of the option, and is no danger because fencing stops one of them. It is a danger
+  /// if each of them can become quorate alone after a start.
   public var danger: QuorumDanger? {
     guard startFaults.isEmpty, !members.isEmpty else { return nil }
     let running = QuorumCluster.running(self)

@@ -2,7 +2,7 @@
 public struct QuorumEffect: Sendable, Hashable, CustomStringConvertible {
   /// The quorum of a cluster in which all nodes run.
   public struct State: Sendable, Hashable {
-    /// True if votequorum runs; without it every part of the cluster acts as if it were quorate.
+    /// True if votequorum runs; without it every partition acts as if it were quorate.
     public let isVoting: Bool
 
     /// The number of nodes.

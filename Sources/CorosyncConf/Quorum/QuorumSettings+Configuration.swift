@@ -3,7 +3,7 @@ extension QuorumSettings {
 
   /// Reads the settings as the daemon does when it starts.
   ///
-  /// A file without a node list has only `expected_votes`. The nodes are then invented, at most 64:
+  /// A file without a nodelist has only `expected_votes`. The nodes are then invented, at most 64:
   /// each has `quorum.votes` votes, and their ids start at 1.
   public init(_ configuration: Configuration) {
     let quorum = configuration.quorum
@@ -140,8 +140,7 @@ public struct QuorumCount: Sendable, Hashable {
 extension QuorumSettings {
   /// The votes if all nodes and the device are present.
   ///
-  /// Takes time in proportion to the number of nodes. For parts of the cluster use
-  /// ``QuorumCluster``.
+  /// Takes time linear in the number of nodes. For partitions, use ``QuorumCluster``.
   public var count: QuorumCount {
     let node = members.isEmpty ? nil : Votequorum(amongAllOf: self)
     return QuorumCount(

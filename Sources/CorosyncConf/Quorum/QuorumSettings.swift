@@ -9,7 +9,7 @@ public struct QuorumSettings: Sendable, Hashable {
   /// An id occurs twice if the file has it twice, which corosync refuses.
   public var members: [QuorumMember]
 
-  /// True if the nodes are from a node list; otherwise they are invented from `expected_votes`.
+  /// True if the nodes are from a nodelist; otherwise they are invented from `expected_votes`.
   public var hasNodeList = true
 
   /// True if votequorum runs; without it every partition acts as quorate.
@@ -33,7 +33,7 @@ public struct QuorumSettings: Sendable, Hashable {
   /// `last_man_standing_window`: the time before the expected votes are lowered.
   public var lastManStandingWindow = Milliseconds(rawValue: 10000)
 
-  /// `allow_downscale`: the expected votes follow nodes that leave in an orderly way.
+  /// `allow_downscale`: the expected votes follow nodes that shut down cleanly.
   public var allowDownscale = false
 
   /// `expected_votes_tracking`; `allow_downscale` turns it on too.
@@ -42,7 +42,7 @@ public struct QuorumSettings: Sendable, Hashable {
   /// The quorum device; nil if there is none.
   public var device: QuorumDeviceSettings?
 
-  /// Makes settings in which all options are off.
+  /// Creates settings in which all options are off.
   public init(members: [QuorumMember]) { self.members = members.sorted { $0.id < $1.id } }
 }
 
@@ -57,7 +57,7 @@ public struct QuorumMember: Sendable, Hashable {
   /// The votes of the node.
   public var votes: UInt32
 
-  /// Makes a node with its votes.
+  /// Creates a node with its votes.
   public init(_ id: NodeID, label: String? = nil, votes: UInt32 = 1) {
     self.id = id
     self.label = label ?? id.description
@@ -112,7 +112,7 @@ public struct QuorumDeviceSettings: Sendable, Hashable {
   /// file.
   public var masterWins = false
 
-  /// Makes a device with its votes and algorithm.
+  /// Creates a device with its votes and algorithm.
   public init(votes: UInt32? = nil, algorithm: Algorithm? = .ffsplit) {
     self.votes = votes
     self.algorithm = algorithm

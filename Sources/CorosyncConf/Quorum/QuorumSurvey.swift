@@ -22,7 +22,7 @@ public struct QuorumSurvey: Sendable, Hashable {
     public var isSurvived: Bool { verdict?.isQuorate ?? false }
   }
 
-  /// A split into two groups that don't see each other.
+  /// A split into two partitions.
   public struct Split: Sendable, Hashable {
     /// The two groups, as one example of this kind of split; the larger one comes first.
     public let groups: [[NodeID]]
@@ -70,7 +70,7 @@ public struct QuorumSurvey: Sendable, Hashable {
   /// True if all cases were checked.
   public let isComplete: Bool
 
-  /// The most cases that are checked for one question if all nodes are different.
+  /// The maximum number of cases that are checked for one question if all nodes are different.
   ///
   /// The limit is lower for a large cluster, because each case takes longer.
   public static func caseLimit(nodes: Int) -> Int { caseLimit(nodes: nodes, roles: nodes) }

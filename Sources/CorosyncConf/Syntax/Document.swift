@@ -7,7 +7,7 @@ public struct Document: Sendable {
   /// The bytes of the file; each of them belongs to exactly one line.
   public let bytes: [UInt8]
 
-  /// The corosync release whose rules were used to parse the file.
+  /// The corosync version whose rules were used to parse the file.
   public let release: Release
 
   /// The lines in order; empty for an empty file.
@@ -32,7 +32,7 @@ public struct Document: Sendable {
 
   /// Parses the bytes of a file by the rules of `release`.
   ///
-  /// Takes time in proportion to the number of bytes.
+  /// Takes time linear in the number of bytes.
   public init(_ bytes: [UInt8], release: Release = .newest) {
     var parser = Parser(bytes, release: release)
     parser.run()
@@ -192,7 +192,7 @@ public struct SourcePosition: Sendable, Hashable, Comparable, CustomStringConver
   /// The column in UTF-8 bytes, from 1.
   public let column: Int
 
-  /// Makes a position from a line and a column, both from 1.
+  /// Creates a position from a line and a column, both from 1.
   public init(line: Int, column: Int) {
     self.line = line
     self.column = column
@@ -215,7 +215,7 @@ public struct SyntaxProblem: Sendable, Hashable {
     case lineTooLong = "Line too long"
     /// A `{` without a name before it.
     case sectionNameMissing = "Missing section name before opening bracket '{'"
-    /// A `{` with other text behind it on the line.
+    /// A `{` with other text after it on the line.
     case extraAfterOpen = "Extra characters after opening bracket '{'"
     /// The path of the section is longer than 254 bytes.
     case sectionPathTooLong = "Start of section makes total cmap path too long"

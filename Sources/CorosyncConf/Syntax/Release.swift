@@ -1,25 +1,25 @@
-/// A release of corosync, such as 3.1.7.
+/// A version of corosync, such as 3.1.7.
 ///
-/// The daemon's parser changed during the 3.1 series, so everything that depends on the release
-/// takes one of these. Releases are ordered by number.
+/// The daemon's parser changed during the 3.1 series, so everything that depends on the version
+/// takes one of these. Versions are ordered by number.
 public struct Release: Hashable, Sendable, Comparable, CustomStringConvertible {
-  /// The first number: 3 in 3.1.7.
+  /// The major version: 3 in 3.1.7.
   public let major: Int
-  /// The second number: 1 in 3.1.7.
+  /// The minor version: 1 in 3.1.7.
   public let minor: Int
-  /// The third number: 7 in 3.1.7.
+  /// The patch level: 7 in 3.1.7.
   public let patch: Int
 
-  /// Makes a release from its three numbers.
+  /// Creates a version from its three numbers.
   public init(_ major: Int, _ minor: Int, _ patch: Int) {
     self.major = major
     self.minor = minor
     self.patch = patch
   }
 
-  /// Parses a release as packages and programs write it: `3.1.7`, `3.1.7-1+deb12u2`, `3.1`.
+  /// Parses a version as packages and programs write it: `3.1.7`, `3.1.7-1+deb12u2`, `3.1`.
   ///
-  /// Ignores text behind the numbers; missing numbers are 0, and `next` is ``next``. Returns nil if
+  /// Ignores text after the numbers; missing numbers are 0, and `next` is ``next``. Returns nil if
   /// the text does not start with a number.
   public init?(_ text: some StringProtocol) {
     if text == Self.nextName {
@@ -36,13 +36,13 @@ public struct Release: Hashable, Sendable, Comparable, CustomStringConvertible {
       major, numbers.count > 1 ? numbers[1] : 0, numbers.count > 2 ? numbers[2] : 0)
   }
 
-  /// The release that Debian 12 ships.
+  /// The version that Debian 12 ships.
   public static let debian12 = Release(3, 1, 7)
 
-  /// The newest release that this library knows.
+  /// The newest version that this library knows.
   public static let newest = Release(3, 1, 10)
 
-  /// The unnumbered release after ``newest``, with the rules of the main branch of August 2026.
+  /// The unnumbered version after ``newest``, with the rules of the main branch of August 2026.
   public static let next = Release(.max, 0, 0)
 
   private static let nextName = "next"

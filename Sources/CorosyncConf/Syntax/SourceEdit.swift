@@ -6,7 +6,7 @@ public struct SourceEdit: Sendable, Hashable {
   /// The new bytes; empty for a removal.
   public let replacement: [UInt8]
 
-  /// Makes an edit that replaces the bytes in `range` with `replacement`.
+  /// Creates an edit that replaces the bytes in `range` with `replacement`.
   public init(range: Range<Int>, replacement: some Sequence<UInt8>) {
     self.range = range
     self.replacement = Array(replacement)

@@ -4,8 +4,8 @@ extension Drawing {
   /// The picture as an independent SVG document, which follows the reader's choice of a light or a
   /// dark page.
   ///
-  /// Long names and addresses are shortened, and their tooltips have them in full. Takes time in
-  /// proportion to the nodes' addresses.
+  /// Long names and addresses are shortened, and their tooltips have them in full. Takes time
+  /// linear in the nodes' addresses.
   public var svg: String { svg(SVGLayout(self)) }
 
   func svg(_ layout: SVGLayout) -> String {

@@ -1,14 +1,14 @@
 import CorosyncConf
 
 extension Drawing {
-  /// The lowest width of a text picture, in columns.
+  /// The minimum width of a text picture, in columns.
   public static let leastTextWidth = 30
 
   /// Returns the picture as text for a terminal, with a newline after every line.
   ///
   /// No line is wider than `width` columns, or than ``leastTextWidth`` if that is more. Links that
   /// don't fit side by side are drawn below each other. Addresses and names that don't fit are
-  /// split, and nothing is left out. Takes time in proportion to the nodes' addresses.
+  /// split, and nothing is left out. Takes time linear in the nodes' addresses.
   public func text(width: Int = 80, style: TextStyle = .boxes) -> String {
     lines(width: width, style: style).map { "\($0)\n" }.joined()
   }

@@ -11,8 +11,7 @@ public struct Drawing: Sendable {
   /// The transport as written; knet if the file doesn't name one.
   public let transport: String
 
-  /// The way in which links share the traffic; nil with a single link or another transport than
-  /// knet.
+  /// The link mode; nil with a single link or a transport other than knet.
   public let mode: LinkMode?
 
   /// The cipher in effect; `none` without encryption.
@@ -60,13 +59,13 @@ public struct Drawing: Sendable {
   }
 }
 
-/// The way in which links share the traffic: `totem.link_mode`.
+/// The link mode: `totem.link_mode`.
 public enum LinkMode: String, Sendable, Hashable, Codable {
   /// One link carries the traffic, and the others are on standby.
   case passive
   /// Each packet is sent over all links.
   case active
-  /// Packets are sent over all links in turn.
+  /// Packets are sent over the links round-robin.
   case rr
 }
 

@@ -15,8 +15,8 @@ public struct FixRun: Sendable {
     /// The line number of the finding, in the file as it was after the earlier rounds of repairs.
     public let line: Int
 
-    /// True if the daemon loads other keys or values because of the repair, or accepts a file that
-    /// it refused.
+    /// True if the daemon loads different keys or values because of the repair, or accepts a file
+    /// that it refused.
     public let changesMap: Bool
   }
 

@@ -40,7 +40,7 @@ public struct LintFinding: Sendable, Hashable {
 extension LintFinding {
   /// Another place that a finding refers to.
   public struct Note: Sendable, Hashable {
-    /// The file of that place, which may be another one than that of the finding.
+    /// The file of that place, which may differ from that of the finding.
     public let file: String
     /// The place that the note is about.
     public let span: SourceSpan
@@ -65,7 +65,8 @@ extension LintFinding {
     /// True if the repair keeps the file's meaning, or restores what was certainly meant.
     public let isSafe: Bool
 
-    /// True if the daemon loads other keys or values afterwards, or accepts a file that it refused.
+    /// True if the daemon loads different keys or values afterwards, or accepts a file that it
+    /// refused.
     public let changesMap: Bool
 
     /// The edits of the repair.

@@ -13,13 +13,13 @@ public protocol EditObserver: Sendable {
   /// Returns true to start a change in steps that passes all checks.
   func confirm(_ migration: PreparedMigration) -> Bool
 
-  /// Returns true to make a restart that passes all checks.
+  /// Returns true to perform a restart that passes all checks.
   ///
   /// By default, it asks ``confirm(_:)-(PreparedEdit)`` if the restart changes the file, and
   /// otherwise agrees. A dry run calls it too.
   func confirmRestart(_ restart: PreparedRestart) -> Bool
 
-  /// Returns true to make the next step, after the cluster has been seen to run all previous ones.
+  /// Returns true to continue with the next step, after all previous ones were verified.
   func goOn(with step: SeriesStep) -> Bool
 
   /// Receives an event; the change waits until this function returns.
@@ -33,13 +33,13 @@ public protocol EditObserver: Sendable {
   /// Called when the file is as requested, before the nodes are asked if they need a restart.
   func willRestart(after outcome: FileOutcome)
 
-  /// Called before the change waits for the end of another command, which runs on `machine`.
+  /// Called before the change waits for another command on `machine` to finish.
   func willWait(forCommandOn machine: String)
 
-  /// The reason to give up the change, as one clause; nil to continue.
+  /// The reason to abort the change, as one clause; nil to continue.
   ///
   /// The editor reads this before it writes the file, while the cluster loads the new content, and
-  /// between steps. A change that has been written by then is undone.
+  /// between steps. A change that has been written by then is rolled back.
   var interruption: String? { get }
 }
 
@@ -65,10 +65,9 @@ public indirect enum EditEvent: Sendable {
   ///
   /// The value is nil if the program is not known.
   case waitingForLock(ProcessFacts?)
-  /// This node's own copy of a shared file had changes, and was saved at this path before being
-  /// replaced.
+  /// The local copy of a shared file had changes, and was saved at this path before being replaced.
   case nodeCopyKept(version: UInt64, as: String)
-  /// An unfinished change of another program is completed or undone first.
+  /// An unfinished change of another process is completed or rolled back first.
   case recovering(JournalEntry)
   /// The nodes are still completing an earlier change of all nodes, with this entry.
   case settling(String)
@@ -79,7 +78,7 @@ public indirect enum EditEvent: Sendable {
   case setAside(DamagedEntry, at: String)
   /// The file changed in the meantime, so the change is made again from the current content.
   case startingOver
-  /// The programs on these nodes have answered, this node first; `version` is this node's
+  /// The agents on these nodes have responded, this node first; `version` is this node's
   /// `config_version`.
   ///
   /// `haveOneFile` is true if the files of all nodes are equal.
@@ -95,7 +94,7 @@ public indirect enum EditEvent: Sendable {
   case step(SeriesStep)
   /// The program waits until every member runs this `config_version`.
   case proving(version: UInt64)
-  /// The program still waits for the node with this name.
+  /// The change is still waiting for the node with this name.
   case waitingFor(String)
   /// The program waits this long for the user to confirm the last step of a series.
   case waitingForWord(seconds: Int)

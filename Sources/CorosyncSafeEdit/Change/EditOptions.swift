@@ -11,7 +11,7 @@ public struct EditOptions: Sendable {
   /// An unfinished earlier change is loaded and verified in any case.
   public var isLoaded = true
 
-  /// True to make all checks, on all nodes, and write nothing.
+  /// True to run all checks, on all nodes, and write nothing.
   public var isDryRun = false
 
   /// True if a dry run only makes the new content, and checks it on this node.
@@ -20,10 +20,10 @@ public struct EditOptions: Sendable {
   /// False if the contents of a job add and remove ``ShortTimers`` themselves.
   var managesShortTimers = true
 
-  /// The time limit to wait for a lock, and for another program's change to end.
+  /// The timeout for acquiring a lock, and for another process to finish its change.
   public var lockLimit: Duration = .seconds(30)
 
-  /// The time limit for the cluster to run the new configuration; a rollback has the same limit.
+  /// The timeout for verifying the new configuration, and again for verifying a rollback.
   public var proofLimit: Duration = .seconds(30)
 
   /// The time that nodes with a shared file have to load it before they are asked again.
@@ -34,9 +34,9 @@ public struct EditOptions: Sendable {
   /// The number of changes that the journal keeps with their contents.
   public var historyLength = 100
 
-  /// The release of corosync on this node; each of the other nodes uses its own.
+  /// The version of corosync on this node; each of the other nodes uses its own.
   ///
-  /// If you don't set it, ``SafeEditor/live(path:command:options:observer:)`` takes the release of
+  /// If you don't set it, ``SafeEditor/live(path:command:options:observer:)`` takes the version of
   /// this machine's corosync, and other editors take the newest.
   public var release: Release {
     get { chosenRelease ?? .newest }
@@ -53,8 +53,8 @@ public struct EditOptions: Sendable {
   /// none of them.
   public var host: HostReader?
 
-  /// The way to reach the other nodes; nil to change only this node's file, or on Proxmox VE only
-  /// the shared one.
+  /// The ssh settings for the other nodes; nil to change only this node's file, or on Proxmox VE
+  /// only the shared one.
   ///
   /// Each node then runs `corosync-edit`, which must be installed on this one.
   /// ``SafeEditor/live(path:command:options:observer:)`` sets this unless ``leavesOthers`` is true.
@@ -73,8 +73,8 @@ public struct EditOptions: Sendable {
   /// True if the other nodes have their own files, which stay as they are.
   public var leavesOthers = false
 
-  /// The seconds in which the user must confirm a change of all nodes, or else it is undone; nil
-  /// for no confirmation.
+  /// The seconds in which the user must confirm a change of all nodes, or else it is rolled back;
+  /// nil for no confirmation.
   public var confirmWithin: Int?
 
   /// True to accept nodes with different files, which all receive the new content.
@@ -108,11 +108,11 @@ public struct EditOptions: Sendable {
 
   /// The names that ``forced`` accepts.
   ///
-  /// They are the names of the checks of the cluster and of what runs on it, the hazards and the rules, without rules about files
-  /// that the daemon can't read. There are also `base` for a candidate that is older than the file,
-  /// `hard-links` for a file with several names, `link-quality` for a new link that loses packets or
-  /// is slow, and `daemon-refuses` for objections of a node's
-  /// own corosync.
+  /// They are the names of the checks of the cluster and of what runs on it, the hazards and the
+  /// rules, without rules about files that the daemon can't read. There are also `base` for a
+  /// candidate that is older than the file, `hard-links` for a file with several hard links,
+  /// `link-quality` for a new link that loses packets or is slow, and `daemon-refuses` for
+  /// objections of a node's own corosync.
   public static var forcibleNames: Set<String> {
     let rules = RuleSet.standard.rules.filter { $0.stage != .parse }.flatMap { $0.ids }
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }

@@ -5,7 +5,7 @@ public import CorosyncStore
 public struct EditOutcome: Sendable {
   /// The result of a change.
   public enum Result: Sendable, Hashable {
-    /// The file already had the wanted content.
+    /// The file already had the requested content.
     case unchanged
     /// Everything was checked, and nothing was written.
     case dryRun
@@ -13,8 +13,8 @@ public struct EditOutcome: Sendable {
     case written
     /// The whole cluster runs the new content.
     case verified
-    /// All nodes run the new content, and will undo the change unless the user confirms it within
-    /// this time.
+    /// All nodes run the new content, and will roll the change back unless the user confirms it
+    /// within this time.
     case unconfirmed(seconds: Int)
     /// The old content was restored, and the whole cluster runs it; the reasons are those of the
     /// failed change.

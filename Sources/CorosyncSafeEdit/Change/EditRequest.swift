@@ -42,7 +42,7 @@ public struct EditRequest: Sendable {
     return operations.contains { ($0 as? SetKey)?.path == .configVersion }
   }
 
-  /// The command as the user would type it, for the journal.
+  /// The command line, for the journal.
   public let command: String
 
   /// The numeric id of the user, for the journal.

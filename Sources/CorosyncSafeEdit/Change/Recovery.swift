@@ -1,10 +1,10 @@
 public import CorosyncStore
 
-/// The result of completing or undoing an unfinished change, with its details.
+/// The result of completing or rolling back an unfinished change, with its details.
 public struct Recovery: Sendable {
-  /// The result of completing or undoing an unfinished change.
+  /// The result of completing or rolling back an unfinished change.
   public enum Result: Sendable, Hashable {
-    /// The file has its old content, which it never lost or has again.
+    /// The file has its old content: it was never replaced, or has been restored.
     case notWritten
     /// The file has the new content, and the whole cluster runs it.
     case verified
@@ -14,7 +14,7 @@ public struct Recovery: Sendable {
     case rolledBack(reasons: [String])
     /// The file was changed by someone else since, and stays as it is.
     case overtaken
-    /// The change could neither be completed nor undone.
+    /// The change could be neither completed nor rolled back.
     case failed(reasons: [String])
     /// The change stays open until corosync runs on this node, which will start with this content.
     ///
@@ -46,7 +46,7 @@ public struct Recovery: Sendable {
 }
 
 extension Recovery.Result {
-  /// The reasons why the content does not run or could not be undone; empty if there was no
+  /// The reasons why the content does not run or could not be rolled back; empty if there was no
   /// problem.
   public var reasons: [String] {
     switch self {

@@ -23,7 +23,7 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   case seriesElsewhere(ChangeSeries, node: String)
   /// A series of changes can only continue where the running daemon uses the file.
   case seriesNeedsCluster(ChangeSeries)
-  /// The new content can't be made from the file.
+  /// The new content can't be derived from the file.
   case edit(EditError)
   /// There are objections to the change, in ``PreparedEdit/objections``.
   case refused(PreparedEdit)
@@ -33,7 +33,7 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   case staleCandidate(base: [UInt8]?, live: Snapshot, reason: String)
   /// Nodes that the change needs can't be reached.
   case unreachable([UnreachableNode], PreparedEdit)
-  /// Nodes have other files than this one.
+  /// The files of some nodes differ from this node's.
   case differentFiles([DifferentFile])
   /// Nodes object to the change, for reasons that this node can't see.
   case objected([Objection])
@@ -43,13 +43,13 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   case awaitsWord(String, secondsLeft: Int)
   /// The user did not agree to the change.
   case declined(PreparedEdit)
-  /// The change was given up before the file was written, for this reason.
+  /// The change was aborted before the file was written, for this reason.
   case interrupted(String)
   /// The file was changed by others during each of several attempts.
   case outrun(tries: Int)
   /// Another program is still changing the file.
   case busy(JournalEntry)
-  /// An unfinished change could neither be completed nor undone.
+  /// An unfinished change could be neither completed nor rolled back.
   case unfinished(JournalEntry, Recovery)
 
   /// The error as one clause, without a full stop.

@@ -45,7 +45,7 @@ public struct SafeEditor: Sendable, UsesEditContext {
 // MARK: Changes
 
 extension SafeEditor {
-  /// Makes changes one after the other, and has the cluster load the result.
+  /// Applies operations in order, and has the cluster load the result.
   ///
   /// The journal records them with the name of this program and its user.
   ///
@@ -100,13 +100,13 @@ extension SafeEditor {
 
   /// Makes all members load their current files, and waits until the cluster runs them.
   ///
-  /// This is for files that were written in another way, for example on one node after another.
-  /// There is no rollback, because the previous content is not known.
+  /// This is for files that were written in another way, for example node by node. There is no
+  /// rollback, because the previous content is not known.
   ///
   /// - Returns: The result; nil if no running daemon uses the file.
   /// - Throws: ``SafeEditError/refused(_:)`` if the daemons could not load the file or if a check
   ///   of the cluster fails and is not overridden. ``SafeEditError/differentFiles(_:)`` if nodes
-  ///   would load other files, because those nodes could be cut off from the others.
+  ///   would load different files, because those nodes could be cut off from the others.
   public func reload() throws(SafeEditError) -> ReloadOutcome? {
     try ReloadWithoutChange(context: context, mode: mode).run()
   }
@@ -118,11 +118,11 @@ extension SafeEditor {
   /// Returns the unfinished changes of this file, newest first.
   public func openEntries() throws(StoreError) -> [JournalEntry] { try store.openEntries() }
 
-  /// Completes or undoes the changes that dead programs left unfinished, newest first.
+  /// Completes or rolls back the changes that dead processes left unfinished, newest first.
   ///
   /// If the file has the new content, the cluster loads it; if that fails, the old content is
-  /// restored. If the file does not have the new content, the change is closed. If the daemon does
-  /// not run, the old content is written for its next start, and the change stays open. Temporary
+  /// restored. If the file does not have the new content, the change is closed. If corosync is not
+  /// running, the old content is written for its next start, and the change stays open. Temporary
   /// files are removed.
   ///
   /// If `isKeeping` is true, a change that can't be completed now is closed, and the file stays as
@@ -141,9 +141,9 @@ extension SafeEditor {
 
   /// Returns the unfinished series of this file; usually there is at most one.
   ///
-  /// There can be several if programs use different state folders. Damaged records are moved away,
-  /// so that they don't block other changes. If each node has its own file, all nodes have the
-  /// record.
+  /// There can be several if programs use different state directories. Damaged records are moved
+  /// aside, so that they don't block other changes. If each node has its own file, all nodes have
+  /// the record.
   public func openSeries() throws(SafeEditError) -> [ChangeSeries] {
     try context.seriesRecords.open()
   }
@@ -154,7 +154,7 @@ extension SafeEditor {
     try context.seriesRecords.position(in: series)
   }
 
-  /// Continues a series, undoes it, or closes its record.
+  /// Continues a series, rolls it back, or closes its record.
   ///
   /// Throws ``SafeEditError/seriesBusy(_:)`` if a running program is working on it,
   /// ``SafeEditError/seriesElsewhere(_:node:)`` if that program may be on another node, and
@@ -173,7 +173,7 @@ extension SafeEditor {
     try context.seriesRecords.refuseDuringSeries()
   }
 
-  /// Returns the job that has begun on this machine and has not ended; nil if there is none.
+  /// Returns the job that was started on this machine and has not finished; nil if there is none.
   ///
   /// Throws ``SafeEditError/objected(_:)`` if its record can't be read.
   public func unfinishedJob() throws(SafeEditError) -> UnfinishedJob? {
@@ -249,7 +249,7 @@ extension SafeEditor {
   ///
   /// - Parameters:
   ///   - name: The node's name or nodeid in this node's file, or its ssh target.
-  ///   - reach: The way to reach the node.
+  ///   - reach: The ssh settings for the node.
   ///   - withKey: True to read the key file too.
   /// - Returns: The bytes of the file, and those of the key file; `key` is nil if `withKey` is
   ///   false or if the node is this one.
@@ -265,7 +265,7 @@ extension SafeEditor {
   ///
   /// - Parameters:
   ///   - name: The node's name or nodeid in the file, or its ssh target.
-  ///   - reach: The way to reach the node.
+  ///   - reach: The ssh settings for the node.
   /// - Returns: The bytes of the file; nil on machines without Proxmox VE.
   /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` if the file can't be read, and other cases
   ///   if this node's file or daemon can't.
@@ -275,12 +275,12 @@ extension SafeEditor {
     try context.copies().copy(of: name, by: reach)
   }
 
-  /// Throws if a reload would disconnect a member because it has another key file.
+  /// Throws if a reload would disconnect a member because it has a different key file.
   ///
-  /// - Parameter reach: The way to reach the other members.
+  /// - Parameter reach: The ssh settings for the other members.
   /// - Returns: The nodes that could not be asked.
-  /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` for the first node with another key file,
-  ///   and other cases if the local file or the daemon can't be read.
+  /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` for the first node with a different key
+  ///   file, and other cases if the local file or the daemon can't be read.
   public func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
     try context.keyFiles.requireSameKeys(by: reach)
   }

@@ -13,7 +13,7 @@ public enum Preflight {
     /// The risk of overriding the check, as one clause without a full stop.
     public let risk: String
 
-    /// The way to solve the problem, as one clause; nil if it is obvious.
+    /// Advice on solving the problem, as one clause; nil if it is obvious.
     public var advice: String?
 
     /// True if `--force` can override the check.
@@ -24,7 +24,7 @@ public enum Preflight {
   public enum Check: String, Sendable, Hashable, CaseIterable {
     /// The cluster is quorate.
     case quorum
-    /// Every node that stays in the node list is a member.
+    /// Every node that stays in the nodelist is a member.
     case members
     /// The daemon has loaded the file's `config_version`.
     case version

@@ -9,7 +9,7 @@ public struct Verification: Sendable, Hashable {
     case memberVersion(NodeID, found: UInt64?)
     /// A node that was a member before the change is not one any more.
     case memberLost(NodeID)
-    /// A member left the cluster and came back during the change.
+    /// A member left the cluster and rejoined during the change.
     case memberRejoined(NodeID)
     /// A link of the file is missing or not connected to a member.
     case linkDown(LinkNumber, to: NodeID)
@@ -17,13 +17,13 @@ public struct Verification: Sendable, Hashable {
     case notQuorate
     /// The quorum device does not vote for the local node.
     case deviceSilent(ClusterState.DeviceVote)
-    /// A key of the daemon's map has another value than the file.
+    /// A key of the daemon's map differs from the file.
     case keyDiffers(CmapKey)
     /// The daemon will read the file's value of a key only when it starts again.
     case keyWaits(CmapKey)
     /// The daemon's map has a key that the file does not have.
     case keyNotInFile(CmapKey)
-    /// The pings of a link use other timers than those of the file.
+    /// The pings of a link use timers that differ from the file.
     case pingsDiffer(LinkNumber)
     /// The daemon accepted the file but could not apply all of it; the text is the daemon's
     /// message.

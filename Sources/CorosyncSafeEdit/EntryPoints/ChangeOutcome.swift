@@ -1,6 +1,6 @@
 /// The result of ``SafeEditor/apply(_:allowing:)``.
 public struct ChangeOutcome: Sendable {
-  /// What became of the restart that a change was allowed to make.
+  /// The result of the restart that a change was allowed to make.
   public indirect enum Restart: Sendable {
     /// The job has run; its result is `unchanged` if no node needed a restart.
     case ran(JobOutcome)

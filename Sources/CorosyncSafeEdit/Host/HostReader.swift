@@ -13,7 +13,7 @@ public struct HostReader: Sendable {
   /// The lookup of host names; nil to look none up.
   public var resolver: Resolver?
 
-  /// Returns the files in `uidgid.d` beside the configuration, parsed for a release.
+  /// Returns the files in `uidgid.d` beside the configuration, parsed for a version.
   public var uidgidFiles: @Sendable (_ release: Release) -> [UidgidFile]
 
   /// Returns the number of bytes that the daemon reads from a key file, or the reason why it can't
@@ -60,7 +60,7 @@ extension HostReader {
     }
   }
 
-  /// Returns a reader for this machine, which looks for the folder `uidgid.d` beside `file`.
+  /// Returns a reader for this machine, which looks for the directory `uidgid.d` beside `file`.
   ///
   /// `node` returns the nodeid of this machine; nil if it is not a node of the running cluster.
   public static func system(

@@ -12,7 +12,7 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
   /// The problem, as one clause without a full stop.
   public private(set) var message: String
 
-  /// The way to solve the problem, or the risk of overriding it, as one clause; empty if none is
+  /// Advice on solving the problem, or the risk of overriding it, as one clause; empty if none is
   /// known.
   public let advice: String
 

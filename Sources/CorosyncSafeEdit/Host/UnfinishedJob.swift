@@ -1,10 +1,10 @@
 import CorosyncConf
 
-/// A job that has begun on a machine and has not ended.
+/// A job that was started on a machine and has not finished.
 ///
 /// Until it ends, other changes of the cluster are refused. ``JobRunner/resume(_:)`` ends it.
 public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertible {
-  /// The command that began the job.
+  /// The command that started the job.
   public let command: String
 
   /// The name of the machine that worked on the job last; nil if that is not known.

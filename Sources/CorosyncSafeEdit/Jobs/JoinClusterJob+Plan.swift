@@ -3,8 +3,8 @@ import CorosyncStore
 import FoundationEssentials
 
 extension ClusterJob {
-  /// Adds a node to the file, gives its machine the file and the key, and starts corosync there, now
-  /// and at every boot; also Pacemaker, if the members run it.
+  /// Adds a node to the file, copies the file and the key to its machine, and enables and starts
+  /// corosync there, as well as Pacemaker if the members run it.
   ///
   /// If the machine runs a cluster without other nodes, that is stopped first. If the node has no
   /// id, it gets one that the running cluster has never seen.
@@ -14,9 +14,9 @@ extension ClusterJob {
     }
   }
 
-  /// Makes a new or reinstalled machine the node with this name or nodeid, which must be away.
+  /// Replaces the offline node with this name or nodeid by a new or reinstalled machine.
   ///
-  /// `addresses` has those of its addresses that are new.
+  /// `addresses` lists only the addresses that change.
   public static func replaceNode(_ node: String, addresses: [LinkNumber: String] = [:])
     -> ClusterJob
   {
@@ -25,7 +25,7 @@ extension ClusterJob {
     }
   }
 
-  /// Starts a new cluster with a new key on the machines of a file, now and at every boot.
+  /// Creates a cluster with a new key on the machines of a file, and enables and starts corosync.
   ///
   /// This program can run on one of these machines or on any other.
   public static func createCluster(_ configuration: NewConfiguration) -> ClusterJob {

@@ -3,7 +3,7 @@ import CorosyncStore
 import FoundationEssentials
 
 extension ClusterJob {
-  /// Stops members for good, and removes them from the file and from Pacemaker.
+  /// Stops members permanently, and removes them from the file and from Pacemaker.
   ///
   /// Pacemaker moves their resources to the other nodes first. The job is refused if a resource
   /// could run on none of them.
@@ -11,7 +11,7 @@ extension ClusterJob {
   /// - Parameters:
   ///   - nodes: The names or nodeids of the members; this machine can't be one of them.
   ///   - puttingFilesAside: True to rename the file and the key on these machines.
-  /// - Returns: The job, which can be undone until the nodes are out of the file.
+  /// - Returns: The job, which can be rolled back until the nodes are out of the file.
   public static func removeNodes(_ nodes: [String], puttingFilesAside: Bool = false) -> ClusterJob {
     ClusterJob(subject: "remove \(nodes.sorted())") { context throws(StepFailure) in
       try LeaveClusterJob.plan(nodes, puttingFilesAside: puttingFilesAside, context)

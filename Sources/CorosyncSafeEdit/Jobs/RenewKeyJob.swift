@@ -3,9 +3,9 @@ import CorosyncStore
 import FoundationEssentials
 
 extension ClusterJob {
-  /// Gives all nodes a new key while the cluster runs, and switches encryption on if it is off.
+  /// Rotates the key of a running cluster, and enables encryption if it is off.
   ///
-  /// No member leaves the cluster. A node that is away gets the key if ssh reaches it.
+  /// No member leaves the cluster. An offline node gets the key if it is reachable over ssh.
   public static var renewKey: ClusterJob {
     ClusterJob(subject: RenewKeyJob.name, plan: RenewKeyJob.plan)
   }

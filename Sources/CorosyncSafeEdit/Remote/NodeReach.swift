@@ -4,7 +4,7 @@ import CorosyncStore
 import Synchronization
 import SystemPackage
 
-/// The way to reach the other nodes of a cluster.
+/// The ssh settings for reaching the other nodes of a cluster.
 public struct NodeReach: Sendable {
   /// The number of machines to which connections are opened at the same time.
   static let atOnce = 16
@@ -14,7 +14,7 @@ public struct NodeReach: Sendable {
   /// Other nodes are reached by their names and addresses in the file.
   public var targets: [String: SSHTarget] = [:]
 
-  /// True if the user can type a password.
+  /// True if ssh may prompt for a password.
   public var isInteractive = false
 
   /// The machine from which the others are reached.
@@ -23,7 +23,7 @@ public struct NodeReach: Sendable {
   /// The connections that earlier changes left open.
   private let kept = ConnectionPool()
 
-  /// Creates the way to reach nodes by their names and addresses, with the user's ssh
+  /// Creates settings that reach nodes by their names and addresses, with the user's ssh
   /// configuration.
   public init() {}
 

@@ -2,7 +2,7 @@ public import SystemPackage
 
 /// An existing configuration file.
 public struct ConfigurationFile: Sendable {
-  /// The most bytes that are read: 16 MiB.
+  /// The maximum size of a file: 16 MiB.
   public static let sizeLimit = 16 << 20
 
   /// The path as the caller has given it.
@@ -16,8 +16,8 @@ public struct ConfigurationFile: Sendable {
 
   /// Finds the file at `path`; symbolic links are followed now, and not again later.
   ///
-  /// - Throws: ``StoreError/call(_:)``, with `ENOENT` if nothing is there, and `ELOOP` for links
-  ///   that form a circle.
+  /// - Throws: ``StoreError/call(_:)``, with `ENOENT` if nothing is there, and `ELOOP` for a loop
+  ///   of symbolic links.
   public init(
     path: FilePath, fileSystem: any FileSystem = BoundedFileSystem(),
     clock: any StoreClock = SystemClock()
@@ -112,8 +112,8 @@ extension ConfigurationFile {
   /// Replaces the content of the file, without a lock, a backup or a journal entry.
   ///
   /// Use this only for files that no running daemon uses, and ``ConfigurationStore`` for all
-  /// others. The new content is written to disk first, and then replaces the old one in a single
-  /// step. The file keeps its owner, mode, ACL and label.
+  /// others. The new content is written to disk first, and then replaces the old one atomically.
+  /// The file keeps its owner, mode, ACL and label.
   ///
   /// - Parameters:
   ///   - bytes: The new content.
@@ -134,7 +134,7 @@ extension ConfigurationFile {
     }
   }
 
-  /// Makes a new file, which exists with all of its content or not at all.
+  /// Creates a new file, which exists with all of its content or not at all.
   ///
   /// - Parameters:
   ///   - path: The path of the new file; nothing may exist there yet.

@@ -4,7 +4,7 @@ extension ConfigurationStore {
   /// Replaces the content of the file, if it still has the content of `snapshot`.
   ///
   /// The old content is saved in the journal before the file is touched. The new content then
-  /// replaces it in a single step. If this throws, the error tells which content the file has. The
+  /// replaces it atomically. If this throws, the error tells which content the file has. The
   /// journal entry is then closed as failed or abandoned; it stays open if the file's content is
   /// unknown or a temporary file is left.
   ///
@@ -12,8 +12,8 @@ extension ConfigurationStore {
   ///   - bytes: The new content.
   ///   - snapshot: The file as it was when the new content was made from it.
   ///   - change: The description of the change for the journal.
-  ///   - lock: The right to change the file.
-  ///   - allowingHardLinks: True to go on if the file has other names.
+  ///   - lock: The write lock.
+  ///   - allowingHardLinks: True to continue if the file has other hard links.
   ///   - keepingBackup: True not to overwrite the backup beside the file, because the backup has
   ///     better content than the file.
   /// - Returns: The entry at stage ``Stage/written``, and the problems that remain.
@@ -84,8 +84,8 @@ extension ConfigurationStore {
   ///   - snapshot: The file as it was when the new content was made from it.
   ///   - change: The description of the change, with ``Change/wayBackVersion``.
   ///   - id: The id of the change, which is the same on every node.
-  ///   - lock: The right to change the file.
-  ///   - allowingHardLinks: True to go on if the file has other names.
+  ///   - lock: The write lock.
+  ///   - allowingHardLinks: True to continue if the file has other hard links.
   /// - Returns: The entry at stage ``Stage/staged``.
   /// - Throws: The errors of ``write(_:over:as:under:allowingHardLinks:keepingBackup:)``.
   public func stage(

@@ -20,7 +20,7 @@ public struct ConfigurationStore: Sendable {
   /// This is ``StoreError/nodeCopy(_:of:)`` or ``StoreError/pveClusterStopped(_:)``.
   public private(set) var objection: StoreError?
 
-  /// The path of the shared file on Proxmox VE, if this store changes a node's own copy of it.
+  /// The path of the shared file on Proxmox VE, if this store changes a node's local copy of it.
   ///
   /// The daemon reads that copy at its next start. Nil for other files.
   public private(set) var sharedFile: FilePath?

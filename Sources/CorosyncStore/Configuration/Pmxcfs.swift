@@ -61,7 +61,7 @@ public struct Pmxcfs: Sendable {
   /// The time for which a call that fails with `EBUSY` is repeated.
   let busyLimit: Duration
 
-  /// Makes a value for the file system that is mounted at `root`.
+  /// Creates a value for the file system that is mounted at `root`.
   ///
   /// - Parameters:
   ///   - root: The path where it is mounted.

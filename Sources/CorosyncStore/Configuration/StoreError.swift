@@ -1,6 +1,6 @@
 public import SystemPackage
 
-/// The reason why the store could not do something.
+/// An error of the store.
 public indirect enum StoreError: Error, Sendable, CustomStringConvertible {
   /// A call failed that does not change the live file.
   case call(FileSystemError)
@@ -16,7 +16,7 @@ public indirect enum StoreError: Error, Sendable, CustomStringConvertible {
   case notRegularFile(FilePath, FileKind)
   /// The file has other hard links, which would keep the old content.
   case otherHardLinks(FilePath, count: UInt64)
-  /// The file or its folder is protected against changes.
+  /// The file or its directory is protected against changes.
   case protected(FilePath, FileProtection)
   /// The content is larger than this limit in bytes.
   case tooLarge(FilePath, limit: Int)

@@ -2,8 +2,8 @@ public import SystemPackage
 
 /// The file system of this machine, with a time limit for all calls below `/etc/pve`.
 ///
-/// If the program behind a cluster file system hangs, a call never returns. So each call there runs
-/// on its own thread. When the time is up, the call throws `Errno.timedOut` and its thread is left
+/// If the daemon of a cluster file system hangs, a call never returns. So each call there runs on
+/// its own thread. When the time is up, the call throws `Errno.timedOut` and its thread is left
 /// behind.
 public struct BoundedFileSystem: FileSystem {
   /// The way to deal with a file system that does not carry out a call at once.
@@ -18,7 +18,7 @@ public struct BoundedFileSystem: FileSystem {
   private var base: any FileSystem
   private let policy: Policy
 
-  /// Makes the file system of this machine.
+  /// Creates the file system of this machine.
   public init() { self.init(LocalFileSystem()) }
 
   init(

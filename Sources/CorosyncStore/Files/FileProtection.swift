@@ -6,11 +6,11 @@ public import SystemPackage
 ///
 /// The file is immutable, append-only or a mount point.
 public enum FileProtection: Hashable, Sendable, CaseIterable {
-  /// `chattr +i`: the file can't be changed, and neither can the names in a folder.
+  /// `chattr +i`: the file can't be changed, and neither can the names in a directory.
   case immutable
-  /// `chattr +a`: the file can only grow, and no name in a folder can be removed.
+  /// `chattr +a`: the file can only grow, and no name in a directory can be removed.
   case appendOnly
-  /// The file is mounted by itself, such as a single file that a container gets from its host.
+  /// The file is a bind mount, such as a single file that a container gets from its host.
   case mounted
 
   /// The protection in one clause, with advice on how to remove it.

@@ -1,11 +1,11 @@
 import Glibc
 
-/// The facts from stat(2) that are needed for replacing a file.
+/// The fields of stat(2) that are needed for replacing a file.
 public struct FileStatus: Hashable, Sendable {
   /// The kind of file.
   public var kind: FileKind
 
-  /// The number of the file within its device.
+  /// The inode number.
   public var inode: UInt64
 
   /// The device that the file is on.
@@ -14,7 +14,7 @@ public struct FileStatus: Hashable, Sendable {
   /// The size in bytes.
   public var size: Int64
 
-  /// The time of the last change of the content, since 1970 in UTC.
+  /// The modification time, since 1970 in UTC.
   public var modified: Duration
 
   /// The permission bits, with the set-id and sticky bits (0 to 0o7777).
@@ -29,7 +29,7 @@ public struct FileStatus: Hashable, Sendable {
   /// The number of hard links of the file; 0 after it was removed or replaced.
   public var linkCount: UInt64
 
-  /// Makes a status from its facts.
+  /// Creates a status from its fields.
   public init(
     kind: FileKind, inode: UInt64, device: UInt64, size: Int64, modified: Duration,
     permissions: UInt32, user: UInt32, group: UInt32, linkCount: UInt64
@@ -55,11 +55,11 @@ public struct FileStatus: Hashable, Sendable {
 
 /// The kind of a file.
 public enum FileKind: String, Hashable, Sendable {
-  /// An ordinary file with a content.
+  /// A regular file.
   case regular = "regular file"
-  /// A folder.
+  /// A directory.
   case directory = "directory"
-  /// A link to another path.
+  /// A symbolic link.
   case symbolicLink = "symbolic link"
   /// A device, a pipe or a socket.
   case other = "special file"

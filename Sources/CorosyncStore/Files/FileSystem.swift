@@ -5,13 +5,13 @@ public import SystemPackage
 /// Each function is one call to the C library, repeated if a signal interrupts it, so that tests
 /// can make any of them fail. The real implementation is ``LocalFileSystem``.
 public protocol FileSystem: Sendable {
-  /// Returns this file system bound to a folder that is held open (openat(2)).
+  /// Returns this file system bound to a directory that is held open (openat(2)).
   ///
-  /// Calls that open, inspect, rename, remove or list files then use the open folder, even if
-  /// another folder is moved to its path.
+  /// Calls that open, inspect, rename, remove or list files then use the open directory, even if
+  /// another directory is moved to its path.
   ///
-  /// - Parameter folder: The folder, opened for ``OpenPurpose/folder``.
-  /// - Returns: The file system for this folder, which works as long as the folder is open.
+  /// - Parameter folder: The directory, opened for ``OpenPurpose/folder``.
+  /// - Returns: The file system for this directory, which works as long as the directory is open.
   func staying(in folder: OpenFile) -> Self
 
   /// Opens `path` (open(2)).
@@ -27,7 +27,7 @@ public protocol FileSystem: Sendable {
   /// The status of the file at `path`; for a symbolic link that of the link itself (lstat(2)).
   func status(at path: FilePath) throws(FileSystemError) -> FileStatus
 
-  /// The protection of the file or folder at `path` against changes (statx(2)).
+  /// The protection of the file or directory at `path` against changes (statx(2)).
   ///
   /// Nil if there is none or if it can't be determined.
   func protection(of path: FilePath) -> FileProtection?
@@ -67,7 +67,7 @@ public protocol FileSystem: Sendable {
   /// Removes the name of a file (unlink(2)).
   func removeFile(_ path: FilePath) throws(FileSystemError)
 
-  /// Makes a directory (mkdir(2)).
+  /// Creates a directory (mkdir(2)).
   func makeDirectory(_ path: FilePath, permissions: UInt32) throws(FileSystemError)
 
   /// Removes an empty directory (rmdir(2)).
@@ -78,7 +78,7 @@ public protocol FileSystem: Sendable {
 
   /// The absolute path without symbolic links, `.` and `..` (realpath(3)).
   ///
-  /// Throws `ENOENT` if nothing is there, and `ELOOP` for links that form a circle.
+  /// Throws `ENOENT` if nothing is there, and `ELOOP` for a loop of symbolic links.
   func resolve(_ path: FilePath) throws(FileSystemError) -> FilePath
 
   /// Tries to lock a file without waiting; returns false if another open file has a lock
@@ -177,7 +177,7 @@ public struct OpenFile: Hashable, Sendable {
   /// The path by which it was opened, for messages.
   public let path: FilePath
 
-  /// Makes a value with the file system's number for an open file.
+  /// Creates a value with the file system's number for an open file.
   public init(number: CInt, path: FilePath) {
     self.number = number
     self.path = path

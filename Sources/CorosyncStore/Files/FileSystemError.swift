@@ -14,7 +14,7 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
   /// The error that the call returned.
   public let errno: Errno
 
-  /// Makes the error of a failed call.
+  /// Creates the error of a failed call.
   public init(call: String, path: FilePath, destination: FilePath? = nil, errno: Errno) {
     self.call = call
     self.path = path

@@ -7,7 +7,7 @@ public struct LocalFileSystem: FileSystem {
   /// The folder that is held open; nil if all paths are used as they are.
   private var folder: OpenFile?
 
-  /// Makes the file system of this machine.
+  /// Creates the file system of this machine.
   public init() {}
 
   public func staying(in folder: OpenFile) -> LocalFileSystem {

@@ -5,7 +5,7 @@ public protocol StoreClock: Sendable {
   /// The time of day.
   func now() -> UTCTime
 
-  /// A time that only goes forward, for measuring waits.
+  /// A monotonic time, for measuring waits.
   func uptime() -> Duration
 
   /// Waits for at least this time.
@@ -34,7 +34,7 @@ extension StoreClock {
 
 /// The clocks of this machine.
 public struct SystemClock: StoreClock {
-  /// Makes a value for the clocks of this machine.
+  /// Creates a value for the clocks of this machine.
   public init() {}
 
   public func now() -> UTCTime {

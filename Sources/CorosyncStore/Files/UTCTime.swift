@@ -3,7 +3,7 @@ public struct UTCTime: Hashable, Sendable, Comparable, CustomStringConvertible {
   /// The seconds since 1970, without leap seconds: 0 to 253402300799.
   public let secondsSince1970: Int64
 
-  /// Makes a time; a number outside of the range becomes the nearest valid one.
+  /// Creates a time; a number outside of the range becomes the nearest valid one.
   public init(secondsSince1970: Int64) {
     self.secondsSince1970 = min(max(secondsSince1970, 0), Self.last)
   }

@@ -3,13 +3,14 @@ public import SystemPackage
 
 /// Several changes of a file that belong together, on record until the last one is made.
 ///
-/// The file is valid and usable after each change, so an interrupted series can be continued or
-/// undone. The record does not say which changes were made; the content of the file shows that.
+/// The file is valid and usable after each change, so an interrupted series can be resumed or
+/// rolled back. The record does not say which changes were made; the content of the file shows
+/// that.
 public struct ChangeSeries: Hashable, Sendable {
   /// The version of the text format that this code reads and writes.
   public static let formatVersion = 2
 
-  /// The most changes in a series.
+  /// The maximum number of changes in a series.
   public static let limit = 64
 
   /// The planned changes of a series.
@@ -33,7 +34,7 @@ public struct ChangeSeries: Hashable, Sendable {
     /// the nodes can't undo them by themselves.
     package var needsOwnCopies = true
 
-    /// Makes a plan; traps if the numbers of titles and contents do not match.
+    /// Creates a plan; traps if the numbers of titles and contents do not match.
     public init(
       purpose: String, titles: [String], contents: [[UInt8]], user: UInt32, login: String? = nil
     ) {
@@ -238,7 +239,7 @@ extension Journal {
   /// The configuration file is valid and usable after each step of a series, so only the plan for
   /// the remaining steps is lost. The damaged record is kept.
   ///
-  /// - Returns: The path where it is kept; nil if a living program is working on it.
+  /// - Returns: The path where it is kept; nil if a running process is working on it.
   public func setAside(
     _ series: DamagedEntry, under lock: WriteLock
   ) throws(StoreError) -> FilePath? {
@@ -288,13 +289,13 @@ extension Journal {
     }
   }
 
-  /// Takes over a series; returns nil if a living program is working on it.
+  /// Takes over a series; returns nil if a running process is working on it.
   public func hold(_ series: ChangeSeries) throws(StoreError) -> HeldSeries? {
     let hold = try seriesFolder(of: series.id).hold(series.id, waiting: .zero)
     return hold.map { HeldSeries(series, hold: $0, fileSystem: fileSystem) }
   }
 
-  /// True if a living program, including this one, is working on the series.
+  /// True if a running process, including this one, is working on the series.
   public func isHeldByLivingProcess(_ series: ChangeSeries) throws(StoreError) -> Bool {
     try !seriesFolder(of: series.id).waitUntilReleased(series.id, within: .zero)
   }

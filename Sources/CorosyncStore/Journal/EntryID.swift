@@ -18,7 +18,7 @@ public struct EntryID: Hashable, Sendable, Comparable, CustomStringConvertible {
   /// in a second.
   private let text: String
 
-  /// Makes an id from a time and a number.
+  /// Creates an id from a time and a number.
   public init(time: UTCTime, number: Int) {
     self.time = time
     self.number = number

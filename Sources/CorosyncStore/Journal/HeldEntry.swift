@@ -49,7 +49,7 @@ public final class HeldEntry: Sendable {
     }
   }
 
-  /// Records the time until which the change has to be confirmed.
+  /// Records the deadline for confirming the change.
   public func set(deadline: UTCTime?) throws(StoreError) {
     try change { $0.deadline = deadline }
   }
@@ -93,13 +93,13 @@ public typealias PersonsWord = UserDecision
 
 /// A user's decision about a change that waits for confirmation.
 public enum UserDecision: Codable, Hashable, Sendable {
-  /// Step 1 of a confirmation: the user wants to keep the change, but it can still be undone.
+  /// Step 1 of a confirmation: the user wants to keep the change, but it can still be rolled back.
   case confirmed
   /// Step 2: the change is final, but not every node knows that yet.
   case stands
   /// Step 3: every node knows that the change is final.
   case told
-  /// The user wants the change undone at once.
+  /// The user wants the change rolled back immediately.
   case back
   /// The user has this many more seconds to decide, from now on.
   case wait(seconds: Int)

@@ -84,7 +84,7 @@ public struct Journal: Sendable {
   /// All entries, newest first; empty if the journal does not exist yet.
   ///
   /// An entry that can't be read is listed as damaged. So is an open entry whose old content is
-  /// lost, because it can't be undone and must not block later changes.
+  /// lost, because it can't be rolled back and must not block later changes.
   public func list() throws(StoreError) -> JournalListing {
     var listing = JournalListing()
     for id in try folder.ids().complete.sorted(by: >) {
@@ -140,7 +140,8 @@ enum JournalEntryFileNames {
 // MARK: Making and removing entries
 
 extension Journal {
-  /// Records a change, with everything that is needed to undo it, before the live file is touched.
+  /// Records a change, with everything that is needed to roll it back, before the live file is
+  /// touched.
   ///
   /// Everything is on disk when this returns.
   ///
@@ -149,7 +150,7 @@ extension Journal {
   ///   - file: The live file, without symbolic links.
   ///   - old: Its current content.
   ///   - new: Its new content.
-  ///   - wayBack: The content that undoes a change of all nodes; nil for other changes.
+  ///   - wayBack: The rollback file of a change of all nodes; nil for other changes.
   ///   - id: The id of a change of all nodes, which is the same on every node; nil for the next
   ///     free id.
   ///   - lock: The write lock, which protects the numbers of entries.
@@ -179,7 +180,7 @@ extension Journal {
 
   /// True if there are entries that are only partly made or removed.
   ///
-  /// Either a living program is working on them, or a program has died and left them for
+  /// Either a running process is working on them, or a program has died and left them for
   /// ``removePartialEntries(under:)``.
   public func hasPartialEntries() throws(StoreError) -> Bool {
     try !folder.ids().partial.isEmpty
@@ -231,7 +232,7 @@ extension Journal {
 // MARK: Who is at work
 
 extension Journal {
-  /// Takes over an entry, to finish or undo the change of another program.
+  /// Takes over an entry, to complete or roll back the change of another process.
   ///
   /// - Parameters:
   ///   - id: The id of the entry.
@@ -251,12 +252,12 @@ extension Journal {
     }
   }
 
-  /// True if a living program, including this one, is working on the entry.
+  /// True if a running process, including this one, is working on the entry.
   public func isHeldByLivingProcess(_ id: EntryID) throws(StoreError) -> Bool {
     try !waitUntilReleased(id, within: .zero)
   }
 
-  /// Waits until no living program is working on the entry; returns false if the time is up.
+  /// Waits until no running process is working on the entry; returns false if the time is up.
   public func waitUntilReleased(_ id: EntryID, within limit: Duration) throws(StoreError) -> Bool {
     try folder.waitUntilReleased(id, within: limit)
   }

@@ -26,7 +26,7 @@ public struct JournalEntry: Hashable, Sendable {
   /// The reason for the stage, for users.
   public var note: String?
 
-  /// The time until which the change has to be confirmed, or else it is undone.
+  /// The deadline by which the change must be confirmed, or else it is rolled back.
   ///
   /// Nil if no confirmation is needed.
   public var deadline: UTCTime?
@@ -142,10 +142,9 @@ public struct Change: Hashable, Sendable {
   /// The `config_version` of the new content; nil if it has none.
   public var newVersion: String?
 
-  /// The `config_version` that the old content gets if the change is undone.
+  /// The `config_version` that the old content gets if the change is rolled back.
   ///
-  /// Nil for a change of this node alone, because the content that undoes it is made when it is
-  /// needed.
+  /// Nil for a change of this node alone, because its rollback file is created on demand.
   ///
   /// All nodes that make a change together record the same contents and versions.
   public var wayBackVersion: String?
@@ -156,7 +155,7 @@ public struct Change: Hashable, Sendable {
   /// The login name of this user, from before `sudo` if that was used.
   public var login: String?
 
-  /// The entry whose change is undone by this one; nil for other changes.
+  /// The entry whose change this one rolls back; nil for other changes.
   public var undoes: EntryID?
 
   /// The ids of the cluster's members when the change was made, in ascending order.
@@ -178,7 +177,7 @@ public struct Change: Hashable, Sendable {
     return change
   }
 
-  /// Makes the description of a change.
+  /// Creates the description of a change.
   public init(
     command: String, oldVersion: String? = nil, newVersion: String? = nil,
     wayBackVersion: String? = nil, user: UInt32,
@@ -204,15 +203,15 @@ public enum Stage: String, Hashable, Sendable, CaseIterable {
   /// Other nodes may not have the contents.
   case staged
 
-  /// Everything that is needed to undo the change is on disk; the live file has the old or the new
-  /// content.
+  /// Everything that is needed to roll the change back is on disk; the live file has the old or the
+  /// new content.
   case prepared
   /// The new content is in place.
   case written
   /// The daemon was asked to load the new content.
   case reloaded
 
-  /// Another member was seen to run the new `config_version`.
+  /// Another member has reported the new `config_version`.
   ///
   /// That member has loaded either a file that it shares with this node, or its own file with the
   /// same `config_version`.
@@ -248,7 +247,7 @@ public enum RecordedContent: String, Hashable, Sendable, CaseIterable {
   case old = "old.conf"
   /// The content after the change.
   case new = "new.conf"
-  /// The content that undoes a change of all nodes: the old content, with a higher `config_version`
+  /// The rollback file of a change of all nodes: the old content, with a higher `config_version`
   /// than the new content.
   case wayBack = "back.conf"
 }

@@ -122,7 +122,7 @@ public enum EntryDamage: Error, Hashable, Sendable, CustomStringConvertible {
   case missing(file: String)
   /// A file of the entry is larger than it can be.
   case tooLarge(file: String)
-  /// A file of the entry can't be read, or is no regular file.
+  /// A file of the entry can't be read, or is not a regular file.
   case unreadable(file: String, Errno)
   /// The checksum of a content differs from the recorded one.
   case altered(file: String)
@@ -130,7 +130,7 @@ public enum EntryDamage: Error, Hashable, Sendable, CustomStringConvertible {
   case brokenLine
   /// A `key: value` line of the record is missing or has an invalid value.
   case badValue(key: String)
-  /// The text has a format that only a later release of this program reads.
+  /// The text has a format that only a later version of this program reads.
   case unknownFormat(String)
   /// The text has the id of another entry.
   case wrongID(EntryID)

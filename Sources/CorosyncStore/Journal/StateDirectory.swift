@@ -16,7 +16,7 @@ public struct StateDirectory: Sendable {
   package let user: UInt32
   package let fileSystem: any FileSystem
 
-  /// Makes a value for a state directory, which does not have to exist yet.
+  /// Creates a value for a state directory, which does not have to exist yet.
   ///
   /// - Parameters:
   ///   - path: The path of the directory.
@@ -164,7 +164,7 @@ public struct StateDirectory: Sendable {
   }
 }
 
-/// The right to change a configuration file, for one write.
+/// An exclusive lock on a configuration file, for one write.
 ///
 /// The lock ends with ``release()``, or when the last reference to it is gone. The kernel drops the
 /// lock of this machine when the process ends, even by a crash.
@@ -187,7 +187,7 @@ public final class WriteLock: Sendable {
   /// True until the lock is released.
   public var isHeld: Bool { held.withLock { $0 != nil } }
 
-  /// Gives the lock back; does nothing if this was done before.
+  /// Releases the lock; does nothing if this was done before.
   ///
   /// - Returns: The reason why the lock of the whole cluster could not be removed; nil if it was
   ///   removed. A lock that is left blocks other programs until it is 120 s old.
@@ -216,7 +216,7 @@ public struct ProcessFacts: Hashable, Sendable {
   /// The host name of its machine; nil if only one machine is concerned.
   public var node: String?
 
-  /// Makes a value for a program.
+  /// Creates a value for a program.
   public init(id: Int32, command: String, node: String? = nil) {
     self.id = id
     self.command = command

@@ -30,7 +30,7 @@ public struct ConvertToKnet: EditOperation {
 
   /// Returns the edits with their reasons.
   ///
-  /// Takes time in proportion to the file.
+  /// Takes time linear in the file.
   ///
   /// Throws ``EditError/notWellFormed(problems:)`` for a file that the daemon can't read, and
   /// ``EditError/notConvertible(_:)`` with everything that is missing.

@@ -1,5 +1,5 @@
-/// A configuration for a new cluster: encrypted knet, a node list and votequorum, with comments
-/// that explain it.
+/// A configuration for a new cluster: encrypted knet, a nodelist and votequorum, with comments that
+/// explain it.
 public struct NewConfiguration: Sendable, Hashable {
   /// The name of the cluster, which no other cluster in the network may have.
   public let clusterName: String
@@ -16,7 +16,7 @@ public struct NewConfiguration: Sendable, Hashable {
   /// Doesn't check for faults that the lint rules find, such as odd cluster names. Nodes without an
   /// id get the lowest free ones in their order. With `allowsHostNames`, host names are accepted as
   /// addresses and written as they are. With a `profile`, the file has the values that the guide
-  /// for the platform asks for. Takes time in proportion to the number of addresses.
+  /// for the platform asks for. Takes time linear in the number of addresses.
   ///
   /// Throws ``EditError`` for the first fault.
   public init(
@@ -42,7 +42,7 @@ public struct NewConfiguration: Sendable, Hashable {
     self.links = (links + others.map { NewLink($0) }).sorted { $0.number < $1.number }
   }
 
-  /// The content of the file, with a line end behind every line.
+  /// The content of the file, with a newline after every line.
   public var bytes: [UInt8] { Array(NewConfigurationText(configuration: self).text.utf8) }
 
   private static func check(clusterName name: String) throws(EditError) {

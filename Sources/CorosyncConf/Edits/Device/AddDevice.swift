@@ -1,9 +1,9 @@
 /// Adds a quorum device of model net: a section `quorum.device` with the votes that its algorithm
 /// needs.
 ///
-/// `two_node` is removed, since it can't be combined with a device and a reload switches it off. If
-/// the file has `expected_votes`, the value is adjusted so that it still counts all votes, here and
-/// in ``RemoveDevice`` and ``SetDevice``.
+/// `two_node` is removed, since it can't be combined with a device and a reload disables it. If the
+/// file has `expected_votes`, the value is adjusted so that it still counts all votes, here and in
+/// ``RemoveDevice`` and ``SetDevice``.
 ///
 /// Throws ``EditError`` if the file can't have a device or a setting does not fit.
 public struct AddDevice: EditOperation {
@@ -14,7 +14,7 @@ public struct AddDevice: EditOperation {
   ///
   /// - Parameters:
   ///   - host: The name or address of the host that runs corosync-qnetd.
-  ///   - algorithm: The way in which corosync-qnetd decides who gets the device's votes.
+  ///   - algorithm: The algorithm that decides which partition gets the device's votes.
   ///   - settings: The other settings of the device.
   public init(
     host: String, algorithm: DeviceAlgorithm, _ settings: DeviceSettings = DeviceSettings()
@@ -67,7 +67,7 @@ public struct AddDevice: EditOperation {
 
 /// Removes the quorum device, whatever its model, with everything in its section.
 ///
-/// `two_node` is switched on if the cluster has two nodes and neither could go on alone, with the
+/// `two_node` is enabled if the cluster has two nodes and neither would be quorate alone, with the
 /// same exceptions as in ``RemoveNode``.
 ///
 /// Throws ``EditError`` if there is no device.

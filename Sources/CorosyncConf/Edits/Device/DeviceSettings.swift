@@ -7,14 +7,14 @@ public struct DeviceSettings: Sendable, Hashable {
 
   /// The addresses that the host's name resolves to; empty if the name was not looked up.
   public var hostAddresses: [IPAddress] = []
-  /// The way in which corosync-qnetd decides who gets the votes.
+  /// The algorithm that decides which partition gets the votes.
   public var algorithm: DeviceAlgorithm?
 
   /// The TCP port, 1 to 65535; the daemon's default is 5403.
   public var port: UInt16?
   /// The encryption of the connection.
   public var encryption: DeviceEncryption?
-  /// The part of an evenly split cluster that gets the votes.
+  /// The half of an evenly split cluster that gets the votes.
   public var tieBreaker: DeviceTieBreaker?
 
   /// The votes of the device; nil for the number that the algorithm needs.
@@ -28,7 +28,7 @@ public struct DeviceSettings: Sendable, Hashable {
   /// The time limit for a connection to the host.
   public var connectTimeout: Milliseconds?
 
-  /// True if a tie is decided for the part that was quorate before.
+  /// True if a tie is decided for the partition that was quorate before.
   public var keepsActivePartition: Bool?
   /// The commands that check the health of a node.
   public var heuristics = DeviceHeuristics()
@@ -62,7 +62,7 @@ public enum DeviceAlgorithm: String, Sendable, Hashable, CaseIterable {
   /// One vote, for one half of an evenly split cluster; for even numbers of nodes.
   case ffsplit
 
-  /// As many votes as all nodes but one have, so that the last node can go on with the device.
+  /// As many votes as all nodes but one have, so that the last node stays quorate with the device.
   case lms
 }
 
@@ -80,7 +80,7 @@ public enum DeviceEncryption: String, Sendable, Hashable, CaseIterable {
 ///
 /// The results of its commands tell corosync-qnetd which nodes are healthy.
 public struct DeviceHeuristics: Sendable, Hashable {
-  /// The occasions on which the commands run.
+  /// The mode, which says when the commands run.
   public enum Mode: String, Sendable, Hashable, CaseIterable {
     /// The commands run as with ``sync``, and also at regular intervals.
     case on
@@ -93,7 +93,7 @@ public struct DeviceHeuristics: Sendable, Hashable {
 
   /// A command and its name in the file.
   public struct Command: Sendable, Hashable {
-    /// The part of the key `exec_NAME` behind the underscore.
+    /// The part of the key `exec_NAME` after the underscore.
     public let name: String
 
     /// The path of the program and its arguments, in double quotation marks if they have blanks.
@@ -109,10 +109,10 @@ public struct DeviceHeuristics: Sendable, Hashable {
   /// The highest number of commands that corosync-qdevice runs; with more it runs none.
   static let limit = 32
 
-  /// The occasions on which the commands run; nil leaves the mode as it is, or sets ``Mode/sync``
-  /// if there are commands but no mode.
+  /// The mode, which says when the commands run; nil leaves the mode as it is, or sets
+  /// ``Mode/sync`` if there are commands but no mode.
   public var mode: Mode?
-  /// The time between two runs.
+  /// The interval between runs.
   public var interval: Milliseconds?
   /// The time limit for the commands.
   public var timeout: Milliseconds?

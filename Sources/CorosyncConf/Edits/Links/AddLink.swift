@@ -1,4 +1,4 @@
-/// Gives the nodes one more link, with an address for each of them.
+/// Adds a link, with an address for each node.
 ///
 /// A section `interface` is added if settings are given, or if every other link has one.
 public struct AddLink: EditOperation {
@@ -136,7 +136,7 @@ public struct AddLink: EditOperation {
   }
 }
 
-/// Gives nodes other addresses on an existing link, in place.
+/// Changes the addresses of nodes on an existing link, in place.
 ///
 /// A running cluster refuses to load such a change. In a running cluster, a link is moved by adding
 /// a new one and removing the old one.

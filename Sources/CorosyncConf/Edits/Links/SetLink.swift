@@ -47,15 +47,15 @@ public struct LinkSettings: Sendable, Hashable {
   /// traffic.
   public var priority: UInt8?
 
-  /// `knet_ping_interval`: the time between two pings.
+  /// `knet_ping_interval`: the interval between pings.
   public var pingInterval: Milliseconds?
-  /// `knet_ping_timeout`: the time without an answer after which the link counts as down.
+  /// `knet_ping_timeout`: the time without a pong after which the link is declared down.
   public var pingTimeout: Milliseconds?
 
   /// `knet_ping_precision`: the number of samples from which the latency is computed.
   public var pingPrecision: UInt32?
 
-  /// `knet_pong_count`: the number of answers after which the link counts as up.
+  /// `knet_pong_count`: the number of pongs after which the link is declared up.
   public var pongCount: UInt32?
 
   /// Creates settings; nil leaves a setting as it is.
@@ -123,7 +123,7 @@ extension LinkSettings {
   /// The interval at which libknet checks its links; shorter timers have no effect.
   static let lowestPing = Milliseconds(rawValue: 200)
 
-  /// Throws if a ping timer is too short for libknet; newer releases of libknet don't accept such a
+  /// Throws if a ping timer is too short for libknet; newer versions of libknet don't accept such a
   /// timeout.
   public func checkPings() throws(EditError) {
     let timers = [("knet_ping_interval", pingInterval), ("knet_ping_timeout", pingTimeout)]

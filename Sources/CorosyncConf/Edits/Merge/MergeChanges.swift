@@ -2,7 +2,7 @@
 /// meanwhile.
 ///
 /// Keys are compared by their meaning. All other bytes of the file stay as they are, and new
-/// comments are taken over. If both sides changed the same key differently, the merge fails with
+/// comments are carried over. If both sides changed the same key differently, the merge fails with
 /// both values, unless a side was chosen.
 public struct MergeChanges: EditOperation {
   /// The side that wins if both changed a key or section differently.

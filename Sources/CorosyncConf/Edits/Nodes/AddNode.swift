@@ -1,8 +1,8 @@
-/// Adds a node behind the last one, in the same layout.
+/// Adds a node after the last one, in the same layout.
 ///
-/// If the file has `expected_votes`, the value rises by the node's votes. `two_node` is switched
-/// off if the cluster no longer has two nodes. When a second node is added, `two_node` is switched
-/// on if the first node would otherwise lose quorum.
+/// If the file has `expected_votes`, the value rises by the node's votes. `two_node` is disabled if
+/// the cluster no longer has two nodes. When a second node is added, `two_node` is enabled if the
+/// first node would otherwise lose quorum.
 public struct AddNode: EditOperation {
   /// The name of the node, which must be its host name.
   public let name: String
@@ -39,7 +39,7 @@ public struct AddNode: EditOperation {
     self.allowsHostNames = allowsHostNames
   }
 
-  /// Returns true if the change also switches `two_node` on.
+  /// Returns true if the change also enables `two_node`.
   public func switchesTwoNodeOn(in configuration: Configuration) -> Bool {
     QuorumSectionUpdater(configuration).needsTwoNode(secondNodeVotes: votes ?? 1)
   }

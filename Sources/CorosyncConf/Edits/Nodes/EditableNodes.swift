@@ -169,7 +169,7 @@ extension Configuration {
   }
 }
 
-/// Gives a node another `name`, or a first one.
+/// Sets or changes the `name` of a node.
 public struct RenameNode: EditOperation {
   /// The id of the node.
   public let id: NodeID

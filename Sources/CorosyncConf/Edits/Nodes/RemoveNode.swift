@@ -1,9 +1,9 @@
 /// Removes a node.
 ///
 /// If the file has `expected_votes`, the value falls by the node's votes. The node is removed from
-/// `auto_tie_breaker_node` if others are listed there. `two_node` is switched off unless two nodes
-/// are left. It is switched on if two are left and neither could go on alone, which needs fencing;
-/// but not in a file of Proxmox VE, and not with `wait_for_all: 0`.
+/// `auto_tie_breaker_node` if others are listed there. `two_node` is disabled unless two nodes are
+/// left. It is enabled if two are left and neither would be quorate alone, which needs fencing; but
+/// not in a file of Proxmox VE, and not with `wait_for_all: 0`.
 public struct RemoveNode: EditOperation {
   /// The id of the node.
   public let id: NodeID
@@ -22,7 +22,7 @@ public struct RemoveNode: EditOperation {
   /// Returns the edits that remove the node.
   ///
   /// Throws ``EditError`` if there is no such node, if it is the last one, or if corosync would
-  /// ignore the remaining node list.
+  /// ignore the remaining nodelist.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     let nodes = try EditableNodes(index)
     let node = try nodes.node(id)

@@ -25,7 +25,7 @@ public enum CrossFileRules {
   /// Returns the findings about the files of several clusters, by file and position.
   ///
   /// Files with the same cluster name and a common address count as copies of one cluster's file.
-  /// Takes time in proportion to all files, except for sorting.
+  /// Takes time linear in all files, except for sorting.
   public static func check(_ clusters: [ClusterTraits]) -> [CrossFileFinding] {
     guard clusters.count > 1 else { return [] }
     let files = clusters.indices.map { FileWithTraits(file: $0, traits: clusters[$0]) }

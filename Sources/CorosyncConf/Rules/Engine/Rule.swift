@@ -26,7 +26,7 @@ public protocol Rule: Sendable {
 
   /// Returns the findings, in any order; empty if nothing is wrong.
   ///
-  /// Takes time in proportion to the length of the configuration.
+  /// Takes time linear in the length of the configuration.
   static func check(_ subject: RuleSubject) -> [Diagnostic]
 }
 
@@ -69,7 +69,7 @@ public enum RuleStage: String, Sendable, Hashable, CaseIterable {
   case test
   /// `corosync -t` accepts the file, but the start of the daemon fails.
   case start
-  /// The daemon accepts the file but does something else than was meant.
+  /// The daemon accepts the file but does not do what was meant.
   case advice
 
   /// True if the daemon itself refuses the file.
@@ -86,11 +86,11 @@ public enum RuleRepair: String, Sendable, Hashable, CaseIterable {
   case byHand = "none"
   /// The daemon loads the same keys and values as before.
   case keepsMap = "keeps"
-  /// The daemon loads other keys or values than before, or accepts a file that it refused.
+  /// The daemon loads different keys or values, or accepts a file that it refused.
   case changesMap = "changes"
 }
 
-/// The explanation of a rule, for people who meet one of its findings.
+/// The explanation of a rule, for the reader of its findings.
 public struct RuleExplanation: Sendable, Hashable {
   /// The fault that the rule finds: one sentence.
   public let finds: String
@@ -101,7 +101,7 @@ public struct RuleExplanation: Sendable, Hashable {
   /// A complete configuration that has this fault and no other.
   public let example: String
 
-  /// The way to mend the fault.
+  /// Advice on fixing the fault.
   public let fix: String
 
   /// The source of the fact: a manual page, or a function of the daemon or another program.

@@ -8,7 +8,7 @@ public struct RuleOptions: Sendable {
 
   /// The name (`uname -n`) of the host whose daemon will read the file; nil for any of the nodes.
   ///
-  /// With a name, the node list is checked as that host's daemon would check it. Without one, the
+  /// With a name, the nodelist is checked as that host's daemon would check it. Without one, the
   /// daemons of all nodes have to accept the file.
   public var localNode: String?
 
@@ -74,9 +74,9 @@ public struct RuleOptions: Sendable {
 public enum Profile: String, Sendable, Hashable, CaseIterable {
   /// Proxmox VE.
   case proxmox
-  /// pcs, the tool of Red Hat's clusters.
+  /// pcs, the cluster configuration tool of RHEL.
   case pcs
-  /// crmsh, the tool of SUSE's clusters.
+  /// crmsh, the cluster shell of SLES.
   case crmsh
   /// The guide for clusters on Azure.
   case azure
@@ -101,10 +101,10 @@ public struct PlatformGuide: Sendable {
 
   /// The accepted values of `token`, in milliseconds.
   ///
-  /// For AWS they are 29000 on Red Hat's system and 30000 on SUSE's.
+  /// For AWS they are 29000 on RHEL and 30000 on SLES.
   public let token: ClosedRange<UInt32>
 
-  /// Other keys and values that the guides for SUSE's system ask for; Red Hat's leave them out.
+  /// Other keys and values that the guides for SLES recommend; those for RHEL leave them out.
   public let others: KeyValuePairs<String, UInt32>
 }
 

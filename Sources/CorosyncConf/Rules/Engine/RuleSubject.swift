@@ -130,7 +130,7 @@ public struct RuleSubject: Sendable {
 
   func hasSection(_ path: String) -> Bool { sections.contains { $0.path == path } }
 
-  /// The release that the configuration is for.
+  /// The version that the configuration is for.
   public var release: Release { configuration.document.release }
 }
 

@@ -1,4 +1,4 @@
-/// The `config_version` of a file as Proxmox VE's file system reads it.
+/// The `config_version` of a file as pmxcfs reads it.
 ///
 /// Proxmox VE takes the first text of the form `config_version: DIGITS` anywhere in the file, even
 /// in a comment. Any white space, or none, may be around the colon.

@@ -6,7 +6,7 @@ public struct KeyExplanation: Sendable, Encodable {
   public let key: String
   /// The purpose of the key: one sentence.
   public let summary: String
-  /// A trap or detail that is worth knowing; nil if there is none.
+  /// A pitfall or detail that is worth knowing; nil if there is none.
   public let note: String?
   /// The type of the stored value.
   public let type: String

@@ -45,7 +45,7 @@ public struct LogSummary: Sendable {
 
   /// The causes that were found, the most severe first, then in the order of the log.
   ///
-  /// The warnings that every start brings come last.
+  /// The warnings that occur at every start come last.
   public var entries: [Entry] {
     // Without quorum the start has failed, but its warnings are still rather results than causes.
     let unfinished = (ofThisStart ?? [:]).filter { found[$0.key] == nil }

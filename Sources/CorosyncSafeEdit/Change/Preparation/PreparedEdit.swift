@@ -91,7 +91,7 @@ public struct PreparedMigration: Sendable {
   /// The whole change, without the objections that don't apply if it is made in steps.
   public let edit: PreparedEdit
 
-  /// The steps that lead to the wanted file.
+  /// The steps that lead to the requested file.
   public let migration: Migration
 }
 

@@ -1,4 +1,4 @@
-/// The means that a change may use if a single reload can't bring it into effect.
+/// The methods that a change may use if a single reload can't apply it.
 public struct ChangeMethods: OptionSet, Sendable {
   /// The bits of the options.
   public let rawValue: UInt8
@@ -11,6 +11,6 @@ public struct ChangeMethods: OptionSet, Sendable {
   /// Changes of votes and of the encryption take the steps that they need without this option.
   public static let steps = ChangeMethods(rawValue: 1 << 0)
 
-  /// A rolling restart of corosync, or a stop of all nodes if the change needs that.
+  /// A rolling restart of corosync, or a restart of the whole cluster if the change requires it.
   public static let restart = ChangeMethods(rawValue: 1 << 1)
 }

@@ -2,11 +2,11 @@ import CorosyncConf
 public import CorosyncStore
 import SystemPackage
 
-/// The way to continue an interrupted series of changes.
+/// The direction in which to resume an interrupted series of changes.
 public enum SeriesDirection: Sendable {
-  /// Make the remaining steps.
+  /// Apply the remaining steps.
   case onward
-  /// Undo the steps that were made, starting with the last one.
+  /// Roll back the applied steps, starting with the last one.
   case back
   /// Close the record of the series and leave the file as it is.
   case stay
@@ -23,7 +23,7 @@ public struct SeriesStep: Sendable, Hashable {
   /// The title of the step, in the imperative.
   public let title: String
 
-  /// True if the step is being undone.
+  /// True if the step is being rolled back.
   public let isUndone: Bool
 }
 
@@ -31,11 +31,11 @@ public struct SeriesStep: Sendable, Hashable {
 public struct SeriesOutcome: Sendable {
   /// The result of a series of changes.
   public enum Ending: Sendable {
-    /// All steps were made, or undone, and the cluster runs the result.
+    /// All steps were applied or rolled back, and the cluster runs the result.
     case completed
     /// Everything was checked, and nothing was written.
     case dryRun
-    /// The user did not confirm the series in time, and all steps were undone.
+    /// The user did not confirm the series in time, and all steps were rolled back.
     case unconfirmed
     /// The user stopped the series between two steps.
     case paused
@@ -43,7 +43,7 @@ public struct SeriesOutcome: Sendable {
     case dropped
     /// The next step could not be started.
     case stopped(SafeEditError)
-    /// The next step was made but did not succeed; its outcome has the current state.
+    /// The next step was applied but did not succeed; its outcome has the current state.
     indirect case failed(EditOutcome)
     /// The file was changed by someone else between two steps, and stays as it is.
     case overtaken

@@ -1,20 +1,20 @@
 import CorosyncConf
 
-/// The result of a job, from a look at its machines after the last step.
+/// The result of a job, as verified on its machines after the last step.
 ///
 /// Its JSON is that of the commands; `corosync-edit-json(8)` describes it.
 public struct JobOutcome: Sendable {
   /// The result of a job.
   public enum Result: String, Encodable, Sendable {
-    /// All steps were seen to be done.
+    /// All steps are done and verified.
     case done
     /// The job had nothing to do.
     case unchanged
     /// Everything was checked, and nothing was changed.
     case dryRun = "dry-run"
-    /// All steps were undone, and the machines are as before.
+    /// All steps were rolled back, and the machines are unchanged.
     case rolledBack = "rolled-back"
-    /// The job is unfinished; ``JobRunner/resume(_:)`` finishes or undoes it.
+    /// The job is unfinished; ``JobRunner/resume(_:)`` finishes it or rolls it back.
     case uncertain
     /// The record of the job was removed, and the machines stay as they are.
     case closed
@@ -53,7 +53,7 @@ public struct JobOutcome: Sendable {
   /// The machines on which the job works.
   public let machines: [Machine]
 
-  /// The reasons why the job, or its undoing, failed; empty if nothing failed.
+  /// The reasons why the job, or its rollback, failed; empty if nothing failed.
   public let reasons: [Objection]
 
   /// The problems that did not change the result.
