@@ -51,7 +51,7 @@ extension PlainClusterTests {
       for (protect, free, words) in [
         ("chattr +i \(file)", "chattr -i \(file)", "to allow changes: chattr -i \"\(file)\""),
         ("chattr +a \(file)", "chattr -a \(file)", "to allow changes: chattr -a \"\(file)\""),
-        ("mount --bind \(file) \(file)", "umount \(file)", "is mounted as a single file"),
+        ("mount --bind \(file) \(file)", "umount \(file)", "is a bind-mounted file"),
       ] {
         try onDos(protect)
         try expectRefusal(["dos: ", words])
@@ -101,7 +101,7 @@ extension PlainClusterTests {
         mount --bind /run/corosync-stub /usr/sbin/corosync
         """)
       try expectRefusal([
-        "error: dos: its own corosync refuses the file: parse error in config: Unknown token [",
+        "error: dos: its corosync rejects the file: parse error in config: Unknown token [",
         "--force daemon-refuses",
       ])
       try onDos("umount /usr/sbin/corosync")
@@ -127,7 +127,7 @@ extension PlainClusterTests {
       let result = try lab.edit(["link", "add", "1"] + network + ["--yes"])
       #expect(result.status == 4, "\(result)")
       #expect(
-        result.errors.contains("its corosync says \"sctp: Unable to create listener socket"),
+        result.errors.contains("its corosync reports \"sctp: Unable to create listener socket"),
         "\(result)")
       #expect(try unversioned(lab.commonFile()) == unversioned(before))
     }
@@ -135,7 +135,7 @@ extension PlainClusterTests {
     @Test func anotherKeyFile() throws {
       try onDos("cp -p /etc/corosync/authkey /run/key && chmod 600 /etc/corosync/authkey")
       try onDos("head -c 256 /dev/urandom >/etc/corosync/authkey")
-      try expectRefusal(["dos: its key file differs from that of this node"])
+      try expectRefusal(["dos: its key file differs from this node's"])
       let before = try lab.files()
       let all = try lab.edit("status", "--all")
       #expect(all.output.contains("file differs from that of this node"), "\(all)")
@@ -144,7 +144,7 @@ extension PlainClusterTests {
       ] {
         let result = try lab.edit(command)
         #expect(result.status == 1, "\(result)")
-        let words = "error: dos: its key file differs from that of this node"
+        let words = "error: dos: its key file differs from this node's"
         #expect((result.output + result.errors).contains(words), "\(result)")
       }
       #expect(try lab.files() == before)

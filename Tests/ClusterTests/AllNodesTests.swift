@@ -169,7 +169,7 @@ extension PlainClusterTests {
       let own = try CommandFile.text(live)
       try CommandFile.write(Array((own + "# only here\n").utf8), to: live)
       let result = try change("set", "totem.token", "4000", status: 1)
-      #expect(result.errors.contains("dos has another file than this node"), "\(result)")
+      #expect(result.errors.contains("dos has a different file from this node"), "\(result)")
       #expect(result.errors.contains("# only here"), "\(result)")
       #expect(result.errors.contains("corosync-edit sync --from NODE"), "\(result)")
       _ = try change("sync", "--from", "uno")
@@ -218,7 +218,7 @@ extension PlainClusterTests {
       #expect(result.output.contains("it is rolled back in 60 s unless you run"), "\(result)")
       #expect(try lab.commonFile().contains("token: 4300"))
       let other = try change("set", "totem.token", "4400", from: "dos", status: 1)
-      #expect(other.errors.contains("more to be confirmed"), "\(other)")
+      #expect(other.errors.contains("is waiting for confirmation"), "\(other)")
       try endTimeToConfirm()
       try waitForFile { !$0.contains("token: 4300") }
       #expect(try unversioned(lab.commonFile()) == unversioned(before))
@@ -267,7 +267,7 @@ extension PlainClusterTests {
       _ = try program.wait(within: .seconds(30))
       for node in ["dos", "tres"] {
         let verified = try lab.edit("verify", on: node)
-        #expect(verified.errors.contains("was begun on uno and is not finished"), "\(verified)")
+        #expect(verified.errors.contains("was started on uno and is not finished"), "\(verified)")
         let other = try change("set", "totem.token", "4700", from: node, status: 1)
         #expect(other.errors.contains("stopped after step 1 of 2; nothing was written"), "\(other)")
       }

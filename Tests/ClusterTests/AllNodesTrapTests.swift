@@ -74,7 +74,7 @@ extension JobTests {
       }
       for command in ["reload", "verify"] {
         let result = try edit(command, status: 1)
-        #expect((result.output + result.errors).contains("dos has another file"), "\(result)")
+        #expect((result.output + result.errors).contains("dos has a different file"), "\(result)")
       }
       _ = try edit("sync", "--from", "uno", "--yes")
       #expect(try lab.commonFile().contains("token: 5000\n"))
@@ -86,7 +86,7 @@ extension JobTests {
       }
       let start = ContinuousClock.now
       let reload = try edit("reload", status: 1)
-      #expect(reload.errors.contains("tres has another file than this node"), "\(reload)")
+      #expect(reload.errors.contains("tres has a different file from this node"), "\(reload)")
       #expect(reload.errors.contains("corosync-edit sync --from NODE"), "\(reload)")
       #expect(ContinuousClock.now - start < .seconds(20))
       _ = try edit("sync", "--from", "uno", "--yes")

@@ -14,7 +14,7 @@ extension JobTests {
       try lab.install()
       let result = try lab.edit("link", "set", "1", "--transport", "sctp", "--yes")
       #expect(result.status == 4, "\(result)")
-      #expect(result.errors.ranges(of: "uno: its corosync says").count == 1, "\(result)")
+      #expect(result.errors.ranges(of: "uno: its corosync reports").count == 1, "\(result)")
     }
 
     @Test func aGuardEndsIfCorosyncIsStartedWithAnotherFile() throws {

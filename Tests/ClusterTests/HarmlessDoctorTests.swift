@@ -39,7 +39,7 @@ extension PlainClusterTests {
         #expect(!result.output.contains("sync --from"), "\(result)")
       }
       let recovered = try lab.edit("recover", on: "dos")
-      #expect(recovered.output.contains("the old content is back"), "\(recovered)")
+      #expect(recovered.output.contains("the old content is restored"), "\(recovered)")
       _ = try rollback.wait()
       #expect(unversioned(try lab.commonFile()) == before, "\(recovered)")
     }

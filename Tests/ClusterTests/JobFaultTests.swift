@@ -30,12 +30,12 @@ extension JobTests {
       for words in ["status", "verify", "doctor", "set totem.token 5000 --yes"] {
         let result = try lab.edit(words.split(separator: " ").map(String.init), on: "dos")
         let text = result.output + result.errors
-        #expect(text.contains("key renew --yes --verbose\" was begun on uno"), "\(result)")
+        #expect(text.contains("key renew --yes --verbose\" was started on uno"), "\(result)")
         #expect(text.contains("corosync-edit recover"), "\(result)")
         #expect(result.status != 0 || words == "status", "\(result)")
       }
       let back = try lab.edit("recover", "--back", on: "dos")
-      #expect(back.status == 1 && back.errors.contains("can no longer be undone"), "\(back)")
+      #expect(back.status == 1 && back.errors.contains("can no longer be rolled back"), "\(back)")
       let recovered = try lab.edit("recover", on: "dos")
       #expect(recovered.output.contains("done: uno, dos and tres use the new key"), "\(recovered)")
       try expectNewKey(insteadOf: before)
@@ -60,7 +60,7 @@ extension JobTests {
       try #require(first.status == 0, "\(first)")
       for words in ["status", "verify", "doctor"] {
         let result = try lab.edit(words)
-        #expect((result.output + result.errors).contains("key renew\" was begun"), "\(result)")
+        #expect((result.output + result.errors).contains("key renew\" was started"), "\(result)")
       }
       let lint = try lab.edit("lint", "/etc/corosync/corosync.conf")
       #expect(lint.output.contains("key-renewal-unfinished"), "\(lint)")
@@ -111,7 +111,7 @@ extension JobTests {
       kill(program.id, SIGINT)
       let result = try program.resumed()
       #expect(result.status == 4 && result.errors.contains("stopped by SIGINT"), "\(result)")
-      #expect(result.output.contains("rolled back: all machines are as before"), "\(result)")
+      #expect(result.output.contains("rolled back: all machines are unchanged"), "\(result)")
       #expect(try lab.marks() == before, "\(result)")
     }
 

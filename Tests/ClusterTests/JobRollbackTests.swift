@@ -23,7 +23,7 @@ extension JobTests {
       kill(program.id, SIGINT)
       let result = try program.wait()
       #expect(result.status == 4, "\(result)")
-      #expect(result.output.contains("rolled back: all machines are as before"), "\(result)")
+      #expect(result.output.contains("rolled back: all machines are unchanged"), "\(result)")
       #expect(try lab.marks() == before, "\(result)")
       try lab.expectMembers(ClusterTests.nodes[...], "\(result)")
     }

@@ -96,7 +96,7 @@ extension ClusterTests {
       let bad = try lab.edit("verify")
       #expect(bad.status == 1)
       #expect(
-        bad.lines == ["error: corosync runs a different value of \"totem.token\" than the file has"]
+        bad.lines == ["error: the running value of \"totem.token\" differs from the file"]
       )
       let proof = try decode(Proof.self, try lab.edit("verify", "--format", "json"))
       #expect(!proof.verified && proof.failures.count == 1)
@@ -118,8 +118,7 @@ extension ClusterTests {
       #expect(bad.status == 1)
       #expect(
         bad.lines == [
-          "error: corosync runs with \"totem.max_network_delay\", which the file does not have; "
-            + "\"corosync-edit reload\" removes it"
+          "error: \"totem.max_network_delay\" is set in the running corosync, but not in the file; run \"corosync-edit reload\""
         ])
       #expect(try lab.edit("reload").status == 0)
       #expect(try lab.value("totem.max_network_delay", on: "uno") == nil)
@@ -134,8 +133,7 @@ extension ClusterTests {
       #expect(verify.status == 1)
       #expect(
         verify.lines == [
-          "error: corosync uses the file's \"totem.netmtu\" only after a restart; "
-            + "\"corosync-edit restart --if-needed\" makes it"
+          "error: \"totem.netmtu\" takes effect only after a restart; run \"corosync-edit restart --if-needed\""
         ])
       #expect(try lab.edit("unset", "totem.netmtu", "--yes").status == 0)
       #expect(try lab.edit("verify").status == 0)
@@ -227,7 +225,7 @@ extension ClusterTests {
       let before = try CommandFile.identity(of: live)
       let refused = try lab.edit("set", "totem.downcheck", "1100", "--yes")
       #expect(refused.status == 1, "\(refused)")
-      #expect(refused.errors.contains("not every node is a member: tres is away [members]"))
+      #expect(refused.errors.contains("not every node is a member: tres is offline [members]"))
       #expect(try CommandFile.identity(of: live) == before)
       let forced = try lab.edit("set", "totem.downcheck", "1100", "--yes", "--force", "members")
       #expect(forced.status == 0, "\(forced)")

@@ -9,11 +9,11 @@ extension MovingClusterTests {
     /// Rules of nftables for the switch, and a part of the first line of `doctor` on tres.
     private static let faults = [
       (["oifname dos-1 numgen random mod 100 lt 10 drop"], "link 1 of dos loses packets"),
-      (["oifname dos-1 meta length gt 1400 drop"], "link 1 of dos has too small an MTU"),
+      (["oifname dos-1 meta length gt 1400 drop"], "link 1 of dos has an MTU mismatch"),
       (["oifname tres-1 udp dport 5406 drop"], "UDP port 5406 is blocked to this machine"),
       (
         ["iifname uno-1 oifname dos-1 drop", "iifname dos-1 oifname uno-1 drop"],
-        "uno and dos do not reach each other on link 1"
+        "uno and dos can't reach each other on link 1"
       ),
       (["iifname tres-1 drop"], "nothing that this machine sends on link 1 arrives"),
     ]
@@ -40,7 +40,7 @@ extension MovingClusterTests {
       }
       try lab.filter([])
       try expectFirstLine(
-        of: ["doctor", "--since", "10m"], on: "uno", " went down while the nodes ran")
+        of: ["doctor", "--since", "10m"], on: "uno", " went down while the nodes were running")
     }
 
     private func expectFirstLine(

@@ -55,9 +55,9 @@ import Testing
     let refusal = try lab.edit(removal)
     #expect(refusal.errors.contains(": corosync-edit recover --force members"), "\(refusal)")
     let recovery = try lab.edit("recover", "--force", "members")
-    #expect(recovery.output.contains("the old content is back"), "\(recovery)")
+    #expect(recovery.output.contains("the old content is restored"), "\(recovery)")
 
-    #expect(!recovery.errors.contains("the program that made"), "\(recovery)")
+    #expect(!recovery.errors.contains("the command exited before"), "\(recovery)")
 
     let late = try lab.edit("confirm")
     #expect(late.errors.contains("rolled back") && !late.errors.contains("restore"), "\(late)")

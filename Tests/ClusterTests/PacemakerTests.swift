@@ -45,7 +45,7 @@ extension MovingClusterTests {
       let asked = try lab.edit("sync", "--from", "uno", on: "tres")
       #expect(try asked.status == 1 && lab.pacemakerFolders(on: "tres") == ["cib"], "\(asked)")
       let joined = try lab.edit("sync", "--from", "uno", "--yes", on: "tres")
-      #expect(joined.errors.contains("/var/lib/pacemaker/cib is put aside"), "\(joined)")
+      #expect(joined.errors.contains("/var/lib/pacemaker/cib will be renamed"), "\(joined)")
       #expect(try lab.pacemakerFolders(on: "tres") == ["cib.removed"])
       try lab.startDaemon("tres")
       try lab.waitForMembership()

@@ -151,7 +151,8 @@ extension MovingClusterTests {
       #expect(!(try running(1, lab, on: "uno") { !$0.quorate }.quorate))
       let refused = try lab.edit("quorum", "expected", "1", "--yes", "--format", "json")
       #expect(refused.status == 1)
-      #expect(refused.errors.contains("dos, tres can be quorate without this part"), "\(refused)")
+      #expect(
+        refused.errors.contains("dos, tres can be quorate without this partition"), "\(refused)")
       let refusal = try decode(Expected.self, refused)
       #expect(refusal.result == "refused" && refusal.forcible == ["other-partition"])
       let force = ["--force", "other-partition"]

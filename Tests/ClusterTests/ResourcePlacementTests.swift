@@ -62,7 +62,7 @@ struct ResourcePlacementTests {
     try lab.beforeSystemctl(
       #"[ "$*" != "start pacemaker.service" ] || { echo >>/run/starts; exit 1; }"#
     ) {
-      try lab.require("! \(add)", prints: "not started a second time")
+      try lab.require("! \(add)", prints: "not started again")
     }
     try lab.require("test $(wc -l </run/starts) = 1", on: "dos")
     try lab.enableSBD(on: ["uno"], of: nodes)

@@ -35,7 +35,9 @@ extension MovingClusterTests {
       for node in ["uno", "dos"] { _ = try lab.run(["mkdir", "/var/lib/other"], on: node) }
       let words = ["set", "system.state_dir", "/var/lib/other", "--restart", "--yes"]
       let result = try lab.edit(words + ["--force", "daemon-refuses"])
-      #expect(result.status == 4 && result.output.contains("values from before"), "\(result)")
+      #expect(
+        result.status == 4 && result.output.contains("with the previous configuration"), "\(result)"
+      )
       #expect(try unversioned(lab.commonFile()) == unversioned(before))
       let verified = try lab.edit("verify")
       #expect(verified.status == 0, "\(verified)")

@@ -123,7 +123,8 @@ extension MovingClusterTests {
       try with(["ssh/sshrc": "seq 200; echo program; printf 'missing nothing'"]) {
         try shell("rm -rf /etc/corosync/qdevice/net/nssdb")
         let result = try lab.edit("qdevice", "setup", "qnetd", "--yes")
-        #expect(result.status == 0 && result.errors.contains("make the certificates"), "\(result)")
+        #expect(
+          result.status == 0 && result.errors.contains("create the certificates"), "\(result)")
         let removed = try lab.edit("qdevice", "remove", "--with-service", "--yes")
         #expect(removed.status == 0, "\(removed)")
       }
@@ -151,7 +152,7 @@ extension MovingClusterTests {
     @Test func aMachineOnWhichTheProgramCannotRunIsNotCalledUnreachable() throws {
       try with(["bin/corosync-edit": "exit 64", "bin/uname": "echo s390x"]) {
         let result = try lab.edit("set", "totem.token", "4200", "--yes")
-        #expect(result.errors.contains("error: dos: its processor is s390x, and"), "\(result)")
+        #expect(result.errors.contains("error: dos: its architecture is s390x, but"), "\(result)")
         #expect(result.errors.contains("dos and tres can't be used; nothing"), "\(result)")
       }
     }

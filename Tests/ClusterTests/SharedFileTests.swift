@@ -56,7 +56,7 @@ extension ClusterTests {
       #expect(try lab.run(["corosync-cfgtool", "-R"], on: "uno").status == 0)
       let verified = try lab.edit("verify")
       #expect(verified.status == 1, "\(verified)")
-      #expect(verified.output.contains("link 1 still uses the ping timers"), "\(verified)")
+      #expect(verified.output.contains("link 1 still uses the previous ping timers"), "\(verified)")
       let reloaded = try lab.edit("reload")
       #expect(reloaded.status == 0, "\(reloaded)")
       #expect(try lab.edit("verify").status == 0)
@@ -154,7 +154,7 @@ extension ClusterTests {
       #expect(
         result.lines == [
           "written", "reloading",
-          "rolling back: the daemon of this node refused the reload; its log says why",
+          "rolling back: corosync on this node refused the reload; see its log for the reason",
           "reloading", "proving \(version + 2)",
         ])
       #expect(
@@ -197,7 +197,7 @@ extension ClusterTests {
       #expect(verified.status == 1, "\(verified)")
       let result = try lab.edit("recover")
       #expect(result.status == 0, "\(result)")
-      #expect(result.output.contains("every member was seen to run it"), "\(result)")
+      #expect(result.output.contains("verified on all members"), "\(result)")
       try expectEverywhere(version + 1)
       #expect(try lab.value("totem.token_warning", on: "tres") == "80")
       #expect(try lab.edit("status").errors.isEmpty)

@@ -45,7 +45,9 @@ extension PlainClusterTests {
     @Test func aNodeThatIsAwayGetsTheKeyAfterTheQuestionHasNamedIt() throws {
       try makeStranger { $0 }
       let result = try lab.edit("key", "renew", "--yes")
-      #expect(result.errors.contains("tres is away; it gets the new key and the file"), "\(result)")
+      #expect(
+        result.errors.contains("tres is offline, and will get the new key and the file"),
+        "\(result)")
       #expect(try files(of: "tres") == files(of: "uno"), "\(result)")
     }
 
@@ -66,7 +68,9 @@ extension PlainClusterTests {
     @Test func aStrangerAtTheNameOfAMemberGetsNoKey() throws {
       try makeStranger { $0 }
       let result = try edit("key", "renew", "--yes", "--ssh", "dos=tres")
-      #expect(result.status == 1 && result.errors.contains("runs no corosync"), "\(result)")
+      #expect(
+        result.status == 1 && result.errors.contains("corosync is not running on the host"),
+        "\(result)")
     }
 
     @Test func aStrangerWithTheIdOfAMemberGetsNoFile() throws {

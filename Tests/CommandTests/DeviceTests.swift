@@ -80,7 +80,7 @@ import Testing
       try bench.text()
         == Bench.content("config_version: 7", "config_version: 9")
         .replacing("votequorum\n", with: "votequorum\n    two_node: 1\n"))
-    #expect(removed.errors.contains("note: two_node is switched on"), "\(removed)")
+    #expect(removed.errors.contains("note: two_node is enabled"), "\(removed)")
     #expect(removed.errors.contains("systemctl disable --now corosync-qdevice"), "\(removed)")
   }
 

@@ -179,7 +179,7 @@ struct OtherUserTests {
     let result = try CommandProcess.run(
       OtherUser.command([program] + command + [bench.live]), environment: bench.environment)
     #expect(
-      result.errors.contains("its group is \(OtherUser.id) now and was \(OtherUser.foreignGroup)"),
+      result.errors.contains("its group changed from \(OtherUser.foreignGroup) to \(OtherUser.id)"),
       "\(result)")
     let listed = try CommandProcess.run(["stat", "-c", "%u %g %a", bench.live])
     #expect(listed.output == "\(OtherUser.id) \(OtherUser.id) 644\n")

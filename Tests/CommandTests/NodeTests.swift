@@ -53,7 +53,7 @@ import Testing
     #expect(third.status == 0 && !third.errors.contains("note: two_node is"), "\(third)")
     #expect(try bench.run("get", "quorum.two_node").output == "0\n")
     let back = try bench.run("node", "remove", "tres", "-y")
-    #expect(back.errors.contains("note: two_node is switched on"), "\(back)")
+    #expect(back.errors.contains("note: two_node is enabled"), "\(back)")
     #expect(try bench.run("get", "quorum.two_node").output == "1\n")
     #expect(try bench.run("node", "remove", "dos", "-y").status == 0)
     #expect(try bench.run("get", "quorum.two_node").output == "0\n")
@@ -89,7 +89,7 @@ import Testing
       let left = Bench.content(votequorum, "\(votequorum)\n    two_node: 1")
       #expect(try bench.text() == Self.raised(left))
       #expect(result.errors.contains("left to do, for tres:"), "\(result)")
-      #expect(result.errors.contains("note: two_node is switched on"), "\(result)")
+      #expect(result.errors.contains("note: two_node is enabled"), "\(result)")
     }
   }
 

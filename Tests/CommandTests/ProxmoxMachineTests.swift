@@ -85,7 +85,7 @@ struct ProxmoxMachineTests {
     let waiting = try machine.run(
       "set totem.token 5000 --yes --confirm-within 60s --file \(Self.shared)")
     #expect(waiting.status == 1, "\(waiting)")
-    #expect(waiting.errors.contains("log in over another one first"), "\(waiting)")
+    #expect(waiting.errors.contains("log in over another network first"), "\(waiting)")
   }
 
   /// Each command waits some seconds for an answer, all at the same time.

@@ -246,7 +246,8 @@ struct DaemonTests {
       ["setpriv", "--reuid", "65534", "--regid", "65534", "--clear-groups"]
         + [LabCluster.probe, "get", "totem.token"], within: nil)
     #expect(result.status == 3)
-    #expect(result.errors.contains("cmap_initialize: this user may not talk to corosync"))
+    #expect(
+      result.errors.contains("cmap_initialize: this user is not allowed to connect to corosync"))
   }
 
   @Test("the daemon's process and its file are found")

@@ -58,8 +58,7 @@ import Testing
     #expect(outcome.result == .verified)
     #expect(
       outcome.warnings == [
-        "link 0 still uses the ping timers from before the file changed; "
-          + "\"corosync-edit reload\" sets the new ones"
+        "link 0 still uses the previous ping timers; run \"corosync-edit reload\""
       ])
     #expect(bench.cluster.reloads.count == 2)
     #expect(try bench.editor().runningProof()?.verification.failures == [.pingsDiffer(.lowest)])
@@ -146,7 +145,7 @@ import Testing
     ]
     for content in contents {
       #expect { try bench.run(content) } throws: { error in
-        if case SafeEditError.edit(.refused(_, instead: "give a number a little above 7")) = error {
+        if case SafeEditError.edit(.refused(_, instead: "use a number slightly above 7")) = error {
           true
         } else {
           false

@@ -70,9 +70,8 @@ import Testing
     ])
     #expect(
       error.description
-        == "dos: change 2026-01-02T03:04:05Z-7 is not finished yet; process 4711 there is working on "
-        + "it, and if it hangs, \"kill -9 4711\" there ends it; if its disk hangs, restart the "
-        + "machine; nothing was written")
+        == "dos: change 2026-01-02T03:04:05Z-7 is not finished yet; process 4711 is working on it there: if it hangs, run \"kill -9 4711\" there, or reboot the node if its disk hangs; nothing was written"
+    )
     let unknown = SafeEditError.notSettled([("uno", change(nil, isGuarded: true))])
     #expect(
       unknown.description

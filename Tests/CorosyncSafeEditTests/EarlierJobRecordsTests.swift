@@ -20,7 +20,7 @@ struct EarlierJobRecordsTests {
   }
 
   private static let restartSteps = [
-    "restart dos", "restart tres", "restart uno", "wait until all nodes are back",
+    "restart dos", "restart tres", "restart uno", "wait until all nodes have rejoined",
   ]
 
   static let cases = [
@@ -28,18 +28,18 @@ struct EarlierJobRecordsTests {
       name: "join", command: "node add cuatro --addr 10.10.0.4 --start",
       request: .addNode(AddNode(name: "cuatro", id: nil, addresses: [0: "10.10.0.4"])),
       steps: [
-        "add cuatro to the file", "stop what runs there alone", "copy the file and the key",
-        "start corosync, and wait until all are members", "keep cuatro in the file",
-        "start corosync at every boot",
+        "add cuatro to the file", "stop any standalone corosync there", "copy the file and the key",
+        "start corosync, and wait until all nodes have joined", "keep cuatro in the file",
+        "enable corosync at boot",
       ]),
     Case(
       name: "leave", command: "node remove tres --stop --with-files",
       request: .removeNodes(["tres"], puttingFilesAside: true),
-      steps: ["stop tres, now and at boot", "remove tres from the file"]),
+      steps: ["stop and disable the cluster services on tres", "remove tres from the file"]),
     Case(
       name: "key-renew", command: "key renew", request: .renewKey,
       steps: [
-        "give all members a new key", "use the new key", "replace the old key",
+        "copy a new key to all members", "use the new key", "replace the old key",
         "read the key from its usual file", "remove the temporary key file",
       ], canBeUndone: false),
     Case(name: "restart", command: "restart", request: .restart(), steps: restartSteps),
@@ -47,12 +47,12 @@ struct EarlierJobRecordsTests {
       name: "restart-pacemaker", command: "set quorum.wait_for_all 1 --restart",
       request: .restart(),
       steps: ["put Pacemaker into maintenance mode, so that its resources keep running"]
-        + restartSteps + ["let Pacemaker manage its resources again"]),
+        + restartSteps + ["take Pacemaker out of maintenance mode"]),
     Case(
       name: "device-setup", command: "qdevice setup qnetd", request: .setUpDevice(host: "qnetd"),
       steps: [
-        "make the certificates", "add the device to the file",
-        "start corosync-qdevice, and wait until it votes", "start corosync-qdevice at every boot",
+        "create the certificates", "add the device to the file",
+        "start corosync-qdevice, and wait until it votes", "enable corosync-qdevice at boot",
         "remove the old certificates",
       ]),
   ]

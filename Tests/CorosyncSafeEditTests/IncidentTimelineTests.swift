@@ -57,16 +57,16 @@ struct IncidentTimelineTests {
         [
           "130 corosync[1]: [MAIN  ] Corosync main process was not scheduled (@1) for 32000.5 ms (thr"
         ],
-        98, "tres was paused or starved: corosync did not run for 32 s"
+        98, "tres was paused or starved of CPU: corosync was not scheduled for 32 s"
       ),
       (
         cutOff + ["97 kernel: e1000e 0000:00:19.0 eno1: Detected Hardware Unit Hang:"], 97,
-        "the card eno1 of tres hung"
+        "NIC eno1 of tres hung"
       ),
       (
         cutOff + ["98 kernel: igb 0000:02:00.0 enp2s0: igb: enp2s0 NIC Link is Down"], 98,
-        "the card enp2s0 of tres lost its carrier"
-      ), (cutOff, 100, "link 0 of tres went down while the nodes ran"),
+        "NIC enp2s0 of tres lost its carrier"
+      ), (cutOff, 100, "link 0 of tres went down while the nodes were running"),
       (
         [
           "98 systemd[1]: corosync.service: Main process exited, code=dumped, status=11/SEGV",
@@ -78,7 +78,7 @@ struct IncidentTimelineTests {
         [
           "97 kernel: Out of memory: Killed process 71 (corosync) total-vm:1kB",
           "98 systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL",
-        ], 98, "corosync on tres ended with SIGKILL, when the kernel killed \"corosync\" for lack"
+        ], 98, "corosync on tres exited with SIGKILL, when the OOM killer killed \"corosync\""
       ), ([start], 100, "corosync on tres ended without being stopped"),
       (["280 kernel: Linux version 6.8.12", start], 100, "tres rebooted without a shutdown"),
       (
@@ -88,7 +88,7 @@ struct IncidentTimelineTests {
       (
         ["60 systemd-logind[5]: System is rebooting.", "280 kernel: Linux version 6.8.12", start],
         60,
-        "tres was shut down or rebooted in order"
+        "tres was shut down or rebooted cleanly"
       ),
     ] as [([String], Double, String)])
   func theFirstLineHasNodeCauseAndTime(tres: [String], time: Double, words: String) throws {
@@ -96,13 +96,13 @@ struct IncidentTimelineTests {
     let first = try #require(incidents.first)
     #expect(first.message.hasPrefix(words), "\(first.message)")
     #expect(first.node == "tres" && first.time == time && incidents.count == 1)
-    #expect(first.results.last?.text == "tres was a member again")
+    #expect(first.results.last?.text == "tres rejoined")
   }
 
   @Test func fencingIsAResult() {
     let fence = "160 pacemaker-controld[7]: notice: Peer tres was terminated (reboot) by uno: OK"
     let incidents = Self.incidents([1: Self.loss + [fence], 2: Self.loss])
-    #expect(incidents.map(\.message) == ["tres fell silent: it went off, or was cut off"])
+    #expect(incidents.map(\.message) == ["tres stopped responding: it lost power or its network"])
     #expect(
       incidents.first?.results.contains(.init(time: 160, text: "Pacemaker fenced tres")) == true)
   }

@@ -20,7 +20,7 @@ struct LibraryTests {
     var bench = try Bench()
     bench.options.reach = NodeReach()
     bench.options.lacksProgram = true
-    #expect { try bench.setToken() } throws: { "\($0)".contains("is not installed here") }
+    #expect { try bench.setToken() } throws: { "\($0)".contains("to be installed here") }
     #expect(try bench.text() == Bench.old)
   }
 

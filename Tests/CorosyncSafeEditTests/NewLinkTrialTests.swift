@@ -31,7 +31,7 @@ struct NewLinkTrialTests {
     #expect(trial { _ in }.faults == [])
     #expect(trial { $0.echo = lossy }.faults == ["link 1 to dos loses 10% of the packets"])
     #expect(trial { $0.echo?.latency = 8 }.faults.first?.contains("takes 8.0 ms") == true)
-    #expect(trial { $0.echo?.lostSize = 9000 }.faults.first?.contains("frames of 9000") == true)
+    #expect(trial { $0.echo?.lostSize = 9000 }.faults.first?.contains("packets of 9000") == true)
   }
 
   /// A move keeps the old network as a temporary link, and its faults may be the reason to move.
@@ -43,7 +43,8 @@ struct NewLinkTrialTests {
   @Test func aLinkThatDoesNotConnectIsExplainedWithItsPort() {
     let failure = Verification.Failure.linkDown(LinkNumber(rawValue: 1), to: Self.dos)
     let blocked = trial { $0.isConnected = false }.explanation(of: failure)
-    #expect(blocked == ": 10.0.1.2 answers, but not at UDP port 5406; open it in the firewalls")
+    #expect(
+      blocked == ": 10.0.1.2 responds, but not on UDP port 5406; open that port in the firewalls")
     let dead = trial { ($0.isConnected, $0.echo) = (false, nil) }.explanation(of: failure)
     #expect(dead.hasPrefix(": nothing answers at 10.0.1.2, UDP port 5406"))
   }

@@ -43,7 +43,7 @@ import Testing
     #expect(
       pmxcfs.state.withLock { $0.log } == [
         "root: a test: all members run config_version 8",
-        "root: a test: the change was taken back; the file has config_version 100",
+        "root: a test: the change was rolled back; the file has config_version 100",
       ])
   }
 
@@ -52,9 +52,9 @@ import Testing
     let bench = try Bench(onPmxcfs: true)
     let copy = try pmxcfs(bench).copy
     try CommandFile.write(Array(Bench.content(token: 5000, version: 8).utf8), to: copy)
-    #expect(try verify(bench).contains { $0.contains("gets no updates from the cluster's file") })
+    #expect(try verify(bench).contains { $0.contains("is not updated from the shared file") })
     bench.cluster.change { $0.isQuorate = false }
-    #expect(try !verify(bench).contains { $0.contains("gets no updates from the cluster's file") })
+    #expect(try !verify(bench).contains { $0.contains("is not updated from the shared file") })
   }
 
   @Test func aReloadThatNeverComesIsAskedFor() throws {
@@ -105,7 +105,7 @@ import Testing
       Issue.record("not rolled back")
       return
     }
-    #expect(reasons.first?.contains("has config_version 30, and gets no updates") == true)
+    #expect(reasons.first?.contains("has config_version 30, so it is not updated") == true)
     #expect(bench.cluster.versions == [31, 31, 31])
     #expect(bench.witness.events.contains("kept 30"))
   }
@@ -118,7 +118,7 @@ import Testing
       Issue.record("not rolled back")
       return
     }
-    #expect(reasons == ["the daemon of this node refused the reload; its log says why"])
+    #expect(reasons == ["corosync on this node refused the reload; see its log for the reason"])
     #expect(try bench.text() == Bench.content(token: 3000, version: 9))
     #expect(bench.cluster.versions == [9, 9, 9])
   }
@@ -178,7 +178,7 @@ import Testing
     try CommandFile.write(Array(theirs.utf8), to: copy)
     let messages = try verify(bench)
     #expect(messages.count == 1)
-    #expect(messages.first?.contains("has config_version 30, and gets no updates") == true)
+    #expect(messages.first?.contains("has config_version 30, so it is not updated") == true)
     #expect(messages.first?.hasSuffix("corosync-edit set totem.config_version 31") == true)
     let outcome = try bench.setToken()
     #expect(outcome.result == .verified)
@@ -223,7 +223,7 @@ import Testing
     try CommandFile.write(
       Array(Bench.content(token: 9000, version: 30).utf8), to: try pmxcfs(bench).copy)
     #expect { try bench.editor().reload() } throws: {
-      "\($0)".contains("gets no updates from the cluster's file")
+      "\($0)".contains("is not updated from the shared file")
     }
     #expect(bench.cluster.reloads.isEmpty)
   }
@@ -238,7 +238,7 @@ import Testing
     #expect(bench.cluster.versions == [31, 31, 31])
     let warning = try #require(outcome.warnings.first)
     #expect(
-      warning.hasPrefix("dos had a file of its own with config_version 30, which was replaced"))
+      warning.hasPrefix("the local copy on dos, with config_version 30, was replaced"))
     let kept = try #require(warning.split(separator: " ").last)
     #expect(try CommandFile.text(String(kept)) == theirs)
   }
@@ -266,8 +266,8 @@ import Testing
     }
     #expect(
       try bench.setToken().warnings == [
-        "dos was not asked for its own copy of the file: no route",
-        "tres was not asked for its own copy of the file: no route",
+        "dos: could not check its local copy: no route",
+        "tres: could not check its local copy: no route",
       ])
   }
 
@@ -427,7 +427,7 @@ import Testing
     #expect {
       try bench.run(.candidate(Array(candidate.utf8), base: Array(Bench.old.utf8)))
     } throws: {
-      "\($0)".contains("takes the 3 in line 1 of the new content for its version")
+      "\($0)".contains("takes the 3 in line 1 of the new content as its version")
     }
     #expect(try bench.identity() == before)
   }

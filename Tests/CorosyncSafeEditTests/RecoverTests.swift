@@ -182,7 +182,7 @@ import Testing
       Issue.record("not rolled back but \(result)")
       return
     }
-    #expect(reasons == ["the daemon of this node refused the reload; its log says why"])
+    #expect(reasons == ["corosync on this node refused the reload; see its log for the reason"])
     #expect(try bench.text() == Bench.content(token: 3000, version: 9))
     #expect(bench.cluster.versions == [9, 9, 9])
     #expect(try bench.stages() == [.verified, .rolledBack])

@@ -42,7 +42,9 @@ import Testing
         "confirm", "written", "reloading", "rolling back", "reloading", "proving 9",
       ])
     #expect(
-      reasons(of: outcome) == ["the daemon of this node refused the reload; its log says why"])
+      reasons(of: outcome) == [
+        "corosync on this node refused the reload; see its log for the reason"
+      ])
     #expect(try bench.stages() == [.verified, .rolledBack])
   }
 
@@ -112,7 +114,7 @@ import Testing
     }
     let outcome = try bench.setToken()
     try expectOldContent(outcome, version: 9)
-    #expect(reasons(of: outcome) == ["dos left the cluster and came back"])
+    #expect(reasons(of: outcome) == ["dos left the cluster and rejoined"])
   }
 
   @Test func goesBackWhereTheClusterIsNotQuorateAnyMore() throws {
@@ -132,7 +134,7 @@ import Testing
     try expectOldContent(outcome, version: 9)
     #expect(
       reasons(of: outcome) == [
-        "corosync runs a different value of \"totem.token\" than the file has"
+        "the running value of \"totem.token\" differs from the file"
       ])
   }
 
@@ -158,7 +160,7 @@ import Testing
     }
     let outcome = try bench.setToken()
     #expect(isUncertain(outcome), "\(outcome.result)")
-    #expect(reasons(of: outcome).last?.contains("could not be put back") == true)
+    #expect(reasons(of: outcome).last?.contains("could not be restored") == true)
     #expect(try bench.text() == theirs)
   }
 

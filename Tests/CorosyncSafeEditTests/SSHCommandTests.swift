@@ -115,7 +115,7 @@ struct SSHCommandTests {
     #expect(result.lines == [SSHCommand.startMark], "\(result)")
     #expect(
       result.errors
-        == "its processor is s390x, and this program is for \(ProgramToUpload.processor); "
+        == "its architecture is s390x, but this build is for \(ProgramToUpload.processor); "
         + "install corosync-edit 1.2 (commit ab) there\n")
   }
 

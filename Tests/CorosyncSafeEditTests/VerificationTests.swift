@@ -120,22 +120,19 @@ import Testing
       (.linkDown(.lowest, to: two), "link 0 to dos is not connected"),
       (
         .keyDiffers("totem.token"),
-        "corosync runs a different value of \"totem.token\" than the file has"
+        "the running value of \"totem.token\" differs from the file"
       ),
       (
         .keyWaits("totem.netmtu"),
-        "corosync uses the file's \"totem.netmtu\" only after a restart; "
-          + "\"corosync-edit restart --if-needed\" makes it"
+        "\"totem.netmtu\" takes effect only after a restart; run \"corosync-edit restart --if-needed\""
       ),
       (
         .keyNotInFile("totem.token"),
-        "corosync runs with \"totem.token\", which the file does not have; "
-          + "\"corosync-edit reload\" removes it"
+        "\"totem.token\" is set in the running corosync, but not in the file; run \"corosync-edit reload\""
       ),
       (
         .pingsDiffer(.lowest),
-        "link 0 still uses the ping timers from before the file changed; "
-          + "\"corosync-edit reload\" sets the new ones"
+        "link 0 still uses the previous ping timers; run \"corosync-edit reload\""
       ),
     ] as [(Verification.Failure, String)])
   func saysItInAClause(failure: Verification.Failure, message: String) {

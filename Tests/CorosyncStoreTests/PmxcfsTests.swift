@@ -86,7 +86,7 @@ import Testing
     #expect(
       error?.description
         == "another program in the cluster still holds"
-        + #" "/etc/pve/priv/lock/file-corosync_conf" after 130 s; the lock of a dead program expires after 120 s"#
+        + #" "/etc/pve/priv/lock/file-corosync_conf" after 130 s; a stale lock expires after 120 s"#
     )
     // The lock on this machine is free again, and the lock in the cluster is untouched.
     #expect(bench.files.list("/etc/pve/priv/lock") == ["file-corosync_conf"])
@@ -206,7 +206,7 @@ import Testing
     #expect(try objection(isMounted: false)?.hasPrefix(stopped) == true)
     #expect(try objection(to: Self.live, isMounted: false)?.hasPrefix(stopped) == true)
     let text = try objection(isMounted: true)
-    #expect(text?.contains("change that one, with --file /etc/pve/corosync.conf") == true)
+    #expect(text?.contains("edit the shared file, with --file /etc/pve/corosync.conf") == true)
     #expect(try objection(to: Self.live, isMounted: true) == nil)
     #expect(try objection(isMounted: true, isShared: false) == nil, "it is in no cluster")
     #expect(try objection(isMounted: false, isProxmox: false) == nil)
@@ -265,8 +265,8 @@ import Testing
     let word = isSeen ? "not quorate" : "probably not quorate"
     #expect(
       error?.description.contains(
-        "(EACCES); the cluster is \(word) and the file system therefore read-only,"
-          + #" see "quorate" in "/etc/pve/.members""#) == true)
+        "(EACCES); the cluster is \(word), so the file system is read-only"
+          + #" (see "quorate" in "/etc/pve/.members")"#) == true)
   }
 
   @Test func quorumLostBeforeTheWriteLeavesTheOldContent() throws {

@@ -33,7 +33,7 @@ import Testing
         .write(
           WriteFailure(cause: failure, file: path, liveContent: nil, leftovers: ["/a"])),
         #"cannot rename "/a" to "/b": input/output error (EIO);"#
-          + #" which content of "/etc/corosync.conf" is in place is not known; left behind: "/a""#
+          + #" it is unknown which content "/etc/corosync.conf" has now; left behind: "/a""#
       ),
       (
         .write(WriteFailure(cause: failure, file: path, liveContent: .new)),
@@ -46,14 +46,14 @@ import Testing
       ),
       (
         .protected(path, .mounted),
-        #""/etc/corosync.conf" is mounted as a single file, which can't be replaced; mount the folder"#
+        #""/etc/corosync.conf" is a bind-mounted file, which can't be replaced; mount the directory"#
           + #" "/etc" instead"#
       ),
       (
         .call(FileSystemError(call: "write", path: "/a", errno: .noSpace)),
         #"cannot write "/a": no space left on device (ENOSPC); "df -h" and "df -i" show what is full"#
       ),
-      (.tooLarge(path, limit: 1 << 20), #""/etc/corosync.conf" may have 1 MiB at most"#),
+      (.tooLarge(path, limit: 1 << 20), #""/etc/corosync.conf" exceeds the limit of 1 MiB"#),
       (.locked("/l", waited: .milliseconds(500), by: nil), #""/l" is still locked after 0.5 s"#),
       (.lockReleased, "the write lock was released before the change"),
       (
@@ -62,7 +62,7 @@ import Testing
       ),
       (
         .noStateDirectory,
-        "set HOME or XDG_STATE_HOME to an absolute path to say where the journal is kept"
+        "set HOME or XDG_STATE_HOME to an absolute path, under which the journal is stored"
       ),
     ] as [(StoreError, String)])
   func isOneClause(error: StoreError, text: String) {

@@ -89,7 +89,7 @@ struct Operator: Sendable {
       _ = run(.recover(.onward), forcing: ["members"], at: desk)
     } else if refusal.offersRecovery || refusal.text.contains("corosync-edit recover") {
       recover(at: named.map { $0 - 1 } ?? desk)
-    } else if refusal.text.contains("another file than") {
+    } else if refusal.text.contains("different file from") {
       _ = runOverriding(.sync, at: desk)
     } else {
       pause(60)

@@ -147,7 +147,7 @@ import Testing
     }
     #expect(
       seen.map { $0.prefix(9) } == ["0 stopped", "1 paused", "1 stopped", "0 complet"], "\(seen)")
-    #expect(seen.contains { $0.contains("could not undo this change") })
+    #expect(seen.contains { $0.contains("could not roll this change back") })
   }
 
   /// The simulated user declines a harmful change only after that warning.
@@ -157,7 +157,7 @@ import Testing
       state.setSSH(1, works: false)
     }
     #expect(answer?.kind == .notWritten)
-    #expect(answer?.words.contains("could not undo this change") == (seconds != nil))
+    #expect(answer?.words.contains("could not roll this change back") == (seconds != nil))
   }
 }
 

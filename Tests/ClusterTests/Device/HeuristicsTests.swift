@@ -129,7 +129,7 @@ extension DeviceTests {
       #expect(forced.status == 0, "\(forced)")
       for node in lab.nodes {
         #expect(
-          try lab.shown(on: node).qdeviceReason == "corosync-qdevice does not run on this node")
+          try lab.shown(on: node).qdeviceReason == "corosync-qdevice is not running on this node")
       }
       try lab.expect(Votes(4, of: 5, needed: 3))
       try remove()

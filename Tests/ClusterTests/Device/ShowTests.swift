@@ -8,7 +8,7 @@ extension DeviceTests {
 
     init() throws { lab = try currentLab() }
 
-    private static let absence = "corosync-qdevice does not run on this node"
+    private static let absence = "corosync-qdevice is not running on this node"
 
     /// Waits until the program shows the expected state.
     ///
@@ -64,7 +64,7 @@ extension DeviceTests {
       try lab.cluster.device("freeze", "uno")
       let frozen = try lab.shown()
       #expect(frozen.qdevice == nil)
-      #expect(frozen.qdeviceReason == "corosync-qdevice did not answer within 5 s")
+      #expect(frozen.qdeviceReason == "corosync-qdevice did not respond within 5 s")
       try lab.cluster.device("thaw", "uno")
       // The killed program leaves its socket behind.
       try lab.cluster.device("kill", "uno")

@@ -47,7 +47,7 @@ extension DeviceTests {
         try lab.expect(Votes(4, of: 5, needed: 3))
         let shown = try lab.edit(["qdevice", "show"])
         #expect(shown.output.contains("alive, casts NO vote"), "\(shown)")
-        try expectAlarm("the quorum device does not vote for this node")
+        try expectAlarm("the quorum device is not voting for this node")
         try lab.cluster.split(0, ["tres", "cuatro"])
         try lab.expect(quorate: [])
         try lab.cluster.unsplit(0)
@@ -64,7 +64,7 @@ extension DeviceTests {
         try lab.cluster.device("kill", "uno")
         try lab.expect(Votes(4, of: 5, needed: 3), on: ["uno"])
         try expectAlarm(
-          "the quorum device does not vote: corosync-qdevice does not run on this node")
+          "the quorum device is not voting: corosync-qdevice is not running on this node")
         try lab.startDevices(["uno"])
         try lab.expect(Self.complete)
       }
@@ -104,7 +104,7 @@ extension DeviceTests {
         try lab.expect(Votes(4, of: 7, needed: 4))
         for node in lab.nodes {
           #expect(
-            try lab.shown(on: node).qdeviceReason == "corosync-qdevice does not run on this node")
+            try lab.shown(on: node).qdeviceReason == "corosync-qdevice is not running on this node")
         }
       }
     }

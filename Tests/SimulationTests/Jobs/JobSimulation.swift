@@ -143,7 +143,7 @@ final class JobSimulation: Sendable {
         if isRunner { tell(outcome?.result, "\(outcome?.reasons ?? [])", by: number) }
       } catch {
         let reasons = (error as? SafeEditError)?.reasons
-        let isUndoAdvised = reasons?.contains { $0.advice.hasPrefix("undo the job") } == true
+        let isUndoAdvised = reasons?.contains { $0.advice.hasPrefix("roll the job back") } == true
         knowledge.withLock { $0.isUndoAdvised = isUndoAdvised }
         if isRunner { tell(nil, "\(reasons.map { "\($0)" } ?? "\(error)")", by: number) }
       }
