@@ -23,8 +23,8 @@ import Testing
     let file = "/etc/corosync/corosync.conf"
     _ = try lab.run(["sed", "-i", "1i # by hand", file], on: "dos")
     defer { _ = try? lab.run(["sed", "-i", "1d", file], on: "dos") }
-    try expectSameRefusal(of: set, saying: "dos has another file")
-    try expectSameRefusal(of: move, saying: "dos has another file")
+    try expectSameRefusal(of: set, saying: "dos has a different file")
+    try expectSameRefusal(of: move, saying: "dos has a different file")
   }
 
   @Test func anAddressThatAnotherNodeLacksIsFound() throws {

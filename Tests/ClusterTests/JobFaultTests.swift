@@ -140,10 +140,10 @@ extension JobTests {
       try lab.crash("tres")
       let result = try program.resumed()
       try lab.ssh("start", "tres")
-      #expect(result.status == 5 && !result.output.contains("as before"), "\(result)")
+      #expect(result.status == 5 && !result.output.contains("unchanged"), "\(result)")
       #expect(result.errors.contains("to undo it: corosync-edit recover --back"), "\(result)")
       let undone = try lab.edit("recover", "--back")
-      #expect(undone.status == 0 && undone.output.contains("as before"), "\(undone)")
+      #expect(undone.status == 0 && undone.output.contains("unchanged"), "\(undone)")
       #expect(try lab.marks() == before, "\(undone)")
     }
 

@@ -68,7 +68,8 @@ extension JobTests {
       let file = "/etc/corosync/corosync.conf"
       _ = try cluster.run(["sed", "-i", "1i # by hand", file], on: "tres")
       #expect(
-        try play(playbook, "--check", changes: false, status: 2).contains("tres has another file"))
+        try play(playbook, "--check", changes: false, status: 2).contains(
+          "tres has a different file"))
       _ = try cluster.run(["sed", "-i", "1d", file], on: "tres")
 
       try expectCheckModeToAskForAddresses(playbook)

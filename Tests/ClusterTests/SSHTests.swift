@@ -36,7 +36,7 @@ extension MovingClusterTests {
     private func expectAllAreAsked(sourceLocation: SourceLocation = #_sourceLocation) throws {
       let result = try lab.edit("verify")
       #expect(
-        result.status == 0 && !result.errors.contains("not asked"), "\(result)",
+        result.status == 0 && !result.errors.contains(/not asked|could not check/), "\(result)",
         sourceLocation: sourceLocation)
     }
 
@@ -78,7 +78,8 @@ extension MovingClusterTests {
         try terminal.type("secret")
       }
       #expect(
-        try terminal.end() == 0 && !terminal.screen.contains("not asked"), "\(terminal.screen)")
+        try terminal.end() == 0 && !terminal.screen.contains(/not asked|could not check/),
+        "\(terminal.screen)")
     }
 
     /// A new sshd locks out a source from which some logins have failed.
@@ -115,7 +116,8 @@ extension MovingClusterTests {
         sleep(11)
         try lab.ssh("thaw", "tres")
         let result = try verify.wait()
-        #expect(result.status == 0 && !result.errors.contains("not asked"), "\(result)")
+        #expect(
+          result.status == 0 && !result.errors.contains(/not asked|could not check/), "\(result)")
       }
     }
 

@@ -133,8 +133,8 @@ import Testing
       "qdevice", "add", "no.such.host.invalid", "--algorithm", "ffsplit", "--exec",
       "a=/no/such/program", "--exec", "b=/bin/sh -c true", "-y")
     #expect(result.status == 0, "other machines count for this file: \(result)")
-    #expect(result.errors.contains("\"no.such.host.invalid\" is not known"), "\(result)")
-    #expect(result.errors.contains("\"/no/such/program\" of exec_a is not there"), "\(result)")
+    #expect(result.errors.contains("\"no.such.host.invalid\" does not resolve"), "\(result)")
+    #expect(result.errors.contains("\"/no/such/program\" of exec_a does not exist"), "\(result)")
     #expect(!result.errors.contains("/bin/sh"), "\(result)")
   }
 

@@ -65,7 +65,7 @@ struct IncidentTimelineTests {
       ),
       (
         cutOff + ["98 kernel: igb 0000:02:00.0 enp2s0: igb: enp2s0 NIC Link is Down"], 98,
-        "NIC enp2s0 of tres lost its carrier"
+        "NIC enp2s0 of tres lost carrier"
       ), (cutOff, 100, "link 0 of tres went down while the nodes were running"),
       (
         [
@@ -79,7 +79,7 @@ struct IncidentTimelineTests {
           "97 kernel: Out of memory: Killed process 71 (corosync) total-vm:1kB",
           "98 systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL",
         ], 98, "corosync on tres exited with SIGKILL, when the OOM killer killed \"corosync\""
-      ), ([start], 100, "corosync on tres ended without being stopped"),
+      ), ([start], 100, "corosync on tres exited unexpectedly"),
       (["280 kernel: Linux version 6.8.12", start], 100, "tres rebooted without a shutdown"),
       (
         ["90 watchdog-mux[5]: client watchdog expired - disable watchdog updates", start], 90,

@@ -30,7 +30,7 @@ struct NewLinkTrialTests {
   @Test func lossLatencyAndMTUAreFaults() {
     #expect(trial { _ in }.faults == [])
     #expect(trial { $0.echo = lossy }.faults == ["link 1 to dos loses 10% of the packets"])
-    #expect(trial { $0.echo?.latency = 8 }.faults.first?.contains("takes 8.0 ms") == true)
+    #expect(trial { $0.echo?.latency = 8 }.faults.first?.contains("latency of 8.0 ms") == true)
     #expect(trial { $0.echo?.lostSize = 9000 }.faults.first?.contains("packets of 9000") == true)
   }
 
@@ -46,6 +46,6 @@ struct NewLinkTrialTests {
     #expect(
       blocked == ": 10.0.1.2 responds, but not on UDP port 5406; open that port in the firewalls")
     let dead = trial { ($0.isConnected, $0.echo) = (false, nil) }.explanation(of: failure)
-    #expect(dead.hasPrefix(": nothing answers at 10.0.1.2, UDP port 5406"))
+    #expect(dead.hasPrefix(": no response from 10.0.1.2, UDP port 5406"))
   }
 }

@@ -60,7 +60,7 @@ import Testing
     let bench = try Bench()
     Self.spoil(bench.cluster, for: check)
     let findings = try #require(try bench.refusal { try bench.setToken() }).preflight
-    #expect(findings.map(\.advice) == ["find out why: \(command)"])
+    #expect(findings.map(\.advice) == ["to find the cause: \(command)"])
   }
 
   @Test func escapesTheNamesOfNodes() throws {

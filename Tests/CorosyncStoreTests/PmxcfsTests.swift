@@ -85,7 +85,7 @@ import Testing
     let error = #expect(throws: StoreError.self) { try bench.store().lock() }
     #expect(
       error?.description
-        == "another program in the cluster still holds"
+        == "another process in the cluster still holds"
         + #" "/etc/pve/priv/lock/file-corosync_conf" after 130 s; a stale lock expires after 120 s"#
     )
     // The lock on this machine is free again, and the lock in the cluster is untouched.
@@ -160,7 +160,7 @@ import Testing
     try bench.files.removeDirectory(Self.lockDirectory)
     bench.files.putDirectory(Self.lockDirectory)
     let error = #expect(throws: StoreError.self) { try store(bench, on: "uno", 8).lock() }
-    #expect(error?.description.hasPrefix("another program in the cluster") == true)
+    #expect(error?.description.hasPrefix("another process in the cluster") == true)
   }
 
   @Test func theJournalNeedsNoQuorum() throws {

@@ -72,7 +72,7 @@ import Testing
     files.put("/state", [])
     let state = StateDirectory(path: "/state", user: 0, fileSystem: files)
     let error = #expect(throws: StoreError.self) { try state.prepare() }
-    #expect(error?.description.contains("is a regular file of user 0 with mode 0644") == true)
+    #expect(error?.description.contains("is a regular file owned by user 0 with mode 0644") == true)
   }
 }
 

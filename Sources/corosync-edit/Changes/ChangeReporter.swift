@@ -142,7 +142,8 @@ struct ChangeReporter: EditObserver {
       let end =
         holder?.node == hostName() ? "" : "; if it has died, its lock expires within 2 minutes"
       console.note(
-        "waiting for \(holder?.inWords ?? "another program in the cluster,") which holds the lock on the "
+        "waiting for \(holder?.inWords ?? "another process in the cluster,") which holds the lock "
+          + "on the "
           + "file\(end)")
     case .nodeCopyKept(let version, let path):
       console.complain(

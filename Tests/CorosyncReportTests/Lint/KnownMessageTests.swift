@@ -136,7 +136,7 @@ struct KnownMessageTests {
         + "single-link clusters", "several links"
     ), ("[TOTEM ] Received message corrupted...  ignoring.", "can't parse"),
     ("error: Could not connect to controller: Connection refused", "Pacemaker is not running"),
-    ("CS_ERR_INVALID_PARAM", "reload was refused"),
+    ("CS_ERR_INVALID_PARAM", "refused the reload"),
     ("waiting for quorum...OK", "does not reach the members yet"),
     ("warning: ring0_addr 'uno' for node 'uno' resolves to '10.0.0.1'", "a name in place of"),
     ("got lock request timeout", "held the lock"),
