@@ -80,7 +80,7 @@ import Testing
       try bench.text()
         == Bench.content("config_version: 7", "config_version: 9")
         .replacing("votequorum\n", with: "votequorum\n    two_node: 1\n"))
-    #expect(removed.errors.contains("note: two_node is switched on"), "\(removed)")
+    #expect(removed.errors.contains("note: two_node is enabled"), "\(removed)")
     #expect(removed.errors.contains("systemctl disable --now corosync-qdevice"), "\(removed)")
   }
 
@@ -133,8 +133,8 @@ import Testing
       "qdevice", "add", "no.such.host.invalid", "--algorithm", "ffsplit", "--exec",
       "a=/no/such/program", "--exec", "b=/bin/sh -c true", "-y")
     #expect(result.status == 0, "other machines count for this file: \(result)")
-    #expect(result.errors.contains("\"no.such.host.invalid\" is not known"), "\(result)")
-    #expect(result.errors.contains("\"/no/such/program\" of exec_a is not there"), "\(result)")
+    #expect(result.errors.contains("\"no.such.host.invalid\" does not resolve"), "\(result)")
+    #expect(result.errors.contains("\"/no/such/program\" of exec_a does not exist"), "\(result)")
     #expect(!result.errors.contains("/bin/sh"), "\(result)")
   }
 
