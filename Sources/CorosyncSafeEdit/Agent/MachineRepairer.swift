@@ -185,6 +185,7 @@ extension MachineRepairer {
     let store = try ConfigurationStore(
       path: Pmxcfs().sharedFile, state: state, process: process(), clock: machine.clock)
     guard let file = try SharedFile(of: store) else { throw NodeRefusal("pmxcfs is not running") }
+    if try file.read().bytes == bytes { return nil }
     try file.lock(waiting: .seconds(5), isPatient: false)
     defer { file.unlock() }
     let snapshot = try file.read()
@@ -193,7 +194,9 @@ extension MachineRepairer {
       ProxmoxVersion(firstIn: snapshot.bytes)?.value ?? 0 < ProxmoxVersion(firstIn: bytes)?.value
         ?? 0
     else { throw NodeRefusal("someone else has changed \(Pmxcfs().sharedFile)") }
-    let copy = try self.store(snapshot.bytes, as: "pve-corosync.conf", in: copies)
+    let copy = try self.store(
+      snapshot.bytes, as: "pve-corosync.conf.\(Checksum(snapshot.bytes).text.prefix(8))", in: copies
+    )
     try file.replace(
       snapshot, with: bytes, as: EntryID(time: machine.clock.now(), number: 1),
       keepingBackup: false)

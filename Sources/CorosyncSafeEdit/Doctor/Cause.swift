@@ -113,6 +113,8 @@ package struct Cause: Sendable, Hashable {
       ].contains(self)
     }
 
+    var isLackOfQuorum: Bool { self == .notQuorate || self == .waitsForAll }
+
     /// True if several machines can see the same problem.
     var isShared: Bool {
       [

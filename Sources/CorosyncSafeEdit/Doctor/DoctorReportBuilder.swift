@@ -71,6 +71,9 @@ struct DoctorReportBuilder {
           plan.question != nil || !findings.contains { $0.cause.kind == own.cause.kind }
         } + findings
     }
+    if plan?.machines.contains(where: \.startsCorosync) == true, position == nil {
+      findings.removeAll(where: \.cause.kind.isLackOfQuorum)
+    }
     // Until the file has the new addresses, all other advice would lead back to the old ones.
     if let renumbering, plan?.machines.isEmpty != false {
       findings = [Finding(node: nil, cause: renumbering)]
@@ -142,7 +145,8 @@ struct DoctorReportBuilder {
       kind: .machineAway,
       message: machine.failure.map { "it can't be asked: \(escaped($0.reason))" }
         ?? "no node hears its corosync: that does not run, or a firewall blocks its port",
-      advice: machine.failure.map { "\($0.solution), or \(log)" } ?? log)
+      advice: machine.failure.map { "\($0.advice == nil ? "" : "run ")\($0.solution), or \(log)" }
+        ?? log)
   }
 }
 

@@ -111,7 +111,15 @@ package struct MachineCheckResults: Sendable {
         let hasLocalRemedy = !cause.commands.isEmpty && cause.place == nil
         return [.corosyncFailed, .corosyncCrashed].contains(cause.kind) || hasLocalRemedy
       }
-      if canStart { causes[last].commands.append(start) }
+      guard canStart else { return }
+      // A plain start could leave the other stopped nodes behind.
+      let repair = machine.verdict?.steps?.cause
+      if let repair, causes[last].kind.isEnding, causes[last].commands.isEmpty {
+        causes[last].commands = repair.commands
+        causes[last].isRepairable = true
+      } else {
+        causes[last].commands.append(start)
+      }
     }
   }
 }

@@ -5,7 +5,7 @@ import SystemPackage
 /// Asks the user about a job, and shows its progress and its result.
 struct JobReporter {
   let runner: JobRunner
-  let reporter: ChangeReporter
+  private let reporter: ChangeReporter
 
   /// True if the user is asked before the first step.
   let asks: Bool

@@ -28,7 +28,7 @@ package enum Delivery: Sendable, Equatable {
       ["if this change causes a loss of quorum, it can't be rolled back: \(obstacle)"]
     case .whileStopped:
       [
-        "the nodes have lost their old addresses, so corosync restarts on all of them, as does "
+        "the old network is gone, so corosync restarts on all nodes, as does "
           + "Pacemaker if it is running or enabled"
       ]
     }

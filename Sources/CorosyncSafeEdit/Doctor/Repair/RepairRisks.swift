@@ -41,7 +41,8 @@ struct RepairRisks {
     }
     if plan.machines.contains(where: \.savesDatabase) {
       plan.warnings.append(
-        "pmxcfs keeps the database of one partition, and changes to /etc/pve in the other are lost")
+        "--from does not decide for /etc/pve: pmxcfs keeps the database with more writes, and the "
+          + "changes of the other partition remain only in the backup of config.db")
     }
   }
 

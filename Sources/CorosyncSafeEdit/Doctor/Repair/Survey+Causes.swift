@@ -47,11 +47,12 @@ extension Survey {
         } else {
           Cause(
             kind: .fileRefused, message: "corosync refuses its file, and no node has a better one",
-            commands: [machine.state.line("corosync-edit edit --here")])
+            advice: "correct it on one node, then repair again: "
+              + "\(machine.state.line("corosync-edit edit --here"))")
         }
       return Finding(node: machine.label, cause: cause)
     }
-    return own + unreachable.map { finding(for: $0, isMember: false) }
+    return own.uniqued(on: \.cause.kind) + unreachable.map { finding(for: $0, isMember: false) }
   }
 
   /// Returns the faults that a plan leaves; `repaired` are the machines that it may touch.

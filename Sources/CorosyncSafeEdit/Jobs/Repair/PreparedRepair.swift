@@ -165,6 +165,7 @@ package struct PreparedRepair {
     var findings = rest.causes + rest.findings
     let isWhole = !findings.contains(where: \.isFatal) && !rest.hasWork && rest.question == nil
     if isWhole, result == .repaired, !hasFailed { return outcome(result, findings, survey) }
+    if rest.target == nil { return outcome(.incomplete, findings, survey) }
     // The full diagnosis takes seconds, but it sees cables, firewalls and host names.
     let diagnosis = runner.machine.diagnose(by: runner.reach).filter { !$0.cause.isRepairable }
       .map { $0.placed(on: surveyor.here) }
@@ -173,7 +174,8 @@ package struct PreparedRepair {
       diagnosis.contains { $0.node == finding.node && $0.id == finding.id }
         || finding.cause.kind == .networkCut && !explained.isEmpty
     }
-    findings += diagnosis
+    let hasReason = (findings + explained).contains(where: \.isBlocking)
+    findings += diagnosis.filter { !hasReason || !$0.cause.kind.isLackOfQuorum }
     let isIncomplete = !isWhole || hasFailed || findings.contains(where: \.isFatal)
     return outcome(isIncomplete ? .incomplete : result, findings, survey)
   }
@@ -182,8 +184,10 @@ package struct PreparedRepair {
     _ result: RepairOutcome.Result, _ findings: [DoctorReport.Finding], _ survey: Survey
   ) -> RepairOutcome {
     func rank(_ finding: DoctorReport.Finding) -> Int {
-      if !finding.isFatal { return 2 }
-      return finding.cause.isRepairable ? 1 : 0
+      // An absent node and a lack of quorum often follow from the other faults.
+      if !finding.isFatal { return 3 }
+      if finding.cause.isRepairable || !finding.isBlocking { return 2 }
+      return finding.cause.kind == .machineAway ? 1 : 0
     }
     let sorted = findings.sorted { $0.cause.kind < $1.cause.kind }.sorted { rank($0) < rank($1) }
     var outcome = RepairOutcome(result: result, remaining: sorted, plan: plan)

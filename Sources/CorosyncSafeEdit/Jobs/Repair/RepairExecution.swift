@@ -68,14 +68,23 @@ final class RepairExecution {
 
   private var phases: [(title: String, isNeeded: Bool, run: () throws -> Void)] {
     func any(_ condition: (Steps) -> Bool) -> Bool { plan.machines.contains(where: condition) }
+    func names(where condition: (Steps) -> Bool) -> String {
+      list(plan.machines.filter(condition).map { escaped($0.label) })
+    }
+    // A joining pmxcfs may bring an older shared file with it.
+    let joinsPmxcfs =
+      plan.target?.working != nil
+      && any { $0.startsCorosync && survey[$0.label]?.sharedFile != nil }
     return [
       ("close unfinished changes", any(\.closesChanges), closeChanges),
-      ("stop corosync where it needs a restart", any { $0.daemon == .restart }, stop),
+      ("stop corosync on \(names { $0.daemon == .restart })", any { $0.daemon == .restart }, stop),
       ("copy the key file", any(\.replacesKey), copyKey),
       ("write corosync.conf", any { $0.replacedFile != nil }, writeFiles),
       ("reload corosync on the members", any { $0.daemon == .reload }, reload),
-      ("start corosync", any(\.startsCorosync), start),
-      ("write \(Pmxcfs().sharedFile)", plan.sharedFile != nil, writeSharedFile),
+      ("start corosync on \(names(where: \.startsCorosync))", any(\.startsCorosync), start),
+      (
+        "synchronize \(Pmxcfs().sharedFile)", plan.sharedFile != nil || joinsPmxcfs, writeSharedFile
+      ),
       ("start the services that need corosync", any { !$0.startedServices.isEmpty }, startServices),
     ]
   }
@@ -206,26 +215,28 @@ final class RepairExecution {
     }
   }
 
+  /// Waits until all quorate nodes see the file in `/etc/pve`, and writes it where they don't.
   private func writeSharedFile() throws {
-    guard let writer = plan.sharedFile?.writer else { return }
     saveEdits()
     var failure = Objection(message: "no node has quorum")
-    // pmxcfs takes some seconds to find a corosync that has just started.
-    let isWritten = runner.machine.clock.poll(every: .milliseconds(500), within: limit) {
-      () -> Bool? in
+    // pmxcfs takes some seconds to find a corosync that has just started, and to synchronize.
+    let isWritten = wait {
       let quorate = plan.expectedMembers.filter { label in
         survey[label]?.sharedFile != nil && cluster(of: label)?.isQuorate == true
       }
-      guard let label = quorate.contains(writer) ? writer : quorate.first else { return nil }
       do throws(Objection) {
-        noteCopy(at: try ask(label, .repair(.replaceSharedFile(bytes, copies: copies))), on: label)
-        return true
+        // The second round sees if a node that joined during the first one has undone the write.
+        for label in quorate + quorate {
+          noteCopy(
+            at: try ask(label, .repair(.replaceSharedFile(bytes, copies: copies))), on: label)
+        }
       } catch {
         failure = error
-        return nil
+        return false
       }
+      return !quorate.isEmpty
     }
-    if isWritten == nil { failures.append(failure.prefixed("cannot write \(Pmxcfs().sharedFile)")) }
+    if !isWritten { failures.append(failure.prefixed("cannot write \(Pmxcfs().sharedFile)")) }
   }
 
   // MARK: Daemons
